@@ -96,6 +96,7 @@ const poolSchema = z.strictObject({
     address,
     z.strictObject({
       feed: address.optional(),
+      pricedBy: z.enum(["market", "rate"], { error: "must be market or rate" }).optional(),
       depthUsd: dollars(1e12),
       soldIn: listOf(exchange, "exchange pools").default([]),
     }),

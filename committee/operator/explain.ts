@@ -5,7 +5,7 @@ import type { CheckState, ExplanationState, PricesState } from "../page/check-ty
 import { judge, scoreOf, scoreOfProposal, snapshotOf } from "../page/findings.ts";
 import { newestRoundOf, readScoring, refuse } from "../page/report.ts";
 import type { MarketState } from "../page/types.ts";
-import type { PoolReport } from "../pool/score.ts";
+import type { PoolReport } from "../scores/pool.ts";
 import { createEngineKeeper } from "../report/engine-keeper.ts";
 import { closeSeries, PANEL_NAMES } from "../report/scorer.ts";
 import type { InputOf } from "./arguments.ts";

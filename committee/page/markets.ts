@@ -8,7 +8,7 @@ import type { Market, Roster } from "../market/roster.ts";
 import { readOptionalViews, view } from "../market/views.ts";
 import { decodeMessage } from "../network/messages.ts";
 import { unpackScores } from "../report/scores.ts";
-import type { PoolReport } from "../pool/score.ts";
+import type { PoolReport } from "../scores/pool.ts";
 import type { RoundRecord } from "../round/round.ts";
 import type { Store } from "../store/sqlite.ts";
 import { RUNGS } from "./types.ts";

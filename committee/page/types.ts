@@ -1,7 +1,7 @@
 import type { HookAction } from "../keeping/hooks/actions.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
-import type { PoolReport } from "../pool/score.ts";
+import type { PoolReport } from "../scores/pool.ts";
 
 /**
  * What GET /api/state answers: all that the page shows, read at one block. Others build on it: fields are added, and none

@@ -8,7 +8,7 @@ import { readViews, readWords, selectorOf, view } from "../market/views.ts";
 import { FREE_CALLS } from "./liquidators.ts";
 import { createBookReader, readPrice, usdOf } from "./reader.ts";
 import type { Book, OpenPool, PoolBook, Priced, Survey } from "./reader.ts";
-import type { Held } from "./simulate.ts";
+import type { Held } from "./loan.ts";
 
 const COMET = new Interface([
   "event AbsorbDebt(address indexed absorber, address indexed borrower, uint256 basePaidOut, uint256 usdValue)",

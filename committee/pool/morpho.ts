@@ -9,7 +9,7 @@ import { readOptionalViews, readViews, readWords, selectorOf, view } from "../ma
 import { FREE_CALLS } from "./liquidators.ts";
 import { createBookReader, readPrice, usdOf } from "./reader.ts";
 import type { Book, BookReader, OpenPool, Priced, Survey } from "./reader.ts";
-import type { Loan } from "./simulate.ts";
+import type { Loan } from "./loan.ts";
 
 /**
  * A MetaMorpho vault's loans: everybody who owes one of the Morpho Blue markets that it may lend to. Each market has a book of

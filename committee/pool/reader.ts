@@ -8,7 +8,7 @@ import { fromJson, toJson } from "../lib/json.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { readViews, view } from "../market/views.ts";
 import type { CallRules } from "./liquidators.ts";
-import type { Loan } from "./simulate.ts";
+import type { Loan } from "./loan.ts";
 
 /** A lending pool at a block: its rules, and everybody who owes it something. */
 export interface Book<Pool, Account> {
@@ -18,9 +18,11 @@ export interface Book<Pool, Account> {
   readonly disagreeing: readonly Hex[];
 }
 
-/** An asset with its price in USD, of eight decimals, for so many units. */
+/** An asset with its price in USD, of eight decimals, for so many units. The price is 0 where the pool has none. */
 export interface Priced {
   readonly asset: Hex;
+  /** What the token calls itself. Anybody's text. */
+  readonly symbol?: string;
   readonly price: bigint;
   readonly unit: bigint;
 }
@@ -30,6 +32,10 @@ export interface PoolBook {
   readonly assets: readonly Priced[];
   readonly loans: readonly Loan[];
   readonly calls: CallRules;
+  /** All that is owed, by the pool's own count; of a vault its share. More than the loans add up to where some were not found. */
+  readonly totalDebtUsd?: number;
+  /** What the reader had to assume or could not read, a sentence each. Any of them flags the pool's scores. */
+  readonly doubts?: readonly string[];
   readonly disagreeing: readonly Hex[];
   /** The books that the loans were taken from, by what was read. */
   readonly sources: ReadonlyMap<Hex, Book<unknown, unknown>>;

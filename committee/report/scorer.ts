@@ -15,8 +15,8 @@ import { toPrice } from "../market/closes.ts";
 import { MARKET_KIND } from "../market/roster.ts";
 import type { Market } from "../market/roster.ts";
 import type { SequencerState, Snapshot } from "../market/snapshot.ts";
-import { scorePools } from "../pool/score.ts";
-import type { PoolReport, PoolScore } from "../pool/score.ts";
+import { scorePools } from "../scores/pool.ts";
+import type { PoolReport, PoolScore } from "../scores/pool.ts";
 import { createEngineKeeper } from "./engine-keeper.ts";
 import type { MarketScore } from "./scores.ts";
 

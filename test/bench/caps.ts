@@ -1,5 +1,5 @@
 import { absorbedUsd } from "../../committee/pool/liquidators.ts";
-import { Simulation } from "../../committee/pool/simulate.ts";
+import { Simulation } from "../../committee/scores/pool/simulate.ts";
 
 /** A large loan with a thin asset on one side, and dollars on the other. */
 interface Loan {

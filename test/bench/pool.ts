@@ -11,7 +11,7 @@ import { MARKET_KIND } from "../../committee/market/roster.ts";
 import type { Market } from "../../committee/market/roster.ts";
 import type { Snapshot, SnapshotTaker } from "../../committee/market/snapshot.ts";
 import { createPoolReaders, withPools } from "../../committee/pool/pools.ts";
-import { scorePools } from "../../committee/pool/score.ts";
+import { scorePools } from "../../committee/scores/pool.ts";
 import { openSqliteStore } from "../../committee/store/sqlite.ts";
 import { aConfig } from "../fixtures/committee/aConfig.ts";
 import { aModel } from "../fixtures/committee/aModel.ts";

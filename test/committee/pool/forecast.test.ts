@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { probabilityAt } from "../../../committee/inference/score.ts";
-import { chanceOfLoss, fallTable, forecastLosses } from "../../../committee/pool/forecast.ts";
-import { HOURS, depthAt, drawPaths, loadingsOf } from "../../../committee/pool/paths.ts";
-import type { Outlook } from "../../../committee/pool/paths.ts";
+import { chanceOfLoss, fallTable, forecastLosses } from "../../../committee/scores/pool/forecast.ts";
+import { HOURS, depthAt, drawPaths, loadingsOf } from "../../../committee/scores/pool/paths.ts";
+import type { Outlook } from "../../../committee/scores/pool/paths.ts";
 import { normalFrom, uniformFrom } from "../../../committee/lib/random.ts";
 import { DEEP, aLoan, someLoans } from "./aLoan.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";

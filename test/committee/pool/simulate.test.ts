@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { absorbedUsd } from "../../../committee/pool/liquidators.ts";
-import { Simulation, healthOf } from "../../../committee/pool/simulate.ts";
+import { healthOf } from "../../../committee/pool/loan.ts";
+import { Simulation } from "../../../committee/scores/pool/simulate.ts";
 import { BONUS, DEEP, THRESHOLD, aLoan, fallen, someLoans } from "./aLoan.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 

@@ -1,9 +1,9 @@
-import { chanceOfLoss, forecastLosses } from "../../../../committee/pool/forecast.ts";
-import type { LoanBook } from "../../../../committee/pool/forecast.ts";
-import { drawPaths, loadingsOf } from "../../../../committee/pool/paths.ts";
-import type { Outlook } from "../../../../committee/pool/paths.ts";
-import { healthOf } from "../../../../committee/pool/simulate.ts";
-import type { Loan } from "../../../../committee/pool/simulate.ts";
+import { chanceOfLoss, forecastLosses } from "../../../../committee/scores/pool/forecast.ts";
+import type { LoanBook } from "../../../../committee/scores/pool/forecast.ts";
+import { drawPaths, loadingsOf } from "../../../../committee/scores/pool/paths.ts";
+import type { Outlook } from "../../../../committee/scores/pool/paths.ts";
+import { healthOf } from "../../../../committee/pool/loan.ts";
+import type { Loan } from "../../../../committee/pool/loan.ts";
 import { probabilityAt, toScoreBps } from "../../../../committee/inference/score.ts";
 import { HOUR_S } from "../../../market-data/hours.ts";
 import type { HourConditions } from "../../../simulation/borrowers.ts";

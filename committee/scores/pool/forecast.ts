@@ -1,8 +1,9 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { HOURS } from "./paths.ts";
-import type { CallRules, Selling } from "./liquidators.ts";
+import type { CallRules, Selling } from "../../pool/liquidators.ts";
 import { Simulation } from "./simulate.ts";
-import type { Loan, Losses, Path } from "./simulate.ts";
+import type { Loan } from "../../pool/loan.ts";
+import type { Losses, Path } from "./simulate.ts";
 
 /** A lending pool's loans at a block, and who buys what is seized. */
 export interface LoanBook {

@@ -5,10 +5,10 @@ import { isOutOfDistribution } from "../inference/manifest.ts";
 import { toScoreBps } from "../inference/score.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Market } from "../market/roster.ts";
-import { chanceOfLoss, fallTable, forecastLosses } from "./forecast.ts";
-import type { Fall, LoanBook, PoolForecast, Prospect, Range } from "./forecast.ts";
-import { drawPaths, loadingsOf } from "./paths.ts";
-import type { PoolReading } from "./reader.ts";
+import { chanceOfLoss, fallTable, forecastLosses } from "./pool/forecast.ts";
+import type { Fall, LoanBook, PoolForecast, Prospect, Range } from "./pool/forecast.ts";
+import { drawPaths, loadingsOf } from "./pool/paths.ts";
+import type { PoolReading } from "../pool/reader.ts";
 
 /** What a pool's score rests on, in whole dollars: shown by /status, and hashed into what the member signs. */
 export interface PoolReport {

@@ -1,23 +1,7 @@
-import { AAVE_CALLS, fullUsd, seizableUsd, takenUsd } from "./liquidators.ts";
-import type { CallRules, Selling } from "./liquidators.ts";
-
-/** Collateral in one asset, at the price of now. */
-export interface Held {
-  readonly asset: number;
-  readonly usd: number;
-  /** 0.83 and 1.05 for a liquidation threshold of 83 % and a bonus of 5 %. */
-  readonly threshold: number;
-  readonly bonus: number;
-  /** What the liquidator receives for a dollar of debt: the bonus less the pool's fee. */
-  readonly gain: number;
-}
-
-/** A borrower of a pool. Assets are numbered as the pool's paths and sellers are. */
-export interface Loan {
-  readonly borrower: string;
-  readonly collateral: readonly Held[];
-  readonly debt: readonly { readonly asset: number; readonly usd: number }[];
-}
+import { AAVE_CALLS, fullUsd, seizableUsd, takenUsd } from "../../pool/liquidators.ts";
+import type { CallRules, Selling } from "../../pool/liquidators.ts";
+import { healthOf } from "../../pool/loan.ts";
+import type { Loan } from "../../pool/loan.ts";
 
 /** What a path did to a pool, USD. */
 export interface Losses {
@@ -247,12 +231,6 @@ const SEVERAL = 0xffff;
 
 /** Who sells an asset that nobody buys. */
 const NOBODY: Selling = { depthUsd: 0, gasUsd: 0 };
-
-/** Health factor at the prices of now; infinite without debt. */
-export function healthOf({ collateral, debt }: Loan): number {
-  const owed = debt.reduce((sum, { usd }) => sum + usd, 0);
-  return collateral.reduce((sum, { usd, threshold }) => sum + usd * threshold, 0) / owed;
-}
 
 const add = (sums: Float64Array, at: number, usd: number): void => {
   sums[at] = (sums[at] ?? 0) + usd;
