@@ -10,7 +10,7 @@ import { compileFor } from "../hardhat/compile-for.ts";
 /** What a command's options come to. */
 export type InputOf<C> = C extends Command<infer Input> ? Input : never;
 
-const URL_OF_ENDPOINT: ValueKind<string> = {
+export const URL_OF_ENDPOINT: ValueKind<string> = {
   name: "URL",
   expected: "the URL of a JSON-RPC endpoint",
   isSecret: true,

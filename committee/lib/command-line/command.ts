@@ -8,6 +8,8 @@ interface Option {
   /** As a person would type it. */
   readonly default?: string;
   readonly required?: true;
+  /** It may be given any number of times, and comes to a list. */
+  readonly repeats?: true;
 }
 
 type Options = Readonly<Record<string, Option>>;
@@ -15,9 +17,11 @@ type Options = Readonly<Record<string, Option>>;
 /** What the options of a command come to: a switch is true or false, a value is what its kind reads. */
 type Values<O extends Options> = {
   readonly [Name in keyof O]: O[Name] extends { readonly value: ValueKind<infer Value> }
-    ? O[Name] extends { readonly default: string } | { readonly required: true }
-      ? Value
-      : Value | undefined
+    ? O[Name] extends { readonly repeats: true }
+      ? readonly Value[]
+      : O[Name] extends { readonly default: string } | { readonly required: true }
+        ? Value
+        : Value | undefined
     : boolean;
 };
 
@@ -66,7 +70,9 @@ export function readArguments<Input>(command: Command<Input>, args: readonly str
   try {
     const { given, words } = split(command, args);
     const values = Object.entries(command.options).map(([name, option]) => {
-      const typed = given.get(name) ?? option.default;
+      const [all, kind] = [given.get(name) ?? [], option.value];
+      if (option.repeats && kind !== undefined) return [name, all.map((one) => valueOf(name, kind, one))];
+      const typed = all.at(-1) ?? option.default;
       if (typed === undefined && option.required) throw new UsageError(`--${name} is missing`);
       if (option.value === undefined) return [name, typed !== undefined];
       return [name, typed === undefined ? undefined : valueOf(name, option.value, typed)];
@@ -96,8 +102,8 @@ function split(command: Command<unknown>, args: readonly string[]) {
     strict: false,
     tokens: true,
   });
-  /** What follows each option, the last where one is given twice; empty for a switch. */
-  const given = new Map<string, string>();
+  /** What follows each option, each time that it is given; empty for a switch. */
+  const given = new Map<string, readonly string[]>();
   /** Where something stands without an option. */
   const words = new Set<number>();
   for (const token of tokens) {
@@ -109,7 +115,8 @@ function split(command: Command<unknown>, args: readonly string[]) {
       continue;
     }
     const { name, rawName } = token;
-    if (Object.hasOwn(options, name)) given.set(name, valueAfter(token, options[name]?.value));
+    if (Object.hasOwn(options, name)) 
+      given.set(name, [...(given.get(name) ?? []), valueAfter(token, options[name]?.value)]);
     else if (command.passesOn) words.add(token.index);
     else throw new UsageError(`${rawName} is no option of ${bare(call)}`);
   }
