@@ -40,7 +40,7 @@ const CONFIRMATIONS: Readonly<Partial<Record<number, number>>> = { 1: 1, 137: 2 
  * Chainlink's feeds in USD by chain id, as https://docs.chain.link/data-feeds/price-feeds/addresses lists them. Every model
  * reads both, and many committees score only one of the two assets.
  */
-const PANEL_FEEDS: Readonly<Partial<Record<number, readonly [BTC: Hex, ETH: Hex]>>> = {
+export const PANEL_FEEDS: Readonly<Partial<Record<number, readonly [BTC: Hex, ETH: Hex]>>> = {
   1: ["0xf4030086522a5beea4988f8ca5b36dbc97bee88c", "0x5f4ec3df9cbd43714fe2740f5e3616155c5b8419"],
   10: ["0xd702dd976fb76fffc2d3963d037dfdae5b04e593", "0x13e3ee699d1909e989722e753853ae30b17e08c5"],
   137: ["0xc907e116054ad103354f2d350fd2514433d57f6f", "0xf9680d99d6c9589e2a93a78a04a279e509205945"],

@@ -13,6 +13,10 @@ export const generateBytecode =
 /** Put over a timelock's address for one call; never deployed. */
 export const PAYLOAD_SIMULATOR_CODE =
   "${withoutMetadata(readArtifact("PayloadSimulator").deployedBytecode)}";
+
+/** Put at Multicall3's address for one call, on a chain that lacks it. */
+export const MULTICALL_CODE =
+  "${withoutMetadata(readArtifact("Multicall3").deployedBytecode)}";
 `;
 
 if (import.meta.main) {
