@@ -3,16 +3,19 @@ import { deployAaveMarket } from "../deploy/aave-market.ts";
 import type { Breakwater } from "../deploy/breakwater.ts";
 import { addressOf } from "../deploy/plan.ts";
 import { HOUR_S, formatHour } from "../market-data/hours.ts";
-import { conditionsAt, createBook } from "../simulation/borrowers.ts";
+import { LOOP_MODE } from "../simulation/book.ts";
 import { dataPath } from "../simulation/data-path.ts";
+import { Market } from "../simulation/market.ts";
 import { COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario, scenarioNames, scenarioNear } from "../simulation/scenario.ts";
 import type { Scenario as Embedded } from "../simulation/scenario.ts";
+import { createStage } from "../simulation/stage.ts";
+import type { Stage as People } from "../simulation/stage.ts";
 import { DemoError, GOVERNANCE } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
+import { AavePool } from "./crisis/aave-pool.ts";
 import { createHookCaller } from "./crisis/hooks.ts";
-import { Market } from "./crisis/market.ts";
 import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
 import { drawCrisis, tellCrisis } from "./crisis/show.ts";
@@ -53,6 +56,10 @@ export function roundsOf({ path, head }: CrisisPlot): number[] {
   );
 }
 
+/** Who comes and goes in the scored hours. */
+export const peopleOf = (plot: CrisisPlot): People =>
+  createStage(plot.economy, plot.seed, plot.path, roundsOf(plot));
+
 function embedded(name: string): Embedded {
   const names = scenarioNames();
   if (names.includes(name)) return loadScenario(name);
@@ -64,7 +71,7 @@ function embedded(name: string): Embedded {
 function realPlot(data: NonNullable<DemoOptions["data"]>): CrisisPlot {
   const nearest = scenarioNear(data.from);
   const path = dataPath(data.folder, { ...data, warmupHours: nearest.warmupHours });
-  const note = `Positions, depth and gas are those of the scenario "${nearest.name}", the closest in time.`;
+  const note = `Depth and gas are those of the scenario "${nearest.name}", the closest in time.`;
   const [from, to] = [formatHour(data.from), formatHour(data.to)];
   const head = {
     name: `data-${from}-${to}`,
@@ -81,9 +88,9 @@ export function plotOf(
   scenario: Omit<Embedded, "source"> & Pick<RunLine, "source">,
   path = reconstruct(scenario),
 ): CrisisPlot {
-  const { name, title, source, story, borrowersSeed, focus, stepHours, economy } = scenario;
+  const { name, title, source, story, seed, focus, stepHours, economy } = scenario;
   const head = { scenario: name, title, source, story, focus, stepHours, proposals: [] };
-  return { head, path, seed: borrowersSeed ?? scenario.seed, economy, setupS: SETUP_S, killAfter: 1 / 3 };
+  return { head, path, seed, economy, setupS: SETUP_S, killAfter: 1 / 3 };
 }
 
 /** Where in the hour the ledger is kept: the round's report is in, the next round far. */
@@ -103,28 +110,29 @@ export const crisis = (plot: CrisisPlot): Scenario<CrisisHour, CrisisSum> => ({
 
 async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisSum> {
   const { chain, say, multicall, seats, hours, about } = stage;
-  const { path, economy, seed } = plot;
+  const { path } = plot;
+  const people = peopleOf(plot);
 
   const markets = await deployMarkets(stage, plot);
   const [guarded, control] = markets;
+  const { aave } = guarded.pool;
   say("Deploying Breakwater onto the guarded market.");
-  const breakwater = await guardMarket(stage, guarded.aave, [addressOf(control.aave.pool)]);
+  const breakwater = await guardMarket(leavingLoops(stage), aave, [addressOf(control.pool.aave.pool)]);
   writeAddresses(breakwater, markets, stage);
   const { ledger, oracle } = breakwater;
   const pools = breakwater.pools.filter(({ symbol }) => symbol === null);
   const committee = await stage.startNodes(
     { breakwater, ledger, pools: pools.map(({ pool }) => poolSection(pool, stage, plot)) },
     async () => {
-      say(`Opening ${economy.book.borrowers} loans in both markets.`);
-      await openLoans(stage, markets, plot);
+      say(`Opening ${people.residents.length} loans in both markets.`);
+      await openLoans(stage, markets, people);
     },
   );
   const firstEpoch = (await ledger.epoch()).index;
   const callHooks = await createHookCaller(breakwater, chain, multicall);
 
-  let last = path.from - plot.head.stepHours;
-  for (const index of roundsOf(plot)) {
-    const hour = path.hours[index] ?? 0;
+  for (const now of people.hours) {
+    const hour = path.hours[path.from + now.hour] ?? 0;
     const round = hour / HOUR_S;
     const { report, ...begun } = await stage.beginRound(hour);
 
@@ -132,16 +140,14 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     // tell the two apart.
     await chain.startPhase();
     const actions = await callHooks(round);
-    const scored = await readMarkets(breakwater, guarded.aave, report);
+    const scored = await readMarkets(breakwater, aave, report);
     const losses = await Promise.all(pools.map(({ marketId }) => oracle.score(marketId)));
     const [guardedBps = null, controlBps = null] = losses.map(([{ score, round: last }]) =>
       last === 0n ? null : Number(score),
     );
 
-    // In both markets the same people look after their loans, come for new ones, and liquidate what is due.
-    const conditions = conditionsAt(economy, seed, path, index, index - last);
-    last = index;
-    for (const market of markets) await market.live(conditions);
+    // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due.
+    for (const market of markets) await market.live(now);
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);
@@ -157,7 +163,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   return resultOf(hours, path, about.levels, standing, falls);
 }
 
-type Markets = readonly [guarded: Market, control: Market];
+type Markets = readonly [guarded: Market<AavePool>, control: Market<AavePool>];
 
 /** Deploys both markets on the same tokens and feeds, without Breakwater. */
 export async function deployMarkets(site: AssetSite, { path, economy }: CrisisPlot): Promise<Markets> {
@@ -165,7 +171,9 @@ export async function deployMarkets(site: AssetSite, { path, economy }: CrisisPl
   say("Deploying Aave v3.6 twice: one market to be guarded, one left alone.");
   const deploy = async (id: string) => {
     const aave = await deployAaveMarket(chain.connection, { id, tokens, feeds, parameters });
-    return Market.open(site, aave, economy.book.liquidityUsd, pricesAt(path, path.from - 1));
+    const prices = pricesAt(path, path.from - 1);
+    const pool = await AavePool.open(site, aave, economy.book.liquidityUsd, prices);
+    return new Market(pool, await pool.terms(), prices);
   };
   return [await deploy("Guarded"), await deploy("Control")];
 }
@@ -174,11 +182,22 @@ export async function deployMarkets(site: AssetSite, { path, economy }: CrisisPl
 export async function openLoans(
   { chain }: Pick<AssetSite, "chain">,
   markets: Markets,
-  { economy, seed }: CrisisPlot,
+  { residents }: People,
 ): Promise<void> {
-  const loans = createBook(economy, seed, markets[1].terms);
   await chain.startPhase();
-  for (const market of markets) await market.borrow(loans);
+  for (const market of markets) await market.borrow(residents);
+}
+
+/** The steward leaves the eMode of the loops open: a fall of ether does not move their health factors. */
+function leavingLoops(site: AssetSite): AssetSite {
+  const { steward } = site.parameters;
+  const policy = steward[LOOP_MODE.collateral];
+  if (policy === undefined) return site;
+  const own = { ...policy, eModes: { fromBand: 1, followed: [], left: [LOOP_MODE.id] } };
+  return {
+    ...site,
+    parameters: { ...site.parameters, steward: { ...steward, [LOOP_MODE.collateral]: own } },
+  };
 }
 
 /** A pool as the nodes are told of it: what sells, and what gas costs, is that of a stressed market. */
@@ -205,8 +224,8 @@ function writeAddresses(
   { assets }: Pick<AssetSite, "assets">,
 ): void {
   const contracts = {
-    "Guarded#Pool": guarded.aave.pool,
-    "Control#Pool": control.aave.pool,
+    "Guarded#Pool": guarded.pool.aave.pool,
+    "Control#Pool": control.pool.aave.pool,
     "Breakwater#Committee": breakwater.committee,
     "Breakwater#ModelRegistry": breakwater.registry,
     "Breakwater#RiskOracle": breakwater.oracle,

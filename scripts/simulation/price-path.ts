@@ -3,6 +3,8 @@ export const COLLATERALS = ["WETH", "WBTC", "wstETH", "LINK"] as const;
 export type Collateral = (typeof COLLATERALS)[number];
 export const STABLES = ["USDC", "DAI"] as const;
 export type Stable = (typeof STABLES)[number];
+export const DEBTS = [...STABLES, "WETH"] as const;
+export type Debt = (typeof DEBTS)[number];
 export const ASSETS = [...COLLATERALS, ...STABLES] as const;
 export type Asset = (typeof ASSETS)[number];
 

@@ -5,35 +5,16 @@ import { HOUR } from "../../committee/lib/command-line/values.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { faultsOf } from "../../committee/lib/schema.ts";
 import { FileError } from "../../committee/lib/text-file.ts";
-import { COLLATERALS, STABLES } from "./price-path.ts";
+import { BOOK } from "./book.ts";
+import { COLLATERALS } from "./price-path.ts";
 
 const sourced = { source: z.string().min(10) };
 const positive = z.number().positive();
 const share = z.number().min(0).max(1);
-const perStable = z.record(z.enum(STABLES), positive);
 const perCollateral = z.record(z.enum(COLLATERALS), positive);
 
-/** Who borrows, who comes, and what liquidators can sell. */
+/** What liquidators can sell. */
 const economySchema = z.strictObject({
-  book: z.strictObject({
-    ...sourced,
-    liquidityUsd: perStable,
-    borrowers: z.number().int().min(10).max(600),
-    collateralShares: perCollateral,
-    debtShares: perStable,
-    collateralUsd: z.strictObject({ median: positive, logSigma: positive, min: positive, max: positive }),
-    /** Health factor at the first hour: quantile, value; straight lines between. */
-    healthFactors: z.array(z.tuple([share, positive])).min(2),
-    typeShares: z.strictObject({ holder: share, attentive: share, late: share, looper: share }),
-  }),
-  arrivals: z.strictObject({
-    ...sourced,
-    steadyPerHour: z.number().min(0),
-    loopersPerHour: z.number().min(0),
-    /** Dip buyers arrive while the asset stands this far below its 24-hour high. */
-    dipDrawdown: share,
-    dipBuyersPerHour: z.number().min(0),
-  }),
   liquidators: z.strictObject({
     ...sourced,
     /** USD that can be sold within an hour at two per cent of slippage, in a calm and in a stressed market. */
@@ -64,8 +45,6 @@ const scenarioSchema = z
     source: z.literal("reconstructed"),
     story: z.string().min(20),
     seed: z.number().int().nonnegative(),
-    /** Draws who borrows, where `seed` alone would draw people far from the average of `npm run bench -- draws`. */
-    borrowersSeed: z.number().int().nonnegative().optional(),
     /** The market whose scores the table shows. */
     focus: z.enum(COLLATERALS),
     from: hour,
@@ -80,7 +59,7 @@ const scenarioSchema = z
     volatilityBps: z
       .array(z.strictObject({ from: hour, ETH: positive, BTC: positive, LINK: positive }))
       .min(1),
-    economy: economySchema,
+    economy: economySchema.transform((own) => ({ ...own, book: BOOK })),
   })
   .refine(({ from, to }) => to > from, { path: ["to"], error: 'must be after "from"' });
 
@@ -101,7 +80,7 @@ export function loadScenario(name: string): Scenario {
   return checkScenario(readJsonFile(file).json, file);
 }
 
-/** The embedded scenario that lies closest in time: its borrowers, depth and gas stand in for those of a moment. */
+/** The embedded scenario that lies closest in time: its depth and gas stand in for those of a moment. */
 export function scenarioNear(moment: number): Scenario {
   const distance = ({ from }: Scenario): number => Math.abs(from - moment);
   return scenarioNames()

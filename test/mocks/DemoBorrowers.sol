@@ -11,52 +11,44 @@ import {DemoToken} from "./DemoToken.sol";
 /// cannot do (its borrow is refused, the reserve is frozen) is an event and stops no other.
 contract DemoBorrowers {
     /// @param id The borrower's number in the scenario.
-    /// @param collateralAmount Supplied, minted first.
-    /// @param debtAmount Borrowed, and spent outside the market.
-    struct Opening {
+    /// @param second A further collateral, or `collateral` again where there is none.
+    struct Loan {
         uint256 id;
         address collateral;
-        uint256 collateralAmount;
+        address second;
         address debt;
-        uint256 debtAmount;
+        uint8 eMode;
     }
 
-    /// @param supplyAmount Collateral bought or brought along, minted first.
-    /// @param borrowAmount Debt taken up in addition.
-    /// @param repayAmount Debt paid back, minted first.
+    /// @dev What is supplied or repaid is minted first; what is borrowed is spent outside the market.
+    /// @param repayAmount type(uint256).max repays everything and takes the collateral out.
     struct Change {
-        uint256 id;
-        address account;
-        address collateral;
-        address debt;
-        uint256 supplyAmount;
+        Loan loan;
+        uint256 collateralAmount;
+        uint256 secondAmount;
         uint256 borrowAmount;
         uint256 repayAmount;
     }
 
-    struct Holding {
-        address account;
-        address collateral;
-        address debt;
-    }
-
     struct Balance {
         uint256 collateral;
+        uint256 second;
         uint256 debt;
     }
 
-    event Opened(uint256 indexed id, address account);
-    event Changed(uint256 indexed id);
+    event Changed(uint256 indexed id, address account);
     event Refused(uint256 indexed id, bytes cause);
 
     error OnlySelf(address caller);
 
-    /// @dev Where borrowed stables go: outside the market.
+    /// @dev Where borrowed and withdrawn tokens go: outside the market.
     address private constant _OUTSIDE = address(0xdEaD);
     uint256 private constant _VARIABLE_RATE = 2;
 
     IPool public immutable pool;
     address private immutable _template = address(new DemoAccount());
+
+    mapping(uint256 id => address account) private _accounts;
 
     constructor(IPool newPool) {
         pool = newPool;
@@ -69,49 +61,57 @@ contract DemoBorrowers {
         pool.supply(address(token), amount, address(this), 0);
     }
 
-    function open(Opening[] calldata openings) external {
-        for (uint256 i = 0; i < openings.length; ++i) {
-            try this.openOne(openings[i]) returns (address account) {
-                emit Opened(openings[i].id, account);
-            } catch (bytes memory cause) {
-                emit Refused(openings[i].id, cause);
-            }
-        }
-    }
-
+    /// @notice A borrower's first change opens the account.
     function change(Change[] calldata changes) external {
         for (uint256 i = 0; i < changes.length; ++i) {
-            try this.changeOne(changes[i]) {
-                emit Changed(changes[i].id);
+            try this.changeOne(changes[i]) returns (address account) {
+                emit Changed(changes[i].loan.id, account);
             } catch (bytes memory cause) {
-                emit Refused(changes[i].id, cause);
+                emit Refused(changes[i].loan.id, cause);
             }
         }
     }
 
-    function openOne(Opening calldata opening) external returns (address account) {
-        _onlySelf();
-        account = Clones.clone(_template);
-        DemoAccount(account).setDriver(address(this));
-        _supply(account, opening.collateral, opening.collateralAmount);
-        _borrow(account, opening.debt, opening.debtAmount);
+    function changeOne(Change calldata c) external returns (address account) {
+        if (msg.sender != address(this)) revert OnlySelf(msg.sender);
+        Loan calldata loan = c.loan;
+        account = _accounts[loan.id];
+        if (account == address(0)) account = _open(loan);
+        if (c.collateralAmount > 0) _supply(account, loan.collateral, c.collateralAmount);
+        if (c.secondAmount > 0) _supply(account, loan.second, c.secondAmount);
+        if (c.borrowAmount > 0) _borrow(account, loan.debt, c.borrowAmount);
+        if (c.repayAmount == type(uint256).max) _close(account, loan);
+        else if (c.repayAmount > 0) _repay(account, loan.debt, c.repayAmount);
     }
 
-    function changeOne(Change calldata c) external {
-        _onlySelf();
-        if (c.supplyAmount > 0) _supply(c.account, c.collateral, c.supplyAmount);
-        if (c.borrowAmount > 0) _borrow(c.account, c.debt, c.borrowAmount);
-        if (c.repayAmount > 0) _repay(c.account, c.debt, c.repayAmount);
-    }
-
-    /// @notice What each holding has and owes now.
-    function balances(Holding[] calldata holdings) external view returns (Balance[] memory result) {
-        result = new Balance[](holdings.length);
-        for (uint256 i = 0; i < holdings.length; ++i) {
-            Holding calldata h = holdings[i];
-            result[i].collateral = IERC20(pool.getReserveAToken(h.collateral)).balanceOf(h.account);
-            result[i].debt = IERC20(pool.getReserveVariableDebtToken(h.debt)).balanceOf(h.account);
+    /// @notice What each loan has and owes now.
+    function balances(Loan[] calldata loans) external view returns (Balance[] memory result) {
+        result = new Balance[](loans.length);
+        for (uint256 i = 0; i < loans.length; ++i) {
+            Loan calldata loan = loans[i];
+            address account = _accounts[loan.id];
+            result[i].collateral = _held(account, loan.collateral);
+            if (loan.second != loan.collateral) result[i].second = _held(account, loan.second);
+            result[i].debt = _owed(account, loan.debt);
         }
+    }
+
+    function _open(Loan calldata loan) private returns (address account) {
+        account = Clones.clone(_template);
+        _accounts[loan.id] = account;
+        DemoAccount(account).setDriver(address(this));
+        if (loan.eMode != 0) _do(account, address(pool), abi.encodeCall(IPool.setUserEMode, (loan.eMode)));
+    }
+
+    function _close(address account, Loan calldata loan) private {
+        _repay(account, loan.debt, _owed(account, loan.debt));
+        _withdraw(account, loan.collateral);
+        _withdraw(account, loan.second);
+    }
+
+    function _withdraw(address account, address token) private {
+        if (_held(account, token) == 0) return;
+        _do(account, address(pool), abi.encodeCall(IPool.withdraw, (token, type(uint256).max, _OUTSIDE)));
     }
 
     function _supply(address account, address token, uint256 amount) private {
@@ -135,7 +135,11 @@ contract DemoBorrowers {
         DemoAccount(account).execute(target, data);
     }
 
-    function _onlySelf() private view {
-        if (msg.sender != address(this)) revert OnlySelf(msg.sender);
+    function _held(address account, address token) private view returns (uint256) {
+        return IERC20(pool.getReserveAToken(token)).balanceOf(account);
+    }
+
+    function _owed(address account, address token) private view returns (uint256) {
+        return IERC20(pool.getReserveVariableDebtToken(token)).balanceOf(account);
     }
 }

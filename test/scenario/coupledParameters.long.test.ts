@@ -27,14 +27,14 @@ const openPositions = async ({ aave, pool, weth, lender, supply }: Suite): Promi
   await supply("USDC", lender, 10_000_000n * USDC);
   const borrowers = await ethers.deployContract("DemoBorrowers", [pool]);
   const openings = Array.from({ length: BORROWERS }, (_, id) => ({
-    id,
-    collateral: weth,
+    loan: { id, collateral: weth, second: weth, debt: aave.tokens.USDC!, eMode: 0 },
     collateralAmount: ONE,
-    debt: aave.tokens.USDC!,
-    debtAmount: 160n * USDC - (BigInt(id + 1) * USDC) / 10n,
+    secondAmount: 0,
+    borrowAmount: 160n * USDC - (BigInt(id + 1) * USDC) / 10n,
+    repayAmount: 0,
   }));
-  await borrowers.open(openings);
-  return (await borrowers.queryFilter(borrowers.filters.Opened())).map((event) => event.args.account);
+  await borrowers.change(openings);
+  return (await borrowers.queryFilter(borrowers.filters.Changed())).map((event) => event.args.account);
 };
 
 /** A second market of the same steward, through the adapter that has no error: LINK, 2.5 points below its LTV. */

@@ -2,12 +2,12 @@ import type { HookAction } from "../../../committee/keeping/hooks/actions.ts";
 import type { PoolState } from "../../../committee/page/types.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { HOUR_S, formatHour } from "../../market-data/hours.ts";
+import type { Side } from "../../simulation/market.ts";
 import { COLLATERALS, worstOfNextDay } from "../../simulation/price-path.ts";
 import type { Collateral, PricePath } from "../../simulation/price-path.ts";
 import { isHeard } from "../recording.ts";
 import type { Common, Hour, RunLine } from "../recording.ts";
 import type { Seat } from "../stage/assets.ts";
-import type { Market } from "./market.ts";
 
 /** Two markets in a crisis, and what Breakwater did on the guarded one. */
 export interface CrisisHour extends Hour {
@@ -22,8 +22,6 @@ export interface CrisisHour extends Hour {
 export interface Action extends Omit<HookAction, "marketId"> {
   readonly market: string;
 }
-
-export type Side = Market["side"];
 
 /** What a crisis comes to. */
 export type CrisisSum = ReturnType<typeof resultOf>;

@@ -3,6 +3,7 @@ import { backtestCrisis } from "./backtest.ts";
 import type { BacktestDeps, CrisisResult } from "./backtest.ts";
 import { crisesByRule, namedCrises } from "./crises.ts";
 import type { Crisis } from "./crises.ts";
+import { debtReport, readDebts, studyDebt } from "./debt.ts";
 import { ResearchError } from "../errors.ts";
 import { groupsOf } from "./judge/compare.ts";
 import { PLAYED_BASELINES } from "./policies.ts";
@@ -38,6 +39,11 @@ export async function main(options: BacktestOptions): Promise<void> {
     ({ from }) => from >= options.from && from < options.to,
   );
   if (options.pool) return judgePoolScore(crises, options, deps, notices);
+  if (options.debt) {
+    const study = studyDebt(readDebts(options.data), history, crises);
+    console.log(options.json ? JSON.stringify(study) : debtReport(study));
+    return;
+  }
   const events = options.events ? eventsOf(history, parameters, replayed) : undefined;
   const results: CrisisResult[] = [];
   for (const [i, crisis] of crises.entries()) {

@@ -1,11 +1,11 @@
 import { seedOf } from "../../simulation/random.ts";
+import { createStage } from "../../simulation/stage.ts";
+import type { Stage } from "../../simulation/stage.ts";
 import { inThreads } from "../threads.ts";
 import { staticPaths } from "./lending/ratios.ts";
 import type { Anchors, RatioPaths } from "./lending/ratios.ts";
 import { simulate } from "./lending/simulate.ts";
 import type { SimulationResult } from "./lending/simulate.ts";
-import { createStage } from "./lending/stage.ts";
-import type { Stage } from "./lending/stage.ts";
 import type { Window } from "./window.ts";
 
 /** What a window did to a market. */

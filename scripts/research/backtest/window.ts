@@ -65,7 +65,7 @@ export function windowOf(history: History, crisis: Crisis) {
     /** By hour of the window: 1 in the lead-in while the market has no crisis by the rule, else 0. */
     calm: calmHours(history, start + DAY_HOURS, end - start - DAY_HOURS),
     path,
-    economy: withoutStakedEther(scenario.economy, link !== undefined),
+    economy: simplified(scenario.economy, link !== undefined),
     economyOf: scenario.name,
     /** Collaterals with a price from the window's start. */
     assets: PRICED.filter((asset) => asset !== "LINK" || link !== undefined),
@@ -105,9 +105,12 @@ function lastKnown(
   return { prices, kept };
 }
 
-/** Ether holds what staked ether held, and its order books; LINK's share falls to the others where it has no price. */
-function withoutStakedEther(economy: Economy, hasLink: boolean): Economy {
-  const { collateralShares } = economy.book;
+/**
+ * Loans of dollars against one collateral. Ether holds what staked ether held, and its order books; LINK's share falls to
+ * the others where it has no price.
+ */
+function simplified(economy: Economy, hasLink: boolean): Economy {
+  const { collateralShares, loops } = economy.book;
   const { calm, stressed } = economy.liquidators.depthUsd;
   const joined = (values: Readonly<Record<Collateral, number>>) => ({
     ...values,
@@ -116,7 +119,7 @@ function withoutStakedEther(economy: Economy, hasLink: boolean): Economy {
   const shares = { ...joined(collateralShares), wstETH: 0, LINK: hasLink ? collateralShares.LINK : 0 };
   return {
     ...economy,
-    book: { ...economy.book, collateralShares: shares },
+    book: { ...economy.book, collateralShares: shares, severalShare: 0, loops: { ...loops, borrowers: 0 } },
     liquidators: { ...economy.liquidators, depthUsd: { calm: joined(calm), stressed: joined(stressed) } },
   };
 }

@@ -1,8 +1,9 @@
 import { expect } from "chai";
-import type { CrisisHour, CrisisResult, Side } from "../../../scripts/demo/crisis/result.ts";
+import type { CrisisHour, CrisisResult } from "../../../scripts/demo/crisis/result.ts";
 import { tellCrisis } from "../../../scripts/demo/crisis/show.ts";
 import type { HourLine, Line, MarketHour, RunLine } from "../../../scripts/demo/recording.ts";
 import { createScreen } from "../../../scripts/demo/screen.ts";
+import type { Side } from "../../../scripts/simulation/market.ts";
 import { byCollateral } from "../../../scripts/simulation/price-path.ts";
 
 const HOUR = Date.parse("2020-03-12T11:00:00Z") / 1000;
@@ -48,6 +49,10 @@ const aSide: Side = {
   capacityHoursLost: 3,
   capacityUsdHoursLost: 4,
   borrowedUsd: 5,
+  newLoansUsd: 4,
+  repaidUsd: 3,
+  stableDebtUsd: 1,
+  loopDebtUsd: 1,
 };
 
 const anHour = (overrides: object = {}, market: Partial<MarketHour> = {}): HourLine<CrisisHour> => ({

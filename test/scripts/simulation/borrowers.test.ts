@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { decide, healthOf, quantile, sizeLoan } from "../../../scripts/simulation/borrowers.ts";
+import { decide, healthOf, sizeLoan } from "../../../scripts/simulation/borrowers.ts";
 import type { Borrower, BorrowerType, LoanView } from "../../../scripts/simulation/borrowers.ts";
 
 const aBorrower = (type: BorrowerType, repays = false): Borrower => ({
@@ -8,7 +8,7 @@ const aBorrower = (type: BorrowerType, repays = false): Borrower => ({
   type,
   collateral: "WETH",
   debt: "USDC",
-  traits: { alarmHealth: 1.2, reactionHours: 3, walletShare: 0.2, repays, utilisation: 0.9 },
+  traits: { alarmHealth: 1.2, reactionHours: 3, walletShare: 0.2, repays, health: 0.83 / 0.72 },
 });
 
 const aView = (overrides: Partial<LoanView>): LoanView => ({
@@ -58,47 +58,30 @@ describe("decide", () => {
     });
   });
 
-  it("lets a looper borrow up to its share of the LTV then allowed after a good day, and not under a lower LTV", () => {
-    const view = aView({ borrower: aBorrower("looper"), debtUsd: 5_000, dayReturn: 0.05 });
+  it("lets the leveraged borrow up to the wanted health factor after a good day, and not under a lower LTV", () => {
+    const view = aView({ borrower: aBorrower("leveraged"), debtUsd: 5_000, dayReturn: 0.05 });
     const { borrowUsd, supplyUsd } = decide(view)!;
     expect(supplyUsd).to.equal(borrowUsd);
     expectNearly((5_000 + borrowUsd) / (10_000 + supplyUsd), 0.72, 1e-9);
-    expect(decide({ ...view, ltv: 0.55 })).to.equal(undefined);
+    expect(decide({ ...view, ltv: 0.53 })).to.equal(undefined);
     expect(decide({ ...view, dayReturn: 0 })).to.equal(undefined);
   });
 });
 
 describe("sizeLoan", () => {
-  it("borrows the same share of a lower LTV", () => {
-    const arrival = { borrower: aBorrower("dip-buyer"), equityUsd: 1_000 };
-    expectNearly(sizeLoan(arrival, 0.8)?.debtUsd, 720, 1e-9);
-    expectNearly(sizeLoan(arrival, 0.6)?.debtUsd, 540, 1e-9);
+  const comer = { borrower: aBorrower("holder"), collateralUsd: 1_000 };
+  const debtAt = (ltv: number) => sizeLoan(comer, { ltv, liquidationThreshold: 0.83 })?.debtUsd;
+
+  it("borrows to the wanted health factor, whatever LTV above it is allowed", () => {
+    expectNearly(debtAt(0.8), 720, 1e-9);
+    expectNearly(debtAt(0.75), 720, 1e-9);
   });
 
-  it("multiplies a looper's equity by the leverage that the LTV allows", () => {
-    const loan = sizeLoan({ borrower: aBorrower("looper"), equityUsd: 1_000 }, 0.8)!;
-    expectNearly(loan.collateralUsd - loan.debtUsd, 1_000, 1e-9);
-    expectNearly(loan.debtUsd / loan.collateralUsd, 0.72, 1e-9);
+  it("borrows just under an LTV that allows less", () => {
+    expectNearly(debtAt(0.6), 597, 1e-9);
   });
 
   it("lends nothing at LTV 0", () => {
-    expect(sizeLoan({ borrower: aBorrower("holder"), equityUsd: 1_000 }, 0)).to.equal(undefined);
-  });
-});
-
-describe("quantile", () => {
-  const table = [
-    [0, 1],
-    [0.5, 2],
-    [1, 4],
-  ] as const;
-
-  it("draws straight lines between its rows", () => {
-    expect(quantile(table, 0.25)).to.equal(1.5);
-    expect(quantile(table, 0.75)).to.equal(3);
-  });
-
-  it("holds at both ends", () => {
-    expect([quantile(table, 0), quantile(table, 1)]).to.deep.equal([1, 4]);
+    expect(debtAt(0)).to.equal(undefined);
   });
 });

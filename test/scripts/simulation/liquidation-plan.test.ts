@@ -2,12 +2,13 @@ import { expect } from "chai";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { planLiquidations } from "../../../scripts/simulation/liquidation-plan.ts";
 
-const deep = { bonus: 1.05, depthUsd: 1e9, gasUsd: 1 };
+const deep = { depthUsd: 1e9, gasUsd: 1 };
 const aCandidate = (overrides = {}) => ({
   id: 1,
   collateralUsd: 10_000,
   debtUsd: 9_000,
   health: 0.97,
+  bonus: 1.05,
   ...overrides,
 });
 
@@ -37,7 +38,7 @@ describe("planLiquidations", () => {
 
   it("sells no more within the hour than slips as far as the bonus", () => {
     const crowd = Array.from({ length: 20 }, (_, id) => aCandidate({ id, health: 0.9, debtUsd: 9_500 }));
-    const plan = planLiquidations(crowd, { bonus: 1.05, depthUsd: 20_000, gasUsd: 0 });
+    const plan = planLiquidations(crowd, { depthUsd: 20_000, gasUsd: 0 });
     const sold = plan.reduce((sum, { seizeUsd }) => sum + seizeUsd, 0);
     const limit = ((1 - 1 / 1.05) / 0.02) * 20_000;
     expect(sold <= limit + 1e-6).to.equal(true);
@@ -45,7 +46,7 @@ describe("planLiquidations", () => {
   });
 
   it("takes a part only where both sides of the loan keep what Aave asks for", () => {
-    const shallow = { bonus: 1.05, depthUsd: 3_000, gasUsd: 0 };
+    const shallow = { depthUsd: 3_000, gasUsd: 0 };
     const [part] = planLiquidations([aCandidate({ health: 0.9 })], shallow);
     expect(part!.whole).to.equal(false);
     expectNearly(part!.seizeUsd, ((1 - 1 / 1.05) / 0.02) * 3_000, 1e-6);
@@ -53,6 +54,13 @@ describe("planLiquidations", () => {
     expect(
       planLiquidations([aCandidate({ health: 0.9, collateralUsd: 10_000, debtUsd: 9_400 })], almostAll),
     ).to.deep.equal([]);
+  });
+
+  it("leaves a loan with a small bonus once larger sales have used up what that bonus pays for", () => {
+    const [large, loop] = [aCandidate({ health: 0.9 }), aCandidate({ id: 2, bonus: 1.01 })];
+    const book = { depthUsd: 15_000, gasUsd: 0 };
+    expect(planLiquidations([loop], book)).to.have.length(1);
+    expect(planLiquidations([large, loop], book).map(({ id }) => id)).to.deep.equal([1]);
   });
 
   it("takes the largest first and breaks ties by number", () => {

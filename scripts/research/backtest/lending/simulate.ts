@@ -1,11 +1,11 @@
-import { decide, healthOf, looksAfterLoan } from "../../../simulation/borrowers.ts";
-import type { HourConditions } from "../../../simulation/borrowers.ts";
+import { decide, healthOf, looksAfterLoan, sizeLoan } from "../../../simulation/borrowers.ts";
+import type { CollateralTerms } from "../../../simulation/borrowers.ts";
+import type { HourConditions, Stage } from "../../../simulation/stage.ts";
 import { byCollateral, COLLATERALS } from "../../../simulation/price-path.ts";
 import type { Collateral } from "../../../simulation/price-path.ts";
 import { planLiquidations } from "../../../simulation/liquidation-plan.ts";
 import { LendingMarket } from "./market.ts";
 import type { Anchors, RatioPaths } from "./ratios.ts";
-import type { Stage, Terms } from "./stage.ts";
 
 export type SimulationResult = ReturnType<typeof simulate>;
 
@@ -16,7 +16,8 @@ const ONE_BPS = 10_000;
 
 /**
  * Lives a window through, hour by hour, in the order of the demo: terms, borrowers, arrivals, liquidators, count. Arrays
- * have one entry an hour, and their sums run from the window's start.
+ * have one entry an hour, and their sums run from the window's start. It is made for months of hours and thousands of
+ * policies, so it knows only loans of dollars against one collateral; scripts/simulation/market.ts knows the others too.
  */
 export function simulate(stage: Stage, anchors: Anchors, paths: RatioPaths, watch?: Watcher) {
   const market = new LendingMarket();
@@ -31,7 +32,8 @@ export function simulate(stage: Stage, anchors: Anchors, paths: RatioPaths, watc
   /** Liquidations of loans that the anchors, with the same balances in the same hour, would not have let be liquidated. */
   let causedByTerms = 0;
 
-  stage.hours.forEach(({ conditions, comers }, hour) => {
+  stage.hours.forEach(({ conditions, comers: later }, hour) => {
+    const comers = hour === 0 ? [...stage.residents, ...later] : later;
     const { prices, depthUsd, gasUsd } = conditions;
     const terms = byCollateral((asset) => ({
       ltv: ratioAt(paths[asset].ltvBps, hour) / ONE_BPS,
@@ -48,21 +50,23 @@ export function simulate(stage: Stage, anchors: Anchors, paths: RatioPaths, watc
     }
     capacityLost[hour] = full === 0 ? 0 : lost / full;
 
-    for (const { leavesAt, loan } of comers) {
-      const wanted = loan(terms);
-      if (wanted === undefined) continue;
-      const asset = wanted.borrower.collateral;
-      market.open(wanted, leavesAt, prices[asset], terms[asset].ltv);
+    for (const comer of comers) {
+      const asset = comer.borrower.collateral;
+      const wanted = sizeLoan(comer, terms[asset]);
+      if (wanted !== undefined) market.open(wanted, comer.leavesAt, prices[asset], terms[asset].ltv);
     }
 
     let shortfall = 0;
     for (const asset of COLLATERALS) {
+      const bonus = anchors[asset].bonusBps / ONE_BPS;
       const due = [...market.loans[asset]].flatMap((position) => {
         const [collateralUsd, { debtUsd }] = [position.tokens * prices[asset], position];
         const health = healthOf(collateralUsd, debtUsd, terms[asset].liquidationThreshold);
-        return health < 1 ? { id: position.borrower.id, position, collateralUsd, debtUsd, health } : [];
+        return health < 1
+          ? { id: position.borrower.id, position, collateralUsd, debtUsd, health, bonus }
+          : [];
       });
-      const selling = { bonus: anchors[asset].bonusBps / ONE_BPS, depthUsd: depthUsd[asset], gasUsd };
+      const selling = { depthUsd: depthUsd[asset], gasUsd };
       const anchor = anchors[asset].liquidationThresholdBps / ONE_BPS;
       for (const seizure of planLiquidations(due, selling)) {
         const { id, position, collateralUsd, debtUsd, seizeUsd } = seizure;
@@ -91,7 +95,7 @@ function borrowersAct(
   market: LendingMarket,
   asset: Collateral,
   { prices, dayReturn, step }: HourConditions,
-  terms: Terms,
+  terms: Readonly<Record<Collateral, CollateralTerms>>,
   hour: number,
   isFrozen: boolean,
 ): number {
@@ -108,8 +112,8 @@ function borrowersAct(
     if (!looksAfterLoan(borrower.type)) continue;
     const below = collateralUsd * liquidationThreshold < borrower.traits.alarmHealth * debtUsd;
     position.hoursBelowAlarm = below ? position.hoursBelowAlarm + step : 0;
-    // Only a loan below its alarm is rescued and only loopers lever up again: nobody else has anything to decide.
-    if (!below && borrower.type !== "looper") continue;
+    // Only a loan below its alarm is rescued and only the leveraged borrow again: nobody else has anything to decide.
+    if (!below && borrower.type !== "leveraged") continue;
     const view = { ...position, collateralUsd, ltv, liquidationThreshold, dayReturn: dayReturn[asset] };
     const decision = decide(view);
     if (decision === undefined || (isFrozen && decision.supplyUsd > 0)) continue;

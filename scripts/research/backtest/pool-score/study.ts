@@ -6,7 +6,7 @@ import { healthOf } from "../../../../committee/pool/loan.ts";
 import type { Loan } from "../../../../committee/pool/loan.ts";
 import { probabilityAt, toScoreBps } from "../../../../committee/inference/score.ts";
 import { HOUR_S } from "../../../market-data/hours.ts";
-import type { HourConditions } from "../../../simulation/borrowers.ts";
+import type { HourConditions } from "../../../simulation/stage.ts";
 import type { LendingMarket } from "../lending/market.ts";
 import { staticPaths } from "../lending/ratios.ts";
 import type { Anchors } from "../lending/ratios.ts";

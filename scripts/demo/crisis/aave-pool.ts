@@ -1,0 +1,172 @@
+import { MaxUint256 } from "ethers";
+import type { BaseContract, LogDescription, Signer } from "ethers";
+import type { DemoBorrowers, DemoLiquidators } from "../../../types/ethers-contracts/index.ts";
+import type { AaveMarket } from "../../deploy/aave-market.ts";
+import { LOOP_MODE } from "../../simulation/book.ts";
+import { isLoop } from "../../simulation/borrowers.ts";
+import type { Borrower } from "../../simulation/borrowers.ts";
+import { LOOP_TERMS } from "../../simulation/pool.ts";
+import type { Balance, Change, LiquidationCall, Pool, Seizure, Terms } from "../../simulation/pool.ts";
+import { COLLATERALS, DEBTS } from "../../simulation/price-path.ts";
+import type { Asset, Collateral, Debt, Prices } from "../../simulation/price-path.ts";
+import type { AssetSite } from "../stage/assets.ts";
+
+/** Aave, and the contracts that drive its borrowers and liquidators. */
+interface Parts extends Pick<AssetSite, "chain" | "assets"> {
+  readonly aave: AaveMarket;
+  readonly borrowers: DemoBorrowers;
+  readonly liquidators: DemoLiquidators;
+  readonly sender: Signer;
+}
+
+/** What liquidators own of each debt, in tokens: more than any scenario needs; depth and gas bound them, not capital. */
+const LIQUIDATOR_CAPITAL = 1e9;
+/** Calls in one transaction. */
+const BATCH = 100;
+
+/** A real Aave v3.6 pool as a simulated market uses it. */
+export class AavePool implements Pool {
+  readonly aave: AaveMarket;
+  readonly #parts: Parts;
+  readonly #accounts = new Map<number, string>();
+
+  private constructor(parts: Parts) {
+    this.aave = parts.aave;
+    this.#parts = parts;
+  }
+
+  /** Gives an Aave market its borrowers, its liquidators and the loops' eMode, and lends it what there is to borrow. */
+  static async open(
+    { chain, assets }: Pick<AssetSite, "chain" | "assets">,
+    aave: AaveMarket,
+    liquidityUsd: Readonly<Record<Debt, number>>,
+    prices: Prices,
+  ): Promise<AavePool> {
+    const { ethers } = chain.connection;
+    const borrowers = await ethers.deployContract("DemoBorrowers", [aave.pool]);
+    const liquidators = await ethers.deployContract("DemoLiquidators", [aave.pool]);
+    const sender = await ethers.provider.getSigner(0);
+    const pool = new AavePool({ chain, aave, assets, borrowers, liquidators, sender });
+    for (const asset of DEBTS) {
+      const { token } = assets[asset];
+      await (await liquidators.fund(token, pool.#units(asset, LIQUIDATOR_CAPITAL))).wait();
+      await (await borrowers.lend(token, pool.#units(asset, liquidityUsd[asset] / prices[asset]))).wait();
+    }
+    const configurator = aave.configurator.connect(sender);
+    const { id, ltvBps, liquidationThresholdBps, bonusBps, collateral, debt } = LOOP_MODE;
+    await (
+      await configurator.setEModeCategory(id, ltvBps, liquidationThresholdBps, bonusBps, "Ether")
+    ).wait();
+    await (await configurator.setAssetCollateralInEMode(assets[collateral].token, id, true)).wait();
+    await (await configurator.setAssetBorrowableInEMode(assets[debt].token, id, true)).wait();
+    return pool;
+  }
+
+  async terms(): Promise<Terms> {
+    const share = (bps: bigint): number => Number(bps) / 10_000;
+    const read = async (asset: Collateral) => {
+      const terms = await this.aave.dataProvider.getReserveConfigurationData(this.#tokenOf(asset));
+      const { ltv, liquidationThreshold: threshold, liquidationBonus: bonus } = terms;
+      return [asset, { ltv: share(ltv), liquidationThreshold: share(threshold), bonus: share(bonus) }];
+    };
+    const isShut = (await this.aave.pool.getEModeCategoryLtvzeroBitmap(LOOP_MODE.id)) !== 0n;
+    const loop = isShut ? { ...LOOP_TERMS, ltv: 0 } : LOOP_TERMS;
+    return { ...Object.fromEntries(await Promise.all(COLLATERALS.map(read))), loop } as Terms;
+  }
+
+  async change(changes: readonly Change[]): Promise<readonly number[]> {
+    const calls = changes.map(({ borrower, collateral, second, debt }) => ({
+      loan: this.#loanOf(borrower),
+      collateralAmount: this.#units(borrower.collateral, collateral),
+      secondAmount: this.#units(secondOf(borrower), second),
+      borrowAmount: this.#units(borrower.debt, debt),
+      repayAmount: this.#units(borrower.debt, -debt),
+    }));
+    const made = await this.#send(this.#parts.borrowers, "change", calls, "Changed");
+    for (const { args } of made) this.#accounts.set(Number(args["id"]), String(args["account"]));
+    return made.map(({ args }) => Number(args["id"]));
+  }
+
+  async liquidate(wanted: readonly LiquidationCall[]): Promise<readonly Seizure[]> {
+    const calls = wanted.map(({ borrower, asset, repay }) => ({
+      id: borrower.id,
+      user: this.#accounts.get(borrower.id),
+      collateral: this.#tokenOf(asset),
+      debt: this.#tokenOf(borrower.debt),
+      debtToCover: this.#units(borrower.debt, repay),
+    }));
+    const made = await this.#send(this.#parts.liquidators, "liquidate", calls, "Liquidated");
+    return wanted.flatMap(({ borrower: { id }, asset }) => {
+      const event = made.find(({ args }) => Number(args["id"]) === id);
+      return event === undefined ? [] : { id, seized: this.#tokens(asset, event.args["seized"] as bigint) };
+    });
+  }
+
+  async balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]> {
+    if (borrowers.length === 0) return [];
+    const read = await this.#parts.borrowers.balances(borrowers.map((borrower) => this.#loanOf(borrower)));
+    return borrowers.map((borrower, i) => ({
+      collateral: this.#tokens(borrower.collateral, read[i]?.collateral),
+      second: this.#tokens(secondOf(borrower), read[i]?.second),
+      debt: this.#tokens(borrower.debt, read[i]?.debt),
+    }));
+  }
+
+  async deficitUsd(prices: Prices): Promise<number> {
+    let usd = 0;
+    for (const asset of DEBTS)
+      usd +=
+        this.#tokens(asset, await this.aave.pool.getReserveDeficit(this.#tokenOf(asset))) * prices[asset];
+    return usd;
+  }
+
+  #loanOf(borrower: Borrower): DemoBorrowers.LoanStruct {
+    return {
+      id: borrower.id,
+      collateral: this.#tokenOf(borrower.collateral),
+      second: this.#tokenOf(secondOf(borrower)),
+      debt: this.#tokenOf(borrower.debt),
+      eMode: isLoop(borrower) ? LOOP_MODE.id : 0,
+    };
+  }
+
+  #tokenOf(asset: Asset): string {
+    return this.#parts.assets[asset].token;
+  }
+
+  #tokens(asset: Asset, units: bigint | undefined): number {
+    return Number(units) / 10 ** this.#parts.assets[asset].decimals;
+  }
+
+  /** Whole tokens in a token's units, rounded down to nine digits after the point; Infinity is Aave's "all". */
+  #units(asset: Asset, tokens: number): bigint {
+    if (tokens === Infinity) return MaxUint256;
+    const { decimals } = this.#parts.assets[asset];
+    const digits = Math.min(decimals, 9);
+    return BigInt(Math.max(0, Math.floor(tokens * 10 ** digits))) * 10n ** BigInt(decimals - digits);
+  }
+
+  /**
+   * Makes calls in as few transactions as blocks hold, and returns the contract's events of one name. All carry the phase's
+   * time, so that interest cannot tell the markets apart.
+   */
+  async #send(
+    contract: BaseContract,
+    name: string,
+    calls: readonly object[],
+    event: string,
+  ): Promise<LogDescription[]> {
+    const { chain, sender } = this.#parts;
+    const found: LogDescription[] = [];
+    for (let start = 0; start < calls.length; start += BATCH) {
+      const data = contract.interface.encodeFunctionData(name, [calls.slice(start, start + BATCH)]);
+      // Sent by the contract's own method, the receipt would look up every log of the pool and its tokens.
+      const receipt = await chain.send(() => sender.sendTransaction({ to: contract, data }));
+      const own = receipt?.logs.filter(({ address }) => address === contract.target) ?? [];
+      found.push(...own.flatMap((log) => contract.interface.parseLog(log) ?? []));
+    }
+    return found.filter((log) => log.name === event);
+  }
+}
+
+const secondOf = ({ collateral, second }: Borrower): Collateral => second?.asset ?? collateral;
