@@ -13,6 +13,7 @@ prints what the market lost and how much borrowing was withheld for it.`,
     replays: { about: "five crises under four ways to steer the LTV instead" },
     events: { about: "the committee on falls of other depths instead of other forecasters" },
     pool: { about: "how well the pool's score and three plain rules foretold its losses instead" },
+    waits: { about: "the committee with longer waits before a loosening instead of other forecasters" },
     debt: { about: "how fast Aave's real debt turned over, and how it grew before each crisis, instead" },
     json: { about: "one JSON object on standard output, progress on standard error" },
     markdown: {
@@ -23,8 +24,12 @@ prints what the market lost and how much borrowing was withheld for it.`,
   example: "--data data --from 2022-05-01 --to 2022-05-20 --draws 1",
   read: (options) => {
     if (options.to <= options.from) throw new UsageError("--to is not after --from");
-    if ([options.pool, options.replays, options.events, options.debt].filter(Boolean).length > 1)
-      throw new UsageError("--pool, --replays, --events and --debt are different studies: choose one");
+    if (
+      [options.pool, options.replays, options.events, options.waits, options.debt].filter(Boolean).length > 1
+    )
+      throw new UsageError(
+        "--pool, --replays, --events, --waits and --debt are different studies: choose one",
+      );
     return options;
   },
 });

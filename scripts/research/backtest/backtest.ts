@@ -7,7 +7,7 @@ import type { Crisis } from "./crises.ts";
 import { ARITHMETIC, arithmeticScores, shifted } from "./forecasters/arithmetic.ts";
 import { modelScores } from "./forecasters/models.ts";
 import type { Thresholds, WindowScores } from "./forecasters/models.ts";
-import { staticPaths } from "./lending/ratios.ts";
+import { reversalsOf, staticPaths } from "./lending/ratios.ts";
 import type { Anchors, RatioPaths } from "./lending/ratios.ts";
 import { COMMITTEE, PLAYED_BASELINES, SCALES, SHIFTED, STATIC, STATIC_BPS } from "./policies.ts";
 import { meanOf, playDraws } from "./replay.ts";
@@ -24,7 +24,7 @@ export interface BacktestDeps {
   readonly parameters: DeploymentParameters;
   /** Drawings of who comes, a crisis. */
   readonly draws: number;
-  /** By name, if events are compared and not forecasters; the deployed one is "committee". */
+  /** By name, if events or waits are compared and not forecasters. */
   readonly events?: Readonly<Record<string, PriceEvent>> | undefined;
 }
 
@@ -40,6 +40,7 @@ interface Trial {
   readonly policy: number;
   /** Times that an LTV was written. */
   readonly actions: number;
+  readonly reversals: number;
   readonly paths: RatioPaths;
 }
 
@@ -52,9 +53,9 @@ export async function backtestCrisis(crisis: Crisis, deps: BacktestDeps) {
   const trials = trialsOf(window, anchors, scores, deps);
   const play = { window, anchors, paths: trials.map(({ paths }) => paths) };
   const drawn = await playDraws(play, deps.draws);
-  const outcomes = trials.map(({ id, policy, actions }, i) => {
+  const outcomes = trials.map(({ id, policy, actions, reversals }, i) => {
     const outcome = meanOf(drawn.flatMap(({ guarded }) => guarded[i] ?? []));
-    return [id, { policy, actions, ...outcome }] as const;
+    return [id, { policy, actions, reversals, ...outcome }] as const;
   });
   const forecasters = Map.groupBy(outcomes, ([id]) => id);
   return {
@@ -106,11 +107,17 @@ function trialsOf(
     const { steward } = events?.[id] ?? parameters;
     return SCALES.map((policy): Trial => {
       const { paths, changes } = steer(own, steward, anchors, window.hours, from, policy);
-      return { id, policy, actions: changes.length, paths };
+      return { id, policy, actions: changes.length, reversals: reversalsOf(paths), paths };
     });
   });
   const still = STATIC_BPS.map((policy): Trial => {
-    return { id: STATIC, policy, actions: 0, paths: staticPaths(anchors, window.hours, policy) };
+    return {
+      id: STATIC,
+      policy,
+      actions: 0,
+      reversals: 0,
+      paths: staticPaths(anchors, window.hours, policy),
+    };
   });
   return [...steered, ...still];
 }

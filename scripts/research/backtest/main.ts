@@ -17,6 +17,7 @@ import type { ReplayWindow } from "./replays/windows.ts";
 import { jsonOf, replayJsonOf } from "./report/json.ts";
 import { reportOf, writePage } from "./report/page.ts";
 import { replayReport, writeReplayPage } from "./report/replay-page.ts";
+import { judgeWaits, waitsOf, waitsReport } from "./waits.ts";
 import { writeReport } from "../../command-line/report.ts";
 import { readParameters } from "../../deploy/parameters.ts";
 import { readForecasters } from "../forecast/manifest.ts";
@@ -44,7 +45,11 @@ export async function main(options: BacktestOptions): Promise<void> {
     console.log(options.json ? JSON.stringify(study) : debtReport(study));
     return;
   }
-  const events = options.events ? eventsOf(history, parameters, replayed) : undefined;
+  const events = options.events
+    ? eventsOf(history, parameters, replayed)
+    : options.waits
+      ? waitsOf(parameters)
+      : undefined;
   const results: CrisisResult[] = [];
   for (const [i, crisis] of crises.entries()) {
     console.error(`${crisis.name} (${i + 1} of ${crises.length})`);
@@ -53,6 +58,13 @@ export async function main(options: BacktestOptions): Promise<void> {
   }
   if (results.length === 0) throw noCrises(options.data, notices);
   notices.push(...results.flatMap(({ notes }) => notes));
+  if (options.waits) {
+    const study = judgeWaits(results);
+    console.log(
+      options.json ? JSON.stringify({ ...study, notices }) : [waitsReport(study), ...notices].join("\n"),
+    );
+    return;
+  }
   const groups = groupsOf(results, fittedUntil);
   const report = reportOf(results, groups, notices, options.draws);
   if (options.markdown) writePage(report, results);

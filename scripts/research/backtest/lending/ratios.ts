@@ -1,3 +1,4 @@
+import { DAY_HOURS } from "../../../market-data/hours.ts";
 import { byCollateral } from "../../../simulation/price-path.ts";
 import type { Collateral } from "../../../simulation/price-path.ts";
 
@@ -36,3 +37,17 @@ export function ratioPaths(
 /** The same LTV in every hour, `belowBps` under the anchor and never below 1. */
 export const staticPaths = (anchors: Anchors, hours: number, belowBps = 0): RatioPaths =>
   ratioPaths(anchors, (_, { ltvBps }) => new Float64Array(hours).fill(Math.max(1, ltvBps - belowBps)));
+
+/** How often an LTV was raised and cut again within a day. */
+export function reversalsOf(paths: RatioPaths): number {
+  let reversals = 0;
+  for (const { ltvBps } of Object.values(paths)) {
+    let raisedAt = -Infinity;
+    for (let hour = 1; hour < ltvBps.length; hour++) {
+      const move = (ltvBps[hour] ?? NaN) - (ltvBps[hour - 1] ?? NaN);
+      if (move < 0 && hour - raisedAt <= DAY_HOURS) reversals += 1;
+      if (move !== 0) raisedAt = move > 0 ? hour : -Infinity;
+    }
+  }
+  return reversals;
+}

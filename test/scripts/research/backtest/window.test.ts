@@ -160,6 +160,7 @@ describe("The arguments of npm run backtest", () => {
       pool: false,
       replays: false,
       events: false,
+      waits: false,
       debt: false,
       json: true,
       markdown: false,

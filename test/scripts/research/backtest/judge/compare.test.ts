@@ -40,7 +40,12 @@ const aCrisis = (
   forecasters: Object.fromEntries(
     Object.entries(forecasters).map(([id, points]) => [
       id,
-      points.map(([badDebt, capacity], policy) => ({ policy, actions: 0, ...anOutcome(badDebt, capacity) })),
+      points.map(([badDebt, capacity], policy) => ({
+        policy,
+        actions: 0,
+        reversals: 0,
+        ...anOutcome(badDebt, capacity),
+      })),
     ]),
   ),
   ...overrides,
