@@ -5,6 +5,7 @@ import { byCollateral, COLLATERALS } from "../../../simulation/price-path.ts";
 import type { Collateral } from "../../../simulation/price-path.ts";
 import { planLiquidations } from "../../../simulation/liquidation-plan.ts";
 import { LendingMarket } from "./market.ts";
+import type { Position } from "./market.ts";
 import type { Anchors, RatioPaths } from "./ratios.ts";
 
 export type SimulationResult = ReturnType<typeof simulate>;
@@ -59,13 +60,7 @@ export function simulate(stage: Stage, anchors: Anchors, paths: RatioPaths, watc
     let shortfall = 0;
     for (const asset of COLLATERALS) {
       const bonus = anchors[asset].bonusBps / ONE_BPS;
-      const due = [...market.loans[asset]].flatMap((position) => {
-        const [collateralUsd, { debtUsd }] = [position.tokens * prices[asset], position];
-        const health = healthOf(collateralUsd, debtUsd, terms[asset].liquidationThreshold);
-        return health < 1
-          ? { id: position.borrower.id, position, collateralUsd, debtUsd, health, bonus }
-          : [];
-      });
+      const due = dueOf(market.loans[asset], prices[asset], terms[asset], bonus);
       const selling = { depthUsd: depthUsd[asset], gasUsd };
       const anchor = anchors[asset].liquidationThresholdBps / ONE_BPS;
       for (const seizure of planLiquidations(due, selling)) {
@@ -114,12 +109,33 @@ function borrowersAct(
     position.hoursBelowAlarm = below ? position.hoursBelowAlarm + step : 0;
     // Only a loan below its alarm is rescued and only the leveraged borrow again: nobody else has anything to decide.
     if (!below && borrower.type !== "leveraged") continue;
-    const view = { ...position, collateralUsd, ltv, liquidationThreshold, dayReturn: dayReturn[asset] };
-    const decision = decide(view);
+    const { walletUsd, hoursBelowAlarm } = position;
+    const decision = decide({
+      borrower,
+      collateralUsd,
+      debtUsd,
+      walletUsd,
+      hoursBelowAlarm,
+      ltv,
+      liquidationThreshold,
+      dayReturn: dayReturn[asset],
+    });
     if (decision === undefined || (isFrozen && decision.supplyUsd > 0)) continue;
     market.change(position, decision, prices[asset], ltv);
   }
   return heldUsd;
+}
+
+/** Most loans are not due in most hours, and nothing is allocated for them. */
+function dueOf(loans: Iterable<Position>, priceUsd: number, terms: CollateralTerms, bonus: number) {
+  const due = [];
+  for (const position of loans) {
+    const collateralUsd = position.tokens * priceUsd;
+    const { debtUsd } = position;
+    const health = healthOf(collateralUsd, debtUsd, terms.liquidationThreshold);
+    if (health < 1) due.push({ id: position.borrower.id, position, collateralUsd, debtUsd, health, bonus });
+  }
+  return due;
 }
 
 function ratioAt(values: ArrayLike<number>, hour: number): number {
