@@ -5,6 +5,7 @@ import { join } from "node:path";
 const COMMANDS: Readonly<
   Record<string, readonly [about: string, load: () => Promise<unknown>, word?: string]>
 > = {
+  assess: ["says what a lending pool stands to lose", () => import("../assess.ts")],
   start: ["plays a crisis on a local chain, guarded and unguarded", () => import("../start.ts")],
   node: ["runs a node of a committee", () => import("../../committee/main.ts")],
   keys: ["makes the keys of a new node", () => import("../../committee/main.ts"), "keys"],

@@ -19,6 +19,7 @@ const DATA = [
   "LICENSE",
   "committee/node.example.json",
   "committee/**/*.{json,onnx}",
+  "scripts/assess/example.csv",
   "scripts/simulation/**/*.{json,csv,gz}",
   "deployments/parameters/*.json",
 ];
@@ -89,7 +90,7 @@ function programsFrom(entry: string): ReadonlyMap<string, string> {
 const asCalled = (source: string): string =>
   source
     .replaceAll(/npm run deploy:(check|market|hours)( --)?/g, "npx breakwater $1")
-    .replaceAll(/npm run deploy( --)?/g, "npx breakwater deploy")
+    .replaceAll(/npm run (deploy|assess)( --)?/g, "npx breakwater $1")
     .replaceAll(/npm start( --)?/g, "npx breakwater start")
     .replaceAll("node committee/main.ts", "npx breakwater");
 

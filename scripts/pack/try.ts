@@ -209,11 +209,22 @@ function testAdapter(developer: Project): void {
   developer.run("Test a broken adapter", "bash", "-c", findsFault);
 }
 
-/** Somebody who runs Breakwater: the demo accepts reports. */
+/** Somebody who runs Breakwater: a pool is assessed, and the demo accepts reports. */
 function operate(folder: string, from: string, breakwater: string): Project {
   const operator = new Project(folder, `operator-${from}`, {});
   operator.run(`Install breakwater from its ${from}`, "npm", ...INSTALL, breakwater);
   process.stdout.write(`breakwater takes ${operator.sizeInMb()} MB with its dependencies.\n`);
+  const assessed = operator.run(
+    "breakwater assess",
+    "breakwater",
+    "assess",
+    "--example",
+    "--shock",
+    "wstETH=-20",
+    "--json",
+  );
+  if ((JSON.parse(assessed) as { readonly scoreBps: number }).scoreBps < 9_000)
+    throw new Error("breakwater assess gives a low score to loans under water.");
   const result = JSON.parse(
     operator.run("breakwater start", "breakwater", "start", "--hours", "2", "--json"),
   ) as Result;

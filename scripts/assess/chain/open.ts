@@ -1,0 +1,108 @@
+import { openEndpoint } from "../../../committee/chain/endpoint.ts";
+import { ChainError } from "../../../committee/chain/errors.ts";
+
+import type { Rpc } from "../../../committee/chain/rpc.ts";
+import { MULTICALL_CODE } from "../../../committee/lib/bytecode.ts";
+import { messageOf } from "../../../committee/lib/errors.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { hostOf } from "../../../committee/lib/secrets.ts";
+import type { Block, PinnedReader } from "../../../committee/market/chain-reader.ts";
+import { decodeResults, encodeAggregate3 } from "../../../committee/market/views.ts";
+import { openRpc } from "../../../committee/operator/open-rpc.ts";
+import { AssessError } from "../subject.ts";
+
+/** Where Multicall3 stands on public chains. */
+const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
+/** The first question is short. Later ones read hundreds of accounts. */
+const [FIRST_TIMEOUT_MS, TIMEOUT_MS] = [10_000, 60_000];
+
+/** An endpoint that has answered, with a way to ask it many things in one call. */
+export interface Chain {
+  readonly chainId: number;
+  readonly rpc: Pick<Rpc, "send" | "head" | "block" | "call" | "close">;
+  readonly signal: AbortSignal;
+  /** The newest block, and a reader of the state after it. */
+  readonly pin: () => Promise<{ readonly block: Block; readonly at: PinnedReader }>;
+}
+
+/** Throws a sentence if there is no endpoint, or no way to ask it through Multicall3. */
+export async function openChain(url: string, named: Hex | undefined): Promise<Chain> {
+  const { signal } = new AbortController();
+  const chainId = await chainIdOf(url, signal);
+  const plain = openRpc({ chainId, rpcUrls: [url] }, TIMEOUT_MS);
+  try {
+    const multicall = lowerHex(named ?? MULTICALL);
+    const isThere = await hasCode(plain, multicall, "latest", signal);
+    if (!isThere && named !== undefined)
+      throw new AssessError(
+        `There is no contract at ${named} on chain ${chainId}: correct --multicall, or leave it out.`,
+      );
+    const rpc = isThere ? plain : withMulticall(plain);
+    const pin = async () => {
+      const block = await rpc.head(signal);
+      return { block, at: { reader: rpc, multicall, blockHash: block.hash, signal } };
+    };
+    await checkMulticall((await pin()).at, isThere);
+    return { chainId, rpc, signal, pin };
+  } catch (error) {
+    plain.close();
+    throw error;
+  }
+}
+
+async function chainIdOf(url: string, signal: AbortSignal): Promise<number> {
+  if (!URL.canParse(url)) throw new AssessError("--rpc is no URL: correct it.");
+  const endpoint = openEndpoint(url, FIRST_TIMEOUT_MS);
+  try {
+    const chainId = Number(await endpoint.send("eth_chainId", [], signal));
+    if (Number.isSafeInteger(chainId) && chainId > 0) return chainId;
+    throw new AssessError(`${hostOf(url)} answers eth_chainId with no chain's id`);
+  } catch (error) {
+    const reason = messageOf(error).replaceAll(/\s+/g, " ").replace(/\.$/, "");
+    throw new AssessError(`${reason}. Check that --rpc is the URL of a JSON-RPC endpoint.`, error);
+  } finally {
+    endpoint.close();
+  }
+}
+
+export const hasCode = async (
+  rpc: Chain["rpc"],
+  address: Hex,
+  block: string,
+  signal: AbortSignal,
+): Promise<boolean> => ((await rpc.send("eth_getCode", [address, block], signal)) ?? "0x") !== "0x";
+
+/** A reader that lends the chain Multicall3 for each call, by a state override. Nothing on the chain changes. */
+function withMulticall(rpc: Rpc): Chain["rpc"] {
+  const override = { [MULTICALL]: { code: MULTICALL_CODE } };
+  const send: Rpc["send"] = (method, params, ...rest) =>
+    rpc.send(method, method === "eth_call" ? [...params.slice(0, 2), override] : params, ...rest);
+  return {
+    send,
+    head: (signal) => rpc.head(signal),
+    block: (number, signal) => rpc.block(number, signal),
+    call: async (to, data, blockHash, signal) =>
+      (await send("eth_call", [{ to, data }, { blockHash }], signal)) as Hex,
+    close: () => {
+      rpc.close();
+    },
+  };
+}
+
+async function checkMulticall(at: PinnedReader, isThere: boolean): Promise<void> {
+  const { reader, multicall, blockHash, signal } = at;
+  try {
+    decodeResults(await reader.call(multicall, encodeAggregate3([]), blockHash, signal), 0, at);
+  } catch (error) {
+    const isSilent = !(error instanceof ChainError) || error.code === "CALL_REVERTED";
+    if (!isSilent && (isThere || error.code !== "RPC_REFUSED")) throw error;
+    const why = isThere
+      ? `The contract at ${multicall} is no Multicall3`
+      : "The chain has no Multicall3, and its endpoint takes no state override";
+    throw new AssessError(
+      `${why}: deploy one (github.com/mds1/multicall3) and name it with --multicall.`,
+      error,
+    );
+  }
+}

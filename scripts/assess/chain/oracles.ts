@@ -1,0 +1,109 @@
+import { Interface } from "ethers";
+import { NOBODY } from "../../../committee/chain/logs.ts";
+import { feedAbi } from "../../../committee/lib/abi.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
+import { readOptionalViews, view } from "../../../committee/market/views.ts";
+import type { Link } from "../subject.ts";
+import { familyOf, linkOf, seriesOf } from "../symbols.ts";
+
+/**
+ * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds, of Compound v3 and of
+ * Morpho. An adapter with both of the first two has the second for its cap alone.
+ */
+const FEED_GETTERS =
+  `ASSET_TO_USD_AGGREGATOR BASE_TO_USD_AGGREGATOR PEG_TO_BASE ASSET_TO_PEG REFERENCE_FEED underlyingPriceFeed
+  priceFeedA priceFeedB stETHtoETHPriceFeed stETHtoUSDPriceFeed BASE_FEED_1 BASE_FEED_2`.split(/\s+/);
+/** What they call the contract that gives an exchange rate. */
+const RATE_GETTERS = ["RATIO_PROVIDER", "PENDLE_PRINCIPAL_TOKEN", "rateProvider", "BASE_VAULT"];
+
+const ABI = new Interface([
+  ...[...FEED_GETTERS, ...RATE_GETTERS].map((name) => `function ${name}() view returns (address)`),
+  "function description() view returns (string)",
+]);
+
+/** How a feed describes itself: "ETH / USD". */
+const PAIR = /([\w.+]{1,24})\s*\/\s*(\w{1,12})/;
+
+/** Adapters read adapters, but not without end. */
+const DEEPEST = 4;
+
+/** A feed with rounds that gives the price of `base` in `quote`. */
+export interface Leg {
+  readonly feed: Hex;
+  readonly base: string;
+  readonly quote: string;
+}
+
+/** What stands behind a pool's price of an asset. */
+export interface Oracle {
+  readonly legs: readonly Leg[];
+  /** Whether an exchange rate or a formula is part of it. */
+  readonly hasRate: boolean;
+}
+
+const NOTHING: Oracle = { legs: [], hasRate: false };
+
+/**
+ * Follows a source of prices down to the feeds that it reads.
+ * @param unnamed the pair that the source gives if it is a feed whose description names none
+ */
+export async function readOracle(
+  source: Hex | null,
+  at: PinnedReader,
+  unnamed = "",
+  depth = 0,
+): Promise<Oracle> {
+  if (source === null || depth > DEEPEST) return NOTHING;
+  const addressesOf = async (getters: readonly string[]) => {
+    const answers = await readOptionalViews(
+      getters.map((name) => view(ABI, source, name)),
+      at,
+    );
+    return answers.filter((answer) => answer !== null && answer !== NOBODY) as Hex[];
+  };
+  const [feeds, rates, [description, round]] = await Promise.all([
+    addressesOf(FEED_GETTERS),
+    addressesOf(RATE_GETTERS),
+    readOptionalViews([view(ABI, source, "description"), view(feedAbi, source, "latestRoundData")], at),
+  ]);
+  const words = typeof description === "string" ? description.slice(0, 200) : "";
+  const isRate = /\b(?:exchange|redemption).?rate|\bfixed\b|fundamental|\bnav\b/i.test(words);
+  const inner = await Promise.all(feeds.map((feed) => readOracle(feed, at, "", depth + 1)));
+  const [, base, quote] = PAIR.exec(words) ?? PAIR.exec(unnamed) ?? [];
+  const isLeg = feeds.length === 0 && !isRate && round !== null && base !== undefined && quote !== undefined;
+  return {
+    legs: isLeg
+      ? [{ feed: lowerHex(source), base, quote: quote.toUpperCase() }]
+      : inner.flatMap(({ legs }) => legs),
+    hasRate: isRate || rates.length > 0 || inner.some(({ hasRate }) => hasRate),
+  };
+}
+
+/** The coin whose market price the oracle follows: of "MKR / ETH" times "ETH / USD" it is MKR. */
+const coinOf = ({ legs }: Oracle): string | undefined =>
+  legs.find(({ base }) => !legs.some(({ quote }) => quote === base.toUpperCase()))?.base;
+
+/** How an asset's price moves. The feeds count for more than the symbol, which anybody can choose. */
+export function linkBehind(oracle: Oracle, symbol: string, priceUsd: number | undefined): Link {
+  const [coin, own] = [coinOf(oracle), familyOf(symbol)];
+  if (coin === undefined) {
+    const link = linkOf(symbol, priceUsd);
+    return oracle.hasRate && link.pricedBy !== undefined ? { ...link, pricedBy: "rate" } : link;
+  }
+  const family = familyOf(coin);
+  const follows = family?.follows ?? seriesOf(coin);
+  // A feed of stETH shows its discount. One of ETH does not, whatever it is multiplied by.
+  if (family?.pricedBy !== undefined) return { follows, pricedBy: "market", knownBy: "oracle" };
+  const isItself =
+    family === undefined
+      ? seriesOf(symbol) === follows
+      : own?.follows === follows && own.pricedBy === undefined;
+  const isLinked = !isItself && (oracle.hasRate || family !== undefined);
+  return { follows, pricedBy: isLinked ? "rate" : undefined, knownBy: "oracle" };
+}
+
+export const oracleInWords = ({ legs, hasRate }: Oracle): string | undefined =>
+  [...legs.map(({ base, quote }) => `${base}/${quote}`), ...(hasRate ? ["a set rate"] : [])].join(", ") ||
+  undefined;

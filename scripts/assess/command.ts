@@ -1,0 +1,127 @@
+import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
+import { ADDRESS, FILE, FOLDER, HOUR, oneOf, text, whole } from "../../committee/lib/command-line/values.ts";
+import type { ValueKind } from "../../committee/lib/command-line/values.ts";
+import { URL_OF_ENDPOINT } from "../deploy/commands.ts";
+import { MomentReader } from "../market-data/cells.ts";
+import { HOUR_S } from "../market-data/hours.ts";
+
+/** What an option says of one asset, or of all where it names none. */
+export interface Setting<Value> {
+  readonly asset: string | undefined;
+  readonly value: Value;
+}
+
+/** `ASSET=VALUE`. If the name has the asset in brackets, the value may stand alone. */
+function setting<Value>(
+  name: string,
+  expected: string,
+  parse: (words: string) => Value | undefined,
+): ValueKind<Setting<Value>> {
+  return {
+    name,
+    expected,
+    parse: (words) => {
+      const [, asset, rest = ""] = /^(?:(.+)=)?([^=]*)$/s.exec(words) ?? [];
+      const value = parse(rest.trim());
+      if (value === undefined || (asset === undefined && !name.startsWith("["))) return undefined;
+      return { asset: asset?.trim(), value };
+    },
+  };
+}
+
+const SUFFIXES: Readonly<Record<string, number>> = { "": 1, k: 1e3, m: 1e6, bn: 1e9 };
+
+const DEPTH = setting("[ASSET=]USD", "dollars such as 5000000, 5m or wstETH=500k", (words) => {
+  const [, number, suffix = ""] = /^(\d+(?:\.\d+)?(?:e\d+)?)(k|m|bn)?$/.exec(words.toLowerCase()) ?? [];
+  const usd = Number(number) * (SUFFIXES[suffix] ?? NaN);
+  return usd <= 1e15 ? usd : undefined;
+});
+
+/** In per cent. A number without a sign could mean a fall or a rise. */
+const SHOCK = setting(
+  "ASSET=-20",
+  "an asset and its fall in per cent, from WETH=-0.1 to WETH=-100",
+  (words) => {
+    const fall = Number(/^[-−](\d+(?:\.\d+)?)\s*%?$/.exec(words)?.[1]);
+    return fall > 0 && fall <= 100 ? fall : undefined;
+  },
+);
+
+const ORACLE = setting(
+  "[ASSET=]KIND",
+  "market, rate, or such as wstETH=rate",
+  oneOf("", ["market", "rate"]).parse,
+);
+const FOLLOWS = setting(
+  "ASSET=SERIES",
+  "such as xETH=ETH or xUSD=dollar",
+  text("", "", /^[a-z\d]{1,12}$/i).parse,
+);
+const FEED = setting("SERIES=ADDRESS", "a series and its feed in USD, such as ETH=0x5f4e...", ADDRESS.parse);
+
+/** Unix seconds of the full hour at or before a moment. */
+const TIME: ValueKind<number> = {
+  name: "TIME",
+  expected: "a time in UTC such as 2023-06-19T12",
+  parse: (words) => {
+    const moment = HOUR.parse(words) ?? new MomentReader().read(words, 1);
+    return typeof moment === "number" ? moment - (moment % HOUR_S) : undefined;
+  },
+};
+
+export const assessCommand = defineCommand({
+  call: "npm run assess --",
+  about: `Says what a lending pool stands to lose within a day. It reads the loans from a chain or from a file, and runs all seven
+models on them. It needs no key and sends no transaction. docs/assess.md explains the report.`,
+  options: {
+    rpc: { value: URL_OF_ENDPOINT, about: "read the loans from this endpoint" },
+    book: { value: FILE, about: "read the loans from this CSV file" },
+    example: { about: "take a made-up book, in a reconstructed crash" },
+    pool: {
+      value: text("POOL", "an address or a name"),
+      about: "an Aave v3 pool, a Compound v3 market or a MetaMorpho vault; in a book, its name (default all)",
+    },
+    data: { value: FOLDER, about: "hourly prices; with --rpc they replace the chain's feeds" },
+    at: { value: TIME, about: "the hour whose forecast is used, UTC (default the newest)" },
+    depth: {
+      value: DEPTH,
+      repeats: true,
+      about: "what sells within an hour at 2 % slippage; repeatable (default a thin and a deep case)",
+    },
+    shock: { value: SHOCK, repeats: true, about: "as if this asset alone had just fallen so; repeatable" },
+    oracle: { value: ORACLE, repeats: true, about: "whether linked assets are priced by market or by rate" },
+    follows: { value: FOLLOWS, repeats: true, about: "link an asset to ETH, BTC, dollar or another series" },
+    rules: {
+      value: oneOf("RULES", ["aave", "comet", "morpho"]),
+      about: "how a book's loans are liquidated: aave, comet or morpho (default by the pool's name)",
+    },
+    html: { value: FILE, about: "write one self-contained report with charts" },
+    json: { about: "one JSON object on standard output instead of tables" },
+    "save-book": { value: FILE, about: "write the chain's loans as a book" },
+    "save-data": { value: FOLDER, about: "write the hourly prices that were used, for --data" },
+    feed: { value: FEED, repeats: true, about: "the feed of a series, if the chain's is not found" },
+    "from-block": { value: whole(0, Infinity), about: "where the search for borrowers begins" },
+    multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
+    cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps what was read from a chain" },
+  },
+  example: "--example --shock wstETH=-20 --html report.html",
+  read: (values) => {
+    const { rpc, book, example, pool, data, rules } = values;
+    if ([rpc, book, example || undefined].filter((one) => one !== undefined).length !== 1)
+      throw new UsageError("Name the loans with one of --rpc, --book and --example");
+    if (book !== undefined && data === undefined)
+      throw new UsageError("A book has no price history: name a folder of hourly prices with --data");
+    if (rpc !== undefined && ADDRESS.parse(pool ?? "") === undefined)
+      throw new UsageError(`With --rpc, --pool must be ${ADDRESS.expected}`);
+    if (rpc !== undefined && rules !== undefined) throw new UsageError("--rules goes with a book only");
+    const [feed] = values.feed;
+    const ofChain = (["save-book", "from-block", "multicall"] as const).find(
+      (name) => values[name] !== undefined,
+    );
+    if (rpc === undefined && (ofChain ?? feed) !== undefined)
+      throw new UsageError(`--${ofChain ?? "feed"} goes with --rpc only`);
+    return values;
+  },
+});
+
+export type AssessOptions = ReturnType<typeof assessCommand.read>;

@@ -1,0 +1,69 @@
+import { BreakwaterError } from "../../committee/lib/errors.ts";
+import type { CallRules } from "../../committee/pool/liquidators.ts";
+import type { Loan } from "../../committee/pool/loan.ts";
+import type { PoolAsset } from "../../committee/scores/pool/types.ts";
+
+/** What was asked cannot be assessed; the message says what, where, and the way out. */
+export class AssessError extends BreakwaterError<"CANNOT_ASSESS"> {
+  constructor(message: string, cause?: unknown) {
+    super("CANNOT_ASSESS", message, {}, cause);
+  }
+}
+
+/** How an asset's price moves, and how that is known. */
+export interface Link extends Pick<PoolAsset, "follows"> {
+  readonly pricedBy?: PoolAsset["pricedBy"] | undefined;
+  /** "symbol": a table knows it. "guess": its name only looks like it. */
+  readonly knownBy: "symbol" | "guess" | "oracle" | "book" | "option";
+}
+
+export interface Asset extends Link, Pick<PoolAsset, "name" | "hasPrice"> {
+  readonly address?: string | undefined;
+  readonly priceUsd?: number | undefined;
+  /** The fall after which a loan at the largest LTV can be liquidated: 1 - LTV / threshold. */
+  readonly bufferBps?: number | undefined;
+  /** The feeds behind its oracle, in words. */
+  readonly oracle?: string | undefined;
+}
+
+/** A pool as it was read from a chain or a book, before depths and shocks. */
+export interface Subject {
+  readonly name: string;
+  /** Where the loans come from, a sentence. */
+  readonly origin: string;
+  readonly assets: readonly Asset[];
+  readonly loans: readonly Loan[];
+  readonly calls: CallRules;
+  readonly totalDebtUsd?: number | undefined;
+  /** Of a pool of Aave on a chain, by borrower. */
+  readonly eModes?: ReadonlyMap<string, number>;
+  /** Reasons to distrust the figures, a sentence each. */
+  readonly flags: readonly string[];
+  /** What the source does not say, and what was taken instead, a sentence each. */
+  readonly assumptions: readonly string[];
+}
+
+/**
+ * The same pool with only the assets that loans use, ordered by name, and its loans ordered by borrower. The simulated days
+ * depend on the order, so a book gives the same figures however its rows are sorted, and the same as the chain it was saved from.
+ */
+export function inOrder(subject: Subject): Subject {
+  const used = new Set(
+    subject.loans.flatMap((loan) => [...loan.collateral, ...loan.debt].map(({ asset }) => asset)),
+  );
+  const assets = subject.assets.filter((_, i) => used.has(i)).sort((a, b) => compare(a.name, b.name));
+  const places = subject.assets.map((asset) => assets.indexOf(asset));
+  const renumber = <Balance extends { readonly asset: number }>(balances: readonly Balance[]) =>
+    balances.map((one) => ({ ...one, asset: places[one.asset] ?? -1 })).sort((a, b) => a.asset - b.asset);
+  const loans = subject.loans
+    .map((loan) => ({ ...loan, collateral: renumber(loan.collateral), debt: renumber(loan.debt) }))
+    .sort((a, b) => compare(a.borrower, b.borrower));
+  return { ...subject, assets, loans };
+}
+
+/** The same in every locale. */
+const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
+
+/** Whether a person means this asset by these words. */
+export const isCalled = ({ name, address }: Asset, words: string): boolean =>
+  [name, address].some((one) => one?.toLowerCase() === words.toLowerCase());

@@ -1,0 +1,57 @@
+import { table } from "../command-line/report.ts";
+import { sectionsOf, summaryOf } from "./sections.ts";
+import type { Section } from "./sections.ts";
+import type { Assessment } from "./types.ts";
+import { printable } from "./words.ts";
+
+const WIDTH = 110;
+
+/** Breaks lines between words, but not between a number and its per cent sign. */
+const wrapped = (text: string, indent = ""): string =>
+  printable(text).replaceAll(
+    new RegExp(`(?=.{${WIDTH + 1}})(.{1,${WIDTH}}) (?!%)|.+`, "g"),
+    (rest, line?: string) => (line === undefined ? rest : `${line}\n${indent}`),
+  );
+
+function sectionAsText({ title, lead, points = [], table: own }: Section): string {
+  const cells = (row: readonly string[]) => row.map((cell) => printable(cell).replaceAll("|", "\\|"));
+  return [
+    `## ${title}`,
+    lead === undefined ? "" : wrapped(lead),
+    points.map((point) => `- ${wrapped(point, "  ")}`).join("\n"),
+    own === undefined ? "" : table(own.head, own.rows.map(cells)),
+  ]
+    .filter((part) => part !== "")
+    .join("\n\n");
+}
+
+/** The report for a terminal. It ends with the verdicts, since that is what stays on the screen. */
+export function asText(assessments: readonly Assessment[]): string {
+  const reports = assessments.flatMap((one) => [
+    `# ${printable(one.pool)}`,
+    printable(one.verdict),
+    summaryOf(one),
+    ...sectionsOf(one).map(sectionAsText),
+  ]);
+  return `${[...reports, "# Verdict", ...assessments.map(({ verdict }) => printable(verdict))].join("\n\n")}\n`;
+}
+
+/** One object: that of the pool, or for several pools their sums and the highest score, with each one's own in `pools`. */
+export function asJson(pools: readonly Assessment[]): object {
+  const [first] = pools;
+  if (first !== undefined && pools.length === 1) return first;
+  const sumOf = (value: (one: Assessment) => number): number =>
+    pools.reduce((sum, one) => sum + value(one), 0);
+  const scores = pools.flatMap(({ scoreBps }) => scoreBps ?? []);
+  const debtUsd = sumOf((one) => one.debtUsd);
+  return {
+    verdict: pools.map(({ verdict }) => verdict).join(" "),
+    loans: sumOf((one) => one.loans),
+    debtUsd,
+    judgedShare: debtUsd === 0 ? 0 : sumOf((one) => one.judgedShare * one.debtUsd) / debtUsd,
+    scoreBps: scores.length === 0 ? null : Math.max(...scores),
+    flags: pools.flatMap(({ pool, flags }) => flags.map((flag) => `${pool}: ${flag}`)),
+    falls: pools.flatMap(({ pool, falls }) => falls.map((fall) => ({ pool, ...fall }))),
+    pools,
+  };
+}

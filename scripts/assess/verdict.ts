@@ -1,0 +1,62 @@
+import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
+import { PATHS } from "../../committee/scores/pool/paths.ts";
+import type { Fall } from "../../committee/scores/pool/types.ts";
+import type { Assessment } from "./types.ts";
+import { listed, several, share, usd } from "./words.ts";
+
+/** Below this share of judged debt the verdict begins with what is missing. */
+const MOSTLY = 0.95;
+/** Where the example's guardian sets LTV 0, and where it freezes. */
+const [WARNING_BPS, DANGER_BPS] = [500, 2_500];
+
+type Findings = Omit<Assessment, "verdict">;
+
+export type Level = "danger" | "warning" | "unknown" | "low";
+
+/** Never "low" where much was not judged, or where bad debt stands. */
+export function levelOf({ scoreBps, judgedShare, standingBadDebtUsd, limitUsd }: Findings): Level {
+  if ((scoreBps ?? 0) >= DANGER_BPS) return "danger";
+  if ((scoreBps ?? 0) >= WARNING_BPS || standingBadDebtUsd > limitUsd) return "warning";
+  return scoreBps === null || judgedShare < MOSTLY ? "unknown" : "low";
+}
+
+/** A pool's score in words. It counts simulated days, so 0 only says that it is less than one of them. */
+export function chance(scoreBps: number | null): string {
+  if (scoreBps === null) return "not judged";
+  return scoreBps === 0 ? `under ${percent(10_000 / PATHS)}` : percent(scoreBps);
+}
+
+export const fallInWords = ({ asset, fallBps }: Pick<Fall, "asset" | "fallBps">): string =>
+  `${asset === undefined ? "the market" : `${asset} alone`} loses ${fallBps / 100} %`;
+
+/** The whole assessment in one sentence. */
+export function verdictOf(findings: Findings): string {
+  const { pool, scoreBps, judgedShare, debtUsd, limitUsd, standingBadDebtUsd, shocks, flags } = findings;
+  const fallen = shocks.map(({ asset, fallBps }) => `${asset} had just lost ${fallBps / 100} %`);
+  const given = fallen.length === 0 ? "" : `if ${listed(fallen)}, `;
+  const judged = `${share(judgedShare)} of its ${usd(debtUsd)} of debt`;
+  if (scoreBps === null)
+    return `No verdict: none of the debt of ${pool} (${usd(debtUsd)}) could be judged, so it must not be taken for safe.`;
+  const clauses = trueOf([
+    judgedShare < MOSTLY && `no all-clear is possible for ${pool}, since only ${judged} could be judged`,
+    `${given}the chance that ${judgedShare < MOSTLY ? "it" : pool} takes more than ${usd(limitUsd)} of new bad debt within a day is ${chancesIn(findings)}`,
+    standingBadDebtUsd > limitUsd ? `${usd(standingBadDebtUsd)} is uncovered already` : firstHarm(findings),
+    judgedShare >= MOSTLY && judgedShare < 0.9995 && `${judged} was judged`,
+    flags.length > 0 && `${several(flags.length, "flag")} to read`,
+  ]);
+  return sentence(clauses.join("; "));
+}
+
+function chancesIn({ scoreBps, cases }: Findings): string {
+  if (cases.every((one) => one.scoreBps === scoreBps)) return chance(scoreBps);
+  return listed(cases.map((one) => `${chance(one.scoreBps)} in a ${one.depth} market`));
+}
+
+/** A calm day's score says little of a crash: the smallest fall that would pass the limit. */
+function firstHarm({ falls, limitUsd, scoreBps, depth }: Findings): string | false {
+  const [first] = falls
+    .filter(({ badDebtUsd }) => badDebtUsd > limitUsd)
+    .sort((a, b) => a.fallBps - b.fallBps || b.badDebtUsd - a.badDebtUsd);
+  if (first === undefined || (scoreBps ?? 0) >= DANGER_BPS) return false;
+  return `it stands to lose ${usd(first.badDebtUsd)} if ${fallInWords(first)}${depth === "given" ? "" : ` and depth is ${depth}`}`;
+}

@@ -1,0 +1,248 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { findFirstBlock } from "../../../scripts/assess/chain/first-block.ts";
+import { linkBehind } from "../../../scripts/assess/chain/oracles.ts";
+import { readChain } from "../../../scripts/assess/chain/read.ts";
+import { savePrices } from "../../../scripts/assess/files.ts";
+import { examplePrices } from "../../../scripts/assess/prices.ts";
+import { NEVER } from "../../committee/pool/aLendingPool.ts";
+import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
+import { anEndpoint } from "./anEndpoint.ts";
+import type { Endpoint, Request } from "./anEndpoint.ts";
+import { aFolder, assessOne, listenToErrors, optionsOf, refusalOf } from "./assessing.ts";
+
+const USDC = 10n ** 6n;
+
+/** A market on a chain without Multicall3, whose feeds have one round each. Its addresses are the same each time. */
+async function aMarket(debts: readonly bigint[]) {
+  const connection = await network.create();
+  const market = await deployComet(connection);
+  await market.lend(200_000n * USDC);
+  const [, , ...borrowers] = await connection.ethers.getSigners();
+  for (const [i, owed] of debts.entries()) {
+    await market.borrow(borrowers[i]!, { weth: 100n, owed });
+    await connection.networkHelpers.mine(1_000, { interval: 0 });
+  }
+  return { ...market, connection };
+}
+
+const filterOf = ({ params }: Request) =>
+  params[0] as { readonly fromBlock: string; readonly toBlock: string };
+const isSearch = (request: Request): boolean => request.method === "eth_getLogs";
+
+describe("npm run assess on a chain", () => {
+  const folder = aFolder();
+  const said = listenToErrors();
+  let endpoint: Endpoint;
+  let caches = 0;
+  const on = (pool: string) => [
+    "--rpc",
+    endpoint.url,
+    "--pool",
+    pool,
+    "--cache",
+    folder.path(`cache-${caches}`),
+  ];
+  const withData = (pool: string) => [...on(pool), "--data", folder.path("data")];
+  const read = async (...args: readonly string[]) => (await readChain(endpoint.url, optionsOf(...args))).pool;
+  const debtsIn = async (pool: string) =>
+    (await read(...withData(pool))).loans
+      .map(({ debt }) => Math.round(debt[0]!.usd / 100) * 100)
+      .sort((a, b) => a - b);
+  before(async () => {
+    savePrices(folder.path("data"), examplePrices(undefined));
+    endpoint = await anEndpoint((await network.create()).provider);
+  });
+  beforeEach(() => {
+    caches += 1;
+    endpoint.refuse = () => undefined;
+  });
+  after(() => endpoint.close());
+
+  const serve = async (debts: readonly bigint[]): Promise<string> => {
+    const { connection, address } = await aMarket(debts);
+    endpoint.provider = connection.provider;
+    return address;
+  };
+
+  it("judges a market of Compound v3 with prices from a folder, and flags their age", async () => {
+    const pool = await serve([15_000n, 3_000n]);
+    expect(await refusalOf(...on(pool))).to.match(/^No feed of BTC or ETH .* with --data/);
+    const { loans, debtUsd, judgedShare, scoreBps, flags, sources } = await assessOne(
+      ...withData(pool),
+      "--shock",
+      "WETH=-30",
+    );
+    expect([loans, Math.round(debtUsd), judgedShare, scoreBps]).to.deep.equal([2, 18_000, 1, 10_000]);
+    expect(sources[0]).to.include("Compound v3 market");
+    expect(flags.join(" ")).to.match(/The newest prices are of 2022-06-13 09:00 UTC, older than the loans/);
+  });
+
+  it("judges a MetaMorpho vault by its share, and saves a book that gives the same figures", async () => {
+    const connection = await network.create();
+    const { address, borrow, deposit, steth, link, morpho, usdc } = await deployMetaMorpho(connection);
+    const [, , , lender, borrower] = await connection.ethers.getSigners();
+    await deposit(1_200_000n * USDC);
+    await usdc.mint(lender!, 1_000_000n * USDC);
+    await usdc.connect(lender).approve(morpho, 1_000_000n * USDC);
+    await morpho.connect(lender).supply(steth.params, 1_000_000n * USDC, 0, lender!, "0x");
+    await borrow(borrower!, { market: steth, held: 100n, owed: 17_000n });
+    await borrow(borrower!, { market: link, held: 5_000n, owed: 14_000n });
+    endpoint.provider = connection.provider;
+    const found = await assessOne(
+      ...withData(address),
+      "--depth",
+      "50k",
+      "--save-book",
+      folder.path("vault.csv"),
+    );
+    const again = await assessOne(
+      "--book",
+      folder.path("vault.csv"),
+      "--data",
+      folder.path("data"),
+      "--depth",
+      "50k",
+    );
+    expect([found.loans, Math.round(found.debtUsd), found.judgedShare]).to.deep.equal([
+      2,
+      17_000 / 2 + 14_000,
+      1,
+    ]);
+    expect(found.scoreBps).to.be.above(0);
+    expect(again.cases).to.deep.equal(found.cases);
+  });
+
+  it("says how many requests a search takes, and goes on where a broken one ended", async () => {
+    const pool = await serve([15_000n, 3_000n, 4_000n]);
+    const tooLong = (request: Request) =>
+      Number(filterOf(request).toBlock) - Number(filterOf(request).fromBlock) >= 100;
+    endpoint.refuse = (request) =>
+      isSearch(request) &&
+      (tooLong(request)
+        ? "block range too large"
+        : Number(filterOf(request).fromBlock) >= 2_000 && "history is pruned");
+    expect(await refusalOf(...withData(pool))).to.match(/history is pruned\. What was read is kept in/);
+    expect(said.join("")).to.match(/100 at a time: at least 31 requests/);
+
+    endpoint.refuse = (request) =>
+      isSearch(request) && Number(filterOf(request).fromBlock) < 1_900 && "asked again";
+    expect(await debtsIn(pool)).to.deep.equal([3_000, 4_000, 15_000]);
+  });
+
+  it("goes on at a newer block when the endpoint has forgotten the state during the search", async () => {
+    const pool = await serve([15_000n]);
+    let forgotten: string | undefined;
+    endpoint.refuse = ({ method, params }) => {
+      const isOfAccounts = method === "eth_call" && endpoint.asked.slice(from).filter(isSearch).length > 1;
+      if (isOfAccounts && forgotten === undefined) {
+        forgotten = JSON.stringify(params[1]);
+        void endpoint.provider.request({ method: "evm_mine" });
+      }
+      return method === "eth_call" && JSON.stringify(params[1]) === forgotten && "missing trie node";
+    };
+    const from = endpoint.asked.length;
+    expect(await debtsIn(pool)).to.deep.equal([15_000]);
+    expect(said.join("")).to.include("Going on at the newest block");
+  });
+
+  it("drops its cache when a chain with the same id and addresses was started anew", async () => {
+    const pool = await serve([15_000n]);
+    expect(await debtsIn(pool)).to.deep.equal([15_000]);
+    expect(await serve([1_000n, 2_000n])).to.equal(pool);
+    expect(await debtsIn(pool)).to.deep.equal([1_000, 2_000]);
+    expect(said.join("")).not.to.include("Going on from");
+  });
+
+  it("does not judge the debt that a late first block hides, and searches again from an earlier one", async () => {
+    const pool = await serve([15_000n, 5_000n]);
+    const { judgedShare, verdict, flags } = await assessOne(
+      ...withData(pool),
+      "--depth",
+      "1m",
+      "--from-block",
+      "500",
+    );
+    expectNearly(judgedShare, 0.25, 0.001);
+    expect(verdict).to.match(/^No all-clear/);
+    expect(flags.join(" ")).to.include("--from-block");
+    expect(await debtsIn(pool)).to.deep.equal([5_000, 15_000]);
+  });
+
+  it("says what to do without Multicall3 and without state overrides, and without an endpoint", async () => {
+    const pool = await serve([]);
+    endpoint.refuse = ({ method, params }) =>
+      method === "eth_call" && params.length > 2 && "too many arguments, want at most 2";
+    expect(await refusalOf(...withData(pool))).to.match(
+      /^The chain has no Multicall3.* name it with --multicall/,
+    );
+    const gone = await anEndpoint(endpoint.provider);
+    await gone.close();
+    expect(await refusalOf("--rpc", gone.url, "--pool", pool)).to.match(
+      /cannot be asked eth_chainId.* Check that --rpc/,
+    );
+  });
+});
+
+describe("The first block of a pool", () => {
+  it("is found by its code, else by its first event, else by the protocol's age", async () => {
+    const connection = await network.create();
+    const { ethers, networkHelpers, provider } = connection;
+    await networkHelpers.mine(20_000);
+    const notBefore = await networkHelpers.time.latest();
+    await networkHelpers.mine(5_000);
+    const root = lowerHex(
+      await (await ethers.deployContract("Morpho", [`0x${"11".repeat(20)}`])).getAddress(),
+    );
+    await networkHelpers.mine(5_000);
+    const find = async (tamper: Tamper) => {
+      const rpc = hardhatRpc(provider, 31_337, tamper);
+      return findFirstBlock({ root, notBefore }, await rpc.head(NEVER), { rpc, signal: NEVER });
+    };
+    const isPruned = (method: string, params: readonly unknown[]) =>
+      method === "eth_getCode" && Number(params[1]) < 29_000;
+    const isLong = (method: string, params: readonly unknown[]) =>
+      method === "eth_getLogs" && filterOf({ method, params }).fromBlock === "0x0";
+    // Hardhat keeps no state of blocks that it mines in bulk.
+    const archive: Tamper = (method, params) =>
+      method === "eth_getCode" ? (Number(params[1]) > 25_000 ? "0x60" : "0x") : undefined;
+    expect(await find((...request) => (isLong(...request) ? [] : archive(...request)))).to.equal(25_001n);
+    expect(await find((...request) => (isPruned(...request) ? "0x" : undefined))).to.equal(25_001n);
+    expect(
+      await find((...request) => (isPruned(...request) ? "0x" : isLong(...request) ? [] : undefined)),
+    ).to.equal(20_000n);
+  });
+});
+
+describe("The link behind an oracle", () => {
+  const CASES: readonly (readonly [
+    symbol: string,
+    pairs: string,
+    hasRate: boolean,
+    follows: string | null,
+    pricedBy?: string,
+  ])[] = [
+    ["MKR", "ETH/USD MKR/ETH", false, "MKR"],
+    ["wstETH", "stETH/USD", true, "ETH", "market"],
+    ["wstETH", "", true, "ETH", "rate"],
+    ["sAVAX", "AVAX/USD", true, "AVAX", "rate"],
+    ["EURC", "EURC/USD EUR/USD", false, "EURC"],
+    ["USDC", "LINK/USD", false, "LINK"],
+    ["VAULT7", "ETH/USD", true, "ETH", "rate"],
+  ];
+  for (const [symbol, pairs, hasRate, follows, pricedBy] of CASES) {
+    it(`lets ${symbol} on ${pairs || "no feed"} follow ${follows ?? "nothing"}`, () => {
+      const legs = [...pairs.matchAll(/(\w+)\/(\w+)/g)].map(([, base = "", quote = ""]) => ({
+        feed: lowerHex("0x"),
+        base,
+        quote,
+      }));
+      expect(linkBehind({ legs, hasRate }, symbol, 1)).to.include({ follows, pricedBy });
+    });
+  }
+});
