@@ -7,13 +7,24 @@ export const titleOf = ({ kind, name }: Pick<MarketState, "kind" | "name">): str
 
 /** `31 % chance that the price falls by 3.6 % or more within 1 day`; a pool's chances are small, and told with a decimal. */
 export function chanceOf(
-  { kind, fallBps, horizonSeconds }: Pick<MarketState, "kind" | "fallBps" | "horizonSeconds">,
+  {
+    kind,
+    event,
+    fallBps,
+    horizonSeconds,
+  }: Pick<MarketState, "kind" | "event" | "fallBps" | "horizonSeconds">,
   scoreBps: number,
 ): readonly [chance: string, event: string] {
   const within = `within ${span(horizonSeconds)}`;
-  return kind === "pool"
-    ? [exactly(scoreBps), `chance that more than ${exactly(fallBps)} of the loans is lost ${within}`]
-    : [percent(scoreBps), `chance that the price falls by ${exactly(fallBps)} or more ${within}`];
+  // Recordings do not name the event.
+  const recorded =
+    kind === "pool"
+      ? `more than ${inWords(fallBps)} of the loans is lost`
+      : `the price falls by ${inWords(fallBps)} or more`;
+  return [
+    (kind === "pool" ? exactly : percent)(scoreBps),
+    withNames(`chance that ${event ?? recorded} ${within}`, {}),
+  ];
 }
 
 /** Whole percents, as headlines have them. */

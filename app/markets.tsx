@@ -4,7 +4,7 @@ import { Chart, Fold, Table } from "./chart.tsx";
 import { Check } from "./check.tsx";
 import { wordsOf } from "./feeds.ts";
 import type { Past, Shown } from "./feeds.ts";
-import { chanceOf, exactly, percent, span, titleOf, usd } from "./format.ts";
+import { chanceOf, exactly, percent, span, titleOf, usd, withNames } from "./format.ts";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
@@ -49,7 +49,9 @@ function Market({ market, state, now, readPast, player }: MarketProps) {
       <h2>
         {titleOf(market)} {kind === "price" && priceUsd !== null && <span class="soft">{usd(priceUsd)}</span>}
       </h2>
-      {score === null ? (
+      {market.unsupported !== undefined ? (
+        <p class="problem">This market gets no score. {market.unsupported}</p>
+      ) : score === null ? (
         <p>No score yet.</p>
       ) : (
         <>
@@ -58,6 +60,7 @@ function Market({ market, state, now, readPast, player }: MarketProps) {
           <Doubt {...score} age={now - score.observedAt} maxAge={state.committee.maxAgeSeconds} />
         </>
       )}
+      {pool !== null && <Unjudged {...pool} />}
       {pool !== null && <Falls {...pool} />}
       <Members {...market} />
       {ltv !== null && (
@@ -80,12 +83,32 @@ function Market({ market, state, now, readPast, player }: MarketProps) {
   );
 }
 
+/** What a pool's score says nothing about. */
+const Unjudged = ({ judgedShare = 1, flags = [] }: PoolState) => (
+  <>
+    {judgedShare < 1 && (
+      <p class="problem">{exactly(Math.floor(judgedShare * 1e3) * 10)} of the debt was judged.</p>
+    )}
+    {flags.map((flag) => (
+      <p key={flag} class="soft">
+        {withNames(flag, {})}
+      </p>
+    ))}
+  </>
+);
+
 /** What becomes of a pool's loans when prices fall. */
 const Falls = ({ falls, debtUsd }: PoolState) => (
   <Table
     caption={`Of ${usd(debtUsd)} lent`}
     head={["If prices fall by", "Collateral sold", "Lost"]}
-    rows={falls.map((fall) => [percent(fall.fallBps), usd(fall.liquidatedUsd), usd(fall.badDebtUsd)])}
+    rows={falls.map((fall) => [
+      fall.asset === undefined
+        ? percent(fall.fallBps)
+        : `${withNames(fall.asset, {})} alone: ${percent(fall.fallBps)}`,
+      usd(fall.liquidatedUsd),
+      usd(fall.badDebtUsd),
+    ])}
   />
 );
 
@@ -94,7 +117,7 @@ function Doubt({ status, age, maxAge }: Pick<ScoreState, "status"> & Record<"age
   if (status === "stale" || age > maxAge)
     return <p class="problem">This score is {span(age)} old. It says nothing about now.</p>;
   if (status === "degraded")
-    return <p class="problem">Prices were missing or unusual. Limits may tighten, not loosen.</p>;
+    return <p class="problem">Inputs were missing or unusual. Limits may tighten, not loosen.</p>;
   return null;
 }
 

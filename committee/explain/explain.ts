@@ -72,56 +72,61 @@ const PAIRS = 5;
 /** Fixed, so that everybody who re-runs a report gets the same attributions. */
 const PLAN = planCoalitions(balancedPermutations(GROUPS.length, PAIRS));
 
-/**
- * Computes the scores that a member signs and attributes each to the feature groups, in one batch. The
- * coalition of all groups is the market's own window: its chance is the score.
- */
-export async function scoreAndExplain(
-  model: ExplainedModel,
-  inputs: readonly ExplainInput[],
-): Promise<readonly Explanation[]> {
-  return (await coalitionChances(model, inputs, PLAN.coalitions)).map(attribute);
-}
+/** The sets of groups, as bit masks, that an explanation needs a forecast of. One is all groups: the market's own window. */
+export const COALITIONS: readonly number[] = PLAN.coalitions;
+export const OWN_WINDOW = COALITIONS.indexOf((1 << GROUPS.length) - 1);
 
-/**
- * The chance of each market's event by the model, for each coalition of groups (bit masks), in one batch. A group that is
- * out of the coalition takes the columns of the model's calm baseline in every step.
- */
-export async function coalitionChances(
-  model: ExplainedModel,
-  inputs: readonly ExplainInput[],
+/** A window for each coalition. A group that is out of it takes the columns of the model's calm baseline in every step. */
+export const maskedWindows = (
+  { baselineRow }: ExplainedModel["manifest"],
+  window: Float32Array,
   coalitions: readonly number[],
-): Promise<readonly (readonly number[])[]> {
-  const { gridBps, baselineRow } = model.manifest;
-  const windows = inputs.flatMap(({ window }) =>
-    coalitions.map((coalition) =>
-      window.map((value, at) => {
-        const column = at % FEATURE_COUNT;
-        const isInside = (coalition >> (GROUP_OF_COLUMN[column] ?? 0)) & 1;
-        return isInside === 1 ? value : (baselineRow[column] ?? NaN);
-      }),
-    ),
+): Float32Array[] =>
+  coalitions.map((coalition) =>
+    window.map((value, at) => {
+      const column = at % FEATURE_COUNT;
+      const isInside = (coalition >> (GROUP_OF_COLUMN[column] ?? 0)) & 1;
+      return isInside === 1 ? value : (baselineRow[column] ?? NaN);
+    }),
   );
-  const rows = await model.probabilities(windows);
-  return inputs.map(({ thresholdBps }, market) =>
-    rows
-      .slice(market * coalitions.length, (market + 1) * coalitions.length)
-      .map((row) => probabilityAt(row, gridBps, thresholdBps)),
-  );
-}
 
-function attribute(probabilities: readonly number[]): Explanation {
-  const all = (1 << GROUPS.length) - 1;
-  const scoreBps = toScoreBps(probabilities[PLAN.coalitions.indexOf(all)] ?? NaN);
-  const baselineBps = toScoreBps(probabilities[PLAN.coalitions.indexOf(0)] ?? NaN);
-  const bps = shapleyValues(PLAN, probabilities).map((value) => value * 10_000);
+/** Divides a score among the groups, by the chance of its event for each of `COALITIONS`. */
+export function attribute(scoreBps: number, chances: readonly number[]): Explanation {
+  const baselineBps = toScoreBps(chances[COALITIONS.indexOf(0)] ?? NaN);
+  const bps = shapleyValues(PLAN, chances).map((value) => value * 10_000);
   const whole = roundToSum(bps, scoreBps - baselineBps);
   const attributions = GROUPS.map((group, g) => ({ group: group.name, bps: whole[g] ?? 0 }));
   return { scoreBps, baselineBps, attributions };
 }
 
+/** Explains a model's forecasts of a day outside a node, in one batch. What a node signs comes from scores/collateral.ts. */
+export async function scoreAndExplain(
+  model: ExplainedModel,
+  inputs: readonly ExplainInput[],
+): Promise<readonly Explanation[]> {
+  const all = await coalitionChances(model, inputs, COALITIONS);
+  return all.map((chances) => attribute(toScoreBps(chances[OWN_WINDOW] ?? NaN), chances));
+}
+
+/** The chance of each market's event by the model, for each coalition of groups, in one batch. */
+export async function coalitionChances(
+  model: ExplainedModel,
+  inputs: readonly ExplainInput[],
+  coalitions: readonly number[],
+): Promise<readonly (readonly number[])[]> {
+  const { manifest } = model;
+  const rows = await model.probabilities(
+    inputs.flatMap(({ window }) => maskedWindows(manifest, window, coalitions)),
+  );
+  return inputs.map(({ thresholdBps }, market) =>
+    rows
+      .slice(market * coalitions.length, (market + 1) * coalitions.length)
+      .map((row) => probabilityAt(row, manifest.gridBps, thresholdBps)),
+  );
+}
+
 /** What an explanation is bound to when it is hashed. */
-interface ExplanationContext {
+export interface ExplanationContext {
   /** bytes32, 0x-prefixed. */
   readonly marketId: string;
   readonly round: bigint;
@@ -142,14 +147,4 @@ export function explanationLeaf(context: ExplanationContext, explanation: Explan
   const added = attributions.map(({ bps }) => bps);
   const values = [marketId, round, modelHash, GROUPS_HASH, scoreBps, baselineBps, added];
   return merkleLeaf(EXPLANATION_TYPES, values);
-}
-
-/** The same of a lending pool's score: its report is bound by the hash of its JSON. */
-export function poolLeaf(
-  { marketId, round, modelHash }: ExplanationContext,
-  scoreBps: number,
-  report: object,
-): Hex {
-  const types = ["bytes32", "uint64", "bytes32", "uint16", "bytes32"];
-  return merkleLeaf(types, [marketId, round, modelHash, scoreBps, id(JSON.stringify(report))]);
 }

@@ -8,3 +8,10 @@ export const sentence = (text: string): string =>
 /** Of `condition && sentence`, the sentences whose condition holds. */
 export const trueOf = (claims: readonly (string | false)[]): string[] =>
   claims.filter((claim) => claim !== false);
+
+/** `  +1.2 %`, eight characters wide. */
+export const signedPercent = (bps: number): string =>
+  `${bps < 0 ? "-" : "+"}${percent(Math.abs(bps))}`.padStart(8);
+
+/** `$1,234`. */
+export const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;

@@ -9,6 +9,10 @@ import { readViews, view } from "./views.ts";
 /** MarketKind in contracts/types/MarketId.sol. */
 export const MARKET_KIND = { Collateral: 0, Peg: 1, Liquidity: 2, Proposal: 3, Pool: 4 } as const;
 
+/** Subjects of a Pool market that are no collateral. The ledger settles the first, and cannot settle the second. */
+export const WRITE_OFFS: Hex = `0x${"00".repeat(20)}`;
+export const ALL_COLLATERAL: Hex = `0x${"ff".repeat(20)}`;
+
 /** As contracts/types/MarketId.sol has it; `subject` is a whole word. */
 export function marketIdOf(chainId: number, kind: bigint | number, target: string, subject: string): Hex {
   const types = ["uint256", "uint8", "address", "bytes32"];
@@ -24,7 +28,7 @@ export interface Market {
   readonly thresholdBps: number;
   readonly horizonSeconds: number;
   readonly referenceFeed: Hex;
-  /** The asset of a collateral or a pool market: the low 20 bytes of its subject. Zero for a whole pool. */
+  /** The asset of a collateral or a pool market: the low 20 bytes of its subject. */
   readonly subject: Hex;
 }
 

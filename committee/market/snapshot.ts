@@ -89,6 +89,8 @@ export interface SnapshotDeps {
   readonly multicall: Hex;
   readonly oracle: Hex;
   readonly feeds: readonly Hex[];
+  /** Those of the feeds that may be unusable. Such a feed has no closes then, and is tried again in the next round. */
+  readonly optionalFeeds?: readonly Hex[];
   readonly historyHours: number;
   /** No price is stale before; how long after, each feed's own rounds say. */
   readonly staleAfterSeconds: number;
@@ -159,15 +161,23 @@ async function readHistories(
   newest: readonly (FeedRound | null)[],
   { timestamp: now }: Block,
   at: PinnedReader,
-  { feeds, historyHours }: SnapshotDeps,
+  { feeds, historyHours, optionalFeeds = [] }: SnapshotDeps,
 ): Promise<readonly FeedHistory[]> {
   const hours = historyHours - 1 > LEARNED_HOURS ? BigInt(historyHours - 1) : LEARNED_HOURS;
   const window = { firstHour: hourOf(now) - hours * HOUR, now };
-  const readings = feeds.map(async (feed, index) => {
+  const readOne = async (feed: Hex, index: number): Promise<FeedHistory> => {
     const [history, latest, read] = [before?.[index], newest[index] ?? null, roundsOf(feed, at)];
-    if (history !== undefined) return extendHistory(history, latest, window, read);
+    const isNew = history === undefined || (history.rounds.length === 0 && optionalFeeds.includes(feed));
+    if (!isNew) return extendHistory(history, latest, window, read);
     return readHistory({ feed, decimals: await readDecimals(feed, at) }, latest, window, read);
-  });
+  };
+  const readings = feeds.map((feed, index) =>
+    readOne(feed, index).catch((error: unknown): FeedHistory => {
+      const isUnusable = error instanceof MarketError && error.code === "FEED_UNUSABLE";
+      if (isUnusable && optionalFeeds.includes(feed)) return { feed, decimals: 0, rounds: [] };
+      throw error;
+    }),
+  );
   return Promise.all(readings);
 }
 

@@ -1,13 +1,13 @@
 import { describeWindow } from "../explain/sentence.ts";
 import { describeContribution, speakingIn } from "../governance/proposals/score.ts";
-import { percent, sentence } from "../lib/words.ts";
-import type { CheckState, ExplanationState, PricesState } from "../page/check-types.ts";
+import { percent, sentence, signedPercent } from "../lib/words.ts";
+import type { CheckState, PricesState } from "../page/check-types.ts";
 import { judge, scoreOf, scoreOfProposal, snapshotOf } from "../page/findings.ts";
 import { newestRoundOf, readScoring, refuse } from "../page/report.ts";
 import type { MarketState } from "../page/types.ts";
-import type { PoolReport } from "../scores/pool.ts";
-import { createEngineKeeper } from "../report/engine-keeper.ts";
-import { closeSeries, PANEL_NAMES } from "../report/scorer.ts";
+import { createEngineKeeper, forecasterOf } from "../report/engine-keeper.ts";
+import { PANEL_NAMES } from "../scores/collateral.ts";
+import { kindOf } from "../scores/table.ts";
 import type { InputOf } from "./arguments.ts";
 import { readGrounds, readPage, readState, withOracle } from "./evidence.ts";
 import { lineOf, MACHINE } from "./verify.ts";
@@ -67,20 +67,23 @@ const shareOf = (bps: number | null): string => (bps === null ? "no score" : per
 function meaningOf(market: MarketState | undefined): string {
   if (market === undefined) return "That is how much the committee's rules find against the proposal.";
   const { kind, fallBps, horizonSeconds } = market;
-  const event = kind === "pool" ? "it writes off more than" : "its price falls by at least";
-  const share = `${percent(fallBps)}${kind === "pool" ? " of its loans" : ""}`;
-  return `That is the chance that ${event} ${share} within ${horizonSeconds / 3_600} hours.`;
+  // A node of an earlier release does not name the event.
+  const event =
+    market.event ??
+    (kind === "pool"
+      ? `more than ${percent(fallBps)} of the loans is written off`
+      : `the price falls by ${percent(fallBps)} or more`);
+  return `That is the chance that ${event} within ${horizonSeconds / 3_600} hours.`;
 }
 
 /** A line for each thing that a member's score rests on; null where its node has nothing of it. */
 function reasonsOf(check: CheckState, name: string): readonly string[] | null {
   const { proposal, explanations, marketId, prices } = check;
   if (proposal !== null) return reasonsAgainst(proposal);
-  const { attribution = null, pool = null } = explanations.find((one) => one.marketId === marketId) ?? {};
-  if (pool !== null) return reasonsOfPool(pool);
-  if (attribution === null) return null;
-  const situation = prices === null ? [] : [sentence(situationOf(check, prices, name))];
-  return [...situation, ...reasonsOfPrice(attribution)];
+  const explained = explanations.find((one) => one.marketId === marketId);
+  const reasons = explained && kindOf(explained)?.reasonsOf(explained);
+  if (!reasons) return null;
+  return prices === null ? reasons : [sentence(situationOf(check, prices, name)), ...reasons];
 }
 
 function reasonsAgainst(proposal: string): readonly string[] {
@@ -89,7 +92,7 @@ function reasonsAgainst(proposal: string): readonly string[] {
   const found = speakingIn(score);
   const lacking = contributions.length - judged;
   return [
-    ...found.map((one) => `${signed(one.bps)}  ${describeContribution(one)}`),
+    ...found.map((one) => `${signedPercent(one.bps)}  ${describeContribution(one)}`),
     ...(found.length === 0 ? ["No rule speaks against it."] : []),
     ...(lacking === 0 ? [] : [`${lacking} of ${contributions.length} rules lacked what they need.`]),
   ];
@@ -98,49 +101,11 @@ function reasonsAgainst(proposal: string): readonly string[] {
 /** The strongest move in the prices that were signed, and how volatile they are. */
 function situationOf(check: CheckState, { panel, feed, model, ...read }: PricesState, name: string): string {
   const snapshot = snapshotOf(check, { panel, feed, model, ...read });
-  const { values } = createEngineKeeper(panel).advance(snapshot).window(feed, model);
-  const named = (at: PricesState["feed"], called: string) => ({
-    name: called,
-    closes: closeSeries(snapshot, at).closes,
+  const prices = forecasterOf(createEngineKeeper(panel).advance(snapshot), snapshot, panel, {
+    manifest: model,
   });
+  const { values } = prices.windowOf(feed);
+  const named = (at: PricesState["feed"], called: string) => ({ name: called, closes: prices.closesOf(at) });
   const others = panel.flatMap((at, i) => (at === feed ? [] : named(at, PANEL_NAMES[i] ?? "")));
   return describeWindow(values, named(feed, name), others);
-}
-
-const signed = (bps: number): string => `${bps < 0 ? "-" : "+"}${percent(Math.abs(bps))}`.padStart(8);
-
-function reasonsOfPrice({
-  attributions,
-  baselineBps,
-}: NonNullable<ExplanationState["attribution"]>): readonly string[] {
-  const moved = attributions.filter(({ bps }) => bps !== 0).sort((a, b) => Math.abs(b.bps) - Math.abs(a.bps));
-  return [
-    `${percent(baselineBps).padStart(8)}  on a calm day`,
-    ...moved.map(({ group, bps }) => `${signed(bps)}  ${group}`),
-  ];
-}
-
-const dollars = (usd: number): string => `$${usd.toLocaleString("en-US")}`;
-
-function reasonsOfPool({
-  debtUsd,
-  borrowers,
-  badDebtUsd,
-  collateral,
-  depths,
-  largest,
-  falls,
-}: PoolReport): readonly string[] {
-  const { expected, worst } = badDebtUsd;
-  return [
-    `${borrowers} borrowers owe ${dollars(debtUsd)}.`,
-    `Within a day it loses ${dollars(expected)} on average, and more than ${dollars(worst)} on one day in a hundred.`,
-    ...collateral.map((one) => `${dollars(one.badDebtUsd.expected)} of that on loans against ${one.asset}`),
-    ...largest.map(({ borrower, share }) => `${percent(share * 10_000)} of that on the loans of ${borrower}`),
-    ...falls.map(
-      ({ fallBps, liquidatedUsd, badDebtUsd: lost }) =>
-        `If prices fall by ${percent(fallBps)}: ${dollars(liquidatedUsd)} liquidated, ${dollars(lost)} lost.`,
-    ),
-    ...depths.map(({ asset, usd }) => `${dollars(usd)} of ${asset} can be sold within an hour.`),
-  ];
 }

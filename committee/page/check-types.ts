@@ -47,6 +47,8 @@ export interface GroundsState {
   readonly proposal: string | null;
   /** The prices and the model that it scored a market by. Null for a proposal, and for a lending pool. */
   readonly prices: PricesState | null;
+  /** Of a lending pool: its prices and model, and the pool as JSON while the node still has it. */
+  readonly loans?: { readonly prices: PricesState; readonly inputs?: string };
   /** Why each market of the round was scored as it was, in the order of the signed vector; empty for a proposal. */
   readonly explanations: readonly ExplanationState[];
 }

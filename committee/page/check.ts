@@ -1,9 +1,10 @@
-import { readVerifiedModel } from "../inference/model.ts";
+import { FAR_OUTPUT, readVerifiedModel } from "../inference/model.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Json } from "../lib/json.ts";
 import type { NodeDeps } from "../parts.ts";
 import type { Grounds } from "../report/scorer.ts";
+import { THREE_DAYS } from "../scores/collateral.ts";
 import type { CheckState, GroundsState, PricesState } from "./check-types.ts";
 import { newestRoundOf, readScoring, refuse } from "./report.ts";
 
@@ -49,7 +50,7 @@ export function createGroundsReader(deps: NodeDeps): (query: URLSearchParams) =>
 }
 
 function readGrounds(marketId: Hex, round: bigint, deps: NodeDeps): GroundsState {
-  const { config, store, model } = deps;
+  const { config, store, model, contexts } = deps;
   const { member } = config;
   const nothing = { member, proposal: null, prices: null, explanations: [], missing: null };
   const proposal = store.proposalScore(marketId);
@@ -66,16 +67,18 @@ function readGrounds(marketId: Hex, round: bigint, deps: NodeDeps): GroundsState
   const own = explanations.find((one) => one.marketId === marketId);
   if (own === undefined)
     return { ...nothing, missing: `Node ${member} scored no such market in round ${round}.` };
-  if (own.pool !== null) return { ...nothing, explanations };
   if (modelHash !== model.sha256)
     return { ...nothing, explanations, missing: `Node ${member} runs another model than in round ${round}.` };
-  const { feed, fallBps } = own;
-  const prices = { ...read, hour: Number(hour), feed, fallBps, model: readModel(deps) };
-  return { ...nothing, explanations, prices };
+  const { feed, fallBps, horizonSeconds } = own;
+  const prices = { ...read, hour: Number(hour), feed, fallBps, model: readModel(deps, horizonSeconds) };
+  if (own.pool === null) return { ...nothing, explanations, prices };
+  const inputs = contexts.current?.scorer.inputsOf(round, marketId);
+  return { ...nothing, explanations, loans: { prices, ...(inputs === undefined ? {} : { inputs }) } };
 }
 
-function readModel({ config, model: { manifest } }: NodeDeps): PricesState["model"] {
+function readModel({ config, model: { manifest } }: NodeDeps, horizonSeconds: number): PricesState["model"] {
   const { id, steps, strideHours, gridBps, input, output } = manifest;
   const onnx = Buffer.from(readVerifiedModel(config.model, manifest)).toString("base64");
-  return { id, steps, strideHours, gridBps, input: input.name, output: output.name, onnx };
+  const name = horizonSeconds === THREE_DAYS ? FAR_OUTPUT : output.name;
+  return { id, steps, strideHours, gridBps, input: input.name, output: name, onnx };
 }

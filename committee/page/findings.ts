@@ -1,9 +1,7 @@
 import { id, sha256 } from "ethers";
-import { explanationLeaf, poolLeaf } from "../explain/explain.ts";
 import { proposalLeaf, scoreProposal } from "../governance/proposals/score.ts";
 import type { ProposalScore } from "../governance/proposals/score.ts";
 import { parseSnapshot } from "../governance/proposals/snapshot.ts";
-import { probabilityAt, toScoreBps } from "../inference/score.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
@@ -13,9 +11,10 @@ import type { Snapshot } from "../market/snapshot.ts";
 import type { GroundsState, PricesState, ReportState, StoredState } from "./check-types.ts";
 import { countVotes } from "../quorum/aggregate.ts";
 import type { Tally } from "../quorum/aggregate.ts";
-import { createEngineKeeper } from "../report/engine-keeper.ts";
+import { createEngineKeeper, forecasterOf } from "../report/engine-keeper.ts";
 import { unpackScores } from "../report/scores.ts";
 import { signerOf } from "../report/verify.ts";
+import { kindOf, leavesOf } from "../scores/table.ts";
 
 /** One thing about a report, in a sentence. */
 export interface Finding {
@@ -148,11 +147,12 @@ export type RunModel = (
 async function checkScore(
   report: ReportState,
   own: Said,
-  { proposal, prices, missing }: GroundsState,
+  grounds: GroundsState,
   run: RunModel,
   who: string,
 ): Promise<Answer> {
   const { member, signed } = own;
+  const { proposal, missing, loans } = grounds;
   const compare = comparedBy(who);
   if (missing !== null) return unknown(missing);
   if (proposal !== null) {
@@ -164,17 +164,30 @@ async function checkScore(
       signed,
     );
   }
-  if (prices === null)
-    return unknown(`What node ${member} computed from a pool's loans is not repeated here.`);
+  const prices = grounds.prices ?? loans?.prices;
+  const explained = grounds.explanations.find(({ marketId }) => marketId === report.marketId);
+  const kind = explained && kindOf(explained);
+  if (prices === undefined || explained === undefined || kind === undefined)
+    return unknown(`Node ${member} does not show what it computed its score from.`);
   const snapshot = snapshotOf(report, prices);
   const root = merkleRoot([snapshotRoot(snapshot.feeds, snapshot.sequencer), ...prices.pools]);
   if (root !== own.snapshotRoot) return wrong(`Node ${member} signed for other prices than it shows.`);
   const { panel, feed, fallBps, model } = prices;
   const onnx = Uint8Array.from(atob(model.onnx), (char) => char.charCodeAt(0));
   if (sha256(onnx) !== own.modelHash) return wrong(`Node ${member} signed for another model.`);
-  const { values } = createEngineKeeper(panel).advance(snapshot).window(feed, model);
-  const scoreBps = toScoreBps(probabilityAt(await run(values, model, onnx), model.gridBps, fallBps));
-  return compare(`ran node ${member}'s model on the prices that it signed`, scoreBps, signed);
+  const probabilities = async (windows: readonly Float32Array[]) => {
+    const rows: Float64Array[] = [];
+    for (const window of windows) rows.push(Float64Array.from(await run(window, model, onnx)));
+    return rows;
+  };
+  const engine = createEngineKeeper(panel).advance(snapshot);
+  const again = await kind.recompute(
+    { ...explained, ...loans, round: BigInt(report.header.round), feed, thresholdBps: fallBps },
+    forecasterOf(engine, snapshot, panel, { manifest: model, probabilities }),
+  );
+  if ("why" in again) return (again.isForged ? wrong : unknown)(`Node ${member} ${again.why}.`);
+  const did = `ran node ${member}'s model on the ${again.from} that it signed`;
+  return compare(did, again.scoreBps, signed, again.toleranceBps);
 }
 
 /** The rules on a proposal, as this release has them. */
@@ -189,11 +202,7 @@ function checkExplanation(
 ): Answer | null {
   const round = BigInt(header.round);
   if (proposal === null && explanations.length === 0) return null;
-  const leaves = explanations.flatMap(({ scoreBps, attribution, pool, ...market }) => {
-    const context = { marketId: market.marketId, round, modelHash };
-    if (attribution !== null) return explanationLeaf(context, attribution);
-    return pool === null || scoreBps === null ? [] : poolLeaf(context, scoreBps, pool);
-  });
+  const leaves = leavesOf(explanations, { round, modelHash });
   const root =
     proposal === null ? merkleRoot(leaves) : proposalLeaf({ marketId, round }, scoreOfProposal(proposal));
   const own = explanations.find((one) => one.marketId === marketId);
@@ -205,8 +214,8 @@ function checkExplanation(
 
 const comparedBy =
   (who: string) =>
-  (did: string, scoreBps: number, signed: number): Answer =>
-    Math.abs(scoreBps - signed) <= TOLERANCE_BPS
+  (did: string, scoreBps: number, signed: number, toleranceBps = TOLERANCE_BPS): Answer =>
+    Math.abs(scoreBps - signed) <= toleranceBps
       ? fine(`${who} ${did}: ${percent(scoreBps)}, the same.`)
       : wrong(`${who} ${did}: ${exactly(scoreBps)}; it signed ${exactly(signed)}.`);
 

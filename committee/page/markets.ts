@@ -1,14 +1,17 @@
 import { NOBODY } from "../chain/logs.ts";
 import type { Config } from "../config.ts";
 import { feedAbi, guardianAbi, oracleAbi, stewardAbi, votesAbi } from "../lib/abi.ts";
+import type { Hex } from "../lib/hex.ts";
+import { sentence } from "../lib/words.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { toPrice } from "../market/closes.ts";
-import { MARKET_KIND, feedOf } from "../market/roster.ts";
+import { feedOf } from "../market/roster.ts";
 import type { Market, Roster } from "../market/roster.ts";
 import { readOptionalViews, view } from "../market/views.ts";
 import { decodeMessage } from "../network/messages.ts";
 import { unpackScores } from "../report/scores.ts";
-import type { PoolReport } from "../scores/pool.ts";
+import type { PoolReport } from "../scores/pool/report.ts";
+import { SCORE_KINDS, whyUnsupported } from "../scores/table.ts";
 import type { RoundRecord } from "../round/round.ts";
 import type { Store } from "../store/sqlite.ts";
 import { RUNGS } from "./types.ts";
@@ -54,7 +57,7 @@ export function readMarkets(
   const { steward = NOBODY, guardian = chain.guardian ?? NOBODY } = hooks ?? {};
   const said = round === null ? [] : saidIn(round.round, markets.length, store);
   const read = async (market: Market, i: number): Promise<MarketState> => {
-    const { id, subject, kind, target, thresholdBps: fallBps, horizonSeconds } = market;
+    const { id, subject, target, thresholdBps: fallBps, horizonSeconds } = market;
     const feed = feedOf(market, feeds);
     const views = [
       view(oracleAbi, chain.oracle, "score", [id]),
@@ -70,9 +73,9 @@ export function readMarkets(
       id,
       fallBps,
       horizonSeconds,
-      kind: kind === MARKET_KIND.Pool ? "pool" : "price",
+      ...eventOf(market),
       name: typeof symbol === "string" ? symbol : target,
-      pool: pool === undefined ? null : toPool(pool),
+      pool: pool ? await toPool(pool, at) : null,
       score: toScore(score),
       members: said.map(({ member, scores }) => ({ member, scoreBps: scores[i]?.scoreBps ?? null })),
       priceUsd:
@@ -84,15 +87,37 @@ export function readMarkets(
   return Promise.all(markets.map(read));
 }
 
-const toPool = ({ debtUsd, badDebtUsd, falls }: PoolReport): PoolState => ({
-  debtUsd,
-  badDebtUsd,
-  falls: falls.map((fall) => ({
-    fallBps: fall.fallBps,
-    liquidatedUsd: fall.liquidatedUsd,
-    badDebtUsd: fall.badDebtUsd,
-  })),
-});
+function eventOf(market: Market): Pick<MarketState, "kind" | "event" | "unsupported"> {
+  const [kind, why] = [SCORE_KINDS.get(market.kind), whyUnsupported(market)];
+  return {
+    kind: kind?.name ?? "price",
+    ...(kind === undefined ? {} : { event: kind.describe(market) }),
+    ...(why === null ? {} : { unsupported: sentence(why) }),
+  };
+}
+
+/** Assets that fall alone are named by their symbols. */
+async function toPool(report: PoolReport, at: PinnedReader): Promise<PoolState> {
+  const { debtUsd, badDebtUsd, falls, judgedShare = 1, flags = [] } = report;
+  const assets = [...new Set(falls.flatMap(({ asset }) => asset ?? []))];
+  const symbols = await readOptionalViews(
+    assets.map((asset) => view(votesAbi, asset as Hex, "symbol")),
+    at,
+  );
+  const nameOf = (asset: string): string => (symbols[assets.indexOf(asset)] as string | null) ?? asset;
+  return {
+    debtUsd,
+    badDebtUsd,
+    judgedShare,
+    flags,
+    falls: falls.map((fall) => ({
+      ...(fall.asset === undefined ? {} : { asset: nameOf(fall.asset) }),
+      fallBps: fall.fallBps,
+      liquidatedUsd: fall.liquidatedUsd,
+      badDebtUsd: fall.badDebtUsd,
+    })),
+  };
+}
 
 /** What the members signed in a round, as far as this node heard of it. */
 const saidIn = (round: bigint, markets: number, store: MarketsDeps["store"]) =>

@@ -7,11 +7,12 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { toPrice } from "../market/closes.ts";
-import { MARKET_KIND, feedOf, marketsIn, readRoster } from "../market/roster.ts";
+import { feedOf, marketsIn, readRoster } from "../market/roster.ts";
 import type { Market } from "../market/roster.ts";
 import { findSnapshotBlock } from "../market/rounds.ts";
 import type { Snapshot } from "../market/snapshot.ts";
 import type { NodeDeps } from "../parts.ts";
+import { SCORE_KINDS } from "../scores/table.ts";
 import { refuse, unpackStored } from "./report.ts";
 import type { Past } from "./outcomes.ts";
 import type { HistoryState } from "./types.ts";
@@ -83,7 +84,8 @@ export const createHistoryReader =
 function pricesOf(market: Market, { feeds }: Snapshot, config: Config["feeds"]): readonly (number | null)[] {
   const own = feeds.find(({ feed }) => feed === feedOf(market, config));
   // What a pool loses is no price.
-  if (own === undefined || market.kind === MARKET_KIND.Pool) return Array<null>(HOURS).fill(null);
+  if (own === undefined || SCORE_KINDS.get(market.kind)?.name === "pool")
+    return Array<null>(HOURS).fill(null);
   return own.closes.slice(-HOURS).map((close) => (close === null ? null : toPrice(close, own.decimals)));
 }
 

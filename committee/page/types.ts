@@ -1,7 +1,7 @@
 import type { HookAction } from "../keeping/hooks/actions.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
-import type { PoolReport } from "../scores/pool.ts";
+import type { PoolReport } from "../scores/pool/report.ts";
 
 /**
  * What GET /api/state answers: all that the page shows, read at one block. Others build on it: fields are added, and none
@@ -106,8 +106,12 @@ export interface MarketState {
   readonly id: Hex;
   /** The collateral's symbol; of a lending pool as a whole its address. */
   readonly name: string;
-  /** The score is the chance of a fall of the price; of a pool, that it writes off such a share of its loans. */
+  /** The score is the chance of a fall of the price; of a pool, that it loses such a share of its loans. */
   readonly kind: "price" | "pool";
+  /** The event in words, without its horizon. Recordings and earlier releases lack it. */
+  readonly event?: string;
+  /** Why nodes abstain from this market's event, if they do. */
+  readonly unsupported?: string;
   /** The fall, or the share. */
   readonly fallBps: number;
   readonly horizonSeconds: number;
@@ -128,9 +132,9 @@ export interface MarketState {
 
 /**
  * In US dollars. Bad debt is what is lost within a day: on average, and what only one day in a hundred exceeds. `falls` has
- * what becomes of the loans if every price falls by so much.
+ * what becomes of the loans if every price, or one asset's, falls by so much.
  */
-export interface PoolState extends Pick<PoolReport, "debtUsd" | "badDebtUsd"> {
+export interface PoolState extends Pick<PoolReport, "debtUsd" | "badDebtUsd" | "judgedShare" | "flags"> {
   readonly falls: readonly Omit<PoolReport["falls"][number], "halfIn">[];
 }
 

@@ -90,3 +90,16 @@ const capacityUsd = (gain: number, depthUsd: number): number => ((1 - 1 / gain) 
 /** What it holds when no further call, however large, pays for its gas. */
 export const fullUsd = (gain: number, { depthUsd, gasUsd }: Selling): number =>
   capacityUsd(gain, depthUsd) - Math.sqrt((2 * gasUsd * depthUsd) / DEPTH_SLIPPAGE);
+
+/** How many calls that each take so much pay for their gas one after the other, the first of which is known to pay. */
+export function callsThatPay(
+  takenUsd: number,
+  bonus: number,
+  gain: number,
+  soldUsd: number,
+  { depthUsd, gasUsd }: Selling,
+): number {
+  const receivedUsd = (takenUsd / bonus) * gain;
+  const mostSlippage = 1 - (takenUsd / bonus + gasUsd) / receivedUsd;
+  return Math.max(1, Math.floor(((mostSlippage / DEPTH_SLIPPAGE) * depthUsd - soldUsd) / receivedUsd + 0.5));
+}

@@ -3,6 +3,7 @@ import type { FeatureEngine } from "../features/engine.ts";
 import type { Hex } from "../lib/hex.ts";
 import { toPrice, HOUR } from "../market/closes.ts";
 import type { Snapshot } from "../market/snapshot.ts";
+import type { Forecaster } from "../scores/kind.ts";
 
 /** Keeps a feature engine in step with the snapshots, and starts it anew when the past changed (a reorg). */
 export function createEngineKeeper(panel: readonly Hex[]): { advance(snapshot: Snapshot): FeatureEngine } {
@@ -30,6 +31,22 @@ export function createEngineKeeper(panel: readonly Hex[]): { advance(snapshot: S
     },
   };
 }
+
+/** A model with the prices of a snapshot, to which the engine has advanced. */
+export const forecasterOf = <Used extends { readonly manifest: Parameters<FeatureEngine["window"]>[1] }>(
+  engine: FeatureEngine,
+  snapshot: Snapshot,
+  panel: readonly Hex[],
+  model: Used,
+): Forecaster<Used> => ({
+  model,
+  panel,
+  windowOf: (feed) => engine.window(feed, model.manifest),
+  closesOf(feed) {
+    const { closes = [], decimals = 0 } = snapshot.feeds.find((entry) => entry.feed === feed) ?? {};
+    return closes.map((close) => (close === null ? null : toPrice(close, decimals)));
+  },
+});
 
 /** Whether the hours that two snapshots share have the same prices. */
 function agrees(before: Snapshot, after: Snapshot, shift: number): boolean {

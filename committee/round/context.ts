@@ -5,7 +5,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { readMany } from "../market/views.ts";
-import { MARKET_KIND, configDigestCall, feedOf, readRoster } from "../market/roster.ts";
+import { configDigestCall, feedOf, readRoster } from "../market/roster.ts";
 import type { Market, Roster } from "../market/roster.ts";
 import { createSnapshotTaker } from "../market/snapshot.ts";
 import type { SnapshotTaker } from "../market/snapshot.ts";
@@ -13,6 +13,7 @@ import { createPoolReaders, withPools } from "../pool/pools.ts";
 import type { PoolReader, PoolReaderDeps } from "../pool/pools.ts";
 import { createScorer } from "../report/scorer.ts";
 import type { Scorer } from "../report/scorer.ts";
+import { readsOf } from "../scores/table.ts";
 
 /** What follows from the configuration on chain, made anew when that changes. */
 export interface RoundContext {
@@ -38,7 +39,12 @@ interface ContextDeps extends PoolReaderDeps {
   readonly calibrator: Calibrator;
   readonly clock: Clock;
   readonly signer: Hex;
+  /** Whether a slow pool is left out of a snapshot, and read on. Whoever sets this closes the pools' readers in the end. */
+  readonly limitsPools?: boolean;
 }
+
+/** Of a round's time. The snapshot may have to be taken twice, and scoring and sharing come after it. */
+const POOLS_PART = 1 / 3;
 
 /** Keeps what follows from the configuration on chain, and makes it anew when its digest changes. */
 export function createContextKeeper(deps: ContextDeps): ContextSource {
@@ -51,18 +57,25 @@ export function createContextKeeper(deps: ContextDeps): ContextSource {
   let current: RoundContext | null = null;
 
   const create = (roster: Roster): RoundContext => {
-    const isPool = ({ kind }: Market) => kind === MARKET_KIND.Pool;
-    const priced = roster.markets.filter((market) => !isPool(market)).map(feedIn);
-    const scored = pools.filter(({ config: { pool } }) =>
-      roster.markets.some((market) => isPool(market) && market.target === pool),
-    );
-    const lent = scored.flatMap(({ config: { assets } }) => Object.values(assets));
-    const feeds = [...new Set([...panel, ...priced, ...lent.flatMap(({ feed }) => feed ?? [])])];
-    const taker = createSnapshotTaker({ ...config.feeds, reader: rpc, multicall, oracle, feeds });
+    const reads = readsOf(roster.markets, { feedOf: feedIn, pools: config.pools });
+    const scored = pools.filter(({ config: { pool } }) => reads.pools.includes(pool));
+    const needed = new Set([...panel, ...reads.feeds]);
+    const optionalFeeds = reads.optionalFeeds.filter((feed) => !needed.has(feed));
+    const feeds = [...needed, ...optionalFeeds];
+    const taker = createSnapshotTaker({
+      ...config.feeds,
+      reader: rpc,
+      multicall,
+      oracle,
+      feeds,
+      optionalFeeds,
+    });
+    const roundMs = Math.min(config.timing.roundTimeoutMs, 1_000 * Number(roster.roundLength));
+    const budget = { ms: POOLS_PART * roundMs, clock: deps.clock };
     return {
       roster,
       modelHash,
-      taker: withPools(taker, scored),
+      taker: withPools(taker, scored, deps.limitsPools === true ? budget : undefined),
       scorer: createScorer({ ...deps, panel, feedOf: feedIn }),
       problem: membershipProblem(roster, config.member, signer, modelHash),
     };

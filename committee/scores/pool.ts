@@ -1,187 +1,141 @@
-import { poolLeaf } from "../explain/explain.ts";
-import type { FeatureWindow } from "../features/engine.ts";
-import type { Model } from "../inference/model.ts";
-import { isOutOfDistribution } from "../inference/manifest.ts";
+import { id, sha256 } from "ethers";
 import { toScoreBps } from "../inference/score.ts";
 import type { Hex } from "../lib/hex.ts";
+import { merkleLeaf } from "../lib/merkle.ts";
+import { dollars, percent } from "../lib/words.ts";
+import { ALL_COLLATERAL, WRITE_OFFS } from "../market/roster.ts";
 import type { Market } from "../market/roster.ts";
-import { chanceOfLoss, fallTable, forecastLosses } from "./pool/forecast.ts";
-import type { Fall, LoanBook, PoolForecast, Prospect, Range } from "./pool/forecast.ts";
-import { drawPaths, loadingsOf } from "./pool/paths.ts";
-import type { PoolReading } from "../pool/reader.ts";
+import { abstain } from "./kind.ts";
+import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
+import { toPool } from "./pool/configured.ts";
+import { chanceOfLoss, chanceOfWriteOff } from "./pool/forecast.ts";
+import { fallsOf, forecastPool, judgePool } from "./pool/judge.ts";
+import { PATHS } from "./pool/paths.ts";
+import { reasonsOf, reportOf, summaryOf } from "./pool/report.ts";
+import type { Judgement, Pool, Prospect } from "./pool/types.ts";
 
-/** What a pool's score rests on, in whole dollars: shown by /status, and hashed into what the member signs. */
-export interface PoolReport {
-  readonly debtUsd: number;
-  readonly borrowers: number;
-  readonly liquidatedUsd: Range;
-  readonly badDebtUsd: Range;
-  readonly collateral: readonly { readonly asset: string; readonly badDebtUsd: Range }[];
-  /** What can be sold of an asset within an hour at two per cent of slippage; nothing of those that are not listed. */
-  readonly depths: readonly { readonly asset: string; readonly usd: number }[];
-  readonly largest: PoolForecast["largest"];
-  readonly falls: readonly Fall[];
-}
+/**
+ * The chance that a lending pool loses more than a share of its debt within a day. The market's subject says what counts:
+ * - a collateral: the new bad debt that it causes, whether or not anybody liquidates. A guardian follows this.
+ * - `ALL_COLLATERAL`: all new bad debt.
+ * - `WRITE_OFFS`: what the pool writes off. A loss feed counts just that, so this is the one event that the ledger settles.
+ */
+export const poolScore: ScoreKind = {
+  name: "pool",
+  horizons: [86_400],
+  describe: ({ subject, thresholdBps }) => eventOf(subject, `${percent(thresholdBps)} of the loans`),
+  reads({ target }, { pools }) {
+    const assets = Object.values(pools.find(({ pool }) => pool === target)?.assets ?? {});
+    return { feeds: [], optionalFeeds: assets.flatMap(({ feed }) => feed ?? []), pools: [target] };
+  },
+  score: scorePools,
+  leafOf({ marketId, round, modelHash }, { scoreBps, pool }) {
+    if (!pool || scoreBps === null) return null;
+    const types = ["bytes32", "uint64", "bytes32", "uint16", "bytes32"];
+    return merkleLeaf(types, [marketId, round, modelHash, scoreBps, id(JSON.stringify(pool))]);
+  },
+  reasonsOf: ({ pool }) => (pool ? reasonsOf(pool) : null),
+  async recompute({ round, thresholdBps, pool: report, inputs }, forecaster) {
+    if (inputs === undefined || report?.subject === undefined)
+      return {
+        isForged: false,
+        why: "no longer has the loans of that round: it keeps those of its last three",
+      };
+    if (hashOf(inputs) !== report.poolHash)
+      return { isForged: true, why: "signed for other loans than it shows" };
+    const pool = JSON.parse(inputs) as Pool;
+    const found = await forecastPool(pool, forecaster, seedOf(round));
+    const chance = chanceOf(pool, found, { subject: report.subject, thresholdBps }) ?? 0;
+    // The last digit of a forecast may carry one path over the threshold.
+    return { scoreBps: toScoreBps(chance), toleranceBps: 10_000 / PATHS, from: "prices and loans" };
+  },
+};
 
-export interface PoolScore {
-  readonly marketId: Hex;
-  readonly scoreBps: number | null;
-  readonly outOfDistribution: boolean;
-  readonly degraded: boolean;
-  readonly explanation: string;
-  /** Null where the member abstains. */
-  readonly leaf: Hex | null;
-  readonly report?: PoolReport;
-}
+const eventOf = (subject: string, amount: string): string => {
+  if (subject === WRITE_OFFS) return `more than ${amount} is written off`;
+  return `new bad debt${subject === ALL_COLLATERAL ? "" : " from this collateral"} exceeds ${amount}`;
+};
 
-export interface PoolRound {
-  readonly round: bigint;
-  readonly readings: readonly PoolReading[];
-  readonly model: Model;
-  readonly panel: readonly Hex[];
-  readonly windowOf: (feed: Hex) => FeatureWindow;
-  /** Hourly, oldest first. */
-  readonly closesOf: (feed: Hex) => readonly (number | null)[];
-}
+const hashOf = (text: string): string => sha256(new TextEncoder().encode(text));
 
-const WHOLE_POOL: Hex = `0x${"00".repeat(20)}`;
+/** All members draw the same paths. */
+const seedOf = (round: bigint): number => Number(BigInt.asUintN(32, round));
 
-/** The scores of markets of the kind Pool, in their order: the chance that the pool writes off more than their threshold. */
-export async function scorePools(
-  markets: readonly Market[],
-  round: PoolRound,
-): Promise<readonly PoolScore[]> {
-  const outcomes = new Map<Hex, Promise<Outcome | string>>();
-  const outcomeOf = (pool: Hex): Promise<Outcome | string> => {
-    const known = outcomes.get(pool) ?? forecastPool(pool, round);
-    outcomes.set(pool, known);
-    return known;
-  };
-  const scores: PoolScore[] = [];
+export type PoolRound = Forecaster & Pick<ScoringRound, "round" | "readings">;
+
+/** The scores of markets of the kind Pool, in their order. Each pool is judged once. */
+export async function scorePools(markets: readonly Market[], round: PoolRound): Promise<readonly Scored[]> {
+  const outcomes = new Map<Hex, Outcome | string>();
+  const scores: Scored[] = [];
   for (const market of markets) {
-    const outcome = await outcomeOf(market.target);
-    scores.push(typeof outcome === "string" ? abstain(market, outcome) : scoreOf(market, outcome, round));
+    const outcome = outcomes.get(market.target) ?? (await outcomeOf(market.target, round));
+    outcomes.set(market.target, outcome);
+    scores.push(typeof outcome === "string" ? abstain(market, outcome) : scoreOf(market, outcome));
   }
   return scores;
 }
 
-type Outcome = Exclude<Awaited<ReturnType<typeof forecastPool>>, string>;
+type Outcome = Exclude<Awaited<ReturnType<typeof outcomeOf>>, string>;
 
 /** What one pool stands to lose, or why nobody can say. */
-async function forecastPool(pool: Hex, round: PoolRound) {
-  const reading = round.readings.find(({ config }) => config.pool === pool);
-  if (reading === undefined) return `"pools" in the configuration does not name ${pool}`;
+async function outcomeOf(target: Hex, round: PoolRound) {
+  const reading = round.readings.find(({ config }) => config.pool === target);
+  if (reading === undefined) return `"pools" in the configuration does not name ${target}`;
   const { config, book, depthsUsd, problem } = reading;
   if (book === null) return `the pool could not be read: ${problem}`;
-  const feeds = [...new Set(Object.values(config.assets).flatMap(({ feed }) => feed ?? []))];
-  const windows = feeds.map(round.windowOf);
-  const missing = feeds.find((_, i) => windows[i]?.complete !== true);
-  if (missing !== undefined) return `the price history of ${missing} has too many missing hours`;
-  const chances = await round.model.probabilities(windows.map(({ values }) => values));
-  const loadings = loadingsOf(feeds.map(round.closesOf), round.panel.map(round.closesOf));
-  const { gridBps } = round.model.manifest;
-  const outlooks = chances.map((probabilities, i) => ({ gridBps, probabilities, loading: loadings[i] ?? 1 }));
-  const followed = book.assets.map(({ asset }) => {
-    const feed = config.assets[asset]?.feed;
-    return feed === undefined ? null : feeds.indexOf(feed);
-  });
-  const loans: LoanBook = {
-    loans: book.loans,
-    calls: book.calls,
-    selling: depthsUsd.map((depthUsd) => ({ depthUsd, gasUsd: config.gasUsd })),
-  };
-  const seed = Number(BigInt.asUintN(32, round.round));
-  return {
-    book,
-    depthsUsd,
-    forecast: await forecastLosses(loans, drawPaths(outlooks, followed, seed)),
-    falls: fallTable(
-      loans,
-      followed.map((outlook) => outlook !== null),
-    ),
-    outOfDistribution: windows.some(({ values }) => isOutOfDistribution(round.model.manifest, values)),
-    degraded: book.disagreeing.length > 0 || windows.some((window) => window.missing > 0),
-  };
+  const priceOf = (feed: string): number => round.closesOf(feed).findLast((close) => close !== null) ?? 0;
+  const pool = toPool(book, config, depthsUsd, priceOf);
+  const inputs = JSON.stringify(pool);
+  const judgement = await judgePool(pool, round, seedOf(round.round));
+  return { pool, inputs, poolHash: hashOf(inputs), judgement, falls: fallsOf(pool) };
 }
 
-function scoreOf(market: Market, outcome: Outcome, { round, model }: PoolRound): PoolScore {
-  const { forecast, book, outOfDistribution, degraded } = outcome;
-  const asset = book.assets.findIndex((reserve) => reserve.asset === market.subject);
-  const prospect = market.subject === WHOLE_POOL ? forecast.pool : forecast.byCollateral[asset];
-  if (prospect === undefined) return abstain(market, `the pool does not list ${market.subject}`);
-  const limitUsd = (market.thresholdBps / 10_000) * forecast.debtUsd;
-  const scoreBps = toScoreBps(chanceOfLoss(prospect, limitUsd));
-  const report = reportOf(outcome, prospect);
+type Found = Pick<Judgement, "forecast" | "debtUsd">;
+
+function prospectOf({ assets }: Pool, { forecast }: Found, subject: string): Prospect | undefined {
+  if (subject === WRITE_OFFS || subject === ALL_COLLATERAL) return forecast.pool;
+  return forecast.byCollateral[assets.findIndex(({ name }) => name === subject)];
+}
+
+const limitOf = ({ debtUsd }: Found, thresholdBps: number): number => (thresholdBps / 10_000) * debtUsd;
+
+function chanceOf(
+  pool: Pool,
+  found: Found,
+  { subject, thresholdBps }: { subject: string; thresholdBps: number },
+) {
+  const prospect = prospectOf(pool, found, subject);
+  return (
+    prospect &&
+    (subject === WRITE_OFFS ? chanceOfWriteOff : chanceOfLoss)(prospect, limitOf(found, thresholdBps))
+  );
+}
+
+function scoreOf(market: Market, { pool, inputs, poolHash, judgement, falls }: Outcome): Scored {
+  const { subject } = market;
+  const prospect = prospectOf(pool, judgement, subject);
+  if (prospect === undefined) return abstain(market, `the pool does not list ${subject}`);
+  const scoreBps = toScoreBps(chanceOf(pool, judgement, market) ?? NaN);
+  const gap = judgement.unjudged.find(({ asset }) => asset === subject);
+  // A loss that stands already is known without a forecast. The absence of one is not.
+  if (gap !== undefined && scoreBps === 0) return abstain(market, `${subject} cannot be judged: ${gap.why}`);
+  const limitUsd = limitOf(judgement, market.thresholdBps);
+  // Few write-offs must not read as calm while loans are under water and nobody buys their collateral.
+  const isUnsold = subject === WRITE_OFFS && scoreBps < 50_00 && chanceOfLoss(prospect, limitUsd) >= 0.5;
+  const report = { ...reportOf(pool, judgement, falls, prospect), subject, poolHash };
   return {
     marketId: market.id,
     scoreBps,
-    outOfDistribution,
-    degraded,
-    report,
-    explanation: describe(scoreBps, limitUsd, report),
-    leaf: poolLeaf({ marketId: market.id, round, modelHash: model.sha256 }, scoreBps, report),
+    outOfDistribution: judgement.outOfDistribution,
+    degraded: judgement.degraded || isUnsold,
+    pool: report,
+    inputs,
+    explanation: [
+      `${percent(scoreBps)} chance that ${eventOf(subject, dollars(limitUsd))} within a day`,
+      ...(isUnsold
+        ? ["a larger loss is likely, but it is not written off while its collateral is unsold"]
+        : []),
+      ...summaryOf(report),
+    ].join("; "),
   };
-}
-
-const abstain = ({ id }: Market, why: string): PoolScore => ({
-  marketId: id,
-  scoreBps: null,
-  outOfDistribution: false,
-  degraded: true,
-  leaf: null,
-  explanation: `abstained: ${why}`,
-});
-
-function reportOf(
-  { book, depthsUsd, forecast, falls }: Outcome,
-  { liquidatedUsd, badDebtUsd }: Prospect,
-): PoolReport {
-  return {
-    debtUsd: Math.round(forecast.debtUsd),
-    borrowers: book.loans.length,
-    liquidatedUsd: whole(liquidatedUsd),
-    badDebtUsd: whole(badDebtUsd),
-    collateral: forecast.byCollateral
-      .map((prospect, i) => ({
-        asset: book.assets[i]?.asset ?? "",
-        badDebtUsd: whole(prospect.badDebtUsd),
-      }))
-      .filter(({ badDebtUsd: { worst } }) => worst > 0)
-      .sort((a, b) => b.badDebtUsd.expected - a.badDebtUsd.expected),
-    depths: book.assets
-      .map(({ asset }, i) => ({ asset, usd: depthsUsd[i] ?? 0 }))
-      .filter(({ usd }) => usd > 0),
-    largest: forecast.largest.map(({ borrower, share }) => ({
-      borrower,
-      share: Math.round(share * 1_000) / 1_000,
-    })),
-    falls: falls.map((fall) => ({
-      ...fall,
-      liquidatedUsd: Math.round(fall.liquidatedUsd),
-      badDebtUsd: Math.round(fall.badDebtUsd),
-    })),
-  };
-}
-
-const whole = ({ expected, worst }: Range): Range => ({
-  expected: Math.round(expected),
-  worst: Math.round(worst),
-});
-
-const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;
-
-/** "1.3 % chance that more than $40,000 is written off within a day; ...". */
-function describe(
-  scoreBps: number,
-  limitUsd: number,
-  { badDebtUsd, collateral, largest }: PoolReport,
-): string {
-  const [main] = collateral;
-  const [first] = largest;
-  return [
-    `${(scoreBps / 100).toFixed(1)} % chance that more than ${dollars(limitUsd)} is written off within a day`,
-    `bad debt is ${dollars(badDebtUsd.expected)} on average, and over ${dollars(badDebtUsd.worst)} on one day in a hundred`,
-    ...(main === undefined ? [] : [`most of it from loans against ${main.asset}`]),
-    ...(first === undefined ? [] : [`${Math.round(100 * first.share)} % of it from ${first.borrower}`]),
-  ].join("; ");
 }

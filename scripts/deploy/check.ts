@@ -1,5 +1,6 @@
 import { ZeroAddress, ZeroHash, isError } from "ethers";
 import type { Rpc } from "../../committee/chain/rpc.ts";
+import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
 import type { CollateralSteward, Committee, PauseGuardian } from "../../types/ethers-contracts/index.ts";
 import { ROLE_METHODS, rightsFor } from "./aave-roles.ts";
 import { namesOfImmutables, withoutMetadata } from "./artifacts.ts";
@@ -198,7 +199,10 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       (market) => [`market and policies of ${market.symbol}`, () => checkMarket(breakwater, market)] as const,
     ),
     ...pools.map((market) => {
-      const what = `losses of ${market.pool} on ${market.symbol ?? "all collateral"}`;
+      const what =
+        market.asset === ALL_COLLATERAL
+          ? `new bad debt of ${market.pool}`
+          : `losses of ${market.pool} on ${market.symbol ?? "all collateral"}`;
       return [what, () => checkMarket(breakwater, market)] as const;
     }),
   ];

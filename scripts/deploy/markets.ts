@@ -1,5 +1,5 @@
-import { AbiCoder, ZeroAddress, keccak256, zeroPadValue } from "ethers";
-import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { AbiCoder, keccak256, zeroPadValue } from "ethers";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS } from "../../committee/market/roster.ts";
 import { addressOf } from "./plan.ts";
 import type { Adapters, MarketInput } from "./core.ts";
 import { ParametersError } from "./parameters.ts";
@@ -34,7 +34,7 @@ export interface CollateralMarket extends Market {
 /** What a lending pool stands to lose: as a whole, or on loans against one collateral. */
 export interface PoolMarket extends Market {
   readonly pool: string;
-  /** Null for the whole pool. */
+  /** Null for the whole pool: its `asset` is `WRITE_OFFS` or `ALL_COLLATERAL`. */
   readonly symbol: string | null;
 }
 
@@ -101,7 +101,10 @@ export const collateralMarkets = (
   });
 };
 
-/** A pool's markets: itself, and each of the collaterals, of which the guardian hears. `feed` counts the losses. */
+/**
+ * A pool's markets: its write-offs, which `feed` counts; the new bad debt of each collateral, which the guardian follows; and
+ * that of all collateral.
+ */
 export const poolMarkets = (
   input: Scored,
   { pool, feed }: Pick<PoolMarket, "pool" | "feed">,
@@ -111,7 +114,8 @@ export const poolMarkets = (
   const { pool: terms } = input.parameters;
   if (terms === undefined) return [];
   const where = { adapter: addressOf(pauseAdapter), target: input.market.target };
-  return [{ symbol: null, asset: ZeroAddress }, ...collaterals].map(({ symbol, asset }) => ({
+  const all = terms.allCollateral === true ? [{ symbol: null, asset: ALL_COLLATERAL }] : [];
+  return [{ symbol: null, asset: WRITE_OFFS }, ...collaterals, ...all].map(({ symbol, asset }) => ({
     pool,
     symbol,
     steward: null,

@@ -4,6 +4,8 @@ import { parseJsonFile } from "../../committee/lib/json-file.ts";
 import type { JsonFile } from "../../committee/lib/json-file.ts";
 import { integer } from "../../committee/lib/schema.ts";
 import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
+import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { whyUnsupported } from "../../committee/scores/table.ts";
 import { bps, guardianSchema, seconds, stewardProblems, stewardSchema, whole } from "./policies.ts";
 import type { ReserveTerms } from "./policies.ts";
 
@@ -73,7 +75,14 @@ export const parametersSchema = z.strictObject({
   steward: z.record(z.string(), stewardSchema),
   guardian: z.record(z.string(), guardianSchema),
   /** Scores of the pool's own losses, and what the guardian makes of those on each scored collateral. */
-  pool: z.strictObject({ lossBps: whole(1, 9_999), guardian: guardianSchema }).optional(),
+  pool: z
+    .strictObject({
+      lossBps: whole(1, 9_999),
+      /** Also lists the market of all new bad debt. Files of earlier releases lack it, as their deployments do. */
+      allCollateral: z.boolean().optional(),
+      guardian: guardianSchema,
+    })
+    .optional(),
 });
 
 export type ReserveParameters = Readonly<z.infer<typeof reserveSchema>>;
@@ -96,6 +105,11 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
   for (const [symbol, { ltvBps, liquidationThresholdBps: threshold }] of Object.entries(reserves)) {
     if (ltvBps > threshold)
       yield `reserves.${symbol}.ltvBps (${ltvBps}) is above its liquidation threshold (${threshold}): lower one or raise the other.`;
+  }
+  for (const kind of [MARKET_KIND.Collateral, ...(parameters.pool === undefined ? [] : [MARKET_KIND.Pool])]) {
+    const why = whyUnsupported({ kind, horizonSeconds: oracle.horizon });
+    if (why !== null)
+      yield `oracle.horizon (${oracle.horizon}) would get no score, since ${why}: set it to 86400.`;
   }
   if (reserves[bonds.token] === undefined) yield `bonds.token (${bonds.token}) names no reserve: name one.`;
   if (bonds.minimumBond > bonds.maximumMinimumBond)

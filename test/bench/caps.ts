@@ -54,7 +54,7 @@ function outcomeOf(side: Side, capTokens: number, move: number, depthUsd: number
   const sum = (byAsset: Float64Array): number => byAsset.reduce((all, usd) => all + usd, 0);
   return {
     liquidatedUsd: Math.round(sum(day.liquidatedUsd)),
-    badDebtUsd: Math.round(sum(day.writtenOffUsd) + sum(day.uncoveredUsd)),
+    badDebtUsd: Math.round(day.newBadDebtUsd),
   };
 }
 

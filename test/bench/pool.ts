@@ -62,9 +62,9 @@ export async function measurePool(): Promise<object> {
       model: aModel(id("model"), chance),
       panel: FEEDS.slice(0, 2),
       windowOf: () => ({ complete: true, missing: 0, values: new Float32Array(4 * 40) }),
-      closesOf: (feed) => PRICES[FEEDS.indexOf(feed)] ?? [],
+      closesOf: (feed) => PRICES[FEEDS.indexOf(feed as Hex)] ?? [],
     });
-    if (score?.report?.borrowers !== BORROWERS || score.degraded)
+    if (score?.pool?.borrowers !== BORROWERS || score.degraded)
       throw new Error(`The pool was not scored: ${score?.explanation}.`);
     return { updateMs: read.ms, forecastMs: lap().ms, requests: read.requests, peakMb: peakMb() };
   };

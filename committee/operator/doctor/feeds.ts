@@ -7,6 +7,7 @@ import { roundAt } from "../../market/rounds.ts";
 import { UPTIME_FEEDS } from "../../market/snapshot.ts";
 import type { BorrowerStore } from "../../pool/reader.ts";
 import { createContextKeeper } from "../../round/context.ts";
+import { whyUnsupported } from "../../scores/table.ts";
 import type { Doctor } from "./check.ts";
 
 /** The record of the model's quantiles is the store's, which the doctor leaves alone. */
@@ -37,6 +38,11 @@ export async function diagnoseFeeds(
   const score = async (): Promise<string> => {
     const head = await rpc.head(signal);
     const { roster, taker, scorer } = await contexts.at(head, signal);
+    const refused = roster.markets.flatMap((market) => {
+      const why = whyUnsupported(market);
+      return why === null ? [] : `market ${market.id} will never have a score, since ${why}`;
+    });
+    if (refused.length > 0) throw new Error(`${refused.join("; ")}: ask the DAO to list another event`);
     const snapshot = await taker.take(head, signal);
     const { feeds, sequencer } = snapshot;
     const round = roundAt(head.timestamp, roster.roundLength);
@@ -56,13 +62,14 @@ export async function diagnoseFeeds(
           : `$${depthsUsd[i]?.toLocaleString("en-US")} of ${asset} can be sold`,
       ),
     );
+    const flags = new Set(markets.flatMap(({ pool }) => pool?.flags ?? []));
     const outage = sequencer?.settled === false ? ["the sequencer is down, or hardly back"] : [];
     // Nothing is refused for want of an uptime feed: whoever runs a copy of a rollup has none.
     const uptime = config.feeds.sequencer === undefined ? UPTIME_FEEDS[config.chain.chainId] : undefined;
     const advice =
       uptime === undefined ? [] : [`name the sequencer's uptime feed ${uptime} in "feeds.sequencer.feed"`];
     const found = `${feeds.length} feeds, ${markets.length} markets`;
-    return [found, ...lacking, ...silent, ...depths, ...outage, ...advice].join("; ");
+    return [found, ...lacking, ...silent, ...flags, ...depths, ...outage, ...advice].join("; ");
   };
   await check("feeds", score);
 }

@@ -15,8 +15,12 @@ export interface Outlook {
   /** Falls in bps, rising, and the chance of each within the day, as a model gives them. */
   readonly gridBps: readonly number[];
   readonly probabilities: ArrayLike<number>;
-  /** Correlation with the market, 0 to 1. */
+  /** Correlation with the market, or with its leader, 0 to 1. */
   readonly loading: number;
+  /** The place of an earlier outlook that it follows more closely than the market. */
+  readonly leader?: number;
+  /** Set for a discount, which is never a premium. */
+  readonly onlyFalls?: boolean;
 }
 
 /**
@@ -25,12 +29,12 @@ export interface Outlook {
  * distributed as its forecast says, the deepest walk taking the deepest fall and so on (ensemble copula coupling, Schefzik
  * et al. 2013): the walks say how assets fall together, the model how far. Rises are all stretched by the same factor, since
  * no model forecasts them.
- * @param followed the outlook that each asset's price follows; null keeps its price
+ * @param followed the outlook that each asset's price follows, or several whose moves add up; null keeps its price
  * @param seed the same paths for everybody who knows it
  */
 export function drawPaths(
   outlooks: readonly Outlook[],
-  followed: readonly (number | null)[],
+  followed: readonly (number | readonly number[] | null)[],
   seed: number,
   count = PATHS,
 ): Path[] {
@@ -38,12 +42,16 @@ export function drawPaths(
   outlooks.forEach((outlook, o) => {
     stretch(walks[o] ?? new Float64Array(), outlook, count);
   });
+  const parts = followed.map((some) => [some ?? []].flat().map((o) => walks[o] ?? new Float64Array()));
   return Array.from({ length: count }, (_, p) => {
     const path = new Float64Array(HOURS * followed.length);
-    for (let i = 0; i < path.length; i++) {
-      const outlook = followed[i % followed.length] ?? -1;
-      path[i] = Math.exp(walks[outlook]?.[p * HOURS + Math.floor(i / followed.length)] ?? 0);
-    }
+    parts.forEach((own, asset) => {
+      for (let hour = 0; hour < HOURS; hour++) {
+        let at = 0;
+        for (const walk of own) at += walk[p * HOURS + hour] ?? 0;
+        path[hour * followed.length + asset] = Math.exp(at);
+      }
+    });
     return path;
   });
 }
@@ -53,7 +61,7 @@ function drawWalks(outlooks: readonly Outlook[], seed: number, count: number): F
   const uniform = uniformFrom(seed);
   const normal = (): number => normalFrom(uniform);
   const walks = outlooks.map(() => new Float64Array(count * HOURS));
-  const at = new Float64Array(outlooks.length);
+  const [at, steps] = [new Float64Array(outlooks.length), new Float64Array(outlooks.length)];
   for (let p = 0; p < count; p++) {
     let squares = 0;
     for (let i = 0; i < FREEDOM; i++) squares += normal() ** 2;
@@ -61,8 +69,10 @@ function drawWalks(outlooks: readonly Outlook[], seed: number, count: number): F
     at.fill(0);
     for (let hour = 0; hour < HOURS; hour++) {
       const market = normal();
-      outlooks.forEach(({ loading }, o) => {
-        const step = loading * market + Math.sqrt(1 - loading * loading) * normal();
+      outlooks.forEach(({ loading, leader }, o) => {
+        const common = leader === undefined ? market : (steps[leader] ?? 0);
+        const step = loading * common + Math.sqrt(1 - loading * loading) * normal();
+        steps[o] = step;
         at[o] = (at[o] ?? 0) + size * step;
         (walks[o] ?? at)[p * HOURS + hour] = at[o] ?? 0;
       });
@@ -77,7 +87,7 @@ function stretch(walks: Float64Array, outlook: Outlook, count: number): void {
   );
   const order = Uint32Array.from(deepest.keys()).sort((a, b) => (deepest[b] ?? 0) - (deepest[a] ?? 0));
   const middle = Math.floor(count / 2);
-  const rise = depthAt(outlook, 0.5) / (deepest[order[middle] ?? 0] ?? 1);
+  const rise = outlook.onlyFalls === true ? 0 : depthAt(outlook, 0.5) / (deepest[order[middle] ?? 0] ?? 1);
   order.forEach((p, rank) => {
     const fall = depthAt(outlook, (rank + 0.5) / count) / (deepest[p] ?? 1);
     for (let i = p * HOURS; i < (p + 1) * HOURS; i++) {
@@ -117,7 +127,27 @@ export function loadingsOf(
 ): number[] {
   const moves = market.map(movesOf);
   const common = (moves[0] ?? []).map((_, i) => moves.reduce((sum, own) => sum + (own[i] ?? NaN), 0));
-  return series.map((closes) => correlation(movesOf(closes), common));
+  return series.map((closes) => correlation(movesOf(closes), common) ?? 1);
+}
+
+/**
+ * What each series follows: the market, or an earlier series whose moves are closer to its own. Two feeds of one price then
+ * move as one, and a loan of one against the other is not made to look risky.
+ */
+export function leadersOf(
+  series: readonly (readonly (number | null)[])[],
+  market: readonly (readonly (number | null)[])[],
+): Pick<Outlook, "loading" | "leader">[] {
+  const moves = series.map(movesOf);
+  return loadingsOf(series, market).map((loading, own) =>
+    moves.slice(0, own).reduce(
+      (best: Pick<Outlook, "loading" | "leader">, other, leader) => {
+        const close = correlation(moves[own] ?? [], other) ?? 0;
+        return close > best.loading ? { loading: close, leader } : best;
+      },
+      { loading },
+    ),
+  );
 }
 
 const movesOf = (closes: readonly (number | null)[]): number[] =>
@@ -125,7 +155,8 @@ const movesOf = (closes: readonly (number | null)[]): number[] =>
 
 const LEAST_MOVES = 100;
 
-function correlation(own: readonly number[], market: readonly number[]): number {
+/** Null without enough common hours. */
+function correlation(own: readonly number[], market: readonly number[]): number | null {
   let [count, xx, yy, xy] = [0, 0, 0, 0];
   own.forEach((x, i) => {
     const y = market[i] ?? NaN;
@@ -135,5 +166,7 @@ function correlation(own: readonly number[], market: readonly number[]): number 
     yy += y * y;
     xy += x * y;
   });
-  return count < LEAST_MOVES || xx === 0 || yy === 0 ? 1 : Math.min(1, Math.max(0, xy / Math.sqrt(xx * yy)));
+  return count < LEAST_MOVES || xx === 0 || yy === 0
+    ? null
+    : Math.min(1, Math.max(0, xy / Math.sqrt(xx * yy)));
 }

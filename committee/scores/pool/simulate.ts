@@ -1,18 +1,19 @@
-import { AAVE_CALLS, fullUsd, seizableUsd, takenUsd } from "../../pool/liquidators.ts";
-import type { CallRules, Selling } from "../../pool/liquidators.ts";
-import { healthOf } from "../../pool/loan.ts";
-import type { Loan } from "../../pool/loan.ts";
+import { AAVE_CALLS } from "../../pool/liquidators.ts";
+import { Balances } from "./balances.ts";
+import { priceOf, ratioOf, toColumns } from "./columns.ts";
+import type { Bundle, Columns, Group, Trading } from "./columns.ts";
 
-/** What a path did to a pool, USD. */
+/** What a path did to a pool, USD. Losses are the pool's share of them. The next run writes over the figures by loan. */
 export interface Losses {
-  /** Collateral taken in liquidations, by asset, at the prices of the hour. */
+  /** By asset: collateral taken in liquidations, at the prices of the hour. */
   readonly liquidatedUsd: Float64Array;
-  /** Debt that was written off since no collateral was left, by the asset that the borrower held most of at first. */
+  /** By the asset that was taken last: debt that was written off since no collateral was left. */
   readonly writtenOffUsd: Float64Array;
-  /** The same for debt of loans that still stand and is worth more than their collateral. */
-  readonly uncoveredUsd: Float64Array;
-  /** The loans that were in danger, by their places in the list; collateral taken and debt lost of each. */
-  readonly loans: Uint32Array;
+  /** Each loan's bad debt at its worst hour, less the old, at today's price of the debt. Liquidated or not, it counts. */
+  readonly newBadDebtUsd: number;
+  /** By asset: what each collateral answers for of that. */
+  readonly causedUsd: Float64Array;
+  /** By the loans' places in the list: collateral taken, and new bad debt. */
   readonly takenOf: Float64Array;
   readonly lostOf: Float64Array;
 }
@@ -27,210 +28,224 @@ export type Path = Float64Array;
  * do to them is part of the forecast, which is made from prices that had liquidations in them.
  */
 export class Simulation {
-  readonly #selling: readonly Selling[];
-  readonly #calls: CallRules;
-  readonly #now: Float64Array;
-  readonly #held: Balances;
-  readonly #owed: Balances;
-  /** By entry of `#held`. */
-  readonly #threshold: Float64Array;
-  readonly #bonus: Float64Array;
-  readonly #gain: Float64Array;
-  /** The asset that each loan's losses are counted under. */
-  readonly #main: Uint16Array;
-  /** By loan the asset of its only collateral, and SEVERAL for others; by asset when its hour's order book is full. */
-  readonly #sole: Uint16Array;
-  readonly #fullUsd: Float64Array;
-  /** Health factors at the prices of now, at first and along a path. */
-  readonly #health: Float64Array;
-  readonly #standing: Float64Array;
+  readonly #assets: number;
+  readonly #book: Columns;
+  readonly #balances: Balances;
+  /** By group: the lowest ratio of prices on the whole path, the ratio in this hour, and the least worth of its collateral so far. */
+  readonly #worst: Float64Array;
+  readonly #ratio: Float64Array;
+  readonly #lowest: Float64Array;
+  /** The loans that may still need a look on this path, in their order. */
+  readonly #waiting: Uint32Array;
+  #count = 0;
+  /** By loan. `#worstAt` is where its worst hour begins in the path, -1 for now. */
+  readonly #dueAt: Float64Array;
+  readonly #takenOf: Float64Array;
+  readonly #lostOf: Float64Array;
+  readonly #worstAt: Int32Array;
 
   /** @param loans the largest debt first: liquidators take them in this order */
-  constructor(loans: readonly Loan[], selling: readonly Selling[], calls = AAVE_CALLS) {
-    const held = loans.flatMap(({ collateral }) => collateral);
-    this.#selling = selling;
-    this.#calls = calls;
-    this.#now = new Float64Array(selling.length).fill(1);
-    this.#held = new Balances(loans.map(({ collateral }) => collateral));
-    this.#owed = new Balances(loans.map(({ debt }) => debt));
-    this.#threshold = Float64Array.from(held, ({ threshold }) => threshold);
-    this.#bonus = Float64Array.from(held, ({ bonus }) => bonus);
-    this.#gain = Float64Array.from(held, ({ gain }) => gain);
-    this.#main = Uint16Array.from(
-      loans,
-      (_, loan) => this.#held.assets[this.#held.largest(loan, this.#now)] ?? 0,
-    );
-    this.#sole = Uint16Array.from(loans, ({ collateral: [only, ...others] }) =>
-      only === undefined || others.length > 0 ? SEVERAL : only.asset,
-    );
-    const mostGain = this.#now.slice();
-    for (const { asset, gain } of held) mostGain[asset] = Math.max(mostGain[asset] ?? 1, gain);
-    this.#fullUsd = mostGain.map((gain, asset) => fullUsd(gain, selling[asset] ?? NOBODY));
-    this.#health = Float64Array.from(loans, healthOf);
-    this.#standing = new Float64Array(loans.length);
+  constructor(loans: readonly Bundle[], trading: readonly Trading[], calls = AAVE_CALLS) {
+    this.#assets = trading.length;
+    this.#book = toColumns(loans, trading);
+    this.#balances = new Balances(this.#book, trading, calls);
+    this.#worst = new Float64Array(this.#book.groups.length);
+    this.#ratio = this.#worst.slice();
+    this.#lowest = this.#worst.slice();
+    this.#waiting = new Uint32Array(loans.length);
+    this.#dueAt = new Float64Array(loans.length);
+    this.#takenOf = this.#dueAt.slice();
+    this.#lostOf = this.#dueAt.slice();
+    this.#worstAt = new Int32Array(loans.length);
   }
 
   run(path: Path): Losses {
-    const assets = this.#selling.length;
-    const loans = this.#endangered(path);
-    const losses: Losses = {
-      liquidatedUsd: new Float64Array(assets),
-      writtenOffUsd: new Float64Array(assets),
-      uncoveredUsd: new Float64Array(assets),
-      loans,
-      takenOf: new Float64Array(loans.length),
-      lostOf: new Float64Array(loans.length),
+    this.#balances.beginPath();
+    this.#dueAt.set(this.#book.dueAt);
+    this.#lowest.fill(1);
+    this.#takenOf.fill(0);
+    this.#lostOf.fill(0);
+    const groups = this.#endangeredGroups(path);
+    const causedUsd = new Float64Array(this.#assets);
+    let newBadDebtUsd = 0;
+    if (groups.length > 0) {
+      this.#findWaiting();
+      for (let at = 0; at < path.length; at += this.#assets) this.#hour(groups, path, at);
+      newBadDebtUsd = this.#settle(path, causedUsd);
+    }
+    const { liquidatedUsd, writtenOffUsd } = this.#balances;
+    return {
+      liquidatedUsd,
+      writtenOffUsd,
+      newBadDebtUsd,
+      causedUsd,
+      takenOf: this.#takenOf,
+      lostOf: this.#lostOf,
     };
-    if (loans.length === 0) return losses;
-    const soldUsd = new Float64Array(assets);
-    for (let at = 0; at < path.length; at += assets) {
-      const prices = path.subarray(at, at + assets);
-      soldUsd.fill(0);
-      const lowest = Math.min(...this.#held.pricesIn(prices));
-      const highest = Math.max(...this.#owed.pricesIn(prices));
-      for (let i = 0; i < loans.length; i++) {
-        const loan = loans[i] ?? 0;
-        const sole = this.#sole[loan] ?? SEVERAL;
-        const price = sole === SEVERAL ? lowest : (prices[sole] ?? 1);
-        if ((this.#standing[loan] ?? 0) * price >= highest) continue;
-        if ((soldUsd[sole] ?? 0) < (this.#fullUsd[sole] ?? Infinity)) this.#visit(i, prices, soldUsd, losses);
-      }
-    }
-    const last = path.subarray(path.length - assets);
-    loans.forEach((loan, place) => {
-      const usd = this.#owed.worth(loan, last) - this.#held.worth(loan, last);
-      if (usd <= 0) return;
-      add(losses.uncoveredUsd, this.#main[loan] ?? 0, usd);
-      add(losses.lostOf, place, usd);
-    });
-    return losses;
   }
 
-  /**
-   * Sets all loans back to now, and finds those that the path's lowest collateral prices and highest debt prices would bring
-   * below a health factor of one: no other can be liquidated.
-   */
-  #endangered(path: Path): Uint32Array {
-    this.#held.reset();
-    this.#owed.reset();
-    this.#standing.set(this.#health);
-    const [low, high] = [this.#now.slice(), this.#now.slice()];
-    path.forEach((price, i) => {
-      const asset = i % low.length;
-      low[asset] = Math.min(low[asset] ?? 1, price);
-      high[asset] = Math.max(high[asset] ?? 1, price);
-    });
-    const worst = Math.min(...this.#held.pricesIn(low)) / Math.max(...this.#owed.pricesIn(high));
+  /** The groups with a loan that the path can bring into danger: most loans are safe on most paths. */
+  #endangeredGroups(path: Path): readonly number[] {
+    const assets = this.#assets;
+    const [low, high] = [new Float64Array(assets).fill(1), new Float64Array(assets).fill(1)];
+    for (let i = 0; i < path.length; i++) {
+      low[i % assets] = Math.min(low[i % assets] ?? 1, path[i] ?? 1);
+      high[i % assets] = Math.max(high[i % assets] ?? 1, path[i] ?? 1);
+    }
     const found: number[] = [];
-    for (let loan = 0; loan < this.#health.length; loan++) {
-      if ((this.#health[loan] ?? 0) * worst >= 1) continue;
-      if (this.#held.worth(loan, low, this.#threshold) < this.#owed.worth(loan, high)) found.push(loan);
+    this.#book.groups.forEach((group, g) => {
+      let worst = Infinity;
+      if (ratioOf(group, low, high, 0) < group.dueAt) {
+        worst = ratioOf(group, NOW, NOW, 0);
+        for (let at = 0; at < path.length; at += assets)
+          worst = Math.min(worst, ratioOf(group, path, path, at));
+      }
+      this.#worst[g] = worst;
+      if (worst < group.dueAt) found.push(g);
+    });
+    return found;
+  }
+
+  #findWaiting(): void {
+    const { group, dueAt, isPlain, isWorthTaking } = this.#book;
+    const [worst, waiting] = [this.#worst, this.#waiting];
+    let count = 0;
+    for (let loan = 0; loan < group.length; loan++) {
+      if (!((worst[group[loan] ?? 0] ?? 0) < (dueAt[loan] ?? 0))) continue;
+      if (isPlain[loan] === 0) this.#noteMixed(loan, NOW, -1);
+      if (isPlain[loan] === 0 || isWorthTaking[loan] === 1) waiting[count++] = loan;
     }
-    return Uint32Array.from(found);
+    this.#count = count;
   }
 
-  #visit(place: number, prices: Float64Array, soldUsd: Float64Array, losses: Losses): void {
-    const loan = losses.loans[place] ?? 0;
-    const debtUsd = this.#owed.worth(loan, prices);
-    const health = this.#held.worth(loan, prices, this.#threshold) / debtUsd;
-    if (!(health < 1)) return;
-    const [held, owed] = [this.#held.largest(loan, prices), this.#owed.largest(loan, prices)];
-    const [heldUsd, owedUsd] = [this.#held.usdOf(held, prices), this.#owed.usdOf(owed, prices)];
-    if (heldUsd === 0) return;
-    const asset = this.#held.assets[held] ?? 0;
-    const [bonus, gain] = [this.#bonus[held] ?? 1, this.#gain[held] ?? 1];
-    const seizeUsd = seizableUsd(heldUsd, owedUsd, debtUsd, health, bonus, this.#calls);
-    const selling = this.#selling[asset] ?? NOBODY;
-    const taken = takenUsd(
-      heldUsd,
-      owedUsd,
-      seizeUsd,
-      bonus,
-      gain,
-      soldUsd[asset] ?? 0,
-      selling,
-      this.#calls,
-    );
-    if (taken <= 0) return;
-    add(soldUsd, asset, (taken / bonus) * gain);
-    add(losses.liquidatedUsd, asset, taken);
-    add(losses.takenOf, place, taken);
-    this.#held.take(held, taken, prices);
-    this.#owed.take(owed, taken / bonus, prices);
-    this.#standing[loan] =
-      this.#held.worth(loan, this.#now, this.#threshold) / this.#owed.worth(loan, this.#now);
-    if (this.#held.worth(loan, prices) > 0) return;
-    // No collateral is left: the pool writes the rest off.
-    const lost = Math.max(0, debtUsd - taken / bonus);
-    this.#owed.clear(loan);
-    add(losses.writtenOffUsd, this.#main[loan] ?? 0, lost);
-    add(losses.lostOf, place, lost);
-  }
-}
-
-/**
- * What all loans hold, or what they owe, in columns of numbers: as objects they take three times as long, and in a crash a
- * node tries thousands of loans on hundreds of paths each round.
- */
-class Balances {
-  /** By entry; loan i has those from starts[i] to starts[i + 1]. */
-  readonly assets: Uint16Array;
-  readonly #starts: Uint32Array;
-  /** USD at the prices of now, at first and along a path. */
-  readonly #usd: Float64Array;
-  readonly #left: Float64Array;
-  readonly #distinct: readonly number[];
-
-  constructor(ofLoans: readonly (readonly { readonly asset: number; readonly usd: number }[])[]) {
-    const all = ofLoans.flat();
-    let entries = 0;
-    this.#starts = Uint32Array.from([0, ...ofLoans.map(({ length }) => (entries += length))]);
-    this.assets = Uint16Array.from(all, ({ asset }) => asset);
-    this.#usd = Float64Array.from(all, ({ usd }) => usd);
-    this.#left = this.#usd.slice();
-    this.#distinct = [...new Set(this.assets)];
+  #hour(groups: readonly number[], path: Path, at: number): void {
+    const { group, isPlain, isWorthTaking, held } = this.#book;
+    const [balances, ratio, dueAt, waiting, count] = [
+      this.#balances,
+      this.#ratio,
+      this.#dueAt,
+      this.#waiting,
+      this.#count,
+    ];
+    balances.beginHour();
+    for (const g of groups) this.#moveGroup(g, path, at);
+    let isDue = this.#isAnyDue(groups);
+    let next = 0;
+    let kept = 0;
+    while (isDue && next < count) {
+      const loan = waiting[next++] ?? 0;
+      waiting[kept++] = loan;
+      if (!((ratio[group[loan] ?? 0] ?? 0) < (dueAt[loan] ?? 0))) continue;
+      if (isPlain[loan] === 1) this.#notePlain(loan);
+      else this.#noteMixed(loan, path, at);
+      const taken = isWorthTaking[loan] === 1 ? balances.liquidate(loan, path, at) : 0;
+      if (taken === 0) continue;
+      this.#takenOf[loan] = (this.#takenOf[loan] ?? 0) + taken;
+      dueAt[loan] = balances.dueAt;
+      if (balances.dueAt === 0) kept--;
+      if (balances.isFull(held.asset[held.starts[loan] ?? 0] ?? 0)) isDue = this.#isAnyDue(groups);
+    }
+    if (kept < next) waiting.copyWithin(kept, next, count);
+    this.#count -= next - kept;
   }
 
-  reset(): void {
-    this.#left.set(this.#usd);
+  #moveGroup(g: number, path: Path, at: number): void {
+    const { held, owed, groups } = this.#book;
+    const group = groups[g] as Group;
+    const { plain } = group;
+    if (plain === null) {
+      this.#ratio[g] = ratioOf(group, path, path, at);
+      return;
+    }
+    const worth = priceOf(path, at, held.worthAt, plain.held) / priceOf(path, at, owed.worthAt, plain.owed);
+    this.#lowest[g] = Math.min(this.#lowest[g] ?? 1, worth);
+    this.#ratio[g] =
+      priceOf(path, at, held.oracleAt, plain.held) / priceOf(path, at, owed.oracleAt, plain.owed);
   }
 
-  pricesIn(prices: Float64Array): readonly number[] {
-    return this.#distinct.map((asset) => prices[asset] ?? 1);
+  /** Whether a loan may still need a look in this hour. Plain loans need none once their collateral finds no more buyers. */
+  #isAnyDue(groups: readonly number[]): boolean {
+    let isDue = false;
+    for (const g of groups) {
+      const { plain, dueAt } = this.#book.groups[g] as Group;
+      if (plain !== null && this.#balances.isFull(this.#book.held.asset[plain.held] ?? 0))
+        this.#ratio[g] = Infinity;
+      isDue ||= (this.#ratio[g] ?? 0) < dueAt;
+    }
+    return isDue;
   }
 
-  usdOf(entry: number, prices: Float64Array): number {
-    return (this.#left[entry] ?? 0) * (prices[this.assets[entry] ?? 0] ?? 1);
+  /** A plain loan's worst hour so far was that of its group. So it needs a look only before it changes, and at the end. */
+  #notePlain(loan: number): void {
+    const { held, owed, bonus, group } = this.#book;
+    const entry = held.starts[loan] ?? 0;
+    const covered =
+      ((this.#balances.held[entry] ?? 0) * (this.#lowest[group[loan] ?? 0] ?? 1)) / (bonus[entry] ?? 1);
+    const badDebt = (this.#balances.owed[owed.starts[loan] ?? 0] ?? 0) - covered;
+    if (badDebt > (this.#lostOf[loan] ?? 0)) this.#lostOf[loan] = badDebt;
   }
 
-  /** All that a loan has, each entry counted by its weight. */
-  worth(loan: number, prices: Float64Array, weights?: Float64Array): number {
+  /** Any other loan needs a look in each hour. */
+  #noteMixed(loan: number, path: Path, at: number): void {
+    const badDebt = this.#balances.badDebtOf(loan, path, Math.max(0, at));
+    if (!(badDebt > (this.#lostOf[loan] ?? 0))) return;
+    this.#lostOf[loan] = badDebt;
+    this.#worstAt[loan] = at;
+  }
+
+  /** Takes the old bad debt off each loan's worst, and says which collateral answers for the rest. Returns its sum. */
+  #settle(path: Path, causedUsd: Float64Array): number {
+    const { held, group, dueAt, isPlain, oldUsd, share, answersFor } = this.#book;
+    const [worst, lostOf] = [this.#worst, this.#lostOf];
     let sum = 0;
-    for (let i = this.#starts[loan] ?? 0; i < (this.#starts[loan + 1] ?? 0); i++)
-      sum += this.usdOf(i, prices) * (weights?.[i] ?? 1);
+    for (let loan = 0; loan < group.length; loan++) {
+      if (!((worst[group[loan] ?? 0] ?? 0) < (dueAt[loan] ?? 0))) continue;
+      if (isPlain[loan] === 1) this.#notePlain(loan);
+      const lost = Math.max(0, (lostOf[loan] ?? 0) - (oldUsd[loan] ?? 0));
+      const own = share[loan] ?? 1;
+      lostOf[loan] = lost * own;
+      sum += lost * own;
+      if (lost === 0) continue;
+      const entry = held.starts[loan] ?? 0;
+      if (isPlain[loan] === 0) this.#divide(loan, lost, path, causedUsd);
+      else
+        add(
+          causedUsd,
+          held.asset[entry] ?? 0,
+          own * Math.min(lost, (held.usd[entry] ?? 0) * (answersFor[loan] ?? 1)),
+        );
+    }
     return sum;
   }
 
-  largest(loan: number, prices: Float64Array): number {
-    let largest = this.#starts[loan] ?? 0;
-    for (let i = largest + 1; i < (this.#starts[loan + 1] ?? 0); i++)
-      if (this.usdOf(i, prices) > this.usdOf(largest, prices)) largest = i;
-    return largest;
+  /** Divides a loss among a loan's collaterals, by what each had lost at the loan's worst hour to its fall and the bonus. */
+  #divide(loan: number, lost: number, path: Path, causedUsd: Float64Array): void {
+    const { held, share, answersFor } = this.#book;
+    const first = held.starts[loan] ?? 0;
+    const end = held.starts[loan + 1] ?? 0;
+    const at = Math.max(0, this.#worstAt[loan] ?? 0);
+    const prices = this.#worstAt[loan] === -1 ? NOW : path;
+    let all = 0;
+    for (let i = first; i < end; i++) all += this.#faultOf(i, prices, at);
+    for (let i = first; i < end && all > 0; i++) {
+      const part = (lost * this.#faultOf(i, prices, at)) / all;
+      const most = (held.usd[i] ?? 0) * (answersFor[loan] ?? 1);
+      add(causedUsd, held.asset[i] ?? 0, (share[loan] ?? 1) * Math.min(part, most));
+    }
   }
 
-  take(entry: number, usd: number, prices: Float64Array): void {
-    this.#left[entry] = (this.usdOf(entry, prices) - usd) / (prices[this.assets[entry] ?? 0] ?? 1);
-  }
-
-  clear(loan: number): void {
-    this.#left.fill(0, this.#starts[loan], this.#starts[loan + 1]);
+  /** A little even if the collateral rose: the debt may have risen more. */
+  #faultOf(entry: number, path: Path, at: number): number {
+    const { held, bonus } = this.#book;
+    return (
+      (held.usd[entry] ?? 0) *
+      Math.max(0.001, 1 - priceOf(path, at, held.worthAt, entry) / (bonus[entry] ?? 1))
+    );
   }
 }
 
-const SEVERAL = 0xffff;
-
-/** Who sells an asset that nobody buys. */
-const NOBODY: Selling = { depthUsd: 0, gasUsd: 0 };
+/** The prices of now, for as many columns as a path can have. */
+const NOW: Path = new Float64Array(2 ** 16).fill(1);
 
 const add = (sums: Float64Array, at: number, usd: number): void => {
   sums[at] = (sums[at] ?? 0) + usd;

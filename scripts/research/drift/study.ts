@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import { byHorizon, HORIZONS } from "../../../committee/calibration/horizons.ts";
 import type { ByHorizon } from "../../../committee/calibration/horizons.ts";
-import { readManifest, isOutOfDistribution } from "../../../committee/inference/manifest.ts";
+import { isOutOfDistribution } from "../../../committee/inference/distribution.ts";
+import { readManifest } from "../../../committee/inference/manifest.ts";
 import type { ModelManifest } from "../../../committee/inference/manifest.ts";
 import { UsageError } from "../../../committee/lib/command-line/command.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";

@@ -5,7 +5,7 @@ import { describeExplanation, describeWindow } from "../../../committee/explain/
 import type { NamedCloses } from "../../../committee/explain/sentence.ts";
 import { loadModel } from "../../../committee/inference/model.ts";
 import type { Model } from "../../../committee/inference/model.ts";
-import { isOutOfDistribution } from "../../../committee/inference/manifest.ts";
+import { isOutOfDistribution } from "../../../committee/inference/distribution.ts";
 import { UsageError } from "../../../committee/lib/command-line/command.ts";
 import { MEMBERS_FOLDER, readForecasters } from "../forecast/manifest.ts";
 import { ResearchError } from "../errors.ts";

@@ -125,8 +125,8 @@ describe("The loans of a Compound v3 market", () => {
     const everybody = assets.map(() => ({ depthUsd: 1e15, gasUsd: 0 }));
     const fallen = [1, 0.7, 0.7];
     const day = new Simulation(loans, everybody, calls).run(Float64Array.from([...fallen, ...fallen]));
-    const absorbed = [...day.loans.keys()].filter((i) => day.takenOf[i]! > 0);
-    const lostOf = new Map(absorbed.map((i) => [loans[day.loans[i]!]!.borrower, day.lostOf[i]!]));
+    const absorbed = [...loans.keys()].filter((i) => day.takenOf[i]! > 0);
+    const lostOf = new Map(absorbed.map((i) => [loans[i]!.borrower, day.lostOf[i]!]));
 
     const now = await connection.networkHelpers.time.latest();
     await weth.feed.push([140_00000000n], [now]);

@@ -12,9 +12,8 @@ describe("A simulated pool", () => {
     const loans = someLoans(500);
     for (const fall of [0, 0.05, 0.2, 0.4]) {
       const day = new Simulation(loans, DEEP).run(fallen(fall));
-      const taken = new Set([...day.loans].filter((_, i) => day.takenOf[i]! > 0));
       loans.forEach((loan, i) => {
-        expect(taken.has(i), `${loan.borrower} at ${fall}`).to.equal(healthOf(loan) * (1 - fall) < 1);
+        expect(day.takenOf[i]! > 0, `${loan.borrower} at ${fall}`).to.equal(healthOf(loan) * (1 - fall) < 1);
       });
     }
   });
@@ -28,7 +27,7 @@ describe("A simulated pool", () => {
         return lost + (worth * THRESHOLD < owed ? Math.max(0, owed - worth / BONUS) : 0);
       }, 0);
       expectNearly(sum(day.writtenOffUsd), expected, 1e-6 * (1 + expected));
-      expect(sum(day.uncoveredUsd)).to.equal(0);
+      expectNearly(day.newBadDebtUsd, expected, 1e-6 * (1 + expected));
     }
   });
 
@@ -36,7 +35,7 @@ describe("A simulated pool", () => {
     const loans = someLoans(500, 3);
     const lostAt = (fall: number, depthUsd: number): number => {
       const day = new Simulation(loans, [{ depthUsd, gasUsd: 20 }, DEEP[1]!]).run(fallen(fall));
-      return sum(day.writtenOffUsd) + sum(day.uncoveredUsd);
+      return day.newBadDebtUsd;
     };
     const falls = Array.from({ length: 19 }, (_, i) => i * 0.05);
     for (const depthUsd of [1e15, 1e6, 1e4]) {
@@ -44,6 +43,29 @@ describe("A simulated pool", () => {
       expect(losses).to.deep.equal(losses.toSorted((a, b) => a - b));
       expect(losses.at(-1)).to.be.greaterThan(0);
     }
+    for (const fall of falls) expect(lostAt(fall, 0)).to.be.at.least(lostAt(fall, 1e15) - 1e-6);
+  });
+
+  it("counts a loss at its worst hour, though the price comes back and nobody liquidates", () => {
+    const path = fallen(0);
+    path[2 * 5] = 0.6;
+    const nobody = [0, 1].map(() => ({ depthUsd: 0, gasUsd: 10 }));
+    const plain = aLoan(100e6, 80e6);
+    const mixed = { ...plain, debt: [40e6, 40e6].map((usd) => ({ asset: 1, usd })) };
+    for (const loan of [plain, mixed]) {
+      const day = new Simulation([loan], nobody).run(path);
+      expectNearly(day.newBadDebtUsd, 80e6 - 60e6 / BONUS, 1e-3);
+      expect([...day.writtenOffUsd]).to.deep.equal([0, 0]);
+    }
+  });
+
+  it("lays a loss at the collateral that fell, and hardly at the one beside it", () => {
+    const held = [0, 2].map((asset) => ({ ...aLoan(50e6, 0).collateral[0]!, asset }));
+    const loan = { ...aLoan(0, 80e6), collateral: held };
+    const nobody = [0, 1, 2].map(() => ({ depthUsd: 0, gasUsd: 10 }));
+    const { causedUsd, newBadDebtUsd } = new Simulation([loan], nobody).run(Float64Array.of(0.2, 1, 1));
+    expectNearly(sum(causedUsd), newBadDebtUsd, 1e-3);
+    expect(causedUsd[0]).to.be.above(0.9 * newBadDebtUsd);
   });
 
   it("sells no more in an hour than pays, and leaves the rest for the next", () => {

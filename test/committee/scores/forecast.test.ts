@@ -3,6 +3,9 @@ import { probabilityAt } from "../../../committee/inference/score.ts";
 import { chanceOfLoss, fallTable, forecastLosses } from "../../../committee/scores/pool/forecast.ts";
 import { HOURS, depthAt, drawPaths, loadingsOf } from "../../../committee/scores/pool/paths.ts";
 import type { Outlook } from "../../../committee/scores/pool/paths.ts";
+import { bundled } from "../../../committee/scores/pool/bundles.ts";
+import { Simulation } from "../../../committee/scores/pool/simulate.ts";
+import { AAVE_CALLS, FREE_CALLS } from "../../../committee/pool/liquidators.ts";
 import { normalFrom, uniformFrom } from "../../../committee/lib/random.ts";
 import { DEEP, aLoan, someLoans } from "./aLoan.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
@@ -15,6 +18,7 @@ const anOutlook = (probabilities: readonly number[], loading = 0.9): Outlook => 
 });
 const CALM = anOutlook([0.6, 0.35, 0.2, 0.07, 0.02, 0.005, 7e-4, 1e-4, 2e-5]);
 const CRASH = anOutlook([0.95, 0.9, 0.8, 0.65, 0.45, 0.28, 0.12, 0.05, 0.012]);
+const FALLS = [1_000, 2_000, 3_000, 4_000].map((fallBps) => ({ fallBps, falling: [true, false] }));
 
 describe("Drawn paths", () => {
   it("fall as deep as often as the forecast says", () => {
@@ -91,23 +95,35 @@ describe("What a pool stands to lose", () => {
     const { largest } = await forecastLosses(whale, drawPaths([CRASH], [0, null], 1));
     expect(largest[0]?.borrower).to.equal("the whale");
     expect(largest[0]?.share).to.be.greaterThan(0.5);
-    const [, , , worst] = fallTable(whale, [true, false]);
+    const [, , , worst] = fallTable(whale, FALLS);
     expect(worst).to.include({ fallBps: 4_000, halfIn: 1 });
   });
 
   it("has a table of falls that grows with the fall", () => {
-    const table = fallTable(book, [true, false]);
+    const table = fallTable(book, FALLS);
     expect(table.map(({ fallBps }) => fallBps)).to.deep.equal([1_000, 2_000, 3_000, 4_000]);
     const lost = table.map(({ badDebtUsd }) => badDebtUsd);
     expect(lost).to.deep.equal(lost.toSorted((a, b) => a - b));
     expect(table[0]!.liquidatedUsd).to.be.greaterThan(0);
   });
 
-  it("is known of 10,000 loans in a crash within the time of a round", async () => {
-    const many = { loans: someLoans(10_000), selling: [{ depthUsd: 2e7, gasUsd: 10 }, DEEP[1]!] };
-    const before = process.cpuUsage();
-    await forecastLosses(many, drawPaths([CRASH], [0, null], 1));
-    const { user } = process.cpuUsage(before);
-    expect(user / 1e6).to.be.lessThan(10);
+  it("is the same within 2 % where small loans are joined in bundles, which are far fewer", async () => {
+    const loans = someLoans(12_000).sort((a, b) => b.debt[0]!.usd - a.debt[0]!.usd);
+    expect(bundled(loans).length).to.be.below(loans.length / 2);
+    const paths = drawPaths([CRASH], [0, null], 1, 40);
+    for (const [depthUsd, calls] of [
+      [2e6, AAVE_CALLS],
+      [5e7, AAVE_CALLS],
+      [5e7, FREE_CALLS],
+    ] as const) {
+      const selling = [{ depthUsd, gasUsd: 10 }, DEEP[1]!];
+      const { pool } = await forecastLosses({ loans, selling, calls }, paths);
+      const oneByOne = new Simulation(loans, selling, calls);
+      const days = paths.map((path) => oneByOne.run(path));
+      const meanOf = (of: (day: (typeof days)[number]) => number) =>
+        days.reduce((sum, day) => sum + of(day), 0) / days.length;
+      expectNearly(pool.badDebtUsd.expected / meanOf((day) => day.newBadDebtUsd), 1, 0.02);
+      expectNearly(pool.liquidatedUsd.expected / meanOf((day) => day.liquidatedUsd[0]!), 1, 0.02);
+    }
   });
 });

@@ -1,23 +1,13 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { poolLeaf } from "../../../committee/explain/explain.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { MARKET_KIND } from "../../../committee/market/roster.ts";
 import type { SnapshotTaker } from "../../../committee/market/snapshot.ts";
-import type { Market } from "../../../committee/market/roster.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders, withPools } from "../../../committee/pool/pools.ts";
-import type { PoolConfig } from "../../../committee/config.ts";
 import type { PoolReading } from "../../../committee/pool/reader.ts";
-import { toPoolBook } from "../../../committee/pool/aave-survey.ts";
-import { scorePools } from "../../../committee/scores/pool.ts";
-import type { PoolRound } from "../../../committee/scores/pool.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { aModel } from "../../fixtures/committee/aModel.ts";
 import { aLendingPool, NEVER, units } from "./aLendingPool.ts";
-
-const FEED: Hex = `0x${"fe".repeat(20)}`;
 
 describe("A pool's book", () => {
   it("follows the chain: newcomers, debts that end, a reorg, a restart", async () => {
@@ -104,72 +94,5 @@ describe("A pool's reading", () => {
       book: null,
       problem: `${ether} does not answer token0(): check the addresses in the configuration.`,
     });
-  });
-});
-
-describe("A pool's score", () => {
-  it("says how likely the pool loses more than its threshold, and why", async () => {
-    const { aave, read } = await aLendingPool();
-    const pool = lowerHex(await aave.pool.getAddress());
-    const of = (symbol: string): Hex => lowerHex(aave.tokens[symbol]!);
-    const assets = {
-      [of("WETH")]: { feed: FEED, depthUsd: 1e6, soldIn: [] },
-      [of("wstETH")]: { feed: FEED, depthUsd: 1e6, soldIn: [] },
-    };
-    const config: PoolConfig = { pool, protocol: "aave", fromBlock: 0, gasUsd: 10, assets };
-    const book = toPoolBook(pool, await read());
-    const depthsUsd = book.assets.map(({ asset }) => config.assets[asset]?.depthUsd ?? 0);
-    const aMarket = (name: string, overrides: Partial<Market> = {}): Market => ({
-      id: id(name) as Hex,
-      kind: MARKET_KIND.Pool,
-      target: pool,
-      subject: `0x${"00".repeat(20)}`,
-      thresholdBps: 10,
-      horizonSeconds: 86_400,
-      referenceFeed: FEED,
-      ...overrides,
-    });
-    const aRound = (probability: number): PoolRound => ({
-      round: 7n,
-      readings: [{ config, book, depthsUsd }],
-      model: aModel(id("model"), probability),
-      panel: [FEED],
-      windowOf: () => ({ complete: true, missing: 0, values: new Float32Array(4 * 40) }),
-      closesOf: () => Array.from({ length: 200 }, (_, i) => 100 + Math.sin(i)),
-    });
-    const markets = [
-      aMarket("whole"),
-      aMarket("ether", { subject: of("WETH") }),
-      aMarket("link", { subject: of("LINK") }),
-      aMarket("elsewhere", { target: FEED }),
-    ];
-    const [whole, ether, link, elsewhere] = await scorePools(markets, aRound(0.9));
-    expect(whole!.scoreBps).to.be.greaterThan(0);
-    // Only ether falls, so that all that is lost is lost on it.
-    expect(ether!.scoreBps).to.equal(whole!.scoreBps);
-    expect(link!.scoreBps).to.equal(0);
-    expect(whole!.explanation).to.match(
-      /^\d+\.\d % chance that more than \$\d+ is written off within a day; /,
-    );
-    expect(whole!.report!.falls.map(({ fallBps }) => fallBps)).to.deep.equal([1_000, 2_000, 3_000, 4_000]);
-    expect(whole!.report!.depths).to.have.deep.members([
-      { asset: of("WETH"), usd: 1e6 },
-      { asset: of("wstETH"), usd: 1e6 },
-    ]);
-    expect(whole!.report!.falls[3]!.badDebtUsd).to.be.greaterThan(0);
-    expect(new Set([whole, ether, link].map((score) => score!.leaf)).size).to.equal(3);
-    expect(elsewhere).to.include({ scoreBps: null, leaf: null, degraded: true });
-    const context = { marketId: whole!.marketId, round: 7n, modelHash: id("model") };
-    const report = JSON.parse(JSON.stringify(whole!.report)) as object;
-    expect(poolLeaf(context, whole!.scoreBps!, report), "what was signed, after a journey").to.equal(
-      whole!.leaf,
-    );
-
-    const [calm] = await scorePools(markets, aRound(0.001));
-    expect(calm!.scoreBps).to.equal(0);
-    const unread = { ...aRound(0.9), readings: [{ config, book: null, depthsUsd: [], problem: "too slow" }] };
-    expect((await scorePools(markets, unread))[0]!.explanation).to.equal(
-      "abstained: the pool could not be read: too slow",
-    );
   });
 });

@@ -1,0 +1,75 @@
+import type { PoolConfig } from "../../config.ts";
+import { dollars } from "../../lib/words.ts";
+import type { PoolBook, Priced } from "../../pool/reader.ts";
+import { NEGLIGIBLE } from "./coverage.ts";
+import { ownDebtOf } from "./forecast.ts";
+import { DOLLAR } from "./types.ts";
+import type { Pool, PoolAsset } from "./types.ts";
+
+/**
+ * A book that was read from a chain, with what node.json says of its assets.
+ * @param priceOf the newest price of a feed, USD
+ */
+export function toPool(
+  book: PoolBook,
+  config: Pick<PoolConfig, "assets" | "gasUsd">,
+  depthsUsd: readonly number[],
+  priceOf: (feed: string) => number,
+): Pool {
+  const feedOf = ({ asset }: Priced) => config.assets[asset]?.feed;
+  /** Of assets with one feed, the one whose price is nearest to the feed's is the base. */
+  const baseOf = (feed: string): Priced | undefined => {
+    const distance = (one: Priced): number => Math.abs(usdOf(one) - priceOf(feed));
+    return book.assets.filter((one) => feedOf(one) === feed).sort((a, b) => distance(a) - distance(b))[0];
+  };
+  const assets = book.assets.map((one, i): PoolAsset => {
+    const terms = config.assets[one.asset];
+    const feed = feedOf(one);
+    const pricedBy = terms?.pricedBy ?? (feed === undefined || baseOf(feed) === one ? undefined : "market");
+    const isDollar = terms === undefined ? looksLikeDollar(one) : pricedBy !== undefined || isNear(one, 0.5);
+    return {
+      name: one.asset,
+      hasPrice: one.price > 0n,
+      follows: feed ?? (isDollar ? DOLLAR : null),
+      ...(pricedBy === undefined ? {} : { pricedBy }),
+      depthUsd: depthsUsd[i] ?? 0,
+    };
+  });
+  const unnamed = [...book.assets.entries()].flatMap(([i, { asset }]) =>
+    config.assets[asset] === undefined && assets[i]?.follows === DOLLAR ? doubtOfDollar(book, i, asset) : [],
+  );
+  const disagreed =
+    book.disagreeing.length === 0 ? [] : ["The pool's own figures differ from the loans that were read."];
+  const { loans, calls, totalDebtUsd, doubts = [] } = book;
+  return {
+    assets,
+    loans,
+    calls,
+    gasUsd: config.gasUsd,
+    totalDebtUsd,
+    doubts: [...doubts, ...disagreed, ...unnamed],
+  };
+}
+
+const usdOf = ({ price }: Priced): number => Number(price) / 1e8;
+const isNear = (asset: Priced, within: number): boolean => Math.abs(usdOf(asset) - 1) <= within;
+
+/** Operators name collaterals, and seldom the dollars that are lent. A dollar that has lost its peg is still no riskier a debt. */
+const looksLikeDollar = (asset: Priced): boolean =>
+  asset.symbol === undefined
+    ? isNear(asset, 0.03)
+    : /USD|DAI|GHO|FRAX/i.test(asset.symbol) && isNear(asset, 0.5);
+
+/** As a debt a dollar that nobody named is harmless. As collateral it is a guess. */
+function doubtOfDollar({ loans }: PoolBook, place: number, name: string): string[] {
+  let [heldUsd, debtUsd] = [0, 0];
+  for (const loan of loans) {
+    debtUsd += ownDebtOf(loan);
+    for (const { asset, usd } of loan.collateral) if (asset === place) heldUsd += usd * (loan.share ?? 1);
+  }
+  return heldUsd > NEGLIGIBLE * debtUsd
+    ? [
+        `"assets" does not name ${name}. Collateral of ${dollars(heldUsd)} in it is taken for dollars that nobody buys.`,
+      ]
+    : [];
+}

@@ -1,0 +1,133 @@
+import { isOutOfDistribution } from "../../inference/distribution.ts";
+import { usdIn } from "../../pool/loan.ts";
+import type { Balance, Loan } from "../../pool/loan.ts";
+import type { Forecaster, RerunModel } from "../kind.ts";
+import { oldBadDebtOf } from "./columns.ts";
+import { coverageOf, gapsOf, NEGLIGIBLE, ownLoansOf, valuedLoansOf } from "./coverage.ts";
+import { discountOutlook } from "./discounts.ts";
+import { fallTable, forecastLosses, ownDebtOf } from "./forecast.ts";
+import type { LoanBook } from "./forecast.ts";
+import { drawPaths, leadersOf } from "./paths.ts";
+import type { Outlook } from "./paths.ts";
+import { DOLLAR } from "./types.ts";
+import type { Coverage, Fall, Judgement, Pool, PoolAsset, PoolForecast } from "./types.ts";
+
+/**
+ * What one member makes of a pool's next day.
+ * @param seed the same paths for everybody who knows it
+ */
+export async function judgePool(pool: Pool, forecaster: Forecaster, seed: number): Promise<Judgement> {
+  const { windows, ...found } = await forecastPool(pool, forecaster, seed);
+  const isUnpriced = ({ asset }: Coverage["unjudged"][number]) =>
+    pool.assets.some(({ name, hasPrice }) => name === asset && !hasPrice);
+  return {
+    ...found,
+    outOfDistribution: windows.some(({ values }) => isOutOfDistribution(forecaster.model.manifest, values)),
+    degraded:
+      found.judgedShare < 1 - NEGLIGIBLE ||
+      found.unjudged.some(isUnpriced) ||
+      (pool.doubts ?? []).length > 0 ||
+      windows.some(({ missing }) => missing > 0),
+  };
+}
+
+/** The same without the flags of the model's inputs, and with the windows that the model read. */
+export async function forecastPool(pool: Pool, forecaster: Forecaster<RerunModel>, seed: number) {
+  const { model, panel } = forecaster;
+  const used = usedIn(ownLoansOf(pool));
+  const wanted = pool.assets.flatMap(({ follows }, i) =>
+    used.has(i) && follows !== DOLLAR ? (follows ?? []) : [],
+  );
+  const read = [...new Set(wanted)].map((series) => ({ series, window: forecaster.windowOf(series) }));
+  const complete = read.filter(({ window }) => window.complete);
+  const [series, windows] = [complete.map((one) => one.series), complete.map(({ window }) => window)];
+  const gaps = gapsOf(pool, (one) => one !== DOLLAR && !series.includes(one));
+
+  const closesOf = (one: string) => forecaster.closesOf(one);
+  const chances = await model.probabilities(windows.map(({ values }) => values));
+  const outlooks = leadersOf(series.map(closesOf), panel.map(closesOf)).map((lead, i): Outlook => ({
+    gridBps: model.manifest.gridBps,
+    probabilities: chances[i] ?? [],
+    ...lead,
+  }));
+  const { book, columns } = toBook(pool, gaps);
+  const discount = discountOutlook(closesOf(panel.at(-1) ?? ""));
+  const followed = columns.map(({ follows, pricedBy }, i) => [
+    ...(follows !== null && series.includes(follows) ? [series.indexOf(follows)] : []),
+    ...(follows !== null && pricedBy !== undefined && used.has(i) ? [outlooks.push(discount) - 1] : []),
+  ]);
+  const all = await forecastLosses(book, drawPaths(outlooks, followed, seed));
+  const forecast: PoolForecast = { ...all, byCollateral: all.byCollateral.slice(0, pool.assets.length) };
+  return { ...coverageOf(pool, gaps), forecast, windows };
+}
+
+const usedIn = (loans: readonly Loan[]): ReadonlySet<number> => {
+  const used = new Set<number>();
+  for (const { collateral, debt } of loans) for (const { asset } of [...collateral, ...debt]) used.add(asset);
+  return used;
+};
+
+type Column = Pick<PoolAsset, "follows" | "pricedBy">;
+
+/** The pool as a simulation takes it. A path has a column for each asset, and one more for each oracle that follows a rate. */
+function toBook(
+  pool: Pool,
+  gaps: readonly (string | null)[],
+): { book: LoanBook; columns: readonly Column[] } {
+  const { assets, calls, gasUsd } = pool;
+  const columns = assets.map((asset, i): Column => (gaps[i] === null ? asset : { follows: null }));
+  const own = assets.map(({ depthUsd, pricedBy, follows }, i) => {
+    if (gaps[i] !== null) return { depthUsd, gasUsd, isUnknown: true };
+    return {
+      depthUsd,
+      gasUsd,
+      ...(pricedBy === "rate" ? { oracleColumn: columns.push({ follows }) - 1 } : {}),
+    };
+  });
+  const selling = columns.map((_, i) => own[i] ?? { depthUsd: 0, gasUsd });
+  return { book: { loans: valuedLoansOf(pool), selling, calls }, columns };
+}
+
+const FALLS_BPS = [1_000, 2_000, 3_000, 4_000];
+const DISCOUNTS_BPS = [200, 500, 2_000];
+/** Linked assets that get rows of their own. */
+const MOST_LINKED = 5;
+
+/** The table of falls: first all prices but the dollar's together, then the largest linked collaterals, each alone. */
+export function fallsOf(pool: Pool): readonly Fall[] {
+  const gaps = gapsOf(pool, () => false);
+  const { book, columns } = toBook(pool, gaps);
+  const backedUsd = pool.assets.map(() => 0);
+  for (const loan of book.loans) {
+    const perDollar = ownDebtOf(loan) / usdIn(loan.collateral);
+    for (const { asset, usd } of loan.collateral)
+      if (usd > 0) backedUsd[asset] = (backedUsd[asset] ?? 0) + usd * perDollar;
+  }
+  const least = NEGLIGIBLE * backedUsd.reduce((sum, usd) => sum + usd, 0);
+  const linked = [...pool.assets.keys()]
+    .filter((i) => columns[i]?.pricedBy !== undefined && (backedUsd[i] ?? 0) > least)
+    .sort((a, b) => (backedUsd[b] ?? 0) - (backedUsd[a] ?? 0))
+    .slice(0, MOST_LINKED);
+  const together = columns.map(({ follows }) => follows !== null && follows !== DOLLAR);
+  return fallTable(book, [
+    ...FALLS_BPS.map((fallBps) => ({ fallBps, falling: together })),
+    ...linked.flatMap((i) => {
+      const alone = { asset: pool.assets[i]?.name ?? "", falling: columns.map((_, column) => column === i) };
+      return DISCOUNTS_BPS.map((fallBps) => ({ ...alone, fallBps }));
+    }),
+  ]);
+}
+
+/** The pool as if one asset's price had just been multiplied by a factor. Bad debt that was old before stays old. */
+export function shocked(pool: Pool, asset: number, factor: number): Pool {
+  const moved = <One extends Balance>(one: One): One =>
+    one.asset === asset ? { ...one, usd: one.usd * factor } : one;
+  const loans = pool.loans.map((loan) => {
+    const debt = loan.debt.map(moved);
+    const oldBadDebtUsd = oldBadDebtOf(loan) * (usdIn(debt) / usdIn(loan.debt) || 0);
+    return { ...loan, collateral: loan.collateral.map(moved), debt, oldBadDebtUsd };
+  });
+  const owedIn = (some: readonly Loan[]): number => some.reduce((sum, loan) => sum + ownDebtOf(loan), 0);
+  const { totalDebtUsd } = pool;
+  return { ...pool, loans, totalDebtUsd: totalDebtUsd && totalDebtUsd + owedIn(loans) - owedIn(pool.loans) };
+}
