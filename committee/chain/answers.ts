@@ -42,6 +42,8 @@ const REVERTED = /\brevert(ed)?\b/i;
 const MISSING =
   /not found|missing trie node|prun|unknown block|(state|history|block|data)\b.*\b(un|not )available|no state|earliest/i;
 const TOO_MUCH = /\brange\b|\bblocks\b|\blogs\b|\bresults?\b|response (size|too)|too (large|wide|big)/i;
+/** PublicNode says "specify less number of addresses" or names the parameter that it blocks; geth "exceed max addresses". */
+const TOO_MANY_ADDRESSES = /^(?!.*\b(range|blocks)\b).*(\baddresses\b|params\.0\.address)/i;
 const RATE_LIMITED =
   /rate.?limit|too many requests|\/ ?s(ec|econd)?\b|per (second|minute|day)|request (count|rate|limit)|compute units|throughput|capacity|throttl|quota|credits/i;
 const TIMED_OUT = /time[ds]?[ -]?out|execution aborted/i;
@@ -79,6 +81,8 @@ function refusalOf({ host, method }: Asked, reply: Reply, body: Body | null): Ch
     });
   const hasAccess = !NO_ACCESS.has(status ?? 0);
   const isLimited = status === TOO_MANY_REQUESTS || code === TOO_MANY_REQUESTS || RATE_LIMITED.test(reason);
+  if (method === "eth_getLogs" && !isLimited && TOO_MANY_ADDRESSES.test(reason))
+    return refused("RPC_REFUSED", { tooMuch: true, tooManyAddresses: true });
   if (code !== null && (/archive/i.test(reason) || (hasAccess && MISSING.test(reason))))
     return refused("RPC_REFUSED", { tooMuch: false });
   // Fewer blocks at once may help. Whatever else is wrong shows when a single one is refused, too.

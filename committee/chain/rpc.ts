@@ -52,15 +52,17 @@ class FailoverRpc implements ChainReader {
    * One request to the first endpoint that answers it. An endpoint that fails is put last for a while; one that asks to
    * be left alone is, and the request waits some seconds for it where there is no other. Of answers that equal `nothing`
    * one is taken only where no endpoint has another: it may lag, or have pruned.
+   * @param mayFail for the state of past blocks: an endpoint that has forgotten it is not put last, however it says so
    */
   async send(
     method: string,
     params: readonly unknown[],
     signal: AbortSignal,
     nothing: unknown = NEVER_GIVEN,
+    mayFail = false,
   ): Promise<unknown> {
     for (let waited = 0; ;) {
-      const outcome = await this.#askInTurn(method, params, signal, nothing);
+      const outcome = await this.#askInTurn(method, params, signal, nothing, mayFail);
       if ("answer" in outcome) return outcome.answer;
       if (outcome.isFinal) throw outcome.error;
       const trials = this.#slots.flatMap(({ trial }) => trial ?? []);
@@ -126,6 +128,7 @@ class FailoverRpc implements ChainReader {
     params: readonly unknown[],
     signal: AbortSignal,
     nothing: unknown,
+    mayFail: boolean,
   ): Promise<{ readonly answer: unknown } | { readonly error: unknown; readonly isFinal: boolean }> {
     let empty: { readonly answer: unknown } | null = null;
     let refusal: ChainError | null = null;
@@ -133,7 +136,7 @@ class FailoverRpc implements ChainReader {
     for (const slot of this.#inOrder(blocksOf(method, params))) {
       if (empty !== null && !slot.isWell) break;
       try {
-        const answer = await slot.ask(method, params, signal);
+        const answer = await slot.ask(method, params, signal, mayFail);
         if (answer !== nothing) return { answer };
         empty = { answer };
       } catch (error) {

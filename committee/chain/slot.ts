@@ -85,8 +85,16 @@ export class Slot {
     this.#isUnproven = false;
   }
 
-  /** Asks the endpoint, and remembers how it answered. */
-  async ask(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
+  /**
+   * Asks the endpoint, and remembers how it answered.
+   * @param mayFail whether a good endpoint may fail at this request: then only a limit on requests is remembered
+   */
+  async ask(
+    method: string,
+    params: readonly unknown[],
+    signal: AbortSignal,
+    mayFail = false,
+  ): Promise<unknown> {
     if (this.#isUnproven && method !== "eth_chainId") await this.prove(signal);
     const ended = Promise.withResolvers<undefined>();
     const isTrial = this.#rests.paused.times > 0 && this.#trial === null;
@@ -97,7 +105,8 @@ export class Slot {
       this.#rests.quarantined = { times: 0, until: 0 };
       return answer;
     } catch (error) {
-      if (!signal.aborted && error instanceof ChainError) this.#judge(error, blocksOf(method, params));
+      if (!signal.aborted && error instanceof ChainError)
+        this.#judge(error, blocksOf(method, params), mayFail);
       throw error;
     } finally {
       if (isTrial) this.#trial = null;
@@ -114,11 +123,12 @@ export class Slot {
     this.#rests.lagging = { times: 0, until: 0 };
   }
 
-  #judge(error: ChainError, blocks: number | null): void {
+  #judge(error: ChainError, blocks: number | null, mayFail: boolean): void {
     const { pauseMs, answered } = error.data;
     const isLimit = error.code === "NO_ENDPOINT" && pauseMs !== undefined;
     // Whatever else it says, it does not limit requests any more.
     if (!isLimit) this.#rests.paused.times = 0;
+    if ((mayFail && !isLimit) || hasTooManyAddresses(error)) return;
     if (blocks !== null && isTooMuch(error)) {
       this.#fewestRefused = Math.min(this.#fewestRefused, blocks);
     } else if (error.code === "NO_ENDPOINT" || (error.code === "RPC_TIMEOUT" && answered !== true)) {
@@ -145,6 +155,10 @@ export function isTooMuch(error: unknown): boolean {
   if (!(error instanceof ChainError)) return false;
   return error.code === "RPC_TIMEOUT" || (error.code === "RPC_REFUSED" && error.data["tooMuch"] !== false);
 }
+
+/** Whether an endpoint says that a filter of logs names too many contracts. */
+export const hasTooManyAddresses = (error: unknown): boolean =>
+  error instanceof ChainError && error.data["tooManyAddresses"] === true;
 
 /** Blocks that a request for logs spans; null for other requests. */
 export function blocksOf(method: string, [query]: readonly unknown[]): number | null {
