@@ -105,7 +105,7 @@ export class RunningNode {
     // A suspended seat can be given back, or to another key, while the node runs.
     const isSuspended = roster.members[member]?.suspended === true;
     if (problem !== null && !isSuspended) throw new ChainError("WRONG_MEMBER", problem, { member });
-    // Reads the history, and lets the model prove itself on it, before a round depends on either.
+    // Reads the history, and lets the model prove itself on it, before a round depends on either. A slow pool is read on.
     const snapshot = await taker.take(head, signal);
     await scorer.score(snapshot, roster.markets, roundAt(head.timestamp, roster.roundLength));
     await this.#exchange.start();
@@ -171,7 +171,7 @@ export class RunningNode {
   }
 
   async #close(): Promise<void> {
-    const { rpc, store, model, log, mirrors } = this.#deps;
+    const { rpc, store, model, log, mirrors, contexts } = this.#deps;
     this.#stop.abort();
     await Promise.all([
       this.#rounds.close(),
@@ -182,6 +182,7 @@ export class RunningNode {
       this.#exchange.close(),
       this.#server?.close(),
       this.#page?.close(),
+      ...contexts.pools.map(async (pool) => pool.close?.()),
     ]);
     for (const chain of [{ rpc }, ...mirrors]) chain.rpc.close();
     await model.close();

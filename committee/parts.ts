@@ -75,7 +75,14 @@ export function assemble(config: Config, parts: NodeParts) {
     stageMs,
     dryRun: config.dryRun,
     heads: createPulse<Block>(),
-    contexts: createContextKeeper({ ...parts, ...home, config, calibrator, signer: signer.address }),
+    contexts: createContextKeeper({
+      ...parts,
+      ...home,
+      config,
+      calibrator,
+      signer: signer.address,
+      limitsPools: true,
+    }),
     mirrors: parts.mirrors.map(({ config: mirror, ...away }) => ({
       mirror,
       ...open(mirror.chainId, away, `mirror ${mirror.chainId}`),

@@ -1,14 +1,17 @@
 import { Interface } from "ethers";
-import { indexedIn, topicOf } from "../chain/logs.ts";
+import { NOBODY, indexedIn, topicOf } from "../chain/logs.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readViews, readWords, selectorOf, view } from "../market/views.ts";
-import { accountData, loansOf } from "./aave.ts";
-import type { AaveBook, AavePool, Account, AccountData, EMode, Reserve } from "./aave.ts";
+import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
+import { accountData, loansOf, totalDebtUsd } from "./aave.ts";
+import type { AaveBook, AaveTotals, Account, AccountData, EMode, Reserve } from "./aave.ts";
+import { AS_SAID } from "./last-prices.ts";
+import type { PriceOf } from "./last-prices.ts";
 import { AAVE_CALLS } from "./liquidators.ts";
-import { createBookReader } from "./reader.ts";
-import type { OpenPool, PoolBook, Survey } from "./reader.ts";
+import type { OpenPool, Survey } from "./reader.ts";
+import { followSource } from "./source.ts";
+import type { ValuedBook } from "./source.ts";
 
 /** What is read of Aave v3, its oracle and its tokens; v3.6 and v3.7 answer it. */
 const ABI = new Interface([
@@ -32,6 +35,7 @@ const ABI = new Interface([
   "function getUserConfiguration(address user) view returns (uint256)",
   "function getUserEMode(address user) view returns (uint256)",
   "function scaledBalanceOf(address user) view returns (uint256)",
+  "function scaledTotalSupply() view returns (uint256)",
 ]);
 
 const TRANSFER = topicOf(ABI, "Transfer");
@@ -43,36 +47,62 @@ const CHANGES = [
   ),
 ];
 
-export const openAave: OpenPool = ({ config: { pool, fromBlock }, ...deps }) => {
-  const survey = (at: PinnedReader) => surveyAave(pool, at);
-  const reader = createBookReader({ ...deps, survey, pool, fromBlock: BigInt(fromBlock) });
-  return { read: async (block, at) => toPoolBook(pool, await reader.read(block, at)) };
+export const openAave: OpenPool = (deps) => {
+  const { pool } = deps.config;
+  const value = (book: AaveBook, priceOf: PriceOf) => toPoolBook(pool, book, priceOf);
+  return followSource({ id: pool, contract: pool, survey: (at) => surveyAave(pool, at), value }, deps);
 };
 
-export const toPoolBook = (pool: Hex, book: AaveBook): PoolBook => ({
-  assets: book.pool.reserves,
-  loans: loansOf(book.pool, book.accounts),
-  calls: AAVE_CALLS,
-  disagreeing: book.disagreeing,
-  sources: new Map([[pool, book]]),
-});
+export function toPoolBook(pool: Hex, book: AaveBook, priceOf = AS_SAID): ValuedBook {
+  const reserves = book.pool.reserves.map((one) => ({ ...one, price: priceOf(one.asset, one.price) }));
+  const priced = { ...book.pool, reserves };
+  return {
+    assets: reserves,
+    loans: loansOf(priced, book.accounts),
+    totalDebtUsd: totalDebtUsd(priced),
+    calls: AAVE_CALLS,
+    disagreeing: book.disagreeing,
+    sources: new Map([[pool, book]]),
+  };
+}
 
-export async function surveyAave(pool: Hex, at: PinnedReader): Promise<Survey<AavePool, Account>> {
+export async function surveyAave(pool: Hex, at: PinnedReader): Promise<Survey<AaveTotals, Account>> {
   const found = await readReserves(pool, at);
   const [reserves, tokens] = [found.map(({ reserve }) => reserve), found.map(({ token }) => token)];
+  // A reserve that was dropped keeps its id, and has no tokens.
+  const listed = tokens.filter(({ owed }) => owed !== NOBODY);
+  const readTotal = async ({ owed }: Tokens) =>
+    owed === NOBODY ? 0n : ((await readWords(owed, TOTAL, [], at))[0] ?? 0n);
   return {
-    borrowing: { address: tokens.map(({ owed }) => owed), topics: [[TRANSFER]] },
+    borrowing: { address: listed.map(({ owed }) => owed), topics: [[TRANSFER]] },
     changing: {
-      address: [pool, ...tokens.flatMap(({ supplied, owed }) => [supplied, owed])],
+      address: [pool, ...listed.flatMap(({ supplied, owed }) => [supplied, owed])],
       topics: [CHANGES],
     },
     namedIn: indexedIn,
     readAccount: (user) => readAccount(pool, tokens, user, at),
-    readPool: async (accounts) => ({ reserves, eModes: await readEModes(pool, accounts, at) }),
+    readPool: async (accounts) => {
+      const [eModes, owed] = await Promise.all([
+        readEModes(pool, accounts, at),
+        Promise.all(tokens.map(readTotal)),
+      ]);
+      return { reserves, eModes, owed };
+    },
     agrees: async (rules, user, account) => {
-      const [said] = (await readViews([view(ABI, pool, "getUserAccountData", [user])], at)) as [AccountData];
+      // The pool reverts for an account that it cannot value.
+      if ([...account.collateral, ...account.debt].some(({ reserve }) => reserves[reserve]?.price === 0n))
+        return true;
+      const [said] = (await readOptionalViews([view(ABI, pool, "getUserAccountData", [user])], at)) as [
+        AccountData | null,
+      ];
       const { collateral, debt, health } = accountData(rules, account);
-      return collateral === said.collateral && debt === said.debt && health === said.health;
+      return collateral === said?.collateral && debt === said.debt && health === said.health;
+    },
+    unnamed: ({ owed }, accounts) => {
+      const left = [...owed];
+      for (const { debt } of accounts.values())
+        for (const { reserve, scaled } of debt) left[reserve] = (left[reserve] ?? 0n) - scaled;
+      return left;
     },
   };
 }
@@ -99,15 +129,17 @@ async function readReserves(
       ofPool("getConfiguration", asset),
       ofPool("getReserveNormalizedIncome", asset),
       ofPool("getReserveNormalizedVariableDebt", asset),
-      view(ABI, oracle, "getAssetPrice", [asset]),
       ofPool("getReserveAToken", asset),
       ofPool("getReserveVariableDebtToken", asset),
     ];
-    const answers = (await readViews(views, at)) as [bigint, bigint, bigint, bigint, Hex, Hex];
-    const [configuration, liquidityIndex, borrowIndex, price, supplied, owed] = answers;
+    const [answers, [said]] = (await Promise.all([
+      readViews(views, at),
+      readOptionalViews([view(ABI, oracle, "getAssetPrice", [asset])], at),
+    ])) as [[bigint, bigint, bigint, Hex, Hex], [bigint | null]];
+    const [configuration, liquidityIndex, borrowIndex, supplied, owed] = answers;
     const terms = decodeConfiguration(configuration);
     return {
-      reserve: { asset: lowerHex(asset), ...terms, liquidityIndex, borrowIndex, price },
+      reserve: { asset: lowerHex(asset), ...terms, liquidityIndex, borrowIndex, price: said ?? 0n },
       token: { supplied: lowerHex(supplied), owed: lowerHex(owed) },
     };
   });
@@ -127,10 +159,11 @@ export function decodeConfiguration(
   };
 }
 
-const [CONFIGURATION, EMODE, BALANCE] = [
+const [CONFIGURATION, EMODE, BALANCE, TOTAL] = [
   selectorOf(ABI, "getUserConfiguration"),
   selectorOf(ABI, "getUserEMode"),
   selectorOf(ABI, "scaledBalanceOf"),
+  selectorOf(ABI, "scaledTotalSupply"),
 ];
 
 /** What an account holds and owes; null for one without debt. */
@@ -167,12 +200,14 @@ async function readEModes(
   at: PinnedReader,
 ): Promise<ReadonlyMap<number, EMode>> {
   const used = [...new Set([...accounts.values()].map(({ eMode }) => eMode))].filter((id) => id !== 0);
-  const readings = used.map(async (id): Promise<[number, EMode]> => {
-    const names = ["getEModeCategoryCollateralConfig", "getEModeCategoryCollateralBitmap"];
-    const views = names.map((name) => view(ABI, pool, name, [id]));
-    const [terms, collateral] = (await readViews(views, at)) as [Record<string, bigint>, bigint];
-    const { liquidationThreshold: thresholdBps = 0n, liquidationBonus: bonusBps = 0n } = terms;
-    return [id, { thresholdBps, bonusBps, collateral }];
-  });
+  const readings = used
+    .sort((a, b) => a - b)
+    .map(async (id): Promise<[number, EMode]> => {
+      const names = ["getEModeCategoryCollateralConfig", "getEModeCategoryCollateralBitmap"];
+      const views = names.map((name) => view(ABI, pool, name, [id]));
+      const [terms, collateral] = (await readViews(views, at)) as [Record<string, bigint>, bigint];
+      const { liquidationThreshold: thresholdBps = 0n, liquidationBonus: bonusBps = 0n } = terms;
+      return [id, { thresholdBps, bonusBps, collateral }];
+    });
   return new Map(await Promise.all(readings));
 }

@@ -15,6 +15,7 @@ const DOLLAR = 10n ** 8n;
 /** What a pool says of one of its assets at a block; its place in the list is Aave's reserve id. */
 export interface Reserve {
   readonly asset: Hex;
+  /** 0 where the oracle has none. */
   readonly price: bigint;
   /** How many units make one token. */
   readonly unit: bigint;
@@ -54,7 +55,12 @@ export interface Account {
   readonly debt: readonly Scaled[];
 }
 
-export type AaveBook = Book<AavePool, Account>;
+/** The rules with the pool's own count of what is owed: the scaled debt of each reserve. */
+export interface AaveTotals extends AavePool {
+  readonly owed: readonly bigint[];
+}
+
+export type AaveBook = Book<AaveTotals, Account>;
 
 /** What `getUserAccountData` says, as far as a liquidation asks. */
 export interface AccountData {
@@ -103,7 +109,6 @@ export function bonusOf({ bonusBps, feeBps }: Pick<Reserve, "bonusBps" | "feeBps
 
 /** The accounts as a simulation takes them, in USD; assets are numbered by reserve id. */
 export function loansOf(pool: AavePool, accounts: ReadonlyMap<string, Account>): Loan[] {
-  const usd = (value: bigint): number => Number(value) / Number(DOLLAR);
   return [...accounts].map(([borrower, { eMode, collateral, debt }]) => ({
     borrower,
     collateral: collateral.map(({ reserve, scaled }) => {
@@ -113,7 +118,8 @@ export function loansOf(pool: AavePool, accounts: ReadonlyMap<string, Account>):
         asset: reserve,
         usd: usd(collateralValue(scaled, one)),
         threshold: Number(thresholdBps) / Number(ONE_BPS),
-        ...bonusOf({ bonusBps, feeBps: one.feeBps }),
+        // An asset that is collateral only in an eMode has a bonus of 0 outside it.
+        ...bonusOf({ bonusBps: bonusBps > ONE_BPS ? bonusBps : ONE_BPS, feeBps: one.feeBps }),
       };
     }),
     debt: debt.map(({ reserve, scaled }) => {
@@ -122,6 +128,11 @@ export function loansOf(pool: AavePool, accounts: ReadonlyMap<string, Account>):
     }),
   }));
 }
+
+export const totalDebtUsd = ({ reserves, owed }: AaveTotals): number =>
+  usd(reserves.reduce((sum, reserve, id) => sum + debtValue(owed[id] ?? 0n, reserve), 0n));
+
+const usd = (value: bigint): number => Number(value) / Number(DOLLAR);
 
 /** Whether the pool lets anybody liquidate. */
 export const isDue = (health: bigint | undefined): health is bigint => health !== undefined && health < WAD;

@@ -2,13 +2,15 @@ import { Interface } from "ethers";
 import { NOBODY, indexedIn, topicOf } from "../chain/logs.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { toJson } from "../lib/json.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readViews, readWords, selectorOf, view } from "../market/views.ts";
+import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
+import type { PriceOf } from "./last-prices.ts";
 import { FREE_CALLS } from "./liquidators.ts";
-import { createBookReader, readPrice, usdOf } from "./reader.ts";
-import type { Book, OpenPool, PoolBook, Priced, Survey } from "./reader.ts";
+import { readPrice, usdOf } from "./reader.ts";
+import type { Book, OpenPool, Priced, Survey } from "./reader.ts";
 import type { Held } from "./loan.ts";
+import { followSource } from "./source.ts";
+import type { ValuedBook } from "./source.ts";
 
 const COMET = new Interface([
   "event AbsorbDebt(address indexed absorber, address indexed borrower, uint256 basePaidOut, uint256 usdValue)",
@@ -54,17 +56,18 @@ interface Collateral extends Priced {
   readonly saleFactor: bigint;
 }
 
-/** A market's assets, at the prices of its own feeds: some markets count in ether. */
+/** A market's assets, at the prices of its own feeds, 0 where one fails. Some markets count in ether. */
 interface Terms {
   readonly base: Priced;
-  readonly baseUsd: bigint;
+  /** What the feed says that the configuration names for the base; null where it names none. */
+  readonly baseUsd: bigint | null;
   readonly collateral: readonly Collateral[];
 }
 
 interface Market extends Terms {
   readonly borrowIndex: bigint;
-  /** Debt that the market has and no account of the book, before interest. */
-  readonly unnamed: bigint;
+  /** All debt, before interest. */
+  readonly principal: bigint;
 }
 
 interface Account {
@@ -74,15 +77,16 @@ interface Account {
   readonly held: readonly bigint[];
 }
 
-export const openComet: OpenPool = ({ config: { pool, fromBlock, assets }, ...deps }) => {
+export const openComet: OpenPool = (deps) => {
+  const { pool, assets } = deps.config;
   const survey = async (at: PinnedReader) => {
     const terms = await readTerms(pool, at);
     const feed = assets[terms.base.asset]?.feed;
-    const baseUsd = feed === undefined ? terms.base.price : await readPrice(feed, at);
+    const baseUsd = feed === undefined ? null : await readPrice(feed, at);
     return surveyMarket(pool, { ...terms, baseUsd }, at);
   };
-  const reader = createBookReader({ ...deps, survey, pool, fromBlock: BigInt(fromBlock) });
-  return { read: async (block, at) => toPoolBook(pool, await reader.read(block, at)) };
+  const value = (book: Book<Market, Account>, priceOf: PriceOf) => toPoolBook(pool, book, priceOf);
+  return followSource({ id: pool, contract: pool, survey, value }, deps);
 };
 
 async function readTerms(pool: Hex, at: PinnedReader): Promise<Omit<Terms, "baseUsd">> {
@@ -94,8 +98,8 @@ async function readTerms(pool: Hex, at: PinnedReader): Promise<Omit<Terms, "base
     at,
   )) as [Hex, Hex, bigint, bigint, bigint];
   const readPriceOf = async (priceFeed: Hex) => {
-    const [price] = (await readViews([ask("getPrice", priceFeed)], at)) as [bigint];
-    return price;
+    const [price] = (await readOptionalViews([ask("getPrice", priceFeed)], at)) as [bigint | null];
+    return price ?? 0n;
   };
   const readCollateral = async (place: number): Promise<Collateral> => {
     const [info] = (await readViews([ask("getAssetInfo", place)], at)) as [AssetInfo];
@@ -135,26 +139,29 @@ function surveyMarket(pool: Hex, terms: Terms, at: PinnedReader): Survey<Market,
     changing: { address: pool, topics: [[...BORROWING, ...CHANGES]] },
     namedIn: indexedIn,
     readAccount,
-    readPool: async (accounts) => {
+    readPool: async () => {
       const [, totals] = (await readViews([accrue, ask("totalsBasic")], at)) as [
         unknown,
         { baseBorrowIndex: bigint; totalBorrowBase: bigint },
       ];
-      const named = [...accounts.values()].reduce((sum, { principal }) => sum + principal, 0n);
-      return { ...terms, borrowIndex: totals.baseBorrowIndex, unnamed: totals.totalBorrowBase - named };
+      return { ...terms, borrowIndex: totals.baseBorrowIndex, principal: totals.totalBorrowBase };
     },
     agrees: async (market, user, account) => {
       const questions = [accrue, ask("borrowBalanceOf", user), ask("isLiquidatable", user)];
-      const [again, [, owed, isDue]] = await Promise.all([readAccount(user), readViews(questions, at)]);
-      const isSame = toJson(again) === toJson(account);
-      return isSame && owed === owedBy(account, market) && isDue === isLiquidatable(account, market);
+      const [, owed, isDue] = await readOptionalViews(questions, at);
+      // The market reverts for an account that it cannot value.
+      const prices = [market.base, ...market.collateral.filter((_, id) => (account.held[id] ?? 0n) > 0n)];
+      const isUnpriced = prices.some(({ price }) => price === 0n);
+      return owed === owedBy(account, market) && (isUnpriced || isDue === isLiquidatable(account, market));
     },
     // No event names a borrower who transfers what he borrows.
-    lacksDebt: ({ unnamed }) => unnamed !== 0n,
+    unnamed: (market, accounts) => [
+      [...accounts.values()].reduce((left, { principal }) => left - principal, market.principal),
+    ],
   };
 }
 
-const owedBy = ({ principal }: Account, { borrowIndex }: Market): bigint =>
+const owedBy = ({ principal }: Pick<Account, "principal">, { borrowIndex }: Market): bigint =>
   (principal * borrowIndex) / INDEX_SCALE;
 
 /** As the market itself decides, with its rounding. */
@@ -172,14 +179,9 @@ function isLiquidatable(account: Account, market: Market): boolean {
  * In the simulation the buyers are the liquidators, and what they pay repays the debt: what is written off is what the
  * reserves lose. Collateral beyond the debt stays the borrower's there; the market takes it too and credits him for it.
  */
-function toPoolBook(pool: Hex, book: Book<Market, Account>): PoolBook {
-  const { base, baseUsd, collateral } = book.pool;
-  const inUsd = ({ asset, unit, price }: Priced): Priced => ({
-    asset,
-    unit,
-    price: (price * baseUsd) / base.price,
-  });
-  const [owed, ...sold] = [inUsd(base), ...collateral.map(inUsd)] as const;
+function toPoolBook(pool: Hex, book: Book<Market, Account>, priceOf: PriceOf): ValuedBook {
+  const { collateral } = book.pool;
+  const [owed, ...sold] = inUsd(book.pool, priceOf);
   const heldBy = ({ held }: Account): Held[] =>
     sold.flatMap((one, id) => {
       const amount = held[id] ?? 0n;
@@ -196,8 +198,22 @@ function toPoolBook(pool: Hex, book: Book<Market, Account>): PoolBook {
       collateral: heldBy(account),
       debt: [{ asset: 0, usd: usdOf(owedBy(account, book.pool), owed) }],
     })),
+    totalDebtUsd: usdOf(owedBy(book.pool, book.pool), owed),
     calls: FREE_CALLS,
     disagreeing: book.disagreeing,
     sources: new Map([[pool, book]]),
   };
+}
+
+/** The base, then the collaterals. Without a feed for the base, the market is taken to count in dollars. */
+function inUsd({ base, baseUsd, collateral }: Terms, priceOf: PriceOf): readonly [Priced, ...Priced[]] {
+  const own = ({ asset, unit, price }: Priced): Priced => ({ asset, unit, price: priceOf(asset, price) });
+  const [owed, sold] = [own(base), collateral.map(own)];
+  if (baseUsd === null) return [owed, ...sold];
+  const usd = priceOf(base.asset, baseUsd, "feed");
+  const convert = (one: Priced): Priced => ({
+    ...one,
+    price: owed.price === 0n ? 0n : (one.price * usd) / owed.price,
+  });
+  return [{ ...owed, price: usd }, ...sold.map(convert)];
 }

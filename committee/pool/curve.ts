@@ -1,11 +1,13 @@
 import { Interface } from "ethers";
-import { BreakwaterError } from "../lib/errors.ts";
+import { ChainError } from "../chain/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "../market/chain-reader.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readOptionalViews, view } from "../market/views.ts";
 import { DEPTH_SLIPPAGE } from "./liquidators.ts";
+import { medianOf } from "./past.ts";
+import type { Window } from "./window.ts";
 
 /** Pools number their coins with one type or the other. */
 const ABIS = ["int128", "uint256"].map(
@@ -24,9 +26,9 @@ const SALES = 32;
 
 /**
  * A pool of any version of Curve, which says itself what it would pay; null where the address is none. Its past shows in no
- * events of one form, so it is asked at the `drawn` blocks too, and the lowest answer counts.
+ * events of one form, so it is asked at the window's moments, and the median answer counts.
  */
-export async function openCurve(pool: Hex, drawn: readonly PinnedReader[], now: PinnedReader) {
+export async function openCurve(pool: Hex, { moments, recent }: Window, now: PinnedReader) {
   const ask = async (name: string, args: readonly (readonly unknown[])[], at: PinnedReader) => {
     const views = (abi: Interface) => args.map((one) => view(abi, pool, name, one));
     const [old = [], later = []] = await Promise.all(ABIS.map((abi) => readOptionalViews(views(abi), at)));
@@ -44,14 +46,15 @@ export async function openCurve(pool: Hex, drawn: readonly PinnedReader[], now: 
     const added = (row: readonly unknown[], i: number) => Number(row[2 * i + 1]) - Number(row[2 * i]);
     return sales.map((_, i) => added(quotes, i) / added(amounts, i));
   };
-  /** How much the pool buys at a block until it pays `DEPTH_SLIPPAGE` less than a price: without one, than it paid at first. */
-  const boughtAt = async (at: PinnedReader, pair: readonly number[], least: number, price?: number) => {
-    let [bought, full] = [0, price];
+  /** How much the pool buys at a block until it pays this share of what it paid at first. */
+  const boughtAt = async (at: PinnedReader, pair: readonly number[], least: number, share: number) => {
+    let bought = 0;
+    let full: number | undefined;
     for (const factor of [2, 2 ** (1 / SALES)]) {
       const sales = Array.from({ length: SALES }, (_, i) => (bought || least) * factor ** i);
       const prices = await pricesAfter(sales, pair, at);
       full ??= prices[0] ?? NaN;
-      const lowest = full * (1 - DEPTH_SLIPPAGE);
+      const lowest = full * share;
       const end = [...prices, NaN].findIndex((paid) => !(paid > lowest));
       if (end === 0) return 0;
       bought = sales[end - 1] ?? 0;
@@ -61,14 +64,18 @@ export async function openCurve(pool: Hex, drawn: readonly PinnedReader[], now: 
 
   const buys = async (sold: number, paid: number, price: number, unitsPerUsd: number): Promise<number> => {
     const [pair, least] = [[sold, paid], LEAST_USD * unitsPerUsd];
-    // The oracle's price of today says nothing of a pool's depth before a fall.
-    const past = Promise.all(drawn.map((at) => boughtAt(at, pair, least))).catch((error: unknown) => {
-      if (!(error instanceof BreakwaterError) || error.code !== "RPC_REFUSED") throw error;
+    try {
+      const firsts = await Promise.all(recent.map(({ at }) => pricesAfter([least], pair, at)));
+      const paidNow = medianOf(firsts.flat().filter((one) => one > 0));
+      // The oracle's price of today says nothing of an earlier hour: each is asked for the slippage that is left today.
+      const share = (1 - DEPTH_SLIPPAGE) * Math.max(1, price / paidNow);
+      if (share >= 1) return 0;
+      return medianOf(await Promise.all(moments.map(({ at }) => boughtAt(at, pair, least, share))));
+    } catch (error) {
+      if (!(error instanceof ChainError)) throw error;
       const message = `${pool} cannot be asked what it paid in the last three hours (${error.message}): name an endpoint that keeps the chain's state for so long, or remove the pool from "soldIn".`;
       throw new MarketError("CALL_FAILED", message, { pool }, error);
-    });
-    const [present, before] = await Promise.all([boughtAt(now, pair, least, price), past]);
-    return Math.min(present, ...before);
+    }
   };
   return { tokens: coins.map(lowerHex), buys };
 }

@@ -1,21 +1,17 @@
 import { id } from "ethers";
 import type { Rpc } from "../chain/rpc.ts";
+import type { PoolConfig } from "../config.ts";
+import { messageOf } from "../lib/errors.ts";
 import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "../market/chain-reader.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { findSnapshotBlock, pastBlock } from "../market/rounds.ts";
 import { readMany } from "../market/views.ts";
 import { openCurve } from "./curve.ts";
-import type { PoolConfig } from "../config.ts";
 import type { Priced } from "./reader.ts";
 import { ETHER, openUniswap } from "./uniswap.ts";
-
-/** Liquidity counts when it has stood for so long: whoever lends it for the block of a round changes nothing. */
-const STANDING_SECONDS = 10_800n;
-
-/** How many blocks of that time are looked at where events do not tell what stood in all of them. */
-const DRAWN_BLOCKS = 4;
+import { openWindow } from "./window.ts";
+import type { KeptLogs } from "./window.ts";
 
 interface Exchange {
   /** Ether stands among them as `ETHER`. */
@@ -29,10 +25,17 @@ interface Exchange {
   readonly buys: (sold: number, paid: number, price: number, unitsPerUsd: number) => Promise<number>;
 }
 
+export interface DepthOptions {
+  /** Is told of an exchange pool that cannot be read, which then buys nothing. Without it the whole reading rejects. */
+  readonly onUnread?: (place: number, reason: string) => void;
+  /** For whoever reads again and again: events that were read are not asked for twice. */
+  readonly kept?: KeptLogs;
+}
+
 /**
  * What can be sold of each asset of a lending pool within an hour at `DEPTH_SLIPPAGE`, USD: what the exchange pools in its
- * `soldIn` buy at once, but never more than its `depthUsd`, which counts alone where no exchange pool is named. An asset that
- * the configuration leaves out finds no buyer. Rejects with CALL_FAILED where an exchange pool cannot be read.
+ * `soldIn` would have bought at once for most of the last three hours, but never more than its `depthUsd`, which counts alone
+ * where no exchange pool is named. An asset that the configuration leaves out finds no buyer.
  */
 export async function readDepths(
   assets: readonly Priced[],
@@ -40,34 +43,43 @@ export async function readDepths(
   block: Block,
   rpc: Rpc,
   at: PinnedReader,
+  { onUnread, kept = new Map() }: DepthOptions = {},
 ): Promise<readonly number[]> {
   const terms = assets.map(({ asset }) => config.assets[asset] ?? NO_BUYER);
-  if (terms.every(({ soldIn }) => soldIn.length === 0)) return terms.map(({ depthUsd }) => depthUsd);
-  const start = await findSnapshotBlock(rpc, block, block.timestamp - STANDING_SECONDS, at.signal);
-  const blocks = { rpc, from: start.number, to: block.number };
-  const [wrapped, drawn] = await Promise.all([findWrappedEther(assets, at), drawBlocks(start, block, at)]);
+  const prepare = () => Promise.all([findWrappedEther(assets, at), openWindow(rpc, block, at, kept)]);
+  let prepared: ReturnType<typeof prepare> | undefined;
 
   const readUsd = async (pool: Hex, sold: Priced): Promise<number> => {
+    const [wrapped, window] = await (prepared ??= prepare());
     const exchange: Exchange =
-      (isHex(pool, 20) ? await openCurve(pool, drawn, at) : null) ??
-      (await openUniswap(pool, config.uniswapV4, blocks, at));
+      (isHex(pool, 20) ? await openCurve(pool, window, at) : null) ??
+      (await openUniswap(pool, config.uniswapV4, window));
     const placeOf = ({ asset }: Priced): number =>
       exchange.tokens.findIndex((token) => (token === ETHER ? wrapped : token) === asset);
-    const other = assets.find((one) => one !== sold && placeOf(one) >= 0);
-    if (other === undefined || placeOf(sold) < 0) {
+    const others = assets.filter((one) => one.asset !== sold.asset && placeOf(one) >= 0);
+    if (others.length === 0 || placeOf(sold) < 0) {
       const message = `${pool} does not trade ${sold.asset} for another asset of the lending pool: correct "soldIn" in the configuration.`;
       throw new MarketError("CALL_FAILED", message, { pool });
     }
+    const other = others.find(({ price }) => price > 0n);
+    if (other === undefined)
+      throw new MarketError("CALL_FAILED", `${pool} pays in an asset that has no price.`, { pool });
     const [worth, price] = [worthOf(sold), worthOf(sold) / worthOf(other)];
     return worth * (await exchange.buys(placeOf(sold), placeOf(other), price, 1 / worth));
   };
-  return Promise.all(
-    terms.map(async ({ depthUsd, soldIn }, i) => {
-      if (soldIn.length === 0) return depthUsd;
-      const usd = await Promise.all(soldIn.map((pool) => readUsd(pool, assets[i] as Priced)));
-      return Math.min(depthUsd, Math.floor(usd.reduce((sum, one) => sum + one, 0)));
-    }),
-  );
+  const readDepth = async (sold: Priced, place: number): Promise<number> => {
+    const { depthUsd, soldIn } = terms[place] ?? NO_BUYER;
+    if (soldIn.length === 0) return depthUsd;
+    if (sold.price === 0n) return 0;
+    const buysNothing = (error: unknown): number => {
+      if (onUnread === undefined || at.signal.aborted) throw error;
+      onUnread(place, messageOf(error));
+      return 0;
+    };
+    const usd = await Promise.all(soldIn.map((pool) => readUsd(pool, sold).catch(buysNothing)));
+    return Math.min(depthUsd, Math.floor(usd.reduce((sum, one) => sum + one, 0)));
+  };
+  return Promise.all(assets.map(readDepth));
 }
 
 const NO_BUYER = { depthUsd: 0, soldIn: [] };
@@ -81,16 +93,6 @@ async function findWrappedEther(assets: readonly Priced[], at: PinnedReader): Pr
   );
   return assets[answers.indexOf("0x")]?.asset;
 }
-
-/** Blocks between two, picked by the hash of the later one: until then nobody knows which. */
-const drawBlocks = (from: Block, to: Block, at: PinnedReader): Promise<readonly PinnedReader[]> =>
-  Promise.all(
-    Array.from({ length: DRAWN_BLOCKS }, async (_, i) => {
-      const drawn = BigInt(id(`${to.hash}${i}`)) % (to.number - from.number + 1n);
-      const { hash } = await pastBlock(at.reader, from.number + drawn, at.signal);
-      return { ...at, blockHash: hash };
-    }),
-  );
 
 /** USD of an asset's smallest unit; the oracle's prices have eight decimals. */
 const worthOf = ({ price, unit }: Priced): number => Number(price) / 1e8 / Number(unit);

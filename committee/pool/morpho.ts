@@ -3,13 +3,16 @@ import { NOBODY, topicOf } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { toJson } from "../lib/json.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
+import type { PriceOf } from "./last-prices.ts";
 import { FREE_CALLS } from "./liquidators.ts";
-import { createBookReader, readPrice, usdOf } from "./reader.ts";
-import type { Book, BookReader, OpenPool, Priced, Survey } from "./reader.ts";
-import type { Loan } from "./loan.ts";
+import { Past } from "./past.ts";
+import { readPrice, usdOf } from "./reader.ts";
+import type { Book, OpenPool, PoolBook, PoolDeps, Priced, Survey } from "./reader.ts";
+import { followSource } from "./source.ts";
+import type { SourceReader, ValuedBook } from "./source.ts";
+import { readShares } from "./vault-share.ts";
 
 /**
  * A MetaMorpho vault's loans: everybody who owes one of the Morpho Blue markets that it may lend to. Each market has a book of
@@ -43,8 +46,9 @@ const [VIRTUAL_ASSETS, VIRTUAL_SHARES] = [1n, 1_000_000n];
 const [CURSOR, MOST_INCENTIVE] = [0.3, 1.15];
 
 interface Market {
-  /** Prices in USD with eight decimals. */
+  /** Its price is in USD with eight decimals, 0 where its feed fails. */
   readonly loan: Priced;
+  /** Its price is the oracle's, 0 where that fails. */
   readonly collateral: Priced;
   readonly lltv: bigint;
   readonly owedAssets: bigint;
@@ -56,41 +60,75 @@ interface Position {
   readonly shares: bigint;
 }
 
-export const openVault: OpenPool = ({ config, ...deps }) => {
-  const readers = new Map<Hex, BookReader<Market, Position>>();
+export const openVault: OpenPool = (deps) => {
+  const { config, rpc } = deps;
+  const readers = new Map<Hex, SourceReader>();
+  const follow = (morpho: Hex, token: Hex, id: Hex): SourceReader => {
+    const survey = (at: PinnedReader) =>
+      Promise.resolve(surveyMarket(morpho, id, () => readLent(token, config, at), at));
+    const value = (book: Book<Market, Position>, priceOf: PriceOf) => toPoolBook(id, book, priceOf);
+    return followSource({ id, contract: morpho, survey, value }, deps);
+  };
   return {
     async read(block, at) {
-      const { morpho, loan, ids } = await readVault(config.pool, config.assets, at);
-      const sources = new Map<Hex, Book<Market, Position>>();
-      for (const id of ids) {
-        const survey = (then: PinnedReader) => Promise.resolve(surveyMarket(morpho, id, loan, then));
-        const fromBlock = BigInt(config.fromBlock);
-        const reader = readers.get(id) ?? createBookReader({ ...deps, survey, fromBlock, pool: id });
+      const { morpho, token, ids } = await readVault(config.pool, at);
+      const shares = await readShares({ vault: config.pool, morpho, ids }, block, rpc, at);
+      const past = new Past(rpc, block, at);
+      const markets: SharedBook[] = [];
+      // A market in which the vault has nothing is followed too, so that no search holds up the round in which it lends there.
+      for (const [i, id] of ids.entries()) {
+        const reader = readers.get(id) ?? follow(morpho, token, id);
         readers.set(id, reader);
-        sources.set(id, await reader.read(block, at));
+        markets.push({ ...(await reader.read(block, at, past)), share: shares[i] ?? 0 });
       }
-      const books = [...sources.values()];
-      const assets = new Map(
-        [loan, ...books.map(({ pool }) => pool.collateral)].map((one) => [one.asset, one]),
-      );
-      const places = [...assets.keys()];
-      return {
-        assets: [...assets.values()],
-        loans: books.flatMap((book) => loansOf(book, places.indexOf(book.pool.collateral.asset))),
-        calls: FREE_CALLS,
-        disagreeing: books.flatMap(({ disagreeing }) => disagreeing),
-        sources,
-      };
+      const [first] = markets.toSorted((a, b) => b.share - a.share);
+      return joinMarkets(first?.assets[0] ?? (await readLent(token, config, at)), markets);
     },
   };
 };
 
-/** The markets that a vault may lend to, and what its asset is worth: a dollar where the configuration names no feed. */
+type SharedBook = ValuedBook & { readonly share: number };
+
+/** The vault's book: of each market its share. A market in which it has none gives only the name of its collateral. */
+function joinMarkets(lent: Priced, markets: readonly SharedBook[]): PoolBook {
+  const own = markets.filter(({ share }) => share > 0);
+  const collateralOf = ({ assets }: SharedBook) => assets[1] as Priced;
+  // Markets of one collateral have oracles of their own. One that fails gets a place apart, so that its loans show as unpriced.
+  const isSame = (a: Priced, b: Priced) => a.asset === b.asset && (a.price === 0n) === (b.price === 0n);
+  const assets = [lent];
+  for (const market of markets) {
+    const { asset } = collateralOf(market);
+    const inUse = own.map(collateralOf).filter((one) => one.asset === asset);
+    const best = inUse.find(({ price }) => price > 0n) ?? inUse[0] ?? collateralOf(market);
+    if (!assets.slice(1).some((one) => one.asset === asset)) assets.push(best);
+  }
+  const loans = own.flatMap((market) => {
+    const collateral = collateralOf(market);
+    const known = assets.findLastIndex((one) => isSame(one, collateral));
+    const asset = known > 0 ? known : assets.push(collateral) - 1;
+    const { share } = market;
+    return market.loans.map((loan) => ({
+      ...loan,
+      share,
+      collateral: loan.collateral.map((held) => ({ ...held, asset })),
+    }));
+  });
+  return {
+    assets,
+    loans,
+    totalDebtUsd: own.reduce((sum, { share, totalDebtUsd }) => sum + share * totalDebtUsd, 0),
+    doubts: [...new Set(own.flatMap(({ doubts = [] }) => doubts))],
+    calls: FREE_CALLS,
+    disagreeing: own.flatMap(({ disagreeing }) => disagreeing),
+    sources: new Map(own.flatMap(({ sources }) => [...sources])),
+  };
+}
+
+/** The markets that a vault may lend to, and the token that it lends. */
 async function readVault(
   vault: Hex,
-  assets: Parameters<OpenPool>[0]["config"]["assets"],
   at: PinnedReader,
-): Promise<{ readonly morpho: Hex; readonly loan: Priced; readonly ids: readonly Hex[] }> {
+): Promise<{ readonly morpho: Hex; readonly token: Hex; readonly ids: readonly Hex[] }> {
   const [morpho, token] = (await readViews([view(ABI, vault, "MORPHO"), view(ABI, vault, "asset")], at)) as [
     Hex,
     Hex,
@@ -105,12 +143,17 @@ async function readVault(
   );
   // What a vault keeps idle lies in a market without collateral.
   const ids = queue.filter((_, i) => (params[i] as { collateralToken: string }).collateralToken !== NOBODY);
-  const asset = lowerHex(token);
+  return { morpho, ids, token: lowerHex(token) };
+}
+
+/** What the token that is lent is worth: a dollar where the configuration names no feed. */
+async function readLent(asset: Hex, { assets }: PoolDeps["config"], at: PinnedReader): Promise<Priced> {
   const feed = assets[asset]?.feed;
-  const [decimals] = await readViews([view(ABI, token, "decimals")], at);
-  const unit = 10n ** (decimals as bigint);
-  const price = feed === undefined ? 10n ** 8n : await readPrice(feed, at);
-  return { morpho, ids, loan: { asset, unit, price } };
+  const [[decimals], price] = await Promise.all([
+    readViews([view(ABI, asset, "decimals")], at),
+    feed === undefined ? 10n ** 8n : readPrice(feed, at),
+  ]);
+  return { asset, unit: 10n ** (decimals as bigint), price };
 }
 
 const CHANGES = ["Borrow", "Liquidate", "Repay", "SupplyCollateral", "WithdrawCollateral"].map((event) =>
@@ -118,63 +161,71 @@ const CHANGES = ["Borrow", "Liquidate", "Repay", "SupplyCollateral", "WithdrawCo
 );
 const POSITION = selectorOf(ABI, "position");
 
-function surveyMarket(morpho: Hex, id: Hex, loan: Priced, at: PinnedReader): Survey<Market, Position> {
-  const readAccount = async (user: Hex): Promise<Position | null> => {
-    const [, shares = 0n, collateral = 0n] = await readWords(morpho, POSITION, [id, user], at);
-    return shares === 0n ? null : { collateral, shares };
-  };
+function surveyMarket(
+  morpho: Hex,
+  id: Hex,
+  readLoan: () => Promise<Priced>,
+  at: PinnedReader,
+): Survey<Market, Position> {
   return {
     borrowing: { address: morpho, topics: [topicOf(ABI, "Borrow"), id] },
     changing: { address: morpho, topics: [CHANGES, id] },
     namedIn: ({ topics }: RawLog) => topics.slice(2).map((word) => lowerHex(`0x${word.slice(-40)}`)),
-    readAccount,
-    agrees: async (_, user, account) => toJson(await readAccount(user)) === toJson(account),
-    readPool: () => readMarket(morpho, id, loan, at),
+    readAccount: async (user) => {
+      const [, shares = 0n, collateral = 0n] = await readWords(morpho, POSITION, [id, user], at);
+      return shares === 0n ? null : { collateral, shares };
+    },
+    readPool: async () => {
+      const [loan, market] = await Promise.all([readLoan(), readMarket(morpho, id, at)]);
+      return { loan, ...market };
+    },
+    unnamed: ({ owedShares }, accounts) => [
+      [...accounts.values()].reduce((left, { shares }) => left - shares, owedShares),
+    ],
   };
 }
 
-async function readMarket(morpho: Hex, id: Hex, loan: Priced, at: PinnedReader): Promise<Market> {
+async function readMarket(morpho: Hex, id: Hex, at: PinnedReader): Promise<Omit<Market, "loan">> {
   const [params] = (await readViews([view(ABI, morpho, "idToMarketParams", [id])], at)) as [
     { collateralToken: Hex; oracle: Hex; lltv: bigint; toArray: () => unknown[] },
   ];
-  const [, totals, price, decimals] = (await readViews(
-    [
-      // In the same call the market's totals have the interest up to the block.
-      view(ABI, morpho, "accrueInterest", [params.toArray()]),
-      view(ABI, morpho, "market", [id]),
-      view(ABI, params.oracle, "price"),
-      view(ABI, params.collateralToken, "decimals"),
-    ],
-    at,
-  )) as [unknown, { owedAssets: bigint; owedShares: bigint }, bigint, bigint];
-  const unit = 10n ** decimals;
+  const [[, { owedAssets, owedShares }], [price, decimals]] = (await Promise.all([
+    // In the same call the market's totals have the interest up to the block.
+    readViews(
+      [view(ABI, morpho, "accrueInterest", [params.toArray()]), view(ABI, morpho, "market", [id])],
+      at,
+    ),
+    readOptionalViews([view(ABI, params.oracle, "price"), view(ABI, params.collateralToken, "decimals")], at),
+  ])) as [[unknown, Pick<Market, "owedAssets" | "owedShares">], (bigint | null)[]];
+  // The oracle prices the smallest unit, so no value depends on the decimals.
   const collateral = {
     asset: lowerHex(params.collateralToken),
-    unit,
-    price: (price * unit * loan.price) / PRICE_SCALE / loan.unit,
+    unit: 10n ** (decimals ?? 18n),
+    price: price ?? 0n,
   };
-  const { owedAssets, owedShares } = totals;
-  return { loan, collateral, lltv: params.lltv, owedAssets, owedShares };
+  return { collateral, lltv: params.lltv, owedAssets, owedShares };
 }
 
-/** @param place the collateral's among the vault's assets; the asset that is owed is the first */
-function loansOf({ pool, accounts }: Book<Market, Position>, place: number): Loan[] {
-  const threshold = Number(pool.lltv) / Number(WAD);
-  const incentive = Math.min(MOST_INCENTIVE, 1 / (1 - CURSOR * (1 - threshold)));
-  return [...accounts].map(([borrower, { collateral, shares }]) => {
-    const owed = (shares * (pool.owedAssets + VIRTUAL_ASSETS)) / (pool.owedShares + VIRTUAL_SHARES);
-    return {
+/** One market by itself: the asset that is owed is the first, its collateral the second. */
+function toPoolBook(id: Hex, book: Book<Market, Position>, priceOf: PriceOf): ValuedBook {
+  const { loan, collateral, lltv, owedAssets, owedShares } = book.pool;
+  const lent = { ...loan, price: priceOf(loan.asset, loan.price) };
+  const inLent = priceOf(collateral.asset, collateral.price, "oracle");
+  const held = { ...collateral, price: (inLent * collateral.unit * lent.price) / PRICE_SCALE / lent.unit };
+  const threshold = Number(lltv) / Number(WAD);
+  const bonus = Math.min(MOST_INCENTIVE, 1 / (1 - CURSOR * (1 - threshold)));
+  const owedFor = (shares: bigint): number =>
+    usdOf((shares * (owedAssets + VIRTUAL_ASSETS)) / (owedShares + VIRTUAL_SHARES), lent);
+  return {
+    assets: [lent, held],
+    loans: [...book.accounts].map(([borrower, position]) => ({
       borrower,
-      collateral: [
-        {
-          asset: place,
-          usd: usdOf(collateral, pool.collateral),
-          threshold,
-          bonus: incentive,
-          gain: incentive,
-        },
-      ],
-      debt: [{ asset: 0, usd: usdOf(owed, pool.loan) }],
-    };
-  });
+      collateral: [{ asset: 1, usd: usdOf(position.collateral, held), threshold, bonus, gain: bonus }],
+      debt: [{ asset: 0, usd: owedFor(position.shares) }],
+    })),
+    totalDebtUsd: owedFor(owedShares),
+    calls: FREE_CALLS,
+    disagreeing: book.disagreeing,
+    sources: new Map([[id, book]]),
+  };
 }

@@ -1,40 +1,78 @@
 import { createHash } from "node:crypto";
 import type { Config, PoolConfig } from "../config.ts";
 import type { Rpc } from "../chain/rpc.ts";
+import { systemClock, withDeadline } from "../lib/clock.ts";
+import type { Clock } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
 import type { Logger } from "../lib/logger.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
-import type { SnapshotTaker } from "../market/snapshot.ts";
+import type { Block } from "../market/chain-reader.ts";
+import type { Snapshot, SnapshotTaker } from "../market/snapshot.ts";
 import { openAave } from "./aave-survey.ts";
 import { openComet } from "./comet.ts";
 import { readDepths } from "./depth.ts";
 import { openVault } from "./morpho.ts";
-import type { BorrowerStore, OpenPool, PoolBook, PoolReading, Progress } from "./reader.ts";
+import type { BorrowerStore, OpenPool, PoolBook, PoolReading, Priced, Progress } from "./reader.ts";
+import { usedBy } from "./source.ts";
+import { nameOf } from "./symbols.ts";
+import { Turns, isTimeout } from "./turns.ts";
+import type { KeptLogs } from "./window.ts";
 
-/** Takes snapshots with the pools' books in them, at the same block and under the same root. */
-export function withPools(taker: SnapshotTaker, readers: readonly PoolReader[]): SnapshotTaker {
+/** How long after the start of a snapshot its pools may still be read. Whoever sets one closes the readers in the end. */
+export interface PoolBudget {
+  readonly ms: number;
+  readonly clock: Clock;
+}
+
+const TOO_SLOW =
+  "The pool was not read in time. The node goes on reading it; if this lasts, name an endpoint that serves more blocks of logs at once.";
+
+/**
+ * Takes snapshots with the pools' books in them, at the same block and under the same root. A pool that is not read when the
+ * budget is spent, or the signal times out, stands in the snapshot as unread.
+ */
+export function withPools(
+  taker: SnapshotTaker,
+  readers: readonly PoolReader[],
+  budget?: PoolBudget,
+): SnapshotTaker {
   if (readers.length === 0) return taker;
+  const readInTime = async (reader: PoolReader, block: Block, until: AbortSignal): Promise<PoolReading> => {
+    const reading = await reader.read(block, until).catch((error: unknown) => {
+      if (until.aborted && isTimeout(until)) return null;
+      throw error;
+    });
+    if (budget !== undefined) reader.pace?.(budget.ms, reading === null);
+    return reading ?? { config: reader.config, book: null, depthsUsd: [], problem: TOO_SLOW };
+  };
+  const take = async (block: Block, signal: AbortSignal, until: AbortSignal): Promise<Snapshot> => {
+    const snapshot = await taker.take(block, signal);
+    const pools = await Promise.all(readers.map((reader) => readInTime(reader, block, until)));
+    const poolLeaves = pools.flatMap(({ config, book, depthsUsd }) =>
+      book === null ? [] : bookLeaf(config.pool, book, depthsUsd),
+    );
+    return { ...snapshot, pools, poolLeaves, root: merkleRoot([snapshot.root, ...poolLeaves]) };
+  };
   return {
     get last() {
       return taker.last;
     },
-    async take(block, signal) {
-      const snapshot = await taker.take(block, signal);
-      const pools: PoolReading[] = [];
-      for (const reader of readers) pools.push(await reader.read(block, signal));
-      const poolLeaves = pools.flatMap(({ config, book, depthsUsd }) =>
-        book === null ? [] : bookLeaf(config.pool, book, depthsUsd),
-      );
-      return { ...snapshot, pools, poolLeaves, root: merkleRoot([snapshot.root, ...poolLeaves]) };
-    },
+    take: (block, signal) =>
+      budget === undefined
+        ? take(block, signal, signal)
+        : withDeadline(budget.clock, budget.ms, signal, (until) => take(block, signal, until)),
   };
 }
 
 export interface PoolReader {
   readonly config: PoolConfig;
+  /** Rejects only where the signal fires. After a timeout the reading goes on, so that the next one has less to do. */
   readonly read: (...when: Parameters<SnapshotTaker["take"]>) => Promise<PoolReading>;
+  /** See `Turns`. */
+  readonly pace?: Turns<PoolReading>["pace"];
+  readonly close?: Turns<PoolReading>["close"];
 }
 
 export interface PoolReaderDeps {
@@ -42,66 +80,92 @@ export interface PoolReaderDeps {
   readonly rpc: Rpc;
   readonly store: BorrowerStore;
   readonly log: Logger;
+  readonly clock?: Clock;
 }
 
-const PROTOCOLS: Readonly<Record<PoolConfig["protocol"], OpenPool>> = {
+export const PROTOCOLS: Readonly<Record<PoolConfig["protocol"], OpenPool>> = {
   aave: openAave,
   comet: openComet,
   morpho: openVault,
 };
 
-/** Follows each pool of the configuration. Whoever asks at the same time waits in turn. */
-export function createPoolReaders({ config, rpc, store, log }: PoolReaderDeps): readonly PoolReader[] {
+/** Follows each pool of the configuration. Whoever asks for the same pool at the same time waits in turn. */
+export function createPoolReaders(deps: PoolReaderDeps): readonly PoolReader[] {
+  const { config, rpc, log, clock = systemClock } = deps;
   return config.pools.map((entry) => {
-    const { pool, protocol } = entry;
-    const onProgress = (progress: Progress) => {
-      log.info({ event: "pool.searched", pool, ...progress }, "Reading a pool's borrowers.");
-    };
-    const open = () => PROTOCOLS[protocol]({ config: entry, rpc, store, onProgress });
-    let reader = open();
-    const read: PoolReader["read"] = async (block, signal) => {
-      const at = { reader: rpc, multicall: config.chain.multicall, blockHash: block.hash, signal };
-      let book: PoolBook | null = null;
-      try {
-        book = await reader.read(block, at);
-        if (book.disagreeing.length > 0) {
-          const fields = { event: "pool.disagreed", pool, borrowers: book.disagreeing };
-          log.warn(fields, "The pool gives other figures for some borrowers: all are read again.");
-          reader = open();
-        }
-        const depthsUsd = await readDepths(book.assets, entry, block, rpc, at);
-        return { config: entry, book, depthsUsd };
-      } catch (error) {
-        // Where an exchange alone is at fault, what the reader knows still holds.
-        if (book === null) reader = open();
-        signal.throwIfAborted();
-        const problem = messageOf(error);
-        log.warn({ event: "pool.unread", pool, reason: problem }, "A pool could not be read.");
-        return { config: entry, book: null, depthsUsd: [], problem };
-      }
-    };
-    let last: Promise<unknown> = Promise.resolve();
+    const turns = new Turns({ read: readerOf(entry, deps), head: (signal) => rpc.head(signal), clock });
     return {
       config: entry,
-      read: (block, signal) => {
-        const next = last.then(() => read(block, signal));
-        last = next.catch(() => undefined);
-        return next;
+      read: (block, signal) => turns.read(block, signal),
+      pace: (budgetMs, wasLate) => {
+        if (wasLate) log.warn({ event: "pool.unread", pool: entry.pool, reason: TOO_SLOW }, UNREAD);
+        turns.pace(budgetMs, wasLate);
       },
+      close: () => turns.close(),
     };
   });
 }
 
+const UNREAD = "A pool could not be read.";
+
+function readerOf(entry: PoolConfig, { config, rpc, store, log }: PoolReaderDeps): PoolReader["read"] {
+  const { pool, protocol } = entry;
+  const onProgress = (progress: Progress) => {
+    log.info({ event: "pool.searched", pool, ...progress }, "Reading a pool's borrowers.");
+  };
+  const kept: KeptLogs = new Map();
+  let reader: ReturnType<OpenPool> | null = null;
+  return async (block, signal) => {
+    const at = { reader: rpc, multicall: config.chain.multicall, blockHash: block.hash, signal };
+    try {
+      reader ??= PROTOCOLS[protocol]({ config: entry, rpc, store, onProgress });
+      const book = await reader.read(block, at);
+      if (book.disagreeing.length > 0) {
+        const fields = { event: "pool.disagreed", pool, borrowers: book.disagreeing };
+        log.warn(fields, "The pool gives other figures for some borrowers, or for all debt.");
+      }
+      const unread: [place: number, reason: string][] = [];
+      const onUnread = (place: number, reason: string) => void unread.push([place, reason]);
+      const depthsUsd = await readDepths(book.assets, entry, block, rpc, at, { onUnread, kept });
+      return { config: entry, book: withDoubtsOfDepth(book, unread), depthsUsd };
+    } catch (error) {
+      reader = null;
+      signal.throwIfAborted();
+      const problem = messageOf(error);
+      log.warn({ event: "pool.unread", pool, reason: problem }, UNREAD);
+      return { config: entry, book: null, depthsUsd: [], problem };
+    }
+  };
+}
+
+/** An exchange pool that cannot be read matters only where a loan holds what it buys. */
+function withDoubtsOfDepth(book: PoolBook, unread: readonly (readonly [number, string])[]): PoolBook {
+  if (unread.length === 0) return book;
+  const held = usedBy(book.loans, ["collateral"]);
+  const doubts = unread
+    .filter(([place]) => held.has(place))
+    .map(
+      ([place, reason]) =>
+        `An exchange pool for ${nameOf(book.assets[place] as Priced)} counts as empty. ${reason}`,
+    );
+  return { ...book, doubts: [...(book.doubts ?? []), ...doubts.sort()] };
+}
+
 /**
- * What of a pool is signed, beside the root of the prices: the hash of what sells, of the rules, and of the accounts by their
- * addresses, as text.
+ * What of a pool is signed, beside the root of the prices: the hash, as text, of what sells, of the prices that were used, of
+ * the total, of whether there are doubts, of the rules, of the accounts by their addresses, and of shares and old bad debts.
  */
-function bookLeaf(pool: Hex, { sources }: PoolBook, depthsUsd: readonly number[]): Hex {
-  const hash = createHash("sha256").update(toJson(depthsUsd));
-  for (const [source, { pool: rules, accounts }] of sources) {
+function bookLeaf(pool: Hex, book: PoolBook, depthsUsd: readonly number[]): Hex {
+  const prices = book.assets.map(({ asset, price }) => [asset, price]);
+  const isDoubted = (book.doubts ?? []).length + book.disagreeing.length > 0;
+  const hash = createHash("sha256").update(toJson([depthsUsd, prices, book.totalDebtUsd, isDoubted]));
+  for (const [source, { pool: rules, accounts }] of book.sources) {
     hash.update(toJson([source, rules]));
     for (const borrower of [...accounts.keys()].sort())
       hash.update(toJson([borrower, accounts.get(borrower)]));
   }
+  // In a vault one borrower may have several loans: the balances tell them apart.
+  const weighed = book.loans.filter(({ share, oldBadDebtUsd }) => (share ?? oldBadDebtUsd) !== undefined);
+  for (const loan of weighed.map((one) => JSON.stringify(one)).sort()) hash.update(loan);
   return merkleLeaf(["address", "bytes32"], [pool, hash.digest()]);
 }

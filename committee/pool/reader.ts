@@ -1,4 +1,4 @@
-import { readAllLogs, readStretches } from "../chain/logs.ts";
+import { readStretches } from "../chain/logs.ts";
 import type { LogQuery, RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { PoolConfig } from "../config.ts";
@@ -6,15 +6,19 @@ import { feedAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readViews, view } from "../market/views.ts";
+import { readOptionalViews, view } from "../market/views.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { Loan } from "./loan.ts";
+import { openNotes } from "./store.ts";
+import type { BorrowerStore } from "./store.ts";
+
+export type { BorrowerStore };
 
 /** A lending pool at a block: its rules, and everybody who owes it something. */
 export interface Book<Pool, Account> {
   readonly pool: Pool;
   readonly accounts: ReadonlyMap<Hex, Account>;
-  /** Borrowers of the sample for whom the pool itself gives other figures. */
+  /** Borrowers of the sample for whom the pool itself gives other figures, and the pool if its totals are not the accounts'. */
   readonly disagreeing: readonly Hex[];
 }
 
@@ -50,9 +54,12 @@ export interface PoolReading {
   readonly problem?: string;
 }
 
-export type OpenPool = (
-  deps: Pick<BookReaderDeps<never, never>, "rpc" | "store" | "onProgress"> & { readonly config: PoolConfig },
-) => { read(block: Block, at: PinnedReader): Promise<PoolBook> };
+export interface PoolDeps extends Pick<BookReaderDeps<never, never>, "store" | "onProgress"> {
+  readonly rpc: Pick<Rpc, "send" | "block">;
+  readonly config: PoolConfig;
+}
+
+export type OpenPool = (deps: PoolDeps) => { read(block: Block, at: PinnedReader): Promise<PoolBook> };
 
 /** How a protocol's pool is read at a block. An account is plain data of numbers and integers. */
 export interface Survey<Pool, Account> {
@@ -66,22 +73,10 @@ export interface Survey<Pool, Account> {
   readonly readAccount: (account: Hex) => Promise<Account | null>;
   /** What the value of these accounts depends on. */
   readonly readPool: (accounts: ReadonlyMap<Hex, Account>) => Promise<Pool>;
-  /** Whether the pool itself gives the same figures for an account. */
-  readonly agrees: (pool: Pool, account: Hex, held: Account) => Promise<boolean>;
-  /** Whether the pool's totals hold debt of somebody whom no event has named. */
-  readonly lacksDebt?: (pool: Pool) => boolean;
-}
-
-/** What is kept of a pool between runs: finding its borrowers takes every event since the pool began. */
-export interface BorrowerStore {
-  /** Everybody whom events up to a block name, each with the account as JSON, or null where it is to be read. */
-  borrowersOf(
-    pool: Hex,
-  ): { readonly upTo: bigint; readonly accounts: ReadonlyMap<Hex, string | null> } | null;
-  /** Adds or replaces some of them, and says up to which block all are known. */
-  saveBorrowers(pool: Hex, accounts: ReadonlyMap<Hex, string | null>, upTo: bigint): void;
-  /** Lets every account of the pool be read again. */
-  forgetAccounts(pool: Hex): void;
+  /** Whether the pool itself gives the same figures for an account, where it gives any. */
+  readonly agrees?: (pool: Pool, account: Hex, held: Account) => Promise<boolean>;
+  /** For each asset that is lent, the debt that the pool's total has and no account: before interest, which leaves it alone. */
+  readonly unnamed: (pool: Pool, accounts: ReadonlyMap<Hex, Account>) => readonly bigint[];
 }
 
 /** How far a long reading is: it searches blocks for borrowers, then reads their accounts. */
@@ -117,110 +112,164 @@ const SAMPLE = 20;
 /** Events by where they stand in which block, with the accounts that they name. */
 type Events = ReadonlyMap<string, { readonly block: bigint; readonly named: readonly Hex[] }>;
 
-export function createBookReader<Pool, Account>(
+export const createBookReader = <Pool, Account>(
   deps: BookReaderDeps<Pool, Account>,
-): BookReader<Pool, Account> {
-  const { rpc, store, pool, onProgress } = deps;
-  const accounts = new Map<Hex, Account>();
-  const unread = new Set<Hex>();
-  let [readTo, seen]: [bigint | null, Events] = [null, new Map()];
+): BookReader<Pool, Account> => new Bookkeeper(deps);
 
-  /** Takes what is stored, and finds the borrowers that are not; gives the block at which the accounts hold. */
-  const resume = async (
-    survey: Survey<Pool, Account>,
-    block: Block,
-    signal: AbortSignal,
-  ): Promise<bigint> => {
-    const known = store.borrowersOf(pool);
+class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
+  readonly #deps: BookReaderDeps<Pool, Account>;
+  readonly #accounts = new Map<Hex, Account>();
+  readonly #unread = new Set<Hex>();
+  #readTo: bigint | null = null;
+  #seen: Events = new Map();
+  /** Debt of borrowers whom the search has not found, by asset: reading the others again would not change it. */
+  #notFound: readonly bigint[] = [];
+
+  constructor(deps: BookReaderDeps<Pool, Account>) {
+    this.#deps = deps;
+  }
+
+  async read(block: Block, at: PinnedReader): Promise<Book<Pool, Account>> {
+    const survey = await this.#deps.survey(at);
+    const stored = this.#readTo ?? (await this.#resume(survey, block, at.signal));
+    const before = stored ?? block.number;
+    // On the way back to an earlier block too, whoever an event between the two names has changed.
+    const [earlier, later] = before < block.number ? [before, block.number] : [block.number, before];
+    const events = await this.#noteChanges(survey, earlier, later, at.signal);
+    await this.#readAccounts(survey, events, settledBefore(later));
+    this.#readTo = block.number;
+    this.#seen = new Map([...events].filter(([, event]) => event.block <= block.number));
+    const accounts = new Map(this.#accounts);
+    const pool = await survey.readPool(accounts);
+    if (stored === null) this.#notFound = survey.unnamed(pool, accounts);
+    return { pool, accounts, disagreeing: await this.#check(survey, pool, block) };
+  }
+
+  /** Takes what is stored, and finds the borrowers that are not. Gives the block at which the accounts hold; null if none does. */
+  async #resume(survey: Survey<Pool, Account>, block: Block, signal: AbortSignal): Promise<bigint | null> {
+    const { rpc, store, pool, fromBlock, onProgress } = this.#deps;
+    this.#goBackToFirstBlock();
+    const [known, unread] = [store.borrowersOf(pool), this.#unread];
     for (const [borrower, json] of known?.accounts ?? []) {
       if (json === null) unread.add(borrower);
-      else put(accounts, borrower, fromJson(json) as Account | null);
+      else this.#put(borrower, fromJson(json) as Account | null);
     }
     if (known !== null && unread.size < known.accounts.size) return known.upTo;
-    const from = known === null ? deps.fromBlock : known.upTo + 1n;
+    const from = known === null ? fromBlock : known.upTo + 1n;
     for await (const { logs, to } of readStretches(rpc, survey.borrowing, from, block.number, signal)) {
       const fresh = logs.flatMap(survey.namedIn).filter((one) => !unread.has(one));
       for (const one of fresh) unread.add(one);
-      const settled = to < settledBefore(block.number) ? to : settledBefore(block.number);
-      store.saveBorrowers(pool, new Map(fresh.map((one) => [one, null])), settled);
+      store.saveBorrowers(pool, toBeRead(fresh), least(to, settledBefore(block.number)));
       const { size } = unread;
       onProgress({ borrowers: size, blocksLeft: Number(block.number - to), accountsLeft: size });
     }
-    return block.number;
-  };
+    return null;
+  }
+
+  /** An operator who corrects a late `fromBlock` has the pool searched again from there. */
+  #goBackToFirstBlock(): void {
+    const { store, pool, fromBlock } = this.#deps;
+    const notes = openNotes<bigint>(store, pool, "first block");
+    const searchedFrom = notes.all.get(pool);
+    if (searchedFrom !== undefined && searchedFrom <= fromBlock) return;
+    if (searchedFrom !== undefined) {
+      store.forgetAccounts(pool);
+      store.saveBorrowers(pool, new Map(), fromBlock - 1n);
+    }
+    notes.put(new Map([[pool, fromBlock]]));
+  }
 
   /** Notes whose accounts changed between two blocks, and gives the events that may not be settled yet. */
-  const noteChanges = async (
+  async #noteChanges(
     survey: Survey<Pool, Account>,
     earlier: bigint,
     later: bigint,
     signal: AbortSignal,
-  ): Promise<Events> => {
+  ): Promise<Events> {
+    const { rpc, store, pool } = this.#deps;
     const from = settledBefore(earlier);
-    const logs = await readAllLogs(rpc, survey.changing, from, later, signal);
-    const events: Events = new Map(
-      logs.map((log) => [
-        `${log.blockHash} ${log.logIndex}`,
-        { block: BigInt(log.blockNumber), named: survey.namedIn(log) },
-      ]),
-    );
-    const stored = new Map<Hex, string | null>();
-    for (const [place, { block, named }] of seen) {
-      if (block < from) for (const one of named) stored.set(one, toJson(accounts.get(one) ?? null));
-      else if (!events.has(place)) for (const one of named) unread.add(one);
+    const settled = [...this.#seen.values()].flatMap(({ block, named }) => (block < from ? named : []));
+    if (settled.length > 0) store.saveBorrowers(pool, this.#toStore(settled), from);
+    const events = new Map<string, { readonly block: bigint; readonly named: readonly Hex[] }>();
+    // Each stretch is stored: after a long one the endpoint may have forgotten the block's state, and the next reading goes on.
+    for await (const { logs, to } of readStretches(rpc, survey.changing, from, later, signal)) {
+      const found = logs.map((log) => ({ log, named: survey.namedIn(log) }));
+      for (const { log, named } of found)
+        events.set(`${log.blockHash} ${log.logIndex}`, { block: BigInt(log.blockNumber), named });
+      store.saveBorrowers(
+        pool,
+        toBeRead(found.flatMap(({ named }) => named)),
+        least(to, settledBefore(later)),
+      );
     }
-    for (const [place, { block, named }] of events) {
-      for (const one of named) {
-        stored.set(one, null);
-        if (block > earlier || !seen.has(place)) unread.add(one);
-      }
-    }
-    store.saveBorrowers(pool, stored, from);
+    const gone = [...this.#seen].filter(([place, { block }]) => block >= from && !events.has(place));
+    const fresh = [...events].filter(([place, { block }]) => block > earlier || !this.#seen.has(place));
+    for (const [, { named }] of [...gone, ...fresh]) for (const one of named) this.#unread.add(one);
     return events;
-  };
+  }
 
-  return {
-    async read(block, at) {
-      const survey = await deps.survey(at);
-      const before = readTo ?? (await resume(survey, block, at.signal));
-      // On the way back to an earlier block too, whoever an event between the two names has changed.
-      const [earlier, later] = before < block.number ? [before, block.number] : [block.number, before];
-      const events = await noteChanges(survey, earlier, later, at.signal);
-      const unsettled = new Set([...events.values()].flatMap(({ named }) => named));
-      const wanted = [...unread];
-      for (let next = 0; next < wanted.length; next += ACCOUNTS_AT_ONCE) {
-        const some = wanted.slice(next, next + ACCOUNTS_AT_ONCE);
-        const read = async (one: Hex) => {
-          put(accounts, one, await survey.readAccount(one));
-        };
-        await Promise.all(some.map(read));
-        const lasting = some.filter((one) => !unsettled.has(one));
-        const stored = new Map(lasting.map((one) => [one, toJson(accounts.get(one) ?? null)]));
-        if (stored.size > 0) store.saveBorrowers(pool, stored, settledBefore(earlier));
-        const accountsLeft = wanted.length - next - some.length;
-        if (wanted.length > some.length)
-          onProgress({ borrowers: accounts.size, blocksLeft: 0, accountsLeft });
-      }
-      unread.clear();
-      readTo = block.number;
-      seen = new Map([...events].filter(([, event]) => event.block <= block.number));
-      const rules = await survey.readPool(accounts);
-      const check = async ([one, account]: readonly [Hex, Account]) =>
-        (await survey.agrees(rules, one, account)) ? [] : one;
-      const disagreeing = (await Promise.all(sampleOf(accounts, block).map(check))).flat();
-      if (survey.lacksDebt?.(rules) === true) disagreeing.push(pool);
-      if (disagreeing.length > 0) store.forgetAccounts(pool);
-      return { pool: rules, accounts: new Map(accounts), disagreeing };
-    },
-  };
+  async #readAccounts(survey: Survey<Pool, Account>, events: Events, upTo: bigint): Promise<void> {
+    const { store, pool, onProgress } = this.#deps;
+    const unsettled = new Set([...events.values()].flatMap(({ named }) => named));
+    const wanted = [...this.#unread];
+    const read = async (one: Hex) => {
+      this.#put(one, await survey.readAccount(one));
+    };
+    for (let next = 0; next < wanted.length; next += ACCOUNTS_AT_ONCE) {
+      const some = wanted.slice(next, next + ACCOUNTS_AT_ONCE);
+      await Promise.all(some.map(read));
+      const lasting = some.filter((one) => !unsettled.has(one));
+      if (lasting.length > 0) store.saveBorrowers(pool, this.#toStore(lasting), upTo);
+      const accountsLeft = wanted.length - next - some.length;
+      if (wanted.length > some.length)
+        onProgress({ borrowers: this.#accounts.size, blocksLeft: 0, accountsLeft });
+    }
+    this.#unread.clear();
+  }
+
+  /** Who disagrees with the pool. If a change of an account was missed, the next reading reads all of them again. */
+  async #check(survey: Survey<Pool, Account>, rules: Pool, block: Block): Promise<readonly Hex[]> {
+    const { store, pool } = this.#deps;
+    const checks = sampleOf(this.#accounts, block).map(async ([one, account]) => {
+      const [again, agrees = true] = await Promise.all([
+        survey.readAccount(one),
+        survey.agrees?.(rules, one, account),
+      ]);
+      return { one, agrees, isStale: toJson(again) !== toJson(account) };
+    });
+    const sample = await Promise.all(checks);
+    const unnamed = survey.unnamed(rules, this.#accounts);
+    const isOff = unnamed.some((debt, i) => {
+      const known = this.#notFound[i] ?? 0n;
+      return debt > known || debt < least(0n, known);
+    });
+    this.#notFound = unnamed;
+    if (isOff || sample.some(({ isStale }) => isStale)) {
+      store.forgetAccounts(pool);
+      this.#accounts.clear();
+      [this.#readTo, this.#seen] = [null, new Map()];
+    }
+    const others = sample.flatMap(({ one, agrees, isStale }) => (agrees && !isStale ? [] : one));
+    return isOff ? [...others, pool] : others;
+  }
+
+  #toStore(borrowers: readonly Hex[]): ReadonlyMap<Hex, string> {
+    return new Map(borrowers.map((one) => [one, toJson(this.#accounts.get(one) ?? null)]));
+  }
+
+  #put(borrower: Hex, account: Account | null): void {
+    if (account === null) this.#accounts.delete(borrower);
+    else this.#accounts.set(borrower, account);
+  }
 }
 
-const settledBefore = (block: bigint): bigint => (block > UNSETTLED_BLOCKS ? block - UNSETTLED_BLOCKS : 0n);
+export const settledBefore = (block: bigint): bigint =>
+  block > UNSETTLED_BLOCKS ? block - UNSETTLED_BLOCKS : 0n;
 
-function put<Account>(accounts: Map<Hex, Account>, borrower: Hex, account: Account | null): void {
-  if (account === null) accounts.delete(borrower);
-  else accounts.set(borrower, account);
-}
+const least = (a: bigint, b: bigint): bigint => (a < b ? a : b);
+
+const toBeRead = (borrowers: readonly Hex[]): ReadonlyMap<Hex, null> =>
+  new Map(borrowers.map((one) => [one, null]));
 
 /** Others in each round, so that everybody's turn comes. */
 function sampleOf<Account>(accounts: ReadonlyMap<Hex, Account>, { number }: Block) {
@@ -231,11 +280,13 @@ function sampleOf<Account>(accounts: ReadonlyMap<Hex, Account>, { number }: Bloc
 export const usdOf = (amount: bigint, { price, unit }: Priced): number =>
   Number((amount * price) / unit) / 1e8;
 
-/** What a feed says at a block, with eight decimals. */
+/** What a feed says at a block, with eight decimals; 0 where it says nothing, or nothing above 0. */
 export async function readPrice(feed: Hex, at: PinnedReader): Promise<bigint> {
-  const [decimals, latest] = await readViews(
-    [view(feedAbi, feed, "decimals"), view(feedAbi, feed, "latestRoundData")],
-    at,
-  );
-  return ((latest as { answer: bigint }).answer * 10n ** 8n) / 10n ** (decimals as bigint);
+  const views = [view(feedAbi, feed, "decimals"), view(feedAbi, feed, "latestRoundData")];
+  const [decimals, latest] = (await readOptionalViews(views, at)) as [
+    bigint | null,
+    { answer: bigint } | null,
+  ];
+  if (decimals === null || latest === null || latest.answer <= 0n) return 0n;
+  return (latest.answer * 10n ** 8n) / 10n ** decimals;
 }

@@ -1,8 +1,7 @@
 import { Interface } from "ethers";
 import type { LogDescription } from "ethers";
-import { readAllLogs, topicOf } from "../chain/logs.ts";
+import { topicOf } from "../chain/logs.ts";
 import type { LogQuery } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "../market/chain-reader.ts";
@@ -11,6 +10,8 @@ import { readViews, view } from "../market/views.ts";
 import type { View } from "../market/views.ts";
 import { DEPTH_SLIPPAGE } from "./liquidators.ts";
 import type { PoolConfig } from "../config.ts";
+import { medianOf } from "./past.ts";
+import type { BlockReader, Window } from "./window.ts";
 
 /** How exchanges name ether where they trade it unwrapped (EIP-7528). */
 export const ETHER: Hex = `0x${"ee".repeat(20)}`;
@@ -60,14 +61,27 @@ interface Exchange {
 type Slot = Pick<Exchange, "sqrtPrice" | "tick">;
 
 /**
- * A pool of version 3 by its address, or of version 4 by its id. Only what stood in it through all `blocks` counts. Rejects
- * with CALL_FAILED where there is none.
+ * A pool of version 3 by its address, or of version 4 by its id. It is taken at the recent block with the median price, so
+ * that whoever pushes the price for the round's block changes nothing. Rejects with CALL_FAILED where there is none.
  */
-export async function openUniswap(pool: Hex, v4: UniswapV4 | undefined, blocks: Blocks, at: PinnedReader) {
-  const exchange = await (v4 === undefined || isHex(pool, 20) ? openV3(pool, at) : openV4(pool, v4, at));
+export async function openUniswap(pool: Hex, v4: UniswapV4 | undefined, window: Window) {
+  const open = async (block: BlockReader) => ({
+    block,
+    exchange: await (v4 === undefined || isHex(pool, 20)
+      ? openV3(pool, block.at)
+      : openV4(pool, v4, block.at)),
+  });
+  const [now, ...before] = window.recent;
+  const [present, earlier] = await Promise.all([
+    open(now),
+    Promise.all(before.map((one) => open(one).catch(() => null))),
+  ]);
+  const seen = [present, ...earlier.filter((one) => one !== null)];
+  const median = medianOf(seen.map(({ exchange }) => Number(exchange.sqrtPrice)));
+  const { exchange, block } = seen.find((one) => Number(one.exchange.sqrtPrice) === median) ?? present;
   return {
     tokens: exchange.tokens,
-    buys: (sold: number, _paid: number, price: number) => boughtBy(exchange, sold, price, blocks, at),
+    buys: (sold: number, _paid: number, price: number) => boughtBy(exchange, sold, price, window, block),
   };
 }
 
@@ -126,22 +140,16 @@ async function openV4(
   };
 }
 
-interface Blocks {
-  readonly rpc: Pick<Rpc, "send">;
-  readonly from: bigint;
-  readonly to: bigint;
-}
-
 /** A pool whose price is so far above the oracle's trades something else, or was moved: nothing in it counts. */
 const MOST_ABOVE = 1.1;
 
-/** How much of a token a pool buys at prices from the oracle's down to `DEPTH_SLIPPAGE` below it. */
+/** How much of a token the positions of most of the window buy, at prices from the oracle's down to `DEPTH_SLIPPAGE` below it. */
 async function boughtBy(
   exchange: Exchange,
   sold: number,
   price: number,
-  { rpc, from, to }: Blocks,
-  at: PinnedReader,
+  { moments, logsOf }: Window,
+  { number, at }: BlockReader,
 ): Promise<number> {
   // Ticks and prices are turned round for the pool's second token, so that a sale always lowers them.
   const turn = sold === 0 ? 1 : -1;
@@ -159,20 +167,19 @@ async function boughtBy(
   for (const { tick, net } of await ticksBetween(exchange, bottom, turn, at)) {
     standing -= turn * net * share(-Infinity, turn * tick);
   }
-  const addedIn = new Map<string, number>();
-  for (const log of await readAllLogs(rpc, exchange.changes, from, to, at.signal)) {
+  const changes = (await logsOf(exchange.changes)).map((log) => {
     const { name, args } = ABI.parseLog(log) as LogDescription;
     const ends = [turn * Number(args["tickLower"]), turn * Number(args["tickUpper"])];
     const liquidity = (name === "Burn" ? -1 : 1) * Number(args["amount"]);
-    const added = liquidity * share(Math.min(...ends), Math.max(...ends));
-    addedIn.set(log.blockNumber, (addedIn.get(log.blockNumber) ?? 0) + added);
-  }
-  let lowest = standing;
-  for (const added of [...addedIn.values()].reverse()) {
-    standing -= added;
-    lowest = Math.min(lowest, standing);
-  }
-  return Math.max(0, lowest / kept);
+    return { block: BigInt(log.blockNumber), added: liquidity * share(Math.min(...ends), Math.max(...ends)) };
+  });
+  const stoodAt = (moment: BlockReader): number =>
+    standing -
+    changes.reduce(
+      (sum, { block, added }) => (block > moment.number && block <= number ? sum + added : sum),
+      0,
+    );
+  return Math.max(0, medianOf(moments.map(stoodAt)) / kept);
 }
 
 const rootAt = (tick: number): number => 1.0001 ** (tick / 2);

@@ -46,6 +46,9 @@ export function aLendingPool(borrowers: number) {
   let price = 10n ** 8n;
   let named: readonly number[] = [];
   const served = { ms: 0, calls: 0 };
+  const owed: bigint[] = [];
+  for (let i = 0; i < borrowers; i++)
+    for (const { reserve, scaled } of accountOf(i).debt) owed[reserve] = (owed[reserve] ?? 0n) + scaled;
 
   const reserves = (): AavePool["reserves"] =>
     Array.from({ length: RESERVES }, (_, reserve) => ({
@@ -84,6 +87,7 @@ export function aLendingPool(borrowers: number) {
       const { collateral, debt } = accountOf(numberOf(word));
       return [[...collateral, ...debt].find(({ reserve }) => reserve === numberOf(target))?.scaled ?? 0];
     },
+    [selector("scaledTotalSupply()")]: (_, target) => [owed[numberOf(target)] ?? 0],
     [selector("getUserAccountData(address)")]: (word) => {
       const data = accountData({ reserves: reserves(), eModes: new Map() }, accountOf(numberOf(word)));
       return [data.collateral, data.debt, 0, 0, 0, data.health ?? 0];
@@ -152,7 +156,12 @@ export function aLendingPool(borrowers: number) {
   };
   const rpc: Pick<Rpc, "send" | "call" | "head" | "block"> = {
     call: (_, data) => timed(() => aggregate(data)),
-    send: (_, [query]) => timed(() => logsOf(query as { fromBlock: string; toBlock: string })),
+    // The past is the present here.
+    send: (method, [query]) =>
+      timed(() => {
+        if (method === "eth_getLogs") return logsOf(query as { fromBlock: string; toBlock: string });
+        return method === "eth_call" ? aggregate((query as { data: string }).data) : "0x00";
+      }),
     head: () => Promise.resolve(blockOf(head)),
     block: (number) => Promise.resolve(blockOf(Number(number))),
   };

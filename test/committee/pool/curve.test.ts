@@ -74,37 +74,53 @@ describe("The depth of a pool of Curve", () => {
     expectDepth(await depthOf(ether), soldAt(0.98));
   });
 
-  it("does not grow with what is lent to it for a block, and falls at once with what is gone", async () => {
+  it("P3: stays when liquidity comes or goes for a block, and follows what stood for most of three hours", async () => {
     const { ether, fill, pass, depthOf } = await aMarket();
-    await fill(10 * SIDE);
-    expectDepth(await depthOf(ether), SOLD_BEFORE);
-    await pass(4);
-    expectDepth(await depthOf(ether), soldAt(0.98, 10 * SIDE));
+    for (const side of [10 * SIDE, 0, SIDE / 10]) {
+      await fill(side);
+      expectDepth(await depthOf(ether), soldAt(0.98));
+      await fill(SIDE);
+      await pass(1);
+      expectDepth(await depthOf(ether), soldAt(0.98));
+    }
     await fill(SIDE / 10);
+    await pass(1);
+    expectDepth(await depthOf(ether), soldAt(0.98));
+    await pass(1);
     expectDepth(await depthOf(ether), soldAt(0.98, SIDE / 10));
   });
 
-  /** A market whose price has just moved from 2,000 dollars. */
-  const afterTrade = async (price: number) => {
+  /** A market whose price has moved from 2,000 dollars, so many hours ago. */
+  const afterTrade = async (price: number, hours = 1) => {
     const market = await aMarket();
     await market.fill(Math.round(SIDE * Math.sqrt(price / 2_000)), price);
+    await market.pass(hours);
     return market;
   };
 
   it("ends two per cent below the oracle's price, whatever the pool paid before", async () => {
-    const { ether, depthOf } = await afterTrade(2_880);
+    const { ether, depthOf } = await afterTrade(2_880, 2);
     expectDepth(await depthOf(ether, 2_880), soldAt(0.98, 1.2 * SIDE));
     expectDepth(await depthOf(ether, 2_900), soldAt((0.98 * 2_900) / 2_880, 1.2 * SIDE));
     expect(await depthOf(ether, 2_950)).to.equal(0);
   });
 
+  it("P3: stays when the price is pushed for the round's block, and is nothing where it stays 3 % under the oracle's", async () => {
+    const { ether, fill, pass, depthOf } = await afterTrade(1_940, 0);
+    expectDepth(await depthOf(ether), soldAt(0.98));
+    await pass(1);
+    expect(await depthOf(ether)).to.equal(0);
+    await fill(SIDE);
+    expect(await depthOf(ether)).to.equal(0);
+  });
+
   it("is at most as many tokens as before a fall", async () => {
     const { ether, depthOf } = await afterTrade(1_000);
-    expectDepth(await depthOf(ether, 1_000), SOLD_BEFORE / 2);
+    expectDepth(await depthOf(ether, 1_000), soldAt(0.98) / 2);
     expectDepth(await depthOf(ether, 800), SOLD_BEFORE * 0.4);
   });
 
-  it("is nothing in a pool that was empty within the hours", async () => {
+  it("is nothing in a pool that was empty for most of the hours", async () => {
     const { ether, fill, pass, depthOf } = await aMarket();
     await fill(0);
     await pass(4);
@@ -114,12 +130,8 @@ describe("The depth of a pool of Curve", () => {
 
   it("cannot be read where the endpoint forgets the chain's state too soon, which says what to do", async () => {
     const { ether, pool, depthOf } = await aMarket();
-    let newest: unknown;
     const forgetful: Tamper = (method, [, where]) => {
-      if (method !== "eth_call") return null;
-      const { blockHash } = where as { readonly blockHash: string };
-      newest ??= blockHash;
-      if (blockHash === newest) return null;
+      if (method !== "eth_call" || typeof where !== "string") return null;
       throw new ChainError("RPC_REFUSED", "hardhat refuses eth_call: missing trie node");
     };
     const problem = await depthOf(ether, 2_000, forgetful).then(String, messageOf);

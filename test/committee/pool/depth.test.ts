@@ -3,10 +3,14 @@ import { AbiCoder, keccak256, ZeroAddress, ZeroHash } from "ethers";
 import type { Addressable } from "ethers";
 import { network } from "hardhat";
 import { createRequire } from "node:module";
+import { blocksOf } from "../../../committee/chain/slot.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { uniformFrom } from "../../../committee/lib/random.ts";
 import { MarketError } from "../../../committee/market/chain-reader.ts";
 import { readDepths } from "../../../committee/pool/depth.ts";
+import type { DepthOptions } from "../../../committee/pool/depth.ts";
+import type { KeptLogs } from "../../../committee/pool/window.ts";
 import type { PoolConfig } from "../../../committee/config.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { AT_PAR, deployPools, ETHER } from "../../fixtures/deployPool.ts";
@@ -15,6 +19,11 @@ import type { PoolKey } from "../../fixtures/deployPool.ts";
 const NEVER = new AbortController().signal;
 const FEE = 500;
 const MOST = 1e12;
+const POSITIONS: readonly (readonly [lower: number, upper: number, liquidity: bigint])[] = [
+  [-5_000, 5_000, 10n ** 18n],
+  [-50, 120, 3n * 10n ** 18n],
+  [100, 150, 10n ** 18n],
+];
 
 const { abi, bytecode } = createRequire(import.meta.url)(
   "@uniswap/v3-core/artifacts/contracts/UniswapV3Factory.sol/UniswapV3Factory.json",
@@ -63,14 +72,16 @@ async function aMarket() {
     desk.mint(to, middle + lower, middle + upper, liquidity);
   const remove = (lower: number, upper: number, liquidity: bigint) =>
     desk.burn(pool, middle + lower, middle + upper, liquidity);
-  await provide(-5_000, 5_000, 10n ** 18n);
-  await provide(-50, 120, 3n * 10n ** 18n);
-  await provide(100, 150, 10n ** 18n);
+  for (const position of POSITIONS) await provide(...position);
   const pass = (hours: number) => networkHelpers.mine(hours * 30, { interval: 120 });
   await pass(12);
 
   const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
-  const rpc = hardhatRpc(provider);
+  /** How many blocks each request for logs spans. */
+  const asked: number[] = [];
+  const rpc = hardhatRpc(provider, 31_337, (method, params) => {
+    if (method === "eth_getLogs") asked.push(blocksOf(method, params) ?? 0);
+  });
   const assets = [
     { asset: ether, price: 2_000n * 10n ** 8n, unit: 10n ** 18n },
     { asset: dollar, price: 10n ** 8n, unit: 10n ** 6n },
@@ -79,6 +90,7 @@ async function aMarket() {
     terms: PoolConfig["assets"],
     uniswapV4?: PoolConfig["uniswapV4"],
     priced = assets,
+    options: DepthOptions = {},
   ) => {
     const block = await rpc.head(NEVER);
     const config = {
@@ -90,7 +102,7 @@ async function aMarket() {
       uniswapV4,
     };
     const at = { reader: rpc, multicall, blockHash: block.hash, signal: NEVER };
-    return readDepths(priced, config, block, rpc, at);
+    return readDepths(priced, config, block, rpc, at, options);
   };
   const soldIn = async (...pools: Hex[]) =>
     (await depthsOf({ [ether]: { depthUsd: MOST, soldIn: pools } }))[0]!;
@@ -101,8 +113,13 @@ async function aMarket() {
     const [amount0, amount1] = await desk.swap.staticCall(pool, isSaleOfFirst, limit);
     return Number(isSaleOfFirst ? amount0 : amount1);
   };
+  let standsAt = 1;
   const move = async (share: number) => {
-    await desk.swap(pool, share < 1 === isFirst, rootOf(isFirst ? price * share : price / share));
+    await desk.swap(pool, share < standsAt === isFirst, rootOf(isFirst ? price * share : price / share));
+    standsAt = share;
+  };
+  const someBlocks = async () => {
+    for (let block = 0; block < 4; block++) await networkHelpers.mine();
   };
   return {
     connection,
@@ -115,6 +132,8 @@ async function aMarket() {
     provide,
     remove,
     move,
+    someBlocks,
+    asked,
     pass,
     depthsOf,
     soldIn,
@@ -139,38 +158,93 @@ describe("A collateral's depth", () => {
     expect(depths[0]).not.to.equal(depths[1]);
   });
 
-  it("counts liquidity only when it has stood for three hours, and leaves out what was gone for a block of them", async () => {
+  it("P3: counts the liquidity that stood for most of three hours", async () => {
     const { pool, provide, remove, pass, soldIn } = market;
     const before = await soldIn(pool);
     await provide(-300, 300, 10n ** 20n);
     expect(await soldIn(pool)).to.equal(before);
-    await pass(2);
-    expect(await soldIn(pool)).to.equal(before);
-    await pass(2);
-    const more = await soldIn(pool);
-    expect(more).to.be.greaterThan(10 * before);
-    await remove(-300, 300, 10n ** 20n);
-    await provide(-300, 300, 10n ** 20n);
     await pass(1);
     expect(await soldIn(pool)).to.equal(before);
-    await pass(3);
-    expect(await soldIn(pool)).to.equal(more);
+    await pass(1);
+    const more = await soldIn(pool);
+    expect(more).to.be.greaterThan(10 * before);
+    await pass(2);
+    await remove(-300, 300, 10n ** 20n);
+    await pass(1);
+    expect(await soldIn(pool)).to.be.closeTo(more, 1);
+    await pass(1);
+    expect(await soldIn(pool)).to.equal(before);
   });
 
-  it("does not grow when somebody moves the pool's price", async () => {
-    const { pool, provide, pass, move, soldIn } = market;
+  it("P3: stays when every LP leaves for a block, at the round's block or before it, and however often", async () => {
+    const { connection, pool, provide, remove, soldIn } = market;
+    const before = await soldIn(pool);
+    const random = uniformFrom(1);
+    for (let visit = 0; visit < 6; visit++) {
+      for (const position of POSITIONS) await remove(...position);
+      expect(await soldIn(pool), `away, visit ${visit}`).to.be.closeTo(before, 1);
+      for (const position of POSITIONS) await provide(...position);
+      await connection.networkHelpers.mine(1 + Math.floor(40 * random()), { interval: 120 });
+      expect(await soldIn(pool), `back, visit ${visit}`).to.be.closeTo(before, 1);
+    }
+  });
+
+  it("P3: weighs by time, so that many blocks in a short absence count for nothing", async () => {
+    const { connection, pool, provide, remove, soldIn } = market;
+    const before = await soldIn(pool);
+    for (const position of POSITIONS) await remove(...position);
+    await connection.networkHelpers.mine(600, { interval: 1 });
+    for (const position of POSITIONS) await provide(...position);
+    expect(await soldIn(pool)).to.be.closeTo(before, 1);
+  });
+
+  it("P3: stays when somebody pushes the pool's price for the round's block", async () => {
+    const { pool, provide, pass, move, soldIn, someBlocks } = market;
     // A wall of orders far below the price, where it costs nothing to keep.
     for (const side of [-1, 1]) await provide(side * 2_000 - 100, side * 2_000 + 100, 10n ** 21n);
     await pass(4);
     const before = await soldIn(pool);
-    await move(1.05);
-    expect(await soldIn(pool)).to.equal(before);
-    await move(1.2);
+    for (const share of [1.05, 1.2, 0.99, 0.97, 0.82]) {
+      await move(share);
+      expect(await soldIn(pool), `pushed to ${share}`).to.equal(before);
+      await move(1);
+      await someBlocks();
+    }
+  });
+
+  it("P3: shrinks with a lasting gap under the oracle's price, to nothing at 3 %, which no push for a block closes", async () => {
+    const { pool, move, soldIn, someBlocks } = market;
+    const before = await soldIn(pool);
+    const after = async (share: number) => {
+      await move(share);
+      await someBlocks();
+      return soldIn(pool);
+    };
+    expect(await after(1.05)).to.equal(before);
+    expect(await after(1.2)).to.equal(0);
+    expect(await after(0.99)).to.be.within(1, 0.6 * before);
+    expect(await after(0.97)).to.equal(0);
+    await move(1);
     expect(await soldIn(pool)).to.equal(0);
-    await move(0.99);
-    expect(await soldIn(pool)).to.be.within(1, 0.6 * before);
-    await move(0.82);
-    expect(await soldIn(pool)).to.equal(0);
+  });
+
+  it("P6: asks for no settled event twice, and finds the same depth", async () => {
+    const { ether, pool, provide, pass, soldIn, depthsOf, asked, connection } = market;
+    const kept: KeptLogs = new Map();
+    await provide(-300, 300, 10n ** 20n);
+    await connection.networkHelpers.mine(300, { interval: 12 });
+    const read = async () =>
+      (await depthsOf({ [ether]: { depthUsd: MOST, soldIn: [pool] } }, undefined, undefined, { kept }))[0];
+    const first = await read();
+    expect(first).to.equal(await soldIn(pool));
+    await connection.networkHelpers.mine(10, { interval: 12 });
+    asked.length = 0;
+    expect(await read()).to.equal(first);
+    expect(asked).to.deep.equal([64 + 10]);
+    await pass(1);
+    expect(await read())
+      .to.be.greaterThan(10 * first!)
+      .and.to.equal(await soldIn(pool));
   });
 
   it("adds pools up, and never exceeds the configuration, which counts alone where no pool is named", async () => {
@@ -187,7 +261,7 @@ describe("A collateral's depth", () => {
     expect(await depthsOf({ [dollar]: { depthUsd: 7, soldIn: [] } })).to.deep.equal([0, 7]);
   });
 
-  it("is read from Uniswap v4 too, where ether is sold as the wrapped ether that the lending pool holds", async () => {
+  it("P3: is read from Uniswap v4 in the same way, where ether is sold as the wrapped ether that the lending pool holds", async () => {
     const { connection, pass, depthsOf } = market;
     const { ethers } = connection;
     const ether = lowerHex(await (await ethers.deployContract("WETH9")).getAddress());
@@ -223,6 +297,15 @@ describe("A collateral's depth", () => {
     const taken = -Number((await desk.swap.staticCall(tokens, order)) >> 128n) / 1e18;
     expect(taken).to.be.greaterThan(1_000);
     expect(await depthsOf(terms, v4, assets)).to.deep.equal([Math.floor(taken), Math.floor(taken), 0]);
+
+    const position = { tickLower: -600, tickUpper: -60, salt: ZeroHash };
+    for (const liquidityDelta of [-(10n ** 24n), 10n ** 26n]) {
+      await desk.modifyLiquidity(tokens, { ...position, liquidityDelta });
+      expect((await depthsOf(terms, v4, assets))[0]).to.be.closeTo(Math.floor(taken), 1);
+      await desk.modifyLiquidity(tokens, { ...position, liquidityDelta: -liquidityDelta });
+    }
+    await desk.swap(tokens, { ...order, sqrtPriceLimitX96: (AT_PAR * 9n) / 10n });
+    expect((await depthsOf(terms, v4, assets))[0]).to.be.closeTo(Math.floor(taken), 1);
 
     const unknown = { [ether]: { depthUsd: MOST, soldIn: [lowerHex(ZeroHash)] } };
     expect((await refusalOf(depthsOf(unknown, v4, assets)))[1]).to.equal(

@@ -1,0 +1,122 @@
+import { BreakwaterError } from "../lib/errors.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import { AS_SAID, pricesAt } from "./last-prices.ts";
+import type { LastPrice, PriceOf } from "./last-prices.ts";
+import { usdIn } from "./loan.ts";
+import { DAY, keepSighting, sightingOf, withOldBadDebt } from "./old-bad-debt.ts";
+import type { DayBefore, Loans, Sighting } from "./old-bad-debt.ts";
+import { Past } from "./past.ts";
+import { createBookReader } from "./reader.ts";
+import type { Book, PoolBook, PoolDeps, Survey } from "./reader.ts";
+import { openNotes } from "./store.ts";
+import { createNamer, nameOf } from "./symbols.ts";
+
+/** One book of loans on chain: an Aave pool, a Comet, or a market of Morpho Blue. */
+export interface Source<Pool, Account> {
+  /** What it is stored under. */
+  readonly id: Hex;
+  /** The contract that holds the loans. */
+  readonly contract: Hex;
+  readonly survey: (at: PinnedReader) => Promise<Survey<Pool, Account>>;
+  readonly value: (book: Book<Pool, Account>, priceOf: PriceOf) => ValuedBook;
+}
+
+export type ValuedBook = PoolBook & { readonly totalDebtUsd: number };
+
+export interface SourceReader {
+  read(block: Block, at: PinnedReader, past?: Past): Promise<ValuedBook>;
+}
+
+/** Rounding, and dust that the pool no longer counts to an account, leave less of the total unexplained than one of these. */
+const [DUST_USD, DUST_SHARE] = [1, 1e-5];
+/** A reading waits no longer for the state of a day before. */
+const PAST_MS = 15_000;
+
+/** Follows a source, and adds what is the same for all protocols: symbols, last prices, old bad debt and doubts. */
+export function followSource<Pool, Account>(
+  source: Source<Pool, Account>,
+  { config, ...deps }: PoolDeps,
+): SourceReader {
+  const { id, survey } = source;
+  const reader = createBookReader({ ...deps, survey, pool: id, fromBlock: BigInt(config.fromBlock) });
+  const lastPrices = openNotes<LastPrice>(deps.store, id, "last prices");
+  const sightings = openNotes<Sighting>(deps.store, id, "bad debt");
+  const name = createNamer();
+  return {
+    async read(block, at, past = new Past(deps.rpc, block, at)) {
+      const [time, prices] = [Number(block.timestamp), pricesAt(lastPrices, block.timestamp)];
+      const book = source.value(await reader.read(block, at), prices.priceOf);
+      prices.keep();
+      const missingUsd = missingIn(book);
+      keepSighting(sightings, sightingOf(book, time, missingUsd));
+      const dayBefore = (borrowers: readonly Hex[]) => readDayBefore(source, borrowers, past, at.signal);
+      const loans = await withOldBadDebt(book, time, [...sightings.all.values()], dayBefore);
+      const assets = await name(book.assets, at);
+      const doubts = doubtsOfPrices({ assets, loans }, prices.assumed, block);
+      if (missingUsd === 0) return { ...book, assets, loans, doubts };
+      const disagreeing = [...new Set([...book.disagreeing, id])];
+      return { ...book, assets, loans, disagreeing, doubts: [...doubts, doubtOfTotal(id, missingUsd, book)] };
+    },
+  };
+}
+
+/** Debt that the pool's total has and none of the loans. */
+function missingIn({ loans, totalDebtUsd }: ValuedBook): number {
+  const usd = totalDebtUsd - loans.reduce((sum, { debt }) => sum + usdIn(debt), 0);
+  return usd > Math.max(DUST_USD, DUST_SHARE * totalDebtUsd) ? usd : 0;
+}
+
+const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;
+
+const doubtOfTotal = (id: Hex, missingUsd: number, { totalDebtUsd }: ValuedBook): string =>
+  `The borrowers of ${dollars(missingUsd)} of the ${dollars(totalDebtUsd)} owed to ${id} were not found: if that lasts, set "fromBlock" to a block before the first loan.`;
+
+/** The places of the assets that loans hold, or that they hold or owe. */
+export function usedBy(
+  loans: Loans["loans"],
+  sides: readonly ("collateral" | "debt")[],
+): ReadonlySet<number> {
+  const used = new Set<number>();
+  for (const loan of loans) for (const side of sides) for (const { asset } of loan[side]) used.add(asset);
+  return used;
+}
+
+function doubtsOfPrices({ assets, loans }: Loans, assumed: ReadonlyMap<Hex, bigint>, now: Block): string[] {
+  const used = usedBy(loans, ["collateral", "debt"]);
+  return assets.flatMap((one, place) => {
+    if (!used.has(place)) return [];
+    if (one.price === 0n) return `${nameOf(one)} has no price, so the loans that use it cannot be valued.`;
+    const saidAt = assumed.get(one.asset);
+    if (saidAt === undefined) return [];
+    const minutes = Math.max(1, Math.round(Number(now.timestamp - saidAt) / 60));
+    return `${nameOf(one)} has no price now, so its price of ${minutes} min ago is used.`;
+  });
+}
+
+/** Some borrowers' loans as they were a day before, at the pool's prices of then. */
+async function readDayBefore<Pool, Account>(
+  source: Source<Pool, Account>,
+  borrowers: readonly Hex[],
+  past: Past,
+  signal: AbortSignal,
+): Promise<DayBefore> {
+  const patience = AbortSignal.any([signal, AbortSignal.timeout(PAST_MS)]);
+  try {
+    const number = await past.blockBefore(DAY);
+    if (!(await past.existed(source.contract, number, patience))) return "no pool";
+    const survey = await source.survey({ ...past.at(number), signal: patience });
+    const found = await Promise.all(
+      borrowers.map(async (one) => [one, await survey.readAccount(one)] as const),
+    );
+    const accounts = new Map(
+      found.flatMap(([one, account]) => (account === null ? [] : [[one, account] as const])),
+    );
+    if (accounts.size === 0) return { assets: [], loans: [] };
+    return source.value({ pool: await survey.readPool(accounts), accounts, disagreeing: [] }, AS_SAID);
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof BreakwaterError || patience.aborted) return "unread";
+    throw error;
+  }
+}

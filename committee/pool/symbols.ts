@@ -1,0 +1,47 @@
+import { AbiCoder, getBytes, id } from "ethers";
+import type { Hex } from "../lib/hex.ts";
+import type { PinnedReader } from "../market/chain-reader.ts";
+import { readMany } from "../market/views.ts";
+import type { Priced } from "./reader.ts";
+
+const SYMBOL = id("symbol()").slice(0, 10) as Hex;
+const MOST_LETTERS = 32;
+
+/** What a token calls itself; undefined if it has no symbol. */
+async function readSymbol(token: Hex, at: PinnedReader): Promise<string | undefined> {
+  const [answer] = await readMany([{ target: token, data: SYMBOL }], at);
+  return textOf(answer ?? "0x") || undefined;
+}
+
+/** Gives assets the symbols of their tokens, and asks each token once. */
+export function createNamer(): (assets: readonly Priced[], at: PinnedReader) => Promise<readonly Priced[]> {
+  const symbols = new Map<Hex, string | undefined>();
+  return async (assets, at) => {
+    const unknown = assets.filter(({ asset }) => !symbols.has(asset));
+    // A name is not worth a reading: after a failure the next one asks again.
+    await Promise.allSettled(
+      unknown.map(async ({ asset }) => symbols.set(asset, await readSymbol(asset, at))),
+    );
+    return assets.map((one) => {
+      const symbol = symbols.get(one.asset);
+      return symbol === undefined ? one : { ...one, symbol };
+    });
+  };
+}
+
+/** Early tokens, such as MKR, answer a bytes32. What would steer a terminal or turn the text round is left out. */
+function textOf(answer: Hex): string {
+  try {
+    const [bytes] =
+      answer.length === 66
+        ? [answer]
+        : (AbiCoder.defaultAbiCoder().decode(["bytes"], answer) as unknown as [Hex]);
+    return new TextDecoder().decode(getBytes(bytes)).slice(0, MOST_LETTERS).replace(/\p{C}/gu, "").trim();
+  } catch {
+    return "";
+  }
+}
+
+/** An asset in a sentence. Anybody can give a token any symbol, so the address stands beside it. */
+export const nameOf = ({ asset, symbol }: Priced): string =>
+  symbol === undefined ? asset : `${symbol} (${asset})`;

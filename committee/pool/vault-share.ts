@@ -1,0 +1,80 @@
+import { Interface } from "ethers";
+import { readAllLogs, topicOf } from "../chain/logs.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import { readViews, view, wordsOf } from "../market/views.ts";
+import { medianOf, recentBlocks } from "./past.ts";
+
+const ABI = new Interface([
+  "event Supply(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets, uint256 shares)",
+  "event Withdraw(bytes32 indexed id, address caller, address indexed onBehalf, address indexed receiver, uint256 assets, uint256 shares)",
+  "function market(bytes32 id) view returns (uint128 lentAssets, uint128 lentShares, uint128 owedAssets, uint128, uint128, uint128)",
+  "function position(bytes32 id, address user) view returns (uint256 lentShares, uint128, uint128)",
+]);
+const [SUPPLY, WITHDRAW] = [topicOf(ABI, "Supply"), topicOf(ABI, "Withdraw")];
+
+/** A market with less of all that the vault is owed is none of its markets: anybody can give it a wei in any. */
+const DUST = 1e-6;
+
+/** Shares that a lender added to a market in a block; below 0 where he took them out. */
+interface Move {
+  readonly id: string;
+  readonly block: bigint;
+  readonly isOwn: boolean;
+  readonly shares: bigint;
+}
+
+type Totals = Readonly<Record<"lentAssets" | "lentShares" | "owedAssets", bigint>>;
+
+/**
+ * The vault's part of what is lent in each market, 0 to 1, which is its part of a loss there. The median of the recent blocks
+ * counts, so a lender who comes or goes for the round's block changes nothing, whether he uses the vault or not.
+ */
+export async function readShares(
+  { vault, morpho, ids }: { readonly vault: Hex; readonly morpho: Hex; readonly ids: readonly Hex[] },
+  block: Block,
+  rpc: Pick<Rpc, "send">,
+  at: PinnedReader,
+): Promise<readonly number[]> {
+  if (ids.length === 0) return [];
+  const blocks = recentBlocks(block);
+  const query = { address: morpho, topics: [[SUPPLY, WITHDRAW], ids] };
+  const logs = await readAllLogs(rpc, query, blocks.at(-1) ?? 0n, block.number, at.signal);
+  const moves = logs.map(({ topics: [event, id = "", second, third], data, blockNumber }): Move => {
+    const shares = wordsOf(data as Hex).at(-1) ?? 0n;
+    const [lender = "0x0", added] = event === SUPPLY ? [third, shares] : [second, -shares];
+    return { id, block: BigInt(blockNumber), isOwn: BigInt(lender) === BigInt(vault), shares: added };
+  });
+  const readMarket = async (id: Hex) => {
+    const views = [view(ABI, morpho, "market", [id]), view(ABI, morpho, "position", [id, vault])];
+    const [totals, own] = (await readViews(views, at)) as [Totals, Pick<Totals, "lentShares">];
+    const share = shareIn(
+      totals,
+      own.lentShares,
+      moves.filter((move) => move.id === id),
+      blocks,
+    );
+    return { share, owed: share * Number(totals.owedAssets) };
+  };
+  const markets = await Promise.all(ids.map(readMarket));
+  const all = markets.reduce((sum, { owed }) => sum + owed, 0);
+  return markets.map(({ share, owed }) => (owed > DUST * all ? share : 0));
+}
+
+function shareIn(
+  totals: Totals,
+  ownShares: bigint,
+  moves: readonly Move[],
+  blocks: readonly bigint[],
+): number {
+  const heldAt = (block: bigint, now: bigint, changes: readonly Move[]): number =>
+    Number(changes.reduce((held, move) => (move.block > block ? held - move.shares : held), now));
+  const ownMoves = moves.filter(({ isOwn }) => isOwn);
+  const own = medianOf(blocks.map((block) => heldAt(block, ownShares, ownMoves)));
+  if (own <= 0 || totals.lentAssets === 0n) return 0;
+  const all = medianOf(blocks.map((block) => heldAt(block, totals.lentShares, moves)));
+  // What has just been lent and borrowed is in the debt already: the vault is never owed more than it has lent.
+  const borrowed = Number((totals.owedAssets * totals.lentShares) / totals.lentAssets);
+  return own / Math.max(own, all, borrowed);
+}
