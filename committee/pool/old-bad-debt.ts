@@ -75,8 +75,8 @@ export function keepSighting(notes: Notes<Sighting>, sighting: Sighting): void {
   if ((notes.all.get(place)?.time ?? 0) <= sighting.time) notes.put(new Map([[place, sighting]]));
 }
 
-/** What became of the attempt to read some borrowers at the block of a day before. */
-export type DayBefore = Loans | "no pool" | "unread";
+/** The loans that some borrowers had a day before, or all loans of then; null where the endpoints do not know. */
+export type DayBefore = (Loans & { readonly isWhole?: true }) | null;
 
 /**
  * Gives the loans that have bad debt, or nearly, their `oldBadDebtUsd`. The chain's own state of a day before comes first,
@@ -92,14 +92,13 @@ export async function withOldBadDebt(
   const close = worstFirst(loans.filter(isClose));
   if (close.length === 0) return loans;
   const then = await readDayBefore(close.slice(0, MOST_LOANS).map(({ borrower }) => borrower as Hex));
-  const onChain = typeof then === "string" ? undefined : lookUpIn(sightingOf(then, time - DAY, 0), assets);
+  const onChain = then === null ? undefined : lookUpIn(sightingOf(then, time - DAY, 0), assets);
   const remembered = recall(sightings, time, assets);
   const old = new Map(
-    close.map((loan, place) => {
-      // An endpoint may show no code where it has forgotten the state, so a sighting counts for more than that.
-      const usd = (place < MOST_LOANS ? onChain?.(loan) : undefined) ?? remembered(loan);
-      return [loan, usd ?? (then === "no pool" ? 0 : undefined)];
-    }),
+    close.map((loan, place) => [
+      loan,
+      (place < MOST_LOANS || then?.isWhole === true ? onChain?.(loan) : undefined) ?? remembered(loan),
+    ]),
   );
   return loans.map((loan) => {
     const oldBadDebtUsd = old.get(loan);

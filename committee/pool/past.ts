@@ -1,6 +1,8 @@
+import { readStretches } from "../chain/logs.ts";
 import { quantity } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Hex } from "../lib/hex.ts";
+import { MarketError } from "../market/chain-reader.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { pastBlock } from "../market/rounds.ts";
 
@@ -61,8 +63,18 @@ export class Past {
     return known;
   }
 
-  async existed(contract: Hex, number: bigint, signal: AbortSignal): Promise<boolean> {
-    return (await this.#codeOf(contract, number, signal)) !== "0x";
+  /**
+   * Whether a contract stood at a block. Some endpoints show no code where they have forgotten the state, so this rejects with
+   * BLOCK_MISSING if the contract has an event between `fromBlock` and that block all the same.
+   */
+  async existed(contract: Hex, number: bigint, fromBlock: bigint, signal: AbortSignal): Promise<boolean> {
+    if ((await this.#codeOf(contract, number, signal)) !== "0x") return true;
+    const events = { address: contract, topics: [] };
+    for await (const { logs } of readStretches(this.#rpc, events, fromBlock, number, signal)) {
+      if (logs.length > 0)
+        throw new MarketError("BLOCK_MISSING", `The endpoint has no state of block ${number}.`, { number });
+    }
+    return false;
   }
 
   #pin(number: bigint): PinnedReader {

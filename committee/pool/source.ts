@@ -38,8 +38,8 @@ export function followSource<Pool, Account>(
   source: Source<Pool, Account>,
   { config, ...deps }: PoolDeps,
 ): SourceReader {
-  const { id, survey } = source;
-  const reader = createBookReader({ ...deps, survey, pool: id, fromBlock: BigInt(config.fromBlock) });
+  const [{ id, survey }, fromBlock] = [source, BigInt(config.fromBlock)];
+  const reader = createBookReader({ ...deps, survey, pool: id, fromBlock });
   const lastPrices = openNotes<LastPrice>(deps.store, id, "last prices");
   const sightings = openNotes<Sighting>(deps.store, id, "bad debt");
   const name = createNamer();
@@ -50,7 +50,8 @@ export function followSource<Pool, Account>(
       prices.keep();
       const missingUsd = missingIn(book);
       keepSighting(sightings, sightingOf(book, time, missingUsd));
-      const dayBefore = (borrowers: readonly Hex[]) => readDayBefore(source, borrowers, past, at.signal);
+      const dayBefore = (borrowers: readonly Hex[]) =>
+        readDayBefore(source, fromBlock, borrowers, past, at.signal);
       const loans = await withOldBadDebt(book, time, [...sightings.all.values()], dayBefore);
       const assets = await name(book.assets, at);
       const doubts = doubtsOfPrices({ assets, loans }, prices.assumed, block);
@@ -97,6 +98,7 @@ function doubtsOfPrices({ assets, loans }: Loans, assumed: ReadonlyMap<Hex, bigi
 /** Some borrowers' loans as they were a day before, at the pool's prices of then. */
 async function readDayBefore<Pool, Account>(
   source: Source<Pool, Account>,
+  fromBlock: bigint,
   borrowers: readonly Hex[],
   past: Past,
   signal: AbortSignal,
@@ -104,7 +106,8 @@ async function readDayBefore<Pool, Account>(
   const patience = AbortSignal.any([signal, AbortSignal.timeout(PAST_MS)]);
   try {
     const number = await past.blockBefore(DAY);
-    if (!(await past.existed(source.contract, number, patience))) return "no pool";
+    if (!(await past.existed(source.contract, number, fromBlock, patience)))
+      return { assets: [], loans: [], isWhole: true };
     const survey = await source.survey({ ...past.at(number), signal: patience });
     const found = await Promise.all(
       borrowers.map(async (one) => [one, await survey.readAccount(one)] as const),
@@ -116,7 +119,7 @@ async function readDayBefore<Pool, Account>(
     return source.value({ pool: await survey.readPool(accounts), accounts, disagreeing: [] }, AS_SAID);
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof BreakwaterError || patience.aborted) return "unread";
+    if (error instanceof BreakwaterError || patience.aborted) return null;
     throw error;
   }
 }

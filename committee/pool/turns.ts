@@ -60,7 +60,7 @@ export class Turns<Reading> {
     if (wasLate && !wasFollowing) this.#pauseMs = LONGEST_PAUSE * budgetMs;
     // A pool that is still in its first search has had no pause yet that could have been too long.
     else if (wasLate && spentMs > 0) this.#pauseMs = Math.max(this.#pauseMs / 2, SHORTEST_PAUSE * budgetMs);
-    const fits = !wasLate && !this.#wasLate && spentMs > 0 && spentMs < budgetMs / 2;
+    const fits = !wasLate && !this.#wasLate && spentMs > 0 && spentMs < budgetMs;
     this.#wasLate = wasLate;
     if (!wasLate && !fits) return;
     this.#stopFollowing?.abort();
