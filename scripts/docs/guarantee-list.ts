@@ -1,5 +1,5 @@
 /**
- * The numbered promises of contracts/: each in one plain sentence, and the functions, checks or events that enforce it. The one
+ * The numbered promises of contracts/ and of a pool's score: each in one plain sentence, and the functions, checks or events that enforce it. The one
  * source of docs/guarantees.txt and of the table in docs/security.md.
  */
 export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enforcedBy: string]>> = {
@@ -130,5 +130,27 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   C2: [
     "A model counts only after a trial period and the DAO's activation. A report needs a minimum of distinct models.",
     "`ModelRegistry.activate`: `ShadowTooShort`; `RiskOracle.submit`: `TooFewModels`",
+  ],
+  P1: [
+    "A pool's score is high if loans have just gone under water or are likely to, whether or not anybody liquidates them.",
+    "`Simulation` in committee/scores/pool/: each loan's bad debt at its worst hour",
+  ],
+  P2: [
+    "Bad debt that is more than a day old adds nothing to a pool's score. What it grows by does.",
+    "`Loan.oldBadDebtUsd`, `oldBadDebtOf`",
+  ],
+  P3: [
+    "A small gift to a borrower, or an LP who leaves for a block, neither hides a loss nor freezes a healthy pool.",
+    "`MOST_PER_COLLATERAL`, `valuedLoansOf`, `readDepths`",
+  ],
+  P4: [
+    "An asset that is unknown, stale or without a price never silences a pool. It is flagged if a loan uses it, and ignored if none does. The report says which share of the pool's own total was judged.",
+    "`coverageOf`, `judgePool`",
+  ],
+  P5: ["A vault is judged by its own share of each market.", "`Loan.share`"],
+  P6: ["A pool that is slow to read costs no other market its round.", "`withPools`"],
+  P7: [
+    "The ledger judges a member only on the event that the member forecast: of a pool's markets it settles write-offs alone.",
+    "`poolScore`; `SkillLedger.settle`: `KindNotSettled`",
   ],
 };

@@ -22,15 +22,20 @@ only what that part costs: ${PARTS.join(", ")}.`,
   options: {
     json: { about: "one JSON object on standard output instead of a table" },
     markdown: { value: FILE, about: "with the part report: also write tables, and where the gas goes, here" },
+    book: {
+      value: FILE,
+      about: "with the part pool: time the forecast on this book's largest pool, not on a made-up one",
+    },
   },
   words: "[PART]",
   example: "--json",
-  read: ({ json, markdown }, [word, another]) => {
+  read: ({ json, markdown, book }, [word, another]) => {
     const part = PARTS.find((name) => name === word);
     if (word !== undefined && part === undefined) throw new UsageError(`There is no part "${word}"`);
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
     if (markdown !== undefined && part !== "report") throw new UsageError("--markdown needs the part report");
-    return { json, markdown, part };
+    if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
+    return { json, markdown, book, part };
   },
 });
 

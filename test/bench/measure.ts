@@ -25,13 +25,14 @@ const PARTS = {
 interface Input {
   readonly json: boolean;
   readonly markdown: string | undefined;
+  readonly book: string | undefined;
   readonly part: keyof typeof PARTS | "report" | undefined;
 }
 
-export async function main({ json, markdown, part }: Input): Promise<void> {
+export async function main({ json, markdown, book, part }: Input): Promise<void> {
   const measure =
     part === undefined ? measureNode : part === "report" ? () => measureReportGas(markdown) : PARTS[part];
-  const figures = await measure();
+  const figures = await (part === "pool" ? measurePool(book) : measure());
   process.stdout.write(json ? `${JSON.stringify(figures)}\n` : tableOf(figures));
   // The chain's threads would keep the process for some seconds more.
   process.exit();

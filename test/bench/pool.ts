@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -40,7 +41,9 @@ const MARKET: Market = {
 };
 
 /** What a lending pool of 100,000 borrowers, one in ten with debt above dust, costs a node: CPU time and memory. */
-export async function measurePool(): Promise<object> {
+export async function measurePool(book?: string): Promise<object> {
+  const program = [join(import.meta.dirname, "pool-engine.ts"), ...(book === undefined ? [] : [book])];
+  const engine = JSON.parse(execFileSync(process.execPath, program, { encoding: "utf8" })) as object;
   const folder = mkdtempSync(join(tmpdir(), "breakwater-bench-"));
   const pool = aLendingPool(BORROWERS);
   const assets = Object.fromEntries(FEEDS.map((feed, i) => [assetOf(i), { feed, depthUsd: 2e7 }]));
@@ -76,7 +79,7 @@ export async function measurePool(): Promise<object> {
     store = openSqliteStore(file);
     taker = open();
     const restart = await round(pool.mine(0.8, some(CHANGED.quiet)), 0.01);
-    return { cold, quiet, crisis, restart };
+    return { engine, cold, quiet, crisis, restart };
   } finally {
     store.close();
     rmSync(folder, { recursive: true, force: true });

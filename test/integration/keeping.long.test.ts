@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { eventually, statusOf } from "../fixtures/committee/aCommittee.ts";
 import {
+  HORIZON,
   KEEPER,
   LIAR,
   createKeptCommittee,
@@ -13,6 +14,10 @@ import {
   nextHour,
 } from "../fixtures/committee/aKeptCommittee.ts";
 import type { KeepingState } from "../../committee/keeping/ledger-keeper.ts";
+import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { collateralScore } from "../../committee/scores/collateral.ts";
+import type { ScoreKind } from "../../committee/scores/kind.ts";
+import { SCORE_KINDS } from "../../committee/scores/table.ts";
 import type { KeptChain } from "../fixtures/committee/aKeptCommittee.ts";
 import { followCommittee } from "../fixtures/aMirror.ts";
 import { OUTCOME } from "../fixtures/deployLedger.ts";
@@ -25,6 +30,7 @@ describe("A committee that keeps its own ledger", function () {
   let committee: ReturnType<typeof createKeptCommittee>;
   let folder: string;
   const rounds: bigint[] = [];
+  const kinds = SCORE_KINDS as Map<number, ScoreKind>;
 
   const storedRound = async () => (await chain.oracle.score(chain.marketIds[0]!)).record.round;
   const mirrored = async () => (await chain.mirror.oracle.score(chain.marketIds[0]!)).record.round;
@@ -56,6 +62,16 @@ describe("A committee that keeps its own ledger", function () {
   const witnesses = () => chain.ledger.queryFilter(chain.ledger.filters.Witnessed());
 
   before(async () => {
+    // The story has no day to wait for each outcome: the members take their forecasts of a day for those of two hours.
+    kinds.set(MARKET_KIND.Collateral, {
+      ...collateralScore,
+      horizons: [HORIZON],
+      score: (markets, round) =>
+        collateralScore.score(
+          markets.map((market) => ({ ...market, horizonSeconds: 86_400 })),
+          round,
+        ),
+    });
     folder = mkdtempSync(join(tmpdir(), "breakwater-keeper-"));
     chain = await deployKeptChain();
     await letHoursPass(chain, 12);
@@ -64,6 +80,7 @@ describe("A committee that keeps its own ledger", function () {
   });
   after(async () => {
     await committee.close();
+    kinds.set(MARKET_KIND.Collateral, collateralScore);
     rmSync(folder, { recursive: true });
   });
 

@@ -67,6 +67,18 @@ describe("readParameters", () => {
     expect(() => parseParameters(file, short)).to.throw(ParametersError, "ledger.epochLength is not usable");
   });
 
+  it("refuses a horizon that nodes do not score, for collaterals and for the pool", async () => {
+    const file_ = await good();
+    const over =
+      (hours: number, more = {}) =>
+      () =>
+        parseParameters(file, { ...file_, ...more, oracle: { ...file_.oracle, horizon: hours * 3_600 } });
+    const pool = { lossBps: 10, guardian: file_.guardian["WETH"] };
+    expect(over(48)).to.throw(ParametersError, "of the kind Collateral over 24 or 72 hours, not 48");
+    expect(over(72, { pool: undefined })).not.to.throw();
+    expect(over(72, { pool })).to.throw(ParametersError, "of the kind Pool over 24 hours, not 72");
+  });
+
   it("G2 H3 takes a file that asks for more contributors than a score must have, and asks for a quorum", async () => {
     const { steward, guardian, ...rest } = await good();
     steward["WETH"]!.minContributorsToLoosen = 7;

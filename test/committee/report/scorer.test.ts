@@ -8,6 +8,7 @@ import type { Model } from "../../../committee/inference/model.ts";
 import type { Market } from "../../../committee/market/roster.ts";
 import type { Snapshot } from "../../../committee/market/snapshot.ts";
 import { createScorer } from "../../../committee/report/scorer.ts";
+import { packScores } from "../../../committee/report/scores.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { aModel } from "../../fixtures/committee/aModel.ts";
 
@@ -81,6 +82,44 @@ describe("A scorer", () => {
     const deeper: Market = { ...MARKET, id: id("WBTC") as Hex, thresholdBps: 800 };
     const { markets } = await scorerWith(says(false), seeing).score(aSnapshot(HISTORY), [MARKET, deeper], 7n);
     expect(markets.map(({ scoreBps }) => scoreBps)).to.deep.equal([20_00, 10_00]);
+  });
+
+  it("signs the same bytes for collaterals as the release of commit e5861b2d", async () => {
+    const feeling: Model = {
+      ...model,
+      probabilities: (windows) =>
+        Promise.resolve(
+          windows.map((one) => {
+            const chance = 1 / (2 + Math.abs(one.reduce((sum, value) => sum + value, 0)) / 50);
+            return Float64Array.from(model.manifest.gridBps, (_, i) => chance / 2 ** i);
+          }),
+        ),
+    };
+    const other: Market = { ...MARKET, id: id("WBTC") as Hex, thresholdBps: 641, referenceFeed: FEEDS[0] };
+    const snapshot = aSnapshot(HISTORY, HISTORY - 20);
+    const { markets, explanationRoot } = await scorerWith(says(false), feeling).score(
+      snapshot,
+      [MARKET, other],
+      7n,
+    );
+    expect([packScores(markets), explanationRoot]).to.deep.equal([
+      "0x03a60582",
+      "0x299476b96fb0b5eb6bf05271e1664cdaf7549db2c945aa9c0b4a0ddd41e3eb22",
+    ]);
+  });
+
+  it("abstains from three days where the model has no such forecast, and scores the day beside it", async () => {
+    const short: Model = {
+      ...model,
+      horizons: async (windows) => (await model.horizons(windows)).map(({ near }) => ({ near, far: null })),
+    };
+    const later: Market = { ...MARKET, id: id("later") as Hex, horizonSeconds: 72 * HOUR };
+    const scoresBy = async (scoring: Model) =>
+      (await scorerWith(says(false), scoring).score(aSnapshot(HISTORY), [later, MARKET], 7n)).markets;
+    expect((await scoresBy(model)).map(({ scoreBps }) => scoreBps)).to.deep.equal([15_00, 10_00]);
+    const [none, day] = await scoresBy(short);
+    expect([none!.scoreBps, day!.scoreBps]).to.deep.equal([null, 10_00]);
+    expect(none!.explanation).to.include("has no forecast for 72 hours");
   });
 
   it("flags a drifting market as degraded and changes neither its score nor what is explained", async () => {

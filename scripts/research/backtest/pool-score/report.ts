@@ -90,7 +90,7 @@ export function poolReport(windows: readonly PoolWindow[], notices: readonly str
   return [
     `## How well losses were foretold`,
     "",
-    `The event: within a day the pool writes off more than ${percent(LOSS_SHARE)} of its debt. It followed ${events} of ${hours.length} scored hours, in ${windows.length} windows. An alarm goes above what a predictor says in one calm hour of fifty; its lead is counted to half of the window's worst bad debt, from three days before at most.`,
+    `The event: within a day new bad debt exceeds ${percent(LOSS_SHARE)} of the pool's debt. Hours in which it does already are left out. It followed ${events} of ${hours.length} scored hours, in ${windows.length} windows. An alarm goes above what a predictor says in one calm hour of fifty; its lead is counted to half of the window's worst bad debt, from three days before at most.`,
     "",
     table(["predictor", "AUC", "average precision", "Brier skill", "alarms in time", "leads, h"], rows),
     "",

@@ -2,7 +2,7 @@ import { chanceOfLoss, forecastLosses } from "../../../../committee/scores/pool/
 import type { LoanBook } from "../../../../committee/scores/pool/forecast.ts";
 import { drawPaths, loadingsOf } from "../../../../committee/scores/pool/paths.ts";
 import type { Outlook } from "../../../../committee/scores/pool/paths.ts";
-import { healthOf } from "../../../../committee/pool/loan.ts";
+import { badDebtOf, healthOf } from "../../../../committee/pool/loan.ts";
 import type { Loan } from "../../../../committee/pool/loan.ts";
 import { probabilityAt, toScoreBps } from "../../../../committee/inference/score.ts";
 import { HOUR_S } from "../../../market-data/hours.ts";
@@ -41,13 +41,13 @@ export type PoolWindow = Awaited<ReturnType<typeof studyWindow>>;
 export interface ScoredHour {
   readonly hour: number;
   readonly says: Readonly<Record<Predictor, number>>;
-  /** Within the next day the pool wrote off more than the share of its debt that the event names. */
+  /** Within the next day new bad debt exceeded the share of the pool's debt that the event names. */
   readonly lost: boolean;
   /** Of a lead-in without a crisis. */
   readonly calm: boolean;
 }
 
-/** The event: more than 0.1 % of the pool's debt is written off within a day. */
+/** The event: new bad debt exceeds 0.1 % of the pool's debt within a day. */
 export const LOSS_SHARE = 0.001;
 const EVERY_HOURS = 6;
 const DAY_HOURS = 24;
@@ -65,27 +65,29 @@ export async function studyWindow(crisis: Crisis, deps: StudyDeps, draw: number)
   const anchors = anchorsOf(deps.parameters);
   const outlooks = await outlooksOf(window, deps);
   const books = new Map<number, LoanBook>();
-  const [debtUsd, deficitUsd] = [new Float64Array(window.hours), new Float64Array(window.hours)];
+  const debtUsd = new Float64Array(window.hours);
+  const losses: HourLosses[] = [];
   const result = simulate(
     stageOf(window, draw),
     anchors,
     staticPaths(anchors, window.hours),
     (market, hour, conditions) => {
-      deficitUsd[hour] = COLLATERALS.reduce((sum, asset) => sum + market.accounts[asset].deficit, 0);
       debtUsd[hour] = COLLATERALS.flatMap((asset) => [...market.loans[asset]]).reduce(
         (sum, loan) => sum + loan.debtUsd,
         0,
       );
-      if (outlooks.has(hour)) books.set(hour, toBook(market, anchors, conditions));
+      const book = toBook(market, anchors, conditions, losses[hour - DAY_HOURS]);
+      losses[hour] = lossesOf(market, book.loans);
+      if (outlooks.has(hour)) books.set(hour, book);
     },
   );
   const hours: ScoredHour[] = [];
   const heard = byCollateral(() => new Array<HourScore | null>(window.hours).fill(null));
   const fallBps = thresholdsOf(deps.parameters).WETH;
   for (const [hour, book] of books) {
-    const later = deficitUsd[hour + DAY_HOURS];
+    const [now, later] = [losses[hour], losses[hour + DAY_HOURS]];
     const own = outlooks.get(hour);
-    if (later === undefined || own === undefined || book.loans.length === 0) continue;
+    if (now === undefined || later === undefined || own === undefined || book.loans.length === 0) continue;
     const followed = COLLATERALS.map((asset) =>
       asset in own ? PRICED.findIndex((one) => one === asset) : null,
     );
@@ -102,6 +104,9 @@ export async function studyWindow(crisis: Crisis, deps: StudyDeps, draw: number)
       // The next hours' rounds would say much the same of much the same loans.
       heard[asset].fill(score, hour + 1, hour + 1 + EVERY_HOURS);
     });
+    const newUsd = ({ allUsd }: HourLosses): number => allUsd - now.oldUsd;
+    // A loss that stands already is no forecast.
+    if (newUsd(now) > LOSS_SHARE * owed) continue;
     hours.push({
       hour,
       says: {
@@ -111,7 +116,7 @@ export async function studyWindow(crisis: Crisis, deps: StudyDeps, draw: number)
         "price score":
           own.WETH === undefined ? 0 : probabilityAt(own.WETH.probabilities, own.WETH.gridBps, fallBps),
       },
-      lost: later - (deficitUsd[hour] ?? 0) > LOSS_SHARE * (debtUsd[hour] ?? 0),
+      lost: losses.slice(hour, hour + DAY_HOURS + 1).some((then) => newUsd(then) > LOSS_SHARE * owed),
       calm: window.calm[hour] === 1,
     });
   }
@@ -174,11 +179,28 @@ function loadingOf(history: History, own: AssetHistory, index: number): number {
   return loadingsOf([held(own)], market.map(held))[0] ?? 1;
 }
 
+type HourLosses = ReturnType<typeof lossesOf>;
+
+/** Bad debt at one hour: by borrower, all that stands or was ever written off, and what of that is not new. */
+function lossesOf(market: LendingMarket, loans: readonly Loan[]) {
+  const writtenOffUsd = COLLATERALS.reduce((sum, asset) => sum + market.accounts[asset].deficit, 0);
+  const bad = loans.filter((loan) => badDebtOf(loan) > 0);
+  return {
+    byBorrower: new Map(bad.map((loan) => [loan.borrower, badDebtOf(loan)])),
+    allUsd: bad.reduce((sum, loan) => sum + badDebtOf(loan), writtenOffUsd),
+    oldUsd: bad.reduce(
+      (sum, loan) => sum + Math.min(badDebtOf(loan), loan.oldBadDebtUsd ?? 0),
+      writtenOffUsd,
+    ),
+  };
+}
+
 /** The market's loans as a node sees them; the last asset is the dollar that they owe. */
 function toBook(
   market: LendingMarket,
   anchors: Anchors,
   { prices, depthUsd, gasUsd }: HourConditions,
+  dayBefore: HourLosses | undefined,
 ): LoanBook {
   const loans = COLLATERALS.flatMap((asset, i) => {
     const { liquidationThresholdBps, bonusBps } = anchors[asset];
@@ -187,6 +209,7 @@ function toBook(
       borrower: String(borrower.id),
       collateral: [{ asset: i, usd: tokens * prices[asset], threshold, bonus, gain: bonus }],
       debt: [{ asset: COLLATERALS.length, usd: debtUsd }],
+      oldBadDebtUsd: dayBefore?.byBorrower.get(String(borrower.id)) ?? 0,
     }));
   });
   const selling = COLLATERALS.map((asset) => ({ depthUsd: depthUsd[asset], gasUsd }));

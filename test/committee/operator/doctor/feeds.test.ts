@@ -11,7 +11,7 @@ import { deployCommitteeChain, memberConfig, startMember } from "../../../fixtur
 import type { CommitteeChain } from "../../../fixtures/committee/aCommittee.ts";
 import { aModel } from "../../../fixtures/committee/aModel.ts";
 import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
-import { memberKey, modelHashOf } from "../../../fixtures/deployOracle.ts";
+import { aMarket, memberKey, modelHashOf } from "../../../fixtures/deployOracle.ts";
 
 describe("The doctor of feeds", function () {
   this.timeout(120_000);
@@ -59,5 +59,17 @@ describe("The doctor of feeds", function () {
     }
     expect(refusal).to.include("does not answer decimals() like an AggregatorV3 feed");
     expect(await examine({ feeds })).to.deep.equal([`FAIL feeds: ${refusal}`]);
+  });
+
+  it("refuses a market whose event no module scores", async () => {
+    const referenceFeed = chain.feedAddresses[0]!;
+    await chain.oracle.configureMarkets([
+      aMarket(0, { referenceFeed }),
+      aMarket(1, { referenceFeed, kind: 1 }),
+    ]);
+    const [, peg] = await chain.oracle.marketIds();
+    expect(await examine()).to.deep.equal([
+      `FAIL feeds: market ${peg!} will never have a score, since nodes score markets of the kinds Collateral and Pool, not Peg: ask the DAO to list another event`,
+    ]);
   });
 });

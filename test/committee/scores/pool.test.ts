@@ -1,0 +1,143 @@
+import { expect } from "chai";
+import { id } from "ethers";
+import type { PoolConfig } from "../../../committee/config.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS } from "../../../committee/market/roster.ts";
+import type { Market } from "../../../committee/market/roster.ts";
+import { AAVE_CALLS } from "../../../committee/pool/liquidators.ts";
+import type { Loan } from "../../../committee/pool/loan.ts";
+import type { PoolBook } from "../../../committee/pool/reader.ts";
+import { scorePools } from "../../../committee/scores/pool.ts";
+import { toPool } from "../../../committee/scores/pool/configured.ts";
+import { DOLLAR } from "../../../committee/scores/pool/types.ts";
+import { leavesOf } from "../../../committee/scores/table.ts";
+import { CALM, CRASH, aForecaster, heldOn } from "./aRandomPool.ts";
+
+const addressOf = (name: string): Hex => id(name).slice(0, 42) as Hex;
+const [POOL, FEED] = [addressOf("pool"), addressOf("feed")];
+const PRICES = { USDC: 1, wstETH: 2_400, WETH: 2_000, LINK: 10, ARB: 1.01 };
+type Name = keyof typeof PRICES;
+const NAMES = Object.keys(PRICES) as Name[];
+
+const aLoan = (held: Name, owed: Name, cover = 1.25): Loan => ({
+  borrower: `${held} for ${owed}`,
+  collateral: [heldOn("aave", NAMES.indexOf(held), cover * 1e6)],
+  debt: [{ asset: NAMES.indexOf(owed), usd: 1e6 }],
+});
+
+const aBook = (...loans: readonly Loan[]): PoolBook => ({
+  assets: NAMES.map((symbol) => ({
+    asset: addressOf(symbol),
+    symbol,
+    price: BigInt(PRICES[symbol] * 1e8),
+    unit: 1n,
+  })),
+  loans,
+  calls: AAVE_CALLS,
+  disagreeing: [],
+  sources: new Map(),
+});
+
+const aPoolConfig = (named: Partial<Record<Name, Partial<PoolConfig["assets"][Hex]>>>): PoolConfig => ({
+  pool: POOL,
+  protocol: "aave",
+  fromBlock: 0,
+  gasUsd: 10,
+  assets: Object.fromEntries(
+    Object.entries(named).map(([name, terms]) => [addressOf(name), { depthUsd: 1e6, soldIn: [], ...terms }]),
+  ),
+});
+
+const CONFIG = aPoolConfig({ WETH: { feed: FEED }, wstETH: { feed: FEED } });
+
+function scoresOf(book: PoolBook | null, subjects: readonly Hex[], chances = CRASH, target = POOL) {
+  const event = {
+    kind: MARKET_KIND.Pool,
+    target,
+    thresholdBps: 10,
+    horizonSeconds: 86_400,
+    referenceFeed: FEED,
+  };
+  const markets = subjects.map((subject): Market => ({ ...event, id: id(subject) as Hex, subject }));
+  const readings = [{ config: CONFIG, book, depthsUsd: [0, 1e5, 1e5], problem: "too slow" }];
+  return scorePools(markets, { ...aForecaster(chances), round: 7n, readings });
+}
+
+describe("A pool's assets in node.json", () => {
+  const poolOf = (config: PoolConfig, book = aBook()) => toPool(book, config, [], () => 2_010);
+
+  it("are linked to the one whose price is their common feed's, by the market unless the operator says otherwise", () => {
+    expect(
+      poolOf(CONFIG)
+        .assets.slice(1, 3)
+        .map(({ pricedBy }) => pricedBy),
+    ).to.deep.equal(["market", undefined]);
+    const rated = aPoolConfig({ WETH: { feed: FEED }, wstETH: { feed: FEED, pricedBy: "rate" } });
+    expect(poolOf(rated).assets[1]).to.include({ follows: FEED, pricedBy: "rate" });
+  });
+
+  it("P4: count as dollars without a feed only if they look like dollars", () => {
+    const { assets } = poolOf(aPoolConfig({ LINK: {} }));
+    expect(assets.map(({ follows }) => follows)).to.deep.equal([DOLLAR, null, null, null, null]);
+  });
+
+  it("P4: raise a doubt if a dollar that nobody named is collateral, and none if it is only owed", () => {
+    expect(poolOf(CONFIG, aBook(aLoan("WETH", "USDC"))).doubts).to.deep.equal([]);
+    expect(poolOf(CONFIG, aBook(aLoan("USDC", "WETH"))).doubts![0]).to.include(
+      `does not name ${addressOf("USDC")}`,
+    );
+  });
+});
+
+describe("A pool's score", () => {
+  const book = aBook(aLoan("WETH", "USDC", 1.15), aLoan("wstETH", "WETH", 2));
+
+  it("says how likely the pool loses more than its threshold, and why", async () => {
+    const subjects = [ALL_COLLATERAL, addressOf("WETH"), addressOf("LINK"), WRITE_OFFS];
+    const scores = await scoresOf(book, subjects);
+    const [all, ether, link, written] = scores;
+    expect(all!.scoreBps).to.be.above(1_00);
+    expect([ether!.scoreBps, link!.scoreBps]).to.deep.equal([all!.scoreBps, 0]);
+    expect(written!.scoreBps).to.be.below(all!.scoreBps!);
+    expect(all!.explanation).to.match(/^\d+\.\d % chance that new bad debt exceeds \$2,000 within a day; /);
+    expect(written!.explanation).to.match(
+      /^\d+\.\d % chance that more than \$2,000 is written off within a day; /,
+    );
+    expect(all!.pool!.falls.map(({ asset, fallBps }) => [asset, fallBps])).to.deep.equal([
+      ...[1_000, 2_000, 3_000, 4_000].map((fallBps) => [undefined, fallBps]),
+      ...[200, 500, 2_000].map((fallBps) => [addressOf("wstETH"), fallBps]),
+    ]);
+    const signer = { round: 7n, modelHash: id("model") };
+    const leaves = leavesOf(scores, signer);
+    expect(new Set(leaves).size).to.equal(4);
+    expect(
+      leavesOf(JSON.parse(JSON.stringify(scores)) as typeof scores, signer),
+      "after a journey",
+    ).to.deep.equal(leaves);
+    expect((await scoresOf(book, subjects, CALM))[0]!.scoreBps).to.be.below(1_00);
+  });
+
+  it("P4: is no 0 % for a collateral that cannot be judged, and counts its loss if that stands already", async () => {
+    const subjects = [addressOf("LINK"), ALL_COLLATERAL];
+    const [sound, all] = await scoresOf(aBook(aLoan("LINK", "USDC")), subjects);
+    expect(sound).to.include({ scoreBps: null });
+    expect(all).to.include({ degraded: true });
+    expect(all!.explanation).to.include("0.0 % of the debt was judged");
+    const [sunk] = await scoresOf(aBook(aLoan("LINK", "USDC", 0.9)), subjects);
+    expect(sunk).to.include({ scoreBps: 100_00, degraded: true });
+  });
+
+  it("is an abstention with its reason where the pool is unread, unnamed or lacks the collateral", async () => {
+    const all = [
+      await scoresOf(null, [WRITE_OFFS]),
+      await scoresOf(book, [WRITE_OFFS], CRASH, FEED),
+      await scoresOf(book, [FEED]),
+    ];
+    expect(all.flat().map(({ explanation }) => explanation)).to.deep.equal([
+      "abstained: the pool could not be read: too slow",
+      `abstained: "pools" in the configuration does not name ${FEED}`,
+      `abstained: the pool does not list ${FEED}`,
+    ]);
+    expect(leavesOf(all.flat(), { round: 7n, modelHash: id("model") })).to.deep.equal([]);
+  });
+});
