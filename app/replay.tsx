@@ -38,7 +38,7 @@ const RECENT_ACTS = 5;
 /** A crisis on two equal markets: what became of both, and what was done and why. */
 export function Story({ state, player }: Shown) {
   const { run, at } = player ?? { run: NO_RUN, at: 0 };
-  const { head, hours, isOver } = run;
+  const { head, hours, isOver, result } = run;
   const now = hours[at];
   if (head === null || now?.guarded === undefined || now.control === undefined) return null;
   const { focus, levels } = head;
@@ -63,7 +63,13 @@ export function Story({ state, player }: Shown) {
         />
       </div>
       {isOver && at === hours.length - 1 && (
-        <p>{savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)}</p>
+        <section>
+          <h2>What it saved and cost</h2>
+          <p>{result.worth?.summary ?? savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)}</p>
+          {result.worth?.byTurnover.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </section>
       )}
       <section>
         <h2>What Breakwater did</h2>
@@ -81,6 +87,7 @@ export function Story({ state, player }: Shown) {
   );
 }
 
+/** For a recording that does not say what it was worth. */
 const savedInWords = (guarded: number, alone: number): string =>
   guarded < alone
     ? `The guarded market ends with ${percent((1 - guarded / alone) * 10_000)} less bad debt.`
@@ -120,6 +127,7 @@ function Charts({ run, head: { focus, levels, members }, at }: ChartsProps) {
   const { thresholdBps = 0, riskBps = 0 } = levels[focus] ?? {};
   const { times, scoresBps, pricesUsd } = pastOf(focus, run, hours.length - 1);
   const debts = (side: "guarded" | "control") => hours.map((hour) => hour[side]?.badDebtUsd ?? null);
+  const chances = (side: "guarded" | "control") => hours.map(({ lossBps }) => lossBps?.[side] ?? null);
   const votes = members.map(({ member }) => ({
     name: "",
     tone: "faint" as const,
@@ -139,6 +147,19 @@ function Charts({ run, head: { focus, levels, members }, at }: ChartsProps) {
           { name: "Guarded", tone: "first", values: debts("guarded") },
         ]}
       />
+      {chances("guarded").some((chance) => chance !== null) && (
+        <Chart
+          title="The pool's score: chance of losing more than 0.1 % of its loans within a day"
+          times={times}
+          at={at}
+          format={percent}
+          range={[0, 10_000]}
+          lines={[
+            { name: "Left alone", tone: "second", values: chances("control") },
+            { name: "Guarded", tone: "first", values: chances("guarded") },
+          ]}
+        />
+      )}
       <Chart
         title={`Price of ${focus}`}
         times={times}

@@ -3,7 +3,7 @@ import { outcomesOf } from "../committee/page/outcomes.ts";
 import type { Past } from "../committee/page/outcomes.ts";
 import { RUNGS, attendanceOf } from "../committee/page/types.ts";
 import type { MarketState, PageState, SeatState } from "../committee/page/types.ts";
-import type { CrisisHour } from "../scripts/demo/crisis/result.ts";
+import type { CrisisHour, CrisisSum } from "../scripts/demo/crisis/result.ts";
 import type { ProposalResult } from "../scripts/demo/governance/result.ts";
 import type * as recording from "../scripts/demo/recording.ts";
 
@@ -20,9 +20,9 @@ export interface RunLine extends Pick<
   readonly levels: Named<recording.Level>;
 }
 
-/** `actions`, `guarded` and `control` are of a crisis, `state` of a DAO's votes. */
+/** `actions`, `lossBps`, `guarded` and `control` are of a crisis, `state` of a DAO's votes. */
 export interface HourLine
-  extends Pick<CrisisHour, "hour" | "accepted" | "alive">, Partial<Pick<CrisisHour, "actions">> {
+  extends Pick<CrisisHour, "hour" | "accepted" | "alive">, Partial<Pick<CrisisHour, "actions" | "lossBps">> {
   readonly kind: "hour";
   readonly prices: Named<number>;
   readonly markets: Named<recording.MarketHour>;
@@ -43,6 +43,8 @@ interface EndLine {
   readonly kind: "end";
   readonly result: {
     readonly proposals?: readonly Ending[];
+    /** What guarding saved and cost; older recordings lack it. */
+    readonly worth?: Pick<CrisisSum["worth"], "summary" | "byTurnover">;
     /** What the skill ledger says of each member. */
     readonly ledger?: { readonly members: readonly Pick<SeatState, "member" | "weightBps" | "brierLoss">[] };
   };

@@ -1,4 +1,6 @@
 import { join } from "node:path";
+import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
+import type { PoolState } from "../../committee/page/types.ts";
 import { deployAaveMarket } from "../deploy/aave-market.ts";
 import type { Breakwater } from "../deploy/breakwater.ts";
 import { addressOf } from "../deploy/plan.ts";
@@ -6,6 +8,7 @@ import { HOUR_S, formatHour } from "../market-data/hours.ts";
 import { LOOP_MODE } from "../simulation/book.ts";
 import { dataPath } from "../simulation/data-path.ts";
 import { Market } from "../simulation/market.ts";
+import { openingOf } from "../simulation/paper-market.ts";
 import { COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario, scenarioNames, scenarioNear } from "../simulation/scenario.ts";
@@ -19,6 +22,7 @@ import { createHookCaller } from "./crisis/hooks.ts";
 import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
 import { drawCrisis, tellCrisis } from "./crisis/show.ts";
+import { worthOf } from "./crisis/worth.ts";
 import type { RunLine } from "./recording.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
 import { writeFile } from "./run-folder.ts";
@@ -120,7 +124,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const breakwater = await guardMarket(leavingLoops(stage), aave, [addressOf(control.pool.aave.pool)]);
   writeAddresses(breakwater, markets, stage);
   const { ledger, oracle } = breakwater;
-  const pools = breakwater.pools.filter(({ symbol }) => symbol === null);
+  const pools = breakwater.pools.filter(({ asset }) => asset === ALL_COLLATERAL);
   const committee = await stage.startNodes(
     { breakwater, ledger, pools: pools.map(({ pool }) => poolSection(pool, stage, plot)) },
     async () => {
@@ -159,9 +163,19 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   }
 
   const standing = await readLedger(breakwater, seats, firstEpoch);
-  const falls = await committee.fallsOf(pools[0]?.marketId ?? "");
-  return resultOf(hours, path, about.levels, standing, falls);
+  const falls = bySymbol(await committee.fallsOf(pools[0]?.marketId ?? ""), stage);
+  const worth = await worthOf({ ...plot, hours, opening: openingOf(stage.parameters, path) });
+  return { ...resultOf(hours, path, about.levels, standing, falls), worth };
 }
+
+/** Nodes name an asset by its address. */
+const bySymbol = (falls: PoolState["falls"], { assets }: AssetSite): PoolState["falls"] =>
+  falls.map((fall) => {
+    const asset = COLLATERALS.find(
+      (symbol) => assets[symbol].token.toLowerCase() === fall.asset?.toLowerCase(),
+    );
+    return asset === undefined ? fall : { ...fall, asset };
+  });
 
 type Markets = readonly [guarded: Market<AavePool>, control: Market<AavePool>];
 
@@ -209,7 +223,9 @@ function poolSection(
   const { gasPerLiquidation, gasGwei, depthUsd } = liquidators;
   const sold = COLLATERALS.map((asset) => {
     const { token, feed } = assets[asset];
-    return [token, { feed, depthUsd: depthUsd.stressed[asset] }] as const;
+    // Staked ether follows ether, at a discount that the pool's oracle sees.
+    const price = asset === "wstETH" ? { feed: assets.WETH.feed, pricedBy: "market" } : { feed };
+    return [token, { ...price, depthUsd: depthUsd.stressed[asset] }] as const;
   });
   const gasUsd = Math.round(gasPerLiquidation * gasGwei.stressed * 1e-9 * pricesAt(path, path.from).WETH);
   return { pool, assets: Object.fromEntries(sold), gasUsd };

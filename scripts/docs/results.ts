@@ -1,5 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { extname, join } from "node:path";
+import { dirname, extname, join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { FOLDER } from "../../committee/lib/command-line/values.ts";
 import { writeReport } from "../command-line/report.ts";
@@ -7,6 +8,7 @@ import { runCommand } from "../command-line/run.ts";
 import type { CrisisResult } from "../demo/crisis/result.ts";
 import { PRICE_FILE } from "../market-data/closes.ts";
 import { checkFolder } from "../market-data/file.ts";
+import { BOOK } from "../simulation/book.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { runDemo } from "./run-demo.ts";
 
@@ -15,6 +17,8 @@ const PAGE = "docs/results.md";
 const SHOWN = "black-thursday.png";
 const PICTURES = join("docs", "pictures");
 const OTHER_PICTURES = join("reports", "pictures");
+const RECORDING = join("docs", "recordings", "black-thursday.jsonl.gz");
+const MARKER = "<!-- generated: npm run results -->";
 const RUNS = join(".breakwater", "results");
 
 const SCENARIOS = ["black-thursday", "may-2021", "ust-steth-2022", "calm", "false-alarm"] as const;
@@ -30,8 +34,8 @@ const WINDOWS = [
 
 const command = defineCommand({
   call: "npm run results --",
-  about: `Runs every embedded scenario and writes the table of ${PAGE} and README's picture. Notes on each run
-and the other pictures go to reports/, which git ignores. Takes two to three minutes for each.`,
+  about: `Runs every embedded scenario and writes the table of ${PAGE}, and README's figures, picture and recording.
+Notes on each run and the other pictures go to reports/, which git ignores. Takes two to three minutes for each.`,
   options: {
     data: { value: FOLDER, about: "run the same crises on these real hourly prices too" },
     resume: { about: "keep the rows of a run that was interrupted" },
@@ -61,12 +65,20 @@ const HEAD = [
   "at its worst",
   "liquidated, USD",
   "users liquidated",
+  "new loans, USD",
+  "bad debt kept, other borrowers",
   "capacity-hours lost",
   "first warning before the trough",
   "false alarms",
   "actions",
   "reports",
 ];
+
+/** At the demo's own turnover. */
+function keptCell({ worth }: CrisisResult): string {
+  const kept = worth.ranges.find(({ turnoverPerDay }) => turnoverPerDay === BOOK.turnoverPerDay)?.keptShare;
+  return kept == null ? "none to keep" : `${Math.round(100 * kept)} %`;
+}
 
 function rowOf(result: CrisisResult & { readonly name: string }): readonly (string | number)[] {
   const { name, guarded, control, warnings, committee, actions } = result;
@@ -77,6 +89,8 @@ function rowOf(result: CrisisResult & { readonly name: string }): readonly (stri
     pair(guarded.peakBadDebtUsd, control.peakBadDebtUsd),
     pair(guarded.liquidatedUsd, control.liquidatedUsd),
     pair(guarded.usersLiquidated, control.usersLiquidated),
+    pair(guarded.newLoansUsd, control.newLoansUsd),
+    keptCell(result),
     guarded.capacityHoursLost.toFixed(1),
     first === null ? "none" : `${first} h`,
     warnings.falseAlarms,
@@ -93,6 +107,13 @@ function keepPictures(name: string, files: readonly string[]): void {
   }
 }
 
+/** README says of the first run what its terminal and its page say. */
+function publish({ files, worth }: CrisisResult): void {
+  writeFileSync(RECORDING, gzipSync(readFileSync(join(dirname(files[0] ?? ""), "run.jsonl"))));
+  const words = [worth.summary, "", ...worth.byTurnover.map((sentence) => `- ${sentence}`)].join("\n");
+  writeFileSync("README.md", withBlock("README.md", MARKER, words));
+}
+
 function main({ data, resume }: { readonly data: string | undefined; readonly resume: boolean }): void {
   if (data !== undefined) checkFolder(data, PRICE_FILE);
   const embedded = SCENARIOS.map((name) => ({ name, options: ["--scenario", name] }));
@@ -103,9 +124,10 @@ function main({ data, resume }: { readonly data: string | undefined; readonly re
   const runs = [...embedded, ...(data === undefined ? [] : real)];
   const results = runs.map(({ name, options }) => ({ name, ...replay(name, options, resume) }));
   for (const { name, files } of results) keepPictures(name, files);
+  if (results[0] !== undefined) publish(results[0]);
   const table = pageTable(HEAD, results.map(rowOf));
   const notes = results.map(({ name, notes: all }) => `- ${name}: ${all.join(" ")}`);
-  writeFileSync(PAGE, withBlock(PAGE, "<!-- generated: npm run results -->", table));
+  writeFileSync(PAGE, withBlock(PAGE, MARKER, table));
   writeReport("results.md", ["# Results of the replays", "", table, "", ...notes, ""].join("\n"));
 }
 

@@ -56,6 +56,7 @@ function crisisHour(i: number): HourLine {
     actions: i === 20 ? [{ ...act, why: "the risk is 44.0 %" }] : [],
     guarded: side(44_095 * loss),
     control: side(74_981 * loss),
+    lossBps: { guarded: Math.round(9_000 * loss), control: Math.round(10_000 * loss) },
   };
 }
 

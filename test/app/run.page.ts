@@ -27,6 +27,15 @@ describe("The page of a run", () => {
     });
   });
 
+  it("ends a crisis with what the run says it saved and cost, and shows the pool's score", () => {
+    const worth = { summary: "The cost is <b>USD 5</b>.", byTurnover: ["At 1 % a day it keeps 97 %."] };
+    const lines = [...aCrisis(60), { kind: "end", result: { worth } } as const];
+    return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
+      for (const text of [worth.summary, ...worth.byTurnover, "The pool's score"]) await says(page, text);
+      expect(await page.getByText("less bad debt").count()).to.equal(0);
+    });
+  });
+
   it("opens a recording of votes where most of them are open, and lets nobody vote in it", () => {
     const lines = aGovernanceRun();
     return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {

@@ -8,13 +8,14 @@ import type { Collateral, PricePath } from "../../simulation/price-path.ts";
 import { isHeard } from "../recording.ts";
 import type { Common, Hour, RunLine } from "../recording.ts";
 import type { Seat } from "../stage/assets.ts";
+import type { Worth } from "./worth.ts";
 
 /** Two markets in a crisis, and what Breakwater did on the guarded one. */
 export interface CrisisHour extends Hour {
   readonly actions: readonly Action[];
   readonly guarded: Side;
   readonly control: Side;
-  /** The chance that each pool writes off more than the stated share of its debt within a day; null before a score. */
+  /** The chance that each pool has new bad debt above the stated share of its debt within a day; null before a score. */
   readonly lossBps: { readonly guarded: number | null; readonly control: number | null };
 }
 
@@ -24,7 +25,7 @@ export interface Action extends Omit<HookAction, "marketId"> {
 }
 
 /** What a crisis comes to. */
-export type CrisisSum = ReturnType<typeof resultOf>;
+export type CrisisSum = ReturnType<typeof resultOf> & { readonly worth: Worth };
 export type CrisisResult = Common & CrisisSum;
 
 /** Sums a run up, by what its hours say; the ledger and the guarded pool's falls are read at its end. */
@@ -69,6 +70,8 @@ function sideOf(hours: readonly CrisisHour[], name: "guarded" | "control") {
     capacityUsdHoursLost: Math.round(last.capacityUsdHoursLost),
     peakBadDebtUsd: Math.round(Math.max(...hours.map((hour) => hour[name].badDebtUsd))),
     borrowedUsd: Math.round(last.borrowedUsd),
+    newLoansUsd: Math.round(last.newLoansUsd),
+    repaidUsd: Math.round(last.repaidUsd),
   };
 }
 

@@ -15,11 +15,13 @@ const HEADER_EVERY = 24;
 const MARKS = [
   "Marks: . a member's score is not in the report; abs it abstained; o its inputs are unlike those in training.",
   "Degraded: members say that inputs have gaps, or that falls come oftener than their forecasts allow.",
+  "A pool's score is the chance of new bad debt above 0.1 % of its loans within a day.",
 ];
 
 /** One row an hour for the market in focus, a sentence for everything that was done, and both markets at the end. */
 export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
   let rows = 0;
+  const poolRows = tellPools();
   return (line) => {
     if (line.kind === "end") return summaryOf(line.result);
     if (line.kind !== "hour") return [];
@@ -28,8 +30,24 @@ export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
       ...(rows === 1 ? MARKS : []),
       ...head,
       hourRow(line, run),
+      ...poolRows(line),
       ...line.actions.map(({ market, by, what, why }) => `    ${by} on ${market}: ${what}; ${why}`),
     ];
+  };
+}
+
+/** A move of a pool's score that is worth a row. */
+const POOL_MOVE_BPS = 10_00;
+
+/** Says both pools' scores when they first come, and whenever one has moved far since. */
+function tellPools(): (hour: CrisisHour) => readonly string[] {
+  let said = { guarded: -Infinity, control: -Infinity };
+  return ({ accepted, lossBps: { guarded, control } }) => {
+    if (!accepted || guarded === null || control === null) return [];
+    if (Math.max(Math.abs(guarded - said.guarded), Math.abs(control - said.control)) < POOL_MOVE_BPS)
+      return [];
+    said = { guarded, control };
+    return [`    pool's score: ${percent(guarded)} guarded, ${percent(control)} left alone`];
   };
 }
 
@@ -72,7 +90,7 @@ function scoreOf({ status, scoreBps, spreadBps }: MarketHour): string {
 
 /** Both sides side by side, warnings, and what nothing could save. */
 function summaryOf(result: CrisisResult): readonly string[] {
-  const { guarded, control, hours, ledger, warnings, pool } = result;
+  const { guarded, control, hours, ledger, warnings, pool, worth } = result;
   const widths = [-32, 16, 14];
   const row = (name: string, of: (side: CrisisResult["guarded"]) => string): string =>
     rowOf(widths, [name, of(guarded), of(control)]);
@@ -85,7 +103,8 @@ function summaryOf(result: CrisisResult): readonly string[] {
     row("bad debt at its worst", ({ peakBadDebtUsd }) => usd(peakBadDebtUsd)),
     row("collateral liquidated", ({ liquidatedUsd }) => usd(liquidatedUsd)),
     row("users liquidated", ({ usersLiquidated }) => count(usersLiquidated)),
-    row("borrowed in all", ({ borrowedUsd }) => usd(borrowedUsd)),
+    row("new loans", ({ newLoansUsd }) => usd(newLoansUsd)),
+    row("repaid by borrowers", ({ repaidUsd }) => usd(repaidUsd)),
     row("borrow capacity lost, hours", ({ capacityHoursLost }) => capacityHoursLost.toFixed(1)),
     "",
     ...fallRows(pool),
@@ -95,6 +114,9 @@ function summaryOf(result: CrisisResult): readonly string[] {
       ? `No alarm was in force before the trough ${lowest}.`
       : `The alarm in force at the trough had begun ${first} hours before it ${lowest}.`,
     `False alarms: ${falseAlarms} of ${alarms.length} (an alarm with no such fall within 24 hours of its start).`,
+    "",
+    worth.summary,
+    ...worth.byTurnover.map((sentence) => `  ${sentence}`),
     "A lower LTV binds new borrowing only: loans that stood before the alarm fall like those next door.",
   ];
 }
@@ -103,10 +125,11 @@ function summaryOf(result: CrisisResult): readonly string[] {
 function fallRows({ falls }: CrisisResult["pool"]): readonly string[] {
   if (falls.length === 0) return [];
   return [
-    "  If every collateral now fell by    liquidated of the guarded pool        not repaid",
-    ...falls.map(({ fallBps, liquidatedUsd, badDebtUsd }) =>
-      rowOf([35, 30, 16], [`${fallBps / 100} %`, usd(liquidatedUsd), usd(badDebtUsd)]),
-    ),
+    "  A further fall of                  liquidated of the guarded pool      new bad debt",
+    ...falls.map(({ asset, fallBps, liquidatedUsd, badDebtUsd }) => {
+      const what = asset === undefined ? "every collateral" : `${asset} alone`;
+      return rowOf([-35, 30, 16], [`  ${what} by ${fallBps / 100} %`, usd(liquidatedUsd), usd(badDebtUsd)]);
+    }),
     "",
   ];
 }
@@ -195,7 +218,7 @@ export function drawCrisis(run: RunLine, hours: readonly CrisisHour[]): Picture 
         ),
       },
       {
-        title: "Chance that a pool loses 0.1 % of its loans in a day",
+        title: "Chance of new bad debt above 0.1 % of loans in a day",
         ...IN_PERCENT,
         lines: both(({ lossBps }, side) => inHundredths(lossBps[side])),
       },

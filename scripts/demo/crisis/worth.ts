@@ -48,15 +48,18 @@ export interface Range {
 export interface Worth {
   readonly draws: number;
   readonly ranges: readonly Range[];
-  /** Terminal, page and README say these. */
-  readonly sentences: readonly string[];
+  /** Terminal, page and README say this, and then one sentence for each turnover at which the twin has bad debt. */
+  readonly summary: string;
+  readonly byTurnover: readonly string[];
 }
 
 export async function worthOf(played: Played): Promise<Worth> {
   const ranges: Range[] = [];
   for (const turnover of TURNOVERS) ranges.push(rangeOf(turnover, await redraw(played, turnover)));
-  const sentences = [...runInWords(played), ...rangesInWords(ranges, played.economy.book.turnoverPerDay)];
-  return { draws: DRAWS, ranges, sentences };
+  const byTurnover = ranges.flatMap(rangeInWords);
+  const lead = `With ${DRAWS} other sets of borrowers under the same LTVs and freezes (brackets hold nine sets of ten):`;
+  const summary = [...runInWords(played), ...(byTurnover.length === 0 ? [] : [lead])].join(" ");
+  return { draws: DRAWS, ranges, summary, byTurnover };
 }
 
 /** Both markets round by round with other borrowers, in memory. Steward and guardian do what they did in the run. */
@@ -128,14 +131,10 @@ function runInWords({ hours, economy }: Played): string[] {
   ];
 }
 
-/** Nothing where the market left alone loses next to nothing. */
-function rangesInWords(ranges: readonly Range[], own: number): string[] {
-  const said = ranges.flatMap(({ turnoverPerDay, keptShare, keptShares, withheldShare }) => {
-    if (keptShare === null || keptShares === null) return [];
-    const [low, high] = keptShares;
-    const turnover = `${exact(turnoverPerDay)} a day${turnoverPerDay === own ? ", as here" : ""}`;
-    return `At a turnover of ${turnover}, it keeps ${whole(keptShare)} (${Math.round(low * 100)} to ${whole(high)}) and withholds ${whole(withheldShare)}.`;
-  });
-  const lead = `With ${DRAWS} other draws of borrowers under the same LTVs and freezes (in brackets nine draws of ten):`;
-  return said.length === 0 ? [] : [lead, ...said];
+function rangeInWords({ turnoverPerDay, keptShare, keptShares, withheldShare }: Range): string[] {
+  if (keptShare === null || keptShares === null) return [];
+  const kept = `${whole(keptShare)} (${Math.round(keptShares[0] * 100)} to ${whole(keptShares[1])})`;
+  return [
+    `At ${exact(turnoverPerDay)} a day it keeps ${kept} of the bad debt and withholds ${whole(withheldShare)} of new loans.`,
+  ];
 }

@@ -86,9 +86,24 @@ describe("createScreen", () => {
   });
 
   it("gives every hour a row: members, score, what new loans get, and both markets' bad debt", () => {
-    const [row = ""] = told(anHour()).slice(-1);
+    const [row = ""] = told(anHour()).slice(-2);
     expect(row).to.match(/^12 Mar 11:00 +134\.40 +(100o ?){7} +100 ±20 degraded +75\.0 % +12\.35m +12\.35m$/);
-    expect(told(anHour({}, { rung: 3, votes: [] })).at(-1)).to.match(/134\.40 +(\. +){7}.*frozen/);
+    expect(told(anHour({}, { rung: 3, votes: [] })).at(-2)).to.match(/134\.40 +(\. +){7}.*frozen/);
+  });
+
+  it("says the pools' scores again only when one has moved by ten points", () => {
+    const scores = [
+      [null, null],
+      [0, 0],
+      [9_00, 9_00],
+      [9_00, 10_00],
+      [12_00, 12_00],
+    ] as const;
+    const rows = told(...scores.map(([guarded, control]) => anHour({ lossBps: { guarded, control } })));
+    expect(rows.filter((row) => row.startsWith("    pool's score"))).to.deep.equal([
+      "    pool's score: 0.0 % guarded, 0.0 % left alone",
+      "    pool's score: 9.0 % guarded, 10.0 % left alone",
+    ]);
   });
 
   it("says once that reports stop and why, and once that they come back", () => {
@@ -96,6 +111,7 @@ describe("createScreen", () => {
     const rows = told(anHour(), anHour(silent), anHour(silent), anHour());
     expect(rows.filter((row) => row.startsWith("    "))).to.deep.equal([
       ...rows.filter((row) => row.includes("scores of the members")),
+      "    pool's score: 1.2 % guarded, 3.0 % left alone",
       "    no quorum: 4 of 5 nodes; no report is accepted, the score goes stale, nothing is loosened",
       "    reports are accepted again",
     ]);
@@ -121,14 +137,23 @@ describe("createScreen", () => {
         alarms: [],
         trough: { hour: "2020-03-13T02", market: "WETH" },
       },
-      pool: { scores: [], falls: [{ fallBps: 30_00, liquidatedUsd: 23_456_789, badDebtUsd: 1_234_567 }] },
+      worth: { draws: 40, ranges: [], summary: "It keeps 97 %. ".repeat(9), byTurnover: ["At 1 % a day."] },
+      pool: {
+        scores: [],
+        falls: [
+          { fallBps: 30_00, liquidatedUsd: 23_456_789, badDebtUsd: 1_234_567 },
+          { asset: "wstETH", fallBps: 5_00, liquidatedUsd: 7, badDebtUsd: 8 },
+        ],
+      },
     };
     const rows = told({ kind: "end", result });
     expect(rows.filter(({ length }) => length > WIDEST)).to.deep.equal([]);
     expect(rows.join("\n"))
       .to.match(/bad debt at the end +USD 12,345,678 +USD 12,345,678/)
-      .and.to.match(/30 % +USD 23,456,789 +USD 1,234,567/)
+      .and.to.match(/every collateral by 30 % +USD 23,456,789 +USD 1,234,567/)
+      .and.to.match(/wstETH alone by 5 % +USD 7 +USD 8/)
       .and.to.match(/0 attention-6h-40 +0\.3123 +240 +4 +14\.29 % -> 16\.22 %/)
+      .and.to.match(/It keeps 97 %\..*\n +At 1 % a day\./)
       .and.to.include("had begun 23 hours before it (WETH, 2020-03-13 02:00)");
     const unjudged = { epochsClosed: 0, members: [{ ...result.ledger.members[0]!, events: 0 }] };
     expect(told({ kind: "end", result: { ...result, ledger: unjudged } }).join("\n")).to.not.include(
