@@ -137,6 +137,26 @@ export default tseslint.config(
     message: "Only main.ts starts a node, once it has to.",
   }),
   ...FOLDERS.map((folder) => imports(`committee/${folder}/**/*.ts`, ...forbiddenIn(folder))),
+  imports(
+    "committee/scores/**/*.ts",
+    NO_SCRIPTS,
+    {
+      regex: up(["network", "quorum", "chain", ...RUNNERS, "store", "main", "node", "parts"]),
+      message: "Scoring needs no oracle, key or committee.",
+    },
+    {
+      regex: up(["report", "config"]),
+      allowTypeImports: true,
+      message: "What a score needs is handed over.",
+    },
+  ),
+  {
+    ...imports("committee/pool/**/*.ts", NO_SCRIPTS, {
+      regex: up(["scores", "report", ...RUNNERS, "main", "node", "parts"]),
+      message: "Reading a protocol's loans is apart from judging them.",
+    }),
+    ignores: ["committee/pool/{forecast,score}.ts"],
+  },
   // The scorer joins the steps from prices to an explained score.
   imports("committee/report/{scorer,engine-keeper}.ts", NO_SCRIPTS),
   ...["*", "*/*"].map((files, depth) =>
