@@ -9,6 +9,7 @@ import type { AaveBook, AaveTotals, Account, AccountData, EMode, Reserve } from 
 import { AS_SAID } from "./last-prices.ts";
 import type { PriceOf } from "./last-prices.ts";
 import { AAVE_CALLS } from "./liquidators.ts";
+import { askOracle } from "./oracle-views.ts";
 import type { OpenPool, Survey } from "./reader.ts";
 import { followSource } from "./source.ts";
 import type { ValuedBook } from "./source.ts";
@@ -132,10 +133,10 @@ async function readReserves(
       ofPool("getReserveAToken", asset),
       ofPool("getReserveVariableDebtToken", asset),
     ];
-    const [answers, [said]] = (await Promise.all([
+    const [answers, said] = (await Promise.all([
       readViews(views, at),
-      readOptionalViews([view(ABI, oracle, "getAssetPrice", [asset])], at),
-    ])) as [[bigint, bigint, bigint, Hex, Hex], [bigint | null]];
+      askOracle(view(ABI, oracle, "getAssetPrice", [asset]), at),
+    ])) as [[bigint, bigint, bigint, Hex, Hex], bigint | null];
     const [configuration, liquidityIndex, borrowIndex, supplied, owed] = answers;
     const terms = decodeConfiguration(configuration);
     return {

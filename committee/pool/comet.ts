@@ -6,7 +6,8 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
 import type { PriceOf } from "./last-prices.ts";
 import { FREE_CALLS } from "./liquidators.ts";
-import { readPrice, usdOf } from "./reader.ts";
+import { askOracle, readPrice } from "./oracle-views.ts";
+import { usdOf } from "./reader.ts";
 import type { Book, OpenPool, Priced, Survey } from "./reader.ts";
 import type { Held } from "./loan.ts";
 import { followSource } from "./source.ts";
@@ -97,10 +98,8 @@ async function readTerms(pool: Hex, at: PinnedReader): Promise<Omit<Terms, "base
     ),
     at,
   )) as [Hex, Hex, bigint, bigint, bigint];
-  const readPriceOf = async (priceFeed: Hex) => {
-    const [price] = (await readOptionalViews([ask("getPrice", priceFeed)], at)) as [bigint | null];
-    return price ?? 0n;
-  };
+  const readPriceOf = async (priceFeed: Hex) =>
+    (await askOracle<bigint>(ask("getPrice", priceFeed), at)) ?? 0n;
   const readCollateral = async (place: number): Promise<Collateral> => {
     const [info] = (await readViews([ask("getAssetInfo", place)], at)) as [AssetInfo];
     return {
@@ -147,12 +146,12 @@ function surveyMarket(pool: Hex, terms: Terms, at: PinnedReader): Survey<Market,
       return { ...terms, borrowIndex: totals.baseBorrowIndex, principal: totals.totalBorrowBase };
     },
     agrees: async (market, user, account) => {
-      const questions = [accrue, ask("borrowBalanceOf", user), ask("isLiquidatable", user)];
-      const [, owed, isDue] = await readOptionalViews(questions, at);
       // The market reverts for an account that it cannot value.
       const prices = [market.base, ...market.collateral.filter((_, id) => (account.held[id] ?? 0n) > 0n)];
-      const isUnpriced = prices.some(({ price }) => price === 0n);
-      return owed === owedBy(account, market) && (isUnpriced || isDue === isLiquidatable(account, market));
+      if (prices.some(({ price }) => price === 0n)) return true;
+      const questions = [accrue, ask("borrowBalanceOf", user), ask("isLiquidatable", user)];
+      const [, owed, isDue] = await readOptionalViews(questions, at);
+      return owed === owedBy(account, market) && isDue === isLiquidatable(account, market);
     },
     // No event names a borrower who transfers what he borrows.
     unnamed: (market, accounts) => [

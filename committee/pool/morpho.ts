@@ -7,8 +7,9 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
 import type { PriceOf } from "./last-prices.ts";
 import { FREE_CALLS } from "./liquidators.ts";
+import { askOracle, readPrice } from "./oracle-views.ts";
 import { Past } from "./past.ts";
-import { readPrice, usdOf } from "./reader.ts";
+import { usdOf } from "./reader.ts";
 import type { Book, OpenPool, PoolBook, PoolDeps, Priced, Survey } from "./reader.ts";
 import { followSource } from "./source.ts";
 import type { SourceReader, ValuedBook } from "./source.ts";
@@ -189,14 +190,15 @@ async function readMarket(morpho: Hex, id: Hex, at: PinnedReader): Promise<Omit<
   const [params] = (await readViews([view(ABI, morpho, "idToMarketParams", [id])], at)) as [
     { collateralToken: Hex; oracle: Hex; lltv: bigint; toArray: () => unknown[] },
   ];
-  const [[, { owedAssets, owedShares }], [price, decimals]] = (await Promise.all([
+  const [[, { owedAssets, owedShares }], price, [decimals]] = (await Promise.all([
     // In the same call the market's totals have the interest up to the block.
     readViews(
       [view(ABI, morpho, "accrueInterest", [params.toArray()]), view(ABI, morpho, "market", [id])],
       at,
     ),
-    readOptionalViews([view(ABI, params.oracle, "price"), view(ABI, params.collateralToken, "decimals")], at),
-  ])) as [[unknown, Pick<Market, "owedAssets" | "owedShares">], (bigint | null)[]];
+    askOracle(view(ABI, params.oracle, "price"), at),
+    readOptionalViews([view(ABI, params.collateralToken, "decimals")], at),
+  ])) as [[unknown, Pick<Market, "owedAssets" | "owedShares">], bigint | null, [bigint | null]];
   // The oracle prices the smallest unit, so no value depends on the decimals.
   const collateral = {
     asset: lowerHex(params.collateralToken),

@@ -69,7 +69,7 @@ export class Past {
    */
   async existed(contract: Hex, number: bigint, fromBlock: bigint, signal: AbortSignal): Promise<boolean> {
     if ((await this.#codeOf(contract, number, signal)) !== "0x") return true;
-    const events = { address: contract, topics: [] };
+    const events = { address: [contract], topics: [] };
     for await (const { logs } of readStretches(this.#rpc, events, fromBlock, number, signal)) {
       if (logs.length > 0)
         throw new MarketError("BLOCK_MISSING", `The endpoint has no state of block ${number}.`, { number });

@@ -2,11 +2,9 @@ import { readStretches } from "../chain/logs.ts";
 import type { LogQuery, RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { PoolConfig } from "../config.ts";
-import { feedAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { Loan } from "./loan.ts";
 import { openNotes } from "./store.ts";
@@ -279,14 +277,3 @@ function sampleOf<Account>(accounts: ReadonlyMap<Hex, Account>, { number }: Bloc
 
 export const usdOf = (amount: bigint, { price, unit }: Priced): number =>
   Number((amount * price) / unit) / 1e8;
-
-/** What a feed says at a block, with eight decimals; 0 where it says nothing, or nothing above 0. */
-export async function readPrice(feed: Hex, at: PinnedReader): Promise<bigint> {
-  const views = [view(feedAbi, feed, "decimals"), view(feedAbi, feed, "latestRoundData")];
-  const [decimals, latest] = (await readOptionalViews(views, at)) as [
-    bigint | null,
-    { answer: bigint } | null,
-  ];
-  if (decimals === null || latest === null || latest.answer <= 0n) return 0n;
-  return (latest.answer * 10n ** 8n) / 10n ** decimals;
-}

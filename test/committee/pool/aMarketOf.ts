@@ -159,7 +159,7 @@ export async function aMarketOf(protocol: (typeof PROTOCOLS)[number]) {
     startNode,
     reset: () => snapshot.restore(),
     pass: (seconds: number) => networkHelpers.time.increase(seconds),
-    switchOff: (contract: string) => networkHelpers.setCode(contract, REVERTS),
+    switchOff: (contract: string, code = REVERTS) => networkHelpers.setCode(contract, code),
     /** The loan of the borrower with this number; gives his address. */
     open: async (borrower: number, tokens: bigint, usd: bigint): Promise<Hex> => {
       const who = borrowers[borrower]!;

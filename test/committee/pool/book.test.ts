@@ -89,10 +89,10 @@ describe("A pool's reading", () => {
     const expected = book!.assets.map(({ asset }) => (asset === ether ? 1e6 : 0));
     expect(depthsUsd).to.deep.equal(expected);
     expect(thin.root).not.to.equal(deep.root);
-    const [unread] = (await snapshotWith(1e6, [ether])).pools as [PoolReading];
-    expect(unread).to.deep.include({
-      book: null,
-      problem: `${ether} does not answer token0(): check the addresses in the configuration.`,
-    });
+    const [unsold] = (await snapshotWith(1e6, [ether])).pools as [PoolReading];
+    expect(Math.max(...unsold.depthsUsd)).to.equal(0);
+    expect(unsold.book!.doubts).to.deep.equal([
+      `An exchange pool for WETH (${ether}) counts as empty. ${ether} does not answer token0(): check the addresses in the configuration.`,
+    ]);
   });
 });

@@ -6,6 +6,9 @@ import { expectNearly } from "../../fixtures/nearly.ts";
 import { DAY, HOUR, PROTOCOLS, aMarketOf, assetIn, pushPrice } from "./aMarketOf.ts";
 import type { Market } from "./aMarketOf.ts";
 
+/** The opcode with which Solidity before 0.8 ends a failed assertion. */
+const INVALID = "0xfe";
+
 for (const protocol of PROTOCOLS) {
   describe(`Prices that fail on ${protocol}`, () => {
     let market: Market;
@@ -28,10 +31,10 @@ for (const protocol of PROTOCOLS) {
       expect(books.map((book) => assetIn(book, unused.token).price > 0n)).to.deep.equal([true, false]);
     });
 
-    for (const how of ["reverts", "is 0"]) {
+    for (const how of ["reverts", "uses up all gas", "is 0"]) {
       it(`P4: a collateral whose price ${how} is worth nothing, and is doubted by its name`, async () => {
         const { startNode, switchOff, setPrice, held } = market;
-        await (how === "reverts" ? switchOff(held.feed) : setPrice(0));
+        await (how === "is 0" ? setPrice(0) : switchOff(held.feed, how === "reverts" ? undefined : INVALID));
         const book = await startNode().read();
         const { price, symbol, asset } = assetIn(book, held.token);
         expect([price, symbol]).to.deep.equal([0n, protocol === "morpho" ? "wstETH" : "WETH"]);
@@ -39,6 +42,7 @@ for (const protocol of PROTOCOLS) {
           `${symbol!} (${asset}) has no price, so the loans that use it cannot be valued.`,
         ]);
         expect(book.disagreeing).to.deep.equal([]);
+        expect(book.assets.filter((one) => one.price === 0n)).to.have.length(1);
         expect(usdIn(book.loans[0]!.collateral)).to.equal(0);
         expectNearly(book.totalDebtUsd, 12_000, 1);
         expect(book.loans[0]).not.to.have.property("oldBadDebtUsd");

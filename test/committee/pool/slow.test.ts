@@ -21,7 +21,11 @@ function aClock() {
   const clock: Clock = {
     now: () => now,
     sleep: async (ms, signal) => {
-      for (const until = now + ms; now < until; signal.throwIfAborted()) await ticks.next(signal);
+      const until = now + ms;
+      while (now < until) {
+        await ticks.next(signal);
+        signal.throwIfAborted();
+      }
     },
   };
   const advance = async (ms: number): Promise<void> => {
