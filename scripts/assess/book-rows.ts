@@ -145,7 +145,8 @@ function ratioIn(row: Row, column: string, table: Table): number | undefined {
 
 /** A number from 0 to `most`; undefined where the cell is empty. */
 export function amountIn(row: Row, column: string, most = MOST_USD): number | undefined {
-  const value = row.number(column);
+  // R, pandas and databases write these for an empty cell.
+  const value = /^(?:NA|NaN|NULL)$/i.test(row.cell(column)) ? undefined : row.number(column);
   if (value === undefined || (value >= 0 && value <= most)) return value;
   throw wrong(row, column, `is not between 0 and ${most.toLocaleString("en-US")}; correct it`);
 }

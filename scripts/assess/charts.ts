@@ -1,6 +1,7 @@
 import { percent } from "../../committee/lib/words.ts";
 import { FAINT, line, svg, text } from "../command-line/svg.ts";
 import type { Assessment, Case } from "./types.ts";
+import { sameFallIn } from "./verdict.ts";
 import { printable, usd } from "./words.ts";
 
 /** As wide as a phone, so that its letters keep their size there. */
@@ -94,14 +95,9 @@ export function healthChart({ debtByHealth }: Assessment): Chart {
 export function fallCharts({ falls, cases }: Assessment): Chart[] {
   const chartsOf = (when: string, some: Assessment["falls"], labelWidth: number): Chart[] =>
     (["badDebtUsd", "liquidatedUsd"] as const).map((what) => {
-      const rows = some.map(({ asset, fallBps }) => ({
-        label: `${shortened(asset ?? "")} -${fallBps / 100} %`,
-        bars: cases.map(({ depth, falls: own }) =>
-          amount(
-            own.find((one) => one.asset === asset && one.fallBps === fallBps)?.[what] ?? 0,
-            COLOURS[depth],
-          ),
-        ),
+      const rows = some.map((fall) => ({
+        label: `${shortened(fall.asset ?? "")} -${fall.fallBps / 100} %`,
+        bars: cases.map((one) => amount(sameFallIn(one, fall)?.[what] ?? 0, COLOURS[one.depth])),
       }));
       const title = `${what === "badDebtUsd" ? "New bad debt" : "Liquidations"} if ${when}`;
       return { title, svg: bars(rows, labelWidth, cases) };

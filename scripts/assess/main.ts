@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { modelFolder, modelNames } from "../../committee/inference/manifest.ts";
 import { loadModel } from "../../committee/inference/model.ts";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { assess, depthsFor } from "./assessment.ts";
 import { readBook } from "./book.ts";
 import type { AssessOptions } from "./command.ts";
@@ -25,7 +26,7 @@ export async function main(options: AssessOptions): Promise<void> {
     );
   } catch (error) {
     // A refusal may quote a book or an endpoint.
-    if (error instanceof Error) error.message = printable(error.message);
+    if (error instanceof BreakwaterError) error.message = printable(error.message);
     throw error;
   }
 }

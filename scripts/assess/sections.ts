@@ -1,7 +1,7 @@
 import { percent, sentence } from "../../committee/lib/words.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
-import { chance, fallInWords } from "./verdict.ts";
+import { chance, fallInWords, sameFallIn } from "./verdict.ts";
 import { count, moment, several, share, tokens, usd } from "./words.ts";
 
 /** One part of a report, for the terminal and the page alike. Its texts may hold anybody's names. */
@@ -106,11 +106,9 @@ function collaterals(assessment: Assessment): Section {
   };
 }
 
-function falls({ falls: all, cases }: Assessment): Section {
+function falls({ falls: all, cases, assets: priced }: Assessment): Section {
   const rows = all.map((fall) => {
-    const own = cases.map((one) =>
-      one.falls.find(({ asset, fallBps }) => asset === fall.asset && fallBps === fall.fallBps),
-    );
+    const own = cases.map((one) => sameFallIn(one, fall));
     const cells = own.flatMap((one) =>
       one === undefined ? ["-", "-"] : [usd(one.liquidatedUsd), usd(one.badDebtUsd)],
     );
@@ -121,7 +119,10 @@ function falls({ falls: all, cases }: Assessment): Section {
     title: "If prices fall",
     lead:
       "Each fall comes within an hour and lasts for a day; no model is asked. When the market falls, dollars and assets that were " +
-      "not judged keep their price. The last column counts the fewest loans that make up half of the damage.",
+      "not judged keep their price. The last column counts the fewest loans that make up half of the damage." +
+      (priced.some(({ pricedBy }) => pricedBy === "rate")
+        ? " An oracle that follows a rate misses a fall of its asset alone: nobody is liquidated, and the bad debt is at market prices."
+        : ""),
     table: {
       head: [
         "if",

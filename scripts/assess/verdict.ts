@@ -1,7 +1,7 @@
 import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
 import { PATHS } from "../../committee/scores/pool/paths.ts";
 import type { Fall } from "../../committee/scores/pool/types.ts";
-import type { Assessment } from "./types.ts";
+import type { Assessment, Case } from "./types.ts";
 import { listed, several, share, usd } from "./words.ts";
 
 /** Below this share of judged debt the verdict begins with what is missing. */
@@ -29,6 +29,9 @@ export function chance(scoreBps: number | null): string {
 export const fallInWords = ({ asset, fallBps }: Pick<Fall, "asset" | "fallBps">): string =>
   `${asset === undefined ? "the market" : `${asset} alone`} loses ${fallBps / 100} %`;
 
+export const sameFallIn = ({ falls }: Case, { asset, fallBps }: Fall): Fall | undefined =>
+  falls.find((one) => one.asset === asset && one.fallBps === fallBps);
+
 /** The whole assessment in one sentence. */
 export function verdictOf(findings: Findings): string {
   const { pool, scoreBps, judgedShare, debtUsd, limitUsd, standingBadDebtUsd, shocks, flags } = findings;
@@ -53,10 +56,11 @@ function chancesIn({ scoreBps, cases }: Findings): string {
 }
 
 /** A calm day's score says little of a crash: the smallest fall that would pass the limit. */
-function firstHarm({ falls, limitUsd, scoreBps, depth }: Findings): string | false {
+function firstHarm({ falls, limitUsd, scoreBps, depth, cases }: Findings): string | false {
   const [first] = falls
     .filter(({ badDebtUsd }) => badDebtUsd > limitUsd)
     .sort((a, b) => a.fallBps - b.fallBps || b.badDebtUsd - a.badDebtUsd);
   if (first === undefined || (scoreBps ?? 0) >= DANGER_BPS) return false;
-  return `it stands to lose ${usd(first.badDebtUsd)} if ${fallInWords(first)}${depth === "given" ? "" : ` and depth is ${depth}`}`;
+  const isSame = cases.every((one) => usd(sameFallIn(one, first)?.badDebtUsd ?? 0) === usd(first.badDebtUsd));
+  return `it stands to lose ${usd(first.badDebtUsd)} if ${fallInWords(first)}${isSame ? "" : ` and depth is ${depth}`}`;
 }

@@ -11,39 +11,34 @@ import type { Store } from "../../../committee/store/sqlite.ts";
 import { AssessError } from "../subject.ts";
 import type { Chain } from "./open.ts";
 
-/** What the stored borrowers rest on: where the search began, and the newest block that the reader takes for settled. */
-const anchorSchema = z.object({ fromBlock: z.int().min(0), number: z.int().min(0), hash: z.string() });
+/** Where a search for borrowers began, and whether a person named that block. */
+const startSchema = z.object({ block: z.int().min(0), isNamed: z.boolean() });
+/** What the stored borrowers rest on: their search, and the newest block that the reader takes for settled. */
+const anchorSchema = z.object({ start: startSchema, number: z.int().min(0), hash: z.string() });
 
+export type Start = z.infer<typeof startSchema>;
 type Anchor = z.infer<typeof anchorSchema>;
 
 export interface Cache {
   readonly store: Store;
   /** Where the stored search began; undefined if nothing is stored. */
-  readonly fromBlock: number | undefined;
+  readonly start: Start | undefined;
   /** To be called before anything of this block is stored. */
-  readonly anchor: (fromBlock: number, head: Block) => Promise<void>;
+  readonly anchor: (start: Start, head: Block) => Promise<void>;
 }
 
 /**
  * The borrowers of a pool that earlier runs have found. They are dropped if the chain no longer has the block that they rest
- * on, as when a local chain was started anew with the same id and addresses, or if the search is to begin elsewhere.
+ * on, as when a local chain was started anew with the same id and addresses.
  * Nothing of the endpoint is stored.
  */
-export async function openCache(
-  folder: string,
-  pool: Hex,
-  { chainId, rpc, signal }: Chain,
-  wanted?: number,
-): Promise<Cache> {
+export async function openCache(folder: string, pool: Hex, { chainId, rpc, signal }: Chain): Promise<Cache> {
   const path = join(folder, `${chainId}-${pool}`);
   const known = readAnchor(`${path}.json`);
-  const holds =
-    known !== undefined &&
-    (wanted ?? known.fromBlock) === known.fromBlock &&
-    (await rpc.block(BigInt(known.number), signal))?.hash === known.hash;
-  const anchor = async (fromBlock: number, { number }: Block): Promise<void> => {
+  const holds = known !== undefined && (await rpc.block(BigInt(known.number), signal))?.hash === known.hash;
+  const anchor = async (start: Start, { number }: Block): Promise<void> => {
     const settled = await pastBlock(rpc, settledBefore(number), signal);
-    const next: Anchor = { fromBlock, number: Number(settled.number), hash: settled.hash };
+    const next: Anchor = { start, number: Number(settled.number), hash: settled.hash };
     writeFileSync(`${path}.json`, JSON.stringify(next));
   };
   try {
@@ -52,7 +47,7 @@ export async function openCache(
       for (const end of [".json", ".sqlite", ".sqlite-wal"]) rmSync(`${path}${end}`, { force: true });
     return {
       store: openSqliteStore(`${path}.sqlite`),
-      fromBlock: holds ? known.fromBlock : undefined,
+      start: holds ? known.start : undefined,
       anchor,
     };
   } catch (error) {

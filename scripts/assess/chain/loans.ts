@@ -45,15 +45,24 @@ export async function readLoans(
     throw new AssessError(
       `--from-block is after the chain's newest block, ${head.number}: name an earlier one.`,
     );
-  const cache = await openCache(options.cache, pool.pool, chain, wanted);
+  const cache = await openCache(options.cache, pool.pool, chain);
   try {
-    const fromBlock = wanted ?? cache.fromBlock ?? Number(await findFirstBlock(protocol, head, chain));
+    const stored = cache.start;
+    // A block that was named for an earlier run may have been too late.
+    const first =
+      wanted ??
+      (stored?.isNamed === false ? stored.block : Number(await findFirstBlock(protocol, head, chain)));
+    const start =
+      stored !== undefined && stored.block <= first
+        ? stored
+        : { block: first, isNamed: wanted !== undefined };
+    const fromBlock = start.block;
     const config: PoolConfig = { ...pool, protocol: protocol.name, fromBlock, gasUsd: 0 };
-    if (cache.fromBlock === undefined) say(await estimate(protocol, BigInt(fromBlock), head, chain));
+    if (start !== stored) say(await estimate(protocol, BigInt(fromBlock), head, chain));
     else say(`Going on from what ${options.cache} holds of this pool.`);
     const read = async (onProgress: (progress: Progress) => void) => {
       const { block, at } = await chain.pin();
-      await cache.anchor(fromBlock, block);
+      await cache.anchor(start, block);
       const { store } = cache;
       const book = await PROTOCOLS[protocol.name]({ config, rpc: chain.rpc, store, onProgress }).read(
         block,
@@ -61,9 +70,9 @@ export async function readLoans(
       );
       return { book, block, fromBlock };
     };
-    const first = await persist(read, options.cache);
+    const reading = await persist(read, options.cache);
     // If stored accounts were at fault, the reader has forgotten them, and reads them again.
-    return first.book.disagreeing.length === 0 ? first : await persist(read, options.cache);
+    return reading.book.disagreeing.length === 0 ? reading : await persist(read, options.cache);
   } finally {
     cache.store.close();
   }

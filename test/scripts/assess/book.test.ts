@@ -47,6 +47,7 @@ describe("A book of loans", () => {
     "other orders and one more column": [HEADER.toUpperCase(), ...ROWS.toReversed()].map((row) =>
       ["note", ...row.split(",").reverse()].join(),
     ),
+    "NA for an empty cell": [HEADER, ...ROWS.map((row) => row.replaceAll(/,(?=,)/g, ",NA"))],
     "its header twice": [HEADER, ...ROWS.slice(0, 2), HEADER, ...ROWS.slice(2)],
     "per cent": terms("80", "75", "5"),
     "per cent signs": terms("80%", "75 %", "105%"),

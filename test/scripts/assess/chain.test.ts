@@ -118,6 +118,40 @@ describe("npm run assess on a chain", () => {
     expect(again.cases).to.deep.equal(found.cases);
   });
 
+  it("values a vault that lends no dollars by a feed, and forecasts from that feed's rounds", async () => {
+    const connection = await network.create();
+    const { address, borrow, deposit, steth, deployer } = await deployMetaMorpho(connection);
+    await deposit(100_000n * USDC);
+    await borrow(deployer, { market: steth, held: 100n, owed: 1_000n });
+    const feed = await connection.ethers.deployContract("ReplayFeed", ["", 8, deployer]);
+    const now = await connection.networkHelpers.time.latest();
+    const hours = Array.from({ length: 1_200 }, (_, i) => i - 1_199);
+    for (const some of [hours.slice(0, 600), hours.slice(600)]) {
+      const answers = some.map((hour) => Math.round(2_000e8 * (1 + 0.01 * Math.sin(hour ** 2))));
+      await feed.push(
+        answers,
+        some.map((hour) => now + 3_600 * hour),
+        { gasLimit: 16_000_000 },
+      );
+    }
+    endpoint.provider = connection.provider;
+    const inEther = ["--follows", "USDC=ETH"];
+    expect(await refusalOf(...withData(address), ...inEther)).to.match(
+      /^The pool lends USDC, .* --feed ETH=ADDRESS/,
+    );
+    expect(await refusalOf(...on(address), "--feed", `ETH=${address}`)).to.match(
+      /has no rounds of ETH.*: correct --feed/,
+    );
+    const { debtUsd, judgedShare, flags } = await assessOne(
+      ...on(address),
+      ...inEther,
+      "--feed",
+      `ETH=${await feed.getAddress()}`,
+    );
+    expect([Math.round(debtUsd), judgedShare]).to.deep.equal([2_000_000, 1]);
+    expect(flags.join(" ")).to.include("BTC has too little history");
+  });
+
   it("says how many requests a search takes, and goes on where a broken one ended", async () => {
     const pool = await serve([15_000n, 3_000n, 4_000n]);
     const tooLong = (request: Request) =>

@@ -74,18 +74,7 @@ describe("npm run assess", () => {
   it("takes depths, oracles and links by asset, and gives the caps that fit", async () => {
     const { cases, assets, judgedShare } = await assessOne(
       ...book(...loan("p", "1", "wstETH", "WETH", 800_000), ...loan("p", "2", "ODD", "USDC", 100_000)),
-      ...[
-        "--depth",
-        "wstETH=2.1m",
-        "--depth",
-        "21k",
-        "--oracle",
-        "rate",
-        "--oracle",
-        "ODD=market",
-        "--follows",
-        "ODD=BTC",
-      ],
+      ..."--depth wstETH=2.1m --depth 21k --oracle rate --oracle ODD=market --follows ODD=BTC".split(" "),
     );
     expect(judgedShare).to.equal(1);
     expect(assets.map(({ asset, follows, pricedBy }) => [asset, follows, pricedBy])).to.deep.equal([

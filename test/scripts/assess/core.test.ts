@@ -26,7 +26,8 @@ describe("npm run assess on an Aave with the reserves of Ethereum Core", () => {
     folder.path("cache"),
   ];
   before(async () => {
-    const connection = await network.create();
+    // Saved prices are read back only up to the present, and a chain that mines fast runs ahead of it.
+    const connection = await network.create({ override: { initialDate: "2024-06-03T00:00:00Z" } });
     core = await deployCore(connection, { loans: 20 });
     endpoint = await anEndpoint(connection.provider);
     const files = [
