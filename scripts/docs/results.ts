@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSyn
 import { dirname, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FOLDER } from "../../committee/lib/command-line/values.ts";
+import { FOLDER, whole } from "../../committee/lib/command-line/values.ts";
 import { writeReport } from "../command-line/report.ts";
 import { runCommand } from "../command-line/run.ts";
 import type { CrisisResult } from "../demo/crisis/result.ts";
@@ -38,6 +38,7 @@ const command = defineCommand({
 Notes on each run and the other pictures go to reports/, which git ignores. Takes two to three minutes for each.`,
   options: {
     data: { value: FOLDER, about: "run the same crises on these real hourly prices too" },
+    runs: { value: whole(1, SCENARIOS.length + WINDOWS.length), about: "make only the first so many runs" },
     resume: { about: "keep the rows of a run that was interrupted" },
   },
   example: "--data data --resume",
@@ -114,14 +115,14 @@ function publish({ files, worth }: CrisisResult): void {
   writeFileSync("README.md", withBlock("README.md", MARKER, words));
 }
 
-function main({ data, resume }: { readonly data: string | undefined; readonly resume: boolean }): void {
+function main({ data, runs: most, resume }: ReturnType<typeof command.read>): void {
   if (data !== undefined) checkFolder(data, PRICE_FILE);
   const embedded = SCENARIOS.map((name) => ({ name, options: ["--scenario", name] }));
   const real = WINDOWS.map(([from, to]) => ({
     name: `real prices ${from.slice(0, 10)}`,
     options: ["--data", data ?? "", "--from", from, "--to", to],
   }));
-  const runs = [...embedded, ...(data === undefined ? [] : real)];
+  const runs = [...embedded, ...(data === undefined ? [] : real)].slice(0, most);
   const results = runs.map(({ name, options }) => ({ name, ...replay(name, options, resume) }));
   for (const { name, files } of results) keepPictures(name, files);
   if (results[0] !== undefined) publish(results[0]);

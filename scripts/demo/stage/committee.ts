@@ -43,6 +43,11 @@ const TIMING = {
   stageMs: 1_500,
   rpcTimeoutMs: 60_000,
 };
+/**
+ * Scoring pools takes some nodes much longer than others on a busy machine, and a report without them gives another run.
+ * These waits end as soon as every living node has spoken.
+ */
+const PATIENCE = { revealDelayMs: 20_000, graceMs: 15_000 };
 /** Nodes say when they are done, and when they give up: only stuck ones take so long, on whatever machine. */
 const STUCK_MS = 600_000;
 /** An hour without a quorum: for the nodes that are left to see it. */
@@ -136,7 +141,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
     member: index,
     model: model.folder,
     store: "store.sqlite",
-    timing: TIMING,
+    timing: { ...TIMING, ...(pools && PATIENCE) },
     chain: {
       chainId: chain.chainId,
       rpcUrls: [chain.wsUrl],
