@@ -115,7 +115,7 @@ function split(command: Command<unknown>, args: readonly string[]) {
       continue;
     }
     const { name, rawName } = token;
-    if (Object.hasOwn(options, name)) 
+    if (Object.hasOwn(options, name))
       given.set(name, [...(given.get(name) ?? []), valueAfter(token, options[name]?.value)]);
     else if (command.passesOn) words.add(token.index);
     else throw new UsageError(`${rawName} is no option of ${bare(call)}`);
