@@ -25,7 +25,8 @@ export interface Loan {
   readonly oldBadDebtUsd?: number;
 }
 
-export const usdIn = (balances: readonly Balance[]): number => balances.reduce((sum, { usd }) => sum + usd, 0);
+export const usdIn = (balances: readonly Balance[]): number =>
+  balances.reduce((sum, { usd }) => sum + usd, 0);
 
 /** Health factor at the prices of now; infinite without debt. */
 export const healthOf = ({ collateral, debt }: Loan): number =>
@@ -34,3 +35,13 @@ export const healthOf = ({ collateral, debt }: Loan): number =>
 /** The debt that is left when liquidators have taken all collateral, with their bonus, at the prices of now. */
 export const badDebtOf = ({ collateral, debt }: Loan): number =>
   Math.max(0, usdIn(debt) - collateral.reduce((sum, { usd, bonus }) => sum + usd / bonus, 0));
+
+/** The places of the assets that loans hold, or that they hold or owe. */
+export function usedBy(
+  loans: readonly Loan[],
+  sides: readonly ("collateral" | "debt")[],
+): ReadonlySet<number> {
+  const used = new Set<number>();
+  for (const loan of loans) for (const side of sides) for (const { asset } of loan[side]) used.add(asset);
+  return used;
+}

@@ -15,7 +15,7 @@ import { openComet } from "./comet.ts";
 import { readDepths } from "./depth.ts";
 import { openVault } from "./morpho.ts";
 import type { BorrowerStore, OpenPool, PoolBook, PoolReading, Priced, Progress } from "./reader.ts";
-import { usedBy } from "./source.ts";
+import { usedBy } from "./loan.ts";
 import { nameOf } from "./symbols.ts";
 import { Turns, isTimeout } from "./turns.ts";
 import type { KeptLogs } from "./window.ts";

@@ -1,9 +1,10 @@
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
+import { dollars } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { AS_SAID, pricesAt } from "./last-prices.ts";
 import type { LastPrice, PriceOf } from "./last-prices.ts";
-import { usdIn } from "./loan.ts";
+import { usdIn, usedBy } from "./loan.ts";
 import { DAY, keepSighting, sightingOf, withOldBadDebt } from "./old-bad-debt.ts";
 import type { DayBefore, Loans, Sighting } from "./old-bad-debt.ts";
 import { Past } from "./past.ts";
@@ -68,20 +69,8 @@ function missingIn({ loans, totalDebtUsd }: ValuedBook): number {
   return usd > Math.max(DUST_USD, DUST_SHARE * totalDebtUsd) ? usd : 0;
 }
 
-const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;
-
 const doubtOfTotal = (id: Hex, missingUsd: number, { totalDebtUsd }: ValuedBook): string =>
   `The borrowers of ${dollars(missingUsd)} of the ${dollars(totalDebtUsd)} owed to ${id} were not found: if that lasts, set "fromBlock" to a block before the first loan.`;
-
-/** The places of the assets that loans hold, or that they hold or owe. */
-export function usedBy(
-  loans: Loans["loans"],
-  sides: readonly ("collateral" | "debt")[],
-): ReadonlySet<number> {
-  const used = new Set<number>();
-  for (const loan of loans) for (const side of sides) for (const { asset } of loan[side]) used.add(asset);
-  return used;
-}
 
 function doubtsOfPrices({ assets, loans }: Loans, assumed: ReadonlyMap<Hex, bigint>, now: Block): string[] {
   const used = usedBy(loans, ["collateral", "debt"]);

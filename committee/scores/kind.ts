@@ -85,7 +85,7 @@ export interface Scored extends MarketScore, Explained {
   /** How well the model's quantiles held in this market lately; it never moves the score. */
   readonly coverage?: MarketCoverage;
   /** What `recompute` needs beside prices, as JSON. It is too large to be stored. */
-  readonly inputs?: string;
+  readonly inputs?: string | undefined;
 }
 
 /** What a member gave and said of one market in one round. */

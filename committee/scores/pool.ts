@@ -39,7 +39,7 @@ export const poolScore: ScoreKind = {
     if (inputs === undefined || report?.subject === undefined)
       return {
         isForged: false,
-        why: "no longer has the loans of that round: it keeps those of its last three",
+        why: "does not show the loans of that round: it keeps books of up to 30,000 loans for three rounds",
       };
     if (hashOf(inputs) !== report.poolHash)
       return { isForged: true, why: "signed for other loans than it shows" };
@@ -57,6 +57,9 @@ const eventOf = (subject: string, amount: string): string => {
 };
 
 const hashOf = (text: string): string => sha256(new TextEncoder().encode(text));
+
+/** A larger book would take too much of a node's memory as text, and a browser too long to fetch. */
+const MOST_SHOWN = 30_000;
 
 /** All members draw the same paths. */
 const seedOf = (round: bigint): number => Number(BigInt.asUintN(32, round));
@@ -85,9 +88,9 @@ async function outcomeOf(target: Hex, round: PoolRound) {
   if (book === null) return `the pool could not be read: ${problem}`;
   const priceOf = (feed: string): number => round.closesOf(feed).findLast((close) => close !== null) ?? 0;
   const pool = toPool(book, config, depthsUsd, priceOf);
-  const inputs = JSON.stringify(pool);
+  const inputs = pool.loans.length <= MOST_SHOWN ? JSON.stringify(pool) : undefined;
   const judgement = await judgePool(pool, round, seedOf(round.round));
-  return { pool, inputs, poolHash: hashOf(inputs), judgement, falls: fallsOf(pool) };
+  return { pool, inputs, poolHash: inputs && hashOf(inputs), judgement, falls: fallsOf(pool) };
 }
 
 type Found = Pick<Judgement, "forecast" | "debtUsd">;
@@ -119,6 +122,8 @@ function scoreOf(market: Market, { pool, inputs, poolHash, judgement, falls }: O
   const gap = judgement.unjudged.find(({ asset }) => asset === subject);
   // A loss that stands already is known without a forecast. The absence of one is not.
   if (gap !== undefined && scoreBps === 0) return abstain(market, `${subject} cannot be judged: ${gap.why}`);
+  if (judgement.judgedShare === 0 && scoreBps === 0 && prospect !== judgement.forecast.pool)
+    return abstain(market, `no loan could be judged: ${judgement.flags.join(" ")}`);
   const limitUsd = limitOf(judgement, market.thresholdBps);
   // Few write-offs must not read as calm while loans are under water and nobody buys their collateral.
   const isUnsold = subject === WRITE_OFFS && scoreBps < 50_00 && chanceOfLoss(prospect, limitUsd) >= 0.5;

@@ -1,6 +1,6 @@
 import type { Selling } from "../../pool/liquidators.ts";
 import { badDebtOf, usdIn } from "../../pool/loan.ts";
-import type { Balance, Loan } from "../../pool/loan.ts";
+import type { Loan } from "../../pool/loan.ts";
 
 /** How an asset sells, and where a path has its prices. An asset's number is the column of what it is worth. */
 export interface Trading extends Selling {
@@ -53,28 +53,28 @@ export function toColumns(loans: readonly Bundle[], trading: readonly Trading[])
   const held = entriesOf(loans, "collateral", trading);
   const owed = entriesOf(loans, "debt", trading);
   const terms = loans.flatMap(({ collateral }) => collateral);
-  const dueAt = Float64Array.from(loans, dueRatioOf);
+  const dueAt = columnOf(new Float64Array(loans.length), loans, dueRatioOf);
   const groups = groupsOf(held, owed, dueAt);
   return {
     held,
     owed,
     /** By entry of `held`. */
-    threshold: Float64Array.from(terms, ({ threshold }) => threshold),
-    bonus: Float64Array.from(terms, ({ bonus }) => bonus),
-    gain: Float64Array.from(terms, ({ gain }) => gain),
+    threshold: columnOf(new Float64Array(terms.length), terms, ({ threshold }) => threshold),
+    bonus: columnOf(new Float64Array(terms.length), terms, ({ bonus }) => bonus),
+    gain: columnOf(new Float64Array(terms.length), terms, ({ gain }) => gain),
     /** By loan. */
     dueAt,
-    count: Uint32Array.from(loans, ({ count = 1 }) => count),
-    share: Float64Array.from(loans, ({ share = 1 }) => share),
-    oldUsd: Float64Array.from(loans, oldBadDebtOf),
+    count: columnOf(new Uint32Array(loans.length), loans, ({ count = 1 }) => count),
+    share: columnOf(new Float64Array(loans.length), loans, ({ share = 1 }) => share),
+    oldUsd: columnOf(new Float64Array(loans.length), loans, oldBadDebtOf),
     /** How much bad debt a dollar of the loan's collateral answers for: less where a gift may have met old bad debt. */
-    answersFor: Uint8Array.from(loans, (loan) =>
+    answersFor: columnOf(new Uint8Array(loans.length), loans, (loan) =>
       loan.oldBadDebtUsd === undefined ? 1 : MOST_PER_COLLATERAL,
     ),
     ...groups,
     isPlain: Uint8Array.from(groups.group, (g) => Number(groups.groups[g]?.plain !== null)),
     /** Whether a call on the loan can pay for its gas. A large pool has many loans that are too small. */
-    isWorthTaking: Uint8Array.from(loans, ({ collateral, debt, count = 1 }) =>
+    isWorthTaking: columnOf(new Uint8Array(loans.length), loans, ({ collateral, debt, count = 1 }) =>
       Number(
         collateral.some(
           ({ asset, gain }) => (usdIn(debt) / count) * (gain - 1) >= (trading[asset]?.gasUsd ?? 0),
@@ -93,24 +93,26 @@ function entriesOf(
   side: "collateral" | "debt",
   trading: readonly Trading[],
 ): Entries {
-  const all = loans.flatMap((loan): readonly Balance[] => loan[side]);
-  const worthAt = Uint16Array.from(all, ({ asset }) => asset);
   const starts = new Uint32Array(loans.length + 1);
-  loans.forEach((loan, i) => {
-    const first = starts[i] ?? 0;
-    starts[i + 1] = first + loan[side].length;
-    loan[side].forEach(({ asset }, place) => {
-      if (trading[asset]?.isUnknown !== true) return;
-      const [other] = loan[side === "debt" ? "collateral" : "debt"].toSorted((a, b) => b.usd - a.usd);
-      worthAt[first + place] = other?.asset ?? asset;
-    });
-  });
+  loans.forEach((loan, i) => (starts[i + 1] = (starts[i] ?? 0) + loan[side].length));
+  const count = starts[loans.length] ?? 0;
+  const [asset, worthAt, usd] = [new Uint16Array(count), new Uint16Array(count), new Float64Array(count)];
+  let entry = 0;
+  for (const loan of loans) {
+    for (const one of loan[side]) {
+      const others =
+        trading[one.asset]?.isUnknown === true ? loan[side === "debt" ? "collateral" : "debt"] : undefined;
+      asset[entry] = one.asset;
+      worthAt[entry] = others?.toSorted((a, b) => b.usd - a.usd)[0]?.asset ?? one.asset;
+      usd[entry++] = one.usd;
+    }
+  }
   return {
     starts,
+    asset,
     worthAt,
+    usd,
     oracleAt: worthAt.map((column) => trading[column]?.oracleColumn ?? column),
-    asset: Uint16Array.from(all, ({ asset }) => asset),
-    usd: Float64Array.from(all, ({ usd }) => usd),
   };
 }
 
@@ -156,3 +158,13 @@ export function ratioOf(
 /** An entry's price in the hour that begins at `at`, by one of its two columns. */
 export const priceOf = (path: Float64Array, at: number, columns: Uint16Array, entry: number): number =>
   path[at + (columns[entry] ?? 0)] ?? 1;
+
+/** As `from` of a typed array, which is several times slower. */
+function columnOf<Column extends Float64Array | Uint32Array | Uint8Array, Item>(
+  column: Column,
+  items: readonly Item[],
+  of: (item: Item) => number,
+): Column {
+  items.forEach((item, i) => (column[i] = of(item)));
+  return column;
+}

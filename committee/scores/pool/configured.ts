@@ -29,7 +29,7 @@ export function toPool(
     const isDollar = terms === undefined ? looksLikeDollar(one) : pricedBy !== undefined || isNear(one, 0.5);
     return {
       name: one.asset,
-      hasPrice: one.price > 0n,
+      hasPrice: one.price !== 0n,
       follows: feed ?? (isDollar ? DOLLAR : null),
       ...(pricedBy === undefined ? {} : { pricedBy }),
       depthUsd: depthsUsd[i] ?? 0,

@@ -46,7 +46,9 @@ export function coverageOf(pool: Pool, gaps: readonly (string | null)[]): Covera
   const unjudged = [...restingUsd]
     .map(([asset, usd]) => ({ asset: pool.assets[asset]?.name ?? "", why: gaps[asset] ?? "", debtUsd: usd }))
     .sort((a, b) => b.debtUsd - a.debtUsd);
-  const judgedShare = debtUsd === 0 ? 1 : Math.max(0, foundUsd - unjudgedUsd) / debtUsd;
+  // Debt without a price counts 0 USD.
+  const judgedShare =
+    debtUsd === 0 ? Number(unjudged.length === 0) : Math.max(0, foundUsd - unjudgedUsd) / debtUsd;
   const { notes, ...standing } = standingOf(valuedLoansOf(pool), debtUsd);
   const missing = `Loans of ${dollars(debtUsd - foundUsd)} were not found: ${percent((1e4 * (debtUsd - foundUsd)) / debtUsd)} of what the pool says it has lent.`;
   const flags = [

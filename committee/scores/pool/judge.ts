@@ -1,5 +1,5 @@
 import { isOutOfDistribution } from "../../inference/distribution.ts";
-import { usdIn } from "../../pool/loan.ts";
+import { usdIn, usedBy } from "../../pool/loan.ts";
 import type { Balance, Loan } from "../../pool/loan.ts";
 import type { Forecaster, RerunModel } from "../kind.ts";
 import { oldBadDebtOf } from "./columns.ts";
@@ -34,7 +34,7 @@ export async function judgePool(pool: Pool, forecaster: Forecaster, seed: number
 /** The same without the flags of the model's inputs, and with the windows that the model read. */
 export async function forecastPool(pool: Pool, forecaster: Forecaster<RerunModel>, seed: number) {
   const { model, panel } = forecaster;
-  const used = usedIn(ownLoansOf(pool));
+  const used = usedBy(ownLoansOf(pool), ["collateral", "debt"]);
   const wanted = pool.assets.flatMap(({ follows }, i) =>
     used.has(i) && follows !== DOLLAR ? (follows ?? []) : [],
   );
@@ -60,12 +60,6 @@ export async function forecastPool(pool: Pool, forecaster: Forecaster<RerunModel
   const forecast: PoolForecast = { ...all, byCollateral: all.byCollateral.slice(0, pool.assets.length) };
   return { ...coverageOf(pool, gaps), forecast, windows };
 }
-
-const usedIn = (loans: readonly Loan[]): ReadonlySet<number> => {
-  const used = new Set<number>();
-  for (const { collateral, debt } of loans) for (const { asset } of [...collateral, ...debt]) used.add(asset);
-  return used;
-};
 
 type Column = Pick<PoolAsset, "follows" | "pricedBy">;
 

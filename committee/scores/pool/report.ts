@@ -18,7 +18,7 @@ export interface PoolReport extends Partial<Coverage> {
   readonly falls: readonly Fall[];
   /** What the market asks about, and the sha256 of the pool as it was judged. With both the score can be computed again. */
   readonly subject?: string;
-  readonly poolHash?: string;
+  readonly poolHash?: string | undefined;
 }
 
 export function reportOf(
