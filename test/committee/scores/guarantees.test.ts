@@ -31,6 +31,9 @@ const aLoanOf = (protocol: Protocol, asset: number, usd: number, cover: number):
   oldBadDebtUsd: 0,
 });
 
+/** The same where nobody knows what it was a day ago. */
+const undated = ({ borrower, collateral, debt }: Loan): Loan => ({ borrower, collateral, debt });
+
 /** On Morpho a gift can only be more of the same collateral. */
 const given = (protocol: Protocol, loan: Loan, gift: Held): Loan => ({
   ...loan,
@@ -70,7 +73,7 @@ describe("A pool's score on random books", () => {
   it("P2: raises no rung for old bad debt, whether its age is known or not", () =>
     onRandomBooks(async ({ pool, debtUsd, uniform, pick }, protocol) => {
       const usd = debtUsd * (0.005 + 0.3 * uniform());
-      const { oldBadDebtUsd: _, ...left } = aLoanOf(protocol, pick(COLLATERALS), usd, 2 / usd);
+      const left = undated(aLoanOf(protocol, pick(COLLATERALS), usd, 2 / usd));
       for (const loan of [left, { ...left, oldBadDebtUsd: badDebtOf(left) }]) {
         const scores = await scoresOf(withLoans(pool, loan));
         expect(Math.max(scores.wholeBps, scores.highestBps)).to.be.below(FIRST_RUNG);
@@ -88,7 +91,7 @@ describe("A pool's score on random books", () => {
 
   it("P3: freezes nothing for a gift to an old loss or to any sound loan", () =>
     onRandomBooks(async ({ pool, debtUsd, uniform, pick }, protocol) => {
-      const { oldBadDebtUsd: _, ...left } = aLoanOf(protocol, LINK, debtUsd / 20, 1e-6);
+      const left = undated(aLoanOf(protocol, LINK, debtUsd / 20, 1e-6));
       const gift = (share: number) => heldOn(protocol, pick(COLLATERALS), share * debtUsd * uniform());
       const generous = pool.loans.map((loan) =>
         uniform() < 0.3 ? given(protocol, loan, gift(0.001)) : loan,
