@@ -1,6 +1,8 @@
 import { createRequire } from "node:module";
 import hardhatToolboxMochaEthers from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
+import { overrideTask } from "hardhat/config";
 import type { HardhatUserConfig } from "hardhat/config";
+import { forCoverage, isCoverage } from "./scripts/hardhat/coverage.ts";
 import { buildPlugin } from "./scripts/hardhat/plugin.ts";
 import { solcPath } from "./scripts/hardhat/solc.ts";
 
@@ -48,8 +50,16 @@ const throughTheIr = (sources: readonly string[], runs: number) =>
     ]),
   );
 
-export default {
+export const config = {
   plugins: [hardhatToolboxMochaEthers, buildPlugin],
+  tasks: [
+    overrideTask("build")
+      .setAction(() => import("./scripts/hardhat/build-task.ts"))
+      .build(),
+    overrideTask(["test", "mocha"])
+      .setAction(() => import("./scripts/hardhat/mocha-task.ts"))
+      .build(),
+  ],
   /** Minutes, since no test is about time: a busy machine must not fail one. */
   test: {
     mocha: { timeout: 300_000 },
@@ -116,3 +126,5 @@ export default {
     ],
   },
 } satisfies HardhatUserConfig;
+
+export default isCoverage ? forCoverage(config) : config;

@@ -1,6 +1,7 @@
 import type { Config } from "./config.ts";
 import { asksForHelp, endWithReader } from "./lib/command-line/command.ts";
 import { messageOf } from "./lib/errors.ts";
+import { readVersion } from "./lib/version.ts";
 import { helpFor, readCommandLine } from "./operator/arguments.ts";
 import type { Arguments } from "./operator/arguments.ts";
 
@@ -14,6 +15,10 @@ const STOP_MS = 900;
 async function main(argv: readonly string[]): Promise<number> {
   if (asksForHelp(argv)) {
     process.stdout.write(helpFor(argv));
+    return 0;
+  }
+  if (argv[0] === "--version") {
+    print(readVersion());
     return 0;
   }
   const args = readCommandLine(argv);

@@ -4,7 +4,7 @@ import type { ValueKind } from "../lib/command-line/values.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 
-const NODE = "node committee/main.ts";
+const NODE = "npx breakwater";
 
 const CONFIG = {
   config: { value: FILE, required: true, about: "node.json; docs/operators.md describes every key" },
@@ -139,7 +139,7 @@ const config = defineCommand({
   about: `Writes node.json for a committee that is deployed. Each MEMBER is the member.json of another member. As long as the node
 has no seat, it says how to deposit the bond that the DAO asks for.`,
   options: {
-    deployment: { value: FILE, required: true, about: "deployment.json, which npm run deploy writes" },
+    deployment: { value: FILE, required: true, about: "deployment.json, which npx breakwater deploy writes" },
     keys: { value: FOLDER, required: true, about: "the folder that the command keys has made" },
     rpc: { value: URLS, required: true, about: "endpoints of the chain, better two than one" },
     model: {

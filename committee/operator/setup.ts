@@ -30,7 +30,7 @@ const refuse = (message: string): never => {
 };
 
 const MEMBER_FILE = "member.json";
-/** On every chain that docs/operators.md lists, and on the local chain of `npm run deploy:market`. */
+/** On every chain that docs/operators.md lists, and on the local chain of `npx breakwater market`. */
 const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
 
 /** Blocks to wait before a snapshot, by chain id: docs/operators.md, "Home chains". */
@@ -95,7 +95,7 @@ export async function makeKeys({ out, address: reachedAt }: InputOf<"keys">): Pr
 and transport.pem is not encrypted.
 ${join(out, MEMBER_FILE)} is public: give it to the DAO and to the other operators.
 The node signs as ${report.address} and pays gas from ${gas.address}.
-Next, with the DAO's deployment.json: node committee/main.ts config --help
+Next, with the DAO's deployment.json: npx breakwater config --help
 `;
 }
 
@@ -162,7 +162,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
   };
   parseConfig(config, input.out);
   writeFileSync(input.out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
-  return `${input.out} is written. Check it: node committee/main.ts doctor --config ${input.out}\n`;
+  return `${input.out} is written. Check it: npx breakwater doctor --config ${input.out}\n`;
 }
 
 /** The model that the committee expects of a member. */

@@ -3,7 +3,7 @@
 # One CPU thread. `npm run train -- --data DATA` calls it.
 set -euo pipefail
 root="$(cd "$(dirname "$0")/../.." && pwd)"
-data="$(realpath -m "${1:?name the data folder: bash committee/training/train.sh DATA}")"
+data="$(cd "${1:?name the data folder: bash committee/training/train.sh DATA}" && pwd)"
 only="${2:-all}"
 cd "$root/committee/training"
 node="../../node_modules/.bin/node"
@@ -35,5 +35,13 @@ if [ "$only" = all ] || [ "$only" = monitors ]; then
   "$node" ../../scripts/research/monitor-dataset.ts --data "$data"
   .venv/bin/python targets.py --dataset build/monitor-dataset --out ../monitors
   "$node" ../../scripts/research/monitors.ts --data "$data" --out-of-fold build/monitor-dataset/out-of-fold --write
+fi
+# Node's runtimes give what torch gave, for each file that was trained.
+compare() { (cd "$root" && BREAKWATER_TEST_PARITY="$root/committee/training/build/parity" npm test -- "$@"); }
+if [ "$only" = all ] || [ "$only" = members ]; then
+  compare test/committee/inference/parity.test.ts test/committee/inference/wasm.test.ts
+fi
+if [ "$only" = all ] || [ "$only" = challengers ]; then
+  compare test/committee/training/challengers.test.ts
 fi
 echo "Trained. What the files are worth: npm run evaluate -- --data $data --from 2023-07-01 --to 2024-07-01 --challengers"

@@ -70,7 +70,7 @@ const TIME: ValueKind<number> = {
 };
 
 export const assessCommand = defineCommand({
-  call: "npm run assess --",
+  call: "npx breakwater assess",
   about: `Says what a lending pool stands to lose within a day. It reads the loans from a chain or from a file, and runs all seven
 models on them. It needs no key and sends no transaction. docs/assess.md explains the report.`,
   options: {

@@ -8,7 +8,7 @@ export const GOVERNANCE = "governance";
 export const MEMBERS = 7;
 
 export const startCommand = defineCommand({
-  call: "npm start --",
+  call: "npx breakwater start",
   about: `Replays a crisis on two identical Aave v3.6 markets: one guarded by Breakwater, one left alone.
 With --scenario ${GOVERNANCE}: six proposals on two DAOs, one behind the gate, one without it.
 

@@ -46,7 +46,7 @@ const rpc = {
 const passwordFile = { about: "password of the keystore", value: FILE } as const;
 
 export const deployCommand = defineCommand({
-  call: "npm run deploy --",
+  call: "npx breakwater deploy",
   about: `Deploys Breakwater on an Aave v3 market from reviewed parameters. Shows every transaction first, and sends them only
 with --send. Run it again after an interruption: it goes on where the chain stands. What takes rights on Aave that the
 deployer lacks is written as a proposal. deployments/README.md is the manual.`,
@@ -63,7 +63,7 @@ deployer lacks is written as a proposal. deployments/README.md is the manual.`,
 });
 
 export const checkCommand = defineCommand({
-  call: "npm run deploy:check --",
+  call: "npx breakwater check",
   about: `Compares a live deployment with its reviewed parameters and this source: code, roles, delays, models, committee, markets
 and policies, a line each. Ends with exit code 1 where anything differs.`,
   options: {
@@ -77,10 +77,10 @@ and policies, a line each. Ends with exit code 1 where anything differs.`,
 });
 
 export const marketCommand = defineCommand({
-  call: "npm run deploy:market --",
+  call: "npx breakwater market",
   about: `Puts an Aave v3.6 market with test tokens and price feeds on a local chain and gives it to its owner, as if a DAO had it.
 Each MEMBER is the member.json of a node, whose gas account gets money. Writes deployments/parameters/NAME.json, which
-npm run deploy takes.`,
+npx breakwater deploy takes.`,
   options: {
     rpc,
     key: { about: "who pays: keystore://FILE or file://FILE", value: KEY, required: true },
@@ -102,8 +102,8 @@ function moveOf(words: string): readonly [symbol: string, percent: number] {
 }
 
 export const hoursCommand = defineCommand({
-  call: "npm run deploy:hours --",
-  about: `Lets hours pass on the test market of npm run deploy:market, and shows each price, score and LTV. SYMBOL=PERCENT moves a
+  call: "npx breakwater hours",
+  about: `Lets hours pass on the test market of npx breakwater market, and shows each price, score and LTV. SYMBOL=PERCENT moves a
 price by that much an hour; the others have calm hours.`,
   options: {
     parameters,

@@ -27,7 +27,7 @@ export async function main(args: Arguments): Promise<void> {
   if (!(await isLocal(chain)))
     throw new DeployError(`Chain ${chain.chainId} is no local chain: its hours pass by themselves.`);
   if ((await chain.provider.getCode(addressOf(breakwater.oracle))) === "0x")
-    throw new DeployError("Breakwater is not on this market yet: run npm run deploy first.");
+    throw new DeployError("Breakwater is not on this market yet: run npx breakwater deploy first.");
   const unknown = Object.keys(args.moves).find((symbol) => input.aave.feeds[symbol] === undefined);
   if (unknown !== undefined) {
     throw new DeployError(`${unknown} has no feed here: name ${Object.keys(input.aave.feeds).join(", ")}.`);

@@ -61,7 +61,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     if ((await openSteps(plan.steps)).length === 0) break;
   }
   say(
-    `Breakwater is live. ${folder}/ has the addresses and what explorers need. Now run npm run deploy:check.`,
+    `Breakwater is live. ${folder}/ has the addresses and what explorers need. Now run npx breakwater check.`,
   );
 }
 
@@ -79,7 +79,7 @@ const checkMarket = async ({ input, breakwater, plan, deployer }: OpenDeployment
     !(await timelock.hasRole(hashOfText("PROPOSER_ROLE"), deployer));
   if (needsDeployer && (await isClosed())) {
     throw new DeployError(
-      "This deployment is finished, and the parameters were changed since: npm run deploy:check lists what differs. Let the " +
+      "This deployment is finished, and the parameters were changed since: npx breakwater check lists what differs. Let the " +
         "DAO change it through the timelock, or give the file another name to deploy anew.",
     );
   }

@@ -53,7 +53,7 @@ export const readNetworkParameters = (file: string) => {
   if (isForTestMarket(source.json)) {
     throw new ParametersError(
       `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
-        "or put a test market on a local chain with npm run deploy:market.",
+        "or put a test market on a local chain with npx breakwater market.",
     );
   }
   const read = parseMarketParameters(schema, file, source.json, source);

@@ -1,6 +1,7 @@
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import hre from "hardhat";
+import { isProof } from "./plugin.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const IMPORT = /(?:from |import\()"(\.[^"]+)"/g;
@@ -26,12 +27,6 @@ export async function contractsNamedBy(entry: string): Promise<readonly string[]
   return (await everyContract()).filter((file) => files.includes(file) || names.has(basename(file, ".sol")));
 }
 
-/** All that tests and commands deploy. The proofs of test/symbolic are compiled by the command that proves them. */
-export async function everyContract(): Promise<readonly string[]> {
-  const proofs = new Set(
-    globSync("test/symbolic/**/*.sol", { cwd: ROOT })
-      .filter((file) => !file.endsWith(".t.sol"))
-      .map((file) => join(ROOT, file)),
-  );
-  return (await hre.solidity.getRootFilePaths()).filter((file) => !proofs.has(file));
-}
+/** All that tests and commands deploy. */
+export const everyContract = async (): Promise<readonly string[]> =>
+  (await hre.solidity.getRootFilePaths()).filter((file) => !isProof(file));

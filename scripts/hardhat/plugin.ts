@@ -33,12 +33,26 @@ const PARTS: readonly { readonly files: RegExp; readonly sources: RegExp; readon
 /** The sources whose code each job is asked for: the other parts' code comes from their own jobs. */
 const OWN_SOURCES = new Map<SolidityCompilerConfig, RegExp>();
 
-let compiled = (): void => undefined;
+/** Every so many seconds a line says how far a build is. */
+const REPORT_S = 10;
+let compiled = 0;
 
-/** Calls back each time that a job has ended. */
-export function onCompiled(listener: () => void): void {
-  compiled = listener;
+/** Says how many of so many jobs have ended, until the function that it returns is called. */
+function showProgress(total: number): () => void {
+  const [begun, before] = [performance.now(), compiled];
+  const report = (): void => {
+    const seconds = Math.round((performance.now() - begun) / 1_000);
+    process.stderr.write(`  ${compiled - before} of ${total} parts compiled after ${seconds} s\n`);
+  };
+  const timer = setInterval(report, REPORT_S * 1_000);
+  return () => {
+    clearInterval(timer);
+    if (total > 0) report();
+  };
 }
+
+/** The symbolic proofs take the compiler many minutes, and only `npm run prove:symbolic` needs them. It compiles them itself. */
+export const isProof = (file: string): boolean => /[\\/]test[\\/]symbolic[\\/].*(?<!\.t)\.sol$/.test(file);
 
 const configHooks: Partial<ConfigHooks> = {
   async resolveUserConfig(userConfig, resolveVariable, next) {
@@ -81,16 +95,20 @@ const REMAPPINGS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const solidityHooks: Partial<SolidityHooks> = {
-  /** Hardhat leaves one core idle. */
-  build: (context, files, options, next) =>
-    next(context, files, { concurrency: availableParallelism(), ...options }),
+  /** Hardhat would leave one core idle, and say nothing for minutes. */
+  async build(context, asked, options, next) {
+    const files = asked.filter((file) => !isProof(file));
+    const jobs = await context.solidity.getCompilationJobs(files, { ...options, quiet: true });
+    const endProgress = showProgress(jobs.success ? new Set(jobs.compilationJobsPerFile.values()).size : 0);
+    return next(context, files, { concurrency: availableParallelism(), ...options }).finally(endProgress);
+  },
 
   // Deprecated without a successor in Hardhat 3.18.
   // eslint-disable-next-line @typescript-eslint/no-deprecated
   async invokeSolc(context, compiler, input, compilerConfig, next) {
     const own = OWN_SOURCES.get(compilerConfig);
     const output = await next(context, compiler, own ? codeOf(own, input) : input, compilerConfig);
-    compiled();
+    compiled += 1;
     return own ? withoutCode(output) : output;
   },
 

@@ -22,13 +22,7 @@ export async function checkOptions(task: string, args: readonly string[]): Promi
   throw new UsageError(`--${strange} is no option of Hardhat's: npx hardhat ${task} --help lists them.`);
 }
 
-/** Contracts that report which of their lines run are built apart from all others. */
-const COVERAGE = ["--config", join(import.meta.dirname, "coverage.config.ts"), "--no-typechain"];
-
 /** Hands a command line over to a task of Hardhat's and returns its exit code. */
 export function runTask(task: string, args: readonly string[]): number {
-  const own = args.includes("--coverage")
-    ? [...args.filter((arg) => arg !== "--no-compile"), ...COVERAGE]
-    : args;
-  return spawnSync(process.execPath, [HARDHAT, task, ...own], { stdio: "inherit" }).status ?? 130;
+  return spawnSync(process.execPath, [HARDHAT, task, ...args], { stdio: "inherit" }).status ?? 130;
 }

@@ -1,9 +1,18 @@
 #!/usr/bin/env -S node --disable-warning=ExperimentalWarning
-// The command of an installation from the repository's URL: npm has run `prepare` then, which writes the package into dist/.
+// The command `breakwater` of a clone, and of an installation from the repository's URL. A clone runs the sources, after the
+// set-up has installed what they need. An installation has only dist/, which npm's script `prepare` has written.
 import { existsSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 
-const program = new URL("../../dist/scripts/pack/breakwater.js", import.meta.url);
-if (existsSync(program)) await import(program.href);
+const [setup, source, packed] = [
+  "../setup/run.mjs",
+  "../breakwater.ts",
+  "../../dist/scripts/breakwater.js",
+].map((path) => new URL(path, import.meta.url));
+if (existsSync(setup)) {
+  process.argv.splice(2, 0, "--demo", "--no-contracts", fileURLToPath(source));
+  await import(setup.href);
+} else if (existsSync(packed)) await import(packed.href);
 else {
   process.stderr
     .write(`These are Breakwater's sources: npm did not run the script that makes the package of them. Let npm run scripts and

@@ -1,6 +1,6 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
-import { stripTypeScriptTypes } from "node:module";
-import { basename, dirname, join, relative } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
+import ts from "typescript";
 import { bundlePage } from "../../committee/page/bundle.ts";
 import { namesOfImmutables } from "../deploy/artifacts.ts";
 import type { Artifact } from "../deploy/artifacts.ts";
@@ -13,7 +13,7 @@ type Manifest = Readonly<Record<string, string>> & {
 };
 
 /** The package's executable; everything that it runs is packed with it. */
-const ENTRY = "scripts/pack/breakwater.ts";
+const ENTRY = "scripts/breakwater.ts";
 /** What the programs read beside their own sources. */
 const DATA = [
   "LICENSE",
@@ -67,32 +67,41 @@ export async function writeCommands(): Promise<string> {
   return folder;
 }
 
-/** A path to another source: of an import, a worker or a program that is started. */
-const SOURCE = /"(\.{1,2}\/[^"]+)\.tsx?"/g;
-
 /** The program and every source that it names, as JavaScript, by their paths. */
 function programsFrom(entry: string): ReadonlyMap<string, string> {
   const programs = new Map<string, string>();
-  const visit = (file: string): void => {
-    if (programs.has(file)) return;
-    const text = stripTypeScriptTypes(asCalled(read(file)));
-    programs.set(file, text.replaceAll(SOURCE, '"$1.js"'));
-    for (const [, path = ""] of text.matchAll(SOURCE)) {
-      const named = relative(ROOT, join(ROOT, dirname(file), `${path}.ts`));
-      if (existsSync(join(ROOT, named))) visit(named);
-    }
-  };
-  visit(entry);
+  // A set that grows while it is walked is walked to its new end.
+  const files = new Set([entry]);
+  for (const file of files) {
+    const transformers = { after: [toJavaScriptPaths(file, files)] };
+    programs.set(
+      file,
+      ts.transpileModule(read(file), { fileName: file, compilerOptions: COMPILER, transformers }).outputText,
+    );
+  }
   return programs;
 }
 
-/** The same commands as the package's user types them. */
-const asCalled = (source: string): string =>
-  source
-    .replaceAll(/npm run deploy:(check|market|hours)( --)?/g, "npx breakwater $1")
-    .replaceAll(/npm run (deploy|assess)( --)?/g, "npx breakwater $1")
-    .replaceAll(/npm start( --)?/g, "npx breakwater start")
-    .replaceAll("node committee/main.ts", "npx breakwater");
+const COMPILER: ts.CompilerOptions = {
+  module: ts.ModuleKind.ESNext,
+  target: ts.ScriptTarget.ESNext,
+  verbatimModuleSyntax: true,
+};
+
+/** Gives the ending .js to each string that names another source: an import, a worker or a program that is started. */
+const toJavaScriptPaths =
+  (file: string, named: Set<string>): ts.TransformerFactory<ts.SourceFile> =>
+  (context) => {
+    const visit = (node: ts.Node): ts.Node => {
+      if (!ts.isStringLiteral(node)) return ts.visitEachChild(node, visit, context);
+      const source = join(dirname(file), node.text);
+      if (!node.text.startsWith(".") || extname(source) !== ".ts" || !existsSync(join(ROOT, source)))
+        return node;
+      named.add(source);
+      return ts.factory.createStringLiteral(`${node.text.slice(0, -".ts".length)}.js`);
+    };
+    return (source) => ts.visitEachChild(source, visit, context);
+  };
 
 const PAGES = ["deployments/README.md", "docs/*.md"];
 
@@ -100,7 +109,7 @@ const PAGES = ["deployments/README.md", "docs/*.md"];
 function writePages(write: Write): void {
   const pages = PAGES.flatMap((pattern) => globSync(pattern, { cwd: ROOT }));
   for (const page of pages) {
-    const text = asCalled(read(page)).replaceAll(LINK, (link: string, words: string, path: string) =>
+    const text = read(page).replaceAll(LINK, (link: string, words: string, path: string) =>
       path === "" || pages.includes(join(dirname(page), path)) ? link : words,
     );
     write(page, text);

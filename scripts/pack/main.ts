@@ -13,7 +13,8 @@ export async function main({ out }: { readonly out: string }): Promise<void> {
     const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", target];
     const words = execFileSync("npm", args, { cwd, encoding: "utf8" });
     rmSync(cwd, { recursive: true });
-    const [{ filename }] = JSON.parse(words) as [{ filename: string }];
+    // A list up to npm 11, an object by the package's name from npm 12 on.
+    const [{ filename }] = Object.values(JSON.parse(words) as object) as [{ filename: string }];
     const file = join(target, filename);
     process.stdout.write(`${file}: ${(statSync(file).size / 1e6).toFixed(1)} MB\n`);
   }

@@ -7,7 +7,7 @@ import { code, table } from "../command-line/report.ts";
 import { runCommand } from "../command-line/run.ts";
 import { ProveError } from "./errors.ts";
 
-const PROOFS = ["test", "invariants", "static", "symbolic", "snapshots", "coverage", "mutate"];
+const PROOFS = ["test", "test:long", "invariants", "static", "symbolic", "snapshots", "coverage", "mutate"];
 
 const command = defineCommand({
   call: "npm run prove:all --",
@@ -77,8 +77,8 @@ function main({ minutes, out, named }: ReturnType<typeof command.read>): void {
   for (const name of chosen) {
     const options = name === "mutate" ? ["--", "--minutes", String(minutes)] : [];
     results[name] = run(
-      ["run", name === "test" ? name : `prove:${name}`, ...options],
-      join(folder, `${name}.log`),
+      ["run", name.startsWith("test") ? name : `prove:${name}`, ...options],
+      join(folder, `${name.replace(":", "-")}.log`),
     );
     writeFileSync(kept, JSON.stringify(results, undefined, 1));
     writeFileSync(join(out, "proofs.md"), `# Proofs\n\n${tableOf(Object.values(results))}\n`);

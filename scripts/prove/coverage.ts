@@ -1,11 +1,10 @@
-import { existsSync, globSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { FILE } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../command-line/run.ts";
 import { runTask } from "../hardhat/run-task.ts";
 import { ProveError } from "./errors.ts";
-import { CONTRACT_TESTS } from "./solc.ts";
 import { table } from "../command-line/report.ts";
 
 const GOAL = 0.99;
@@ -40,7 +39,7 @@ function readLcov(text: string): {
 
 function measure(): string {
   rmSync(REPORT, { force: true });
-  const status = runTask("test", [...globSync(CONTRACT_TESTS).sort(), "--coverage"]);
+  const status = runTask("test", ["--coverage"]);
   if (status !== 0) throw new ProveError("The tests fail under coverage.");
   if (!existsSync(REPORT)) throw new ProveError(`There is no coverage report at ${REPORT}.`);
   return REPORT;

@@ -4,8 +4,6 @@ import { join } from "node:path";
 import { ProveError } from "./errors.ts";
 
 export const ROOT = join(import.meta.dirname, "..", "..");
-/** Tests of the whole system take longer and reach no further line, but for what adapters do for a real steward. */
-export const CONTRACT_TESTS = ["test/contracts/**/*.{test.ts,t.sol}", "test/integration/hooksOn*.test.ts"];
 
 interface Compiler {
   readonly compile: (input: string, callbacks?: { import: (path: string) => object }) => string;

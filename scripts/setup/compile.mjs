@@ -58,8 +58,13 @@ export function compile(node, purpose = "all") {
   });
   if (signal !== null) throw new SetupError("Interrupted: the next command compiles what is missing.");
   if (status !== 0) throw new SetupError("The contracts do not compile: the compiler's words are above.");
+  markCompiled(purpose, print);
+}
+
+/** Notes that the contracts of a purpose are compiled from the sources with this fingerprint. */
+export function markCompiled(purpose = "all", print = fingerprint(purpose)) {
   mkdirSync(inRoot("artifacts"), { recursive: true });
-  writeFileSync(MARKER, JSON.stringify({ ...built, [purpose]: print }));
+  writeFileSync(MARKER, JSON.stringify({ ...readMarker(), [purpose]: print }));
 }
 
 /** `node scripts/setup/compile.mjs PURPOSE...`: for a program that knows only at its start what it deploys. */

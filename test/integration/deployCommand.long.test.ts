@@ -22,7 +22,7 @@ interface Ending {
   readonly said: string;
 }
 
-describe("npm run deploy", function () {
+describe("npx breakwater deploy", function () {
   this.timeout(900_000);
   const folder = mkdtempSync(join(tmpdir(), "deploy-"));
   let server: RpcServer;

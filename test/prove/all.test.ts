@@ -33,7 +33,13 @@ describe("npm run prove:all", () => {
     program("git", '[ "$1" = status ] || echo 0123456789ab');
     const interrupted = prove("[ $2 != prove:static ] || exit 1; [ $2 != prove:symbolic ] || kill -9 $PPID");
     expect(interrupted.status).to.equal(null);
-    expect(interrupted.ran).to.deep.equal(["test", "prove:invariants", "prove:static", "prove:symbolic"]);
+    expect(interrupted.ran).to.deep.equal([
+      "test",
+      "test:long",
+      "prove:invariants",
+      "prove:static",
+      "prove:symbolic",
+    ]);
     expect(row("invariants")).to.match(/passed .* 0123456789ab .* prove:invariants says so/);
     expect(row("static")).to.include("**failed**");
 

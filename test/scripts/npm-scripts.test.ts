@@ -11,6 +11,16 @@ const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as
 /** All that people type: `prepare` is npm's own. */
 const scripts = Object.fromEntries(Object.entries(manifest.scripts).filter(([name]) => name !== "prepare"));
 
+/** Scripts that stand for a command of `breakwater`. */
+const ALIASES: Readonly<Partial<Record<string, string>>> = {
+  start: "start",
+  assess: "assess",
+  deploy: "deploy",
+  "deploy:check": "check",
+  "deploy:market": "market",
+  "deploy:hours": "hours",
+};
+
 interface Outcome {
   readonly code: number;
   readonly stdout: string;
@@ -69,11 +79,12 @@ describe("Every npm script", () => {
 
   for (const [i, name] of Object.keys(scripts).entries()) {
     const typed = ["start", "test"].includes(name) ? `npm ${name}` : `npm run ${name}`;
+    const call = ALIASES[name] === undefined ? `${typed} --` : `npx breakwater ${ALIASES[name]}`;
 
     it(`helps before anything is installed, and refuses an unknown option: ${typed}`, () => {
       expect(helps[i]).to.include({ code: 0, stderr: "" });
       expect(helps[i]!.stdout).to.match(
-        new RegExp(`^Usage: ${typed} -- .*\n\n[^]+\n\nExample: ${typed}\\b.*\n$`),
+        new RegExp(`^Usage: ${call} .*\n\n[^]+\n\nExample: ${call.replace(/ --$/, "")}\\b.*\n$`),
       );
       expect(refusals[i]).to.include({ code: 2, stdout: "" });
       expect(refusals[i]!.stderr).to.match(/^--bogus is no option of .+ --help.*\.\n$/);
@@ -84,6 +95,6 @@ describe("Every npm script", () => {
     for (const script of Object.values(scripts)) expect(script).to.match(/^node scripts\/setup\/run\.mjs /);
     const args = [...scripts["start"]!.split(" ").slice(1), "--help"];
     const stdout = execFileSync(process.execPath, args, { cwd: bare, encoding: "utf8" });
-    expect(stdout).to.match(/^Usage: npm start -- /);
+    expect(stdout).to.match(/^Usage: npx breakwater start /);
   });
 });

@@ -1,11 +1,12 @@
 import { expect } from "chai";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
 import { loadModel } from "../../../committee/inference/model.ts";
-import { MODELS, PARITY, shippedModels, split, vectorWindow } from "./fixtures.ts";
+import { MODELS, shippedModels, split, vectorWindow } from "./fixtures.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
+import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
 
 const TOLERANCE = 1e-5;
 const VECTOR = fileURLToPath(new URL("../../vectors/probabilities.json", import.meta.url));
@@ -32,12 +33,8 @@ describe("PyTorch and ONNX Runtime", function () {
       });
     });
 
-    it(`${id}: agree on 3,000 windows of the data set within ${TOLERANCE}`, async function () {
+    itAfterTraining(`${id}: agree on 3,000 windows of the data set within ${TOLERANCE}`, async () => {
       const files = ["windows", "probability"].map((part) => join(PARITY, `${id}.${part}.f32`));
-      if (!files.every((file) => existsSync(file))) {
-        console.log(`        skipped: no windows in ${PARITY}, training writes them`);
-        this.skip();
-      }
       const [windows, expected] = files.map((file) => floats(file));
       const model = await loadModel(join(MODELS, id));
       const size = model.manifest.steps * FEATURE_COUNT;

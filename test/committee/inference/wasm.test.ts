@@ -1,12 +1,13 @@
 import { expect } from "chai";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
 import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
 import { readManifest } from "../../../committee/inference/manifest.ts";
 import { loadModel } from "../../../committee/inference/model.ts";
 import { readVector } from "../features/vector.ts";
-import { MODELS, PARITY, shippedModels, split } from "./fixtures.ts";
+import { MODELS, shippedModels, split } from "./fixtures.ts";
+import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
 
 const TOLERANCE = 1e-5;
 const BATCH = 500;
@@ -60,12 +61,8 @@ describe("ONNX Runtime in WebAssembly", function () {
       expect(await largestDifference(id, windows)).to.be.at.most(TOLERANCE);
     });
 
-    it(`${id}: agrees on 3,000 windows of the data set within ${TOLERANCE}`, async function () {
+    itAfterTraining(`${id}: agrees on 3,000 windows of the data set within ${TOLERANCE}`, async () => {
       const file = join(PARITY, `${id}.windows.f32`);
-      if (!existsSync(file)) {
-        console.log(`        skipped: no windows in ${PARITY}, training writes them`);
-        this.skip();
-      }
       const bytes = readFileSync(file);
       const windows = new Float32Array(
         bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength),

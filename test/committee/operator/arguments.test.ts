@@ -72,7 +72,7 @@ describe("The command line of the node", () => {
   const without = (name: string) => NEW_ORDER.toSpliced(NEW_ORDER.indexOf(name), 2);
   const faults: readonly (readonly [string, readonly string[], string])[] = [
     ["an unknown command", ["stop", "--config", "n.json"], '"stop" follows no option: see node'],
-    ["no configuration", ["doctor"], "--config is missing: see node committee/main.ts doctor --help."],
+    ["no configuration", ["doctor"], "--config is missing: see npx breakwater doctor --help."],
     ["an option of another command", ["--config", "n.json", "--yes"], "--yes is no option of node"],
     ["signing in a dry run", [...NEW_ORDER, "--dry-run"], "--dry-run is no option of node"],
     ["no market", without("--market"), "--market is missing"],

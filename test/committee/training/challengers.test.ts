@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
@@ -13,7 +13,8 @@ import {
 } from "../../../scripts/research/forecast/manifest.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { readVector } from "../features/vector.ts";
-import { modelError, PARITY } from "../inference/fixtures.ts";
+import { modelError } from "../inference/fixtures.ts";
+import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
 
 const IDS = ["gaf-cnn", "gaf-cnn-lstm"];
 const TOLERANCE = 1e-5;
@@ -51,10 +52,7 @@ function newestWindows(
   );
 }
 
-function words(id: string, part: string): Buffer | null {
-  const file = join(PARITY, `${id}.${part}`);
-  return existsSync(file) ? readFileSync(file) : null;
-}
+const words = (id: string, part: string): Buffer => readFileSync(join(PARITY, `${id}.${part}`));
 
 const floats = ({ buffer, byteOffset, byteLength }: Buffer): Float32Array =>
   new Float32Array(buffer.slice(byteOffset, byteOffset + byteLength));
@@ -97,18 +95,17 @@ describe("challengers", function () {
       });
     });
 
-    it(`${id}: gives what torch gave for windows of the data set, within ${TOLERANCE}`, async function () {
-      const [windows, expected] = [words(id, "windows.f32"), words(id, "probability.f32")];
-      if (windows === null || expected === null) {
-        console.log(`        skipped: no windows in ${PARITY}, training writes them`);
-        this.skip();
-      }
-      const { ask } = await load(id);
-      const [given, outputs] = [await ask(floats(windows)), floats(expected)];
-      expect(given.length).to.equal(outputs.length);
-      expect(given.length).to.be.at.least(3_000);
-      const worst = given.reduce((most, p, i) => Math.max(most, Math.abs(p - (outputs[i] ?? NaN))), 0);
-      expect(worst).to.be.at.most(TOLERANCE);
-    });
+    itAfterTraining(
+      `${id}: gives what torch gave for windows of the data set, within ${TOLERANCE}`,
+      async () => {
+        const [windows, expected] = [words(id, "windows.f32"), words(id, "probability.f32")];
+        const { ask } = await load(id);
+        const [given, outputs] = [await ask(floats(windows)), floats(expected)];
+        expect(given.length).to.equal(outputs.length);
+        expect(given.length).to.be.at.least(3_000);
+        const worst = given.reduce((most, p, i) => Math.max(most, Math.abs(p - (outputs[i] ?? NaN))), 0);
+        expect(worst).to.be.at.most(TOLERANCE);
+      },
+    );
   }
 });

@@ -35,7 +35,7 @@ const filterOf = ({ params }: Request) =>
   params[0] as { readonly fromBlock: string; readonly toBlock: string };
 const isSearch = (request: Request): boolean => request.method === "eth_getLogs";
 
-describe("npm run assess on a chain", () => {
+describe("npx breakwater assess on a chain", () => {
   const folder = aFolder();
   const said = listenToErrors();
   let endpoint: Endpoint;

@@ -21,7 +21,7 @@ const loan = (pool: string, borrower: string, held: string, owed: string, debtUs
   `${pool},${borrower},debt,${owed},${debtUsd},,,,0,`,
 ];
 
-describe("npm run assess", () => {
+describe("npx breakwater assess", () => {
   const folder = aFolder();
   listenToErrors();
   const book = (...rows: readonly string[]) => [

@@ -11,7 +11,7 @@ import { aFolder, assessOne, listenToErrors, refusalOf } from "./assessing.ts";
 
 const KEY = "k3yOfTheEndpoint0123456789";
 
-describe("npm run assess on an Aave with the reserves of Ethereum Core", () => {
+describe("npx breakwater assess on an Aave with the reserves of Ethereum Core", () => {
   const folder = aFolder();
   listenToErrors();
   let core: Awaited<ReturnType<typeof deployCore>>;

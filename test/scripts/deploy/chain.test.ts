@@ -96,7 +96,7 @@ describe("waitForFinality", () => {
   });
 });
 
-describe("npm run deploy with --key and --from", () => {
+describe("npx breakwater deploy with --key and --from", () => {
   const folder = mkdtempSync(join(tmpdir(), "breakwater-deploy-"));
   after(() => {
     rmSync(folder, { recursive: true });

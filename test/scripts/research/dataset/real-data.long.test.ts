@@ -1,20 +1,14 @@
 import { expect } from "chai";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { buildDataset } from "../../../../scripts/research/dataset/build.ts";
 import { pegsSource } from "../../../../scripts/research/monitors/sources/pegs.ts";
+import { DATA, describeWithData } from "../../../fixtures/withData.ts";
 
-const DATA = fileURLToPath(new URL("../../../../../shared/data", import.meta.url));
-
-describe("The market data of 2020 to 2024, where they are there", function () {
+describeWithData("The market data of 2020 to 2024", function () {
   this.timeout(600_000);
   const out = mkdtempSync(join(tmpdir(), "breakwater-data-"));
-
-  before(function () {
-    if (!existsSync(DATA)) this.skip();
-  });
 
   after(() => {
     rmSync(out, { recursive: true });

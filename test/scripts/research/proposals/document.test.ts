@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { withBlock } from "../../../../scripts/docs/block.ts";
 import { CALIBRATION } from "../../../../committee/governance/proposals/calibration.ts";
@@ -10,19 +10,15 @@ import type { ProposalsResult } from "../../../../scripts/research/proposals/eva
 import { AIM } from "../../../../scripts/research/proposals/judge/baselines.ts";
 import { readRecords } from "../../../../scripts/research/proposals/records.ts";
 import { thresholdsForPage } from "../../../../scripts/research/proposals/report.ts";
+import { DATA, describeWithData } from "../../../fixtures/withData.ts";
 
-const DATA = fileURLToPath(new URL("../../../../../shared/data", import.meta.url));
 const PAGE = fileURLToPath(new URL("../../../../docs/governance.md", import.meta.url));
 
-describe("The scores of the real proposals", function () {
+describeWithData("The scores of the real proposals", function () {
   this.timeout(120_000);
   let benign: BenignProposal[];
   let result: ProposalsResult;
-  before(function () {
-    if (!existsSync(`${DATA}/governance_proposals.csv.gz`)) {
-      console.log(`      no ${DATA}: the real proposals are not judged`);
-      this.skip();
-    }
+  before(() => {
     benign = rebuild(readRecords(DATA));
     result = evaluateProposals(benign);
   });

@@ -1,6 +1,4 @@
 import { expect } from "chai";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { thresholdsOf } from "../../../../../scripts/research/backtest/anchors.ts";
 import { namedCrises } from "../../../../../scripts/research/backtest/crises.ts";
 import {
@@ -15,8 +13,8 @@ import { readForecasters } from "../../../../../scripts/research/forecast/manife
 import { historyOf } from "../../../../../scripts/research/forecast/history.ts";
 import { readCloses } from "../../../../../scripts/market-data/closes.ts";
 import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { DATA, describeWithData } from "../../../../fixtures/withData.ts";
 
-const REAL_DATA = join(import.meta.dirname, "..", "..", "..", "..", "..", "..", "shared", "data");
 const HOURS = 1_072;
 const FALL = 0.05;
 
@@ -86,14 +84,10 @@ describe("heldOutParameters", () => {
   });
 });
 
-describe("ruleShares", () => {
+describeWithData("ruleShares", () => {
   it("gives the figures that the deployed bands were set by, from the data themselves", async function () {
     this.timeout(300_000);
-    if (!existsSync(REAL_DATA)) {
-      console.log(`        skipped: no data folder at ${REAL_DATA}`);
-      this.skip();
-    }
-    const history = historyOf(readCloses(REAL_DATA, ["BTC", "ETH", "LINK"]));
+    const history = historyOf(readCloses(DATA, ["BTC", "ETH", "LINK"]));
     const manifests = readForecasters().map(({ manifest }) => manifest);
     const crises = namedCrises(manifests).filter(({ name }) => REPLAYED.includes(name));
     expect(crises.map(({ name }) => name)).to.deep.equal(REPLAYED);

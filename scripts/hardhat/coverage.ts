@@ -1,0 +1,55 @@
+import { availableParallelism } from "node:os";
+import type { HardhatUserConfig } from "hardhat/config";
+
+const FOLDER = ".breakwater/prove/coverage";
+
+/** Hardhat reads the configuration before its options, and gives them to Mocha's processes as variables. */
+export const isCoverage = process.argv.includes("--coverage") || process.env["HARDHAT_COVERAGE"] === "true";
+
+interface Compiler {
+  readonly version: string;
+  readonly settings: object;
+}
+
+type Config = Omit<HardhatUserConfig, "solidity"> & {
+  readonly solidity: { readonly compilers: Compiler[]; readonly overrides: Record<string, Compiler> };
+};
+
+/** The quickest that the compiler offers: the same lines run. */
+const quick = (compiler: Compiler): Compiler => ({
+  ...compiler,
+  settings: {
+    ...compiler.settings,
+    optimizer:
+      "viaIR" in compiler.settings
+        ? { enabled: true, runs: 1, details: { yul: true, yulDetails: { optimizerSteps: ":" } } }
+        : { enabled: false },
+  },
+});
+
+/**
+ * The project's configuration, for contracts that report which of their lines run. They have a folder of their own, so that no
+ * other command finds them, even after an interruption.
+ */
+export const forCoverage = ({ solidity, ...config }: Config): HardhatUserConfig => ({
+  ...config,
+  paths: {
+    ...config.paths,
+    artifacts: `${FOLDER}/artifacts`,
+    cache: `${FOLDER}/cache`,
+    tests: { solidity: "test/contracts" },
+  },
+  coverage: { skipFiles: ["test/**"] },
+  typechain: { dontOverrideCompile: true },
+  test: {
+    mocha: { ...config.test?.mocha, parallel: true, jobs: availableParallelism() },
+    solidity: { profiles: { default: { fuzz: { runs: 16 } } } },
+  },
+  solidity: {
+    ...solidity,
+    compilers: solidity.compilers.map(quick),
+    overrides: Object.fromEntries(
+      Object.entries(solidity.overrides).map(([file, one]) => [file, quick(one)]),
+    ),
+  },
+});
