@@ -17,8 +17,8 @@ interruption the same command goes on: it leaves out what has passed on this com
   options: {
     minutes: {
       value: whole(0, Infinity),
-      default: "30",
-      about: "how long mutants are tried; 0 leaves them out",
+      default: "60",
+      about: "how long the sample of 300 mutants may take; 0 leaves them out",
     },
     out: { value: FOLDER, default: "reports", about: "where the report is written" },
   },
@@ -75,7 +75,7 @@ function main({ minutes, out, named }: ReturnType<typeof command.read>): void {
   const open = PROOFS.filter((name) => !hasPassed(name) && (name !== "mutate" || minutes > 0));
   const chosen = named.length > 0 ? named : open;
   for (const name of chosen) {
-    const options = name === "mutate" ? ["--", "--minutes", String(minutes)] : [];
+    const options = name === "mutate" ? ["--", "--sample", "300", "--minutes", String(minutes)] : [];
     results[name] = run(
       ["run", name.startsWith("test") ? name : `prove:${name}`, ...options],
       join(folder, `${name.replace(":", "-")}.log`),

@@ -13,7 +13,7 @@ const isPattern = (words: string): boolean => {
 const command = defineCommand({
   call: "npm run prove:mutate --",
   about: `Changes the contracts in one place at a time and sees whether a test notices. A run can be stopped and goes on
-where it was.`,
+where it was. It ends with 1 while a chosen mutant has no verdict.`,
   options: {
     sample: {
       value: whole(1, Infinity),
@@ -32,7 +32,7 @@ where it was.`,
     },
     list: { about: "print the changes and try none" },
   },
-  example: "--sample 40 --minutes 30",
+  example: "--sample 300 --jobs 2",
   read: (values) => {
     if (!isPattern(values.only ?? "")) throw new UsageError("--only is no regular expression");
     return values;

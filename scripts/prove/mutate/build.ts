@@ -35,23 +35,30 @@ export function blamed(
   return ids;
 }
 
-/** The mutants of all contracts that compile, and the sources that hold them. */
-export function mergeAll(): { readonly mutants: readonly Mutant[]; readonly sources: Sources } {
+/** The sources that hold these mutants. */
+export const sourcesWith = (mutants: readonly Mutant[]): Sources =>
+  new Map(
+    [...Map.groupBy(mutants, ({ file }) => file)].map(([file, own]) => [
+      `${OURS}${file}`,
+      merge(
+        readSource(file) ?? "",
+        own.toSorted((a, b) => a.edit.start - b.edit.start || a.edit.end - b.edit.end),
+      ),
+    ]),
+  );
+
+/** The mutants of all contracts that compile. */
+export function mergeAll(): readonly Mutant[] {
   const trees = Object.entries(compileSources("contracts/**/*.sol", []).sources).sort();
   const fixed = fixedConstants(trees.map(([, { ast }]) => ast));
   let mutants = trees
     .filter(([file]) => file.startsWith("contracts/"))
     .flatMap(([file, { ast }]) => mutantsOf(file, readSource(file) ?? "", ast, fixed));
   for (;;) {
-    const sources = new Map(
-      [...Map.groupBy(mutants, ({ file }) => file)].map(([file, own]) => [
-        `${OURS}${file}`,
-        merge(readSource(file) ?? "", own),
-      ]),
-    );
+    const sources = sourcesWith(mutants);
     const settings = { outputSelection: { "*": { "*": ["abi"] } } };
     const errors = errorsOf(compile(Object.fromEntries(sources), settings, sourceIn(sources)));
-    if (errors.length === 0) return { mutants, sources };
+    if (errors.length === 0) return mutants;
     const wrong = new Set(errors.flatMap((error) => blamed(error, sources)));
     mutants = mutants.filter(({ id }) => !wrong.has(id));
   }
@@ -132,7 +139,7 @@ export function buildAll(sources: Sources, say: (sentence: string) => void): str
     }
     const digest = digestOf(JSON.stringify(own));
     if (builtOf(file)?.digest === digest) return digest;
-    say(`Compiling ${file} with all mutants (${i + 1} of ${files.length}).`);
+    say(`Compiling ${file} with its mutants (${i + 1} of ${files.length}).`);
     const outputSelection = { [`${OURS}${file}`]: { "*": OUTPUTS } };
     const [quick, ir] = [QUICK, THROUGH_IR].map(
       (settings) => () => compile(own, { ...settings, metadata: { appendCBOR: false }, outputSelection }),

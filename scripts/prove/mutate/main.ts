@@ -1,20 +1,21 @@
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { ProveError } from "../errors.ts";
 import type { MutateOptions } from "../mutate.ts";
 import { CONTRACT_TESTS } from "../../hardhat/test-files.ts";
 import { ROOT } from "../solc.ts";
-import { buildAll, builtOf, FOLDER, mergeAll, OURS } from "./build.ts";
+import { buildAll, FOLDER, mergeAll, sourcesWith } from "./build.ts";
+import { conclusionOf } from "./conclusion.ts";
+import type { Counts } from "./conclusion.ts";
+import { fileOf, Judge } from "./judge.ts";
 import { digestOf, sampleOf } from "./mutants.ts";
 import type { Mutant } from "./mutants.ts";
 import { Worker } from "./parent.ts";
 import type { Measured } from "./parent.ts";
-import { inWords, readExplained, Results, writeExplained } from "./results.ts";
+import { digestOfFixtures, inWords, readExplained, Results, writeExplained } from "./results.ts";
 import type { Explained } from "./results.ts";
 import { writePage } from "./page.ts";
 
-/** Of the mutants that nobody showed to be equivalent. */
-const GOAL = 0.95;
 const MINUTE_MS = 60_000;
 
 const print = (line: string): void => {
@@ -31,87 +32,36 @@ async function withWorker<T>(task: "measure" | "judge", use: (worker: Worker) =>
   });
 }
 
-/**
- * What each test reaches, kept until the test, its fixtures or the mutants change. A test that fails alone on the merged
- * contracts without any mutant judges none; together all others must pass.
- */
-async function measureAll(build: string, worker: Worker): Promise<readonly Measured[]> {
+/** What each test reaches, kept until the test, its fixtures or the mutants change. */
+async function measureAll(build: string, jobs: number): Promise<readonly Measured[]> {
   const path = join(FOLDER, "reach.json");
   const known = (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {}) as Record<
     string,
     readonly Measured[]
   >;
-  const read = (file: string): Buffer => readFileSync(join(ROOT, file));
-  const fixtures = globSync("test/{fixtures,mocks,vectors}/**/*.{ts,sol,json}", { cwd: ROOT })
-    .sort()
-    .map(read);
-  const shared = digestOf(build, ...fixtures);
-  const now: Record<string, readonly Measured[]> = {};
-  for (const file of globSync(CONTRACT_TESTS, { cwd: ROOT }).sort()) {
-    const digest = digestOf(shared, read(file));
-    const measured = known[digest] ?? (await worker.ask({ file }, 60 * MINUTE_MS))?.measured;
-    if (measured === undefined) throw new ProveError(`The tests of ${file} could not be measured.`);
-    now[digest] = measured;
-    if (known[digest] !== undefined) continue;
-    writeFileSync(path, JSON.stringify({ ...known, ...now }));
-    print(`Measured ${measured.length} tests of ${file}.`);
-    for (const { name, failure } of measured)
-      if (failure !== undefined) print(`Left out, since it fails without any mutant: ${name} (${failure})`);
-  }
-  const able = Object.values(now).flatMap((tests) => tests.filter(({ failure }) => failure === undefined));
-  // Kept beside them: that they pass together.
-  const together = digestOf(...Object.keys(now));
-  if (known[together] !== undefined) return able;
-  const tests = able.filter(({ reached }) => reached).map(({ name }) => name);
-  const reply = await worker.ask({ tests }, 60 * MINUTE_MS);
-  if (!reply) throw new ProveError("The tests do not come to an end without any mutant.");
-  if (reply.killer !== undefined)
-    throw new ProveError(`Together with others this test fails without any mutant: ${reply.killer}`);
-  writeFileSync(path, JSON.stringify({ ...now, [together]: [] }));
-  return able;
-}
-
-/** Tries mutants on the tests that may notice them, those first that noticed most of their source's in the least time. */
-class Judge {
-  readonly #tests: readonly (Measured & { readonly ids: ReadonlySet<string> })[];
-  readonly #kills = new Map<string, number>();
-
-  constructor(tests: readonly Measured[]) {
-    this.#tests = tests.map((test) => ({ ...test, ids: new Set(test.reached) }));
-  }
-
-  /** The test that noticed the mutant; undefined if it survives. */
-  async killerOf(mutant: Mutant, worker: Worker): Promise<string | undefined> {
-    const { id } = mutant;
-    for (const batch of this.#batches(mutant)) {
-      const tests = batch.map(({ name }) => name);
-      const usual = batch.reduce((sum, { ms }) => sum + ms, 0);
-      // A worker may die of something else than the mutant: only where a second one has no answer either was it that.
-      const ask = () => worker.ask({ id, tests }, 5 * MINUTE_MS + 10 * usual);
-      const reply = (await ask()) ?? (await ask());
-      if (reply && reply.killer === undefined) continue;
-      const killer = reply?.killer ?? "it did not come to an end, twice";
-      const key = `${mutant.file} ${killer}`;
-      this.#kills.set(key, (this.#kills.get(key) ?? 0) + 1);
-      return killer;
+  const shared = digestOf(build, digestOfFixtures());
+  const files = globSync(CONTRACT_TESTS, { cwd: ROOT }).sort();
+  if (files.length === 0)
+    throw new ProveError("There is no test in test/contracts: nothing can judge a mutant.");
+  const digests = new Map(
+    files.map((file) => [file, digestOf(shared, file, readFileSync(join(ROOT, file)))]),
+  );
+  const kept = () => Object.fromEntries([...digests.values()].map((digest) => [digest, known[digest]]));
+  const waiting = [...digests].filter(([, digest]) => known[digest] === undefined);
+  const measureNext = async (worker: Worker): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const [file, digest] = next;
+      const measured = (await worker.ask({ file }, 60 * MINUTE_MS))?.measured;
+      if (measured === undefined) throw new ProveError(`The tests of ${file} could not be measured.`);
+      known[digest] = measured;
+      writeFileSync(path, JSON.stringify(kept()));
+      print(`Measured ${measured.length} tests of ${file}.`);
     }
-    return undefined;
-  }
-
-  /** Mocha's tests in growing batches, since most mutants fall at once; then each file of Solidity tests. */
-  *#batches({ id, file, place }: Mutant): Generator<readonly Measured[]> {
-    const own = `/${basename(file, ".sol")}.`;
-    const worth = ({ name, ms }: Measured): number =>
-      (1 + 8 * (this.#kills.get(`${file} ${name}`) ?? 0) + (name.includes(own) ? 8 : 0)) / (ms + 50);
-    // No test tells that it reads a constant.
-    const mocha = this.#tests
-      .filter(({ reached, ids }) => reached && (ids.has(id) || place.form === "constant"))
-      .toSorted((a, b) => worth(b) - worth(a));
-    for (let from = 0, size = 1; from < mocha.length; from += size, size *= 2)
-      yield mocha.slice(from, from + size);
-    for (const test of this.#tests)
-      if (!test.reached && builtOf(test.name)?.imports.includes(`${OURS}${file}`)) yield [test];
-  }
+  };
+  await Promise.all(Array.from({ length: jobs }, () => withWorker("measure", measureNext))).finally(() =>
+    waiting.splice(0),
+  );
+  return Object.values(kept()).flatMap((tests) => tests ?? []);
 }
 
 async function tryAll(
@@ -137,7 +87,7 @@ async function tryAll(
         const start = performance.now();
         const killer = await judge.killerOf(mutant, worker);
         const outcome = killer === undefined ? "survived" : "killed";
-        results.set(mutant, outcome);
+        results.set(mutant, killer && fileOf(killer));
         const ms = Math.round(performance.now() - start);
         print(`${total - waiting.length}/${total} ${outcome} ${changeOf(mutant)} (${ms} ms)`);
       }
@@ -148,22 +98,31 @@ async function tryAll(
 }
 
 /** Says what survives without an argument, and holds the run to its goal. */
-function conclude(mutants: readonly Mutant[], results: Results, { survives }: Explained): void {
+function conclude(
+  mutants: readonly Mutant[],
+  results: Results,
+  { survives }: Explained,
+  of: Pick<Counts, "all" | "isSample">,
+): void {
   const killed = mutants.filter((mutant) => results.of(mutant) === "killed");
   const survivors = mutants.filter((mutant) => results.of(mutant) === "survived");
   const refuted = killed.find(({ id }) => id in survives);
   if (refuted) throw new ProveError(`A test kills what is argued: ${inWords(refuted)}.`);
   for (const mutant of survivors)
     if (!(mutant.id in survives)) print(`Survives without an argument: ${mutant.id} ${changeOf(mutant)}`);
-  const tried = killed.length + survivors.length;
-  print(`${killed.length} of ${tried} mutants killed.`);
-  if (killed.length < GOAL * tried)
-    throw new ProveError(`Fewer than ${100 * GOAL} % of the mutants are killed: tests are missing.`);
+  const { line, passed } = conclusionOf({
+    ...of,
+    killed: killed.length,
+    survived: survivors.length,
+    chosen: mutants.length,
+  });
+  print(line);
+  if (!passed) process.exitCode = 1;
 }
 
 export async function main(options: MutateOptions): Promise<void> {
   const { only = "", sample, seed, minutes, list, write } = options;
-  const { mutants, sources } = mergeAll();
+  const mutants = mergeAll();
   const explained = readExplained();
   const ids = new Set(mutants.map(({ id }) => id));
   const outdated = Object.values(explained)
@@ -171,6 +130,7 @@ export async function main(options: MutateOptions): Promise<void> {
     .filter((id) => !ids.has(id)).length;
   if (outdated > 0) print(`${outdated} explanations speak of lines that have changed: --write deletes them.`);
   const open = mutants.filter(({ id, file }) => new RegExp(only).test(file) && !(id in explained.equivalent));
+  const possible = mutants.filter(({ id }) => !(id in explained.equivalent)).length;
   const chosen = sample === undefined ? open : sampleOf(open, sample, seed);
   if (list) {
     chosen.forEach((mutant) => {
@@ -180,14 +140,13 @@ export async function main(options: MutateOptions): Promise<void> {
   }
   const results = new Results(sample !== undefined);
   if (minutes !== 0) {
-    const build = buildAll(sources, print);
-    const tests = await withWorker("measure", (worker) => measureAll(build, worker));
+    const tests = await measureAll(buildAll(sourcesWith(chosen), print), options.jobs);
     await tryAll(chosen, tests, results, options);
   }
   if (write) {
     writeExplained(explained, mutants);
-    writePage(chosen, open.length, results, explained);
+    writePage(chosen, possible, results, explained);
     results.share(mutants);
   }
-  conclude(chosen, results, explained);
+  conclude(chosen, results, explained, { all: possible, isSample: sample !== undefined && only === "" });
 }

@@ -14,12 +14,10 @@ export interface Request {
   readonly tests?: readonly string[];
 }
 
-/** A test alone: what it takes and what it reaches. */
+/** A test: what it takes and what it reaches. */
 export interface Measured {
   readonly name: string;
   readonly ms: number;
-  /** Why it fails without any mutant: such a test judges none. */
-  readonly failure?: string | undefined;
   /** Ids of mutants; undefined for Solidity's tests, which tell of none. */
   readonly reached?: readonly string[] | undefined;
 }

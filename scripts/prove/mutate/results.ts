@@ -1,73 +1,96 @@
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { CONTRACT_TESTS } from "../../hardhat/test-files.ts";
 import { ROOT } from "../solc.ts";
-import { FOLDER } from "./build.ts";
 import { digestOf } from "./mutants.ts";
 import type { Mutant } from "./mutants.ts";
 
-const OWN = join(FOLDER, "results.json");
+const OWN = ".breakwater/prove/mutate/verdicts.json";
 /** Kept with the sources: a run goes on where one on another machine stopped. */
-const SHARED = join(ROOT, "test", "snapshots", "mutants.json");
+const SHARED = "test/snapshots/mutants.json";
 const EXPLAINED = join(ROOT, "test", "snapshots", "mutants-explained.json");
+
+/** What every test may rest on, beside its own file. */
+const FIXTURES = [
+  "test/{fixtures,mocks,vectors}/**/*.{ts,sol,json}",
+  "contracts/testing/*.ts",
+  "test/contracts/**/*.{ts,sol}",
+];
 
 const read = (path: string): unknown => (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {});
 
 const write = (path: string, content: object): void => {
+  mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, `${JSON.stringify(content, undefined, 1)}\n`);
 };
 
-const digestOfFiles = (pattern: string): string => {
-  const files = globSync(pattern, { cwd: ROOT }).sort();
-  return digestOf(...files.map((file) => readFileSync(join(ROOT, file))));
-};
+export function digestOfFixtures(root = ROOT): string {
+  const files = globSync(FIXTURES, { cwd: root }).filter((file) => !/\.(?:test\.ts|t\.sol)$/.test(file));
+  return digestOf(...files.sort().map((file) => readFileSync(join(root, file))));
+}
 
 export type Outcome = "killed" | "survived";
 
-/** By source: its digest when it was judged, and the ids of what was killed. A survivor may fall to a new test. */
-type Shared = Readonly<Record<string, { readonly source: string; readonly killed: readonly string[] }>>;
+/** By the mutant's id: the digest of what the verdict rests on and, for a kill, the file of the test that gave it. */
+type Verdicts = Record<string, string>;
 
-/** What became of each mutant, kept between runs until its source changes; a survivor's until any test does. */
+/** What became of each mutant. A kill counts until its source, its test or a fixture changes; a survival until any test does. */
 export class Results {
-  readonly #tests = digestOfFiles("test/{contracts,fixtures,integration,mocks,vectors}/**/*.{ts,sol,json}");
-  readonly #sources = new Map<string, string>();
-  /** What each verdict rests on, by the mutant's id. */
-  readonly #own = read(OWN) as Record<string, string>;
-  readonly #shared = new Map(
-    Object.values(read(SHARED) as Shared).flatMap(({ source, killed }) => killed.map((id) => [id, source])),
-  );
+  readonly #root: string;
+  readonly #fixtures: string;
+  readonly #tests: readonly string[];
+  readonly #digests = new Map<string, string>();
+  readonly #own: Verdicts;
+  readonly #shared: Verdicts;
   readonly #isSample: boolean;
 
   /** `isSample`: tries for itself what was only tried on another machine. */
-  constructor(isSample: boolean) {
+  constructor(isSample: boolean, root = ROOT) {
     this.#isSample = isSample;
+    this.#root = root;
+    this.#fixtures = digestOfFixtures(root);
+    this.#tests = globSync(CONTRACT_TESTS, { cwd: root }).sort();
+    this.#own = read(join(root, OWN)) as Verdicts;
+    this.#shared = read(join(root, SHARED)) as Verdicts;
   }
 
-  of({ id, file }: Mutant, believesOthers = !this.#isSample): Outcome | undefined {
-    const found = [this.#own[id], believesOthers ? this.#shared.get(id) : undefined];
-    if (found.includes(this.#basisOf(file, "killed"))) return "killed";
-    return found.includes(this.#basisOf(file, "survived")) ? "survived" : undefined;
+  of(mutant: Mutant): Outcome | undefined {
+    const verdict = this.#standing(mutant, !this.#isSample);
+    return verdict === undefined ? undefined : verdict.includes(" ") ? "killed" : "survived";
   }
 
-  set({ id, file }: Mutant, outcome: Outcome): void {
-    this.#own[id] = this.#basisOf(file, outcome);
-    mkdirSync(FOLDER, { recursive: true });
-    write(OWN, this.#own);
+  /** @param killer the file of the test that noticed the mutant; undefined if it survived */
+  set(mutant: Mutant, killer: string | undefined): void {
+    this.#own[mutant.id] = this.#verdictOf(mutant, killer);
+    write(join(this.#root, OWN), this.#own);
   }
 
-  /** Writes what was killed, here or elsewhere, for other machines. */
+  /** Writes the verdicts that still count, given here or elsewhere, for other machines. */
   share(mutants: readonly Mutant[]): void {
-    const killed = mutants.filter((mutant) => this.of(mutant, true) === "killed");
-    const byFile = [...Map.groupBy(killed, ({ file }) => file)].map(([file, own]) => {
-      const verdicts = { source: this.#basisOf(file, "killed"), killed: own.map(({ id }) => id).sort() };
-      return [file, verdicts] as const;
-    });
-    write(SHARED, Object.fromEntries(byFile));
+    const all = mutants.map((mutant) => [mutant.id, this.#standing(mutant, true)] as const);
+    write(
+      join(this.#root, SHARED),
+      Object.fromEntries(all.filter(([, verdict]) => verdict !== undefined).sort()),
+    );
   }
 
-  #basisOf(file: string, outcome: Outcome): string {
-    const source = this.#sources.get(file) ?? digestOfFiles(file);
-    this.#sources.set(file, source);
-    return outcome === "killed" ? source : `${source} ${this.#tests}`;
+  #standing(mutant: Mutant, believesOthers: boolean): string | undefined {
+    return [this.#own[mutant.id], believesOthers ? this.#shared[mutant.id] : undefined].find(
+      (verdict) => verdict !== undefined && verdict === this.#verdictOf(mutant, verdict.split(" ")[1]),
+    );
+  }
+
+  #verdictOf({ file }: Mutant, killer: string | undefined): string {
+    const files = [file, ...(killer === undefined ? this.#tests : [killer])];
+    const digest = digestOf(this.#fixtures, ...files.map((one) => this.#digestOf(one)));
+    return killer === undefined ? digest : `${digest} ${killer}`;
+  }
+
+  #digestOf(file: string): string {
+    const path = join(this.#root, file);
+    const digest = this.#digests.get(file) ?? (existsSync(path) ? digestOf(readFileSync(path)) : "absent");
+    this.#digests.set(file, digest);
+    return digest;
   }
 }
 

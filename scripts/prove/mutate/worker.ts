@@ -22,6 +22,7 @@ const NONE = "0".repeat(64);
 /** Has each mutant reported that a test reaches. */
 const ALL = "f".repeat(64);
 
+const isMeasuring = process.argv[2] === "measure";
 let chosen = NONE;
 
 const built = new Map<string, Built["contracts"]>();
@@ -83,7 +84,7 @@ hre.hooks.registerHandlers("network", {
   },
 });
 // The chains run slower for it.
-if (process.argv[2] === "measure") {
+if (isMeasuring) {
   hre.hooks.registerHandlers("network", {
     onCoverageData: (_, tags: string[]) => {
       for (const tag of tags) reached.add(tag.slice(-12));
@@ -93,7 +94,7 @@ if (process.argv[2] === "measure") {
 }
 
 // Prints nothing, and keeps the tests for the next run.
-const mocha = new Mocha({ timeout: TIMEOUT_MS, bail: true, reporter: Mocha.reporters.Base });
+const mocha = new Mocha({ timeout: TIMEOUT_MS, bail: !isMeasuring, reporter: Mocha.reporters.Base });
 mocha.cleanReferencesAfterRun(false);
 for (const file of globSync(CONTRACT_TESTS, { cwd: ROOT }))
   if (file.endsWith(".ts")) mocha.addFile(join(ROOT, file));
@@ -108,13 +109,16 @@ const suites = new Map<Mocha.Suite, readonly Mocha.Test[]>();
 })(mocha.suite);
 
 /** Runs some of Mocha's tests until one fails. */
-async function runMocha(names: readonly string[]): Promise<Reply> {
+async function runMocha(names: readonly string[], onEnd?: (name: string) => void): Promise<Reply> {
   for (const [suite, tests] of suites) suite.tests = tests.filter((test) => names.includes(nameOf(test)));
   let reply: Reply = {};
   await new Promise<unknown>((resolve) => {
-    mocha.run(resolve).on("fail", (test, { message }: Error) => {
-      reply = reply.killer === undefined ? { killer: nameOf(test), why: message } : reply;
-    });
+    mocha
+      .run(resolve)
+      .on("test end", (test) => onEnd?.(nameOf(test)))
+      .on("fail", (test, { message }: Error) => {
+        reply = reply.killer === undefined ? { killer: nameOf(test), why: message } : reply;
+      });
   });
   return reply;
 }
@@ -157,27 +161,24 @@ async function run(names: readonly string[]): Promise<Reply> {
   return first.endsWith(".t.sol") ? runSolidity(first) : runMocha(names);
 }
 
-/** What each test of a file takes and reaches, alone and from an empty chain. */
+/** What each test of a file takes and reaches, in one pass. What a shared fixture reaches counts for the first test that loads it. */
 async function measure(file: string): Promise<readonly Measured[]> {
-  const isSolidity = file.endsWith(".t.sol");
+  // A fuzzed test reaches what it reaches too often to be told.
+  if (file.endsWith(".t.sol")) return [{ name: file, ms: 5_000 }];
   const names = [...suites.values()]
     .flat()
     .map(nameOf)
     .filter((name) => name.startsWith(`${file}:`));
-  const measured: Measured[] = [];
-  for (const name of isSolidity ? [file] : names) {
-    // A fuzzed test reaches what it reaches too often to be told.
-    chosen = isSolidity ? NONE : ALL;
-    const start = performance.now();
-    let { why } = await run([name]);
-    const ms = Math.round(performance.now() - start);
-    const ids = isSolidity ? undefined : [...reached];
-    chosen = NONE;
-    // Telling takes gas; what fails for want of it may pass untold.
-    if (why !== undefined && !isSolidity) ({ why } = await run([name]));
-    measured.push({ name, ms, failure: why, reached: ids });
-  }
-  return measured;
+  const found = new Map<string, Measured>();
+  chosen = ALL;
+  await reset();
+  let start = performance.now();
+  await runMocha(names, (name) => {
+    found.set(name, { name, ms: Math.round(performance.now() - start), reached: [...reached] });
+    reached.clear();
+    start = performance.now();
+  });
+  return names.map((name) => found.get(name) ?? { name, ms: 1_000, reached: [...reached] });
 }
 
 async function answer({ file, id = "", tests = [] }: Request): Promise<Reply> {
