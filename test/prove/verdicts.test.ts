@@ -109,7 +109,7 @@ describe("The judge of mutants", () => {
   };
 
   it("takes no failure for a kill that comes without the mutant too, and asks the other tests of the file", async () => {
-    const judge = new Judge(tests);
+    const judge = new Judge(tests, { build: () => "", imports: () => false });
     expect(await judge.killerOf(aMutant("1"), worker)).to.equal("a.test.ts: sharp");
     expect(await judge.killerOf(aMutant("2"), worker)).to.equal(undefined);
   });

@@ -117,8 +117,6 @@ interface Code {
 export interface Built {
   /** Of all that went into it: what did not change is not compiled again. */
   readonly digest: string;
-  /** What it imports, by any way. */
-  readonly imports: readonly string[];
   readonly contracts: Readonly<Record<string, Compiled>>;
 }
 
@@ -126,31 +124,49 @@ export interface Built {
 export const builtOf = (file: string): Built | undefined =>
   existsSync(builtPath(file)) ? (JSON.parse(readFileSync(builtPath(file), "utf8")) as Built) : undefined;
 
-/** Compiles whatever rests on a contract, with its mutants; gives the digest of it all. */
-export function buildAll(sources: Sources, say: (sentence: string) => void): string {
-  const files = globSync(["{contracts,test/mocks}/**/*.sol", "test/contracts/**/*.t.sol"], { cwd: ROOT });
-  const digests = files.sort().map((file, i) => {
-    const own = withImports(`${OURS}${file}`, sources);
-    const isEmpty = !/^(?:contract|library) /m.test(own[`${OURS}${file}`] ?? "");
+/** Compiles sources with their mutants. */
+export class Builder {
+  readonly #sources: Sources;
+  readonly #say: (sentence: string) => void;
+
+  constructor(sources: Sources, say: (sentence: string) => void) {
+    this.#sources = sources;
+    this.#say = say;
+  }
+
+  /** Compiles what Mocha's tests deploy, and gives the digest of it all. Solidity's tests are compiled when one is needed. */
+  buildAll(): string {
+    const files = globSync("{contracts,test/mocks}/**/*.sol", { cwd: ROOT }).sort();
+    return digestOf(...files.map((file) => this.build(file)));
+  }
+
+  imports(file: string, source: string): boolean {
+    return `${OURS}${source}` in withImports(`${OURS}${file}`, this.#sources);
+  }
+
+  /** Gives the digest of what went into the file; "" where it has no code of its own, or no mutant is in that. */
+  build(file: string): string {
+    const own = withImports(`${OURS}${file}`, this.#sources);
+    const text = own[`${OURS}${file}`] ?? "";
+    const hasCode =
+      /^contract /m.test(text) || (/^library /m.test(text) && /\b(?:public|external)\b/.test(text));
     const path = builtPath(file);
-    if (isEmpty || !Object.keys(own).some((name) => sources.has(name))) {
+    if (!hasCode || !Object.keys(own).some((name) => this.#sources.has(name))) {
       rmSync(path, { force: true });
       return "";
     }
     const digest = digestOf(JSON.stringify(own));
     if (builtOf(file)?.digest === digest) return digest;
-    say(`Compiling ${file} with its mutants (${i + 1} of ${files.length}).`);
+    this.#say(`Compiling ${file} with its mutants.`);
     const outputSelection = { [`${OURS}${file}`]: { "*": OUTPUTS } };
-    const [quick, ir] = [QUICK, THROUGH_IR].map(
-      (settings) => () => compile(own, { ...settings, metadata: { appendCBOR: false }, outputSelection }),
-    );
-    let output = quick?.() ?? { sources: {} };
+    const compileWith = (settings: object) =>
+      compile(own, { ...settings, metadata: { appendCBOR: false }, outputSelection });
+    let output = compileWith(QUICK);
     if (errorsOf(output).some(({ formattedMessage }) => formattedMessage.includes("too deep")))
-      output = ir?.() ?? output;
+      output = compileWith(THROUGH_IR);
     const contracts = assertCompiled(output).contracts?.[`${OURS}${file}`];
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, JSON.stringify({ digest, imports: Object.keys(own), contracts }));
+    writeFileSync(path, JSON.stringify({ digest, contracts }));
     return digest;
-  });
-  return digestOf(...digests);
+  }
 }

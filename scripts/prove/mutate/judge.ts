@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { builtOf, OURS } from "./build.ts";
+import type { Builder } from "./build.ts";
 import type { Mutant } from "./mutants.ts";
 import type { Measured, Worker } from "./parent.ts";
 
@@ -13,11 +13,13 @@ export const fileOf = (test: string): string => test.split(": ")[0] ?? "";
 /** Tries mutants on the tests that may notice them, those first that noticed most of their source's in the least time. */
 export class Judge {
   readonly #tests: readonly Test[];
+  readonly #builder: Pick<Builder, "build" | "imports">;
   readonly #kills = new Map<string, number>();
   /** Whether some tests, run together, pass without any mutant. */
   readonly #sound = new Map<string, boolean>();
 
-  constructor(tests: readonly Measured[]) {
+  constructor(tests: readonly Measured[], builder: Pick<Builder, "build" | "imports">) {
+    this.#builder = builder;
     this.#tests = tests.map((test) => ({ ...test, ids: new Set(test.reached) }));
   }
 
@@ -25,6 +27,7 @@ export class Judge {
   async killerOf(mutant: Mutant, worker: Pick<Worker, "ask">): Promise<string | undefined> {
     const batches = [...this.#batches(mutant)];
     for (let batch = batches.shift(); batch !== undefined; batch = batches.shift()) {
+      for (const { name, reached } of batch) if (reached === undefined) this.#builder.build(name);
       const killer = await failureIn(batch, worker, mutant.id);
       if (killer === undefined) continue;
       if (await this.#isSound(batch, worker)) {
@@ -64,9 +67,7 @@ export class Judge {
     const others = mocha.filter(
       ({ name, ids }) => !ids.has(id) && (place.form === "constant" || files.has(fileOf(name))),
     );
-    const solidity = tests.filter(
-      ({ name, reached }) => !reached && builtOf(name)?.imports.includes(`${OURS}${file}`),
-    );
+    const solidity = tests.filter(({ name, reached }) => !reached && this.#builder.imports(name, file));
     const rest = [
       ...Map.groupBy(others, ({ name }) => fileOf(name)).values(),
       ...solidity.map((test) => [test]),

@@ -4,7 +4,7 @@ import { ProveError } from "../errors.ts";
 import type { MutateOptions } from "../mutate.ts";
 import { CONTRACT_TESTS } from "../../hardhat/test-files.ts";
 import { ROOT } from "../solc.ts";
-import { buildAll, FOLDER, mergeAll, sourcesWith } from "./build.ts";
+import { Builder, FOLDER, mergeAll, sourcesWith } from "./build.ts";
 import { conclusionOf } from "./conclusion.ts";
 import type { Counts } from "./conclusion.ts";
 import { fileOf, Judge } from "./judge.ts";
@@ -66,12 +66,11 @@ async function measureAll(build: string, jobs: number): Promise<readonly Measure
 
 async function tryAll(
   mutants: readonly Mutant[],
-  tests: readonly Measured[],
+  judge: Judge,
   results: Results,
   { jobs, minutes = Infinity }: MutateOptions,
 ): Promise<void> {
   const until = performance.now() + minutes * MINUTE_MS;
-  const judge = new Judge(tests);
   // Constants last: each may take every test, in the time of a hundred others.
   const isSlow = ({ place }: Mutant): number => Number(place.form === "constant");
   const waiting = mutants
@@ -140,8 +139,9 @@ export async function main(options: MutateOptions): Promise<void> {
   }
   const results = new Results(sample !== undefined);
   if (minutes !== 0) {
-    const tests = await measureAll(buildAll(sourcesWith(chosen), print), options.jobs);
-    await tryAll(chosen, tests, results, options);
+    const builder = new Builder(sourcesWith(chosen), print);
+    const tests = await measureAll(builder.buildAll(), options.jobs);
+    await tryAll(chosen, new Judge(tests, builder), results, options);
   }
   if (write) {
     writeExplained(explained, mutants);
