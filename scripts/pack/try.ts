@@ -148,6 +148,8 @@ interface Result {
 }
 
 const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
+/** npm 12 installs nothing from a git URL without it; earlier ones need no such setting, and ignore it. */
+const FROM_GIT = ["--allow-git=root"];
 
 const STRICT = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
 
@@ -212,7 +214,7 @@ function testAdapter(developer: Project): void {
 /** Somebody who runs Breakwater: a pool is assessed, and the demo accepts reports. */
 function operate(folder: string, from: string, breakwater: string): Project {
   const operator = new Project(folder, `operator-${from}`, {});
-  operator.run(`Install breakwater from its ${from}`, "npm", ...INSTALL, breakwater);
+  operator.run(`Install breakwater from its ${from}`, "npm", ...INSTALL, ...FROM_GIT, breakwater);
   process.stdout.write(`breakwater takes ${operator.sizeInMb()} MB with its dependencies.\n`);
   const assessed = operator.run(
     "breakwater assess",
