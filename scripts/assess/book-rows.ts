@@ -11,9 +11,14 @@ const SIDES: readonly (readonly [RegExp, Entry["side"]])[] = [
   [/^(?:debt|borrow(?:ed)?)$/i, "debt"],
 ];
 
+/** Columns that say something of a whole pool or asset. The first row that fills one counts. */
+const SHARED = ["buffer_bps", "follows"];
+
 /** One row of a book. Ratios are fractions, whatever unit the file has. */
 export interface Entry {
-  readonly row: Row;
+  readonly line: number;
+  /** Kept only where it is the first of its asset in its pool, or the first to fill a shared column: books are large. */
+  readonly row: Row | undefined;
   readonly pool: string;
   readonly borrower: string;
   readonly side: "collateral" | "debt";
@@ -25,8 +30,14 @@ export interface Entry {
   readonly threshold: number;
   /** Undefined for debt, and where the book does not say. */
   readonly bonus: number | undefined;
+  readonly gain: number | undefined;
   readonly health: number | undefined;
+  readonly share: number | undefined;
+  readonly oldBadDebtUsd: number | undefined;
 }
+
+/** Taken where a book gives none. */
+export const USUAL_BONUS = 1.05;
 
 /** A way to write a ratio: a column is in it if its median is at most `upTo`. */
 interface Unit {
@@ -55,24 +66,48 @@ const BONUSES: readonly Unit[] = [
 const MOST_USD = 1e13;
 const LONGEST_NAME = 100;
 
+type Units = Readonly<Record<"threshold" | "bonus", Unit | undefined>>;
+
 /** The rows of a book, and a sentence for each column that is not in the layout's unit. Throws with file, line and way out. */
 export function readEntries(path: string, unnamed: string) {
   const table = openBook(path);
-  // Files that were joined repeat their header.
-  const rows = [...table.rows()].filter((row) => row.cell("side").toLowerCase() !== "side");
-  const held = rows.filter((row) => sideOf(row) === "collateral");
-  const ratio = (row: Row, column: string) => ratioIn(row, column, table);
-  const unitOf = (column: string, units: readonly Unit[]): Unit | undefined => {
-    const values = Float64Array.from(held.flatMap((row) => ratio(row, column) || [])).sort();
-    const median = values[values.length >> 1] ?? 1;
-    const hasSigns = held.some((row) => row.cell(column).endsWith("%"));
+  const units = unitsOf(table);
+  const entries = Array.from(rowsOf(table), entryReader(table, units, unnamed));
+  const notes = Object.entries(units).flatMap(([column, unit]) =>
+    unit?.words === undefined ? [] : `The column "${column}" is read as ${unit.words}.`,
+  );
+  return { entries, notes };
+}
+
+/** Files that were joined repeat their header. */
+function* rowsOf(table: Table): Generator<Row> {
+  for (const row of table.rows()) if (row.cell("side").toLowerCase() !== "side") yield row;
+}
+
+/** Reads the book once for the units of its ratios. */
+function unitsOf(table: Table): Units {
+  const columns = Object.entries({ threshold: THRESHOLDS, bonus: BONUSES });
+  const seen = columns.map(([column, units]) => ({ column, units, values: [] as number[], hasSigns: false }));
+  for (const row of rowsOf(table)) {
+    if (sideOf(row) === "debt") continue;
+    for (const one of seen) {
+      const value = ratioIn(row, one.column, table) ?? 0;
+      if (value !== 0) one.values.push(value);
+      one.hasSigns ||= row.cell(one.column).endsWith("%");
+    }
+  }
+  const [threshold, bonus] = seen.map(({ units, values, hasSigns }) => {
+    const median = Float64Array.from(values).sort()[values.length >> 1] ?? 1;
     return units.find(
       ({ upTo, words = "" }) => median <= upTo && (!hasSigns || words.startsWith("per cent")),
     );
-  };
-  const units = { threshold: unitOf("threshold", THRESHOLDS), bonus: unitOf("bonus", BONUSES) };
-  const term = (row: Row, column: keyof typeof units, least: number, most: number, such: string) => {
-    const typed = ratio(row, column);
+  });
+  return { threshold, bonus };
+}
+
+function entryReader(table: Table, units: Units, unnamed: string): (row: Row) => Entry {
+  const term = (row: Row, column: keyof Units, least: number, most: number, such: string) => {
+    const typed = ratioIn(row, column, table);
     const value = typed === undefined ? undefined : (units[column]?.read(typed) ?? NaN);
     if (value === undefined || (value >= least && value <= most)) return value;
     throw wrong(
@@ -81,29 +116,46 @@ export function readEntries(path: string, unnamed: string) {
       `is no ${column} such as ${such}, or not in the unit of the other rows; correct it`,
     );
   };
-  const entries = rows.map((row): Entry => {
+  const [nameOf, seen] = [nameReader(), new Set<string>()];
+  return (row) => {
     const side = sideOf(row);
     const threshold = side === "debt" ? 0 : term(row, "threshold", 0, 1, "0.83");
     if (threshold === undefined)
       throw row.fault("this collateral has no threshold; add it, or write 0 if it backs no debt");
-    const health = table.numbers.read(row.cell("health"));
+    const pool = table.indexOf("pool") === undefined ? unnamed : nameOf(row, "pool");
+    const [borrower, asset] = [nameOf(row, "borrower"), nameOf(row, "asset")];
+    const [{ usd, price }, health] = [worthOf(row), table.numbers.read(row.cell("health"))];
+    const bonus = side === "debt" ? undefined : term(row, "bonus", 1, 2, "1.05");
+    const kind = [pool, asset, ...SHARED.map((column) => row.cell(column) === "")].join("\n");
     return {
-      row,
+      line: row.line,
+      row: seen.size < seen.add(kind).size ? row : undefined,
+      pool,
+      borrower,
       side,
+      asset,
+      usd,
+      price,
       threshold,
-      pool: table.indexOf("pool") === undefined ? unnamed : nameIn(row, "pool"),
-      borrower: nameIn(row, "borrower"),
-      asset: nameIn(row, "asset"),
-      ...worthOf(row),
-      bonus: side === "debt" ? undefined : term(row, "bonus", 1, 2, "1.05"),
+      bonus,
+      gain: side === "debt" ? undefined : amountIn(row, "liquidator_gain", bonus ?? USUAL_BONUS),
       // Sources write "inf" and the like for an account without debt.
       health: typeof health === "number" ? health : undefined,
+      share: amountIn(row, "lender_share", 1),
+      oldBadDebtUsd: amountIn(row, "old_bad_debt_usd"),
     };
-  });
-  const notes = Object.entries(units).flatMap(([column, unit]) =>
-    unit?.words === undefined ? [] : `The column "${column}" is read as ${unit.words}.`,
-  );
-  return { entries, notes };
+  };
+}
+
+/** Reads names and keeps each once, as a copy: a cell is a slice that keeps the file's text in memory. */
+function nameReader(): (row: Row, column: string) => string {
+  const names = new Map<string, string>();
+  return (row, column) => {
+    const name = nameIn(row, column);
+    const copy = names.get(name) ?? Buffer.from(name).toString();
+    names.set(copy, copy);
+    return copy;
+  };
 }
 
 function openBook(path: string): Table {

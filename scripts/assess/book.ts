@@ -3,7 +3,8 @@ import { trueOf } from "../../committee/lib/words.ts";
 import { AAVE_CALLS, FREE_CALLS } from "../../committee/pool/liquidators.ts";
 import { healthOf, usdIn } from "../../committee/pool/loan.ts";
 import type { Held, Loan } from "../../committee/pool/loan.ts";
-import { amountIn, readEntries } from "./book-rows.ts";
+import { brokenAt } from "../market-data/errors.ts";
+import { amountIn, readEntries, USUAL_BONUS } from "./book-rows.ts";
 import type { Entry } from "./book-rows.ts";
 import type { AssessOptions } from "./command.ts";
 import { AssessError, inOrder } from "./subject.ts";
@@ -11,8 +12,6 @@ import type { Asset, Subject } from "./subject.ts";
 import { linkOf, seriesOf } from "./symbols.ts";
 import { count, listed, printable, several, usd } from "./words.ts";
 
-/** Taken where a book gives none. */
-const USUAL_BONUS = 1.05;
 /** A book is read over several blocks, so its health factors may be off by this share. */
 const HEALTH_TOLERANCE = 0.01;
 /** Sources round smaller debts too much for a check. */
@@ -43,7 +42,7 @@ export function readBook(path: string, { pool, rules }: Pick<AssessOptions, "poo
     );
   }
   const subjects = wanted
-    .map((rows) => subjectOf(rows, file, rules, notes))
+    .map((rows) => subjectOf(rows, path, rules, notes))
     .filter(({ loans }) => loans.length > 0);
   if (subjects.length > 0) return subjects;
   throw new AssessError(
@@ -53,15 +52,15 @@ export function readBook(path: string, { pool, rules }: Pick<AssessOptions, "poo
 
 function subjectOf(
   all: Group,
-  file: string,
+  path: string,
   rules: AssessOptions["rules"],
   notes: readonly string[],
 ): Subject {
   const [{ pool: name, row }] = all;
-  const entries = withoutRepeats(all);
+  const accounts = groupsOf(all, ({ borrower }) => borrower).map((rows) => withoutRepeats(rows, path));
+  const entries = accounts.flat().sort((a, b) => a.line - b.line);
   const byAsset = groupsOf(entries, symbolOf);
   const places = new Map(byAsset.map(([first], place) => [symbolOf(first), place]));
-  const accounts = groupsOf(entries, ({ borrower }) => borrower);
   const owing = accounts.filter((rows) => rows.some(({ side, usd }) => side === "debt" && usd !== 0));
   const loans = owing.map((rows) => loanOf(rows, places));
   const held = entries.filter(({ side }) => side === "collateral");
@@ -70,13 +69,15 @@ function subjectOf(
   const bare = loans.filter(({ collateral }) => collateral.length === 0);
   return inOrder({
     name,
-    origin: `The loans are those of ${file}, taken as they stand.`,
-    assets: byAsset.map(assetOf),
+    origin: `The loans are those of ${printable(basename(path))}, taken as they stand.`,
+    assets: byAsset.map((rows) => assetOf(rows, path)),
     loans,
     calls: isFree ? FREE_CALLS : AAVE_CALLS,
-    totalDebtUsd: amountIn(row, "pool_debt_usd"),
+    totalDebtUsd: row && amountIn(row, "pool_debt_usd"),
     flags: trueOf([
-      ...printable(row.cell("pool_flags")).split(FLAG_SEPARATOR).filter(Boolean),
+      ...printable(row?.cell("pool_flags") ?? "")
+        .split(FLAG_SEPARATOR)
+        .filter(Boolean),
       repeats > 0 && `The book repeats ${several(repeats, "row")}; each is counted once.`,
       bare.length > 0 &&
         `The book has no collateral for ${several(bare.length, "loan")}, with ${usd(debtOf(bare))} of debt.`,
@@ -87,9 +88,8 @@ function subjectOf(
     assumptions: trueOf([
       ...notes,
       `${isFree ? "A liquidator may repay a whole loan at once, as on Morpho and Compound v3" : "Loans are liquidated by the rules of Aave v3"}; --rules changes that.`,
-      held.every((entry) => entry.row.cell("liquidator_gain") === "") &&
-        "The protocol takes no share of the liquidation bonus.",
-      row.cell("pool_debt_usd") === "" &&
+      held.every(({ gain }) => gain === undefined) && "The protocol takes no share of the liquidation bonus.",
+      row?.cell("pool_debt_usd") === "" &&
         "The book is the whole pool: debt that it leaves out is not counted.",
       accounts.length > owing.length &&
         `Left out for having no debt: ${several(accounts.length - owing.length, "account")}.`,
@@ -100,26 +100,33 @@ function subjectOf(
 const debtOf = (loans: readonly Loan[]): number => loans.reduce((sum, { debt }) => sum + usdIn(debt), 0);
 
 /** A row that is there twice counts once. Two that differ may be two balances or two readings of one, so they are refused. */
-function withoutRepeats(entries: readonly Entry[]): Entry[] {
-  const keyOf = (entry: Entry): string => `${entry.borrower}\n${entry.side}\n${symbolOf(entry)}`;
-  return groupsOf(entries, keyOf).map(([first, ...again]) => {
+function withoutRepeats(account: Group, path: string): Group {
+  const keyOf = (entry: Entry): string => `${entry.side}\n${symbolOf(entry)}`;
+  return groupsOf(account, keyOf).map(([first, ...again]) => {
     const other = again.find((one) =>
       (["usd", "threshold", "bonus"] as const).some((key) => one[key] !== first[key]),
     );
     if (other === undefined) return first;
-    throw other.row.fault(
-      `borrower ${first.borrower} has other figures for this ${first.side} in ${first.asset} in line ${first.row.line}; add the two rows up, or delete the wrong one`,
+    throw brokenAt(
+      path,
+      other.line,
+      `borrower ${first.borrower} has other figures for this ${first.side} in ${first.asset} in line ${first.line}; add the two rows up, or delete the wrong one`,
     );
-  });
+  }) as unknown as Group;
 }
 
-function assetOf(rows: Group): Asset {
+function assetOf(rows: Group, path: string): Asset {
   const [{ asset: name }] = rows;
   const blank = rows.find((entry) => entry.usd === undefined);
   if (blank !== undefined && rows.some((entry) => entry.usd !== undefined))
-    throw blank.row.fault(`${name} has no worth here and has one in other rows; complete or delete the row`);
+    throw brokenAt(
+      path,
+      blank.line,
+      `${name} has no worth here and has one in other rows; complete or delete the row`,
+    );
   const priceUsd = rows.find(({ price }) => price !== undefined)?.price;
-  const rowWith = (column: string) => rows.find(({ row }) => row.cell(column) !== "")?.row;
+  const rowWith = (column: string) =>
+    rows.find(({ row }) => row !== undefined && row.cell(column) !== "")?.row;
   const buffered = rowWith("buffer_bps");
   const own = {
     name,
@@ -136,18 +143,12 @@ function assetOf(rows: Group): Asset {
 }
 
 function loanOf(rows: Group, places: ReadonlyMap<string, number>): Loan {
-  const [{ borrower, row }] = rows;
+  const [{ borrower, share, oldBadDebtUsd }] = rows;
   const balanceOf = (entry: Entry) => ({ asset: places.get(symbolOf(entry)) ?? -1, usd: entry.usd ?? 0 });
   const heldOf = (entry: Entry): Held => {
-    const { threshold, bonus = USUAL_BONUS } = entry;
-    return {
-      ...balanceOf(entry),
-      threshold,
-      bonus,
-      gain: amountIn(entry.row, "liquidator_gain", bonus) ?? bonus,
-    };
+    const [{ asset, usd }, { threshold, bonus = USUAL_BONUS, gain = bonus }] = [balanceOf(entry), entry];
+    return { asset, usd, threshold, bonus, gain };
   };
-  const [share, oldBadDebtUsd] = [amountIn(row, "lender_share", 1), amountIn(row, "old_bad_debt_usd")];
   return {
     borrower,
     collateral: rows.filter(({ side }) => side === "collateral").map(heldOf),

@@ -64,7 +64,7 @@ const TIME: ValueKind<number> = {
   name: "TIME",
   expected: "a time in UTC such as 2023-06-19T12",
   parse: (words) => {
-    const moment = HOUR.parse(words) ?? new MomentReader().read(words, 1);
+    const moment = HOUR.parse(words) ?? new MomentReader().read(words);
     return typeof moment === "number" ? moment - (moment % HOUR_S) : undefined;
   },
 };

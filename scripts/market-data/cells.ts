@@ -7,42 +7,88 @@ const UNITS = [
 ] as const;
 const [FIRST, END] = [Date.UTC(2009, 0) / 1000, Date.UTC(2100, 0) / 1000];
 
-const CLOCK = String.raw`(?:(?:T|\s+)(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?)?\s*(Z|UTC|GMT|[+-]\d\d:?\d\d)?$`;
-const YEAR_FIRST = new RegExp(String.raw`^(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})${CLOCK}`, "i");
-const DAY_FIRST = new RegExp(String.raw`^(\d{1,2})\.(\d{1,2})\.(\d{4})${CLOCK}`, "i");
-const SLASHES = /^\d{1,2}[/-]\d{1,2}[/-]\d{2,4}/;
+const CLOCK = String.raw`(?:(?:T|,?\s+)(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)?|(?=[\s-]?[AP]M))(?:[\s-]?([AP])M)?)?`;
+const ZONE = String.raw`\s*(?:Z|UTC|GMT)?([+-]\d\d(?::?\d\d)?)?$`;
+const dated = (date: string): RegExp => new RegExp(`^${date}${CLOCK}${ZONE}`, "i");
+const YEAR_FIRST = dated(String.raw`(\d{4})[-/.](\d\d?)[-/.](\d\d?)`);
+const DOTS = dated(String.raw`(\d\d?)\.(\d\d?)\.(\d{4})`);
+const SLASHES = dated(String.raw`(\d\d?)[/-](\d\d?)[/-](\d{4}|\d\d)`);
+const NAMED = dated(String.raw`([a-z]{3,9}|\d\d?)[\s-]([a-z]{3,9}|\d\d?),?[\s-](\d{4})`);
+const MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
 const ROUNDED = /^\d[.,]\d+e\+?\d+$/i;
 
-/** Reads one column of times; all its rows must have the form of the first. */
-export class MomentReader {
-  #form: string | undefined;
-  #line = 0;
+/** A date that settles the order of day and month for its column. */
+interface Order {
+  readonly isMonthFirst: boolean;
+  readonly text: string;
+}
 
-  /** What the column has: "seconds", "milliseconds", "microseconds", "nanoseconds" or "dates"; undefined before a row. */
-  get form(): string | undefined {
-    return this.#form;
+/** Reads one column of times. Its rows may have different forms, but one order of day and month. */
+export class MomentReader {
+  /** The units that its unix times had so far: "seconds", "milliseconds", "microseconds", "nanoseconds". */
+  readonly units = new Set<string>();
+  readonly #column: () => Iterable<string>;
+  #order: Order | undefined;
+
+  /** `column` gives all its texts. They are searched only for a date that settles the order of day and month. */
+  constructor(column: () => Iterable<string> = () => []) {
+    this.#column = column;
   }
 
   /** Unix seconds, or what is wrong with the text. */
-  read(text: string, line: number): number | string {
-    const unix = /^\d+(\.0*)?$/.test(text) ? Number(text) : NaN;
+  read(text: string): number | string {
+    const unix = /^\d+(\.\d*)?$/.test(text) ? Number(text) : NaN;
     const unit = UNITS.find(([, scale]) => unix >= FIRST * scale && unix < END * scale);
-    const moment = unit === undefined ? dateOf(text) : Math.floor(unix / unit[1]);
-    if (typeof moment === "string") return moment;
-    const form = unit?.[0] ?? "dates";
-    if (this.#form === undefined) [this.#form, this.#line] = [form, line];
-    if (form === this.#form) return moment;
-    return `is in ${form}, and line ${this.#line} has ${this.#form}; write all rows in one form`;
+    if (unit === undefined) return this.#dateOf(text);
+    this.units.add(unit[0]);
+    return Math.floor(unix / unit[1]);
+  }
+
+  #dateOf(text: string): number | string {
+    const yearFirst = YEAR_FIRST.exec(text);
+    if (yearFirst !== null) return momentOf(yearFirst.slice(1));
+    const slashes = SLASHES.exec(text);
+    const [, a = "", b = "", year, ...clock] = slashes ?? DOTS.exec(text) ?? NAMED.exec(text) ?? [];
+    if (year === undefined) return noMoment(text);
+    const isMonthFirst = slashes === null ? monthOf(a) !== a : this.#isMonthFirst(text);
+    if (typeof isMonthFirst === "string") return isMonthFirst;
+    const [month, day] = isMonthFirst ? [a, b] : [b, a];
+    return momentOf([year.padStart(4, "20"), monthOf(month), day, ...clock]);
+  }
+
+  #isMonthFirst(text: string): boolean | string {
+    const own = orderOf(text);
+    this.#order ??= own ?? firstOrderIn(this.#column());
+    if (this.#order === undefined)
+      return "leaves open which is the day and which the month, and no other row settles it; write it as 2022-05-31";
+    if (own === undefined || own.isMonthFirst === this.#order.isMonthFirst) return this.#order.isMonthFirst;
+    return `has day and month in another order than "${this.#order.text}"; write all dates as 2022-05-31`;
   }
 }
 
-function dateOf(text: string): number | string {
-  const dayFirst = DAY_FIRST.exec(text);
-  const [, year, month, day, hour, minute, second, zone] =
-    YEAR_FIRST.exec(text) ??
-    (dayFirst === null ? [] : [dayFirst[0], dayFirst[3], dayFirst[2], dayFirst[1], ...dayFirst.slice(4)]);
-  if (year === undefined) return noMoment(text);
-  const parts = [year, month, day, hour, minute, second].map((part) => Number(part ?? 0));
+/** There is no month above 12. 25/02/24 settles nothing, since it may begin with its year. */
+function orderOf(text: string): Order | undefined {
+  const [, a, b, year] = SLASHES.exec(text) ?? [];
+  if (Number(a) <= 12 && Number(b) > 12) return { isMonthFirst: true, text };
+  return Number(a) > 12 && year?.length === 4 ? { isMonthFirst: false, text } : undefined;
+}
+
+function firstOrderIn(texts: Iterable<string>): Order | undefined {
+  for (const text of texts) {
+    const order = orderOf(text);
+    if (order !== undefined) return order;
+  }
+  return undefined;
+}
+
+/** The number of a month that is named; a number stays as it is. */
+const monthOf = (text: string): string =>
+  /^\d/.test(text) ? text : String(MONTHS.indexOf(text.slice(0, 3).toLowerCase()) + 1);
+
+function momentOf([year, month, day, hour, minute, second, half, zone]: readonly (string | undefined)[]) {
+  const isOnDial = Number(hour) >= 1 && Number(hour) <= 12;
+  const ofDay = half === undefined ? hour : isOnDial ? (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0) : NaN;
+  const parts = [year, month, day, ofDay, minute, second].map((part) => Number(part ?? 0));
   const [y = 0, m = 0, d = 0, h = 0, min = 0, s = 0] = parts;
   const date = new Date(Date.UTC(y, m - 1, d, h, min, s));
   // Date.UTC rolls 30 February over; the way back shows it.
@@ -54,19 +100,20 @@ function dateOf(text: string): number | string {
 
 /** Seconds that a zone is ahead of UTC; a time without a zone is UTC. */
 function offsetOf(zone: string | undefined): number {
-  const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(zone ?? "") ?? [];
+  const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone ?? "") ?? [];
   return (sign === "-" ? -1 : 1) * (Number(hours ?? 0) * 3600 + Number(minutes ?? 0) * 60);
 }
 
 function noMoment(text: string): string {
   if (text === "") return "is empty; complete the row or delete it";
-  if (SLASHES.test(text)) return "leaves open which is the day and which the month; write it as 2022-05-31";
   if (ROUNDED.test(text)) return "was rounded by a spreadsheet; save the column as whole numbers or dates";
   return "is no time; write unix seconds or a date such as 2022-05-31 13:00";
 }
 
 const DECIMAL_SIGNS = [".", ","] as const;
 const NUMBER = /^[+-]?(\d+[.,]?\d*|[.,]\d+)(e[+-]?\d+)?$/i;
+/** With both signs, the last is the decimal one. */
+const GROUPED = /^[+-]?[1-9]\d{0,2}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
 /** Between commas, this has a decimal comma or one between thousands. */
 const UNCLEAR = /^[+-]?\d{1,3},\d{3}$/;
 
@@ -83,11 +130,13 @@ export class NumberReader {
   }
 
   /** The number, or what is wrong with the text. */
-  read(text: string): number | string {
+  read(typed: string): number | string {
+    const isGrouped = GROUPED.test(typed);
+    const text = isGrouped ? typed.replaceAll(/[.,](?=.*[.,])/g, "") : typed;
     if (!NUMBER.test(text)) return "is no number such as 31801.04";
     const sign = DECIMAL_SIGNS.find((one) => text.includes(one));
     if (sign === undefined) return Number(text);
-    if (this.#decimal === undefined && this.#commaSeparates && UNCLEAR.test(text))
+    if (this.#decimal === undefined && this.#commaSeparates && !isGrouped && UNCLEAR.test(text))
       return "may have a decimal comma or one between thousands";
     this.#decimal ??= sign;
     if (sign === this.#decimal) return Number(text.replace(",", "."));

@@ -69,9 +69,8 @@ function readPriceFile(
   const columns = wanted.filter((symbol) => table.indexOf(symbol) !== undefined);
   const symbols = new Map(columns.map((symbol) => [symbol, symbol]));
   for (const { opened, row } of hourlyRows(table, now, notices)) grid.add(opened, row, symbols);
-  const { form } = table.momentsOf("ts");
-  if (form !== undefined && form !== "seconds" && form !== "dates")
-    notices.push(`${path}: ts is in ${form}, and read so.`);
+  const units = [...table.momentsOf("ts").units].join(" and ");
+  if (units !== "" && units !== "seconds") notices.push(`${path}: ts is in ${units}, and read so.`);
 }
 
 /** Dollars in which a market may be priced; of an asset with several, the first here is read. */
@@ -88,6 +87,11 @@ const OTHER_STEP =
 
 /** Columns of a file without a header: Binance's and Kraken's candles, and Coinbase's, agree on time and close. */
 const HEADLESS = ["ts", "open", "high", "low", "close"];
+
+/** Names of columns, whatever their case, blanks and underscores. */
+const CLOSES = ["close", "close price", "price close", "closing price"];
+const PRICES = ["price", "price usd", "usd price", "last"];
+const OPENS = ["open", "open price", "price open", "opening price", "high", "low"];
 
 /** A file that an exchange or a data site gave for one market. */
 interface Export {
@@ -120,11 +124,19 @@ function findExports(folder: string, wanted: readonly string[], notices: string[
 /** Puts the closes of an export into the grid. */
 function readExport({ path, asset }: Export, grid: HourGrid, now: number, notices: string[]): void {
   const table = Table.open(path, ["ts"], HEADLESS);
-  const column = ["close", "price"].find((name) => table.indexOf(name) !== undefined);
+  const has = (name: string): boolean => table.indexOf(name) !== undefined;
+  const column = [...CLOSES, ...PRICES].find(has);
   if (column === undefined) {
     const message = `${path} has no column "close" or "price", only ${table.columns.join(", ")}: download the market's candles.`;
     throw new MarketDataError("DATA_COLUMN_MISSING", message, { path });
   }
-  const rows = column === "close" ? hourlyRows(table, now, notices) : observedRows(table, now);
+  const name = table.columns[table.indexOf(column) ?? -1];
+  if (table.columns.filter((one) => one === name).length > 1) {
+    const message = `${path} has several columns "${name ?? ""}": download one market a file.`;
+    throw new MarketDataError("DATA_BROKEN", message, { path });
+  }
+  // Beside an open, a high or a low, a price is a candle's close, and the row's time is the start of its hour.
+  const isCandles = CLOSES.includes(column) || OPENS.some(has);
+  const rows = isCandles ? hourlyRows(table, now, notices) : observedRows(table, now);
   for (const { opened, row } of rows) grid.add(opened, row, new Map([[asset, column]]));
 }

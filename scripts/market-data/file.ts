@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync, inflateRawSync } from "node:zlib";
+import { TextDecoder } from "node:util";
+import { constants, gunzipSync, inflateRawSync } from "node:zlib";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { MarketDataError } from "./errors.ts";
 
@@ -46,22 +47,70 @@ export function needFile(folder: string, name: string): string {
   throw new MarketDataError("DATA_FILE_MISSING", message, { folder, name });
 }
 
-/** The text of a CSV file, packed or not, in UTF-8 or UTF-16, with lines that end in a line feed. */
-export function readText(path: string): string {
+/** Small enough that a wrong file is refused after little of it is read. */
+const CHUNK_BYTES = 2 ** 16;
+
+/**
+ * The text of a CSV file, packed or not, in UTF-8 or UTF-16. It comes in pieces of whole lines, which end in a line feed,
+ * so that nobody holds all of it.
+ */
+export function* readPieces(path: string): Generator<string> {
+  let [decoder, lineEnd, rest]: [TextDecoder | undefined, string | undefined, string] = [
+    undefined,
+    undefined,
+    "",
+  ];
+  for (const bytes of chunksOf(path)) {
+    // Excel's "Unicode text" and PowerShell's > begin with this mark.
+    decoder ??= new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8");
+    const decoded = decoder.decode(bytes, { stream: true });
+    lineEnd ??= ["\n", "\r"].find((end) => decoded.includes(end));
+    const text = lineEnd === "\r" ? decoded.replaceAll("\r", "\n") : decoded;
+    const whole = text.lastIndexOf("\n") + 1;
+    if (whole > 0) yield rest + text.slice(0, whole);
+    rest = whole > 0 ? text.slice(whole) : rest + text;
+  }
+  yield rest + (decoder?.decode() ?? "");
+}
+
+/** The unpacked bytes. A packed file is unpacked whole, but only once its beginning has been taken. */
+function* chunksOf(path: string): Generator<Buffer> {
+  const first = readAt(path, 0, CHUNK_BYTES);
+  if (!isGzip(first) && !isZip(first)) {
+    yield first;
+    for (let at = first.length, size = sizeOf(path); at < size; at += CHUNK_BYTES)
+      yield readAt(path, at, CHUNK_BYTES);
+    return;
+  }
+  const head = beginningOf(first);
+  if (head.length > 0) yield head;
   const bytes = unpack(path);
-  // Excel's "Unicode text" and PowerShell's > begin with this mark.
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
-  const text = new TextDecoder(encoding).decode(bytes);
-  return text.includes("\n") ? text : text.replaceAll("\r", "\n");
+  for (let at = head.length; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES);
+}
+
+// By content: browsers unpack a .gz on the way and keep its name.
+const isGzip = (bytes: Buffer): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+const isZip = (bytes: Buffer): boolean => bytes.toString("latin1", 0, 4) === "PK\x03\x04";
+
+/** What the first chunk of a large packed file unpacks to; nothing where only the whole file can tell. */
+function beginningOf(first: Buffer): Buffer {
+  const options = { finishFlush: constants.Z_SYNC_FLUSH };
+  try {
+    if (first.length < CHUNK_BYTES || (isZip(first) && first.readUInt16LE(8) !== DEFLATED))
+      return Buffer.alloc(0);
+    return isGzip(first)
+      ? gunzipSync(first, options)
+      : inflateRawSync(first.subarray(dataAt(first, 0)), options);
+  } catch {
+    return Buffer.alloc(0);
+  }
 }
 
 function unpack(path: string): Buffer {
-  const bytes = readBytes(path);
+  const bytes = readAt(path, 0, sizeOf(path));
   try {
-    // By content: browsers unpack a .gz on the way and keep its name.
-    if (bytes[0] === 0x1f && bytes[1] === 0x8b) return gunzipSync(bytes, { maxOutputLength: MAX_BYTES });
-    if (bytes.toString("latin1", 0, 4) === "PK\x03\x04") return unzipOne(bytes, MAX_BYTES);
-    return bytes;
+    if (isGzip(bytes)) return gunzipSync(bytes, { maxOutputLength: MAX_BYTES });
+    return isZip(bytes) ? unzipOne(bytes, MAX_BYTES) : bytes;
   } catch (cause) {
     if (cause instanceof RangeError && "code" in cause && cause.code === "ERR_BUFFER_TOO_LARGE")
       throw tooLarge(path);
@@ -70,14 +119,24 @@ function unpack(path: string): Buffer {
   }
 }
 
-function readBytes(path: string): Buffer {
+function sizeOf(path: string): number {
+  const { size } = statSync(path);
+  if (size > MAX_BYTES) throw tooLarge(path);
+  return size;
+}
+
+function readAt(path: string, position: number, length: number): Buffer {
+  let file: number | undefined;
   try {
-    if (statSync(path).size <= MAX_BYTES) return readFileSync(path);
+    file = openSync(path, "r");
+    const bytes = Buffer.allocUnsafe(length);
+    return bytes.subarray(0, readSync(file, bytes, { position }));
   } catch (cause) {
     const message = `${path} cannot be read (${messageOf(cause)}): check its place and its permissions.`;
     throw new MarketDataError("DATA_BROKEN", message, { path }, cause);
+  } finally {
+    if (file !== undefined) closeSync(file);
   }
-  throw tooLarge(path);
 }
 
 const tooLarge = (path: string): MarketDataError =>
@@ -88,6 +147,10 @@ const tooLarge = (path: string): MarketDataError =>
   );
 
 const [STORED, DEFLATED] = [0, 8];
+
+/** Where the bytes begin of the archive's file whose header is at `start`. */
+const dataAt = (archive: Buffer, start: number): number =>
+  start + 30 + archive.readUInt16LE(start + 26) + archive.readUInt16LE(start + 28);
 
 /**
  * Unpacks an archive that holds one file, as exchanges publish them: Node has gzip, but no ZIP. Throws RangeError with
@@ -100,8 +163,7 @@ function unzipOne(archive: Buffer, maxOutputLength: number): Buffer {
   if (files !== 1) throw new RangeError(`it holds ${files} files, unpack it first`);
   const entry = archive.readUInt32LE(end + 16);
   const [method, size] = [archive.readUInt16LE(entry + 10), archive.readUInt32LE(entry + 20)];
-  const start = archive.readUInt32LE(entry + 42);
-  const from = start + 30 + archive.readUInt16LE(start + 26) + archive.readUInt16LE(start + 28);
+  const from = dataAt(archive, archive.readUInt32LE(entry + 42));
   const packed = archive.subarray(from, from + size);
   if (method === STORED) return packed;
   if (method === DEFLATED) return inflateRawSync(packed, { maxOutputLength });

@@ -1,6 +1,7 @@
 import { brokenAt, MarketDataError } from "./errors.ts";
-import { readText } from "./file.ts";
 import { MomentReader, NumberReader } from "./cells.ts";
+import { records } from "./records.ts";
+import type { CsvRecord } from "./records.ts";
 
 const DELIMITERS = [",", ";", "\t", "|"];
 /** Lines that may stand above the header: a title, a source, a spreadsheet's "sep=;". */
@@ -13,11 +14,15 @@ const TIMES = [
   "unixtimestamp",
   "opentime",
   "timeopen",
+  "timeperiodstart",
+  "starttime",
   "timestamp",
   "time",
   "datetime",
   "date",
   "snappedat",
+  "gmttime",
+  "hour",
 ];
 
 /** One row of a table. Its readers throw MarketDataError with file, line, cause and way out. */
@@ -57,9 +62,16 @@ export class Row {
     throw this.#wrong(column, "is no price; correct the cell, or leave it empty where there was no trade");
   }
 
+  /** The text of a time. A time of day alone belongs to the row's date. */
+  timeIn(column: string): string {
+    const [text, date] = [this.cell(column), column === "ts" ? this.cell("date") : ""];
+    const clock = date === "" ? undefined : [text, this.cell("hour")].find((one) => /^\d\d?:\d\d/.test(one));
+    return clock === undefined || date.includes(":") ? text : `${date} ${clock}`;
+  }
+
   /** The cell as unix seconds. */
   moment(column = "ts"): number {
-    const value = this.#table.momentsOf(column).read(this.cell(column), this.line);
+    const value = this.#table.momentsOf(column).read(this.timeIn(column));
     if (typeof value === "number") return value;
     throw this.#wrong(column, value);
   }
@@ -78,17 +90,15 @@ export class Table {
   readonly path: string;
   readonly columns: readonly string[];
   readonly numbers: NumberReader;
-  readonly #text: string;
   readonly #delimiter: string;
   readonly #headerLine: number;
   readonly #indices = new Map<string, number | undefined>();
   readonly #moments = new Map<string, MomentReader>();
 
-  private constructor(path: string, text: string, delimiter: string, header: CsvRecord) {
+  private constructor(path: string, delimiter: string, header: CsvRecord) {
     this.path = path;
     this.columns = header.cells;
     this.numbers = new NumberReader(delimiter);
-    this.#text = text;
     this.#delimiter = delimiter;
     this.#headerLine = header.line;
   }
@@ -98,16 +108,16 @@ export class Table {
    * columns of a file that begins with a time instead of a header.
    */
   static open(path: string, needed: readonly string[], headless?: readonly string[]): Table {
-    const text = readText(path);
     const tried = DELIMITERS.map((delimiter) =>
-      firstRecords(text, delimiter, path).map((header) => new Table(path, text, delimiter, header)),
+      headersIn(path, delimiter).map((header) => new Table(path, delimiter, header)),
     );
     const whole = tried.flat().find((table) => needed.every((column) => table.indexOf(column) !== undefined));
     if (whole !== undefined) return whole;
     const bare = tried.map((tables) => tables.find(({ columns }) => columns.length > 1)).find(beginsWithTime);
-    if (headless === undefined || bare === undefined) throw missing(path, needed, tried.flat(), text);
+    if (headless === undefined || bare === undefined)
+      throw missing(path, needed, tried.flat(), tried[0]?.[0]?.columns.join(","));
     const cells = bare.columns.map((_, i) => headless[i] ?? `column ${i + 1}`);
-    return new Table(path, text, bare.#delimiter, { line: bare.#headerLine - 1, cells });
+    return new Table(path, bare.#delimiter, { line: bare.#headerLine - 1, cells });
   }
 
   /** Where a column stands: by its exact name, else whatever the case of its letters. */
@@ -117,15 +127,19 @@ export class Table {
   }
 
   momentsOf(column: string): MomentReader {
-    const known = this.#moments.get(column) ?? new MomentReader();
+    const known = this.#moments.get(column) ?? new MomentReader(() => this.#times(column));
     this.#moments.set(column, known);
     return known;
   }
 
-  /** The rows below the header. */
+  *#times(column: string): Generator<string> {
+    for (const row of this.rows()) yield row.timeIn(column);
+  }
+
+  /** The rows below the header. Each call reads the file again, and keeps none of them. */
   *rows(): Generator<Row> {
     const width = this.columns.length;
-    for (const record of records(this.#text, this.#delimiter, this.path)) {
+    for (const record of records(this.path, this.#delimiter)) {
       if (record.line <= this.#headerLine) continue;
       const { line, cells } = record;
       if (cells.length < width || cells.slice(width).some((cell) => cell !== "")) {
@@ -141,15 +155,30 @@ export class Table {
   }
 }
 
-function firstRecords(text: string, delimiter: string, path: string): CsvRecord[] {
-  const found: CsvRecord[] = [];
-  for (const record of records(text, delimiter, path)) {
-    if (found.push(record) > MAX_TITLE_LINES) break;
+/** The first records of a file, of which one is its header. */
+function headersIn(path: string, delimiter: string): CsvRecord[] {
+  const first: CsvRecord[] = [];
+  for (const record of records(path, delimiter)) {
+    if (first.push(record) > MAX_TITLE_LINES) break;
   }
-  return found;
+  return [...stackedHeader(first), ...first];
 }
 
-const plain = (name: string): string => name.toLowerCase().replaceAll(/[\s_]/g, "");
+/**
+ * The one header of a table that pandas wrote with tickers below its fields, as yfinance does. Either the rows are
+ * `Price,Close`, `Ticker,ETH-USD` and `Datetime,`, or they are `Datetime,Close` and `,ETH-USD`.
+ */
+function stackedHeader([first, second, third]: readonly CsvRecord[]): CsvRecord[] {
+  if (first === undefined || second === undefined) return [];
+  const fields = [first, second].find(({ cells }) => cells[0] === "Price");
+  const [time = "", ...empty] = third?.cells ?? [];
+  if (fields !== undefined && third !== undefined && empty.join("") === "")
+    return [{ line: third.line, cells: [time, ...fields.cells.slice(1)] }];
+  const isTickers = second.cells[0] === "" && second.cells.every((cell) => /^$|^[A-Z\d]+-[A-Z]+$/.test(cell));
+  return isTickers ? [{ line: second.line, cells: first.cells }] : [];
+}
+
+const plain = (name: string): string => name.toLowerCase().replaceAll(/[\s_]|\(?utc\)?$/g, "");
 
 function placeOf(columns: readonly string[], column: string): number | undefined {
   const exact = columns.indexOf(column);
@@ -158,23 +187,24 @@ function placeOf(columns: readonly string[], column: string): number | undefined
   const aliases = column === "ts" ? TIMES : [plain(column)];
   const found = aliases.map((name) => names.indexOf(name)).find((place) => place >= 0);
   // pandas writes an index without a name.
-  return found ?? (column === "ts" && names[0] === "" && names.length > 1 ? 0 : undefined);
+  return found ?? (column === "ts" && columns[0] === "" && names.length > 1 ? 0 : undefined);
 }
 
 const beginsWithTime = (table: Table | undefined): boolean =>
-  typeof new MomentReader().read(table?.columns[0] ?? "", 1) === "number";
+  typeof new MomentReader().read(table?.columns[0] ?? "") === "number";
 
 function missing(
   path: string,
   needed: readonly string[],
   opened: readonly Table[],
-  text: string,
+  firstLine: string | undefined,
 ): MarketDataError {
-  if (text.trim() === "") return new MarketDataError("DATA_BROKEN", `${path} is empty: name another file.`);
+  if (firstLine === undefined)
+    return new MarketDataError("DATA_BROKEN", `${path} is empty: name another file.`);
   const lacks = (table: Table): string[] => needed.filter((column) => table.indexOf(column) === undefined);
   const nearest = opened.toSorted((a, b) => lacks(a).length - lacks(b).length)[0];
   const absent = (nearest === undefined ? needed : lacks(nearest)).map((column) => `"${column}"`).join(", ");
-  const first = text.trimStart().split("\n", 1)[0]?.trim().slice(0, 80) ?? "";
+  const first = firstLine.slice(0, 80);
   const message = `${path} has no column ${absent}: its first line is ${JSON.stringify(first)}. docs/data.md says what the file must hold.`;
   return new MarketDataError("DATA_COLUMN_MISSING", message, { path, needed });
 }
@@ -202,62 +232,4 @@ export function readRows(path: string, columns: readonly string[], keys: readonl
     );
   }
   return [...known.values()];
-}
-
-/** One record of a CSV text and the line, from 1, on which it begins. */
-interface CsvRecord {
-  readonly line: number;
-  readonly cells: readonly string[];
-}
-
-/**
- * The records of a CSV text (RFC 4180), empty ones left out; cells are trimmed. Lines without a quotation mark, nearly
- * all in market data, are only split: that is what makes the demo's files load in less than a second.
- */
-function* records(text: string, delimiter: string, path: string): Generator<CsvRecord> {
-  let [at, line, quote] = [0, 1, text.indexOf('"')];
-  while (at < text.length) {
-    let end = text.indexOf("\n", at);
-    if (end < 0) end = text.length;
-    if (quote >= 0 && quote < at) quote = text.indexOf('"', at);
-    const [begins, from] = [line, at];
-    let cells: string[];
-    if (quote < 0 || quote >= end) {
-      cells = text.slice(at, end).split(delimiter);
-    } else {
-      const read = quotedRecord(text, at, delimiter);
-      if (read === undefined)
-        throw brokenAt(path, line, "a quotation mark opens here and is never closed; close it");
-      [cells, end] = [read.cells, read.end];
-      for (let i = text.indexOf("\n", from); i >= 0 && i < end; i = text.indexOf("\n", i + 1)) line++;
-    }
-    at = end + 1;
-    line++;
-    const trimmed = cells.map((cell) => cell.trim());
-    if (trimmed.some((cell) => cell !== "")) yield { line: begins, cells: trimmed };
-  }
-}
-
-/** A record with quoted cells, which may hold delimiters, line feeds and doubled quotation marks. */
-function quotedRecord(
-  text: string,
-  from: number,
-  delimiter: string,
-): { cells: string[]; end: number } | undefined {
-  const cells: string[] = [];
-  for (let at = from; ; at++) {
-    let cell = "";
-    while (text[at] === " ") at++;
-    while (text[at] === '"') {
-      const close = text.indexOf('"', at + 1);
-      if (close < 0) return undefined;
-      cell += text.slice(at + 1, close);
-      at = close + 1;
-      if (text[at] === '"') cell += '"';
-    }
-    const rest = at;
-    while (at < text.length && text[at] !== delimiter && text[at] !== "\n") at++;
-    cells.push(cell + text.slice(rest, at));
-    if (text[at] !== delimiter) return { cells, end: at };
-  }
 }

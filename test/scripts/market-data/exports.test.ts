@@ -1,4 +1,4 @@
-import { deflateRawSync } from "node:zlib";
+import { deflateRawSync, gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { readCloses } from "../../../scripts/market-data/closes.ts";
 import { MarketDataError } from "../../../scripts/market-data/errors.ts";
@@ -106,6 +106,89 @@ describe("readCloses of exchanges' files", () => {
     });
   }
 
+  /** Of 31 December 2024; `hour` is 22, 23 or 24, the midnight after. */
+  const clocks = (write: (day: number, month: number, year: number, hour: number) => string): string =>
+    lines((ts, close) => {
+      const at = new Date(ts * 1000);
+      return `${write(at.getUTCDate(), at.getUTCMonth() + 1, at.getUTCFullYear(), at.getUTCHours())},${close}`;
+    });
+  const dial = (hour: number, between: string): string =>
+    `${String(hour % 12 || 12).padStart(2, "0")}${between}${hour < 12 ? "AM" : "PM"}`;
+  const candles = lines((ts, close) => `${iso(ts)},${close},3400`);
+  const forms: Readonly<Record<string, string>> = {
+    "yfinance's three header rows": `Price,Close,High\nTicker,ETH-USD,ETH-USD\nDatetime,,\n${candles}`,
+    "yfinance's header, grouped by ticker": `Ticker,ETH-USD,ETH-USD\nPrice,Close,High\nDatetime,,\n${candles}`,
+    "yfinance's header without an index": `Datetime,Close,High\n,ETH-USD,ETH-USD\n${candles}`,
+    "seconds and milliseconds in one file": `unix,close\n${lines((ts, close) => `${ts}${ts === T0 ? ".0" : "000"},${close}`)}`,
+    "hours such as 03-PM": `Date,Close\n${clocks((d, m, y, h) => `${y}-${m}-${d} ${dial(h, "-")}`)}`,
+    "dates of the US": `date,close\n${clocks((d, m, y, h) => `${m}/${d}/${y} ${h}:00`)}`,
+    "dates of the US with a short year and a dial": `date,close\n${clocks((d, m, y, h) => `${m}/${d}/${y - 2000} ${dial(h, ":00:00 ")}`)}`,
+    "dates with the day first": `date,close\n${clocks((d, m, y, h) => `${d}/${m}/${y} ${h}:00`)}`,
+    "months by name": `date,close\n${clocks((d, m, y, h) => `"${m === 1 ? "Jan" : "December"} ${d}, ${y} ${h}:00"`)}`,
+    "date and time in two columns": `Date,Time,Close\n${clocks((d, m, y, h) => `${y}.${m}.${d},${h}:00`)}`,
+    "candles whose close is called Price": `date,Price,Open,High,Low\n${lines((ts, close) => `${iso(ts)},${close},3300,3400,3200`)}`,
+    "CoinAPI's names": `time_period_start,price_close,price_high\n${candles}`,
+    "Dune's prices by hour": `hour,price\n${lines(
+      (ts, price) =>
+        `${iso(ts + HOUR)
+          .replace("T", " ")
+          .replace("Z", " UTC")},${price}`,
+    )}`,
+  };
+  for (const [what, text] of Object.entries(forms)) {
+    it(`reads ${what}`, () => {
+      folder.write("ETH-USD.csv", text);
+      const { firstHour, closes, notices } = read();
+      expect([firstHour, closes.get("ETH"), notices]).to.deep.equal([T0 + HOUR, CLOSES, []]);
+    });
+  }
+
+  it("lets the last row settle the order of day and month for the rows before it", () => {
+    const firstHourWith = (last: string): number => {
+      folder.write("ETH-USD.csv", `date,close\n02/03/2024 00:00,1\n02/03/2024 01:00,2\n${last} 00:00,3\n`);
+      return read().firstHour - HOUR;
+    };
+    expect(firstHourWith("03/13/2024")).to.equal(Date.UTC(2024, 1, 3) / 1000);
+    expect(firstHourWith("13/03/2024")).to.equal(Date.UTC(2024, 2, 2) / 1000);
+    expect(() => firstHourWith("04/03/2024")).to.throw(MarketDataError, /line 2: .* no other row settles it/);
+  });
+
+  it("leaves out and names the candles that an exchange opened off the hour", () => {
+    const opens = [0, 1, 2.47, 3.47, 4, 5, 6].map((hours) => Math.round((T0 + hours * HOUR) * 1000) / 1000);
+    folder.write("ETHUSDT-1h.csv", opens.map((ts, i) => binance(1_000)(ts, i + 1)).join("\n"));
+    const { closes, notices } = read();
+    expect(closes.get("ETH")).to.deep.equal([1, 2, null, null, 5, 6, 7]);
+    expect(notices.join()).to.match(/line 3: 2 candles such as .* open off the hour, and are left out/);
+  });
+
+  it("refuses candles that all open off the hour, and a file of two markets", () => {
+    folder.write("ETH-USD.csv", `ts,close\n${lines((ts, close) => `${ts + 1_800},${close}`)}`);
+    expect(() => read()).to.throw(MarketDataError, /line 2: .* is not on the hour; /);
+    folder.write("ETH-USD.csv", `Price,Close,Close\nTicker,BTC-USD,ETH-USD\nDatetime,,\n${candles}`);
+    expect(() => read()).to.throw(MarketDataError, /has several columns "Close"/);
+  });
+
+  it("calls daily prices daily, though they are taken around midnight and the last one an hour later", () => {
+    const moments = [-72 * HOUR + 60, -48 * HOUR, -24 * HOUR + 90, 0].map((after) => T0 + 2 * HOUR + after);
+    const earlier = Array.from({ length: 20 }, (_, i) => T0 + 2 * HOUR - (4 + i) * 24 * HOUR);
+    const rows = [...earlier, ...moments, T0 + 3 * HOUR].map((ts) => `${ts},3300`);
+    folder.write("eth-usd-max.csv", `snapped_at,price\n${rows.join("\n")}`);
+    expect(() => read()).to.throw(MarketDataError, /holds daily prices/);
+  });
+
+  const minutes = `ts,close\n${Array.from({ length: 60_000 }, (_, i) => `${T0 - 60 * i},${2 + Math.sin(i)}`).join("\n")}`;
+  const damaged: Readonly<Record<string, () => string | Buffer>> = {
+    plain: () => `${minutes}\n"never closed`,
+    gzip: () => gzipSync(minutes).subarray(0, -100),
+    zip: () => zip({ "e.csv": minutes }).subarray(0, -100),
+  };
+  for (const [kind, content] of Object.entries(damaged)) {
+    it(`refuses minutes in a ${kind} file before it reaches the damage at its end`, () => {
+      folder.write("ethusd_1-min_data.csv", content());
+      expect(() => read()).to.throw(MarketDataError, /line 3: .* rows are 60 s apart/);
+    });
+  }
+
   it("joins the months of a market, also where the unit changes between them", () => {
     folder.write("ETHUSDT-1h-2024-12.csv", lines(binance(1_000), 0, 2));
     folder.write("ETHUSDT-1h-2025-01.csv", lines(binance(1_000_000), 2));
@@ -145,7 +228,7 @@ describe("readCloses of exchanges' files", () => {
       folder.write(name, lines(binance(1_000)));
     };
     const days = lines((ts, close) => `${iso(T0 + 2 * HOUR + (ts - T0) * 24).slice(0, 10)},${close}`);
-    refuses("ETH-USD.csv", `Date,Close\n${days}`, /row every 24 hours/);
+    refuses("ETH-USD.csv", `Date,Close\n${days}`, /holds daily prices/);
     refuses("ETH-USD.csv", `time,volume\n${T0},5\n`, /no column "close" or "price", only time, volume/);
     refuses("ETH-USD.csv", zip({ "a.csv": "1", "b.csv": "2" }), /holds 2 files, unpack it first/);
   });

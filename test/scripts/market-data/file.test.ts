@@ -1,14 +1,16 @@
-import { createGzip } from "node:zlib";
+import { createGzip, gzipSync } from "node:zlib";
 import { createWriteStream, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { expect } from "chai";
 import { MarketDataError } from "../../../scripts/market-data/errors.ts";
-import { MAX_MIB, needFile, readText } from "../../../scripts/market-data/file.ts";
+import { MAX_MIB, needFile, readPieces } from "../../../scripts/market-data/file.ts";
+import { records } from "../../../scripts/market-data/records.ts";
 import { AFolder } from "./a-folder.ts";
 
 const MIB = 2 ** 20;
+const readText = (path: string): string => [...readPieces(path)].join("");
 
 describe("needFile", () => {
   let folder: AFolder;
@@ -34,7 +36,7 @@ describe("needFile", () => {
   });
 });
 
-describe("readText", () => {
+describe("readPieces", () => {
   let folder: AFolder;
   beforeEach(() => {
     folder = new AFolder();
@@ -55,6 +57,16 @@ describe("readText", () => {
     const parts = Array.from({ length: MAX_MIB + 1 }, () => megabyte);
     await pipeline(Readable.from(parts), createGzip({ level: 1 }), createWriteStream(path));
     expect(() => readText(path)).to.throw(MarketDataError, `more than ${MAX_MIB} MiB of text`);
+  });
+
+  it("loses nothing between pieces: no letter, no line of a quoted cell and no line number", () => {
+    const rows = Array.from({ length: 20_000 }, (_, i) => [String(Math.sin(i)), `€ "${i}"\n€,€`]);
+    const text = rows.map(([number, words]) => `${number},"${words!.replaceAll('"', '""')}"`).join("\r\n");
+    for (const content of [text, gzipSync(text), Buffer.from(`\uFEFF${text}`, "utf16le")]) {
+      const path = folder.write("long.csv", content);
+      expect([...readPieces(path)].length).to.be.above(5);
+      expect([...records(path, ",")]).to.deep.equal(rows.map((cells, i) => ({ line: 1 + 2 * i, cells })));
+    }
   });
 
   it("refuses a folder in a file's place", () => {
