@@ -1,8 +1,9 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { Wallet, getAddress, parseEther, parseUnits, toQuantity } from "ethers";
 import { modelNames } from "../../committee/inference/manifest.ts";
 import { readMember } from "../../committee/operator/setup.ts";
+import { claimFile } from "../command-line/claim.ts";
 import { planAaveMarket } from "./aave-market.ts";
 import type { AaveMarket } from "./aave-market.ts";
 import { handOverSteps } from "./aave-roles.ts";
@@ -29,6 +30,10 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   if (new Set(members).size < Math.max(4, members.length))
     throw new DeployError("A committee takes four different members or more: name the member.json of each.");
   const file = join("deployments/parameters", `${args.name}.json`);
+  // A copy of what the last run wrote tells whether somebody has edited the file since.
+  const copy = join(".breakwater", "markets", `${args.name}.json`);
+  const isOurs = (text: string): boolean => existsSync(copy) && readFileSync(copy, "latin1") === text;
+  claimFile(file, isOurs, "delete it, or give another --name");
   const key = await readKey(args.key, args["password-file"]);
   const chain = await openChain(args.rpc);
   if (!(await isLocal(chain))) {
@@ -55,8 +60,10 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   await provider.send("hardhat_setCode", [MULTICALL, readArtifact("Multicall3").deployedBytecode]);
   for (const { gas } of nodes) await provider.send("hardhat_setBalance", [gas, toQuantity(GAS_MONEY)]);
   const text = fileFor(parameters, market, { chainId: chain.chainId, owner, members });
-  mkdirSync("deployments/parameters", { recursive: true });
-  writeFileSync(file, `${JSON.stringify(text, null, 2)}\n`);
+  for (const path of [file, copy]) {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, `${JSON.stringify(text, null, 2)}\n`);
+  }
   process.stdout.write(
     `The market at ${market.providerAddress} is ${owner}'s. ${file} deploys Breakwater on it.\n`,
   );

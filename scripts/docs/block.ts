@@ -1,7 +1,17 @@
-import { readFileSync } from "node:fs";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { BreakwaterError, messageOf } from "../../committee/lib/errors.ts";
+import { claimFile } from "../command-line/claim.ts";
 
 const END = "<!-- end -->";
+
+/** Where a block's markers stand. One that is quoted in a sentence does not count, nor the end of a later block. */
+function placeOf(begin: string, text: string): [start: number, end: number] | undefined {
+  const markers = [...text.matchAll(/(?<!`)<!-- (?:generated: .*?|end) -->/g)];
+  const at = markers.findIndex(([marker], i) => marker === begin && markers[i + 1]?.[0] === END);
+  const [start, end] = [markers[at], markers[at + 1]];
+  return start && end && [start.index, end.index];
+}
 
 /** The text of a page with another block between the marker `begin` and the end that follows it. */
 export function withBlock(
@@ -10,13 +20,48 @@ export function withBlock(
   block: string,
   text = readFileSync(page, "utf8"),
 ): string {
-  const start = text.indexOf(begin);
-  const end = text.indexOf(END, start);
-  if (start < 0 || end < 0) {
+  const [start, end] = placeOf(begin, text) ?? [];
+  if (start === undefined) {
     const sentence = `${page} has lost its markers "${begin}" and "${END}": put them back.`;
     throw new BreakwaterError("PAGE_BROKEN", sentence);
   }
   return `${text.slice(0, start)}${begin}\n\n${block}\n\n${text.slice(end)}`;
+}
+
+/**
+ * Opens a page that the user names, and returns the function that writes a block between its markers. A new page gets
+ * the markers; one without them is refused at once. `unmarked` knows the whole reports that earlier releases wrote
+ * without markers: such a page is replaced, and kept beside it in case it was edited.
+ */
+export function openPage(page: string, begin: string, unmarked?: RegExp): (block: string) => void {
+  const isMarked = (text: string): boolean => placeOf(begin, text) !== undefined;
+  const kept = `${page}.old`;
+  const isOurs = (text: string): boolean =>
+    isMarked(text) || (unmarked?.test(text) === true && !existsSync(kept));
+  const wayOut = `name a new file, or add the lines "${begin}" and "${END}" where the report belongs`;
+  try {
+    mkdirSync(dirname(page), { recursive: true });
+    claimFile(page, isOurs, wayOut);
+    appendFileSync(page, "");
+  } catch (cause) {
+    if (cause instanceof BreakwaterError) throw cause;
+    throw new BreakwaterError(
+      "PAGE_BROKEN",
+      `${page} cannot be written: ${messageOf(cause)}.`,
+      { page },
+      cause,
+    );
+  }
+  return (block) => {
+    // Read again: the user may have edited the page meanwhile.
+    const text = claimFile(page, isOurs, wayOut);
+    if (text !== "" && !isMarked(text)) {
+      writeFileSync(kept, text, { encoding: "latin1", flag: "wx" });
+      process.stderr.write(`The earlier report is kept as ${kept}.\n`);
+    }
+    const around = isMarked(text) ? text : `${begin}${END}\n`;
+    writeFileSync(page, withBlock(page, begin, Buffer.from(block).toString("latin1"), around), "latin1");
+  };
 }
 
 /** A table for a page, where a line may be long. */

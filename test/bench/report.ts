@@ -1,7 +1,6 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
 import type { HardhatEthers } from "@nomicfoundation/hardhat-ethers/types";
 import { network } from "hardhat";
+import { openPage } from "../../scripts/docs/block.ts";
 import { aMirror } from "../fixtures/aMirror.ts";
 import { aReport, mineNextRound } from "../fixtures/aReport.ts";
 import type { Entry } from "../fixtures/anObservation.ts";
@@ -135,8 +134,12 @@ async function gasOfMarkets(): Promise<MarketsGas> {
   return { listed, replaced: await gasOf(64) };
 }
 
+const BEGIN = "<!-- generated: npm run bench -- report --markdown -->";
+const UNMARKED = /^# Gas of a report\n[^]*\n## Where it goes\n/;
+
 /** Also the dearest scores, a mirror, and a naive contract that does the same. With a file, writes tables there too. */
 export async function measureReportGas(markdown?: string): Promise<GasTables> {
+  const write = markdown === undefined ? undefined : openPage(markdown, BEGIN, UNMARKED);
   const figures = {
     ...(await measureGas()),
     large: await measureGas({ contract: "RiskOracle", scores: "large" }),
@@ -144,7 +147,7 @@ export async function measureReportGas(markdown?: string): Promise<GasTables> {
     mirror: await measureGas({ contract: "MirrorOracle", scores: "ordinary" }),
     naive: await measureGas({ contract: "NaiveRiskOracle", scores: "ordinary" }),
   };
-  if (markdown === undefined) return figures;
+  if (write === undefined) return figures;
   const purposes = {
     one: await gasOfReport("oneMarket5of7"),
     fifty: await gasOfReport("perMarketAt50"),
@@ -158,7 +161,6 @@ export async function measureReportGas(markdown?: string): Promise<GasTables> {
     steady: (await gasOfReport("largest", dear)).whole,
     ...(await gasOfMarkets()),
   };
-  mkdirSync(dirname(markdown), { recursive: true });
-  writeFileSync(markdown, gasDocument(figures, purposes, extremes));
+  write(gasDocument(figures, purposes, extremes).trimEnd());
   return figures;
 }

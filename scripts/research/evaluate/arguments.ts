@@ -16,11 +16,14 @@ export const evaluateCommand = defineCommand({
       value: whole(1, 24),
       about: "judge one hour of so many (default 1 up to 18 months, else 3); alarms always take every hour",
     },
-    challengers: { about: "judge the models of committee/challengers too, which are not in the committee" },
+    challengers: {
+      about:
+        "judge the models of committee/challengers too; joint-transformer and quantile-lstm are deprecated",
+    },
     json: { about: "one JSON object on standard output, progress on standard error" },
     markdown: {
       value: FILE,
-      about: "write the report into this file, its pictures beside it; git ignores reports/evaluation.md",
+      about: "write the report into a new page, or between the markers of one; its pictures beside it",
     },
     "choose-alarm": {
       about:

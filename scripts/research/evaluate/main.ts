@@ -1,5 +1,5 @@
 import type { EvaluateOptions } from "./arguments.ts";
-import { openReport, writePage } from "./page.ts";
+import { openReport } from "./page.ts";
 import { renderReport } from "./report.ts";
 import { evaluate, writeReference } from "./run.ts";
 
@@ -13,10 +13,8 @@ export async function main(options: EvaluateOptions): Promise<void> {
     process.stdout.write(`${JSON.stringify({ budgets, trainingBase }, null, 2)}\n`);
     return;
   }
-  if (options.markdown !== undefined) openReport(options.markdown);
+  const write = options.markdown === undefined ? undefined : openReport(options.markdown);
   const result = await evaluate({ ...options, say });
-  if (options.markdown !== undefined) {
-    for (const file of writePage(options.markdown, result)) say(`written: ${file}`);
-  }
+  for (const file of write?.(result) ?? []) say(`written: ${file}`);
   process.stdout.write(options.json ? `${JSON.stringify(result)}\n` : `${renderReport(result)}\n`);
 }

@@ -1,7 +1,7 @@
-import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import { ResearchError } from "../errors.ts";
+import { claimFile } from "../../command-line/claim.ts";
+import { openPage } from "../../docs/block.ts";
 import { renderReport } from "./report.ts";
 import { drawSquares } from "../picture.ts";
 import type { Curve, Square } from "../picture.ts";
@@ -13,34 +13,36 @@ import { COMMITTEE } from "./subjects.ts";
 const OURS = "#0b6e99";
 const THEIRS = "#c2410c";
 
-/** Makes the report's folders and its file, so that one that cannot be written is refused before minutes of work. */
-export function openReport(file: string): void {
-  try {
-    mkdirSync(join(dirname(file), "pictures"), { recursive: true });
-    appendFileSync(file, "");
-  } catch (cause) {
-    const message = `The report ${file} cannot be written: ${messageOf(cause)}.`;
-    throw new ResearchError("EVALUATE_PAGE", message, { file }, cause);
-  }
-}
+const BEGIN = "<!-- generated: npm run evaluate -- --markdown -->";
+const UNMARKED = /^# Evaluation\n\n[^]*\n!\[Precision and recall\]\(pictures\/.*\)\n$/;
 
-/** Writes the whole report, and its pictures into pictures/ beside it; returns the files. */
-export function writePage(file: string, result: EvaluationResult): string[] {
-  const folder = join(dirname(file), "pictures");
-  const name = basename(file, extname(file));
-  const pictures = [
+/**
+ * Checks the page and its pictures before minutes of work. The function that it returns writes the report between the
+ * page's markers and the pictures into pictures/ beside it, and returns the files.
+ */
+export function openReport(file: string): (result: EvaluationResult) => string[] {
+  const writeBlock = openPage(file, BEGIN, UNMARKED);
+  const kinds = [
     ["reliability", "Reliability: observed share over forecast", reliabilitySquare],
     ["precision-recall", "Precision and recall", precisionSquare],
   ] as const;
-  const links = pictures.map(([kind, title, draw]) => {
-    const squares = Object.entries(result.thresholds).map(([threshold, figures]) => draw(threshold, figures));
-    const picture = `${name}-${kind}.svg`;
-    writeFileSync(join(folder, picture), drawSquares(`${title}, ${result.from} to ${result.to}`, squares));
-    return { path: join(folder, picture), link: `![${title}](pictures/${picture})` };
+  const pictures = kinds.map(([kind, title, draw]) => {
+    const link = `pictures/${basename(file, extname(file))}-${kind}.svg`;
+    const path = join(dirname(file), link);
+    claimFile(path, (text) => text.includes(`>${title}, `), "give the report another name");
+    return { link, path, title, draw };
   });
-  const text = ["# Evaluation", renderReport(result), ...links.map(({ link }) => link)].join("\n\n");
-  writeFileSync(file, `${text}\n`);
-  return [file, ...links.map(({ path }) => path)];
+  mkdirSync(join(dirname(file), "pictures"), { recursive: true });
+  return (result) => {
+    for (const { path, title, draw } of pictures) {
+      const squares = Object.entries(result.thresholds).map(([fall, figures]) => draw(fall, figures));
+      writeFileSync(path, drawSquares(`${title}, ${result.from} to ${result.to}`, squares));
+    }
+    writeBlock(
+      [renderReport(result), ...pictures.map(({ title, link }) => `![${title}](${link})`)].join("\n\n"),
+    );
+    return [file, ...pictures.map(({ path }) => path)];
+  };
 }
 
 const LEAST = 0.0003;

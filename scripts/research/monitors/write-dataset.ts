@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { claimFile } from "../../command-line/claim.ts";
 import { readHistories } from "./histories.ts";
 import { ParquetTable } from "../dataset/parquet-table.ts";
 import type { TableColumn } from "../dataset/parquet-table.ts";
@@ -8,8 +9,16 @@ import type { MonitorHistory } from "./history.ts";
 
 /** Writes one Parquet file a kind of history, and a manifest with the schemas and hashes, for training. */
 export async function main({ data, out }: { readonly data: string; readonly out: string }): Promise<void> {
+  const wayOut = "name another folder with --out";
+  const older = claimFile(
+    join(out, "monitors.json"),
+    (text) => /^\{\}\n$|"featureSchema"/.test(text),
+    wayOut,
+  );
   mkdirSync(out, { recursive: true });
   const { found, absent } = readHistories(data);
+  for (const { kind } of found)
+    claimFile(join(out, `${kind}.parquet`), () => older.includes(`"${kind}": {`), wayOut);
   const manifest: Record<string, unknown> = {};
   for (const history of found) {
     const path = join(out, `${history.kind}.parquet`);

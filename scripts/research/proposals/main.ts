@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import { withBlock } from "../../docs/block.ts";
+import { openPage } from "../../docs/block.ts";
 import type { ProposalsOptions } from "../proposals.ts";
 import { rebuild } from "./benign.ts";
 import { evaluateProposals, shippedCalibration } from "./evaluation.ts";
@@ -24,11 +24,11 @@ function evaluate({
   calibrate,
   json,
 }: Extract<ProposalsOptions, { explain: undefined }>): void {
+  const write = markdown === undefined ? undefined : openPage(markdown, BEGIN);
   const benign = rebuild(readRecords(data));
   if (calibrate) writeFileSync(CALIBRATION, `${JSON.stringify(shippedCalibration(benign), null, 2)}\n`);
   const result = evaluateProposals(benign);
-  if (markdown !== undefined)
-    writeFileSync(markdown, withBlock(markdown, BEGIN, thresholdsForPage(result.views)));
+  write?.(thresholdsForPage(result.views));
   process.stdout.write(`${json ? JSON.stringify(result) : reportOf(result)}\n`);
 }
 
