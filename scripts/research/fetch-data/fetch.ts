@@ -5,7 +5,7 @@ import { Hosts, JsonClient } from "./http.ts";
 import type { HttpDeps } from "./http.ts";
 import { gapsOf, monthsOf, titleOf } from "./months.ts";
 import type { Month } from "./months.ts";
-import { OUTPUTS } from "./outputs.ts";
+import { isSound, OUTPUTS } from "./outputs.ts";
 import { Rpc } from "./rpc.ts";
 import { PartStore } from "./store.ts";
 import { liquidationsTask, reservesTask } from "./tasks/aave.ts";
@@ -55,7 +55,7 @@ export interface FetchResult {
 export async function fetchData(request: FetchRequest, deps: HttpDeps): Promise<FetchResult> {
   const store = new PartStore(request.out);
   const chosen = TASKS.filter(({ name }) => request.only?.includes(name) ?? true);
-  refuseForeignFiles(store, request.out, chosen);
+  refuseForeignFiles(store, chosen);
   const able = chosen.filter(({ needsChain }) => !needsChain || request.rpc !== undefined);
   const months = able.flatMap((task) => {
     const covered = store.parts(task.name);
@@ -83,7 +83,7 @@ export async function fetchData(request: FetchRequest, deps: HttpDeps): Promise<
     leftOut: chosen.filter((task) => !able.includes(task)).map(({ name }) => name),
     missing,
     isInterrupted: deps.signal?.aborted ?? false,
-    files: writeFiles(store),
+    files: writeFiles(store, deps),
   };
 }
 
@@ -116,22 +116,28 @@ async function fetchPart(
   }
 }
 
-/** Files that another hand put there would be lost. */
-function refuseForeignFiles(store: PartStore, out: string, chosen: readonly FetchTask[]): void {
-  const names = new Set(chosen.map(({ name }) => name));
-  const foreign = OUTPUTS.filter(({ tasks }) => tasks.some((task) => names.has(task))).find(
-    ({ file, tasks }) => store.hasFile(file) && tasks.every((task) => store.parts(task).length === 0),
-  );
-  if (foreign === undefined) return;
-  const message = `${out} has a ${foreign.file} that this command did not write and would replace: name another folder with --out.`;
-  throw new FetchDataError("FETCH_WRITE_FAILED", message);
+/** Throws before the first request where a file that the run will write holds somebody else's data. */
+function refuseForeignFiles(store: PartStore, chosen: readonly FetchTask[]): void {
+  for (const { file, tasks } of OUTPUTS) {
+    const hasParts = tasks.some((task) => store.parts(task).length > 0);
+    if (hasParts || chosen.some(({ name }) => tasks.includes(name))) store.claim(file, hasParts);
+  }
 }
 
 /** Writes every file that has rows, from all parts that any run fetched. */
-function writeFiles(store: PartStore): Record<string, number> {
+function writeFiles(store: PartStore, { say }: HttpDeps): Record<string, number> {
+  const candles = store.readAll("klines");
+  const sound = candles.filter(isSound);
+  const [ts, symbol] = candles.find((candle) => !isSound(candle)) ?? [];
+  if (ts !== undefined) {
+    const first = `${String(symbol)} at ${new Date(Number(ts) * 1000).toISOString()}`;
+    say(
+      `Left out, because they open off the hour or have no price: ${candles.length - sound.length} of the candles, first ${first}.`,
+    );
+  }
   const files: Record<string, number> = {};
   for (const { file, header, tasks, rows } of OUTPUTS) {
-    const out = rows(tasks.flatMap((task) => store.readAll(task)));
+    const out = rows(tasks.flatMap((task) => (task === "klines" ? sound : store.readAll(task))));
     if (out.length === 0) continue;
     store.writeCsv(file, header, out);
     files[file] = out.length;

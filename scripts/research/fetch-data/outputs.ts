@@ -1,3 +1,4 @@
+import { HOUR_S } from "../../market-data/hours.ts";
 import { PANEL } from "../../market-data/panel.ts";
 import type { TaskName } from "./arguments.ts";
 import type { Cell, Row } from "./store.ts";
@@ -55,6 +56,9 @@ export const OUTPUTS: readonly OutputFile[] = [
     13,
   ),
 ];
+
+/** Whether a candle can be read back: after an outage in February 2018, Binance's open at 28 minutes past the hour. */
+export const isSound = ([ts, , close]: Row): boolean => Number(ts) % HOUR_S === 0 && Number(close) > 0;
 
 /** `keys`: how many leading cells name a row. */
 function tall(file: string, header: string, tasks: readonly TaskName[], keys: number): OutputFile {

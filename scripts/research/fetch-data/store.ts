@@ -1,8 +1,10 @@
+import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
 import { rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { messageOf } from "../../../committee/lib/errors.ts";
+import { claimFile } from "../../command-line/claim.ts";
 import { FetchDataError } from "./errors.ts";
 import { monthNamed } from "./months.ts";
 import type { Month } from "./months.ts";
@@ -69,14 +71,30 @@ export class PartStore {
     });
   }
 
-  hasFile(file: string): boolean {
-    return existsSync(join(this.#out, file));
+  /**
+   * Throws unless a file of the data folder is absent or as this command wrote it. Earlier releases kept no hashes: their
+   * files are known by having parts. An unpacked file of the same name would contradict the new one.
+   */
+  claim(file: string, hasParts: boolean): void {
+    const [path, hashes] = [join(this.#out, file), this.#path("written", file)];
+    const isOurs = (text: string): boolean =>
+      existsSync(hashes)
+        ? readFileSync(hashes, "utf8").includes(hashOf(Buffer.from(text, "latin1")))
+        : hasParts;
+    const wayOut = "move it away, or name another folder with --out";
+    claimFile(path, isOurs, wayOut);
+    claimFile(path.replace(/\.gz$/, ""), () => false, wayOut);
   }
 
   /** Writes a gzipped CSV file of the data folder; null is an empty cell. */
   writeCsv(file: string, header: string, rows: readonly Row[]): void {
     const lines = [header, ...rows.map((row) => row.map((cell) => cell ?? "").join(","))];
-    this.#put(join(this.#out, file), gzipSync(lines.join("\n") + "\n"));
+    const [bytes, hashes] = [gzipSync(lines.join("\n") + "\n"), this.#path("written", file)];
+    // The hash comes first and older ones stay: a crash in between leaves a file that is known.
+    this.#keep(hashes, () => {
+      appendFileSync(hashes, `${hashOf(bytes)}\n`);
+    });
+    this.#put(join(this.#out, file), bytes);
   }
 
   #path(task: string, file: string): string {
@@ -105,6 +123,8 @@ export class PartStore {
     }
   }
 }
+
+const hashOf = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
 
 function entryOf(line: string): [string, unknown] | undefined {
   try {

@@ -44,7 +44,8 @@ export const klinesTask = fromApi(
       for (const [open, , high, low, close, volume] of read.data) {
         rows.push([open / 1000, symbol, Number(close), Number(high), Number(low), Number(volume)]);
       }
-      start = (read.data.at(-1)?.[0] ?? end) + HOUR_MS;
+      // After an outage candles may open off the hour, and the next one less than an hour later.
+      start = (Math.floor((read.data.at(-1)?.[0] ?? end) / HOUR_MS) + 1) * HOUR_MS;
     }
     return rows;
   },

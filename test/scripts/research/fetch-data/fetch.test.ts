@@ -175,9 +175,36 @@ describe("fetchData from public APIs", () => {
       () => undefined,
       (failure: unknown) => failure,
     );
-    expect((error as FetchDataError).message).to.contain("did not write and would replace");
+    expect((error as FetchDataError).message).to.contain("did not write");
     expect(readFileSync(join(out, "prices_hourly_close.csv.gz"), "utf8")).to.equal("mine");
     expect((await run(publicApis, ["funding"])).fetched).to.equal(1);
+  });
+
+  for (const name of ["prices_hourly_close.csv.gz", "prices_hourly_close.csv"]) {
+    it(`leaves a ${name} alone that was put there after its own run`, async () => {
+      await run(publicApis, ["klines"]);
+      writeFileSync(join(out, name), "mine");
+      const error = await run(publicApis, ["funding"]).catch((failure: unknown) => failure);
+      expect((error as Error).message).to.contain(`${name} holds text that this command did not write`);
+      expect(readFileSync(join(out, name), "utf8")).to.equal("mine");
+    });
+  }
+
+  it("leaves out and names candles that open off the hour or have no price, so that its file is read", async () => {
+    const candles = [0, 1, 2.470775, 3.470775, 4, 5, 6].map((hours, i) => {
+      const open = Math.round((FROM + hours * 3600) * 1000);
+      return [open, "1", "1", "1", String(i === 5 ? 0 : i + 1), "1", open + 3_599_999];
+    });
+    const outage: Fetch = (url) => {
+      const start = Number(new URL(url).searchParams.get("startTime"));
+      return Promise.resolve(answer(candles.filter(([open]) => Number(open) >= start).slice(0, 2)));
+    };
+    await run(outage, ["klines"]);
+    const { closes, notices } = readAllCloses(out, PANEL);
+    expect([closes.get("ETH"), notices]).to.deep.equal([[1, 2, null, null, 5, null, 7], []]);
+    expect(said.join()).to.contain(
+      `${3 * PANEL.length} of the candles, first BTC at 2024-01-01T02:28:14.790Z`,
+    );
   });
 
   it("asks DefiLlama for a history once, however many months are asked for", async () => {
