@@ -65,7 +65,9 @@ export async function openRuntime(manifest: ModelTensors, bytes: Uint8Array): Pr
   return {
     outputs: [...session.outputNames],
     run: async (windows, count, outputs) => {
-      const feeds = { [input.name]: new Tensor("float32", windows, [count, steps, FEATURE_COUNT]) };
+      // A challenger with a further free dimension takes the windows as one group.
+      const dims = [...input.dims.slice(0, -3).map(() => 1), count, steps, FEATURE_COUNT];
+      const feeds = { [input.name]: new Tensor("float32", windows, dims) };
       const results = await session.run(feeds, [...outputs]);
       return outputs.map((name) => results[name]?.data as Float32Array);
     },

@@ -4,13 +4,14 @@ import { runCommand } from "../command-line/run.ts";
 
 const command = defineCommand({
   call: "npm run dataset --",
-  about: "Writes the hourly features and outcomes of a data folder as Parquet, which training reads.",
+  about: `Writes the hourly features and outcomes of a data folder as Parquet, which training reads. Deprecated: context.parquet,
+panel-context.parquet, and context and panelContext in dataset.json.`,
   options: {
     data: { value: FOLDER, required: true, about: "must hold the hourly prices" },
     out: {
       value: FOLDER,
       default: "committee/training/build/dataset",
-      about: "a new folder, or an older data set, which is replaced",
+      about: "a new folder, or an older data set, whose files are replaced",
     },
   },
   example: "--data data --out dataset",

@@ -15,6 +15,9 @@ import { BreakwaterError, messageOf } from "../../../committee/lib/errors.ts";
 import { FEATURE_SCHEMA_HASH, FEATURES } from "../../../committee/features/schema.ts";
 import { assetSeries, replayEngine } from "./asset-series.ts";
 import type { AssetSeries } from "./asset-series.ts";
+import { PANEL_CONTEXT_FILE, writePanelContext } from "./deprecated/panel-context.ts";
+import { CONTEXT_FILE, writeContext } from "./deprecated/write.ts";
+import { claimFile } from "../../command-line/claim.ts";
 import { ResearchError } from "../errors.ts";
 import { PANEL } from "../../market-data/panel.ts";
 import { readAllCloses } from "../../market-data/closes.ts";
@@ -24,13 +27,14 @@ import type { TableColumn } from "./parquet-table.ts";
 
 export const PARQUET_FILE = "dataset.parquet";
 export const MANIFEST_FILE = "dataset.json";
+const TABLES = [PARQUET_FILE, CONTEXT_FILE, PANEL_CONTEXT_FILE];
 
 export type DatasetManifest = Awaited<ReturnType<typeof buildDataset>>;
 
 const LABEL_RULE =
   "An hour has a label only when it and every hour of the horizon after it have a close; nothing is filled forward.";
 
-/** Builds the data set beside its place and moves it there whole, so that no half of it is ever seen. */
+/** Builds the data set beside its place and then moves its files there, so that a failure leaves the older one as it was. */
 export async function buildDataset(data: string, out: string) {
   const target = checkedTarget(out);
   const prices = readAllCloses(data, PANEL);
@@ -39,34 +43,50 @@ export async function buildDataset(data: string, out: string) {
   try {
     mkdirSync(partial, { recursive: true });
     const rows = await writeRows(prices, assets, join(partial, PARQUET_FILE));
+    const { files, context } = await writeContext(data, prices, partial);
+    const panelContext = await writePanelContext(prices, assets, partial);
     const manifest = {
       featureSchema: FEATURE_SCHEMA_HASH,
       features: FEATURES.map((feature) => feature.name),
       featureTable: FEATURES,
       labels: LABEL_COLUMNS,
       labelRule: LABEL_RULE,
-      inputs: hashes(prices.files),
-      outputs: hashes([join(partial, PARQUET_FILE)]),
+      inputs: hashes([...prices.files, ...files]),
+      outputs: hashes(TABLES.map((file) => join(partial, file))),
       rows,
       absentHours: prices.absentRows,
       faults: Object.fromEntries(assets.map(({ symbol, faults }) => [symbol, faults])),
+      /** Deprecated, as are their two files. */
+      context,
+      panelContext,
     };
     writeFileSync(join(partial, MANIFEST_FILE), JSON.stringify(manifest, null, 2) + "\n");
-    rmSync(target, { recursive: true, force: true });
-    renameSync(partial, target);
+    mkdirSync(target, { recursive: true });
+    for (const file of [MANIFEST_FILE, ...TABLES]) renameSync(join(partial, file), join(target, file));
     return manifest;
   } catch (cause) {
-    rmSync(partial, { recursive: true, force: true });
     if (cause instanceof BreakwaterError) throw cause;
     const message = `The data set could not be written to ${target}: ${messageOf(cause)}`;
     throw new ResearchError("DATASET_WRITE_FAILED", message, { target }, cause);
+  } finally {
+    rmSync(partial, { recursive: true, force: true });
   }
 }
 
-/** Replaces only what this command wrote: an empty folder or a data set. */
+/** Replaces only what this command wrote: the files of a data set. Other files beside them stay. */
 function checkedTarget(out: string): string {
   const target = resolve(out);
-  if (!existsSync(target) || existsSync(join(target, MANIFEST_FILE))) return target;
+  if (!existsSync(target)) return target;
+  if (existsSync(join(target, MANIFEST_FILE))) {
+    const wayOut = "name an empty or new folder with --out";
+    const manifest = claimFile(
+      join(target, MANIFEST_FILE),
+      (text) => text.includes('"featureSchema"'),
+      wayOut,
+    );
+    for (const file of TABLES) claimFile(join(target, file), () => manifest.includes(`"${file}"`), wayOut);
+    return target;
+  }
   if (statSync(target).isDirectory() && readdirSync(target).length === 0) return target;
   const message = `${target} is something other than a data set: name an empty or new folder with --out.`;
   throw new ResearchError("DATASET_OUT_REFUSED", message);

@@ -9,9 +9,14 @@ export type ForecasterKind = "member" | "baseline" | "challenger";
 
 const range = z.object({ from: z.iso.date(), to: z.iso.date() });
 
+/** Of any rank: a challenger may read all assets of an hour together. The runtime checks it against the file. */
+const tensor = z.object({ name: z.string(), dims: z.array(z.union([z.int(), z.string()])) });
+
 /** What the evaluation reads of a model's manifest. Baselines and challengers have more of their own, but sign nothing. */
 const manifestSchema = z.object({
   ...modelFields,
+  input: tensor,
+  output: tensor,
   trained: z.object({
     range,
     embargoHours: z.number(),

@@ -16,7 +16,9 @@ import { readVector } from "../features/vector.ts";
 import { modelError } from "../inference/fixtures.ts";
 import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
 
-const IDS = ["gaf-cnn", "gaf-cnn-lstm"];
+const TRAINED = ["gaf-cnn", "gaf-cnn-lstm"];
+/** The last two are deprecated: training no longer fits them. */
+const IDS = [...TRAINED, "joint-transformer", "quantile-lstm"];
 const TOLERANCE = 1e-5;
 const MAX_BYTES = 1_000_000;
 
@@ -59,10 +61,13 @@ const floats = ({ buffer, byteOffset, byteLength }: Buffer): Float32Array =>
 
 describe("challengers", function () {
   this.timeout(120_000);
-  const path = fileURLToPath(new URL("../../vectors/challengers.json", import.meta.url));
-  const vector = JSON.parse(readFileSync(path, "utf8")) as ChallengerVector;
+  const read = (name: string) => {
+    const path = fileURLToPath(new URL(`../../vectors/${name}.json`, import.meta.url));
+    return (JSON.parse(readFileSync(path, "utf8")) as ChallengerVector).probabilities;
+  };
+  const vector = { probabilities: { ...read("challengers"), ...read("deprecated-challengers") } };
 
-  it("are the two that docs/models.md names", () => {
+  it("are the four that docs/models.md names", () => {
     const entries = readdirSync(CHALLENGERS_FOLDER, { withFileTypes: true });
     const folders = entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
     expect(folders.sort()).to.deep.equal(IDS);
@@ -95,6 +100,7 @@ describe("challengers", function () {
       });
     });
 
+    if (!TRAINED.includes(id)) continue;
     itAfterTraining(
       `${id}: gives what torch gave for windows of the data set, within ${TOLERANCE}`,
       async () => {

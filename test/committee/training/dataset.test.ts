@@ -1,7 +1,7 @@
 import { DuckDBInstance } from "@duckdb/node-api";
 import { expect } from "chai";
 import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -111,6 +111,38 @@ describe("buildDataset", function () {
     expect(readdirSync(folder)).to.deep.equal([PRICE_FILE]);
   });
 
+  it("refuses somebody else's dataset.json, and leaves a user's notes in its own folder", async () => {
+    write(csv(priceRows()));
+    mkdirSync(out);
+    writeFileSync(join(out, MANIFEST_FILE), "{}");
+    expect((await refusal(buildDataset(folder, out))).code).to.equal("FILE_NOT_OURS");
+    rmSync(join(out, MANIFEST_FILE));
+    await buildDataset(folder, out);
+    writeFileSync(join(out, "notes.md"), "mine");
+    await buildDataset(folder, out);
+    expect(readFileSync(join(out, "notes.md"), "utf8")).to.equal("mine");
+  });
+
+  it("still writes the deprecated context and panel context, computed from the folder", async () => {
+    const rows = priceRows();
+    write(csv(rows));
+    const rates = rows
+      .filter((_, h) => h % 8 === 0)
+      .flatMap(([ts]) => [`${ts},BTC,0.0001`, `${ts},ETH,-0.0002`]);
+    writeFileSync(join(folder, "binance_funding_rates.csv"), ["ts,symbol,funding_rate", ...rates].join("\n"));
+    const { context, panelContext, inputs } = await buildDataset(folder, out);
+    expect(inputs).to.have.keys(PRICE_FILE, "binance_funding_rates.csv");
+    expect([context.rows.rows, panelContext.rows]).to.deep.equal([HOURS, HOURS * PANEL.length]);
+    expect(context.sources.map(({ rows }) => rows)).to.deep.equal([200, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
+    const funding = "SELECT fundingBtcLast, fundingEthMean72, missing_fundingBtc, missing_gas";
+    const last = await firstRow(`${funding} FROM '${join(out, "context.parquet")}' ORDER BY hour DESC`);
+    expect(last).to.deep.equal([1, -2, 0, 1]);
+    const returns = PANEL.map((_, i) => rows.at(-1)![i + 1]! / rows.at(-25)![i + 1]!);
+    const panel = join(out, "panel-context.parquet");
+    const best = await firstRow(`SELECT asset, returnRank24 FROM '${panel}' ORDER BY hour DESC, 2 DESC`);
+    expect(best).to.deep.equal([PANEL[returns.indexOf(Math.max(...returns))], 1]);
+  });
+
   it("writes the engine's own rows, faults, hashes, and replaces an older data set", async () => {
     const rows = priceRows();
     rows[300]![2] = null;
@@ -126,20 +158,26 @@ describe("buildDataset", function () {
     const parquet = readFileSync(join(out, PARQUET_FILE));
     const digest = "0x" + createHash("sha256").update(parquet).digest("hex");
     expect(manifest.outputs[PARQUET_FILE]).to.equal(digest);
-    expect(Object.keys(manifest.outputs)).to.deep.equal([PARQUET_FILE]);
+    expect(Object.keys(manifest.outputs)).to.deep.equal([
+      PARQUET_FILE,
+      "context.parquet",
+      "panel-context.parquet",
+    ]);
     expect(JSON.parse(readFileSync(join(out, MANIFEST_FILE), "utf8"))).to.deep.equal(manifest);
     expect(await lastFeatures(join(out, PARQUET_FILE), "LINK")).to.deep.equal(engineRow(rows, "LINK"));
   });
 });
 
 /** The last row of an asset as the Parquet file holds it. */
-async function lastFeatures(path: string, asset: string): Promise<unknown[]> {
+function lastFeatures(path: string, asset: string): Promise<unknown[]> {
   const columns = "* EXCLUDE (asset, hour, min24, min72, log_variance24, log_return1)";
+  return firstRow(`SELECT ${columns} FROM '${path}' WHERE asset = '${asset}' ORDER BY hour DESC`);
+}
+
+async function firstRow(query: string): Promise<unknown[]> {
   const instance = await DuckDBInstance.create(":memory:");
   const connection = await instance.connect();
-  const answer = await connection.runAndReadAll(
-    `SELECT ${columns} FROM '${path}' WHERE asset = '${asset}' ORDER BY hour DESC LIMIT 1`,
-  );
+  const answer = await connection.runAndReadAll(`${query} LIMIT 1`);
   connection.closeSync();
   instance.closeSync();
   return [...answer.getRows()[0]!];

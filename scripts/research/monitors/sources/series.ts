@@ -66,13 +66,12 @@ export function onGrid(
 }
 
 /** A file of a data folder that holds something other than an asset's prices. */
-export interface Source {
-  readonly file: string;
+export interface Source extends SourceFile {
   /** The file's series by name; none where the folder does not have it. Throws MarketDataError for a broken file. */
   load(folder: string): ReadonlyMap<string, Series>;
 }
 
-interface SourceFile {
+export interface SourceFile {
   readonly file: string;
   readonly columns: readonly string[];
   /** Columns that name a row: two rows with the same names must say the same, and count once. */
@@ -82,6 +81,9 @@ interface SourceFile {
 
 export const sourceOf = ({ file, columns, keys, build }: SourceFile): Source => ({
   file,
+  columns,
+  keys,
+  build,
   load(folder) {
     const path = findFile(folder, file);
     return path === undefined ? new Map() : build(readRows(path, columns, keys));

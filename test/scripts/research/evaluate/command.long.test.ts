@@ -72,11 +72,16 @@ describe("npm run evaluate", function () {
   });
 
   it("prints one JSON object with every promised field, and writes the report", () => {
-    const page = join(folder, "reports", "evaluation.md");
+    const page = join(folder, "evaluation.md");
+    writeFileSync(
+      page,
+      "My own sentence.\n\n<!-- generated: npm run evaluate -- --markdown -->\n<!-- end -->\n",
+    );
     const args = ["--from", "2020-11-20", "--to", "2020-12-25", "--json", "--markdown", page];
     const { status, stdout, stderr } = run("--data", folder, ...args);
     expect(status, stderr).to.equal(0);
     const result = JSON.parse(stdout) as EvaluationResult;
+    expect(readFileSync(page, "utf8")).to.match(/^My own sentence\.\n/);
     expect([result.from, result.to]).to.deep.equal(["2020-11-20", "2020-12-25"]);
     expect(Object.keys(result.thresholds)).to.deep.equal(["0.05", "0.08", "0.12", "0.20"]);
     expect(result.assets).to.deep.equal(["BTC", "ETH", "LINK"]);
@@ -128,7 +133,11 @@ describe("npm run evaluate", function () {
       expect(models[bestBaseline!]!.kind).to.equal("baseline");
     }
     expect(result.controls.future.differences).to.deep.equal([]);
-    expect(result.corrections.challengers).to.include("gaf-cnn-lstm");
+    expect(result.corrections.challengers).to.include.members([
+      "gaf-cnn-lstm",
+      "joint-transformer",
+      "quantile-lstm",
+    ]);
   });
 
   it("refuses a report that cannot be written before it evaluates", () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ProposalScore } from "../../../../committee/governance/proposals/score.ts";
+import type { ProposalsResult } from "../../../../scripts/research/proposals/evaluation.ts";
 import { aProposalJson, CREATED } from "../../../committee/governance/proposals/aProposal.ts";
 import { aGovernanceFolder } from "./aFolder.ts";
 
@@ -110,11 +111,30 @@ describe("npm run proposals", function () {
     expect(stdout).to.contain("160 benign proposals over");
   });
 
+  it("still judges the deprecated baseline of vote sequences", () => {
+    const data = aGovernanceFolder();
+    const { baselines } = JSON.parse(run("--data", data, "--json").stdout) as ProposalsResult;
+    rmSync(data, { recursive: true });
+    expect(baselines.map(({ id }) => id)).to.deep.equal(["score", "rules", "distance", "sequences"]);
+    expect(baselines[3]!.meanPercentile).to.be.above(0).and.not.equal(baselines[2]!.meanPercentile);
+  });
+
+  it("asks a stranger for data", () => {
+    const options = { encoding: "utf8", cwd: mkdtempSync(join(folder, "clone-")) } as const;
+    const { status, stderr } = spawnSync(
+      process.execPath,
+      [join(ROOT, "scripts/research/proposals.ts")],
+      options,
+    );
+    expect(status).to.equal(2);
+    expect(stderr).to.contain("--data FOLDER or --explain FILE is needed");
+  });
+
   it("ends with 1 where a page has lost its markers", () => {
     const data = aGovernanceFolder();
     const { status, stderr } = run("--data", data, "--markdown", file("bare.md", "# Title\n"));
     rmSync(data, { recursive: true });
     expect(status).to.equal(1);
-    expect(stderr).to.contain("has lost its markers");
+    expect(stderr).to.contain("holds text that this command did not write");
   });
 });
