@@ -7,7 +7,7 @@ import { brokenAt } from "../market-data/errors.ts";
 import { amountIn, readEntries, USUAL_BONUS } from "./book-rows.ts";
 import type { Entry } from "./book-rows.ts";
 import type { AssessOptions } from "./command.ts";
-import { AssessError, inOrder } from "./subject.ts";
+import { AssessError, compare, inOrder } from "./subject.ts";
 import type { Asset, Subject } from "./subject.ts";
 import { linkOf, seriesOf } from "./symbols.ts";
 import { count, listed, printable, several, usd } from "./words.ts";
@@ -59,7 +59,7 @@ function subjectOf(
   const [{ pool: name, row }] = all;
   const accounts = groupsOf(all, ({ borrower }) => borrower).map((rows) => withoutRepeats(rows, path));
   const entries = accounts.flat().sort((a, b) => a.line - b.line);
-  const byAsset = groupsOf(entries, symbolOf);
+  const byAsset = groupsOf(entries, symbolOf).sort(([a], [b]) => compare(a.asset, b.asset));
   const places = new Map(byAsset.map(([first], place) => [symbolOf(first), place]));
   const owing = accounts.filter((rows) => rows.some(({ side, usd }) => side === "debt" && usd !== 0));
   const loans = owing.map((rows) => loanOf(rows, places));

@@ -1,4 +1,6 @@
+import { statSync } from "node:fs";
 import { join } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import { modelFolder, modelNames } from "../../committee/inference/manifest.ts";
 import { loadModel } from "../../committee/inference/model.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
@@ -18,7 +20,12 @@ import { printable } from "./words.ts";
 
 const EXAMPLE = join(import.meta.dirname, "example.csv");
 
+/** From this size of a book on, garbage is collected sooner. V8 would let the heap grow to four times what is in use. */
+const LARGE_BOOK_BYTES = 2 ** 21;
+
 export async function main(options: AssessOptions): Promise<void> {
+  if ((statSync(options.book ?? EXAMPLE, { throwIfNoEntry: false })?.size ?? 0) > LARGE_BOOK_BYTES)
+    setFlagsFromString("--heap-growing-percent=20 --semi-space-growth-factor=1");
   try {
     const assessments = await run(options);
     process.stdout.write(

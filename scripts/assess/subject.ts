@@ -55,14 +55,21 @@ export function inOrder(subject: Subject): Subject {
   const places = subject.assets.map((asset) => assets.indexOf(asset));
   const renumber = <Balance extends { readonly asset: number }>(balances: readonly Balance[]) =>
     balances.map((one) => ({ ...one, asset: places[one.asset] ?? -1 })).sort((a, b) => a.asset - b.asset);
+  const isInOrder = (balances: Loan["debt"]): boolean =>
+    balances.every(({ asset }, i) => places[asset] === asset && asset >= (balances[i - 1]?.asset ?? 0));
+  // A large book has no memory to spare for copies.
   const loans = subject.loans
-    .map((loan) => ({ ...loan, collateral: renumber(loan.collateral), debt: renumber(loan.debt) }))
+    .map((loan) =>
+      isInOrder(loan.collateral) && isInOrder(loan.debt)
+        ? loan
+        : { ...loan, collateral: renumber(loan.collateral), debt: renumber(loan.debt) },
+    )
     .sort((a, b) => compare(a.borrower, b.borrower));
   return { ...subject, assets, loans };
 }
 
 /** The same in every locale. */
-const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
+export const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
 /** Whether a person means this asset by these words. */
 export const isCalled = ({ name, address }: Asset, words: string): boolean =>
