@@ -115,7 +115,6 @@ describe("readCloses", () => {
     expect(prices.absentRows).to.equal(2);
   });
 
-  const third = String(T0 + 2 * HOUR);
   const faults: readonly (readonly [string, string, RegExp])[] = [
     [
       "two prices of one hour",

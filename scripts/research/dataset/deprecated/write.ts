@@ -20,10 +20,7 @@ export const CONTEXT_FILE = "context.parquet";
 const SOURCES = [
   fundingSource,
   sharedSource(reservesSource, "ts, which is the hour's end"),
-  sharedSource(
-    pegsSource,
-    "the observation's second; one hour later for rows of the source `ochaff` on a full hour, since it does not say which end of the hour they mean",
-  ),
+  sharedSource(pegsSource, "the observation's second; whole-hour rows of ochaff one hour later"),
   sharedSource(stethSource, "the observation's second plus 20 minutes, its pair's tolerance"),
   curveSource,
   sharedSource(poolsSource, "ts plus one hour (ts is the hour's start)"),

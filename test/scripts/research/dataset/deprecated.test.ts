@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { MarketDataError } from "../../../../scripts/market-data/errors.ts";
 import { curveSource } from "../../../../scripts/research/dataset/deprecated/curve.ts";
 import { fundingSource } from "../../../../scripts/research/dataset/deprecated/funding.ts";
 import { liquidationsSource } from "../../../../scripts/research/dataset/deprecated/liquidations.ts";
