@@ -64,13 +64,13 @@ const TIME: ValueKind<number> = {
   name: "TIME",
   expected: "a time in UTC such as 2023-06-19T12",
   parse: (words) => {
-    const moment = HOUR.parse(words) ?? new MomentReader().read(words, 1);
+    const moment = HOUR.parse(words) ?? new MomentReader().read(words);
     return typeof moment === "number" ? moment - (moment % HOUR_S) : undefined;
   },
 };
 
 export const assessCommand = defineCommand({
-  call: "npm run assess --",
+  call: "npx breakwater assess",
   about: `Says what a lending pool stands to lose within a day. It reads the loans from a chain or from a file, and runs all seven
 models on them. It needs no key and sends no transaction. docs/assess.md explains the report.`,
   options: {

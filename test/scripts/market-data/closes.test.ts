@@ -52,6 +52,12 @@ describe("readCloses", () => {
     ["as it is", csv()],
     ["in milliseconds", csv((ts) => `${ts}000`)],
     ["in microseconds", csv((ts) => `${ts}000000`)],
+    ["in two units", csv((ts) => (ts === T0 ? `${ts}.0` : `${ts}000`))],
+    [
+      "with commas between thousands",
+      csv(String, ",", ROWS, (value) => `"${value.toLocaleString("en-US")}"`),
+    ],
+    ["with points between thousands", csv(String, ";", ROWS, (value) => value.toLocaleString("de-DE"))],
     ["in ISO dates", csv(iso)],
     ["in dates with a blank and no zone", csv((ts) => iso(ts).slice(0, 16).replace("T", " "))],
     ["in dates of another zone", csv((ts) => iso(ts + 2 * HOUR).replace(".000Z", "+02:00"))],
@@ -109,14 +115,12 @@ describe("readCloses", () => {
     expect(prices.absentRows).to.equal(2);
   });
 
-  const third = String(T0 + 2 * HOUR);
   const faults: readonly (readonly [string, string, RegExp])[] = [
     [
       "two prices of one hour",
       `${csv()}${T0},1941.9,5\n`,
       /line 5: BTC is 5 in the hour of 2022-05-31T20 .* 31801\.04 in line 2; delete/,
     ],
-    ["times in two units", csv().replace(third, `${third}000`), /line 4: .* is in milliseconds, and line 2/],
     ["a date that is none", csv(iso).replace("05-31T22", "02-30T22"), /line 4: .* is no date that exists/],
     ["a day that may be a month", csv(() => "05/06/2022 10:00"), /line 2: .* which is the day/],
     ["a time that a spreadsheet rounded", csv(() => "1.65403E+12"), /line 2: .* rounded by a spreadsheet/],
@@ -126,12 +130,29 @@ describe("readCloses", () => {
     ["a price that is no number", csv().replace("1938.25", "NaN"), /line 3: "NaN" in column "ETH" is no n/],
     ["a hexadecimal price", csv().replace("1938.25", "0x10"), /line 3: "0x10" in column "ETH" is no number/],
     ["a comma of two meanings", `ts,BTC\n${T0},"31,801"\n`, /line 2: .* a decimal comma or one/],
-    ["signs between thousands", `ts,BTC\n${T0},"31,801.04"\n`, /line 2: .* is no number such as 31801\.04/],
+    [
+      "signs between thousands in the wrong place",
+      `ts,BTC\n${T0},"3,18,01.04"\n`,
+      /line 2: .* is no number such as/,
+    ],
+    [
+      "thousands that were read as decimals",
+      `ts;BTC\n${T0};1.532\n${T0 + HOUR};1.532,5\n`,
+      /line 3: .* decimal sign/,
+    ],
+    [
+      "both orders of day and month",
+      "ts,BTC\n5/31/2022 20:00,1\n31/5/2022 21:00,2\n",
+      /line 3: .* another order than "5\/31/,
+    ],
+    ["a day that may be a year", "ts,BTC\n21/05/22 20:00,1\n", /line 2: .* which is the day/],
+    ["an hour that no dial has", "ts,BTC\n2022-05-31 13:00 AM,1\n", /line 2: .* is no date that exists/],
     ["decimal commas and points", csv(String, ";").replace("1938.25", "1938,25"), /line 3: .* decimal sign/],
     ["a row cut short", csv().replace(",31720.5", ""), /line 3: the row has 2 cells and the header 3/],
     ["a quotation mark left open", csv().replace("1938.25", '"1938.25'), /line 3: a quotation mark opens/],
     ["half hours", csv((ts) => String((ts + T0) / 2)), /line 3: .* not on the hour, and rows are 1800 s/],
-    ["days", csv((ts) => String(T0 + (ts - T0) * 24)), /has a row every 24 hours/],
+    ["days", csv((ts) => String(T0 + (ts - T0) * 24)), /holds daily prices/],
+    ["every fourth hour", csv((ts) => String(T0 + (ts - T0) * 4)), /has a row every 4 hours/],
     ["no time", csv().replace("ts", "when"), /has no column "ts": its first line is "when,ETH,BTC"/],
     ["no rows", "ts,ETH,BTC\n", /has no row of a whole hour/],
     ["nothing", "", /is empty/],
