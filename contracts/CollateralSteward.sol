@@ -22,7 +22,10 @@ import {MarketId, MarketKind} from "./types/MarketId.sol";
 ///
 /// Guarantees
 /// - H1 For each parameter |new - current| <= step(direction), now - last >= delay(direction), |new - anchor| <= drift,
-///   tightenings draw on a recharging budget: all on state read at execution, all still so after rounding.
+///   tightenings draw on a recharging budget: all on state read at execution, all still so after rounding. A value
+///   that somebody else wrote becomes the parameter's calm value: it is never loosened past, and only a band that asks
+///   for less than the anchor tightens it. Where it lies above the anchor, the way between the two counts as no drift,
+///   and a cap's bounds are parts of it. A write of the value that stands cannot be seen: `adopt` says it.
 /// - H2 Whenever loosening is allowed, tightening is, by at least what was loosened; of a liquidation threshold, its
 ///   announcement is. Tightening is permissionless.
 /// - H3 Unknown or stale scores move nothing. Degraded, out-of-distribution, wide-spread or thin ones may tighten and never
@@ -38,7 +41,7 @@ import {MarketId, MarketKind} from "./types/MarketId.sol";
 ///
 /// Trusts: the oracle for scores, each policy's adapter to read and write its protocol, the holder of CONFIGURATOR_ROLE (a
 /// timelock) to choose both. Whoever sets the score at will (f + 1 colluding members with honest observations beside
-/// theirs, or q of them) can tighten within budget and drift, and loosen up to the anchor, never faster than
+/// theirs, or q of them) can tighten within budget and drift, and loosen up to the calm value, never faster than
 /// `loosenDelay` and never past a canceller (G6).
 contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuardTransient {
     using StewardBook for StewardState.Book;
@@ -47,7 +50,7 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
     bytes32 public constant CONFIGURATOR_ROLE = keccak256("CONFIGURATOR_ROLE");
     /// @notice Stops the steward on a market at once, and nothing else.
     bytes32 public constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
-    /// @notice Drops queued loosenings, and nothing else.
+    /// @notice Drops queued loosenings, or keeps a tight value for good (`adopt`), and nothing else.
     bytes32 public constant CANCELLER_ROLE = keccak256("CANCELLER_ROLE");
     uint256 public constant MAX_BATCH = 64;
     /// @notice Most gas for one market: a change on Compound v3 builds the market's whole implementation, up to 6.4M, and 7M
@@ -104,6 +107,10 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
         if (!dropped) revert NothingQueued(marketId);
     }
 
+    function adopt(MarketId marketId, uint8 parameters, uint256 categories) external override onlyRole(CANCELLER_ROLE) {
+        StewardSetup.adopt(_books[marketId], marketId, parameters, categories);
+    }
+
     function tighten(MarketId[] calldata marketIds) external override nonReentrant {
         _forEach(marketIds, this.tightenOne.selector, MARKET_GAS);
     }
@@ -153,6 +160,10 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
     function stateOf(MarketId marketId) external view override returns (MarketState memory) {
         if (_books[marketId].policy == address(0)) revert MarketUnknown(marketId);
         return StewardSetup.stateOf(_books[marketId]);
+    }
+
+    function baselinesOf(MarketId marketId) external view override returns (Baseline[4] memory) {
+        return _books[marketId].baselines;
     }
 
     function _act(MarketId marketId, StewardActions.Action action) private returns (Reason) {

@@ -10,8 +10,8 @@ import {ICollateralAdapter, Parameter} from "./ICollateralAdapter.sol";
 interface ICollateralSteward {
     /// @notice How far and how fast one parameter may move. Ratios (LTV, liquidation threshold) move in points of a
     /// hundredth of a percent; caps move in parts of the anchor: a step of 10_00 is a tenth of it.
-    /// @param anchor The DAO's value: what a calm market has, and what drift is measured from. 0 leaves the parameter
-    /// out: it is never written.
+    /// @param anchor The DAO's value: what drift is measured from, and what a calm market has until somebody else writes
+    /// another value (`Baseline`). 0 leaves the parameter out: it is never written.
     /// @param drift |value - anchor| stays within it; 1 to below the anchor.
     /// @param tightenStep Most that one tightening may take; 1 to `drift`.
     /// @param tightenBudget Most that tightenings may take at once, recharging linearly: any stretch as long as
@@ -67,7 +67,8 @@ interface ICollateralSteward {
     /// @param target Lending pool, vault or market contract.
     /// @param minGap ltv + minGap <= liquidation threshold, before and after a write; 1 to 50_00.
     /// @param maxSpreadToLoosen Wider disagreement never loosens; 0 to 100_00.
-    /// @param minContributorsToLoosen Thinner reports never loosen; at most 2f + 1, which every score has.
+    /// @param minContributorsToLoosen Thinner reports never loosen; at most 2f + 1, which every score has. If the committee
+    /// shrinks, its new 2f + 1 is enough.
     /// @param dwell Rounds in a row that a band must be held before the liquidation threshold and the caps follow it; the
     /// LTV follows at once. 0 to 48.
     /// @param loosenExpiry After its wait, how long a queued loosening may be executed; 1 hour to 30 days.
@@ -173,6 +174,14 @@ interface ICollateralSteward {
         ParameterState[4] parameters;
     }
 
+    /// @param calm What the parameter has in a calm market, and the most that it is loosened to: the last value that somebody
+    /// else wrote, or the anchor.
+    /// @param seen What the steward last wrote or found. Any other value in the protocol is somebody else's.
+    struct Baseline {
+        uint128 calm;
+        uint128 seen;
+    }
+
     error ZeroAdmin();
     error OnlySelf(address caller);
     error BatchTooLong(uint256 length, uint256 max);
@@ -181,6 +190,8 @@ interface ICollateralSteward {
     /// @notice The policy names another pool or asset than the market whose score it would follow.
     error PolicyOfAnotherMarket(address target, address asset, address marketTarget, bytes32 marketSubject);
     error NothingQueued(MarketId marketId);
+    /// @notice The steward holds none of what was named tight.
+    error NothingToAdopt(MarketId marketId);
     /// @notice After the write the protocol reports something other than what was validated (H4).
     error PostConditionViolated(bytes32 field, uint256 validated, uint256 reported);
     /// @notice After the write other categories are closed than were to be.
@@ -199,6 +210,8 @@ interface ICollateralSteward {
         Bps score,
         Bps spread
     );
+    /// @notice Somebody else wrote `value` where the steward had left `seen`. It is the parameter's calm value from now on.
+    event OutsideValueAdopted(MarketId indexed marketId, Parameter indexed parameter, uint128 seen, uint128 value);
     event LooseningQueued(
         MarketId indexed marketId,
         uint64 indexed round,
@@ -248,7 +261,8 @@ interface ICollateralSteward {
 
     /// @notice Sets or replaces a market's policy and enables it. Only CONFIGURATOR_ROLE, which a timelock holds.
     /// @dev Bounds of every field: `StewardPolicy`. What was spent of the budgets and when the parameters last changed
-    /// survive, so a new policy forgives nothing; queued loosenings and an announced ramp do not.
+    /// survive, so a new policy forgives nothing; queued loosenings and an announced ramp do not. Values that somebody
+    /// else wrote survive too: to change one, write the new value in the protocol.
     function setPolicy(MarketId marketId, Policy calldata policy) external;
 
     /// @notice Stops the steward on one market at once. Only DISABLER_ROLE; only a new policy starts it again.
@@ -269,6 +283,15 @@ interface ICollateralSteward {
 
     /// @notice Drops a market's queued loosenings at once. Only CANCELLER_ROLE.
     function cancelLoosening(MarketId marketId) external;
+
+    /// @notice Takes values that the steward holds tight as somebody else's, so that it never gives them back. Only
+    /// CANCELLER_ROLE. For an admin who wants the very value that stands: writing it again leaves no trace in the protocol.
+    /// @param parameters One bit each: `1 << uint8(Parameter)`.
+    /// @param categories eMode categories that are to stay closed, bit i for category i.
+    function adopt(MarketId marketId, uint8 parameters, uint256 categories) external;
+
+    /// @notice By `Parameter`, as of the last call for the market; meaningful where the policy has a rule.
+    function baselinesOf(MarketId marketId) external view returns (Baseline[4] memory);
 
     /// @notice What would happen now, and why not.
     /// @return outlooks By `Parameter`. Loosen with reason NotQueued, StillWaiting or Expired where the score allows a

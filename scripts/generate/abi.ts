@@ -28,7 +28,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "stewardAbi",
     "CollateralSteward",
-    "oracle preview stateOf policyOf tighten lowerThreshold queueLoosening executeLoosening Tightened RampAnnounced Loosened LooseningQueued EModesClosed EModesOpeningQueued EModesOpened",
+    "oracle preview stateOf baselinesOf policyOf tighten lowerThreshold queueLoosening executeLoosening Tightened OutsideValueAdopted RampAnnounced Loosened LooseningQueued EModesClosed EModesOpeningQueued EModesOpened",
   ],
   [
     "guardianAbi",

@@ -20,7 +20,7 @@ const fixture = async () => {
   const hooks = await deployHooks(connection);
   const policy = aFullPolicy(await hooks.adapter.getAddress(), assetAt(0));
   const stand = (state: Parameters<typeof aCollateralState>[0]) =>
-    hooks.adapter.setState(assetAt(0), aCollateralState({ supplyCap: 1_000n, borrowCap: 500n, ...state }));
+    hooks.leaveAt(aCollateralState({ supplyCap: 1_000n, borrowCap: 500n, ...state }));
   await stand({});
   await hooks.steward.setPolicy(hooks.id, policy);
   const values = async () => [...(await hooks.adapter.collateralState(assetAt(0), assetAt(0))).parameters];

@@ -26,7 +26,7 @@ const calmAgain = async () => {
   const hooks = await fixture();
   await hooks.score({ score: 30_00, round: 1 });
   await hooks.steward.tighten([hooks.id]);
-  await hooks.adapter.setState(ASSET, aCollateralState());
+  await hooks.leaveAt(aCollateralState());
   await hooks.score({ score: 1_00, round: 2 });
   return hooks;
 };
@@ -122,8 +122,8 @@ describe("CollateralSteward, eModes", () => {
   });
 
   it("opens nothing before the LTV has come all the way back", async () => {
-    const { steward, adapter, id, closed, time } = await networkHelpers.loadFixture(calmAgain);
-    await adapter.setState(ASSET, aCollateralState({ ltvBps: 75_00 }));
+    const { steward, leaveAt, id, closed, time } = await networkHelpers.loadFixture(calmAgain);
+    await leaveAt(aCollateralState({ ltvBps: 75_00 }));
     await steward.queueLoosening([id]);
     await time.increase(6 * HOUR);
     await steward.executeLoosening([id]);
@@ -144,12 +144,12 @@ describe("CollateralSteward, eModes", () => {
   });
 
   it("H6 never opens what somebody else closed", async () => {
-    const { steward, adapter, id, score, closed, time } = await networkHelpers.loadFixture(fixture);
+    const { steward, leaveAt, adapter, id, score, closed, time } = await networkHelpers.loadFixture(fixture);
     await adapter.setEModes(ASSET, FOLLOWED | LEFT, 0b0100n);
     await score({ score: 30_00, round: 1 });
     await steward.tighten([id]);
     expect((await steward.stateOf(id)).closedEModes).to.equal(0b1000n);
-    await adapter.setState(ASSET, aCollateralState());
+    await leaveAt(aCollateralState());
     await score({ score: 1_00, round: 2 });
     await steward.queueLoosening([id]);
     await time.increase(6 * HOUR);

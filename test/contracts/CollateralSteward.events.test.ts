@@ -35,7 +35,7 @@ const fixture = async () => {
 /** Market at 70 %, calm score, loosening to 72.5 % queued. */
 const queued = async () => {
   const hooks = await fixture();
-  await hooks.adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+  await hooks.leaveAt(aCollateralState({ ltvBps: 70_00 }));
   await hooks.score();
   await hooks.steward.queueLoosening([hooks.id]);
   return hooks;
@@ -45,8 +45,8 @@ const queued = async () => {
 const queuedOfFour = async () => {
   const hooks = await withEvents();
   const standing = { ltvBps: 70_00, supplyCap: 1_000n, borrowCap: 500n };
-  await hooks.adapter.setState(assetAt(0), aCollateralState(standing));
   await hooks.steward.setPolicy(hooks.id, aFullPolicy(await hooks.adapter.getAddress(), assetAt(0)));
+  await hooks.leaveAt(aCollateralState(standing));
   await hooks.score();
   await hooks.steward.queueLoosening([hooks.id]);
   return { ...hooks, standing };
@@ -67,8 +67,8 @@ describe("CollateralSteward, what it says", () => {
   });
 
   it("H8 does not say of a market that it stays when a loosening is queued or executed", async () => {
-    const { steward, adapter, id, score, said, time } = await networkHelpers.loadFixture(fixture);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+    const { steward, leaveAt, id, score, said, time } = await networkHelpers.loadFixture(fixture);
+    await leaveAt(aCollateralState({ ltvBps: 70_00 }));
     await score();
     expect(await said(steward.queueLoosening([id]))).to.deep.equal(["LooseningQueued"]);
     await time.increase(6 * HOUR);
@@ -96,8 +96,8 @@ describe("CollateralSteward, what it says", () => {
   });
 
   it("H8 skips a market for the first of several reasons", async () => {
-    const { steward, adapter, id, standing } = await networkHelpers.loadFixture(queuedOfFour);
-    await adapter.setState(assetAt(0), aCollateralState({ ...standing, borrowCap: 400n }));
+    const { steward, leaveAt, id, standing } = await networkHelpers.loadFixture(queuedOfFour);
+    await leaveAt(aCollateralState({ ...standing, borrowCap: 400n }));
     const call = steward.executeLoosening([id]);
     await expect(call)
       .to.emit(steward, "ParameterSkipped")

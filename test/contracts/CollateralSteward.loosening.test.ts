@@ -24,7 +24,7 @@ const fixture = () => configured(1);
 /** Market at 70 %, calm score, loosening to 72.5 % queued. */
 const queued = async () => {
   const hooks = await configured(1);
-  await hooks.adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+  await hooks.leaveAt(aCollateralState({ ltvBps: 70_00 }));
   await hooks.score();
   await hooks.steward.queueLoosening([hooks.id]);
   return hooks;
@@ -48,7 +48,7 @@ describe("CollateralSteward.queueLoosening", () => {
   for (const [what, score, reason] of doubts) {
     it(`H3 queues nothing on a score that is ${what}`, async () => {
       const hooks = await networkHelpers.loadFixture(fixture);
-      await hooks.adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+      await hooks.leaveAt(aCollateralState({ ltvBps: 70_00 }));
       await hooks.score(...score);
       await expect(hooks.steward.queueLoosening([hooks.id]))
         .to.emit(hooks.steward, "MarketSkipped")
@@ -57,8 +57,8 @@ describe("CollateralSteward.queueLoosening", () => {
   }
 
   it("H2 queues one step and names the wait", async () => {
-    const { steward, adapter, id, score, time } = await networkHelpers.loadFixture(fixture);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+    const { steward, leaveAt, id, score, time } = await networkHelpers.loadFixture(fixture);
+    await leaveAt(aCollateralState({ ltvBps: 70_00 }));
     await score({ round: 4 });
     const at = (await time.latest()) + 10;
     await time.setNextBlockTimestamp(at);
@@ -79,8 +79,8 @@ describe("CollateralSteward.queueLoosening", () => {
 
 describe("CollateralSteward.executeLoosening", () => {
   it("H2 executes nothing that was not queued", async () => {
-    const { steward, adapter, id, score } = await networkHelpers.loadFixture(fixture);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+    const { steward, leaveAt, id, score } = await networkHelpers.loadFixture(fixture);
+    await leaveAt(aCollateralState({ ltvBps: 70_00 }));
     await score();
     await expect(steward.executeLoosening([id]))
       .to.emit(steward, "MarketSkipped")
@@ -126,13 +126,13 @@ describe("CollateralSteward.executeLoosening", () => {
   });
 
   it("H1 measures the step from what is reported at execution, and never exceeds what was announced", async () => {
-    const { steward, adapter, id, time, ltv } = await networkHelpers.loadFixture(queued);
+    const { steward, leaveAt, id, time, ltv } = await networkHelpers.loadFixture(queued);
     await time.increase(6 * HOUR);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 65_00 }));
+    await leaveAt(aCollateralState({ ltvBps: 65_00 }));
     await steward.executeLoosening([id]);
     expect(await ltv()).to.equal(67_50n);
     await steward.queueLoosening([id]);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 69_00 }));
+    await leaveAt(aCollateralState({ ltvBps: 69_00 }));
     await time.increase(6 * HOUR);
     await steward.executeLoosening([id]);
     expect(await ltv()).to.equal(70_00n);

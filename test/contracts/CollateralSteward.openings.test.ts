@@ -16,7 +16,7 @@ const calmAgain = async (followed: bigint) => {
   await hooks.steward.setPolicy(hooks.id, { ...(await hooks.stewardPolicy()), eModes });
   await hooks.score({ score: 30_00, round: 1 });
   await hooks.steward.tighten([hooks.id]);
-  await hooks.adapter.setState(ASSET, aCollateralState());
+  await hooks.leaveAt(aCollateralState());
   await hooks.score({ score: 1_00, round: 2 });
   return { ...hooks, closed: () => hooks.adapter.closedOf(ASSET) };
 };
@@ -94,9 +94,9 @@ describe("CollateralSteward, eModes that open again", () => {
   });
 
   it("writes no parameters where it has categories alone to close", async () => {
-    const { steward, adapter, id, score, closed } = await networkHelpers.loadFixture(fixture);
+    const { steward, leaveAt, adapter, id, score, closed } = await networkHelpers.loadFixture(fixture);
     await score({ score: 30_00, round: 3 });
-    await adapter.setState(ASSET, aCollateralState({ ltvBps: 60_00 }));
+    await leaveAt(aCollateralState({ ltvBps: 60_00 }));
     await adapter.setEModes(ASSET, FOLLOWED, 0n);
     const writes = await adapter.writes(ASSET);
     await expect(steward.tighten([id]))

@@ -198,14 +198,14 @@ describe("CollateralSteward.setPolicy", () => {
   });
 
   it("forgives nothing when it replaces a policy: budget and delay go on, a queued loosening does not", async () => {
-    const { steward, id, stewardPolicy, score, adapter } = await networkHelpers.loadFixture(fixture);
+    const { steward, leaveAt, id, stewardPolicy, score, adapter } = await networkHelpers.loadFixture(fixture);
     await steward.setPolicy(id, await stewardPolicy());
     await score({ score: 30_00 });
     await steward.tighten([id]);
     await steward.setPolicy(id, await stewardPolicy());
     expect((await steward.stateOf(id)).parameters[0].budgetLeft).to.equal(7_00n);
     expect((await steward.preview(id)).outlooks[0].reason).to.equal(11n);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+    await leaveAt(aCollateralState({ ltvBps: 70_00 }));
     await score({ score: 0 });
     await steward.queueLoosening([id]);
     expect((await steward.stateOf(id)).parameters[0].queued).to.equal(72_50n);
@@ -239,9 +239,9 @@ describe("CollateralSteward.disable", () => {
   });
 
   it("H2 drops what waits in the queue", async () => {
-    const { steward, adapter, brake, id, stewardPolicy, score } = await networkHelpers.loadFixture(fixture);
+    const { steward, leaveAt, brake, id, stewardPolicy, score } = await networkHelpers.loadFixture(fixture);
     await steward.setPolicy(id, await stewardPolicy());
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+    await leaveAt(aCollateralState({ ltvBps: 70_00 }));
     await score();
     await steward.queueLoosening([id]);
     await expect(steward.connect(brake).disable(id))

@@ -162,9 +162,8 @@ describe("CollateralSteward.lowerThreshold", () => {
   });
 
   it("H2 the threshold rises first and the LTV into the room that it makes", async () => {
-    const { steward, adapter, id, score, time, threshold, ltv } = await networkHelpers.loadFixture(fixture);
-    await adapter.setState(
-      assetAt(0),
+    const { steward, leaveAt, id, score, time, threshold, ltv } = await networkHelpers.loadFixture(fixture);
+    await leaveAt(
       aCollateralState({ ltvBps: 79_00, liquidationThresholdBps: 80_00, supplyCap: 1_000n, borrowCap: 500n }),
     );
     await score();
@@ -180,9 +179,8 @@ describe("CollateralSteward.lowerThreshold", () => {
   });
 
   it("H4 raises no threshold into the liquidator's bonus", async () => {
-    const { steward, adapter, id, score } = await networkHelpers.loadFixture(fixture);
-    await adapter.setState(
-      assetAt(0),
+    const { steward, leaveAt, id, score } = await networkHelpers.loadFixture(fixture);
+    await leaveAt(
       aCollateralState({
         liquidationThresholdBps: 82_50,
         liquidationBonusBps: 121_00,

@@ -96,7 +96,8 @@ contract CollateralStewardTest {
 
     /// @dev H3: an input with any doubt never raises the LTV, whatever was queued before.
     function testFuzz_H3_DoubtNeverLoosens(uint256 seed, uint8 kind, uint16 score, uint16 spread) public {
-        _report(70_00);
+        _set(90_00, 0, IRiskOracle.Status.Fresh, false, false, 7);
+        _call(0);
         _set(0, 0, IRiskOracle.Status.Fresh, false, false, 7);
         _call(1);
         vm.warp(block.timestamp + LOOSEN_DELAY + (seed % 1 hours));

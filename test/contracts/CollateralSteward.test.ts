@@ -27,7 +27,7 @@ const fixture = () => configured(1);
 /** Market at 70 %, calm score, loosening to 72.5 % queued. */
 const queued = async () => {
   const hooks = await configured(1);
-  await hooks.adapter.setState(assetAt(0), aCollateralState({ ltvBps: 70_00 }));
+  await hooks.leaveAt(aCollateralState({ ltvBps: 70_00 }));
   await hooks.score();
   await hooks.steward.queueLoosening([hooks.id]);
   return hooks;
@@ -57,8 +57,8 @@ describe("CollateralSteward.tighten", () => {
   });
 
   it("tells by an event which band the market has entered, though its LTV stays", async () => {
-    const { steward, adapter, id, score } = await networkHelpers.loadFixture(fixture);
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 60_00 }));
+    const { steward, leaveAt, id, score } = await networkHelpers.loadFixture(fixture);
+    await leaveAt(aCollateralState({ ltvBps: 60_00 }));
     // The slow band follows after two rounds in a row, and falls at once.
     const steps: readonly [score: number, band: number | null, slow: number][] = [
       [13_00, 2, 0],
@@ -180,11 +180,11 @@ describe("CollateralSteward.tighten", () => {
   });
 
   it("H1 leaves a market that someone else moved beyond the drift", async () => {
-    const { steward, adapter, id, score, stewardPolicy } = await networkHelpers.loadFixture(fixture);
+    const { steward, leaveAt, id, score, stewardPolicy } = await networkHelpers.loadFixture(fixture);
     const policy = await stewardPolicy();
     policy.rules[0] = { ...LTV_RULE, anchor: 60_00n, drift: 5_00 };
     await steward.setPolicy(id, { ...policy, bands: [ltvBand(4_00, 2_00, 56_00n)] });
-    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 71_00 }));
+    await leaveAt(aCollateralState({ ltvBps: 71_00 }));
     await score({ score: 5_00 });
     await expect(steward.tighten([id]))
       .to.emit(steward, "MarketSkipped")

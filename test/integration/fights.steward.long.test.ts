@@ -152,9 +152,17 @@ describe("Fights over the steward, on the real Aave", () => {
   });
 
   it("H2 G6 a quorum that says nothing is wrong for 100 rounds loosens to the anchors and no further", async () => {
-    const { steward, stranger, brake, id, score, values, aave, weth } =
+    const { steward, stranger, brake, id, score, values, aave, weth, policy } =
       await networkHelpers.loadFixture(fixture);
-    await aave.configurator.configureReserveAsCollateral(weth, 65_00, 83_00, 105_00);
+    /** An LTV of 65 % that is the steward's to raise: it was the anchor before the present policy. */
+    const leaveBelowAnchor = async () => {
+      await aave.configurator.configureReserveAsCollateral(weth, 65_00, 83_00, 105_00);
+      const rules = policy.rules.with(0, { ...policy.rules[0], anchor: 65_00n }) as typeof policy.rules;
+      await steward.setPolicy(id, { ...policy, rules, bands: policy.bands.slice(2) });
+      await steward.tighten([id]);
+      await steward.setPolicy(id, policy);
+    };
+    await leaveBelowAnchor();
     const path: bigint[] = [];
     const caller = steward.connect(stranger);
     for (let round = 0; round < 100; ++round) {
@@ -175,7 +183,7 @@ describe("Fights over the steward, on the real Aave", () => {
     );
 
     // The same with somebody who looks: not a bps.
-    await aave.configurator.configureReserveAsCollateral(weth, 65_00, 83_00, 105_00);
+    await leaveBelowAnchor();
     for (let round = 0; round < 100; ++round) {
       await score({ score: 0 });
       await caller.queueLoosening([id]);

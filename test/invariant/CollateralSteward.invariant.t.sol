@@ -41,6 +41,9 @@ contract CollateralStewardInvariants {
             // Four days up, four days down, without faults.
             _handler.hour((i / 96) % 2 == 0 ? 3 + (1 << 16) : 0 + (1 << 16));
             if (i % 97 == 96) _handler.categories(0);
+            // In the first calm an outside writer cuts an LTV to 72 %, and raises a supply cap by half.
+            if (i == 180) _handler.outsideWriter(17_00 << 24);
+            if (i == 181) _handler.outsideWriter((1_499 << 24) + (2 << 8));
         }
         for (uint256 p = 0; p < 4; ++p) {
             assertTrue(_handler.tightened(p) > 0, "a parameter was never tightened");

@@ -22,11 +22,14 @@ abstract contract StewardGhost is StewardWorld {
     }
 
     /// @param queuedAt When a loosening was announced; 0 for none. `queuedTo` up to where.
+    /// @param theirs What an outside writer wrote last; 0 where none has. `left` what stood after the steward's last call.
     struct Ghost {
         uint256 lastTightenAt;
         uint256 lastChangeAt;
         uint256 queuedAt;
         uint256 queuedTo;
+        uint256 theirs;
+        uint256 left;
     }
 
     /// @notice How often a guarantee was seen broken.
@@ -48,6 +51,17 @@ abstract contract StewardGhost is StewardWorld {
         return [uint256(p.ltvBps), p.liquidationThresholdBps, p.supplyCap, p.borrowCap];
     }
 
+    /// @dev Before a call: what differs from what the steward left, in a market that is not held, is an outside writer's.
+    function _noteOutsideWrites(uint256 market) internal {
+        if (ADAPTER.collateralState(POOL, _asset(market)).held) return;
+        uint256[PARAMETERS] memory values = _values(market);
+        for (uint256 p = 0; p < PARAMETERS; ++p) {
+            Ghost storage ghost = _ghosts[market][p];
+            if (values[p] != (ghost.left == 0 ? _anchorOf(p) : ghost.left)) ghost.theirs = values[p];
+            ghost.left = values[p];
+        }
+    }
+
     /// @dev After a call: each parameter that moved is held against the bounds.
     function _checkMoves(uint256 market, Call call, uint256[PARAMETERS] memory before, bool faulty) internal {
         uint256[PARAMETERS] memory now_ = _values(market);
@@ -55,6 +69,7 @@ abstract contract StewardGhost is StewardWorld {
         for (uint256 p = 0; p < PARAMETERS; ++p) {
             if (now_[p] == before[p]) continue;
             moved = true;
+            _ghosts[market][p].left = now_[p];
             if (now_[p] < before[p]) _checkTightening(market, p, call, before[p], now_[p]);
             else _checkLoosening(market, p, call, before[p], now_[p]);
             if (p > 1) _checkCap(now_[p]);
@@ -107,10 +122,12 @@ abstract contract StewardGhost is StewardWorld {
         Ghost storage ghost = _ghosts[market][p];
         if (call != (p == 1 ? Call.Lower : Call.Tighten)) ++broken[p == 1 ? 7 : 1];
         if (_status[market] < IRiskOracle.Status.Degraded) ++broken[3];
-        if (from - to > _tightenStepOf(p)) ++broken[1];
+        if (_inAnchors(ghost, p, from - to) > _tightenStepOf(p)) ++broken[1];
+        // H1: a calm score takes nothing back, whoever raised it.
+        if (steward.stateOf(_ids[market]).band == 0) ++broken[1];
         if (block.timestamp < ghost.lastTightenAt + _tightenDelayOf(p)) ++broken[1];
         _checkDrift(p, to);
-        _checkBudget(_taken[market][p], p, from - to);
+        _checkBudget(_taken[market][p], p, _inAnchors(ghost, p, from - to));
         if (p == 1) _checkRamp(market, to);
         (ghost.lastTightenAt, ghost.lastChangeAt, ghost.queuedAt) = (block.timestamp, block.timestamp, 0);
         ++tightened[p];
@@ -120,7 +137,8 @@ abstract contract StewardGhost is StewardWorld {
         Ghost storage ghost = _ghosts[market][p];
         if (call != Call.Execute) ++broken[2];
         if (_doubtful(market)) ++broken[3];
-        if (to - from > _loosenStepOf(p) || to > _anchorOf(p)) ++broken[1];
+        if (_inAnchors(ghost, p, to - from) > _loosenStepOf(p)) ++broken[1];
+        if (to > (ghost.theirs == 0 ? _anchorOf(p) : ghost.theirs)) ++broken[1];
         if (block.timestamp < ghost.lastChangeAt + _loosenDelayOf(p)) ++broken[1];
         _checkDrift(p, to);
         // H2: announced, waited for, not expired, and used once.
@@ -131,9 +149,14 @@ abstract contract StewardGhost is StewardWorld {
         ++loosened[p];
     }
 
+    /// @dev Upwards the bound is the anchor or the outside writer's value, which `_checkLoosening` holds it to.
     function _checkDrift(uint256 p, uint256 to) private {
-        uint256 anchor = _anchorOf(p);
-        if ((to > anchor ? to - anchor : anchor - to) > _driftOf(p)) ++broken[1];
+        if (to < _anchorOf(p) - _driftOf(p)) ++broken[1];
+    }
+
+    /// @dev The bounds of a cap that an outside writer raised are parts of that cap.
+    function _inAnchors(Ghost storage ghost, uint256 p, uint256 amount) private view returns (uint256) {
+        return p > 1 && ghost.theirs > _anchorOf(p) ? (amount * _anchorOf(p)) / ghost.theirs : amount;
     }
 
     /// @dev Over any window that ends now: what was full, and what the window recharged.

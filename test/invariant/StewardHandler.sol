@@ -11,7 +11,7 @@ import {vm} from "../mocks/Vm.sol";
 import {StewardGhost} from "./StewardGhost.sol";
 
 /// @notice Everything that can happen around a steward, in any order: scores good and bad, time, what anyone may call, what
-/// the DAO, the guardian and the brake may do, and a protocol that fails.
+/// the DAO, another admin, the guardian and the brake may do, and a protocol that fails.
 abstract contract StewardHandler is StewardGhost {
     uint256 private _round = 1;
 
@@ -74,6 +74,20 @@ abstract contract StewardHandler is StewardGhost {
             state.parameters.supplyCap = uint128(7 * (1 + ((seed >> 40) % 2_000)));
         }
         ADAPTER.setState(_asset(market), state);
+        _call(Call((seed >> 56) % 4), 1 << 8);
+    }
+
+    /// @notice Another admin lowers or raises one parameter and leaves the rest. Then somebody makes any call of the steward:
+    /// a value that is written and written back before a call leaves no trace that it could read.
+    function outsideWriter(uint248 seed) external {
+        ICollateralAdapter.CollateralState memory state = ADAPTER.collateralState(POOL, _asset(seed % MARKETS));
+        (uint256 p, uint256 dice) = ((seed >> 8) % PARAMETERS, seed >> 24);
+        if (p == 0) state.parameters.ltvBps = uint16(55_00 + (dice % 27_00));
+        if (p == 1) state.parameters.liquidationThresholdBps = uint16(76_00 + (dice % 16_00));
+        if (p == 2) state.parameters.supplyCap = uint128(CAP_UNIT * (1 + (dice % 3_000)));
+        if (p == 3) state.parameters.borrowCap = uint128(CAP_UNIT * (1 + (dice % 1_500)));
+        ADAPTER.setState(_asset(seed % MARKETS), state);
+        _call(Call((seed >> 16) % 4), 1 << 8);
     }
 
     /// @notice The DAO or the guardian closes and opens categories, and somebody has the steward look: who opens one and
@@ -105,6 +119,7 @@ abstract contract StewardHandler is StewardGhost {
         ICollateralSteward.Outlook[4] memory outlook;
         if (failing < MARKETS) (outlook, , ) = steward.preview(_ids[1 - failing]);
         for (uint256 i = 0; i < MARKETS; ++i) {
+            _noteOutsideWrites(i);
             before[i] = _values(i);
             closed[i] = ADAPTER.closedOf(_asset(i));
             if (i == failing) ADAPTER.setFault(_asset(i), _fault(seed >> 24));

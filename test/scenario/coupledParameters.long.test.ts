@@ -52,13 +52,16 @@ const listLink = async ({ aave, oracle, steward, adapter, pool, policy }: Suite)
   await oracle.list(market);
   const { parameters, liquidationBonusBps } = await adapter.collateralState(pool, link);
   const { ltvBps: anchor, liquidationThresholdBps } = parameters;
-  await steward.setPolicy(linkId, {
-    ...policy,
-    asset: link,
-    ramp: { notice: 0, expiry: 0, liquidationGrace: 0 },
-    rules: [{ ...LTV_RULE, anchor }, KEPT_RULE, KEPT_RULE, KEPT_RULE],
-    bands: [ltvBand(4_00, 2_50, anchor - 5_00n)],
-  });
+  // The DAO raises the anchor from what stands.
+  for (const value of [anchor - 2_50n, anchor]) {
+    await steward.setPolicy(linkId, {
+      ...policy,
+      asset: link,
+      ramp: { notice: 0, expiry: 0, liquidationGrace: 0 },
+      rules: [{ ...LTV_RULE, anchor: value }, KEPT_RULE, KEPT_RULE, KEPT_RULE],
+      bands: [ltvBand(4_00, 2_50, anchor - 5_00n)],
+    });
+  }
   const reserve = [anchor - 2_50n, liquidationThresholdBps, liquidationBonusBps] as const;
   await aave.configurator.configureReserveAsCollateral(link, ...reserve);
   return { linkId, linkAnchor: anchor };
@@ -74,12 +77,17 @@ const onTheDay = async () => {
   ]);
   await aave.acl.addRiskAdmin(protocol);
   await protocol.start(pool, weth, 78_29, 421 * DAY);
-  await steward.setPolicy(id, {
-    ...policy,
-    adapter: await protocol.getAddress(),
-    rules: [policy.rules[0], policy.rules[1], KEPT_RULE, KEPT_RULE],
-    bands: policy.bands.map((band) => ({ ...band, targets: [...band.targets.slice(0, 2), 0n, 0n] as never })),
-  });
+  // The DAO raises the threshold's anchor from what stands.
+  for (const anchor of [82_50n, 83_00n]) {
+    await steward.setPolicy(id, {
+      ...policy,
+      adapter: await protocol.getAddress(),
+      rules: [policy.rules[0], { ...policy.rules[1], anchor }, KEPT_RULE, KEPT_RULE],
+      bands: policy.bands
+        .slice(1)
+        .map((band) => ({ ...band, targets: [...band.targets.slice(0, 2), 0n, 0n] as never })),
+    });
+  }
   const { linkId, linkAnchor } = await listLink(suite);
   const accounts = await openPositions(suite);
   const calm = async (round: number) => {

@@ -33,6 +33,10 @@ const SENTENCES: Readonly<Record<string, (args: EventArguments) => readonly [str
       ? "the announced step is due"
       : `${risk(args)} stands in a higher band`,
   ],
+  OutsideValueAdopted: (args) => [
+    `took ${isCap(args) ? `the ${parameter(args)} that stands` : `${parameter(args)} ${bps(args, "value")}`} as its calm value`,
+    "somebody else wrote it",
+  ],
   RampAnnounced: (args) => [
     `announced that the liquidation threshold falls from ${bps(args, "from")} to ${bps(args, "to")}`,
     "the risk has stood in a higher band for rounds in a row; the notice runs",

@@ -96,7 +96,8 @@ const PROMISES: Readonly<Record<Exclude<Act, "trigger">, (sight: StewardSight) =
  * where it stood at 1 before: then it is due unless somebody has called since the score's round.
  */
 async function stewardActsDue(marketId: Hex, deps: LookDeps): Promise<readonly Due[]> {
-  const views = ["preview", "stateOf"];
+  // `baselinesOf` changes where somebody else wrote a value. Stewards of earlier releases lack it: it reverts both times.
+  const views = ["preview", "stateOf", "baselinesOf"];
   const tightening = await rehearse("tighten", marketId, views, deps);
   const [before, then] = [stewardSight(tightening.before), stewardSight(tightening.after)];
   if (tightening.before[1] === null) return []; // It has no policy for this market.

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {ICollateralAdapter} from "../../interfaces/ICollateralAdapter.sol";
+import {ICollateralAdapter, UNLIMITED} from "../../interfaces/ICollateralAdapter.sol";
 import {ICollateralSteward} from "../../interfaces/ICollateralSteward.sol";
 import {IEModeAdapter} from "../../interfaces/IEModeAdapter.sol";
 import {IRiskOracle} from "../../interfaces/IRiskOracle.sol";
+import {Bps, ONE_BPS} from "../../types/Bps.sol";
 import {MarketId} from "../../types/MarketId.sol";
+import {CommitteeRules} from "../committee/CommitteeRules.sol";
 import {CodeStore} from "../shared/CodeStore.sol";
 import {ParameterBundle} from "./ParameterBundle.sol";
 import {ScoreBands} from "./ScoreBands.sol";
@@ -19,6 +21,7 @@ library StewardAssessment {
     /// @param closedEModes Categories that the steward closed and nobody has opened since.
     /// @param tracks By `Parameter`; read only where the policy has a rule. `queued` likewise.
     /// @param reported What the protocol reports; `current` its parameters by `Parameter`.
+    /// @param outside By `Parameter`: somebody else has written it since the last call.
     /// @param targets Of the bands, by `Parameter`.
     /// @param blocked Why the market may not move at all.
     /// @param doubt Why it may not loosen (H3).
@@ -31,6 +34,7 @@ library StewardAssessment {
         uint128[4] queued;
         ICollateralAdapter.CollateralState reported;
         uint128[4] current;
+        bool[4] outside;
         IRiskOracle.ScoreRecord record;
         uint128[4] targets;
         ICollateralSteward.Reason blocked;
@@ -51,12 +55,13 @@ library StewardAssessment {
         _load(a, book);
         a.reported = a.policy.adapter.collateralState(a.policy.target, a.policy.asset);
         a.current = a.reported.parameters.toArray();
+        uint128[4] memory calm = _compare(a, book);
         IRiskOracle.Status status;
         (a.record, status) = oracle.score(marketId);
         a.blocked = _blocked(a, status);
         if (a.blocked != ICollateralSteward.Reason.None) return a;
 
-        a.doubt = _doubt(a.policy, a.record, status);
+        a.doubt = _doubt(a.policy, a.record, status, oracle);
         ScoreBands.advance({
             market: a.market,
             bands: a.policy.bands,
@@ -65,7 +70,9 @@ library StewardAssessment {
             mayFall: a.doubt == ICollateralSteward.Reason.None,
             dwell: a.policy.dwell
         });
-        for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) a.targets[i] = _target(a, i);
+        for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) {
+            if (!isKept(a, i)) _aim(a, i, calm[i]);
+        }
     }
 
     /// @notice The policy of a book that has one.
@@ -125,10 +132,37 @@ library StewardAssessment {
         }
     }
 
-    /// @dev The LTV follows the score at once, the rest after the dwell.
-    function _target(Assessment memory a, uint256 index) private pure returns (uint128) {
+    /// @dev Finds what somebody else wrote, and returns the calm values. A held market shows the guardian's values, not an
+    /// admin's: it is compared once it is free again.
+    function _compare(
+        Assessment memory a,
+        StewardState.Book storage book
+    ) private view returns (uint128[4] memory calm) {
+        if (a.reported.held) return calm;
+        for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) {
+            if (isKept(a, i)) continue;
+            ICollateralSteward.Baseline memory baseline = book.baselines[i];
+            a.outside[i] = a.current[i] != baseline.seen;
+            calm[i] = a.outside[i] ? a.current[i] : baseline.calm;
+            if (!a.outside[i]) continue;
+            a.tracks[i].executableAt = 0;
+            // Loans may rest on a raised threshold: its fall needs a notice of its own (H7).
+            if (i == ParameterBundle.THRESHOLD && a.current[i] > baseline.seen) {
+                (a.market.rampTo, a.market.rampStartsAt) = (0, 0);
+            }
+        }
+    }
+
+    /// @dev Sets a parameter's target: the calm value, or less where its band asks for less than the anchor. The LTV follows
+    /// the score at once, the rest after the dwell.
+    function _aim(Assessment memory a, uint256 index, uint128 calm) private pure {
+        ICollateralSteward.Rule memory rule = a.policy.rules[index];
         uint256 band = index == ParameterBundle.LTV ? a.market.band : a.market.slowBand;
-        return band == 0 ? a.policy.rules[index].anchor : a.policy.bands[band - 1].targets[index];
+        uint128 asked = band == 0 ? rule.anchor : a.policy.bands[band - 1].targets[index];
+        a.targets[index] = asked < rule.anchor && asked < calm ? asked : calm;
+        // From a raised value the way down to the targets, which keep the drift, is open, and a cap's steps are parts of
+        // that value. No step leads down from an unlimited cap.
+        if (calm > rule.anchor && calm != UNLIMITED) (rule.anchor, rule.drift) = (calm, Bps.wrap(uint16(ONE_BPS)));
     }
 
     /// @dev What stops both directions.
@@ -144,12 +178,15 @@ library StewardAssessment {
     function _doubt(
         ICollateralSteward.Policy memory policy,
         IRiskOracle.ScoreRecord memory record,
-        IRiskOracle.Status status
-    ) private pure returns (ICollateralSteward.Reason) {
+        IRiskOracle.Status status,
+        IRiskOracle oracle
+    ) private view returns (ICollateralSteward.Reason) {
         if (record.outOfDistribution) return ICollateralSteward.Reason.OutOfDistribution;
         if (record.degraded || status != IRiskOracle.Status.Fresh) return ICollateralSteward.Reason.ScoreDegraded;
         if (record.spread > policy.maxSpreadToLoosen) return ICollateralSteward.Reason.SpreadTooWide;
-        if (record.contributors < policy.minContributorsToLoosen) {
+        // The committee may have shrunk since the policy was set.
+        uint256 contributors = record.contributors;
+        if (contributors < policy.minContributorsToLoosen && contributors < CommitteeRules.quorumBehind(oracle)) {
             return ICollateralSteward.Reason.TooFewContributors;
         }
         return ICollateralSteward.Reason.None;

@@ -7,6 +7,7 @@ import {Bps} from "../../types/Bps.sol";
 import {MarketId} from "../../types/MarketId.sol";
 import {ParameterBundle} from "./ParameterBundle.sol";
 import {StewardAssessment} from "./StewardAssessment.sol";
+import {StewardBaselines} from "./StewardBaselines.sol";
 import {StewardBounds} from "./StewardBounds.sol";
 import {StewardMoves} from "./StewardMoves.sol";
 import {StewardState} from "./StewardState.sol";
@@ -18,9 +19,14 @@ library StewardBook {
     uint256 private constant LTV = ParameterBundle.LTV;
     uint256 private constant THRESHOLD = ParameterBundle.THRESHOLD;
 
-    /// @notice Keeps what was looked at: the bands, a ramp that is over, a queued opening that the score no longer allows,
-    /// and that eMode categories are not the steward's to open because somebody opened them or holds the market.
+    /// @notice Keeps what was looked at: values that somebody else wrote, the bands, a ramp that is over, a queued opening
+    /// that the score no longer allows, and that eMode categories are not the steward's to open because somebody opened them
+    /// or holds the market.
     function remember(StewardState.Book storage book, StewardAssessment.Assessment memory a) internal {
+        for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) {
+            if (a.outside[i]) StewardBaselines.adopt(book, a.marketId, i, a.current[i]);
+        }
+        if (a.market.rampTo == 0) dropRamp(book, a.marketId);
         if (a.blocked == ICollateralSteward.Reason.MarketHeld) a.closedEModes = 0;
         if (a.policy.eModes.followed != 0) forget(book, a.marketId, book.closedEModes & ~a.closedEModes);
         if (a.blocked != ICollateralSteward.Reason.None) return;
@@ -77,6 +83,7 @@ library StewardBook {
                 timestamp: block.timestamp
             });
             book.tracks[i] = track;
+            book.baselines[i].seen = plan.next[i];
             emit ICollateralSteward.Tightened({
                 marketId: a.marketId,
                 round: a.record.round,
@@ -142,6 +149,7 @@ library StewardBook {
         for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) {
             if (plan.reasons[i] != ICollateralSteward.Reason.None) continue;
             (book.tracks[i].executableAt, book.tracks[i].lastChangeAt) = (0, uint40(block.timestamp));
+            book.baselines[i].seen = plan.next[i];
             emit ICollateralSteward.Loosened({
                 marketId: a.marketId,
                 round: a.record.round,

@@ -89,8 +89,7 @@ library StewardBounds {
         return ICollateralSteward.Reason.None;
     }
 
-    /// @dev Drift holds for whatever is written, tightening included: a market outside it was moved by someone else, and
-    /// the policy no longer describes it.
+    /// @dev Drift holds for whatever is written, tightening included: the policy does not describe a market outside it.
     function withinDrift(ICollateralSteward.Rule memory rule, uint256 value, bool isCap) internal pure returns (bool) {
         uint256 anchor = rule.anchor;
         uint256 distance = value > anchor ? value - anchor : anchor - value;

@@ -8,6 +8,7 @@ import {MarketId} from "../../types/MarketId.sol";
 import {CodeStore} from "../shared/CodeStore.sol";
 import {ParameterBundle} from "./ParameterBundle.sol";
 import {StewardAssessment} from "./StewardAssessment.sol";
+import {StewardBaselines} from "./StewardBaselines.sol";
 import {StewardBook} from "./StewardBook.sol";
 import {StewardBounds} from "./StewardBounds.sol";
 import {StewardPolicy} from "./StewardPolicy.sol";
@@ -33,7 +34,9 @@ library StewardSetup {
         ICollateralSteward.Policy memory old;
         if (book.policy != address(0)) old = book.policyOf();
         for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) {
-            if (policy.rules[i].anchor != 0) _carryBudget(book.tracks[i], old.rules[i], policy.rules[i]);
+            if (policy.rules[i].anchor == 0) continue;
+            _carryBudget(book.tracks[i], old.rules[i], policy.rules[i]);
+            StewardBaselines.follow(book.baselines[i], old.rules[i].anchor, policy.rules[i].anchor);
         }
         StewardState.Market storage market = book.market;
         // Safe cast: a policy has at most eight bands.
@@ -43,6 +46,20 @@ library StewardSetup {
         (market.enabled, market.row) = (true, 0);
         book.policy = CodeStore.write(abi.encode(policy));
         emit ICollateralSteward.PolicySet(marketId, policy);
+    }
+
+    /// @notice See `ICollateralSteward.adopt`. It never raises a calm value.
+    function adopt(StewardState.Book storage book, MarketId marketId, uint8 parameters, uint256 categories) external {
+        uint256 closed = book.closedEModes & categories;
+        bool adopted = closed != 0;
+        book.forget(marketId, closed);
+        for (uint256 i = 0; i < ParameterBundle.COUNT; ++i) {
+            ICollateralSteward.Baseline memory baseline = book.baselines[i];
+            if ((parameters >> i) & 1 == 0 || baseline.seen >= baseline.calm) continue;
+            adopted = true;
+            StewardBaselines.adopt(book, marketId, i, baseline.seen);
+        }
+        if (!adopted) revert ICollateralSteward.NothingToAdopt(marketId);
     }
 
     /// @notice See `ICollateralSteward.policyOf`.

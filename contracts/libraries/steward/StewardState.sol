@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {ICollateralSteward} from "../../interfaces/ICollateralSteward.sol";
+
 /// @notice What the steward remembers of a market and of each of its parameters. Times are unix seconds; one that is 0
 /// stands for nothing queued or announced.
 library StewardState {
@@ -33,12 +35,13 @@ library StewardState {
 
     /// @param policy Where the policy is kept as code; zero for none.
     /// @param closedEModes eMode categories that the steward closed, bit i for category i.
-    /// @param tracks By `Parameter`, as `queued`: where a loosening leads, meaningful while one is queued.
+    /// @param tracks By `Parameter`, as `baselines` and `queued`: where a loosening leads, meaningful while one is queued.
     struct Book {
         address policy;
         uint256 closedEModes;
         Market market;
         Track[4] tracks;
         uint128[4] queued;
+        ICollateralSteward.Baseline[4] baselines;
     }
 }

@@ -66,6 +66,16 @@ describe("A pass over the hooks", function () {
     expect(await sent()).to.equal(0);
   });
 
+  it("H1 has the steward say once that somebody else wrote a value", async () => {
+    const { adapter, hour } = await networkHelpers.loadFixture(fixture);
+    await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 75_00, supplyCap: 500n, borrowCap: 500n }));
+    expect(wordsOf(await hour(CALM))).to.deep.equal([
+      "took LTV 75.0 % as its calm value",
+      "took the supply cap that stands as its calm value",
+    ]);
+    expect(await hour(CALM)).to.deep.equal({ sent: [], undone: [] });
+  });
+
   it("H2 tightens what the score asks for at once, in one transaction, and says why", async () => {
     const { hour, pass, ltv, marketIds } = await networkHelpers.loadFixture(fixture);
     const first = await hour([30_00, 1_00, 5_00]);
