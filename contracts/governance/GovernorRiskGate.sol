@@ -24,8 +24,8 @@ import {GovernorRiskTerms} from "./GovernorRiskTerms.sol";
 ///   Settings are those that stand when the vote begins, whatever is set later; the oracle is asked once.
 /// - V2 Without a fresh score in time the class is Strict. Voting, queueing, executing and cancelling never ask the
 ///   oracle: whatever it does, a path stands.
-/// - V3 A proposal that only removes the committee, stops what rests on it or brings it back (`ExemptCalls`) needs what the
-///   governor alone asks for. Roles, bonds and policies are always gated.
+/// - V3 A proposal that only suspends members, retires models or governors, or disables hooks (`ExemptCalls`) needs what
+///   the governor alone asks for. Whatever can create a score or lower a class is gated, another oracle too.
 /// - V4 The quorum is at least the governor's own, and raised to at most a part of it and of all votes; the delay is at
 ///   least the timelock's, and raised by at most a limit. Both limits are fixed at deployment.
 ///

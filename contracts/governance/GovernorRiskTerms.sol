@@ -71,8 +71,6 @@ abstract contract GovernorRiskTerms is IGovernorRiskGate, GovernorTimelockContro
     }
 
     function isExemptCall(address target, bytes4 selector) public view override returns (bool) {
-        // Another oracle is the governor's alone to name.
-        if (target == address(this)) return selector == this.setRiskOracle.selector;
         // The executor may have changed since the target was named.
         return (_exemptCalls[target] & ExemptCalls.bitOf(selector)) != 0 && target != _executor();
     }

@@ -85,8 +85,7 @@ interface IGovernorRiskGate {
     error ZeroOracle();
     /// @notice Bands, quorums and delays rise from class to class.
     error ClassesNotAscending(bytes32 field, uint256 elevated, uint256 strict);
-    /// @notice The governor and its executor carry calls to anywhere: a proposal that calls them is never exempt, but for
-    /// `setRiskOracle`.
+    /// @notice The governor and its executor carry calls to anywhere: a proposal that calls them is never exempt.
     error TargetCarriesCalls(address target);
     /// @notice Calls of this function are gated on every contract: `ExemptCalls` has those that need not be.
     error CallNeverExempt(bytes4 selector);
@@ -122,8 +121,7 @@ interface IGovernorRiskGate {
     /// @notice Sets bands, quorums, delays and window, for votes that begin from here on. Only by a proposal; gated itself.
     function setRiskSettings(RiskSettings calldata newSettings) external;
 
-    /// @notice Listens to another oracle, whatever class is fixed from here on. Only by a proposal, and one that does
-    /// nothing else is exempt (V3).
+    /// @notice Listens to another oracle, whatever class is fixed from here on. Only by a proposal; gated itself (V3).
     function setRiskOracle(IProposalOracle newOracle) external;
 
     /// @notice Names a function of one contract, or takes it off: a proposal that calls nothing but these is exempt. Only by

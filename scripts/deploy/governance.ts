@@ -3,7 +3,7 @@ import type { NetworkConnection } from "hardhat/types/network";
 import { z } from "zod";
 import type { JsonFile } from "../../committee/lib/json-file.ts";
 import type { CoreContracts } from "./core.ts";
-import { parseWith, readParameterFile } from "./parameters.ts";
+import { ParametersError, parseWith, readParameterFile } from "./parameters.ts";
 import { addressOf, callOf, carryOutWithHardhat, deployerOf } from "./plan.ts";
 import { whole } from "./policies.ts";
 import { throughTimelock } from "./timelock.ts";
@@ -65,7 +65,8 @@ export const readGovernanceParameters = (networkName: string): Promise<Governanc
 
 interface GovernanceInput {
   /** Whose timelock the governor proposes to, and whose removal is exempt; the deployer must propose to it. */
-  readonly breakwater: Pick<CoreContracts, "timelock" | "committee" | "registry" | "oracle" | "guardian">;
+  readonly breakwater: Pick<CoreContracts, "timelock" | "committee" | "registry" | "oracle" | "guardian"> &
+    Partial<Pick<CoreContracts, "steward">>;
   /** An ERC20Votes token. */
   readonly token: string;
   /** Value of what the timelock holds, as an AggregatorV3 feed: what a proposal's event is measured by. */
@@ -75,12 +76,14 @@ interface GovernanceInput {
   readonly wait: (seconds: bigint) => Promise<void>;
   /** May retire the governor from the proposal oracle at once; default nobody. */
   readonly brake?: string;
+  /** The block of the timelock's deployment or an earlier one, from which its proposers are looked up; default 0. */
+  readonly fromBlock?: number;
 }
 
 /** A gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
 const deployContracts = async (connection: NetworkConnection, input: GovernanceInput) => {
   const { token, parameters, brake = ZeroAddress } = input;
-  const { timelock, committee, registry, oracle, guardian } = input.breakwater;
+  const { timelock, committee, registry, oracle, guardian, steward } = input.breakwater;
   const [roundLength, maxAge] = await Promise.all([oracle.roundLength(), oracle.maxAge()]);
   const { name, votes, risk, limits } = parameters;
   const voteTerms = { ...votes, proposalThreshold: parseEther(votes.proposalThreshold.toString()) };
@@ -93,19 +96,40 @@ const deployContracts = async (connection: NetworkConnection, input: GovernanceI
       settings: { elevatedFrom, strictFrom, ...asked },
       limits: { quorumShare, ...capped },
       // Whose calls are exempt, as far as they can be (`ExemptCalls`).
-      exemptTargets: [committee, registry, guardian, proposalOracle].map(({ target }) => target),
+      exemptTargets: [committee, registry, guardian, steward, proposalOracle].flatMap(
+        (one) => one?.target ?? [],
+      ),
     };
     const governor = plan.create("RiskGatedGovernor", [name, token, timelock, voteTerms, gate]);
     return { proposalOracle, governor, condition: plan.create("ScoreCondition", [oracle]) };
   });
 };
 
+/** Who may propose now. The timelock keeps no list of them, so its events are read. */
+const proposersOf = async ({
+  breakwater: { timelock },
+  fromBlock = 0,
+}: GovernanceInput): Promise<string[]> => {
+  const role = id("PROPOSER_ROLE");
+  const grants = await timelock.queryFilter(timelock.filters.RoleGranted(role), fromBlock);
+  const accounts = [...new Set(grants.map(({ args }) => args.account))];
+  const holds = await Promise.all(accounts.map((account) => timelock.hasRole(role, account)));
+  return accounts.filter((_, index) => holds[index]);
+};
+
 /**
- * Puts a gated governor before Breakwater's timelock, as its one proposer. Afterwards the DAO decides what the deployer
- * proposed before, and the deployer holds nothing.
+ * Puts a gated governor before Breakwater's timelock, as its one proposer. Afterwards the deployer and every other earlier
+ * proposer can neither propose nor cancel.
  */
 export const deployGovernance = async (connection: NetworkConnection, input: GovernanceInput) => {
   const deployer = await deployerOf(connection);
+  const earlier = await proposersOf(input);
+  if (!earlier.includes(deployer.address)) {
+    throw new ParametersError(
+      `The timelock's events from block ${input.fromBlock ?? 0} on do not name ${deployer.address} as a proposer: ` +
+        "deploy with a proposer's key, and give no fromBlock after the timelock's deployment.",
+    );
+  }
   const deployed = await deployContracts(connection, input);
   const { breakwater, treasuryFeed, parameters, wait } = input;
   const { timelock } = breakwater;
@@ -115,7 +139,7 @@ export const deployGovernance = async (connection: NetworkConnection, input: Gov
   const calls = [
     callOf(deployed.proposalOracle, "register", [governor, thresholdBps, horizon, treasuryFeed]),
     ...roles.map((role) => callOf(timelock, "grantRole", [role, governor])),
-    ...roles.map((role) => callOf(timelock, "revokeRole", [role, deployer.address])),
+    ...earlier.flatMap((account) => roles.map((role) => callOf(timelock, "revokeRole", [role, account]))),
   ];
   await throughTimelock(timelock, calls, id("governance"), wait);
   return deployed;

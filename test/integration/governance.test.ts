@@ -11,7 +11,7 @@ import {
 } from "../fixtures/deployGovernance.ts";
 import type { GovernanceCommittee } from "../fixtures/governanceCommittee.ts";
 import { deployGovernanceCommittee } from "../fixtures/governanceCommittee.ts";
-import { aMarket, someMembers } from "../fixtures/deployOracle.ts";
+import { aMarket } from "../fixtures/deployOracle.ts";
 
 const connection = await network.create();
 const { networkHelpers, ethers } = connection;
@@ -135,10 +135,10 @@ describe("A ratio change with a condition", () => {
 });
 
 describe("The committee's own removal", () => {
-  it("V3 takes what the governor alone asks for, from the proposal to the new committee", async () => {
+  it("V3 takes what the governor alone asks for, from the proposal to the suspension", async () => {
     const dao = await load();
     const { governor, committee } = dao;
-    const data = committee.interface.encodeFunctionData("configure", [someMembers(4, 1), 1, 1, 1]);
+    const data = committee.interface.encodeFunctionData("suspend", [3]);
     const proposal = await dao.propose([{ target: await committee.getAddress(), data }]);
     const [made] = await governor.queryFilter(governor.filters.ProposalExempt(proposal.id));
     expect(made?.args.proposalId).to.equal(proposal.id);
@@ -160,7 +160,7 @@ describe("The committee's own removal", () => {
     await expect(dao.queue(proposal)).not.to.emit(governor, "RiskDelayed");
     await dao.untilReady(proposal);
     await dao.execute(proposal);
-    expect(await committee.memberCount()).to.equal(4n);
+    expect((await committee.memberAt(3)).suspended).to.equal(true);
   });
 });
 

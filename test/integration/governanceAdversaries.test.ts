@@ -95,13 +95,18 @@ describe("A quorum of liars against a governor, with real reports", () => {
   it("V3 is voted out at the governor's own price meanwhile, in 168 hours, whatever it scores", async () => {
     const dao = await load();
     const { committee, governor } = dao;
-    const data = committee.interface.encodeFunctionData("configure", [someMembers(4, 1), 1, 1, 1]);
-    const proposal = await dao.propose([{ target: await committee.getAddress(), data }]);
+    const target = await committee.getAddress();
+    const proposal = await dao.propose(
+      [0, 1, 2].map((member) => ({
+        target,
+        data: committee.interface.encodeFunctionData("suspend", [member]),
+      })),
+    );
     const toll = await passes(dao, proposal, (its) => dao.report(its, 100_00));
     tell("Its own removal, scored 100 %", toll, UNGATED);
     expect(toll).to.deep.equal(UNGATED);
     expect((await governor.proposalRisk(proposal.id)).reason).to.equal(RISK_REASON.exempt);
-    expect(await committee.memberCount()).to.equal(4n);
+    expect((await committee.configuration()).suspended).to.equal(0b111n);
   });
 
   it("V4 under the harshest settings that the limits allow: three times the votes and 168 hours more", async () => {
@@ -244,11 +249,10 @@ describe("A proposer who hides a payload", () => {
     });
   }
 
-  it("V3 what is exempt, for comparison: any number of calls to the committee's contracts, and another oracle", async () => {
+  it("V3 what is exempt, for comparison: any number of calls that suspend or retire", async () => {
     const dao = await load();
     const calls = [
       await harmless(dao),
-      await toSelf(dao, dao.governor.interface.encodeFunctionData("setRiskOracle", [dao.stranger.address])),
       {
         target: await dao.proposalOracle.getAddress(),
         data: dao.proposalOracle.interface.encodeFunctionData("retire", [await dao.governor.getAddress()]),
@@ -258,37 +262,32 @@ describe("A proposer who hides a payload", () => {
     expect((await dao.governor.proposalRisk(proposal.id)).reason).to.equal(RISK_REASON.exempt);
   });
 
-  it("V3 over two votes, the committee's removal first: the governor's own quorum twice, and 307 hours in public", async () => {
+  it("V2 V3 over two votes, the committee silenced first: the second is Strict, and the same votes lose it", async () => {
     const dao = await load();
-    const { committee, governor, time } = dao;
-    const began = await time.latest();
-    const accomplices = someMembers(4, 1);
-    const data = committee.interface.encodeFunctionData("configure", [accomplices, 1, 1, 1]);
-    const removal = await dao.propose([{ target: await committee.getAddress(), data }], "Removal");
-    await dao.untilVote(removal);
-    await dao.vote(removal, dao.minnow);
-    await dao.untilDecided(removal);
-    await dao.queue(removal);
-    // His own members must score the theft while its window is open: its vote may begin before the removal takes effect,
-    // by less than the window.
-    const ahead = RISK_SETTINGS.scoreWindow - HOUR;
-    await time.increaseTo((await governor.proposalEta(removal.id)) - BigInt(DAY + ahead));
-    const theft = await dao.propose([await payment(dao)], "Theft");
-    await dao.untilVote(theft);
-    await dao.untilReady(removal);
-    await dao.execute(removal);
-    await dao.report(theft, 0, { members: [0, 1, 2], memberInputs: accomplices });
-    await governor.fixRisk(theft.id);
-    await dao.vote(theft, dao.minnow);
-    await dao.untilDecided(theft);
-    await dao.queue(theft);
-    await dao.untilReady(theft);
-    const hours = (Number(await governor.proposalEta(theft.id)) - began) / HOUR;
-    console.info(
-      `      The committee voted out first, then the theft: ${hours.toFixed(0)} hours, 4 % of all votes twice.`,
+    const { committee } = dao;
+    const target = await committee.getAddress();
+    const silence = await dao.propose(
+      [0, 1, 2].map((member) => ({
+        target,
+        data: committee.interface.encodeFunctionData("suspend", [member]),
+      })),
+      "Silence",
     );
-    expect(await dao.stateOf(theft)).to.equal(STATE.queued);
-    expect(hours).to.be.within(307, 308);
+    await dao.untilVote(silence);
+    await dao.vote(silence, dao.minnow);
+    await dao.untilDecided(silence);
+    await dao.queue(silence);
+    await dao.untilReady(silence);
+    await dao.execute(silence);
+    const accomplices = committee.interface.encodeFunctionData("configure", [someMembers(4, 1), 1, 1, 1]);
+    for (const action of [{ target, data: accomplices }, await payment(dao)]) {
+      const proposal = await dao.propose([action], "The second vote");
+      await dao.untilVote(proposal);
+      await dao.vote(proposal, dao.minnow);
+      await dao.untilDecided(proposal);
+      expect(await dao.governor.quorumRequired(proposal.id)).to.equal(percentOfVotes(8));
+      expect(await dao.stateOf(proposal)).to.equal(STATE.defeated);
+    }
   });
 });
 
@@ -298,7 +297,7 @@ describe("A minority that turns the exempt calls against the committee", () => {
     data: to.interface.encodeFunctionData(name, args),
   });
 
-  it("V3 what it stops comes back for the same votes in the same time", async () => {
+  it("V3 what it stops comes back as a Strict proposal: twice the votes, 72 hours more", async () => {
     const dao = await load();
     const { committee, registry, proposalOracle, suite } = dao;
     const governor = await dao.governor.getAddress();
@@ -327,7 +326,7 @@ describe("A minority that turns the exempt calls against the committee", () => {
       ]),
       "The way back",
     );
-    expect(await passes(dao, undoing, undefined)).to.deep.equal(UNGATED);
+    expect(await passes(dao, undoing, undefined)).to.deep.equal({ votes: percentOfVotes(8), hours: 240 });
 
     const next = await dao.propose(undefined, "Scored again");
     await dao.untilVote(next);

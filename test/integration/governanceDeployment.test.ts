@@ -5,6 +5,7 @@ import { deployGovernance } from "../../scripts/deploy/governance.ts";
 import { parseGovernanceParameters, readGovernanceParameters } from "../../scripts/deploy/governance.ts";
 import { ParametersError } from "../../scripts/deploy/parameters.ts";
 import { STATE } from "../fixtures/deployGovernance.ts";
+import { someMembers } from "../fixtures/deployOracle.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";
 
 const connection = await network.create();
@@ -12,8 +13,12 @@ const { networkHelpers, ethers } = connection;
 
 const fixture = async () => {
   const suite = await deploySuite(connection);
-  const [deployer, majority, minority] = await ethers.getSigners();
-  if (!deployer || !majority || !minority) throw new Error("The chain has fewer than three funded accounts.");
+  const [deployer, majority, minority, earlier] = await ethers.getSigners();
+  if (!deployer || !majority || !minority || !earlier)
+    throw new Error("The chain has too few funded accounts.");
+  for (const role of ["PROPOSER_ROLE", "CANCELLER_ROLE"]) {
+    await suite.timelock.connect(suite.dao).grantRole(ethers.id(role), earlier);
+  }
   const token = await ethers.deployContract("DemoVotes", ["Votes", "VOTE"]);
   await token.mint(majority, parseEther("950000"));
   await token.mint(minority, parseEther("50000"));
@@ -28,7 +33,7 @@ const fixture = async () => {
     wait: (seconds) => networkHelpers.time.increase(seconds).then(() => undefined),
   });
   await networkHelpers.mine();
-  return { suite, dao, deployer, minority, feed, parameters };
+  return { suite, dao, deployer, earlier, minority, feed, parameters };
 };
 const load = () => networkHelpers.loadFixture(fixture);
 
@@ -48,12 +53,13 @@ const outcomeOf = async (
 };
 
 describe("deployGovernance", () => {
-  it("C1 leaves the deployer without a role: the governor alone proposes and cancels, and anyone executes", async () => {
-    const { suite, dao, deployer } = await load();
+  it("C1 leaves the deployer and other proposers without a role: the governor alone proposes and cancels, and anyone executes", async () => {
+    const { suite, dao, deployer, earlier } = await load();
     const { timelock } = suite;
     for (const role of [await timelock.PROPOSER_ROLE(), await timelock.CANCELLER_ROLE()]) {
       expect(await timelock.hasRole(role, dao.governor)).to.equal(true);
       expect(await timelock.hasRole(role, deployer)).to.equal(false);
+      expect(await timelock.hasRole(role, earlier)).to.equal(false);
     }
     expect(await timelock.hasRole(await timelock.EXECUTOR_ROLE(), ZeroAddress)).to.equal(true);
     for (const role of [
@@ -81,7 +87,7 @@ describe("deployGovernance", () => {
     expect(await dao.condition.oracle()).to.equal(await suite.oracle.getAddress());
   });
 
-  it("V3 exempts what removes the committee and what brings it back, and no other function of any contract", async () => {
+  it("V3 exempts suspend, retire and disable, and no other function of any contract", async () => {
     const { suite, dao } = await load();
     const { committee, registry, oracle, bonds, guardian, steward, timelock } = suite;
     const contracts = { committee, registry, oracle, bonds, guardian, steward, timelock, ...dao };
@@ -95,17 +101,39 @@ describe("deployGovernance", () => {
       }
     }
     expect(exempt.sort()).to.deep.equal([
-      "committee.configure",
-      "committee.reinstate",
       "committee.suspend",
-      "governor.setRiskOracle",
       "guardian.disable",
-      "proposalOracle.register",
       "proposalOracle.retire",
-      "registry.activate",
       "registry.retire",
-      "registry.startShadow",
+      "steward.disable",
     ]);
+  });
+
+  it("refuses to deploy with a key that does not propose", async () => {
+    const { suite, feed, parameters, deployer } = await load();
+    const input = {
+      breakwater: suite,
+      token: feed,
+      treasuryFeed: feed,
+      parameters,
+      wait: () => Promise.resolve(),
+    };
+    const refusal = await deployGovernance(connection, input).catch((error: unknown) => error);
+    expect(String(refusal)).to.include(`do not name ${deployer.address} as a proposer`);
+  });
+
+  it("V3 the governor's own quorum seats no other committee", async () => {
+    const loaded = await load();
+    const { committee } = loaded.suite;
+    const data = committee.interface.encodeFunctionData("configure", [someMembers(5, 1), 1, 1, 1]);
+    expect(await outcomeOf(loaded, await committee.getAddress(), data)).to.equal(STATE.defeated);
+  });
+
+  it("V3 the governor's own quorum names no other oracle", async () => {
+    const loaded = await load();
+    const { governor } = loaded.dao;
+    const data = governor.interface.encodeFunctionData("setRiskOracle", [loaded.minority.address]);
+    expect(await outcomeOf(loaded, await governor.getAddress(), data)).to.equal(STATE.defeated);
   });
 
   it("V3 the governor's own quorum grants no role over the members' bonds", async () => {

@@ -139,7 +139,7 @@ abstract contract GovernanceHandler is GovernanceBook {
         Entry memory entry;
         entry.id = governor.propose(targets, values, calldatas, description);
         entry.kind = kind;
-        entry.exempt = kind == 2 || kind == 6 || ((kind == 0 || kind == 3) && _treasuryExempt);
+        entry.exempt = kind == 2 || ((kind == 0 || kind == 3) && _treasuryExempt);
         entry.settings = _settings(_settingsSeed);
         entry.snapshot = block.timestamp + VOTING_DELAY;
         _entries[slot] = entry;

@@ -18,13 +18,13 @@ const fixture = () => deployGovernance(connection);
 const load = () => networkHelpers.loadFixture(fixture);
 
 describe("GovernorRiskGate.setRiskOracle", () => {
-  it("V1 V3 is exempt, and fixes classes from then on: one that is fixed stays", async () => {
+  it("V1 V3 is gated, and fixes classes from then on: one that is fixed stays", async () => {
     const dao = await load();
     const { governor } = dao;
     const other = await ethers.deployContract("ScriptedOracle");
     const data = governor.interface.encodeFunctionData("setRiskOracle", [await other.getAddress()]);
     const change = await passed(dao, [await self(dao, data)], "Another oracle");
-    expect((await governor.proposalRisk(change.id)).reason).to.equal(RISK_REASON.exempt);
+    expect((await governor.proposalRisk(change.id)).class).to.equal(CLASS.strict);
     const fixed = await dao.propose(undefined, "Fixed");
     const open = await dao.propose(undefined, "Open");
     await dao.untilVote(open);
@@ -67,17 +67,9 @@ const reasonOf = async (
 };
 
 /** Of every function that can be exempt. */
-const SELECTORS = [
-  "configure((address,address,bytes32,uint16)[],uint8,uint8,uint8)",
-  "suspend(uint8)",
-  "reinstate(uint8)",
-  "retire(bytes32)",
-  "startShadow(bytes32,bytes32,string)",
-  "activate(bytes32)",
-  "retire(address)",
-  "register(address,uint16,uint32,address)",
-  "disable(bytes32)",
-].map(selectorOf);
+const SELECTORS = ["suspend(uint8)", "retire(bytes32)", "retire(address)", "disable(bytes32)"].map(
+  selectorOf,
+);
 
 describe("GovernorRiskGate.setExemptCall", () => {
   const set = ({ governor }: Governance, target: string, selector: string, exempt = true) =>
@@ -118,10 +110,16 @@ describe("GovernorRiskGate.setExemptCall", () => {
     ]);
   });
 
-  it("V3 reverts with CallNeverExempt for roles, bonds, policies, upgrades and what carries calls", async () => {
+  it("V3 reverts with CallNeverExempt for what makes scores, roles, bonds, upgrades and what carries calls", async () => {
     const dao = await load();
     const { governor } = dao;
     for (const signature of [
+      "configure((address,address,bytes32,uint16)[],uint8,uint8,uint8)",
+      "reinstate(uint8)",
+      "startShadow(bytes32,bytes32,string)",
+      "activate(bytes32)",
+      "register(address,uint16,uint32,address)",
+      "setRiskOracle(address)",
       "grantRole(bytes32,address)",
       "revokeRole(bytes32,address)",
       "renounceRole(bytes32,address)",
