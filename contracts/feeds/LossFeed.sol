@@ -5,7 +5,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {AggregatorV3Interface} from "../interfaces/AggregatorV3Interface.sol";
 
 /// @title LossFeed
-/// @notice What a lending pool has written off, as a feed that only falls: 1 at first, and 1 % less once 1 % of all debt is
+/// @notice What a lending pool has written off, as a feed that falls: 1 at first, and 1 % less once 1 % of all debt is
 /// lost. The reference of a market of the kind Pool, whose event is a fall of this feed within the horizon. Each protocol has
 /// a feed of its own, which says what was lost.
 ///
@@ -13,8 +13,10 @@ import {AggregatorV3Interface} from "../interfaces/AggregatorV3Interface.sol";
 /// often than the ledger's gap limit.
 ///
 /// Guarantees
-/// - R12 Every loss that the pool shows at a recording is in the feed, once, and nothing else is: a loss that is covered later
-///   does not raise the answer. One that begins and is covered between two recordings is missed.
+/// - R12 Every loss that the pool shows at a recording is in the feed, once: a loss that is covered later does not raise the
+///   answer. One that begins and is covered between two recordings is missed.
+/// - The feed can always fall again. One recording takes at most half of the answer, also where no debt is left. Once less
+///   than a billionth is left, the next recording without a loss starts again at 1.
 /// - Rounds that fall by less than a basis point are `MIN_GAP` apart, so that nobody can make a window long to walk.
 abstract contract LossFeed is AggregatorV3Interface {
     struct Round {
@@ -35,6 +37,10 @@ abstract contract LossFeed is AggregatorV3Interface {
     uint256 public constant override version = 1;
     string public constant override description = "Breakwater: share of a lending pool's debt that was not written off";
 
+    uint256 private constant ONE = 1e18;
+    /// @dev Thirty halvings, with digits to spare for a basis point.
+    uint256 private constant RESTART_BELOW = 1e9;
+
     address public immutable pool;
 
     mapping(uint80 roundId => Round) private _rounds;
@@ -43,7 +49,7 @@ abstract contract LossFeed is AggregatorV3Interface {
     constructor(address newPool) {
         pool = newPool;
         _takeStock();
-        _write(1e18);
+        _write(ONE);
     }
 
     /// @notice Writes a round with every loss since the last one. Anyone may call.
@@ -52,12 +58,12 @@ abstract contract LossFeed is AggregatorV3Interface {
         (uint256 lost, uint256 debt) = _takeStock();
         uint256 answer = last.answer;
         // Never 0: that settles nothing.
-        if (lost != 0) answer = Math.max(1, Math.mulDiv(answer, debt, debt + lost));
+        if (lost != 0) answer = Math.max(1, Math.max(answer / 2, Math.mulDiv(answer, debt, debt + lost)));
         uint256 earliest = last.updatedAt + MIN_GAP;
         if (block.timestamp < earliest && (last.answer - answer) * 100_00 < last.answer) {
             revert NothingToRecord(block.timestamp, earliest);
         }
-        _write(answer);
+        _write(lost == 0 && answer < RESTART_BELOW ? ONE : answer);
         if (lost != 0) emit LossRecorded(_latest, lost, debt);
     }
 

@@ -9,11 +9,17 @@ import {LossFeed} from "./LossFeed.sol";
 /// @title PoolLossFeed
 /// @notice The losses of an Aave v3 pool: the deficits that it counts.
 ///
+/// Aave keeps no sum of what was covered. Where a deficit has fallen, what is left of it may be new, and counts as lost as
+/// far as the reserve's debt has fallen too: every write-off takes as much from the debt. So a part cover beside net
+/// repayments can count an old deficit again. Where a deficit has grown in spite of a cover, only its growth counts.
+///
 /// Trusts: the pool with its deficits and debts, its price oracle with what they are worth at the recording. Debt that is
 /// borrowed for one block makes a loss look smaller; the pool's supply and borrow caps bound by how much.
 contract PoolLossFeed is LossFeed {
     /// @notice A reserve's deficit at the last recording, in the asset.
     mapping(address asset => uint256) public deficitOf;
+    /// @dev What was owed of a reserve with a deficit at the last recording, in the asset.
+    mapping(address asset => uint256) private _owedOf;
 
     constructor(address newPool) LossFeed(newPool) {}
 
@@ -24,21 +30,23 @@ contract PoolLossFeed is LossFeed {
 
     function _takeStock() internal override returns (uint256 lost, uint256 debt) {
         address[] memory assets = IAaveDebt(pool).getReservesList();
-        for (uint256 i = 0; i < assets.length; ++i) {
-            uint256 deficit = IAaveDebt(pool).getReserveDeficit(assets[i]);
-            uint256 before = deficitOf[assets[i]];
-            if (deficit == before) continue;
-            deficitOf[assets[i]] = deficit;
-            if (deficit > before) lost += _value(assets[i], deficit - before);
-        }
-        if (lost != 0) debt = _debt(assets);
+        for (uint256 i = 0; i < assets.length; ++i) lost += _value(assets[i], _writtenOff(assets[i]));
+        if (lost == 0) return (0, 0);
+        for (uint256 i = 0; i < assets.length; ++i) debt += _value(assets[i], _owed(assets[i]));
     }
 
-    function _debt(address[] memory assets) private view returns (uint256 debt) {
-        for (uint256 i = 0; i < assets.length; ++i) {
-            address token = IAaveDebt(pool).getReserveVariableDebtToken(assets[i]);
-            debt += _value(assets[i], IERC20Metadata(token).totalSupply());
-        }
+    /// @dev What a reserve wrote off since this was last asked, in the asset.
+    function _writtenOff(address asset) private returns (uint256) {
+        (uint256 deficit, uint256 before) = (IAaveDebt(pool).getReserveDeficit(asset), deficitOf[asset]);
+        deficitOf[asset] = deficit;
+        if (deficit == 0) return 0;
+        (uint256 owed, uint256 owedBefore) = (_owed(asset), _owedOf[asset]);
+        _owedOf[asset] = owed;
+        return deficit >= before ? deficit - before : Math.min(deficit, Math.saturatingSub(owedBefore, owed));
+    }
+
+    function _owed(address asset) private view returns (uint256) {
+        return IERC20Metadata(IAaveDebt(pool).getReserveVariableDebtToken(asset)).totalSupply();
     }
 
     /// @dev In the pool's base currency.

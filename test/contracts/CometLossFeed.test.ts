@@ -67,12 +67,42 @@ describe("CometLossFeed", () => {
     const { absorb, buy, record, setPrice } = await networkHelpers.loadFixture(fixture);
     await setPrice(100n);
     await absorb();
-    for (const usd of [100n, 90n, 150n, 80n]) {
+    for (const usd of [100n, 90n, 150n, 80n, 100n]) {
       await setPrice(usd);
       expectNearly(await record(), LOST, 1e-4);
     }
     await buy();
     expectNearly(await record(), LOST, 1e-4);
+  });
+
+  it("R12 counts the same loss on a sale after a fall, whenever somebody records before it", async () => {
+    // One bit for each moment: at 170, 168 and 166 USD. Some record at 100 too.
+    for (let moments = 0; moments < 8; moments++) {
+      const { absorb, buy, comet, record, setPrice } = await networkHelpers.loadFixture(fixture);
+      const reserves = await comet.getReserves();
+      await setPrice(170n);
+      await absorb();
+      for (const [bit, usd] of [168n, 166n, 100n].entries()) {
+        if ((moments >> bit) & 1) await record();
+        await setPrice(usd);
+      }
+      if (moments % 3 === 1) await record();
+      await buy();
+      const lost = Number((reserves - (await comet.getReserves())) / USDC);
+      expect(lost).to.be.above(6_000);
+      expectNearly(await record(), lost / (60_000 + lost), 1e-4);
+    }
+  });
+
+  it("R12 books collateral that the market held before the feed at its price then", async () => {
+    const { absorb, address, buy, setPrice } = await networkHelpers.loadFixture(fixture);
+    await setPrice(100n);
+    await absorb();
+    const feed = await ethers.deployContract("CometLossFeed", [address]);
+    await setPrice(50n);
+    await buy();
+    await feed.record();
+    expectNearly(Number((await feed.latestRoundData())[1]) / 1e18, 60_000 / (60_000 + 9_580 / 2), 1e-4);
   });
 
   it("R12 counts in full what else is lost while collateral is seized, held and sold", async () => {

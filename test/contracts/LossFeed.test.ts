@@ -40,13 +40,31 @@ describe("LossFeed", () => {
     expect((await feed.latestRoundData()).slice(0, 2)).to.deep.equal([2n, ONE]);
   });
 
-  it("never answers 0, which would settle nothing", async () => {
+  it("R12 falls by half where no debt is left, and can fall again", async () => {
     const feed = await networkHelpers.loadFixture(fixture);
     await feed.tell(5, 0);
-    for (const roundId of [2n, 3n]) {
-      await networkHelpers.time.increase(600);
-      await feed.record();
-      expect((await feed.latestRoundData()).slice(0, 2)).to.deep.equal([roundId, 1n]);
+    await feed.record();
+    expect((await feed.latestRoundData())[1]).to.equal(ONE / 2n);
+    await feed.tell(1, 99);
+    await feed.record();
+    expect((await feed.latestRoundData())[1]).to.equal((ONE * 99n) / 200n);
+  });
+
+  it("R12 never answers 0, and starts again at 1 once less than a billionth is left", async () => {
+    for (const [halvings, lowest, next] of [
+      [29, ONE >> 29n, ONE >> 29n],
+      [30, ONE >> 30n, ONE],
+      [61, 1n, ONE],
+    ] as const) {
+      const feed = await networkHelpers.loadFixture(fixture);
+      const recorded = async (lost: number) => {
+        await feed.tell(lost, 0);
+        await networkHelpers.time.increase(600);
+        await feed.record();
+        return (await feed.latestRoundData())[1];
+      };
+      for (let i = 1; i < halvings; ++i) await recorded(5);
+      expect([await recorded(5), await recorded(0)]).to.deep.equal([lowest, next]);
     }
   });
 

@@ -40,6 +40,35 @@ describe("PoolLossFeed", () => {
     await expect(feed.getRoundData(9)).to.be.revertedWithCustomError(feed, "RoundUnknown").withArgs(9, 4);
   });
 
+  it("R12 counts a new deficit that follows the cover of a larger one between two recordings", async () => {
+    const { aave, connection, lender, liquidator, borrowers, setPrice } = await aLendingPool([
+      { supplies: { WETH: 100 }, borrows: { USDC: 15_500 } },
+      { supplies: { WETH: 100 }, borrows: { USDC: 15_000 } },
+      { supplies: { WBTC: 10 }, borrows: { USDC: 30_000 } },
+    ]);
+    const { pool, provider, tokens } = aave;
+    const [weth, usdc] = [tokens["WETH"]!, tokens["USDC"]!];
+    const feed = await connection.ethers.deployContract("PoolLossFeed", [pool]);
+    const recorded = async () => {
+      await feed.record();
+      return Number((await feed.latestRoundData())[1]);
+    };
+    await setPrice("WETH", 100);
+    await pool.connect(liquidator).liquidationCall(weth, usdc, borrowers[0]!, ALL, false);
+    const before = await recorded();
+    await provider.setAddress(connection.ethers.encodeBytes32String("UMBRELLA"), lender);
+    await pool.connect(lender).eliminateReserveDeficit(usdc, await pool.getReserveDeficit(usdc));
+    await pool.connect(liquidator).liquidationCall(weth, usdc, borrowers[1]!, ALL, false);
+    const deficit = Number(await pool.getReserveDeficit(usdc));
+    const token = await connection.ethers.getContractAt(
+      "DemoToken",
+      await pool.getReserveVariableDebtToken(usdc),
+    );
+    const debt = Number(await token.totalSupply());
+    expect(deficit).to.be.above(5_000e6);
+    expectNearly((await recorded()) / before, debt / (debt + deficit), 1e-6);
+  });
+
   it("R12 adds up the losses of all reserves by their prices, and leaves out what is covered", async () => {
     const { aave, connection, lender, liquidator, borrowers, setPrice } = await aLendingPool([
       { supplies: { LINK: 5_000 }, borrows: { WETH: 60 } },
