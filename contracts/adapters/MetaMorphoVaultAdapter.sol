@@ -32,6 +32,8 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
     error NoMarketFor(address target, address asset);
     /// @notice Morpho Blue has no market of this id with a collateral.
     error MarketUnknown(bytes32 marketId);
+    /// @notice The vault does not lend to this market: its cap of 0 would look like a freeze.
+    error MarketNotEnabled(bytes32 marketId);
     /// @notice Two of the markets have the same collateral: a score could not tell them apart.
     error CollateralTwice(address collateral);
     /// @notice A cap is raised in the vault, not here.
@@ -48,7 +50,7 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
     /// @dev Written when the adapter is deployed, and never again.
     mapping(address collateral => bytes32) private _marketIds;
 
-    /// @param marketIds The Morpho markets, each of another collateral.
+    /// @param marketIds Morpho markets that the vault has enabled, each of another collateral.
     constructor(
         IMetaMorpho newVault,
         bytes32[] memory marketIds,
@@ -61,6 +63,8 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
             address collateral = newVault.MORPHO().idToMarketParams(marketIds[i]).collateralToken;
             if (collateral == address(0)) revert MarketUnknown(marketIds[i]);
             if (_marketIds[collateral] != 0) revert CollateralTwice(collateral);
+            (, bool enabled, ) = newVault.config(marketIds[i]);
+            if (!enabled) revert MarketNotEnabled(marketIds[i]);
             _marketIds[collateral] = marketIds[i];
         }
     }
@@ -123,12 +127,13 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
         state.held = cap == 0;
     }
 
-    /// @dev A raise that waits takes the rung away: anyone may accept it.
+    /// @dev A raise that waits takes the rung away: anyone may accept it. A market that the vault has dropped is not
+    /// frozen: the vault may lend against the same collateral in another.
     function rungOf(address target, address asset) public view override returns (Rung) {
         bytes32 marketId = marketOf(target, asset);
-        (uint184 cap, , ) = vault.config(marketId);
+        (uint184 cap, bool enabled, ) = vault.config(marketId);
         (, uint64 validAt) = vault.pendingCap(marketId);
-        return cap == 0 && validAt == 0 ? Rung.Freeze : Rung.None;
+        return enabled && cap == 0 && validAt == 0 ? Rung.Freeze : Rung.None;
     }
 
     /// @notice The Morpho market of a collateral. Reverts for another vault, and for a collateral that was not named.

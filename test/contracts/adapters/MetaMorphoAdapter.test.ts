@@ -52,7 +52,7 @@ describe("MetaMorphoAdapter", () => {
   });
 
   it("reads Morpho Blue's largest bonus where the LLTV is low, and rounds that of an odd LLTV down", async () => {
-    const { morpho, address, steth, deployer } = await deployMetaMorpho(connection);
+    const { morpho, address, vault, steth, deployer } = await deployMetaMorpho(connection);
     const coder = ethers.AbiCoder.defaultAbiCoder();
     for (const [lltvBps, bonusBps] of [
       [38_50n, 115_00n],
@@ -62,6 +62,9 @@ describe("MetaMorphoAdapter", () => {
       const params = { ...steth.params, lltv: lltvBps * 10n ** 14n };
       await morpho.enableLltv(params.lltv);
       await morpho.createMarket(params);
+      await vault.submitCap(params, 1);
+      await networkHelpers.time.increase(VAULT_TIMELOCK);
+      await vault.acceptCap(params);
       const types = ["address", "address", "address", "address", "uint256"];
       const id = ethers.keccak256(coder.encode(types, Object.values(params)));
       const adapter = await ethers.deployContract("MetaMorphoAdapter", [address, id, deployer, deployer]);

@@ -54,6 +54,26 @@ describe("MetaMorphoVaultAdapter", () => {
     }
   });
 
+  it("reverts with MarketNotEnabled for a market of the same collateral that the vault does not lend to", async () => {
+    const { address, morpho, steth, link, deployer } = await networkHelpers.loadFixture(fixture);
+    const params = { ...steth.params, lltv: link.params.lltv };
+    await morpho.createMarket(params);
+    const types = ["address", "address", "address", "address", "uint256"];
+    const twin = ethers.keccak256(ethers.AbiCoder.defaultAbiCoder().encode(types, Object.values(params)));
+    const factory = await ethers.getContractFactory("MetaMorphoVaultAdapter");
+    await expect(factory.deploy(address, [twin], deployer, deployer))
+      .to.be.revertedWithCustomError(factory, "MarketNotEnabled")
+      .withArgs(twin);
+  });
+
+  it("shows no freeze of a market that the vault has dropped", async () => {
+    const { adapter, address, vault, allocator, link } = await networkHelpers.loadFixture(fixture);
+    await adapter.raise(address, link.params.collateralToken, RUNG.freeze);
+    expect(await adapter.rungOf(address, link.params.collateralToken)).to.equal(RUNG.freeze);
+    await vault.connect(allocator).updateWithdrawQueue([0]);
+    expect(await adapter.rungOf(address, link.params.collateralToken)).to.equal(RUNG.none);
+  });
+
   it("reverts with CollateralTwice for two markets of one collateral, and with MarketUnknown for none", async () => {
     const { address, steth, deployer } = await networkHelpers.loadFixture(fixture);
     const factory = await ethers.getContractFactory("MetaMorphoVaultAdapter");
