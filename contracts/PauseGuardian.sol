@@ -27,6 +27,7 @@ import {MarketId} from "./types/MarketId.sol";
 /// Guarantees
 /// - G1 Only upwards: neither this contract nor its adapters have a function that lowers a rung or moves funds.
 /// - G2 Each rung has its own threshold, dwell and minimum contributors, and is armed again only below a lower threshold.
+///   A committee that has shrunk below a policy's minimums acts with its own quorum.
 /// - G3 Repeating is an event and never reverts. At most `MAX_BATCH` markets a call, each bounded in gas; a market's
 ///   failure is an event, spends nothing, and may be tried again in the same round. So is a raise for which a whole
 ///   transaction has no gas left.

@@ -36,6 +36,17 @@ describe("PauseGuardian.emergencyRaise, its signers", () => {
       .withArgs(3, 5);
   });
 
+  it("G2 G6 takes the quorum of a committee that has fewer members than the policy asks for, and no less", async () => {
+    const { guardian, committee, memberInputs, raise, rung } = await networkHelpers.loadFixture(fixture);
+    const four = memberInputs.slice(0, 4).map((member) => ({ ...member, weightBps: 25_00 }));
+    await committee.configure(four, 1, 1, 3);
+    await expect(raise({}, [0, 1]))
+      .to.be.revertedWithCustomError(guardian, "TooFewSigners")
+      .withArgs(2, 3);
+    await raise({}, [0, 1, 2]);
+    expect(await rung()).to.equal(RUNG.freeze);
+  });
+
   it("C1 takes an emergency policy while a member is suspended, the first one too", async () => {
     const { guardian, committee, id, policy } = await networkHelpers.loadFixture(fixture);
     await committee.suspend(0);

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { ZeroHash } from "ethers";
 import { network } from "hardhat";
 import { STATUS } from "../fixtures/aScore.ts";
+import { deployOracle } from "../fixtures/deployOracle.ts";
 import { HOUR, REASON, UNIT, deployRebalancer } from "../fixtures/deployRebalancer.ts";
 
 const connection = await network.create();
@@ -45,6 +46,24 @@ describe("TreasuryRebalancer, what stops an edge", () => {
     await expect(await rounds(4, 1_00))
       .to.emit(rebalancer, "EdgeSkipped")
       .withArgs(edgeId, REASON.vaultNotApproved, "0x");
+  });
+
+  it("counts the rounds of a committee that has shrunk below the edge's minimum", async () => {
+    const { rebalancer, edgeId, scripted, score } = await deployRebalancer(connection, { canFail: false });
+    const { committee } = await deployOracle(connection.ethers, {
+      members: 4,
+      faults: 1,
+      minModels: 1,
+      minOperators: 3,
+    });
+    await scripted.setCommittee(committee);
+    const round = async () => {
+      await networkHelpers.time.increase(HOUR);
+      await score(50_00, STATUS.fresh, { contributors: 3 });
+      return rebalancer.rebalance([edgeId]);
+    };
+    await round();
+    await expect(await round()).to.emit(rebalancer, "Rebalanced");
   });
 
   it("R9 moves nothing on a score that is unknown, stale, or older than the edge takes", async () => {

@@ -33,6 +33,8 @@ export async function readGuardian(
   const market = await readMarket(contracts, marketId, at);
   const { emergency, ...ladder } = await readLadder(contracts, marketId, at);
   const { quorum, minOperators, ...electorate } = await readElectorate(contracts, madeUnder, at);
+  // A committee with fewer members than the policy asks for is held to its own minimums.
+  const asked = emergency.signers > electorate.members.length ? { signers: 0n, operators: 0n } : emergency;
   return {
     ...ladder,
     ...electorate,
@@ -42,8 +44,8 @@ export async function readGuardian(
     validity: emergency.validity,
     ceiling: rungAt(emergency.ceiling),
     // How many members must sign, and of how many operators. As EmergencyOrders.checkSigners: never less than a report needs.
-    signers: Math.max(Number(emergency.signers), quorum),
-    operators: Math.max(Number(emergency.operators), minOperators),
+    signers: Math.max(Number(asked.signers), quorum),
+    operators: Math.max(Number(asked.operators), minOperators),
   };
 }
 

@@ -5,6 +5,7 @@ import {Rung} from "../../interfaces/IPauseAdapter.sol";
 import {IPauseGuardian} from "../../interfaces/IPauseGuardian.sol";
 import {IRiskOracle} from "../../interfaces/IRiskOracle.sol";
 import {MarketId} from "../../types/MarketId.sol";
+import {CommitteeRules} from "../committee/CommitteeRules.sol";
 
 /// @notice Counts rounds in a row towards each rung, in one slot per market (G2, G4).
 library BreachLadder {
@@ -49,7 +50,7 @@ library BreachLadder {
         if (status == IRiskOracle.Status.Unknown) return (false, IPauseGuardian.Reason.ScoreUnknown);
         if (status == IRiskOracle.Status.Stale) return (false, IPauseGuardian.Reason.ScoreStale);
         counted = record.round > state.lastRound;
-        if (counted) state.count(policy.rungs, record);
+        if (counted) state.count(_withinQuorum(policy.rungs, record.contributors, oracle), record);
         if (state.due(policy.rungs) != Rung.None) return (counted, IPauseGuardian.Reason.None);
         if (!counted) return (false, IPauseGuardian.Reason.RoundAlreadyUsed);
         return (true, state.dwelling() ? IPauseGuardian.Reason.Dwelling : IPauseGuardian.Reason.NoBreach);
@@ -117,6 +118,20 @@ library BreachLadder {
             if (state.countOf(i) != 0 && state.spent & _bit(i) == 0) return true;
         }
         return false;
+    }
+
+    /// @dev The committee may have shrunk since the policy was set: no rung asks for more than its present quorum. That is
+    /// read only where a round would be too thin.
+    function _withinQuorum(
+        IPauseGuardian.RungPolicy[4] memory rungs,
+        uint8 contributors,
+        IRiskOracle oracle
+    ) private view returns (IPauseGuardian.RungPolicy[4] memory) {
+        for (uint256 i = 0; i < RUNGS; ++i) {
+            if (contributors >= rungs[i].minContributors) continue;
+            if (contributors >= CommitteeRules.quorumBehind(oracle)) rungs[i].minContributors = contributors;
+        }
+        return rungs;
     }
 
     function _setCount(State memory state, uint256 index, uint256 value) private pure {

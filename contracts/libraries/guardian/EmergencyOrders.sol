@@ -74,9 +74,11 @@ library EmergencyOrders {
             revert IPauseGuardian.WrongCommittee(committeeDigest, present);
         }
         // Never less than a report needs, whatever the committee has become since the policy was set (G6).
-        uint256 needed = Math.max(emergency.signers, 2 * uint256(faults) + 1);
+        // A committee with fewer members than the policy asks for is held to its own minimums.
+        bool shrunk = emergency.signers > ICommittee(address(committee)).memberCount();
+        uint256 needed = Math.max(shrunk ? 0 : emergency.signers, 2 * uint256(faults) + 1);
         if (seats.length < needed) revert IPauseGuardian.TooFewSigners(seats.length, needed);
-        needed = Math.max(emergency.operators, minOperators);
+        needed = Math.max(shrunk ? 0 : emergency.operators, minOperators);
         uint256 operators = _operators(seats);
         if (operators < needed) revert IPauseGuardian.TooFewOperators(operators, needed);
         for (uint256 i = 0; i < seats.length; ++i) {

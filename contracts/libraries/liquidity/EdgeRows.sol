@@ -73,6 +73,10 @@ library EdgeRows {
         if (keccak256(abi.encode(oracle.marketOf(edge.marketId))) != state.eventHash) {
             return (direction, false, ITreasuryRebalancer.Reason.EventChanged);
         }
+        // The committee may have shrunk since the edge was set: its present quorum is enough.
+        if (record.contributors < edge.minContributors && record.contributors >= CommitteeRules.quorumBehind(oracle)) {
+            edge.minContributors = record.contributors;
+        }
         counted = record.round > state.lastRound;
         if (counted) count(state, edge, record, status == IRiskOracle.Status.Fresh, _note(edge));
         direction = due(state, edge);
