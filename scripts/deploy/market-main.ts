@@ -102,6 +102,7 @@ const fileFor = (
     reserves: Object.fromEntries(terms) as object,
     committee: { faults, ...least, members: seats },
     timelock: { ...timelock, proposers: [owner] },
+    brake: owner,
     ...fitted,
   };
 };

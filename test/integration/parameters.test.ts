@@ -196,6 +196,9 @@ describe("readNetworkParameters", () => {
       writeFileSync(copy, JSON.stringify(json));
       const { members, feeds, parameters, ...read } = readNetworkParameters(copy);
       expect([read.name, read.chainId]).to.deep.equal([name, chainId]);
+      expect(read.brake, "a brake that need not wait for the DAO")
+        .to.be.a("string")
+        .and.not.oneOf(read.proposers);
       expect(members.reduce((sum, { weightBps }) => sum + weightBps, 0)).to.equal(10_000);
       expect(Object.keys(feeds)).to.deep.equal(Object.keys(parameters.steward));
     });
