@@ -198,7 +198,7 @@ describe("CollateralSteward.setPolicy", () => {
   });
 
   it("forgives nothing when it replaces a policy: budget and delay go on, a queued loosening does not", async () => {
-    const { steward, leaveAt, id, stewardPolicy, score, adapter } = await networkHelpers.loadFixture(fixture);
+    const { steward, leaveAt, id, stewardPolicy, score } = await networkHelpers.loadFixture(fixture);
     await steward.setPolicy(id, await stewardPolicy());
     await score({ score: 30_00 });
     await steward.tighten([id]);
