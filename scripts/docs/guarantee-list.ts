@@ -52,8 +52,8 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`SkillLedger.settle`, `SkillLedger.closeEpoch`; `Committee.adoptWeights`: `WeightTooLarge`",
   ],
   H1: [
-    "A change is at most one step, waits its delay and stays within the drift from the DAO's anchor, all measured on what the protocol reports at execution.",
-    "`StewardBounds`: reasons `TooSoon`, `BudgetSpent`, `DriftReached`",
+    "A change is at most one step, waits its delay and stays within the drift from the DAO's anchor, all measured on what the protocol reports at execution. A value that somebody else wrote is never loosened past, and a calm score does not take their raise back.",
+    "`StewardBounds`: reasons `TooSoon`, `BudgetSpent`, `DriftReached`; `StewardBaselines`: `OutsideValueAdopted`",
   ],
   H2: [
     "Anyone may tighten at once, within a budget that recharges. A loosening waits, can be cancelled, expires and executes once. Whatever can be loosened can be tightened again at once.",
@@ -88,7 +88,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`PauseGuardian` and its adapters have no function that does",
   ],
   G2: [
-    "Each rung has its own threshold, number of rounds in a row and minimum of contributors. Once used, a rung can be used again only after the score has fallen below a lower threshold.",
+    "Each rung has its own threshold, number of rounds in a row and minimum of contributors, at most the present quorum. Once used, a rung can be used again only after the score has fallen below a lower threshold.",
     "`BreachLadder`; `GuardianPolicy`: `RungWithoutHysteresis`",
   ],
   G3: [
@@ -116,7 +116,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`GovernorRiskGate`: `fixRisk` alone reads the oracle",
   ],
   V3: [
-    "The committee cannot veto its own removal: a proposal that only removes it, disables what depends on it or reinstates it is exempt from the gate. Any other call gates the whole proposal; role grants, bonds and policies are never exempt.",
+    "The committee cannot veto its own removal: a proposal that only suspends, retires or disables is exempt from the gate. No call that can create a score or lower a class is exempt, and one such call gates the whole proposal.",
     "`ExemptCalls`; `GovernorRiskTerms`: `isExemptCall`, `CallNeverExempt`, `TargetCarriesCalls`",
   ],
   V4: [

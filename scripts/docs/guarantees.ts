@@ -3,6 +3,7 @@ import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { runCommand } from "../command-line/run.ts";
 import { pageTable, withBlock } from "./block.ts";
+import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
 import { callerList } from "./roles.ts";
 import { scopeTable } from "./scope.ts";
@@ -20,7 +21,8 @@ const SOURCES = ["test/**/*.test.ts", "contracts/testing/*.ts", "test/**/*.t.sol
 const command = defineCommand({
   call: "npm run docs --",
   about: `Writes ${LIST}, each guarantee with its checks and the tests that bear its number; ${CALLERS}, who may call
-which function; and two tables: the guarantees in ${PAGE}, the scopes of an audit in ${SCOPES}.`,
+which function; two tables: the guarantees in ${PAGE}, the scopes of an audit in ${SCOPES}; and the
+manual's gas figures, from their snapshot.`,
   options: {
     check: { about: "write nothing, and fail where a file is out of date or a guarantee has no test" },
   },
@@ -65,12 +67,15 @@ function listOf(tests: readonly BearingTest[]): string {
 
 function main({ check }: { readonly check: boolean }): void {
   const promises = Object.entries(GUARANTEES).map(([id, [promise]]) => [id, promise]);
-  const written = {
+  const written: Record<string, string> = {
     [LIST]: listOf(globSync(SOURCES).sort().flatMap(testsIn)),
     [CALLERS]: `${CALLERS_HEAD}\n\n${callerList()}\n`,
     [PAGE]: withBlock(PAGE, BEGIN, pageTable(["", "promise"], promises)),
     [SCOPES]: withBlock(SCOPES, BEGIN, scopeTable()),
   };
+  for (const [page, block] of Object.entries(gasBlocks())) {
+    written[page] = withBlock(page, GAS_BEGIN, block, written[page]);
+  }
   for (const [path, text] of Object.entries(written)) {
     if (!check) writeFileSync(path, text);
     else if (text !== readFileSync(path, "utf8"))

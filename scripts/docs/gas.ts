@@ -1,0 +1,65 @@
+import { readFileSync } from "node:fs";
+import { pageTable } from "./block.ts";
+
+const SNAPSHOT = "test/snapshots/gas.json";
+export const GAS_BEGIN = `<!-- generated from ${SNAPSHOT}: npm run docs -->`;
+
+type Figures<Name extends string> = Readonly<Record<Name, number>>;
+type Report = Figures<"oneMarket5of7" | "perMarketAt10" | "perMarketAt50" | "oneMarket21of31">;
+
+/** What the manual quotes of the snapshot. */
+interface Gas {
+  readonly report: Report & { readonly naive: Report };
+  readonly ledger: Record<"oneMarket" | "tenMarkets", Figures<"witness" | "perMemberEvent" | "closeEpoch">>;
+  readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise">;
+  readonly governance: { readonly added: Figures<"low" | "unscored" | "elevated"> };
+  readonly liquidity: Record<"swap" | "warmSwap", Figures<"more">>;
+}
+
+const figure = (gas: number): string => gas.toLocaleString("en-US");
+const sourceOf = (part: string): string => `(\`npm run bench -- ${part}\`)`;
+
+const hooks = ({ hooks: gas }: Gas): string =>
+  `On Aave v3.6 \`tighten\` costs ${figure(gas.tightenOne)} gas for one market that moves and ` +
+  `${figure(gas.tightenFurther)} for each further one. \`trigger\` costs ${figure(gas.triggerCalm)} for a calm ` +
+  `market and ${figure(gas.triggerRaise)} for a raise to LTV 0 ${sourceOf("hooks")}.`;
+
+const governance = ({ governance: { added } }: Gas): string =>
+  `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low one, ${figure(added.unscored)} to an ` +
+  `unscored one and ${figure(added.elevated)} to an Elevated one ${sourceOf("governance")}.`;
+
+const liquidity = ({ liquidity: { swap, warmSwap } }: Gas): string =>
+  `A swap costs ${figure(swap.more)} gas more, or ${figure(warmSwap.more)} if the oracle was read in the same ` +
+  `transaction ${sourceOf("liquidity")}.`;
+
+const contracts = ({ report, ledger: { oneMarket, tenMarkets } }: Gas): string => {
+  const beside = (key: keyof Report) => [figure(report[key]), figure(report.naive[key])];
+  return pageTable(
+    ["transaction", "gas", "naive contract"],
+    [
+      ["report of five of seven members, one market", ...beside("oneMarket5of7")],
+      ["the same, each of ten markets", ...beside("perMarketAt10")],
+      ["the same, each of fifty", ...beside("perMarketAt50")],
+      ["report of 21 of 31 members, one market", ...beside("oneMarket21of31")],
+      ["record of a round for the ledger", figure(oneMarket.witness), ""],
+      [
+        "record, settle and account, a member and event: one market a round",
+        figure(oneMarket.perMemberEvent),
+        "",
+      ],
+      ["the same, ten markets a round", figure(tenMarkets.perMemberEvent), ""],
+      ["`closeEpoch`", figure(oneMarket.closeEpoch), ""],
+    ],
+  );
+};
+
+/** What each page says of gas, by its path. */
+export function gasBlocks(): Readonly<Record<string, string>> {
+  const gas = JSON.parse(readFileSync(SNAPSHOT, "utf8")) as Gas;
+  return {
+    "docs/hooks.md": hooks(gas),
+    "docs/governance.md": governance(gas),
+    "docs/liquidity.md": liquidity(gas),
+    "contracts/README.md": contracts(gas),
+  };
+}
