@@ -109,6 +109,7 @@ const fileFor = (
     reserves: Object.fromEntries(terms) as object,
     committee: { faults, ...least, members: seats },
     timelock: { ...timelock, proposers: [owner] },
+    brake: owner,
     ...fitted,
   };
 };
