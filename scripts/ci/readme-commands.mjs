@@ -1,10 +1,8 @@
-// Runs every command that the `sh` blocks of these pages show, in order, as a stranger would type it. A line that needs the
-// market data is skipped, with a notice, where that data is absent.
+// Runs every command that the `sh` blocks of these pages show, in order, as a stranger would type it.
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 
 const PAGES = ["README.md", "scripts/README.md"];
-const DATA_FOLDER = "../shared/data";
 /** The clone that CI starts from, and what it runs by itself. */
 const ELSEWHERE = [/^git clone/, /^cd /, /^npm test$/, /^npm run check$/];
 
@@ -17,10 +15,6 @@ const commands = PAGES.flatMap((page) => [...readFileSync(page, "utf8").matchAll
 if (commands.length === 0) throw new Error("No page shows a command in an `sh` block: nothing was checked.");
 
 for (const command of new Set(commands)) {
-  if (command.includes(DATA_FOLDER) && !existsSync(DATA_FOLDER)) {
-    console.log(`Skipped, since ${DATA_FOLDER} is not here: ${command}`);
-    continue;
-  }
   const begun = Date.now();
   console.log(`\n== ${command}`);
   const { status } = spawnSync(command, { shell: true, stdio: "inherit" });

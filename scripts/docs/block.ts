@@ -7,7 +7,7 @@ const END = "<!-- end -->";
 
 /** Where a block's markers stand. One that is quoted in a sentence does not count, nor the end of a later block. */
 function placeOf(begin: string, text: string): [start: number, end: number] | undefined {
-  const markers = [...text.matchAll(/(?<!`)<!-- (?:generated: .*?|end) -->/g)];
+  const markers = [...text.matchAll(/(?<!`)<!-- (?:generated\b.*?|end) -->/g)];
   const at = markers.findIndex(([marker], i) => marker === begin && markers[i + 1]?.[0] === END);
   const [start, end] = [markers[at], markers[at + 1]];
   return start && end && [start.index, end.index];

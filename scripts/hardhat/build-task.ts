@@ -10,12 +10,8 @@ const buildTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
     noContracts: boolean;
   };
   const isWhole = files.length === 0 && !noTests && !noContracts && !hre.globalOptions.noTypechain;
-  if (
-    isWhole &&
-    !isCoverage &&
-    hre.globalOptions.buildProfile === undefined &&
-    hre.globalOptions.config === undefined
-  ) {
+  const { buildProfile, config } = hre.globalOptions as { buildProfile?: string; config?: string };
+  if (isWhole && !isCoverage && buildProfile === undefined && config === undefined) {
     const setup = new URL("../setup/compile.mjs", import.meta.url).href;
     ((await import(setup)) as { readonly markCompiled: () => void }).markCompiled();
   }

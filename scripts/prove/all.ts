@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from "no
 import { join } from "node:path";
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
 import { FOLDER, whole } from "../../committee/lib/command-line/values.ts";
+import { claimFile } from "../command-line/claim.ts";
 import { code, table } from "../command-line/report.ts";
 import { runCommand } from "../command-line/run.ts";
 import { ProveError } from "./errors.ts";
@@ -63,6 +64,11 @@ function run(args: readonly string[], log: string): Result {
 }
 
 function main({ minutes, out, named }: ReturnType<typeof command.read>): void {
+  claimFile(
+    join(out, "proofs.md"),
+    (text) => text.startsWith("# Proofs\n\n|"),
+    "name another folder with --out",
+  );
   const folder = join(out, "proofs");
   mkdirSync(folder, { recursive: true });
   // Written as each proof ends: a run of hours loses nothing when it is interrupted.
