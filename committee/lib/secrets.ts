@@ -98,7 +98,8 @@ function patternOf(texts: readonly string[]): RegExp {
     .toSorted((a, b) => b.length - a.length)
     .map((text) => {
       const escaped = text.replace(/[\\^$.*+?()[\]{}|/-]/g, "\\$&");
-      return text.length >= UNMISTAKABLE ? escaped : `(?:(?<!\\w)|(?<=%[\\dA-Fa-f]{2}))${escaped}(?!\\w)`;
+      // The name of a field in JSON is ours, though a user may have the same.
+      return text.length >= UNMISTAKABLE ? escaped : `(?:(?<!\\w)|(?<=%[\\dA-Fa-f]{2}))${escaped}(?!\\w|":)`;
     });
   return new RegExp(forms.join("|"), "g");
 }

@@ -1,5 +1,5 @@
 import { absorbedUsd } from "../../committee/pool/liquidators.ts";
-import { Simulation } from "../../committee/scores/pool/simulate.ts";
+import { PlainSimulation } from "./plain-engine.ts";
 
 /** A large loan with a thin asset on one side, and dollars on the other. */
 interface Loan {
@@ -50,11 +50,11 @@ function outcomeOf(side: Side, capTokens: number, move: number, depthUsd: number
   const selling = { depthUsd, gasUsd: 20 };
   const path = Array.from({ length: HOURS }, (_, hour) => [(1 + move) ** ((hour + 1) / HOURS), 1]).flat();
   const loan = { borrower: "CRV", collateral: [{ ...held, threshold, bonus, gain: bonus }], debt: [owed] };
-  const day = new Simulation([loan], [selling, selling]).run(Float64Array.from(path));
+  const day = new PlainSimulation([loan], [selling, selling]).run(Float64Array.from(path));
   const sum = (byAsset: Float64Array): number => byAsset.reduce((all, usd) => all + usd, 0);
   return {
     liquidatedUsd: Math.round(sum(day.liquidatedUsd)),
-    badDebtUsd: Math.round(day.newBadDebtUsd),
+    badDebtUsd: Math.round(sum(day.writtenOffUsd) + sum(day.uncoveredUsd)),
   };
 }
 

@@ -54,6 +54,7 @@ describe("Keys in the URLs of endpoints", () => {
 
   it("hide what a user and a password become in a request", () => {
     hideKeysOf("https://operator:open-Sesame@node.dao.org");
+    expect(redact('{"operator":"operator"}')).to.equal('{"operator":"***"}');
     expect(redact(`Basic ${Buffer.from("operator:open-Sesame").toString("base64")}`)).to.equal("Basic ***");
   });
 

@@ -71,10 +71,10 @@ describe("The command line of the node", () => {
 
   const without = (name: string) => NEW_ORDER.toSpliced(NEW_ORDER.indexOf(name), 2);
   const faults: readonly (readonly [string, readonly string[], string])[] = [
-    ["an unknown command", ["stop", "--config", "n.json"], '"stop" follows no option: see node'],
+    ["an unknown command", ["stop", "--config", "n.json"], '"stop" follows no option: see npx breakwater'],
     ["no configuration", ["doctor"], "--config is missing: see npx breakwater doctor --help."],
-    ["an option of another command", ["--config", "n.json", "--yes"], "--yes is no option of node"],
-    ["signing in a dry run", [...NEW_ORDER, "--dry-run"], "--dry-run is no option of node"],
+    ["an option of another command", ["--config", "n.json", "--yes"], "--yes is no option of npx breakwater"],
+    ["signing in a dry run", [...NEW_ORDER, "--dry-run"], "--dry-run is no option of npx breakwater"],
     ["no market", without("--market"), "--market is missing"],
     ["a market that is none", [...without("--market"), "--market", "0x12"], "--market must be a market's id"],
     ["no rung", without("--rung"), "--rung is missing"],

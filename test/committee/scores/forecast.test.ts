@@ -122,7 +122,9 @@ describe("What a pool stands to lose", () => {
       const days = paths.map((path) => oneByOne.run(path));
       const meanOf = (of: (day: (typeof days)[number]) => number) =>
         days.reduce((sum, day) => sum + of(day), 0) / days.length;
-      expectNearly(pool.badDebtUsd.expected / meanOf((day) => day.newBadDebtUsd), 1, 0.02);
+      // In a deep market next to nothing is lost: a dollar more is no fault.
+      const lostUsd = meanOf((day) => day.newBadDebtUsd);
+      expectNearly(pool.badDebtUsd.expected, lostUsd, 0.02 * lostUsd + 1);
       expectNearly(pool.liquidatedUsd.expected / meanOf((day) => day.liquidatedUsd[0]!), 1, 0.02);
     }
   });
