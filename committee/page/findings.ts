@@ -14,6 +14,7 @@ import type { Tally } from "../quorum/aggregate.ts";
 import { createEngineKeeper, forecasterOf } from "../report/engine-keeper.ts";
 import { unpackScores } from "../report/scores.ts";
 import { signerOf } from "../report/verify.ts";
+import { collateralScore } from "../scores/collateral.ts";
 import { kindOf, leavesOf } from "../scores/table.ts";
 
 /** One thing about a report, in a sentence. */
@@ -166,9 +167,9 @@ async function checkScore(
   }
   const prices = grounds.prices ?? loans?.prices;
   const explained = grounds.explanations.find(({ marketId }) => marketId === report.marketId);
-  const kind = explained && kindOf(explained);
-  if (prices === undefined || explained === undefined || kind === undefined)
-    return unknown(`Node ${member} does not show what it computed its score from.`);
+  // Prices and a model are enough for a collateral's score, also where a node gives no explanation.
+  const kind = (explained && kindOf(explained)) ?? collateralScore;
+  if (prices === undefined) return unknown(`Node ${member} does not show what it computed its score from.`);
   const snapshot = snapshotOf(report, prices);
   const root = merkleRoot([snapshotRoot(snapshot.feeds, snapshot.sequencer), ...prices.pools]);
   if (root !== own.snapshotRoot) return wrong(`Node ${member} signed for other prices than it shows.`);
@@ -182,7 +183,14 @@ async function checkScore(
   };
   const engine = createEngineKeeper(panel).advance(snapshot);
   const again = await kind.recompute(
-    { ...explained, ...loans, round: BigInt(report.header.round), feed, thresholdBps: fallBps },
+    {
+      scoreBps: signed,
+      ...explained,
+      ...loans,
+      round: BigInt(report.header.round),
+      feed,
+      thresholdBps: fallBps,
+    },
     forecasterOf(engine, snapshot, panel, { manifest: model, probabilities }),
   );
   if ("why" in again) return (again.isForged ? wrong : unknown)(`Node ${member} ${again.why}.`);
