@@ -113,7 +113,7 @@ price by that much an hour; the others have calm hours.`,
     hours: { about: "how many", value: whole(1, 1_000), default: "1" },
   },
   words: "[SYMBOL=PERCENT...]",
-  example: "--parameters deployments/parameters/trial.json --key file://deployer.key --hours 3 WETH=-8",
+  example: "--parameters deployments/parameters/trial.json --key file://deployer.key --hours 3 WETH=-15",
   /** `moves` are percent an hour, by symbol. */
   read: (values, words) => ({ ...values, moves: Object.fromEntries(words.map(moveOf)) }),
 });
