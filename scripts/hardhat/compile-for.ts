@@ -13,6 +13,7 @@ export function compileFor(...purposes: readonly string[]): void {
   if (!existsSync(COMPILE)) return;
   const { status } = spawnSync(process.execPath, [COMPILE, ...purposes], {
     stdio: ["ignore", "ignore", "inherit"],
+    env: { ...process.env, HARDHAT_COVERAGE: undefined },
   });
   if (status !== 0) process.exit(status ?? 130);
 }

@@ -4,6 +4,7 @@ import type { HardhatRuntimeEnvironment } from "hardhat/types/hre";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult, successfulResult } from "hardhat/utils/result";
 import Mocha from "mocha";
+import { compileFor } from "./compile-for.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {
@@ -20,6 +21,8 @@ const mochaTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
   const { coverage, gasStats, gasStatsJson } = hre.globalOptions;
   const all = mochaFiles(coverage ? "contracts" : "quick").map((file) => join(hre.config.paths.root, file));
   const files = testFiles.length === 0 ? all : testFiles.map((file) => resolve(file));
+  // Tests that deploy with the project's scripts read the ordinary build, which a run for coverage does not make.
+  if (coverage) compileFor("all");
   // Hardhat's own runner collects what these options print.
   if (coverage || gasStats || gasStatsJson !== undefined || options.grepExclude !== undefined)
     return (await runSuper({ ...given, testFiles: files })) as unknown;
