@@ -181,6 +181,29 @@ export interface VoteState {
   readonly calls: readonly CallState[];
   /** Who and what the addresses in these sentences are, in lower case. */
   readonly names: Readonly<Record<string, string>>;
+  /** The fields from here on are not in recordings and answers of earlier releases. */
+  readonly proposer?: Hex;
+  /** The token whose holders vote, once they have delegated. */
+  readonly token?: Hex | null;
+  /** What was not read or not computed, a sentence each. Nothing is green beside them. */
+  readonly unchecked?: readonly string[];
+  /** Scores that must be low enough when it is executed. */
+  readonly conditions?: readonly ConditionState[];
+  /** What to send to the governor to queue it, and to execute it; `queue` is null where there is no timelock. */
+  readonly steps?: { readonly queue: Hex | null; readonly execute: Hex; readonly value: string } | null;
+  /** From when a queued proposal can be executed. */
+  readonly executableAt?: number | null;
+  /** Where no committee scored it: what the same rules say. */
+  readonly review?: { readonly class: RiskClass; readonly scoreBps: number };
+}
+
+/** A proposal takes effect only while the score of this market, with its spread, is below the bound. */
+export interface ConditionState {
+  readonly marketId: Hex;
+  readonly belowBps: number;
+  /** Score and spread now; null where there is no fresh score. */
+  readonly nowBps: number | null;
+  readonly holds: boolean;
 }
 
 /** A proposal's effect on a pool's loans, had it been executed when it was last scored. In US dollars. */
