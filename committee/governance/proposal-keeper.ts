@@ -1,10 +1,12 @@
 import { ChainError } from "../chain/errors.ts";
+import { proposalOracleAbi } from "../lib/abi.ts";
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { Turns } from "../lib/turns.ts";
 import { MarketError, PASSING } from "../market/chain-reader.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { assertCanonical, findSnapshotBlock, roundAt, waitForConfirmations } from "../market/rounds.ts";
+import { contractAt } from "../market/views.ts";
 import type { Channels } from "../network/channels.ts";
 import type { NodeDeps } from "../parts.ts";
 import { createProposalSigner } from "../report/signer.ts";
@@ -155,6 +157,8 @@ async function runProposal(turn: ProposalTurn): Promise<void> {
   const { note, live, deps, signal } = turn;
   try {
     const own = await persist(() => observeProposal(turn), deps, signal);
+    // Beside the round: if this fails, the next round prunes.
+    pruneSnapshots(turn).catch(() => undefined);
     const report = await agreeOnProposal(turn, own);
     await assertCanonical(deps.rpc, live.dao.block, signal);
     if (report !== null) await submitProposal(turn, report);
@@ -170,6 +174,16 @@ async function runProposal(turn: ProposalTurn): Promise<void> {
   } finally {
     deps.metrics.count("breakwater_proposal_rounds_total", { outcome: note.outcome ?? "failed" });
   }
+}
+
+/** The snapshot behind the score on chain stays, so that voters can check that score. */
+async function pruneSnapshots({ live: { marketId, dao }, deps }: ProposalTurn): Promise<void> {
+  const [record] = await contractAt(
+    proposalOracleAbi,
+    deps.proposals.oracle,
+    dao.at,
+  )<[{ round: bigint }]>("score", marketId);
+  deps.store.pruneProposalSnapshots(marketId, record.round);
 }
 
 /** Waits for all; rejects with the only failure, or with all of them in one. */

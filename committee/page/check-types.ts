@@ -45,6 +45,8 @@ export interface GroundsState {
   readonly missing: string | null;
   /** What that node scored a proposal by, as JSON: its hash is signed. Null for a market. */
   readonly proposal: string | null;
+  /** What it read of the proposal in its newest rounds since, as JSON. No report holds these. */
+  readonly later?: readonly string[];
   /** The prices and the model that it scored a market by. Null for a proposal, and for a lending pool. */
   readonly prices: PricesState | null;
   /** Of a lending pool: its prices and model, and the pool as JSON while the node still has it. */

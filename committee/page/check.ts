@@ -7,6 +7,7 @@ import type { Grounds } from "../report/scorer.ts";
 import { THREE_DAYS } from "../scores/collateral.ts";
 import type { CheckState, GroundsState, PricesState } from "./check-types.ts";
 import { newestRoundOf, readScoring, refuse } from "./report.ts";
+import type { ReportSource } from "./report.ts";
 
 const LONGEST_MS = 30_000;
 
@@ -17,6 +18,15 @@ const LONGEST_MS = 30_000;
 export function createCheckReader(deps: NodeDeps): (query: URLSearchParams) => Promise<CheckState | null> {
   const { rpc, config, contexts, store } = deps;
   const kept = new Map<Hex, { readonly round: bigint; readonly answer: Promise<CheckState> }>();
+  const read = (marketId: Hex, round: bigint, source: ReportSource): Promise<CheckState> => {
+    const answer = readScoring(marketId, round, source).then((report) => ({
+      ...report,
+      ...readGrounds(marketId, round, deps),
+    }));
+    kept.set(marketId, { round, answer });
+    answer.catch(() => kept.delete(marketId));
+    return answer;
+  };
   return async (query) => {
     const marketId = lowerHex(query.get("market") ?? "");
     if (contexts.current === null) return null;
@@ -28,14 +38,9 @@ export function createCheckReader(deps: NodeDeps): (query: URLSearchParams) => P
     const source = { rpc, chainId, oracle, signal: AbortSignal.timeout(LONGEST_MS) };
     const round = await newestRoundOf(marketId, source);
     const known = kept.get(marketId);
-    if (known?.round === round) return known.answer;
-    const answer = readScoring(marketId, round, source).then((report) => ({
-      ...report,
-      ...readGrounds(marketId, round, deps),
-    }));
-    kept.set(marketId, { round, answer });
-    answer.catch(() => kept.delete(marketId));
-    return answer;
+    const answer = known?.round === round ? known.answer : read(marketId, round, source);
+    // A proposal is read again in every round, also while its report stays the same.
+    return isMarket ? answer : { ...(await answer), ...readGrounds(marketId, round, deps) };
   };
 }
 
@@ -53,14 +58,16 @@ function readGrounds(marketId: Hex, round: bigint, deps: NodeDeps): GroundsState
   const { config, store, model, contexts } = deps;
   const { member } = config;
   const nothing = { member, proposal: null, prices: null, explanations: [], missing: null };
-  const proposal = store.proposalScore(marketId);
-  if (proposal?.round === round) return { ...nothing, proposal: proposal.snapshot };
   const forgotten = `Node ${member} does not have what it signed in round ${round}, if it signed anything`;
-  if (proposal !== null)
-    return {
-      ...nothing,
-      missing: `${forgotten}: of a proposal it keeps the newest, round ${proposal.round}.`,
-    };
+  if (store.proposalScore(marketId) !== null) {
+    const [first, ...later] = store.proposalSnapshots(marketId, round);
+    return first?.round === round
+      ? { ...nothing, proposal: first.snapshot, later: later.map(({ snapshot }) => snapshot) }
+      : {
+          ...nothing,
+          missing: `${forgotten}: of a proposal it keeps the round that is on chain and the newest three.`,
+        };
+  }
   const json = store.groundsOf(round);
   if (json === null) return { ...nothing, missing: `${forgotten}: it keeps the newest 1,000 rounds.` };
   const { markets: explanations, hour, modelHash, ...read } = JSON.parse(json) as Json<Grounds>;

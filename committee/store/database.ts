@@ -60,6 +60,11 @@ const MIGRATIONS = [
   `CREATE TABLE grounds (round INTEGER PRIMARY KEY, json BLOB NOT NULL) STRICT;`,
   // The markets' past as an oracle's events tell it, so that they are read once.
   `CREATE TABLE past (oracle TEXT PRIMARY KEY, json BLOB NOT NULL) STRICT;`,
+  // A proposal's snapshots by round: an unchanged score is not sent again, so the one on chain may be days old.
+  `CREATE TABLE proposal_snapshots (
+     market TEXT NOT NULL, round INTEGER NOT NULL, snapshot TEXT NOT NULL, PRIMARY KEY (market, round)
+   ) STRICT;
+   INSERT INTO proposal_snapshots SELECT market, round, snapshot FROM proposal_scores;`,
 ];
 
 /**

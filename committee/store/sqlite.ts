@@ -62,6 +62,8 @@ export interface KeptRound {
 
 /** Six weeks of hourly rounds. */
 const ROUNDS_WITH_GROUNDS = 1_000n;
+/** Of a proposal: the report of any of these may still reach the chain. */
+const NEWEST_SNAPSHOTS = 3;
 
 /** What a node must not forget. */
 export type Store = ReturnType<typeof openSqliteStore>;
@@ -116,9 +118,27 @@ export function openSqliteStore(file: string) {
       const which = "domain = ? AND signer = ? AND market = ? AND round = ?";
       return rows(`SELECT digest FROM signed_proposals WHERE ${which}`, ...key)[0]?.["digest"] as Hex;
     },
-    /** Keeps what the newest score of a proposal rests on; an older one of the same proposal is dropped. */
+    /** Keeps what the newest score of a proposal rests on; of older ones only the snapshots stay. */
     saveProposalScore({ marketId, round, explanationRoot, score, snapshot }: StoredProposalScore): void {
+      insert("OR REPLACE INTO proposal_snapshots", marketId, round, snapshot);
       insert("OR REPLACE INTO proposal_scores", marketId, round, explanationRoot, score, snapshot);
+    },
+    /** A proposal's snapshots from a round on, the oldest first. */
+    proposalSnapshots: (marketId: Hex, from: bigint) =>
+      rows(
+        "SELECT round, snapshot FROM proposal_snapshots WHERE market = ? AND round >= ? ORDER BY round",
+        marketId,
+        from,
+      ) as unknown as Pick<StoredProposalScore, "round" | "snapshot">[],
+    /** Drops a proposal's snapshots, except the one of the round that is on chain and the newest few. */
+    pruneProposalSnapshots(marketId: Hex, roundOnChain: bigint): void {
+      rows(
+        `DELETE FROM proposal_snapshots WHERE market = ?1 AND round != ?2 AND round NOT IN
+         (SELECT round FROM proposal_snapshots WHERE market = ?1 ORDER BY round DESC LIMIT ?3)`,
+        marketId,
+        roundOnChain,
+        NEWEST_SNAPSHOTS,
+      );
     },
     proposalScore(marketId: Hex): StoredProposalScore | null {
       const [score] = rows(

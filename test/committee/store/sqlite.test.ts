@@ -8,7 +8,8 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { StoreError, toStoreError } from "../../../committee/store/database.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 
-const WITHOUT_PAST = "DROP TABLE past;";
+const WITHOUT_SNAPSHOTS = "DROP TABLE proposal_snapshots;";
+const WITHOUT_PAST = `${WITHOUT_SNAPSHOTS} DROP TABLE past;`;
 const WITHOUT_GROUNDS = `${WITHOUT_PAST} DROP TABLE grounds;`;
 const WITHOUT_POOLS = `${WITHOUT_GROUNDS} DROP TABLE borrowers; DROP TABLE searched_pools;`;
 
@@ -147,6 +148,46 @@ describe("The SQLite store", () => {
     const again = openSqliteStore(file);
     expect([again.pastOf("0x0a"), again.pastOf("0x0b")]).to.deep.equal(["2", null]);
     again.close();
+  });
+
+  const scoreIn = (round: bigint, name = "p") => ({
+    marketId: hash(name),
+    round,
+    explanationRoot: hash("e"),
+    score: "{}",
+    snapshot: `${name} ${round}`,
+  });
+
+  for (const [version, drop] of [
+    [5, WITHOUT_POOLS],
+    [8, WITHOUT_SNAPSHOTS],
+  ] as const) {
+    it(`brings a store of version ${version} up with the snapshot that it has of each proposal`, () => {
+      const before = openSqliteStore(file);
+      before.saveProposalScore(scoreIn(4n));
+      before.close();
+      const old = new DatabaseSync(file);
+      old.exec(`${drop} PRAGMA user_version = ${version};`);
+      old.close();
+      const store = openSqliteStore(file);
+      expect(store.proposalScore(hash("p"))).to.deep.equal(scoreIn(4n));
+      store.saveProposalScore(scoreIn(5n));
+      expect(store.proposalSnapshots(hash("p"), 4n).map(({ snapshot }) => snapshot)).to.deep.equal([
+        "p 4",
+        "p 5",
+      ]);
+      store.close();
+    });
+  }
+
+  it("keeps a proposal's snapshot of the round that is on chain, and its newest three", () => {
+    const store = openSqliteStore(file);
+    store.saveProposalScore(scoreIn(1n, "q"));
+    for (let round = 1n; round <= 9n; round++) store.saveProposalScore(scoreIn(round));
+    store.pruneProposalSnapshots(hash("p"), 2n);
+    const roundsOf = (name: string) => store.proposalSnapshots(hash(name), 0n).map(({ round }) => round);
+    expect([roundsOf("p"), roundsOf("q")]).to.deep.equal([[2n, 7n, 8n, 9n], [1n]]);
+    store.close();
   });
 
   it("keeps what the newest score of each proposal rests on", () => {
