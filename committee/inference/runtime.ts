@@ -15,7 +15,7 @@ async function load() {
   } catch (error) {
     const [reason = ""] = messageOf(error).split("\n");
     const { env, InferenceSession, Tensor } = await import("onnxruntime-web").catch((cause: unknown) => {
-      const message = `ONNX Runtime does not load (${reason}), and its WebAssembly build is not installed: run npm ci --loglevel=error, with development dependencies.`;
+      const message = `ONNX Runtime does not load (${reason}), and its WebAssembly build is not installed: run npm ci --loglevel=error.`;
       throw new ModelError("MODEL_RUNTIME_FAILED", message, {}, cause);
     });
     env.wasm.numThreads = 1;

@@ -29,7 +29,7 @@ export async function bundlePage(shows: Shows): Promise<Files> {
     logLevel: "silent",
     alias: { "node:crypto": "./crypto.ts" },
     // ONNX Runtime asks for them only where it runs on Node.
-    external: ["module", "worker_threads", ...(hasRuntime() ? [] : [RUNTIME])],
+    external: ["module", "worker_threads"],
   });
   // Its helper process would wait for more to build.
   await stop();
@@ -54,19 +54,7 @@ const packedPage = (folder: string): Files =>
     ["/onnxruntime.wasm", readRuntime] as const,
   ]);
 
-/** What runs models in a browser; a node that was installed without development dependencies lacks it, and so does the demo. */
-const RUNTIME = "onnxruntime-web/wasm";
-
-function hasRuntime(): boolean {
-  try {
-    import.meta.resolve(RUNTIME);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 async function readRuntime(): Promise<Uint8Array> {
-  const entry = fileURLToPath(import.meta.resolve(RUNTIME));
+  const entry = fileURLToPath(import.meta.resolve("onnxruntime-web/wasm"));
   return readFile(join(entry, "../ort-wasm-simd-threaded.wasm"));
 }

@@ -1,4 +1,3 @@
-import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -99,13 +98,5 @@ export async function install(node, needs) {
     if (isInstalled(needs)) return;
     say("Installing the locked dependencies.");
     await runNpm(node, needs, hold);
-    if (needs === "everything") return;
-    // There is no native build for Intel Macs, nor for Alpine Linux.
-    const { status } = spawnSync(node, ["--eval", 'require("onnxruntime-node")'], { cwd: ROOT });
-    if (status === 0) return;
-    say(
-      "ONNX Runtime has no native build for this machine: its WebAssembly build is installed, which is slower.",
-    );
-    await runNpm(node, "everything", hold);
   });
 }

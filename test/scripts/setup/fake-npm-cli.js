@@ -19,7 +19,7 @@ function write(file, text) {
 
 function installPackage(folder) {
   write(join(folder, "package.json"), "{}");
-  if (!folder.endsWith("onnxruntime-node") || behaviour === "no native build") return;
+  if (!folder.endsWith("onnxruntime-node")) return;
   const builds = join(folder, "bin", "napi-v6");
   for (const place of [
     join(process.platform, process.arch),

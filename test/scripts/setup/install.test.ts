@@ -110,13 +110,6 @@ describe("The set-up before every command", () => {
     expect(readdirSync(`${builds}/${process.platform}`)).to.deep.equal([process.arch]);
   });
 
-  it("adds the WebAssembly build, and says so once, where the native one does not load", async () => {
-    const env = { FAKE_NPM: "no native build" };
-    expect((await repository.run(["--demo"], env)).stderr).to.contain("WebAssembly");
-    expect((await repository.run(["--demo"], env)).stderr).to.equal("");
-    expect(commands()).to.deep.equal(["ci", "install"]);
-  });
-
   it("puts caches into the repository where the home folder cannot be written", async () => {
     const env = { HOME: "/nonexistent", TMPDIR: "/nonexistent" };
     expect((await repository.run([], env)).code).to.equal(0);
