@@ -48,6 +48,7 @@ const due = { deviationBps: bps, maxAgeSeconds: seconds(0, 31_536_000) };
 const hooksSchema = z.strictObject({
   steward: address.optional(),
   guardian: address.optional(),
+  caps: address.optional(),
   gas: keyUri.optional(),
   stageMs,
   // The steward wants 8.2M gas left before it begins with a market.

@@ -100,6 +100,16 @@ export const guardianAbi = new Interface([
   "function trigger(bytes32[] marketIds)",
 ]);
 
+export const capsAbi = new Interface([
+  "event CapMoved(bytes32 indexed marketId, uint8 indexed parameter, uint128 from, uint128 to, uint256 used, uint256 shareBps)",
+  "event OutsideCapSeen(bytes32 indexed marketId, uint8 indexed parameter, uint128 value)",
+  "function marketIds() view returns (bytes32[])",
+  "function oracle() view returns (address)",
+  "function policyOf(bytes32 marketId) view returns ((address adapter, address target, address asset, (uint128 ceiling, uint128 minRoom, uint16 roomBps, uint16 refillBps, uint32 refillPeriod) supply, (uint128 ceiling, uint128 minRoom, uint16 roomBps, uint16 refillBps, uint32 refillPeriod) borrow, (bytes32 marketId, uint16 calm, uint16 alarm, uint16 leastShare, uint16 silentShare) score))",
+  "function preview(bytes32 marketId) view returns ((uint128 cap, uint128 next, uint256 used, uint256 room, uint128 limit, uint8 reason)[2] outlooks)",
+  "function update(bytes32[] ids)",
+]);
+
 export const proposalOracleAbi = new Interface([
   "function configDigest(address governor, uint256 proposalId) view returns (bytes32)",
   "function proposalMarketOf(address governor, uint256 proposalId) view returns (bytes32 marketId, (uint8 kind, address target, bytes32 subject, uint16 threshold, uint32 horizon, address referenceFeed) market)",

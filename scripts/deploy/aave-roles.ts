@@ -41,11 +41,11 @@ interface Market {
   readonly acl: ACLManager;
 }
 
-type Policies = Pick<DeploymentParameters, "steward" | "guardian" | "pool">;
+type Policies = Pick<DeploymentParameters, "steward" | "guardian" | "pool" | "caps">;
 
 /** A role on Aave that the policies use. */
 interface Right {
-  readonly adapter: "collateral" | "pause";
+  readonly adapter: "collateral" | "pause" | "cap";
   readonly role: "RISK_ADMIN" | "EMERGENCY_ADMIN";
   readonly reason: string;
 }
@@ -86,6 +86,12 @@ export const rightsFor = (parameters: Policies): readonly Right[] => {
       "RISK_ADMIN",
       "the guardian stops borrowing without a freeze when its policy asks for it",
     ),
+    right(
+      Object.keys(parameters.caps ?? {}).length > 0,
+      "cap",
+      "RISK_ADMIN",
+      "supply and borrow caps trail usage, up to the ceilings of their policies",
+    ),
   ].flat();
 };
 
@@ -98,18 +104,20 @@ export const ROLE_METHODS = {
 
 const GRANT_GAS = 35_000;
 
-/** Grants each role to its adapter, before the policies that rest on them are set. `admin` administers Aave's roles. */
+/** Grants each of these adapters its roles, before the policies that rest on them are set. `admin` administers Aave's roles. */
 export const grantSteps = (
   acl: ACLManager,
   admin: string,
-  adapters: Readonly<Record<Right["adapter"], string>>,
+  adapters: Readonly<Partial<Record<Right["adapter"], string>>>,
   policies: Policies,
 ): readonly Step[] =>
-  rightsFor(policies).map(({ adapter, role, reason }) => {
+  rightsFor(policies).flatMap(({ adapter, role, reason }) => {
+    const address = adapters[adapter];
+    if (address === undefined) return [];
     const [grant, holds] = ROLE_METHODS[role];
     const title = `Grant Aave's ${role} to the ${adapter} adapter`;
-    const call = callOf(acl, grant, [adapters[adapter]]);
-    return { ...stepOf(title, admin, call, GRANT_GAS, () => acl[holds](adapters[adapter])), reason };
+    const call = callOf(acl, grant, [address]);
+    return { ...stepOf(title, admin, call, GRANT_GAS, () => acl[holds](address)), reason };
   });
 
 interface HandOver {

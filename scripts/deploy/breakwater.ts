@@ -1,13 +1,15 @@
+import type { BaseContract } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import { adminOf, grantSteps, handOverSteps } from "./aave-roles.ts";
 import { bondSpec, bondSteps } from "./bonds.ts";
 import { policyBatches, setupBatches } from "./configuration.ts";
-import { collateralMarkets, poolMarkets } from "./markets.ts";
+import { collateralMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
 import { createCore } from "./core.ts";
 import type { Adapters, BreakwaterInput, CoreContracts, MarketInput } from "./core.ts";
 import { addressOf, carryOutWithHardhat } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 import { batchSteps, closing, operationOf } from "./timelock.ts";
+import { planTrailingCaps } from "./trailing-caps.ts";
 
 /**
  * Plans every transaction that puts Breakwater on a lending market. First what needs no right on it; with it the timelock closes
@@ -32,6 +34,7 @@ export const planOnMarket = async <A extends Adapters>(
   const scored = { market, parameters, chainId };
   const markets = collateralMarkets(scored, adapters);
   const pools = losses.flatMap((pool, i) => poolMarkets(scored, pool, i === 0 ? markets : [], adapters));
+  const caps = planTrailingCaps(plan, core, { ...input, chainId, scoreIds: scoreIdsOf(markets, pools) });
   const { timelock, oracle, history, bonds } = core;
 
   plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));
@@ -42,18 +45,20 @@ export const planOnMarket = async <A extends Adapters>(
     const feed = plan.create("ScoreFeed", [oracle, marketId, history], `${symbol}ScoreFeed`);
     return [symbol, addressOf(feed)] as const;
   });
-  const policies = policyBatches(core, markets, pools);
+  const policies = [...policyBatches(core, markets, pools), ...(caps?.batches ?? [])];
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
   plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
 
-  plan.steps.push(...grants, ...policySteps.map(([, execute]) => execute));
+  plan.steps.push(...grants, ...(caps?.grants ?? []), ...policySteps.map(([, execute]) => execute));
   plan.steps.push(...(market.handOver?.(addressOf(timelock)) ?? []));
   return {
     ...core,
     ...adapters,
     markets,
     pools,
+    /** Null where no cap trails usage. */
+    caps,
     scoreFeeds: Object.fromEntries(feeds),
     /** Operations of the timelock that wait for the adapters' roles. */
     policyOperations: policies.map(({ calls }) => operationOf(calls)),
@@ -75,6 +80,10 @@ export const planBreakwater = async (plan: Plan, input: BreakwaterInput, deploye
       const pauseAdapter = plan.create("AaveV3PauseAdapter", [provider, guardian]);
       const adapters = { collateral: addressOf(collateralAdapter), pause: addressOf(pauseAdapter) };
       return { collateralAdapter, pauseAdapter, grants: grantSteps(acl, admin, adapters, parameters) };
+    },
+    createCapAdapter: (_: Plan, caps: BaseContract) => {
+      const adapter = plan.create("AaveV3CapAdapter", [aave.provider, caps]);
+      return { adapter, grants: grantSteps(aave.acl, admin, { cap: addressOf(adapter) }, parameters) };
     },
     handOver: (timelock: string) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
   };

@@ -41,6 +41,7 @@ export const reviewedRoles = ({
     RiskOracle: { ...governed, REVOKER_ROLE: dao },
     CollateralSteward: { ...governed, DISABLER_ROLE: daoAndBrake, CANCELLER_ROLE: daoAndBrake },
     PauseGuardian: { ...governed, DISABLER_ROLE: daoAndBrake },
+    TrailingCaps: { ...governed, DISABLER_ROLE: daoAndBrake },
     RiskParameterFeed: { ...governed, REVOKER_ROLE: daoAndBrake },
   };
 };

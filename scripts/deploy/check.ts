@@ -1,7 +1,12 @@
 import { ZeroAddress, ZeroHash, isError } from "ethers";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
-import type { CollateralSteward, Committee, PauseGuardian } from "../../types/ethers-contracts/index.ts";
+import type {
+  CollateralSteward,
+  Committee,
+  PauseGuardian,
+  TrailingCaps,
+} from "../../types/ethers-contracts/index.ts";
 import { ROLE_METHODS, rightsFor } from "./aave-roles.ts";
 import { namesOfImmutables, withoutMetadata } from "./artifacts.ts";
 import { bondSpec } from "./bonds.ts";
@@ -90,7 +95,8 @@ const checkAave = async ({
   deployer,
 }: CheckInput): Promise<readonly string[]> => {
   const rights = rightsFor(parameters);
-  const adapters = { collateral: breakwater.collateralAdapter, pause: breakwater.pauseAdapter };
+  const { collateralAdapter: collateral, pauseAdapter: pause, caps } = breakwater;
+  const adapters = { collateral, pause, ...(caps && { cap: caps.adapter }) };
   const found = await Promise.all(
     Object.entries(adapters).flatMap(([adapter, contract]) =>
       Object.entries(ROLE_METHODS).map(async ([role, [, holds]]) => {
@@ -149,8 +155,8 @@ const checkSettings = async ({ breakwater, aave, parameters }: CheckInput): Prom
 };
 
 const checkPolicy = async (
-  name: "steward" | "guardian",
-  contract: CollateralSteward | PauseGuardian,
+  name: "steward" | "guardian" | "caps contract",
+  contract: CollateralSteward | PauseGuardian | TrailingCaps,
   marketId: string,
   reviewed: object | null,
 ): Promise<readonly string[]> => {
@@ -172,13 +178,36 @@ const checkMarket = async (
   ...(await checkPolicy("guardian", guardian, marketId, policies.guardian)),
 ];
 
+type Part = readonly [what: string, compare: () => Promise<readonly string[]>];
+
+/** Each asset's policy, that nobody else has one, and that the steward has not taken a cap over. */
+const partsOfCaps = ({ caps }: Breakwater): readonly Part[] => {
+  if (caps === null) return [];
+  const { contract, assets } = caps;
+  const ids = assets.map(({ marketId }) => marketId).sort();
+  const checkList = async () => differencesOf(ids, [...(await contract.marketIds())].sort(), "assets");
+  const checkAsset = async ({ marketId, policy }: (typeof assets)[number]) => [
+    ...(await checkPolicy("caps contract", contract, marketId, policy)),
+    ...[...(await contract.preview(marketId))].flatMap(({ reason }, index) =>
+      reason === OWNED_BY_STEWARD ? [`the steward owns the ${index === 0 ? "supply" : "borrow"} cap`] : [],
+    ),
+  ];
+  return [
+    ["list of assets whose caps trail usage", checkList],
+    ...assets.map((asset): Part => [`trailing caps of ${asset.symbol}`, () => checkAsset(asset)]),
+  ];
+};
+
+/** ITrailingCaps.Reason. */
+const OWNED_BY_STEWARD = 3n;
+
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
   const { markets, pools, oracle } = breakwater;
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools].map(({ marketId }) => marketId);
-  const parts: readonly (readonly [what: string, compare: () => Promise<readonly string[]>])[] = [
+  const parts: readonly Part[] = [
     ...plan.contracts.map(
       (contract) =>
         [`code of ${contract.id} at ${contract.address}`, () => checkCode(rpc, contract)] as const,
@@ -205,6 +234,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
           : `losses of ${market.pool} on ${market.symbol ?? "all collateral"}`;
       return [what, () => checkMarket(breakwater, market)] as const;
     }),
+    ...partsOfCaps(breakwater),
   ];
   for (const [what, compare] of parts) yield { what, differences: await answered(compare) };
 }

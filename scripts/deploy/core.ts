@@ -44,6 +44,11 @@ export interface LendingMarket<A extends Adapters = Adapters> {
   readonly lossFeed?: string;
   /** Plans to create the adapters. */
   readonly createAdapters: (plan: Plan, masters: Pick<CoreContracts, "steward" | "guardian">) => A;
+  /** Plans to create the `ICapAdapter` that obeys `caps`, and to give it its role; needed where caps trail usage. */
+  readonly createCapAdapter?: (
+    plan: Plan,
+    caps: BaseContract,
+  ) => { readonly adapter: BaseContract; readonly grants: readonly Step[] };
   /** Gives the market to the DAO in the end, where the deployer owns it. */
   readonly handOver?: (timelock: string) => readonly Step[];
 }

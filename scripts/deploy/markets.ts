@@ -54,16 +54,20 @@ export const liquidationBufferBps = ({
 
 type Scored = Pick<MarketInput, "market" | "parameters"> & { readonly chainId: bigint };
 
-/** The id is keccak256(abi.encode(chainId, kind, target, subject)), as contracts/types/MarketId.sol has it. */
+/** keccak256(abi.encode(chainId, kind, target, subject)), as contracts/types/MarketId.sol has it. */
+export const marketIdOf = (chainId: bigint, kind: number, target: string, asset: string): string => {
+  const named = [chainId, kind, target, zeroPadValue(asset, 32)];
+  return keccak256(AbiCoder.defaultAbiCoder().encode(["uint256", "uint8", "address", "bytes32"], named));
+};
+
 const scored = (
   { chainId, parameters }: Scored,
   [kind, target, asset, feed, threshold]: readonly [number, string, string, string, number],
 ) => {
   const subject = zeroPadValue(asset, 32);
-  const named = [chainId, kind, target, subject];
   const { horizon } = parameters.oracle;
   return {
-    marketId: keccak256(AbiCoder.defaultAbiCoder().encode(["uint256", "uint8", "address", "bytes32"], named)),
+    marketId: marketIdOf(chainId, kind, target, asset),
     asset,
     feed,
     thresholdBps: threshold,
@@ -122,4 +126,11 @@ export const poolMarkets = (
     ...scored(input, [MARKET_KIND.Pool, pool, asset, feed, terms.lossBps]),
     guardian: symbol === null ? null : guardianPolicy({ ...where, asset }, terms.guardian),
   }));
+};
+
+/** Ids of the markets whose score caps may follow, by the names that the parameters give them. */
+export const scoreIdsOf = (markets: readonly CollateralMarket[], pools: readonly PoolMarket[]) => {
+  const all = pools.find(({ asset }) => asset === ALL_COLLATERAL);
+  const named = markets.map(({ symbol, marketId }) => [symbol, marketId] as const);
+  return new Map([...named, ...(all === undefined ? [] : [["pool", all.marketId] as const])]);
 };

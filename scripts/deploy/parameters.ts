@@ -6,6 +6,7 @@ import { integer } from "../../committee/lib/schema.ts";
 import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { whyUnsupported } from "../../committee/scores/table.ts";
+import { capsProblems, capsSchema } from "./caps-policy.ts";
 import { bps, guardianSchema, seconds, stewardProblems, stewardSchema, whole } from "./policies.ts";
 import type { ReserveTerms } from "./policies.ts";
 
@@ -74,6 +75,8 @@ export const parametersSchema = z.strictObject({
   timelock: z.strictObject({ minDelay: whole(3_600) }),
   steward: z.record(z.string(), stewardSchema),
   guardian: z.record(z.string(), guardianSchema),
+  /** Caps that trail usage, by reserve. */
+  caps: z.record(z.string(), capsSchema).optional(),
   /** Scores of the pool's own losses, and what the guardian makes of those on each scored collateral. */
   pool: z
     .strictObject({
@@ -124,8 +127,15 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
     yield `oracle.horizon (${oracle.horizon}) is less than four times oracle.maxAge (${oracle.maxAge}): lower maxAge, or a late observation is judged on a window that it has seen.`;
   for (const [symbol, policy] of Object.entries(parameters.steward))
     for (const problem of stewardProblems(policy)) yield `steward.${symbol}.${problem}`;
-  for (const section of ["steward", "guardian"] as const)
-    for (const symbol of Object.keys(parameters[section]))
+  const scoreNames = [
+    ...Object.keys(parameters.steward),
+    ...(parameters.pool?.allCollateral ? ["pool"] : []),
+  ];
+  for (const [symbol, policy] of Object.entries(parameters.caps ?? {}))
+    for (const problem of capsProblems(policy, parameters.steward[symbol], scoreNames))
+      yield `caps.${symbol}.${problem}`;
+  for (const section of ["steward", "guardian", "caps"] as const)
+    for (const symbol of Object.keys(parameters[section] ?? {}))
       if (reserves[symbol] === undefined)
         yield `${section}.${symbol} names no reserve: add it to reserves or remove the policy.`;
 }

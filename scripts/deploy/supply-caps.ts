@@ -10,7 +10,7 @@ import type { ReserveTerms } from "./policies.ts";
 
 interface Input {
   readonly aave: GuardedMarket;
-  readonly parameters: Pick<MarketParameters, "oracle" | "steward"> & {
+  readonly parameters: Pick<MarketParameters, "oracle" | "steward" | "caps"> & {
     readonly reserves: Readonly<Record<string, ReserveTerms & { readonly depthUsd?: number | undefined }>>;
   };
 }
@@ -43,11 +43,10 @@ export const excessiveCaps = async (plan: Plan, { aave, parameters }: Input): Pr
       const priceUsd = Number(await oracle.getAssetPrice(asset)) / 1e8;
       const fitting = fittingCap(terms, depthUsd, priceUsd, hours);
       const cap = Number(BigInt.asUintN(36, packed >> 116n));
-      // The steward brings a cap back to its anchor. On Aave 0 is no limit.
-      const most = Math.max(
-        cap === 0 ? Infinity : cap,
-        parameters.steward[symbol]?.supplyCap?.anchorTokens ?? 0,
-      );
+      // A trailing cap may reach its ceiling, and the steward brings a cap back to its anchor. On Aave 0 is no limit.
+      const most =
+        parameters.caps?.[symbol]?.supply?.ceilingTokens ??
+        Math.max(cap === 0 ? Infinity : cap, parameters.steward[symbol]?.supplyCap?.anchorTokens ?? 0);
       if (most <= fitting) return [];
       const amount = most === Infinity ? "any amount of" : `up to ${most.toLocaleString("en")}`;
       return [

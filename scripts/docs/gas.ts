@@ -11,7 +11,7 @@ type Report = Figures<"oneMarket5of7" | "perMarketAt10" | "perMarketAt50" | "one
 interface Gas {
   readonly report: Report & { readonly naive: Report };
   readonly ledger: Record<"oneMarket" | "tenMarkets", Figures<"witness" | "perMemberEvent" | "closeEpoch">>;
-  readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise">;
+  readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise" | "updateCap">;
   readonly governance: { readonly added: Figures<"low" | "unscored" | "elevated"> };
   readonly liquidity: Record<"swap" | "warmSwap", Figures<"more">>;
 }
@@ -22,7 +22,8 @@ const sourceOf = (part: string): string => `(\`npm run bench -- ${part}\`)`;
 const hooks = ({ hooks: gas }: Gas): string =>
   `On Aave v3.6 \`tighten\` costs ${figure(gas.tightenOne)} gas for one market that moves and ` +
   `${figure(gas.tightenFurther)} for each further one. \`trigger\` costs ${figure(gas.triggerCalm)} for a calm ` +
-  `market and ${figure(gas.triggerRaise)} for a raise to LTV 0 ${sourceOf("hooks")}.`;
+  `market and ${figure(gas.triggerRaise)} for a raise to LTV 0. \`update\` costs ${figure(gas.updateCap)} for a ` +
+  `cap that rises ${sourceOf("hooks")}.`;
 
 const governance = ({ governance: { added } }: Gas): string =>
   `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low one, ${figure(added.unscored)} to an ` +

@@ -107,6 +107,38 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "Fewer than q = 2f + 1 keys alone have no effect. Whoever controls the score can tighten, freeze and pause within budgets, and never loosen before the delay.",
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
   ],
+  T1: [
+    "A trailing cap is never set above usage plus room, and falls below that only to a limit of T3.",
+    "`CapTrail.step`",
+  ],
+  T2: [
+    "A trailing cap rises by at most one refill at once and one more per period, however often anybody calls. It does not rise in a frozen or paused market.",
+    "`CapTrail`: reasons `RefillSpent`, `MarketHeld`",
+  ],
+  T3: [
+    "A trailing cap is never set above the DAO's ceiling or the last value that somebody else wrote, also under a new policy.",
+    "`CapTrail.step`: `OutsideCapSeen`",
+  ],
+  T4: [
+    "No trailing cap moves in a block in which the asset's usage has already changed, so flash loans move none.",
+    "`settled` in the adapter's `usageOf`: reason `Unsettled`",
+  ],
+  T5: [
+    "A higher risk never gives more room. A stale or unknown score gives a fixed share of it, a flagged one at most that, and no score takes all.",
+    "`CapTrail.shareOf`, `CapPolicy`",
+  ],
+  T6: [
+    "Trailing caps never write 0 or the value that means unlimited, and the protocol must report what was written.",
+    "`CapPolicy`; `AaveV3CapAdapter`: `CapRefused`; `TrailingCaps`: `PostConditionViolated`",
+  ],
+  T7: [
+    "A cap has one owner: it does not trail usage while the steward's policy names it.",
+    "`TrailingCaps`: `CapOwnedBySteward`, reason `OwnedBySteward`",
+  ],
+  T8: [
+    "An asset whose caps cannot be written blocks no other; its failure is an event.",
+    "`BoundedCall`; event `MarketSkipped`",
+  ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",
     "`GovernorRiskGate.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`",

@@ -7,9 +7,10 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   [
     "core",
     "scores, the committee and its bonds, steward and guardian on Aave",
-    "{RiskOracle,Committee,ModelRegistry,MemberBonds,EquivocationCourt,SkillLedger,CollateralSteward,PauseGuardian,adapters/AaveV3*}",
+    "{RiskOracle,Committee,ModelRegistry,MemberBonds,EquivocationCourt,SkillLedger,CollateralSteward,PauseGuardian,adapters/AaveV3{Collateral,Pause}*}",
     "yes",
   ],
+  ["caps", "caps that trail usage on Aave", "{TrailingCaps,adapters/AaveV3Cap*}", "with `caps`"],
   [
     "readers",
     "history, facades, a record of models in shadow",

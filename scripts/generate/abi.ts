@@ -35,6 +35,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "PauseGuardian",
     "RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest policyOf preview stateOf trigger",
   ],
+  ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen marketIds oracle policyOf preview update"],
   [
     "proposalOracleAbi",
     "IProposalOracle",

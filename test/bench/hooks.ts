@@ -1,5 +1,6 @@
-// Gas of the steward and the guardian on the real Aave v3.6, a whole transaction each.
+// Gas of the steward, the guardian and trailing caps on the real Aave v3.6, a whole transaction each.
 import { network } from "hardhat";
+import { WETH, deployCaps } from "../fixtures/deployCaps.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";
 import { gasOf } from "./gas-of.ts";
 
@@ -14,6 +15,8 @@ interface HookGasFigures {
   readonly triggerCalm: number;
   /** `trigger`, one market raised to LTV 0, without eModes. */
   readonly triggerRaise: number;
+  /** `update`, one asset with a score whose supply cap rises. */
+  readonly updateCap: number;
 }
 
 async function deploy() {
@@ -46,6 +49,26 @@ async function triggers(): Promise<{ readonly calm: number; readonly raise: numb
   return { calm, raise: await gasOf(guardian.trigger(market)) };
 }
 
+async function updateCap(): Promise<number> {
+  const { caps, id, steward, stewardPolicy, supply, borrower, time } = await deployCaps(
+    await network.create(),
+  );
+  // The steward's policy is read in every update: here it has the ratios alone.
+  const [ltv, threshold, cap] = stewardPolicy.rules;
+  const none = Object.fromEntries(Object.keys(cap).map((key) => [key, 0])) as unknown as typeof cap;
+  const bands = stewardPolicy.bands.map(({ targets: [first, second], ...band }) => ({
+    ...band,
+    targets: [first, second, 0n, 0n] as [bigint, bigint, bigint, bigint],
+  }));
+  await steward.setPolicy(id, { ...stewardPolicy, rules: [ltv, threshold, none, none], bands });
+  await caps.update([id]);
+  await supply("WETH", borrower, 100n * WETH);
+  // The second rise: every slot was written before.
+  await caps.update([id]);
+  await time.increase(3_600);
+  return gasOf(caps.update([id]));
+}
+
 export async function measureHookGas(): Promise<HookGasFigures> {
   const moving = await tightenAll(60_00);
   const staying = await tightenAll(10);
@@ -56,5 +79,6 @@ export async function measureHookGas(): Promise<HookGasFigures> {
     tightenStaying: staying.further,
     triggerCalm: calm,
     triggerRaise: raise,
+    updateCap: await updateCap(),
   };
 }

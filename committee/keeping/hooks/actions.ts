@@ -1,22 +1,24 @@
-import { guardianAbi, stewardAbi } from "../../lib/abi.ts";
+import { capsAbi, guardianAbi, stewardAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { percent } from "../../lib/words.ts";
 
-/** Something that steward or guardian did, and why, in words. */
+/** Something that the steward, the guardian or the trailing caps did, and why, in words. */
 export interface HookAction {
   readonly marketId: Hex;
-  readonly by: "steward" | "guardian";
+  readonly by: "steward" | "guardian" | "caps";
   readonly what: string;
   readonly why: string;
 }
 
-/** What an event of the steward or the guardian says was done; null for one that is worth no words. */
+const ABIS = { steward: stewardAbi, guardian: guardianAbi, caps: capsAbi } as const;
+
+/** What an event of one of them says was done; null for one that is worth no words. */
 export function actionOf(
   { topics, data }: { readonly topics: readonly string[]; readonly data: string },
   by: HookAction["by"],
 ): HookAction | null {
-  const log = (by === "steward" ? stewardAbi : guardianAbi).parseLog({ topics: [...topics], data });
+  const log = ABIS[by].parseLog({ topics: [...topics], data });
   const said = SENTENCES[log?.name ?? ""]?.(log?.args.toObject() as EventArguments);
   return said === undefined
     ? null
@@ -58,6 +60,14 @@ const SENTENCES: Readonly<Record<string, (args: EventArguments) => readonly [str
     "opened the eMode categories that it had closed",
     "the risk fell, and the wait is over",
   ],
+  CapMoved: (args) => [
+    args["from"] === UNLIMITED ? `set a ${parameter(args)} where there was none` : movement(args),
+    `it trails usage, with ${bps(args, "shareBps")} of the room of a calm market`,
+  ],
+  OutsideCapSeen: (args) => [
+    `took the ${parameter(args)} that stands as its limit`,
+    "somebody else wrote it",
+  ],
   RungRaised: (args) => [
     `raised the ladder from ${rung(args, "from")} to ${rung(args, "to")}`,
     `score ${bps(args, "score")} for its dwell of rounds in a row, ${String(args["contributors"])} contributors`,
@@ -67,6 +77,7 @@ const SENTENCES: Readonly<Record<string, (args: EventArguments) => readonly [str
 /** Parameter and Rung, each in its order. */
 const PARAMETERS = ["LTV", "liquidation threshold", "supply cap", "borrow cap"] as const;
 const THRESHOLD = 1;
+const UNLIMITED = 2n ** 128n - 1n;
 const RUNGS = ["nothing", "borrowing off", "LTV 0", "frozen", "paused"] as const;
 
 const parameter = (args: EventArguments): string => PARAMETERS[Number(args["parameter"])] ?? "?";

@@ -6,7 +6,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { actionOf } from "./actions.ts";
 import type { HookAction } from "./actions.ts";
-import { ACTS, actsDue, contractOf } from "./due.ts";
+import { ACTS, actsDue, capActsDue, cappedAssets, contractOf } from "./due.ts";
 import type { Act, DueAct, HookDeps } from "./due.ts";
 
 /** An act that stays undone, and why. */
@@ -19,10 +19,15 @@ export interface UndoneAct extends DueAct {
  * behind each transaction about it. What is queued, announced or counted is the contracts' to know, never this node's.
  * Resolves with what was sent, and what stays due behind it.
  */
-export async function callHooks(marketIds: readonly Hex[], round: bigint, deps: HookDeps) {
+export async function callHooks(listed: readonly Hex[], round: bigint, deps: HookDeps) {
+  const capped = await cappedAssets(deps);
+  const marketIds = [...new Set([...listed, ...capped])];
   const dueOf = new Map<Hex, readonly DueAct[]>();
   const lookAt = async (ids: readonly Hex[]): Promise<void> => {
-    for (const id of ids) dueOf.set(id, await actsDue(id, deps));
+    for (const id of ids) {
+      const ofScores = listed.includes(id) ? await actsDue(id, deps) : [];
+      dueOf.set(id, [...ofScores, ...(capped.includes(id) ? await capActsDue(id, deps) : [])]);
+    }
   };
   await lookAt(marketIds);
   const sent: SentBatch[] = [];
@@ -83,9 +88,9 @@ async function sendBatch(act: Act, all: readonly Hex[], round: bigint, deps: Hoo
 const BUSY = "another transaction of the gas account waits to be mined";
 const NOT_MINED = "its transaction is not mined yet";
 
-/** PauseGuardian.MAX_BATCH, the smaller one of the two. */
+/** PauseGuardian.MAX_BATCH, the smallest of the contracts'. */
 const MOST_MARKETS = 16;
-/** What both contracts want left when they begin with a market, and what an ordinary market takes of it at most. */
+/** What the contracts want left when they begin with a market, and what an ordinary market takes of it at most. */
 const GUARD_GAS = 8_300_000n;
 const MARKET_GAS = 1_000_000n;
 

@@ -3,28 +3,40 @@ import type { GasWallet, ReceiptDeps } from "../../chain/gas-wallet.ts";
 import { readAllLogs } from "../../chain/logs.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { Rpc } from "../../chain/rpc.ts";
-import { guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
+import { capsAbi, guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { decodeResults, encodeAggregate3 } from "../../market/views.ts";
+import { capSights, isWorthACall } from "./caps.ts";
 
 /** What anyone may call, in the order in which one pass calls it: what protects first, what gives back last. */
-export const ACTS = ["tighten", "lowerThreshold", "trigger", "queueLoosening", "executeLoosening"] as const;
+export const ACTS = [
+  "tighten",
+  "lowerThreshold",
+  "trigger",
+  "update",
+  "queueLoosening",
+  "executeLoosening",
+] as const;
 export type Act = (typeof ACTS)[number];
 
 export interface HookContracts {
   /** CollateralSteward and PauseGuardian; null where nobody here calls it. */
   readonly steward: Hex | null;
   readonly guardian: Hex | null;
+  /** TrailingCaps; absent or null where nobody here calls it. */
+  readonly caps?: Hex | null;
   readonly oracle: Hex;
   readonly multicall: Hex;
 }
 
 /** Whom an act is asked of. */
-export function contractOf(act: Act, { steward, guardian }: HookContracts) {
+export function contractOf(act: Act, { steward, guardian, caps = null }: HookContracts) {
   const [by, abi, target] =
     act === "trigger"
       ? (["guardian", guardianAbi, guardian] as const)
-      : (["steward", stewardAbi, steward] as const);
+      : act === "update"
+        ? (["caps", capsAbi, caps] as const)
+        : (["steward", stewardAbi, steward] as const);
   if (target === null) throw new RangeError(`No contract is configured for ${act}.`);
   return { by, abi, target };
 }
@@ -55,6 +67,26 @@ export interface DueAct {
   readonly refusal: string | null;
 }
 
+/** The assets whose caps trail their usage. The oracle need not list them. */
+export async function cappedAssets({ rpc, contracts, signal }: LookDeps): Promise<readonly Hex[]> {
+  const { caps = null } = contracts;
+  if (caps === null) return [];
+  const answer = await rpc.callPending({ to: caps, data: capsAbi.encodeFunctionData("marketIds") }, signal);
+  const [ids] = capsAbi.decodeFunctionResult("marketIds", answer);
+  return [...(ids as readonly Hex[])];
+}
+
+/** What `update` would do for one of them now, where that is worth a transaction. */
+export async function capActsDue(marketId: Hex, deps: LookDeps): Promise<readonly DueAct[]> {
+  const { before, after } = await rehearse("update", marketId, ["preview", "policyOf"], deps);
+  const [standing, then] = [capSights(before), capSights(after)];
+  const due = (refusal: string | null) => [{ act: "update" as const, marketId, refusal }];
+  if (standing === null || then === null) return due(UNREADABLE);
+  if (!standing.some(isWorthACall)) return [];
+  const isRefused = standing.some(({ cap, next }, index) => next !== cap && then[index]?.cap === cap);
+  return due(isRefused ? REFUSED : null);
+}
+
 /** What steward and guardian would do for a market now. */
 export async function actsDue(marketId: Hex, deps: LookDeps): Promise<readonly DueAct[]> {
   const { steward, guardian } = deps.contracts;
@@ -80,7 +112,7 @@ const has = ({ outlooks }: StewardSight, wanted: bigint, because: bigint = MOVE_
   outlooks.some(({ move, reason }) => move === wanted && reason === because);
 
 /** Whether the preview promises that a call would move something. */
-const PROMISES: Readonly<Record<Exclude<Act, "trigger">, (sight: StewardSight) => boolean>> = {
+const PROMISES: Readonly<Record<Exclude<Act, "trigger" | "update">, (sight: StewardSight) => boolean>> = {
   tighten: (sight) => sight.closing !== 0n || has(sight, MOVE.tighten) || has(sight, MOVE.announce),
   lowerThreshold: (sight) => has(sight, MOVE.lower),
   queueLoosening: (sight) =>

@@ -115,10 +115,11 @@ export class HookTurns extends Turns {
 export function hookContracts({ hooks, chain }: Config): HookContracts {
   const { oracle, multicall } = chain;
   const [steward, guardian] = [hooks?.steward ?? null, hooks?.guardian ?? chain.guardian ?? null];
-  if (steward !== null || guardian !== null) return { steward, guardian, oracle, multicall };
+  const caps = hooks?.caps ?? null;
+  if ((steward ?? guardian ?? caps) !== null) return { steward, guardian, caps, oracle, multicall };
   throw new KeepingError(
     "NO_HOOKS",
-    'The section "hooks" names no contract to call: add "hooks.steward" or "hooks.guardian", or take the section out.',
+    'The section "hooks" names no contract to call: add "hooks.steward", "hooks.guardian" or "hooks.caps", or take the section out.',
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Rpc } from "../../chain/rpc.ts";
-import { actsDue } from "../../keeping/hooks/due.ts";
+import { actsDue, capActsDue, cappedAssets } from "../../keeping/hooks/due.ts";
 import { hookContracts } from "../../keeping/hooks/turns.ts";
 import type { DueAct, HookContracts } from "../../keeping/hooks/due.ts";
 import { pinnedAt, shortId } from "../../keeping/types.ts";
@@ -21,7 +21,8 @@ export async function diagnoseHooks(
   const contracts = await check(
     "hooks",
     () => assertListening(hookContracts(config), rpc, signal),
-    ({ steward, guardian }) => `steward ${steward ?? "none"}, guardian ${guardian ?? "none"}`,
+    ({ steward, guardian, caps }) =>
+      `steward ${steward ?? "none"}, guardian ${guardian ?? "none"}${caps ? `, caps ${caps}` : ""}`,
   );
   const gasMoney = async (): Promise<string> =>
     hooks.gas === undefined
@@ -32,7 +33,9 @@ export async function diagnoseHooks(
   /** What the node would call for now; rejects where a contract or a protocol would refuse it. */
   const readDue = async (): Promise<string> => {
     const due: DueAct[] = [];
-    for (const { id } of roster.markets) due.push(...(await actsDue(id, { contracts, rpc, signal })));
+    const deps = { contracts, rpc, signal };
+    for (const { id } of roster.markets) due.push(...(await actsDue(id, deps)));
+    for (const id of await cappedAssets(deps)) due.push(...(await capActsDue(id, deps)));
     const tell = ({ act, marketId }: DueAct): string => `${act} of ${shortId(marketId)}`;
     const refused = due.filter(({ refusal }) => refusal !== null);
     if (refused.length > 0)
@@ -42,15 +45,15 @@ export async function diagnoseHooks(
   await check("hooks due", readDue);
 }
 
-/** Both contracts answer, and follow the scores of the configured oracle. */
+/** The contracts answer, and follow the scores of the configured oracle. */
 async function assertListening(
   contracts: HookContracts,
   rpc: Rpc,
   signal: AbortSignal,
 ): Promise<HookContracts> {
-  const { steward, guardian, oracle } = contracts;
+  const { steward, guardian, caps = null, oracle } = contracts;
   const at = pinnedAt({ rpc, contracts, signal }, await rpc.head(signal));
-  for (const [key, target] of Object.entries({ steward, guardian })) {
+  for (const [key, target] of Object.entries({ steward, guardian, caps })) {
     if (target === null) continue;
     const followed = await contractAt(stewardAbi, target, at)<string>("oracle");
     if (lowerHex(followed) === oracle) continue;

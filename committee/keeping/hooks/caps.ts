@@ -1,0 +1,36 @@
+import type { Result } from "ethers";
+
+/** ITrailingCaps.Outlook, with the `refillBps` of its rule. */
+export type CapSight = Readonly<
+  Record<"cap" | "next" | "used" | "room" | "limit" | "reason" | "refillBps", bigint>
+>;
+
+/** What `preview` and `policyOf` of TrailingCaps say of an asset's two caps; null where one of them reverts. */
+export function capSights([preview, policy]: readonly (Result | null)[]): readonly CapSight[] | null {
+  if (!preview || !policy) return null;
+  const [outlooks] = preview as unknown as [readonly Result[]];
+  const [{ supply, borrow }] = policy as unknown as [Record<"supply" | "borrow", { refillBps: bigint }>];
+  return outlooks.map((outlook, index) => ({
+    ...(outlook.toObject() as CapSight),
+    refillBps: (index === 0 ? supply : borrow).refillBps,
+  }));
+}
+
+/** ITrailingCaps.Reason. */
+const UNSETTLED = 4n;
+/** Interest moves usage in every block. A smaller part of the room than this is not worth the gas. */
+const LEAST_MOVE_BPS = 500n;
+
+/**
+ * Whether a cap would move far enough to pay for. One whose asset was used in the newest block has no `next` yet: the call
+ * is made for the sake of the block in which it will be mined.
+ */
+export function isWorthACall({ cap, next, used, room, limit, reason, refillBps }: CapSight): boolean {
+  const wanted = used + room < limit ? used + room : limit;
+  const goal = reason === UNSETTLED ? wanted : next;
+  if (goal === cap) return false;
+  // Half a refill always counts, or a slow rule would never be served.
+  const leastBps = refillBps < 2n * LEAST_MOVE_BPS ? refillBps / 2n : LEAST_MOVE_BPS;
+  const move = goal > cap ? goal - cap : cap - goal;
+  return goal === limit || cap > limit || 10_000n * move >= leastBps * room;
+}

@@ -1,0 +1,144 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { network } from "hardhat";
+import { callHooks } from "../../committee/keeping/hooks/call-hooks.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import { mintDemoBonds } from "../../scripts/deploy/bonds.ts";
+import { planBreakwater } from "../../scripts/deploy/breakwater.ts";
+import type { CapsParameters } from "../../scripts/deploy/caps-policy.ts";
+import { checkDeployment } from "../../scripts/deploy/check.ts";
+import { parseParameters } from "../../scripts/deploy/parameters.ts";
+import { Plan, callOf, carryOut, senderOf } from "../../scripts/deploy/plan.ts";
+import type { Call } from "../../scripts/deploy/plan.ts";
+import { throughTimelock } from "../../scripts/deploy/timelock.ts";
+import { aHookCallerOn } from "../fixtures/committee/aHookCaller.ts";
+import { deployAave } from "../fixtures/deployAave.ts";
+import { HOUR, USDC, WETH, deployCaps } from "../fixtures/deployCaps.ts";
+import { modelHashOf, SCHEMA_HASH, someMembers } from "../fixtures/deployOracle.ts";
+import { testParameters } from "../fixtures/testParameters.ts";
+
+const connection = await network.create();
+const { ethers, provider, networkHelpers } = connection;
+
+/** The manual's example. */
+const [, example = ""] = /```json\n("caps": [^`]+)```/.exec(readFileSync("docs/hooks.md", "utf8")) ?? [];
+const { caps: CAPS } = JSON.parse(`{${example}}`) as { caps: Record<"WETH" | "USDC", CapsParameters> };
+
+describe("Trailing caps in a deployment", () => {
+  const fixture = async () => {
+    const [deployer] = await ethers.getSigners();
+    const parameters = parseParameters("example", { ...(await testParameters()), caps: CAPS });
+    const { aave } = await deployAave(connection, parameters);
+    const models = [0, 1, 2].map((i) => ({
+      modelHash: modelHashOf(i),
+      schemaHash: SCHEMA_HASH,
+      cardUri: "",
+    }));
+    const input = { aave, parameters, members: someMembers(7, 3), proposers: [deployer!.address], models };
+    await mintDemoBonds(connection, input);
+    const plan = new Plan(deployer!, "caps");
+    const breakwater = await planBreakwater(plan, input, deployer!.address);
+    expect(await carryOut(plan.steps, await senderOf(deployer!))).to.deep.equal([]);
+    const send = (method: string, params: readonly unknown[]) => provider.request({ method, params });
+    const subject = { ...input, plan, breakwater, deployer: deployer!.address, fromBlock: 0, rpc: { send } };
+    const differences = async () => {
+      const found: Record<string, readonly string[]> = {};
+      for await (const { what, differences: all } of checkDeployment(subject)) found[what] = all;
+      return found;
+    };
+    const wait = async (seconds: bigint) => void (await networkHelpers.time.increase(seconds));
+    const decide = (...calls: Call[]) => throughTimelock(breakwater.timelock, calls, undefined, wait);
+    return { aave, breakwater, caps: breakwater.caps!, differences, decide };
+  };
+
+  it("stand as reviewed, and limit a reserve before the committee has said anything", async () => {
+    const { caps, differences } = await networkHelpers.loadFixture(fixture);
+    const found = await differences();
+    expect(found).to.include.keys("roles of TrailingCaps", "trailing caps of WETH", "trailing caps of USDC");
+    expect(Object.values(found).flat()).to.deep.equal([]);
+    const [weth, usdc] = caps.assets.map(({ marketId }) => marketId);
+    await caps.contract.update([weth!, usdc!]);
+    expect((await caps.contract.preview(weth!))[0].cap).to.equal(500n * WETH);
+    expect((await caps.contract.preview(usdc!))[1].cap).to.equal(1_000_000n * USDC);
+  });
+
+  it("are found by check when a policy, its state or the adapter's role has changed", async () => {
+    const { aave, caps, differences, decide } = await networkHelpers.loadFixture(fixture);
+    const [weth, usdc] = caps.assets;
+    const looser = { ...weth!.policy, supply: { ...weth!.policy.supply, roomBps: 90_00 } };
+    await decide(
+      callOf(caps.contract, "setPolicy", [weth!.marketId, looser]),
+      callOf(caps.contract, "disable", [usdc!.marketId]),
+      callOf(aave.acl, "removeRiskAdmin", [caps.adapter]),
+    );
+    expect(Object.values(await differences()).flat()).to.deep.equal([
+      "cap adapter.RISK_ADMIN is false, reviewed true",
+      "caps contract.supply.roomBps is 9000, reviewed 1000",
+      "caps contract.enabled is false, reviewed true",
+    ]);
+  });
+
+  it("T7 are refused in the parameters where the steward has the cap, as are other slips", () => {
+    const file = JSON.parse(readFileSync("deployments/parameters/localhost.json", "utf8")) as object;
+    const parse = (caps: object) => () => parseParameters("file", { ...file, caps });
+    const { WETH: policy } = CAPS;
+    expect(parse({ LINK: policy })).to.throw(
+      "caps.LINK.supply has a rule, and so has the steward's supplyCap",
+    );
+    expect(parse({ CRV: policy })).to.throw("caps.CRV names no reserve");
+    expect(parse({ WETH: { ...policy, supply: null } })).to.throw(
+      "caps.WETH.supply and borrow are both null",
+    );
+    expect(parse({ WETH: { ...policy, score: { ...policy.score, market: "USDC" } } })).to.throw(
+      "caps.WETH.score.market (USDC) gets no score: name one of WETH,",
+    );
+    expect(
+      parse({ WETH: { ...policy, supply: { ...policy.supply, minRoomTokens: 1, refillBps: 99 } } }),
+    ).to.throw("is less than one token");
+  });
+});
+
+describe("Trailing caps that a node calls", () => {
+  const fixture = async () => {
+    const world = await deployCaps(connection);
+    const deps = await aHookCallerOn(connection, { ...world, guardian: world.steward });
+    const caps = lowerHex(await world.caps.getAddress());
+    const contracts = { ...deps.contracts, guardian: null, caps };
+    // The oracle lists WETH alone.
+    const call = () => callHooks([lowerHex(world.id)], 1n, { ...deps, contracts });
+    const said = async () =>
+      (await call()).sent.flatMap(({ actions }) => actions.map(({ what, why }) => `${what}: ${why}`));
+    return { ...world, call, said };
+  };
+  const load = () => networkHelpers.loadFixture(fixture);
+
+  it("moves the caps of listed and unlisted assets, and pays nothing for interest alone", async () => {
+    const { said, call, time } = await load();
+    expect(await said()).to.deep.equal([
+      "supply cap lowered by 89.0 %: it trails usage, with 100.0 % of the room of a calm market",
+      "set a borrow cap where there was none: it trails usage, with 100.0 % of the room of a calm market",
+    ]);
+    await time.increase(30 * 24 * HOUR);
+    expect(await call()).to.deep.equal({ sent: [], undone: [] });
+  });
+
+  it("sends one refill and does not go on for what recharges in seconds", async () => {
+    const { call, supply, borrower, wethCap, time } = await load();
+    await call();
+    await supply("WETH", borrower, 100n * WETH);
+    expect((await call()).undone).to.deep.equal([]);
+    await time.increase(120);
+    expect((await call()).sent).to.deep.equal([]);
+    expect(await wethCap()).to.equal(1_155n);
+  });
+
+  it("says so when the adapter has lost its role", async () => {
+    const { aave, adapter, call } = await load();
+    await aave.acl.removeRiskAdmin(adapter);
+    const { sent, undone } = await call();
+    expect(sent).to.deep.equal([]);
+    expect(undone.map(({ act, refusal }) => `${act}: ${refusal}`)).to.deep.equal(
+      Array(2).fill("update: the protocol refuses the change"),
+    );
+  });
+});
