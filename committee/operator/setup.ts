@@ -158,7 +158,11 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     http: { listen: `127.0.0.1:${port < 65_000 ? port + 100 : port - 100}` },
     store: `breakwater-${member}.sqlite`,
     ledger: { address: addressOf("SkillLedger"), history: addressOf("ScoreHistory") },
-    hooks: { steward: addressOf("CollateralSteward"), guardian: addressOf("PauseGuardian") },
+    hooks: {
+      steward: addressOf("CollateralSteward"),
+      guardian: addressOf("PauseGuardian"),
+      caps: contracts["TrailingCaps"]?.address,
+    },
   };
   parseConfig(config, input.out);
   writeFileSync(input.out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });

@@ -1,5 +1,5 @@
-import { AbiCoder, keccak256, zeroPadValue } from "ethers";
-import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS } from "../../committee/market/roster.ts";
+import { zeroPadValue } from "ethers";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS, marketIdOf } from "../../committee/market/roster.ts";
 import { addressOf } from "./plan.ts";
 import type { Adapters, MarketInput } from "./core.ts";
 import { ParametersError } from "./parameters.ts";
@@ -54,11 +54,9 @@ export const liquidationBufferBps = ({
 
 type Scored = Pick<MarketInput, "market" | "parameters"> & { readonly chainId: bigint };
 
-/** keccak256(abi.encode(chainId, kind, target, subject)), as contracts/types/MarketId.sol has it. */
-export const marketIdOf = (chainId: bigint, kind: number, target: string, asset: string): string => {
-  const named = [chainId, kind, target, zeroPadValue(asset, 32)];
-  return keccak256(AbiCoder.defaultAbiCoder().encode(["uint256", "uint8", "address", "bytes32"], named));
-};
+/** The id of a market whose subject is an asset. */
+export const assetMarketId = (chainId: bigint, kind: number, target: string, asset: string): string =>
+  marketIdOf(Number(chainId), kind, target, zeroPadValue(asset, 32));
 
 const scored = (
   { chainId, parameters }: Scored,
@@ -67,7 +65,7 @@ const scored = (
   const subject = zeroPadValue(asset, 32);
   const { horizon } = parameters.oracle;
   return {
-    marketId: marketIdOf(chainId, kind, target, asset),
+    marketId: assetMarketId(chainId, kind, target, asset),
     asset,
     feed,
     thresholdBps: threshold,

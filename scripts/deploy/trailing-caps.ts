@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { capsPolicy } from "./caps-policy.ts";
 import type { CoreContracts, MarketInput } from "./core.ts";
-import { marketIdOf } from "./markets.ts";
+import { assetMarketId } from "./markets.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
@@ -44,7 +44,7 @@ export const planTrailingCaps = (
       rules,
       scoreId,
     );
-    return { symbol, asset, policy, marketId: marketIdOf(chainId, MARKET_KIND.Collateral, target, asset) };
+    return { symbol, asset, policy, marketId: assetMarketId(chainId, MARKET_KIND.Collateral, target, asset) };
   });
   const batches: readonly Batch[] = assets.map(({ symbol, marketId, policy }) => ({
     title: `Let the caps of ${symbol} trail its usage`,

@@ -136,9 +136,10 @@ abstract contract CapsHandler {
         rises.push(Rise(block.timestamp, cap - before, Math.max(room / 4, UNIT)));
         // Every stretch that ends now.
         (uint256 sum, uint256 refill) = (0, 0);
-        for (uint256 i = rises.length; i-- > 0;) {
-            (sum, refill) = (sum + rises[i].amount, Math.max(refill, rises[i].refill));
-            _note(2, sum * PERIOD <= refill * (PERIOD + block.timestamp - rises[i].time));
+        for (uint256 i = rises.length; i > 0; --i) {
+            Rise memory rise = rises[i - 1];
+            (sum, refill) = (sum + rise.amount, Math.max(refill, rise.refill));
+            _note(2, sum * PERIOD <= refill * (PERIOD + block.timestamp - rise.time));
         }
     }
 
