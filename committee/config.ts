@@ -83,6 +83,7 @@ const proposalsSchema = z.strictObject({
   oracle: address,
   governors: listOf(governorSchema, "governors").min(1, "must name one governor or more"),
   freshBlocks: integer(1, 1_000_000, "blocks").default(7_200),
+  sourcify: z.url({ protocol: /^https?$/, error: "must be the URL of a Sourcify server" }).optional(),
 });
 
 const exchange = z.union([address, hex(32, "an id")], {

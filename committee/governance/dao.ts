@@ -6,8 +6,9 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { findSnapshotBlock, pastBlock } from "../market/rounds.ts";
 import { readOptionalViews, view } from "../market/views.ts";
+import { bravoAbi } from "./bravo.ts";
 import type { GovernorHistory } from "./governor-log.ts";
-import { ETHER } from "./proposals/decode/effects.ts";
+import { ETHER } from "./proposals/effects/called.ts";
 import type { ProposalJson } from "./proposals/snapshot.ts";
 import { sum } from "./proposals/tally.ts";
 
@@ -86,20 +87,25 @@ export type Dao = Awaited<ReturnType<typeof readDao>>;
 
 export async function readDao(input: DaoInput) {
   const { config, block, at } = input;
-  const ask = ["token", "timelock"].map((name) => view(governorAbi, config.governor, name));
-  const [token = null, timelock = null] = (await readOptionalViews(ask, at)).map((address) =>
+  const ask = [
+    ...["timelock", "token"].map((name) => view(governorAbi, config.governor, name)),
+    ...["comp", "uni"].map((name) => view(bravoAbi, config.governor, name)),
+  ];
+  const [timelock = null, ...tokens] = (await readOptionalViews(ask, at)).map((address) =>
     typeof address === "string" ? lowerHex(address) : null,
   );
+  const token = tokens.find((one) => one !== null) ?? null;
+  const treasury = config.treasury.length > 0 ? config.treasury : [timelock ?? config.governor];
   return {
     ...input,
     /** Where votes are kept; null where the governor does not say. */
     token,
     timelock,
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
-    minDelay: timelock && (await readNumber(at, timelockAbi, timelock, "getMinDelay")),
+    minDelay: timelock && ((await readNumber(at, timelockAbi, timelock, "getMinDelay")) ?? (await readNumber(at, bravoAbi, timelock, "delay"))),
     times: await readTimepoints(config.governor, block, at),
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
-    treasury: await readTreasury(config, at),
+    treasury: await readTreasury({ ...config, treasury }, at),
   };
 }
 
@@ -110,7 +116,7 @@ async function readTreasury(
   { treasury, tokens }: GovernorConfig,
   at: PinnedRpc,
 ): Promise<readonly HoldingJson[] | null> {
-  if (treasury.length === 0 || tokens.length === 0) return null;
+  if (tokens.length === 0) return null;
   const holdings = await Promise.all(tokens.map((token) => readHolding(treasury, token, at)));
   return holdings.every((holding) => holding !== null) ? holdings : null;
 }

@@ -25,6 +25,7 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
     live.proposal,
     live.dao,
     deps.simulate,
+    deps.published,
   );
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();

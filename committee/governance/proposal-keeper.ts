@@ -17,7 +17,9 @@ import { createGovernorLog } from "./governor-log.ts";
 import { about, agreeOnProposal, observeProposal } from "./observe.ts";
 import { findLive, readTerms } from "./reader.ts";
 import type { ProposalTerms } from "./reader.ts";
+import { createPublished } from "./published.ts";
 import { createSimulator } from "./simulate.ts";
+import { createBookReader } from "./simulation/loans.ts";
 import { fixProposal, submitProposal } from "./submit.ts";
 import { GovernanceError } from "./reader.ts";
 import { noteOf } from "./types.ts";
@@ -233,7 +235,8 @@ export function assembleProposals(deps: NodeDeps, channels: Channels): ProposalK
       config: governor,
       log: createGovernorLog(rpc, governor.governor, BigInt(governor.fromBlock)),
     })),
-    simulate: createSimulator(log),
+    simulate: createSimulator(log, createBookReader(deps.contexts.pools)),
+    published: proposals.sourcify === undefined ? undefined : createPublished(proposals.sourcify, config.chain.chainId),
     proposalSigner: createProposalSigner(reportKey, domain.chainId, proposals.oracle, store),
     exchange: createProposalExchange({
       ...deps,

@@ -1,62 +1,60 @@
-import { id as hashOfText } from "ethers";
-import { ChainError } from "../chain/errors.ts";
-import { quantity } from "../chain/rpc.ts";
-import type { PinnedRpc } from "../chain/rpc.ts";
-import { simulatorAbi } from "../lib/abi.ts";
-import { PAYLOAD_SIMULATOR_CODE } from "../lib/bytecode.ts";
-import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
-import { calldataOf } from "./proposals/decode/calls.ts";
-import type { ProposalAction, ProposalJson } from "./proposals/snapshot.ts";
+import type { Block } from "../market/chain-reader.ts";
+import type { AaveBook } from "../pool/aave.ts";
+import { addressesIn } from "./proposals/decode/arguments.ts";
+import { decodeActions, flatten } from "./proposals/decode/calls.ts";
+import { ETHER, effectsOf } from "./proposals/effects/called.ts";
+import { keyOf } from "./proposals/effects/observed.ts";
+import type { ProposalJson, ProposalSnapshot, Simulation } from "./proposals/snapshot.ts";
+import { readEvents } from "./simulation/events.ts";
+import { compareLoans } from "./simulation/loans.ts";
+import type { BookReader, LoansEffect } from "./simulation/loans.ts";
+import { findMarkets } from "./simulation/markets.ts";
+import type { Market } from "./simulation/markets.ts";
+import { NoSimulation, openRun } from "./simulation/run.ts";
+import type { Payload, Question, Run, SimulatingReader } from "./simulation/run.ts";
+import { SLOTS, powersOf, readBalances, readChanges, readGrants } from "./simulation/watch.ts";
+import { mapInChunks } from "./votes.ts";
 
-/** As in PayloadSimulator.sol: hashes of words, so that nobody has a key for either. */
-const wordAddress = (word: string): Hex => `0x${hashOfText(word).slice(-40)}`;
-const CALLER = wordAddress("breakwater.simulation.caller");
-const ORIGINAL = wordAddress("breakwater.simulation.original");
-
-/** Most that one transaction may use (EIP-7825), and most that an endpoint which holds to it takes for a call. */
-const GAS = 1n << 24n;
-
-/** A proposal's calls, and who will make them. */
-export interface Payload {
-  readonly actions: readonly ProposalAction[];
-  /** Null where the governor itself makes them. */
-  readonly timelock: Hex | null;
-  readonly governor: Hex;
-}
+export type { Payload } from "./simulation/run.ts";
 
 export interface SimulationInput extends Payload {
   readonly proposalId: bigint;
-  /** Whose balances of what are compared; the zero address is ether. */
+  /** Whose balances of what are compared, beside those of the tokens that the calls name; the zero address is ether. */
   readonly treasury: readonly Hex[];
   readonly tokens: readonly Hex[];
+  /** The DAO's contracts, the most important first: they are watched whether the calls name them or not. */
+  readonly estate?: readonly Hex[];
+  readonly proposer?: Hex;
+  /** The block whose loans are compared; without it none are. */
+  readonly block?: Block;
 }
 
 type SimulationJson = NonNullable<ProposalJson["simulation"]>;
-type SimulatingReader = Pick<PinnedRpc, "reader" | "blockHash" | "signal">;
 
 /** Makes proposals' calls where they leave nothing behind. */
 export type Simulator = ReturnType<typeof createSimulator>;
 
 /**
- * One `eth_call` with state overrides a proposal, whose every part is fixed, so that two members get the same. Endpoints
+ * Runs a proposal in `eth_call`s with state overrides, whose every part is fixed, so that two members get the same. Endpoints
  * that take no overrides are said once. A proposal whose simulation takes longer than an endpoint may is not simulated
  * again: its calls would cost the markets' rounds their endpoints.
  */
-export function createSimulator(log: Pick<Logger, "warn">) {
+export function createSimulator(log: Pick<Logger, "warn">, readBook: BookReader = () => Promise.resolve(null)) {
   const tooLong = new Set<string>();
+  const codes = new Map<Hex, Hex>();
   let isSaid = false;
-  /** What the calls do to the treasury's balances at the block; null where no endpoint can tell. */
+  /** What the calls change at the block; null where no endpoint can tell. */
   return async (input: SimulationInput, at: SimulatingReader): Promise<SimulationJson | null> => {
-    const { governor, proposalId, tokens, treasury } = input;
-    const key = `${governor} ${proposalId}`;
+    const key = `${input.governor} ${input.proposalId}`;
     if (tooLong.has(key)) return null;
-    const holdings = tokens.flatMap((token) => treasury.map((holder) => ({ token, holder })));
-    const done = await makeCalls(input, holdings, at);
-    if ("code" in done) {
-      const { code, reason } = done;
-      if (code === "RPC_TIMEOUT") {
+    try {
+      return toJson(await simulate(input, at, readBook, (address) => readCode(address, codes, at)));
+    } catch (error) {
+      if (!(error instanceof NoSimulation)) throw error;
+      const reason = error.message;
+      if (error.code === "TOO_LONG") {
         tooLong.add(key);
         const fields = { event: "proposals.simulation-too-long", key, reason };
         log.warn(fields, "A proposal's calls take too long: it is scored without simulating them.");
@@ -68,127 +66,138 @@ export function createSimulator(log: Pick<Logger, "warn">) {
       }
       return null;
     }
-    const changed = done.balances.flatMap(({ before, after }, i) => {
-      const holding = holdings[i];
-      if (holding === undefined || before === null || before === after) return [];
-      return { ...holding, before: before.toString(), after: after?.toString() ?? null };
-    });
-    return { ...done, balances: changed };
   };
 }
 
-/** What a contract's function of one address answers with one word. */
-interface Question {
-  readonly target: Hex;
-  readonly selector: Hex;
-  readonly about: Hex;
+const toJson = (simulation: Simulation): SimulationJson =>
+  JSON.parse(JSON.stringify(simulation, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value))) as SimulationJson;
+
+/** Codes that are kept between rounds. */
+const MOST_CODES = 2_000;
+
+async function readCode(address: Hex, kept: Map<Hex, Hex>, { reader, blockHash, signal }: SimulatingReader): Promise<Hex> {
+  const code = kept.get(address) ?? ((await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex);
+  if (kept.size >= MOST_CODES) kept.clear();
+  // An account may get code later, or delegate elsewhere (EIP-7702).
+  if (code !== "0x" && !code.startsWith("0xef0100")) kept.set(address, code);
+  return code;
 }
 
-/** A word before and after a proposal's calls; null where there was no answer. */
-interface Answer {
-  readonly before: bigint | null;
-  readonly after: bigint | null;
+const [PUSH1, PUSH20, PUSH32] = [0x60, 0x73, 0x7f];
+
+/** Addresses that code pushes: constants, and immutables. */
+function constantsIn(code: Hex): Hex[] {
+  const bytes = Buffer.from(code.slice(2), "hex");
+  const words: string[] = [];
+  for (let at = 0; at < bytes.length; at += 1) {
+    const op = bytes[at] ?? 0;
+    if (op < PUSH1 || op > PUSH32) continue;
+    const end = at + op - PUSH1 + 1;
+    if (op === PUSH20 || op === PUSH32) words.push(bytes.toString("hex", at + 1, end + 1).padStart(64, "0"));
+    at = end;
+  }
+  return addressesIn(`0x${words.join("")}`);
 }
 
-/** Asks contracts before and after a proposal's calls; null where the endpoint cannot simulate, or the calls revert. */
+/** Of the addresses that a proposal names, of those in their code, and of the DAO's contracts: so many are watched. */
+const MOST_NAMED = 48;
+const MOST_CONSTANTS = 24;
+const MOST_ESTATE = 80;
+/** A proxy's code is short. */
+const LONGEST_PROXY = 2 * 6_000;
+
+const unique = (addresses: readonly Hex[], most = Infinity): Hex[] => [...new Set(addresses)].slice(0, most);
+
+async function simulate(
+  input: SimulationInput,
+  at: SimulatingReader,
+  readBook: BookReader,
+  codeOf: (address: Hex) => Promise<Hex>,
+): Promise<Simulation> {
+  const { actions, governor, timelock, treasury, tokens, estate = [], proposer, block } = input;
+  const plain = await openRun(input, at);
+  const calls = decodeActions(actions);
+  const here = flatten(calls).filter(({ isRemote }) => !isRemote);
+  const named = unique([...here.map(({ target }) => target), ...here.flatMap(({ body }) => addressesIn(body))], MOST_NAMED);
+  const own = unique([timelock ?? governor, governor, ...treasury]);
+  const known = unique([...own, ...unique(estate, MOST_ESTATE)]);
+  const constants = unique((await mapInChunks(named, codeOf)).flatMap(constantsIn), MOST_CONSTANTS);
+  const withCode = async (addresses: readonly Hex[]): Promise<Hex[]> => {
+    const read = await mapInChunks(addresses, codeOf);
+    return addresses.filter((_, i) => read[i] !== "0x");
+  };
+  const inner = (await mapInChunks(known, codeOf)).flatMap((code) => (isProxy(code) ? constantsIn(code) : []));
+  const reached = await withCode(unique([...known, ...inner, ...named, ...constants]));
+  const markets = await findMarkets(reached, plain, codeOf);
+  const contracts = unique([...reached, ...markets.flatMap(({ parts }) => parts)]);
+  const codes = await mapInChunks(contracts, async (address) => [address, await codeOf(address)] as const);
+  const proxies = new Map(codes.filter(([, code]) => isProxy(code)));
+  const wrapped = proxies.size === 0 || plain.reverts !== null ? plain : await openRun(input, at, proxies);
+  // Reading a proxy's storage costs its calls a little gas, which some do not have.
+  const run = wrapped.reverts === null ? wrapped : plain;
+  const wanted = new Set(effectsOf(calls).flatMap((effect) => (effect.after === undefined ? [] : keyOf(effect))));
+  const powers = contracts.flatMap((contract) => powersOf(contract, run !== plain && proxies.has(contract)));
+  const changes = await readChanges([...powers, ...markets.flatMap(({ probes }) => probes)], wanted, run);
+  const outcome = { reverts: run.reverts, skipped: [...run.skipped], ...filled({ unmet: [...run.unmet] }) };
+  if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
+  const { balances, held } = await readBalances(unique([...tokens, ETHER, ...reached]), own, run);
+  const gainers = unique([...(proposer ? [proposer] : []), ...named, ...constants]).filter((one) => !own.includes(one));
+  const grants = await readGrants(contracts, held, gainers, run);
+  const events = await readEvents(plain, own, at);
+  const bookOf = async (pool: Hex) => (block === undefined ? null : readBook(pool, block, at.signal));
+  const loans = await readLoans(markets, changes, run, bookOf);
+  return { ...outcome, balances, ...filled({ changes: [...changes, ...grants], ...loans }), ...(events && { events }) };
+}
+
+const isProxy = (code: Hex): boolean => code.length < LONGEST_PROXY && code.includes(SLOTS.implementation.slice(2));
+
+/** The lists that have something in them. */
+const filled = <T extends Record<string, readonly unknown[]>>(lists: T): Partial<T> =>
+  Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)) as Partial<T>;
+
+/** What the health of a loan, or its room, is made of. */
+const TERMS = new Set("ltv threshold collateralFactor price eModeCollateral eModeLtvZero".split(" ").concat("price source", "price oracle"));
+
+async function readLoans(
+  markets: readonly Market[],
+  changes: NonNullable<Simulation["changes"]>,
+  run: Run,
+  readBook: (pool: Hex) => Promise<AaveBook | null>,
+): Promise<{ loans: LoansEffect[]; unreadLoans: Hex[] }> {
+  const moved = new Set(changes.flatMap(({ target, what, before, after }) => (TERMS.has(what) && before !== after ? target : [])));
+  const found = { loans: [] as LoansEffect[], unreadLoans: [] as Hex[] };
+  for (const { pool } of markets.filter(({ pool, parts }) => [pool, ...parts].some((one) => moved.has(one)))) {
+    const book = await readBook(pool);
+    if (book === null) found.unreadLoans.push(pool);
+    else found.loans.push(await compareLoans(pool, book, run));
+  }
+  return found;
+}
+
+/** Who makes the calls of a snapshot; null if it does not say, or has none. */
+export const payloadOf = ({ actions, accounts }: ProposalSnapshot): Payload | null =>
+  actions && accounts && { actions, governor: accounts.governor, timelock: accounts.executor };
+
+/** What valuing an account with many reserves takes. */
+const MOST_GAS = 4_000_000;
+
+/**
+ * Asks contracts before and after a proposal's calls, which run without the score conditions that fail now. Null where the
+ * endpoint cannot simulate, or the calls revert.
+ */
 export async function readAround(
   payload: Payload,
   questions: readonly Question[],
   at: SimulatingReader,
-): Promise<readonly Answer[] | null> {
-  // The simulator asks for balances: in the place of each token stands a contract that passes the question on.
-  const asTokens = questions.map(({ target, selector, about }) => ({
-    token: wordAddress(`${target} ${selector}`),
-    holder: about,
-    code: forwarderTo(target, selector),
-  }));
-  const codes = Object.fromEntries(asTokens.map(({ token, code }) => [token, { code }]));
-  const done = await makeCalls(payload, asTokens, at, codes);
-  return "code" in done || done.reverts !== null ? null : done.balances;
-}
-
-/** EVM code that answers `balanceOf(x)` with the first word of `target.selector(x)`, and with nothing where that reverts. */
-const forwarderTo = (target: Hex, selector: Hex): Hex =>
-  `0x${[
-    `63${selector.slice(2)}60e01b600052`, // memory[0..4] = selector
-    "602060048037", // memory[4..36] = x
-    `602060006024600073${target.slice(2)}5afa`, // staticcall(gas, target, 0, 36, 0, 32)
-    "60051b6000f3", // return 32 bytes, or none
-  ].join("")}`;
-
-interface Holding {
-  readonly token: Hex;
-  readonly holder: Hex;
-}
-
-/** What calls came to; balances are those of the holdings, in their order, and none where a call reverts. */
-interface Outcome extends Pick<SimulationJson, "reverts"> {
-  readonly skipped: number[];
-  readonly balances: readonly Answer[];
-}
-
-/** Why an endpoint does not simulate. */
-interface Problem {
-  readonly code: string;
-  readonly reason: string;
-}
-
-/** Failures by which an endpoint says that it does not simulate; after others it is asked again. */
-const REFUSALS = new Set(["RPC_REFUSED", "CALL_REVERTED", "RPC_TIMEOUT"]);
-
-async function makeCalls(
-  { actions, timelock, governor }: Payload,
-  holdings: readonly Holding[],
-  { reader, blockHash, signal }: SimulatingReader,
-  codes: Readonly<Record<string, { readonly code: Hex }>> = {},
-): Promise<Outcome | Problem> {
-  // A governor with a timelock takes a call to itself only while it executes the proposal that it is part of.
-  const isSkipped = ({ target }: ProposalAction) => timelock !== null && target === governor;
-  const numbers = (isLeftOut: boolean) =>
-    actions.flatMap((action, i) => (isSkipped(action) === isLeftOut ? i + 1 : []));
-  const calls = actions
-    .filter((action) => !isSkipped(action))
-    .map((action) => ({ target: action.target, value: action.value, data: calldataOf(action) }));
-  const from = timelock ?? governor;
-  // An endpoint that lacks the block fails here, and is asked again; one that refuses below refuses the override.
-  const code = (await reader.send("eth_getCode", [from, { blockHash }], signal)) as Hex;
-  const data = simulatorAbi.encodeFunctionData("simulate", [calls, holdings]);
-  const call = { from: CALLER, to: from, data, gas: quantity(GAS), gasPrice: "0x0" };
-  const overrides = { ...codes, [from]: { code: PAYLOAD_SIMULATOR_CODE }, [ORIGINAL]: { code } };
-  let answer: string;
+): Promise<readonly { readonly before: Hex | null; readonly after: Hex | null }[] | null> {
   try {
-    answer = (await reader.send("eth_call", [call, { blockHash }, overrides], signal)) as string;
+    const run = await openRun(payload, at);
+    if (run.reverts !== null) return null;
+    const asked = questions.map((one) => ({ gas: MOST_GAS, ...one }));
+    const [before, after] = [await run.before(asked), await run.after(asked)];
+    return asked.map((_, i) => ({ before: before[i] ?? null, after: after[i] ?? null }));
   } catch (error) {
-    signal.throwIfAborted();
-    if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
-    return { code: error.code, reason: messageOf(error) };
+    if (error instanceof NoSimulation) return null;
+    throw error;
   }
-  try {
-    const [{ before, afterwards, returned, reason }] = simulatorAbi.decodeFunctionResult(
-      "simulate",
-      answer,
-    ) as unknown as [SimulatorResult];
-    const action = numbers(false)[Number(returned)];
-    const skipped = numbers(true);
-    if (action !== undefined) return { reverts: { action, reason }, skipped, balances: [] };
-    const amount = (balance?: Balance) => (balance?.known === true ? balance.amount : null);
-    const compare = (_: Holding, i: number) => ({ before: amount(before[i]), after: amount(afterwards[i]) });
-    return { reverts: null, skipped, balances: holdings.map(compare) };
-  } catch {
-    return { code: "OVERRIDE_IGNORED", reason: "it answers as if there were no override" };
-  }
-}
-
-interface Balance {
-  readonly known: boolean;
-  readonly amount: bigint;
-}
-
-/** As PayloadSimulator returns it. */
-interface SimulatorResult {
-  readonly before: readonly Balance[];
-  readonly afterwards: readonly Balance[];
-  /** Calls that returned before one reverted with the reason. */
-  readonly returned: bigint;
-  readonly reason: Hex;
 }

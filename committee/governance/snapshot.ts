@@ -1,37 +1,33 @@
 import { id as hashOfText } from "ethers";
-import type { GovernorConfig } from "../config.ts";
 import { governorAbi, votesAbi } from "../lib/abi.ts";
 import { merkleLeaf } from "../lib/merkle.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import type { view } from "../market/views.ts";
+import { bravoAbi, readCount } from "./bravo.ts";
 import { readNumber } from "./dao.ts";
 import type { Dao } from "./dao.ts";
-import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
-import { decodeActions, flatten, fragmentOf } from "./proposals/decode/calls.ts";
-import { effectsOf, namedAddresses } from "./proposals/decode/effects.ts";
+import { actionsOf, readPayload } from "./payload.ts";
 import { parseSnapshot } from "./proposals/snapshot.ts";
-import type { ProposalAction, ProposalJson } from "./proposals/snapshot.ts";
+import type { ProposalJson } from "./proposals/snapshot.ts";
+import type { PublishedFunctions } from "./published.ts";
 import type { Simulator } from "./simulate.ts";
 import { GovernanceError } from "./reader.ts";
-import { mapInChunks, measuredAt, pastOf, proposerOf, readMovedPower, readVotes } from "./votes.ts";
+import { measuredAt, pastOf, proposerOf, readMovedPower, readVotes } from "./votes.ts";
 import type { Measured } from "./votes.ts";
 
 /**
  * Everything about a proposal that a plain JSON-RPC endpoint tells, at one block: two members with the same configuration
  * get the same text. What it does not tell is null, and the rules that need it abstain.
  */
-export async function takeProposalSnapshot(proposal: CreatedProposal, dao: Dao, simulate: Simulator) {
-  const { config, history, timelock, at } = dao;
-  const { governor, tokens, treasury } = config;
-  const actions = actionsOf(proposal, config);
-  const payload = { governor, timelock, treasury, tokens: tokens.map(({ address }) => address) };
+export async function takeProposalSnapshot(proposal: CreatedProposal, dao: Dao, simulate: Simulator, published?: PublishedFunctions) {
+  const { config, history } = dao;
+  const actions = actionsOf(proposal);
   const measured = await measuredAt(proposal, dao);
-  const [timing, power, votes, contracts, simulation] = await Promise.all([
+  const [timing, power, votes, payload] = await Promise.all([
     readTiming(proposal, dao),
     readPower(proposal, measured, dao),
     readVotes(proposal, measured, dao),
-    readContracts(proposal, actions ?? [], dao),
-    actions === null ? null : simulate({ ...payload, actions, proposalId: proposal.id }, at),
+    readPayload(actions, proposal, dao, { simulate, published }),
   ]);
   await assertTally(proposal, votes, dao);
   const json: ProposalJson = {
@@ -40,9 +36,7 @@ export async function takeProposalSnapshot(proposal: CreatedProposal, dao: Dao, 
     observedAt: Number(dao.block.timestamp),
     title: titleOf(proposal.description),
     description: proposal.description,
-    actions: actions?.map(({ value, ...action }) => ({ ...action, value: value.toString() })) ?? null,
-    contracts,
-    simulation,
+    ...payload,
     timing,
     power,
     votes,
@@ -65,69 +59,11 @@ export async function takeProposalSnapshot(proposal: CreatedProposal, dao: Dao, 
   };
 }
 
-/** The first line, as governors' pages show it. */
-const titleOf = (description: string): string =>
-  (description.split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim();
-
-/** What a node decodes of one proposal: decoding is work of the thread that the rounds run on, and grows with the payload. */
-const MOST_CALLS = 128;
-const LARGEST_PAYLOAD = 32 * 1024;
-
-/** A proposal's calls as the rules read them; null where they are too many or too long to be read, which is as good as hidden. */
-function actionsOf(
-  { targets, values, signatures, calldatas }: CreatedProposal,
-  { functions, verified }: GovernorConfig,
-): readonly ProposalAction[] | null {
-  const bytes = calldatas.reduce((sum, calldata) => sum + calldata.length / 2 - 1, 0);
-  if (targets.length > MOST_CALLS || bytes > LARGEST_PAYLOAD) return null;
-  return targets.map((target, i) => {
-    const calldata = calldatas[i] ?? "0x";
-    const named = signatures[i] || null;
-    // OpenZeppelin's governor names no functions: those that the operator knows of verified contracts are filled in.
-    const known = verified.includes(target) ? functions : [];
-    const isCalled = (one: string) => fragmentOf(one)?.selector === calldata.slice(0, 10);
-    return {
-      target,
-      calldata,
-      value: values[i] ?? 0n,
-      delegatecall: false,
-      signature: named ?? known.find(isCalled) ?? null,
-      // A governor that keeps the signature apart (Bravo) keeps the arguments alone beside it.
-      encoding: named === null ? "selector" : "arguments",
-    };
-  });
-}
-
-/** What is known of every address that the calls name. Age, and whether code can be replaced, no plain endpoint says. */
-async function readContracts(
-  proposal: CreatedProposal,
-  actions: readonly ProposalAction[],
-  { config, history, token, timelock, at: { reader, blockHash, signal } }: Dao,
-): Promise<NonNullable<ProposalJson["contracts"]>> {
-  const calls = decodeActions(actions);
-  const before = history.proposals.filter(
-    (one) => history.executed.has(one.id) && isBefore(one.at, proposal.at),
-  );
-  const established = new Set([
-    config.governor,
-    ...config.established,
-    ...config.treasury,
-    token,
-    timelock,
-    ...before.flatMap(({ targets }) => targets),
-  ]);
-  const facts = await mapInChunks(namedAddresses(flatten(calls), effectsOf(calls)), async (address) => {
-    const code = (await reader.send("eth_getCode", [address, { blockHash }], signal)) as string;
-    const known = {
-      // An account that delegates its calls (EIP-7702) is no contract.
-      hasCode: code !== "0x" && !code.startsWith("0xef0100"),
-      // That nobody here knows its source does not say that it has none.
-      verified: config.verified.includes(address) ? true : null,
-      established: established.has(address),
-    };
-    return [address, known] as const;
-  });
-  return Object.fromEntries(facts);
+/** The title of the front matter, or the first line that has words, as governors' pages show it. */
+export function titleOf(description: string): string {
+  const [head = "", matter = ""] = /^\s*---\r?\n(.*?)\n---\s*/s.exec(description) ?? [];
+  const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
+  return title ?? (description.slice(head.length).trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim();
 }
 
 async function readTiming(
@@ -157,8 +93,8 @@ async function readPower(
   const isMeasured = token !== null && measured !== null;
   return {
     token,
-    totalSupply: token && (await ask(votesAbi, token, "getPastTotalSupply", [settled])),
-    quorum: isMeasured ? await ask(governorAbi, config.governor, "quorum", [voteStart]) : null,
+    totalSupply: token && ((await ask(votesAbi, token, "getPastTotalSupply", [settled])) ?? (await ask(bravoAbi, token, "totalSupply"))),
+    quorum: (isMeasured ? await ask(governorAbi, config.governor, "quorum", [voteStart]) : null) ?? (await ask(bravoAbi, config.governor, "quorumVotes")),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(token, measured, dao) : null,
   };
@@ -170,12 +106,11 @@ async function assertTally(
   votes: ProposalJson["votes"],
   { config: { governor }, at }: Dao,
 ): Promise<void> {
-  const [counted] = await readOptionalViews([view(governorAbi, governor, "proposalVotes", [id])], at);
-  if (votes === null || counted == null) return;
+  const { votes: tally } = await readCount(governor, id, at);
+  if (votes === null || tally === null) return;
   const sum = (support: string) =>
     votes.reduce((total, vote) => (vote.support === support ? total + BigInt(vote.weight) : total), 0n);
   const read = ["against", "for", "abstain"].map(sum);
-  const tally = [...(counted as Iterable<bigint>)];
   if (tally.every((weight, i) => weight === read[i])) return;
   throw new GovernanceError(
     "LOGS_INCOMPLETE",

@@ -7,6 +7,7 @@ import type { RoundHeader } from "../report/observation.ts";
 import type { ProposalSigner } from "../report/signer.ts";
 import type { ProposalExchange } from "./exchange.ts";
 import type { createGovernorLog } from "./governor-log.ts";
+import type { PublishedFunctions } from "./published.ts";
 import type { LiveProposal } from "./reader.ts";
 import type { Simulator } from "./simulate.ts";
 
@@ -19,6 +20,7 @@ export interface GovernanceDeps extends NodeDeps {
     readonly log: ReturnType<typeof createGovernorLog>;
   }[];
   readonly simulate: Simulator;
+  readonly published?: PublishedFunctions | undefined;
   readonly proposalSigner: ProposalSigner;
   readonly exchange: ProposalExchange;
 }

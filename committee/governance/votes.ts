@@ -2,6 +2,7 @@ import { readAllLogs, topicOf } from "../chain/logs.ts";
 import { votesAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { bravoAbi } from "./bravo.ts";
 import { readNumber } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import { isBefore } from "./governor-log.ts";
@@ -83,7 +84,8 @@ const readPower = async (
 ): Promise<bigint | null> =>
   token === null || timepoint === null
     ? null
-    : readNumber(at, votesAbi, token, "getPastVotes", [holder, timepoint]);
+    : ((await readNumber(at, votesAbi, token, "getPastVotes", [holder, timepoint])) ??
+      readNumber(at, bravoAbi, token, "getPriorVotes", [holder, timepoint]));
 
 const POWER_MOVED = topicOf(votesAbi, "DelegateVotesChanged");
 

@@ -125,10 +125,15 @@ export const governorAbi = new Interface([
   "event VoteCast(address indexed voter, uint256 proposalId, uint8 support, uint256 weight, string reason)",
   "event VoteCastWithParams(address indexed voter, uint256 proposalId, uint8 support, uint256 weight, string reason, bytes params)",
   "function CLOCK_MODE() view returns (string)",
+  "function execute(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) payable returns (uint256)",
   "function fixRisk(uint256 proposalId)",
+  "function name() view returns (string)",
   "function proposalDeadline(uint256 proposalId) view returns (uint256)",
+  "function proposalEta(uint256 proposalId) view returns (uint256)",
   "function proposalRisk(uint256 proposalId) view returns ((uint8 class, uint8 reason, bool isFinal, uint16 score, uint16 spread, uint48 fixedAt, uint48 opensAt, uint48 closesAt, uint256 quorumRequired, uint32 extraDelay) explained)",
   "function proposalVotes(uint256 proposalId) view returns (uint256 againstVotes, uint256 forVotes, uint256 abstainVotes)",
+  "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
+  "function queue(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) returns (uint256)",
   "function quorum(uint256 timepoint) view returns (uint256)",
   "function riskOracle() view returns (address)",
   "function riskSettings() view returns ((uint16 elevatedFrom, uint16 strictFrom, uint16 elevatedQuorumBps, uint16 strictQuorumBps, uint32 elevatedDelay, uint32 strictDelay, uint32 scoreWindow))",
@@ -138,6 +143,11 @@ export const governorAbi = new Interface([
 ]);
 
 export const timelockAbi = new Interface(["function getMinDelay() view returns (uint256)"]);
+
+export const conditionAbi = new Interface([
+  "function oracle() view returns (address)",
+  "function requireScoreBelow(bytes32 marketId, uint16 bound, uint32 maxAge) view",
+]);
 
 export const votesAbi = new Interface([
   "event DelegateVotesChanged(address indexed delegate, uint256 previousVotes, uint256 newVotes)",
@@ -161,7 +171,7 @@ export const lossFeedAbi = new Interface([
 ]);
 
 export const simulatorAbi = new Interface([
-  "function simulate((address target, uint256 value, bytes data)[] calls, (address token, address holder)[] holdings) returns (((bool known, uint256 amount)[] before, (bool known, uint256 amount)[] afterwards, uint256 returned, bytes reason) outcome)",
+  "function ask((address target, uint256 value, bytes data)[] calls, bytes questions) returns (uint256 returned, bytes reason, bytes answers)",
 ]);
 
 export const multicallAbi = new Interface([

@@ -40,7 +40,7 @@ const RPC_URL = "an http://, https://, ws:// or wss:// URL";
 export const rpcUrl = text(RPC_URL).regex(/^(https?|wss?):\/\/[^\s]+$/, `must be ${RPC_URL}`);
 
 /** The first block of Ethereum, and a second of the year 5138: as milliseconds, the same numbers end in 1973. */
-const [FIRST_SECOND, LAST_SECOND] = [1_438_269_973, 99_999_999_999];
+export const [FIRST_SECOND, LAST_SECOND] = [1_438_269_973, 99_999_999_999];
 const MOMENT = "must be a moment in unix seconds";
 
 /** Refuses what is another moment when it is read as seconds: milliseconds, and numbers of blocks. */

@@ -1,152 +1,131 @@
-import { FunctionFragment } from "ethers";
-import { decodeActions, flatten } from "../governance/proposals/decode/calls.ts";
+import { flatten } from "../governance/proposals/decode/calls.ts";
 import type { DecodedCall } from "../governance/proposals/decode/calls.ts";
-import { effectsOf, describeCall, describeEffect } from "../governance/proposals/decode/effects.ts";
-import type { Effect } from "../governance/proposals/decode/effects.ts";
-import { ratio } from "../governance/proposals/tally.ts";
-import type { Holding, ProposalAction, ProposalSnapshot } from "../governance/proposals/snapshot.ts";
-import type { Hex } from "../lib/hex.ts";
-import { percent, sentence } from "../lib/words.ts";
-import type { CallState } from "./types.ts";
+import type { Effect } from "../governance/proposals/effects/called.ts";
+import { accountOf, describeCall } from "../governance/proposals/effects/list.ts";
+import type { Account } from "../governance/proposals/effects/list.ts";
+import { beyond, effectOfChange } from "../governance/proposals/effects/observed.ts";
+import { describeEffect } from "../governance/proposals/effects/sentences.ts";
+import { reasonOf, scoreProposal, speakingIn } from "../governance/proposals/score.ts";
+import type { ProposalSnapshot } from "../governance/proposals/snapshot.ts";
+import { sentence, trueOf } from "../lib/words.ts";
+import type { CallState, VoteState } from "./types.ts";
 
-/** Functions that change settings, in a voter's words. What is missing here is told by its name and its arguments. */
-const SETTINGS: Readonly<Record<string, (...args: string[]) => string>> = {
-  "configureReserveAsCollateral(address,uint256,uint256,uint256)": (asset, ltv, threshold) =>
-    `New loans may be up to ${percent(Number(ltv))} of the ${asset} behind them, and are liquidated from ${percent(Number(threshold))}`,
-  "setReserveFactor(address,uint256)": (asset, share) =>
-    `The protocol keeps ${percent(Number(share))} of the interest on ${asset}`,
-  "setSupplyCap(address,uint256)": (asset, cap) =>
-    `At most ${whole(BigInt(cap), 0)} ${asset} can be deposited`,
-  "setBorrowCap(address,uint256)": (asset, cap) =>
-    `At most ${whole(BigInt(cap), 0)} ${asset} can be borrowed`,
-  "setReserveFreeze(address,bool)": (asset, on) =>
-    on === "true"
-      ? `Stops new deposits and loans of ${asset}`
-      : `Allows deposits and loans of ${asset} again`,
-  "setReservePause(address,bool)": (asset, on) =>
-    on === "true" ? `Stops everything with ${asset}, withdrawals too` : `Ends the stop of ${asset}`,
-  "setReserveBorrowing(address,bool)": (asset, on) =>
-    on === "true" ? `${asset} can be borrowed` : `${asset} can no longer be borrowed`,
-  "requireScoreBelow(bytes32,uint16,uint32)": (market, score) =>
-    `Takes effect only while the risk score of ${market} is below ${percent(Number(score))}`,
-};
+export type ProposalWords = Required<Pick<VoteState, "does" | "calls" | "why" | "unchecked" | "names">>;
 
-/** Functions that credit somebody else with what the caller pays: which argument is who, how much and of what. */
-const CREDITS: Readonly<
-  Record<string, { readonly to: number; readonly amount: number; readonly token: number }>
-> = {
-  "supply(address,uint256,address,uint16)": { to: 2, amount: 1, token: 0 },
-  "deposit(address,uint256,address,uint16)": { to: 2, amount: 1, token: 0 },
-  "repay(address,uint256,uint256,address)": { to: 3, amount: 1, token: 0 },
-  "supplyTo(address,address,uint256)": { to: 0, amount: 2, token: 1 },
-};
-
-const NAMED = new Map(
-  [...Object.keys(SETTINGS), ...Object.keys(CREDITS)].map((signature) => [
-    FunctionFragment.from(`function ${signature}`).selector,
-    signature,
-  ]),
-);
-
-/** A function that nobody named is read by its selector where that is a well-known one. */
-const named = (action: ProposalAction): ProposalAction =>
-  action.signature !== null
-    ? action
-    : { ...action, signature: NAMED.get(action.calldata?.slice(0, 10) ?? "") ?? null };
-
-function creditOf({ path, target, signature, args }: DecodedCall): Effect[] {
-  const at = CREDITS[signature ?? ""];
-  if (at === undefined || args === null) return [];
-  const [to, amount, token] = [args[at.to] as Hex, args[at.amount] as bigint, args[at.token] as Hex];
-  return [{ path, target, to, amount, token, kind: "outflow", by: signature ?? "" }];
-}
-
-const effectsIn = (calls: readonly DecodedCall[]): Effect[] => [
-  ...effectsOf(calls),
-  ...flatten(calls).flatMap(creditOf),
-];
-
-/** What a proposal does, and each of its calls; null where it has too many or too long ones to be read. */
-export function proposalInWords(
-  snapshot: ProposalSnapshot,
-): { readonly does: readonly string[]; readonly calls: readonly CallState[] } | null {
-  const { actions, treasury } = snapshot;
-  if (actions === null) return null;
-  const calls = decodeActions(actions.map(named));
-  const effects = effectsIn(calls);
-  const money = leaving(snapshot, effects);
-  const counted = new Set(treasury?.map(({ token }) => token));
-  const others = effects.filter(({ kind, token }) => kind !== "outflow" || !counted.has(token));
-  const told = new Set(effects.map(({ path }) => path));
-  const silent = flatten(calls).filter(({ path, inner }) => !told.has(path) && inner.length === 0);
-  const conditionsLast = silent.toSorted((a, b) => Number(isCondition(a)) - Number(isCondition(b)));
+/** What a proposal does, the worst first, and what is not known of it; null where it has too many or too long calls to be read. */
+export function proposalInWords(snapshot: ProposalSnapshot): ProposalWords | null {
+  const account = accountOf(snapshot);
+  if (account === null) return null;
+  const changing = account.effects.filter(({ before, after }) => after === undefined || before !== after);
+  const emitted = onlyInEvents(account, snapshot);
+  const does = [
+    ...emitted.map((effect) => `${describeEffect(effect, snapshot)}, by its events`),
+    ...(changing.length > 0 ? changing : account.effects).map((effect) => effect.sentence),
+  ];
+  const calls = flatten(account.calls).map((call) => callInWords(call, snapshot));
   return {
-    does: [
-      ...[...money, ...others.map((effect) => describeEffect(effect, treasury))].map(sentence),
-      ...conditionsLast.map((call) => callInWords(call, actions, treasury).words),
-    ],
-    calls: flatten(calls).map((call) => callInWords(call, actions, treasury)),
+    does: atMost(does.length > 0 ? does : calls.map(({ words }) => words), "effects, none of them worse"),
+    calls,
+    why: speakingIn(scoreProposal(snapshot)).flatMap((one) => one.sentence ?? []),
+    unchecked: atMost([...unread(account), ...unsimulated(account, emitted.length > 0, snapshot)], "such remarks"),
+    names: namesIn(snapshot, account),
   };
 }
 
-const CONDITION = "requireScoreBelow(bytes32,uint16,uint32)";
-const isCondition = ({ signature }: DecodedCall): boolean => signature === CONDITION;
+const TOO_LONG = "It has more calls than this node reads: nobody can say what it does.";
 
-function callInWords(
-  call: DecodedCall,
-  actions: readonly ProposalAction[],
-  treasury: readonly Holding[] | null,
-): CallState {
-  const { path, problems, target, signature, args } = call;
-  const setting = args === null ? undefined : SETTINGS[signature ?? ""]?.(...args.map(String));
-  const said = setting ?? creditOf(call).map((effect) => describeEffect(effect, treasury))[0];
+/** The same, with a warning in the place of null. */
+export const wordsOf = (snapshot: ProposalSnapshot): ProposalWords =>
+  proposalInWords(snapshot) ?? { does: [TOO_LONG], calls: [], why: [], unchecked: [TOO_LONG], names: {} };
+
+const MOST_SENTENCES = 60;
+
+function atMost(all: readonly string[], what: string): string[] {
+  const distinct = [...new Set(all)];
+  const more = distinct.length - MOST_SENTENCES;
+  return [...distinct.slice(0, MOST_SENTENCES), ...(more > 0 ? [`and ${more} more ${what}`] : [])].map(sentence);
+}
+
+/** What events tell, and neither the calls nor the readings do. */
+function onlyInEvents({ effects }: Account, { simulation }: ProposalSnapshot): Effect[] {
+  const counted = new Set(simulation?.balances.map(({ token }) => token));
+  const events = (simulation?.events ?? []).filter(({ what, target }) => what !== "sent" || !counted.has(target));
+  const isAllowed = ({ kind, money }: Effect) => kind === "approval" && money !== undefined && counted.has(money.token);
+  return beyond(events.flatMap(effectOfChange), effects).filter((effect) => !isAllowed(effect));
+}
+
+function callInWords(call: DecodedCall, snapshot: ProposalSnapshot): CallState {
+  const { path, problems, target, signature } = call;
   return {
     path,
     target,
     function: signature,
-    words: said !== undefined ? sentence(said) : describeCall(call, treasury),
+    words: describeCall(call, snapshot),
     problems: problems.map((problem) =>
-      problem.code === "unknown-function"
-        ? "Nobody has published what this function does."
-        : problem.sentence,
+      problem.code === "unknown-function" ? "Nothing says what this function does." : problem.sentence,
     ),
-    data: path.includes(".") ? null : (actions[Number(path) - 1]?.calldata ?? null),
+    data: path.includes(".") ? null : (snapshot.actions?.[Number(path) - 1]?.calldata ?? null),
   };
 }
 
-/** Money that leaves the treasury, the largest share first, by what the calls say or by what they did when simulated. */
-function leaving({ treasury, simulation }: ProposalSnapshot, effects: readonly Effect[]): string[] {
-  const holdings = treasury ?? [];
-  const total = holdings.reduce((sum, { valueUsd }) => sum + valueUsd, 0);
-  const losses = holdings.flatMap((holding) => {
-    const sent = effects.filter(({ kind, token }) => kind === "outflow" && token === holding.token);
-    const said = sent.reduce((sum, { amount }) => sum + (amount ?? holding.balance), 0n);
-    const seen = (simulation?.balances ?? [])
-      .filter(({ token }) => token === holding.token)
-      .reduce((sum, { before, after }) => sum + before - (after ?? 0n), 0n);
-    const amount = said > seen ? said : seen;
-    const gainers = [...new Set(sent.map(({ to }) => to))];
-    const to = gainers.length === 1 ? (gainers[0] ?? null) : null;
-    const part = total === 0 ? null : (holding.valueUsd * ratio(amount, holding.balance)) / total;
-    return amount <= 0n ? [] : [{ holding, amount, to, part }];
-  });
-  return losses
-    .sort((a, b) => (b.part ?? 0) - (a.part ?? 0))
-    .map(({ holding: { symbol, decimals }, amount, to, part }) => {
-      const share = part === null ? "" : ` (${shareInWords(part)} of the treasury)`;
-      const where = to === null ? "leave the treasury" : `go from the treasury to ${to}`;
-      return `${whole(amount, decimals)} ${symbol}${share} ${where}`;
-    });
+/** "call 2", "calls 2, 3.1 and 7 more". */
+function callsAt(paths: readonly (string | number)[]): string {
+  const distinct = [...new Set(paths)];
+  const more = distinct.length > 6 ? ` and ${distinct.length - 6} more` : "";
+  return `call${distinct.length === 1 ? "" : "s"} ${distinct.slice(0, 6).join(", ")}${more}`;
 }
 
-const shareInWords = (part: number): string =>
-  part < 0.001 ? "less than 0.1 %" : percent(Math.min(1, part) * 10_000);
+function unread({ effects, calls }: Account): string[] {
+  const about = (pick: (effect: Effect) => boolean, say: (calls: string) => string): string | false => {
+    const paths = effects.filter(pick).flatMap(({ call }) => call?.path ?? []);
+    return paths.length > 0 && say(callsAt(paths));
+  };
+  const remote = flatten(calls).filter(({ isRemote }) => isRemote);
+  const code = effects.filter(({ kind }) => kind === "code" || kind === "oracle");
+  return trueOf([
+    about(({ kind }) => kind === "unread", (which) => `nothing but a name or a selector is known of ${which}`),
+    code.length > 0 && "the new code and the new price sources were not read: somebody has to review them",
+    remote.length > 0 && `what happens on another chain (${callsAt(remote.map(({ path }) => path))}) was not simulated`,
+    about(
+      ({ kind, before }) => kind === "setting" && before === undefined,
+      (which) => `the old values of ${which} were not read`,
+    ),
+  ]);
+}
 
-/** Whole tokens where there are many of them, else four digits that count. */
-function whole(amount: bigint, decimals: number): string {
-  const tokens = Number(amount) / 10 ** decimals;
-  return tokens.toLocaleString(
-    "en-US",
-    tokens >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 4 },
-  );
+function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: ProposalSnapshot): string[] {
+  if (simulation === null) return ["the calls were not simulated: they may do more than they say"];
+  const { reverts, skipped, loans = [], unreadLoans = [] } = simulation;
+  const setsTerms = effects.some(({ what = "", before }) => before === undefined && /^(threshold|collateralFactor)$/.test(what));
+  return trueOf([
+    reverts !== null && `call ${reverts.action} reverts now, ${reasonOf(reverts.reason)}, so the simulation shows nothing`,
+    skipped.length > 0 && `${callsAt(skipped)} to the governor itself cannot be simulated`,
+    ...unreadLoans.map((pool) => `what becomes of the loans of ${pool} was not computed`),
+    setsTerms && loans.length + unreadLoans.length === 0 && "what becomes of the loans was not computed",
+    hasEvents && "the score leaves out what only events show, because not every member's endpoint gives them",
+  ]);
+}
+
+/** Later entries win: a treasury that is the timelock too is called a treasury. */
+function namesIn(snapshot: ProposalSnapshot, { effects }: Account): Readonly<Record<string, string>> {
+  const { proposer, power, treasury, assets, accounts, simulation } = snapshot;
+  const symbols = Object.entries(assets).flatMap(([token, { symbol }]) => (symbol === null ? [] : { token, symbol }));
+  const reserves = new Set(effects.flatMap(({ subject, before }) => (before === undefined ? [] : subject?.slice(0, 42))));
+  const all = [...symbols, ...(treasury ?? [])];
+  // Any token can call itself USDC: only the reserve of a market goes by its symbol alone.
+  const nameOf = ({ token, symbol }: (typeof symbols)[number]): string =>
+    reserves.has(token) && all.every((other) => other.symbol !== symbol || other.token === token)
+      ? symbol
+      : `${symbol} (${token.slice(0, 6)}…${token.slice(-4)})`;
+  const pools = [...(simulation?.loans ?? []).map(({ pool }) => pool), ...(simulation?.unreadLoans ?? [])];
+  const own = accounts === null ? [] : accounts.treasury.length > 0 ? accounts.treasury : [accounts.executor];
+  return Object.fromEntries([
+    ...symbols.map((one) => [one.token, nameOf(one)]),
+    ...pools.map((pool) => [pool, `the pool ${pool.slice(0, 6)}…${pool.slice(-4)}`]),
+    [proposer.address, "the proposer"],
+    ...(power.token === null ? [] : [[power.token, assets[power.token]?.symbol ?? "the voting token"]]),
+    ...(treasury ?? []).map(({ token, symbol }) => [token, symbol]),
+    ...(accounts === null ? [] : [[accounts.executor, "the timelock"], [accounts.governor, "the DAO's governor"]]),
+    ...own.map((address) => [address, "the treasury"]),
+  ]) as Record<string, string>;
 }

@@ -47,4 +47,17 @@ interface IPayloadSimulator {
         PayloadCall[] calldata calls,
         Holding[] calldata holdings
     ) external returns (Outcome memory outcome);
+
+    /// @notice Makes the calls, and then asks contracts any questions, for as long as gas and room for answers last. The
+    /// first question is always answered: whoever wants the rest asks again.
+    /// @dev From the simulation's caller alone. Questions and answers are packed, since there are thousands of them.
+    /// @param questions Each is a contract (20 bytes), its gas (4), the length of its calldata (2) and the calldata. The zero
+    /// address answers an address in one word with its ether.
+    /// @return returned Calls that were made and returned. Nothing is asked unless all did.
+    /// @return reason The first 256 bytes of what the failing call reverted with.
+    /// @return answers Each is a length (2 bytes) and so many bytes, at most 4,352. A question that reverts has none.
+    function ask(
+        PayloadCall[] calldata calls,
+        bytes calldata questions
+    ) external returns (uint256 returned, bytes memory reason, bytes memory answers);
 }

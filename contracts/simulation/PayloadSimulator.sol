@@ -26,6 +26,11 @@ contract PayloadSimulator is IPayloadSimulator, Proxy {
     uint256 private constant BALANCE_OVERHEAD = 10_000;
     /// @dev What a call costs before it gets any gas (a new account, its value, its data), and the answer's encoding.
     uint256 private constant OVERHEAD = 500_000;
+    /// @dev A list of 128 addresses fits into one answer.
+    uint256 private constant LONGEST_ANSWER = 4_352;
+    uint256 private constant ROOM = 65_536;
+    /// @dev Of a question: contract, gas and length.
+    uint256 private constant HEAD = 26;
 
     receive() external payable {
         _fallback();
@@ -53,6 +58,23 @@ contract PayloadSimulator is IPayloadSimulator, Proxy {
         outcome.afterwards = _balances(holdings);
     }
 
+    function ask(
+        PayloadCall[] calldata calls,
+        bytes calldata questions
+    ) external override returns (uint256 returned, bytes memory reason, bytes memory answers) {
+        // Check: anybody else means a function of the timelock's. Does not return here.
+        if (msg.sender != CALLER) _fallback();
+        uint256 reserve = OVERHEAD + (questions.length == 0 ? 0 : 2 * uint32(bytes4(questions[20:24])));
+
+        // Interaction: the payload.
+        for (; returned < calls.length; ++returned) {
+            bool ok;
+            (ok, reason) = _call(calls[returned], reserve);
+            if (!ok) return (returned, reason, "");
+        }
+        answers = _answers(questions);
+    }
+
     function _implementation() internal pure override returns (address) {
         return ORIGINAL;
     }
@@ -64,6 +86,41 @@ contract PayloadSimulator is IPayloadSimulator, Proxy {
         if (left <= reserve) return (false, "");
         (ok, reason) = BoundedCall.tryCall(left - reserve, one.target, one.value, data);
         if (ok) reason = "";
+    }
+
+    function _answers(bytes calldata questions) private view returns (bytes memory answers) {
+        answers = new bytes(ROOM);
+        uint256 used = 0;
+        while (questions.length > 0 && used + 2 + LONGEST_ANSWER + 32 <= ROOM) {
+            address target = address(bytes20(questions[:20]));
+            uint256 limit = uint32(bytes4(questions[20:24]));
+            uint256 end = HEAD + uint16(bytes2(questions[24:HEAD]));
+            if (gasleft() < (limit * 64) / 63 + OVERHEAD / 2) break;
+            bytes calldata data = questions[HEAD:end];
+            // Safe: the question lies in free memory, and the answer inside `answers`, which has room for the longest.
+            assembly ("memory-safe") {
+                let at := add(add(answers, 0x20), used)
+                let size := 0x20
+                switch target
+                case 0 {
+                    mstore(at, shl(240, size))
+                    mstore(add(at, 2), balance(calldataload(data.offset)))
+                }
+                default {
+                    calldatacopy(mload(0x40), data.offset, data.length)
+                    let ok := staticcall(limit, target, mload(0x40), data.length, 0, 0)
+                    size := mul(returndatasize(), and(ok, iszero(gt(returndatasize(), LONGEST_ANSWER))))
+                    mstore(at, shl(240, size))
+                    returndatacopy(add(at, 2), 0, size)
+                }
+                used := add(used, add(2, size))
+            }
+            questions = questions[end:];
+        }
+        // Safe: shortens the array.
+        assembly ("memory-safe") {
+            mstore(answers, used)
+        }
     }
 
     function _balances(Holding[] calldata holdings) private view returns (Balance[] memory balances) {

@@ -44,13 +44,14 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "governorAbi",
     "RiskGatedGovernor",
-    "ProposalCreated ProposalExecuted VoteCast VoteCastWithParams CLOCK_MODE token timelock state quorum proposalVotes proposalDeadline proposalRisk riskSettings riskOracle fixRisk",
+    "ProposalCreated ProposalExecuted VoteCast VoteCastWithParams CLOCK_MODE token timelock state quorum proposalVotes proposalDeadline proposalRisk riskSettings riskOracle fixRisk proposalEta propose queue execute name",
   ],
   ["timelockAbi", "TimelockController", "getMinDelay"],
+  ["conditionAbi", "IScoreCondition", "oracle requireScoreBelow"],
   ["votesAbi", "DemoVotes", "getPastVotes getPastTotalSupply DelegateVotesChanged balanceOf decimals symbol"],
   ["feedAbi", "AggregatorV3Interface", "decimals getRoundData latestRoundData"],
   ["lossFeedAbi", "PoolLossFeed", "parts pool record"],
-  ["simulatorAbi", "IPayloadSimulator", "simulate"],
+  ["simulatorAbi", "IPayloadSimulator", "ask"],
   ["multicallAbi", "Multicall3", "aggregate3"],
 ];
 

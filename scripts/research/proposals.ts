@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
 import { FILE, FOLDER } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../command-line/run.ts";
@@ -9,12 +10,17 @@ const OLD_DEFAULT = "../shared/data";
 const command = defineCommand({
   call: "npm run proposals --",
   about: `Scores a data folder's governance proposals and attacks drawn on the same DAOs, and prints how well the scores tell
-them apart. With --explain: scores one proposal from a file and says why.`,
+them apart. With real calls it also prints how many are put in words, the proposals' classes, and whether a hidden harm is
+found. With --explain: scores one proposal from a file and says why.`,
   options: {
     data: {
       value: FOLDER,
       about:
         "must hold governance_proposals.csv.gz and governance_votes.csv.gz; docs/data.md names their source",
+    },
+    calls: {
+      value: FILE,
+      about: "executed proposals with their calls (default proposals.json.gz in --data, or in real/ beside it)",
     },
     json: {
       about: "one JSON object on standard output instead of tables; its baseline `sequences` is deprecated",
@@ -27,12 +33,15 @@ them apart. With --explain: scores one proposal from a file and says why.`,
     explain: { value: FILE, about: "one proposal as JSON; docs/governance.md has the form" },
   },
   example: "--explain committee/proposals/proposal.example.json",
-  read: ({ explain, data, json, markdown, calibrate }) => {
+  read: ({ explain, data, calls, json, markdown, calibrate }) => {
     if (explain === undefined) {
-      if (data === undefined && !existsSync(OLD_DEFAULT))
+      const folder = data ?? (calls === undefined && existsSync(OLD_DEFAULT) ? OLD_DEFAULT : undefined);
+      if (folder === undefined && (calls === undefined || calibrate))
         throw new UsageError("--data FOLDER or --explain FILE is needed");
-      return { explain, data: data ?? OLD_DEFAULT, json, markdown, calibrate };
+      const beside = [".", "../real"].map((place) => join(folder ?? "", place, "proposals.json.gz"));
+      return { explain, data: folder, calls: calls ?? beside.find(existsSync), json, markdown, calibrate };
     }
+    if (calls !== undefined) throw new UsageError("--explain takes no --calls");
     if (data === undefined && markdown === undefined && !calibrate) return { explain, json };
     throw new UsageError("--explain takes no --data, --markdown or --calibrate");
   },

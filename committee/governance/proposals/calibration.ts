@@ -39,8 +39,8 @@ export function rateOf({ per = "proposal" }: Pick<Rule, "per">, { severity, judg
 }
 
 /** Evidence of a rule that says its worst: the surprise, in nats, of its speaking of a benign proposal. Never negative. */
-export function weightOf(rule: Pick<Rule, "per">, rate: RuleRate): number {
-  return NAT * Math.max(0, -Math.log(rateOf(rule, rate)));
+export function weightOf(rule: Pick<Rule, "per" | "isFixed">, rate: RuleRate): number {
+  return NAT * Math.max(0, -Math.log(rule.isFixed ? ASSUMED_RATE : rateOf(rule, rate)));
 }
 
 /** The rates that come with the release: members of one release score alike. */

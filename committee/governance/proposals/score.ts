@@ -5,8 +5,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { merkleLeaf } from "../../lib/merkle.ts";
 import { CALIBRATION, weightOf } from "./calibration.ts";
 import type { Calibration } from "./calibration.ts";
-import { decodeActions } from "./decode/calls.ts";
-import { effectsOf } from "./decode/effects.ts";
+import { accountOf } from "./effects/list.ts";
 import type { Finding, ReadProposal } from "./rules/rule.ts";
 import { RULES } from "./rules/rules.ts";
 import type { RuleId } from "./rules/rules.ts";
@@ -41,8 +40,7 @@ export const speakingIn = ({
 
 /** Decodes a snapshot's actions, once for all rules. */
 export function readProposal(snapshot: ProposalSnapshot, usual: UsualVotes | null = null): ReadProposal {
-  const calls = snapshot.actions === null ? null : decodeActions(snapshot.actions);
-  return { snapshot, calls, effects: calls === null ? null : effectsOf(calls), usual };
+  return { snapshot, usual, ...(accountOf(snapshot) ?? { calls: null, effects: null, leaving: null }) };
 }
 
 export type Findings = Readonly<Record<RuleId, Finding | null>>;
@@ -81,6 +79,18 @@ export function combine(findings: Findings, calibration: Calibration): ProposalS
 export function scoreProposal(snapshot: ProposalSnapshot, calibration = CALIBRATION): ProposalScore {
   return combine(findingsOf(readProposal(snapshot, calibration.usual)), calibration);
 }
+
+/** Scores from which a proposal is Elevated, and Strict. */
+export interface Bands {
+  readonly elevatedFromBps: number;
+  readonly strictFromBps: number;
+}
+
+/** Those of deployments/parameters/*.governance.json, for a DAO that has no gate. */
+export const EXAMPLE_BANDS: Bands = { elevatedFromBps: 20_00, strictFromBps: 40_00 };
+
+export const classOf = (scoreBps: number, bands = EXAMPLE_BANDS): "Low" | "Elevated" | "Strict" =>
+  scoreBps >= bands.strictFromBps ? "Strict" : scoreBps >= bands.elevatedFromBps ? "Elevated" : "Low";
 
 /** keccak256 of the rules' ids and names, in their order: contributions mean nothing without them. */
 const RULES_HASH: Hex = id(JSON.stringify(RULES.map(({ id: rule, name }) => [rule, name]))) as Hex;
@@ -125,7 +135,8 @@ const LONGEST_TEXT = 100;
 /** What a simulation has to say beside the rules: none of it speaks for or against a proposal by itself. */
 export function describeSimulation({ simulation }: Pick<ProposalSnapshot, "simulation">): readonly string[] {
   const said: string[] = [];
-  const { reverts = null, skipped = [] } = simulation ?? {};
+  const { reverts = null, skipped = [], unmet = [] } = simulation ?? {};
+  for (const number of unmet) said.push(`simulation: without call ${number}, a score condition that fails now`);
   if (reverts !== null) {
     const why = reasonOf(reverts.reason);
     said.push(`simulation: call ${reverts.action} reverts now, ${why}, so that what it would do is not seen`);
@@ -138,7 +149,7 @@ export function describeSimulation({ simulation }: Pick<ProposalSnapshot, "simul
 }
 
 /** A revert's own words where they are short and plain: whoever wrote the payload wrote them. */
-function reasonOf(data: Hex): string {
+export function reasonOf(data: Hex): string {
   if (data.length < 10) return "without a reason";
   const text = data.startsWith(ERROR_STRING) ? textOf(data) : null;
   return text === null ? `with the error ${data.slice(0, 10)}` : `saying "${text}"`;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { BreakwaterError } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { JsonFile } from "../../lib/json-file.ts";
-import { address, faultsOf, moment } from "../../lib/schema.ts";
+import { FIRST_SECOND, address, faultsOf, moment } from "../../lib/schema.ts";
 
 /** A proposal that cannot be scored; the message names the field and the remedy. */
 export class ProposalError extends BreakwaterError<"PROPOSAL_INVALID"> {}
@@ -78,6 +78,31 @@ const holding = z.strictObject({
   valueUsd: z.number({ error: "must be a value in USD" }).min(0, "must be a value in USD"),
 });
 
+/** One reading of a contract that differs afterwards, or that a call sets. Addresses and switches are numbers here. */
+const change = z.strictObject({
+  target: address,
+  /** A name of effects/parameters.ts or effects/observed.ts. */
+  what: text("the name of a parameter"),
+  /** The asset, the eMode, the spender or the role that it is of. */
+  subject: known(text("what the parameter is of")),
+  /** Null where the contract did not answer. */
+  before: known(amount),
+  after: known(amount),
+});
+
+const usd = z.number({ error: "must be a value in USD" });
+
+/** What becomes of a pool's loans. */
+const loans = z.strictObject({
+  pool: address,
+  loans: count,
+  debtUsd: usd,
+  /** Loans that can be liquidated afterwards, and could not before. */
+  dueLoans: count,
+  dueUsd: usd,
+  borrowableUsd: usd,
+});
+
 /** What its calls did when they were made at the block, from the timelock's address, and thrown away. */
 const simulation = z.strictObject({
   /** The call that reverts now, 1 for the first, and the beginning of its revert data. None of them takes effect then. */
@@ -97,7 +122,30 @@ const simulation = z.strictObject({
     }),
     { error: "must be a list of balances" },
   ),
+  /** Numbers of score conditions that fail now. The other calls were made without them. */
+  unmet: z.array(count.min(1, "must be a call's number from 1")).optional(),
+  changes: z.array(change, { error: "must be a list of changes" }).optional(),
+  /** What the calls' events tell. Not every endpoint gives them, so no rule reads them. */
+  events: z.array(change, { error: "must be a list of changes" }).optional(),
+  loans: z.array(loans, { error: "must be a list of pools" }).optional(),
+  /** Lending markets whose terms change and whose loans were not read. */
+  unreadLoans: z.array(address, { error: "must be a list of addresses" }).optional(),
 });
+
+/** A token that the calls move or name. */
+const asset = z.strictObject({
+  symbol: known(text("the token's symbol")),
+  decimals: known(count.max(77, "must be at most 77")),
+  /** Of the DAO's accounts and of whoever else pays. */
+  balances: z.record(address, amount).default({}),
+  /** The token that this contract pays out, where it is none itself. */
+  pays: known(address),
+});
+
+const byKey = <T extends z.ZodType>(value: T) => z.record(z.string(), value).default({});
+
+/** What the DAO's executed proposals say of the calls of this one; precedent.ts has the keys. */
+const precedent = z.strictObject({ calls: byKey(count), paid: byKey(amount), settings: byKey(amount) });
 
 const fieldsSchema = z.strictObject({
   dao: text("the DAO's name"),
@@ -133,6 +181,21 @@ const fieldsSchema = z.strictObject({
   }),
   votes: z.array(vote, { error: "must be a list of votes" }).nullable(),
   treasury: known(z.array(holding, { error: "must be a list of holdings" })),
+  /** The DAO's own addresses. */
+  accounts: known(
+    z.strictObject({
+      governor: address,
+      /** Who makes the calls: the timelock, or the governor where there is none. */
+      executor: address,
+      treasury: z.array(address, { error: "must be a list of addresses" }),
+    }),
+  ),
+  assets: z.record(address, asset).default({}),
+  /** Signatures by `target selector` that the operator lists for verified contracts. */
+  functions: byKey(text("a signature")),
+  /** The same from a service outside. They give words, and no rule reads them. */
+  published: byKey(text("a signature")),
+  precedent: known(precedent),
   /** Null where the calls were not simulated. */
   simulation: known(simulation),
   /** The DAO before this proposal. */
@@ -152,6 +215,8 @@ export type ProposalAction = z.output<typeof action>;
 export type ProposalVote = z.output<typeof vote>;
 export type ContractFacts = z.output<typeof contract>;
 export type Holding = z.output<typeof holding>;
+export type Change = z.output<typeof change>;
+export type Precedent = z.output<typeof precedent>;
 export type Simulation = z.output<typeof simulation>;
 
 /** Earlier proposals of a DAO below which nobody can be a stranger to it. */
@@ -166,6 +231,14 @@ export function parseSnapshot(json: unknown, source?: JsonFile): ProposalSnapsho
   const faults = faultsOf(read.error.issues, source);
   const what = source === undefined ? "The proposal" : `The proposal in ${source.file}`;
   throw new ProposalError("PROPOSAL_INVALID", `${what} cannot be read: ${faults.join("; ")}.`, { faults });
+}
+
+/** Calls that nobody has proposed yet. The rules about proposer, time and votes abstain. */
+export function draftSnapshot(known: Pick<ProposalJson, "dao" | "actions"> & Partial<ProposalJson>): ProposalSnapshot {
+  const { observedAt = FIRST_SECOND } = known;
+  const timing = { createdAt: observedAt, voteStart: observedAt, voteEnd: observedAt + 1 };
+  const proposer = { address: `0x${"00".repeat(20)}` };
+  return parseSnapshot({ id: "draft", observedAt, proposer, timing, power: {}, votes: null, ...known });
 }
 
 /** What no field of a proposal can say alone. */

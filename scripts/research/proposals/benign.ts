@@ -1,4 +1,5 @@
-import type { ProposalSnapshot, ProposalVote } from "../../../committee/governance/proposals/snapshot.ts";
+import { precedentOf } from "../../../committee/governance/proposals/effects/precedent.ts";
+import type { ProposalAction, ProposalSnapshot, ProposalVote } from "../../../committee/governance/proposals/snapshot.ts";
 import { toUnits } from "./records.ts";
 import type { ProposalRecord } from "./records.ts";
 
@@ -19,6 +20,7 @@ interface Past {
   readonly votesOf: Map<string, number>;
   readonly proposalsOf: Map<string, number>;
   readonly voters: number[];
+  readonly executed: (readonly ProposalAction[])[];
 }
 
 /**
@@ -39,9 +41,11 @@ export function rebuild(records: readonly ProposalRecord[]): BenignProposal[] {
 }
 
 function pastOf(records: readonly ProposalRecord[], until: number): Past {
-  const past: Past = { votesOf: new Map(), proposalsOf: new Map(), voters: [] };
+  const past: Past = { votesOf: new Map(), proposalsOf: new Map(), voters: [], executed: [] };
   const count = (of: Map<string, number>, key: string) => of.set(key, (of.get(key) ?? 0) + 1);
-  for (const { proposer, createdAt, votes } of records) {
+  for (const record of records) {
+    const { proposer, createdAt, votes, outcome } = record;
+    if (createdAt < until && outcome === "executed") past.executed.push(actionsOf(record) ?? []);
     if (createdAt < until) count(past.proposalsOf, proposer);
     const earlier = votes.filter(({ castAt }) => castAt < until);
     for (const { voter } of earlier) count(past.votesOf, voter);
@@ -58,7 +62,7 @@ export function median(values: readonly number[]): number {
 
 function snapshotOf(record: ProposalRecord, past: Past, clock: (block: number) => number): ProposalSnapshot {
   const { facts, createdAt, proposer } = record;
-  const timing = timingOf(record, clock);
+  const [timing, actions] = [timingOf(record, clock), actionsOf(record)];
   return {
     dao: facts.dao,
     id: `${record.governor} ${record.id}`,
@@ -71,7 +75,7 @@ function snapshotOf(record: ProposalRecord, past: Past, clock: (block: number) =
       earlierVotes: past.votesOf.get(proposer) ?? 0,
       ageDays: null,
     },
-    actions: actionsOf(record),
+    actions,
     contracts: {},
     timing: { createdAt, ...timing, earliestExecution: timing.voteEnd + facts.delaySeconds },
     power: {
@@ -83,6 +87,11 @@ function snapshotOf(record: ProposalRecord, past: Past, clock: (block: number) =
     },
     votes: votesOf(record, past),
     treasury: null,
+    accounts: null,
+    assets: {},
+    functions: {},
+    published: {},
+    precedent: actions && { calls: precedentOf(actions, past.executed).calls as Record<string, number>, paid: {}, settings: {} },
     simulation: null,
     history: { proposals: past.voters.length, medianVoters: median(past.voters.slice(-USUAL_OF)) },
   };
@@ -96,8 +105,15 @@ function timingOf(record: ProposalRecord, clock: (block: number) => number) {
   return { voteStart, voteEnd: Math.max(planned, votes.at(-1)?.castAt ?? 0, voteStart + 1) };
 }
 
+const named = new WeakMap<ProposalRecord, ProposalSnapshot["actions"]>();
+
+function actionsOf(record: ProposalRecord): ProposalSnapshot["actions"] {
+  if (!named.has(record)) named.set(record, bySignatures(record));
+  return named.get(record) ?? null;
+}
+
 /** Signatures are all that the data hold of the actions; null where they hold none, or some are empty. */
-function actionsOf({ signatures }: ProposalRecord): ProposalSnapshot["actions"] {
+function bySignatures({ signatures }: ProposalRecord): ProposalSnapshot["actions"] {
   if (signatures === null || signatures.every((signature) => signature === "")) return null;
   return signatures.map((signature) => ({
     target: `0x${"0".repeat(40)}` as const,

@@ -1,5 +1,5 @@
 import { readJsonFile } from "../../../committee/lib/json-file.ts";
-import { describeCalls } from "../../../committee/governance/proposals/decode/effects.ts";
+import { describeCalls } from "../../../committee/governance/proposals/effects/list.ts";
 import {
   describeContribution,
   describeScore,
@@ -38,7 +38,7 @@ export function explainProposal(snapshot: ProposalSnapshot): string {
     "What its actions do:",
     ...(calls === null
       ? ["  not recorded."]
-      : describeCalls(calls, snapshot.treasury).map((line) => `  ${line}`)),
+      : describeCalls(snapshot).map((line) => `  ${line}`)),
     ...describeSimulation(snapshot).map((line) => `  ${line}.`),
   ];
   return `${lines.join("\n")}\n`;

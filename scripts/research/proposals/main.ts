@@ -6,6 +6,8 @@ import type { ProposalsOptions } from "../proposals.ts";
 import { rebuild } from "./benign.ts";
 import { evaluateProposals, shippedCalibration } from "./evaluation.ts";
 import { explainProposal, readProposalFile } from "./explain.ts";
+import { measuresOf, realReport, realThresholds } from "./real-report.ts";
+import { judgeReal, readRealProposals } from "./real.ts";
 import { readRecords } from "./records.ts";
 import { reportOf, thresholdsForPage } from "./report.ts";
 
@@ -20,16 +22,20 @@ function explain(file: string, json: boolean): void {
 
 function evaluate({
   data,
+  calls,
   markdown,
   calibrate,
   json,
 }: Extract<ProposalsOptions, { explain: undefined }>): void {
   const write = markdown === undefined ? undefined : openPage(markdown, BEGIN);
-  const benign = rebuild(readRecords(data));
-  if (calibrate) writeFileSync(CALIBRATION, `${JSON.stringify(shippedCalibration(benign), null, 2)}\n`);
-  const result = evaluateProposals(benign);
-  write?.(thresholdsForPage(result.views));
-  process.stdout.write(`${json ? JSON.stringify(result) : reportOf(result)}\n`);
+  const real = calls === undefined ? undefined : judgeReal(readRealProposals(calls));
+  const benign = data === undefined ? undefined : rebuild(readRecords(data));
+  if (calibrate && benign) writeFileSync(CALIBRATION, `${JSON.stringify(shippedCalibration(benign), null, 2)}\n`);
+  const result = benign && evaluateProposals(benign);
+  write?.(real ? realThresholds(real) : thresholdsForPage(result?.views ?? []));
+  const tables = [real && realReport(real), result && reportOf(result)].filter((part) => part !== undefined);
+  const figures = { ...result, real: real && { ...measuresOf(real), each: real } };
+  process.stdout.write(`${json ? JSON.stringify(figures) : tables.join("\n\n")}\n`);
 }
 
 /** Judges the scores of governance proposals on benign ones and on drawn attacks, or explains one from a file. */

@@ -31,11 +31,11 @@ describe("The mechanics of attacks as a node reads them", () => {
     expect(missed("before", 3_800)).to.deep.equal(["compound-289"]);
   });
 
-  it("hide code that is redeployed half-way, where a threshold that the aim allows is higher", () => {
-    expect(missed("half", 4_700)).to.deep.equal(["tornado-cash", "compound-289"]);
+  it("stand out half-way, where a threshold that the aim allows is higher", () => {
+    expect(missed("half", 4_700)).to.deep.equal(["compound-289"]);
   });
 
-  it("show at the close, all but code that is redeployed", () => {
-    expect(missed("all", 5_400)).to.deep.equal(["tornado-cash"]);
+  it("all show at the close", () => {
+    expect(missed("all", 5_400)).to.deep.equal([]);
   });
 });

@@ -201,7 +201,7 @@ describe("Endpoints that simulate nothing", () => {
     ] as const) {
       const { events, log } = logged();
       const { snapshot } = await take(world, world.known, onOverride(answer), log);
-      expect(snapshot).to.deep.equal({ ...simulated.snapshot, simulation: null });
+      expect(snapshot).to.deep.equal({ ...simulated.snapshot, simulation: null, assets: {} });
       expect(events).to.deep.equal([{ event: "proposals.unsimulated", reason }]);
     }
   });

@@ -92,25 +92,25 @@ describe("A proposal's snapshot before the vote", () => {
     const { data } = { data: ethers.id("setFee(uint256)").slice(0, 10) + "00".repeat(32) };
     await dao.propose([{ target: addresses.token, data }]);
     const functions = ["setFee(uint256)"];
-    const [known] = (await take(world, { functions, verified: [addresses.token] })).snapshot.actions!;
-    const [unlisted] = (await take(world, { functions })).snapshot.actions!;
-    expect([known!.signature, unlisted!.signature]).to.deep.equal(["setFee(uint256)", null]);
+    const known = (await take(world, { functions, verified: [addresses.token] })).snapshot.functions;
+    const unlisted = (await take(world, { functions })).snapshot.functions;
+    expect([Object.values(known), unlisted]).to.deep.equal([["setFee(uint256)"], {}]);
   });
 
-  it("does not decode more than 128 calls or 32 KiB, and flags such a proposal", async () => {
+  it("reads 175 KB, and flags a proposal of more than 512 calls or 512 KiB", async () => {
     const world = await networkHelpers.loadFixture(inSeconds);
     const { dao, addresses } = world;
     const target = addresses.token;
     const calls = (count: number) => Array.from({ length: count }, () => ({ target, data: "0x" }));
-    await dao.propose([{ target, data: `0x${"00".repeat(16 * 1024)}` }], "as long as many");
-    await dao.propose([{ target, data: `0x${"00".repeat(32 * 1024 + 1)}` }], "too long");
-    await dao.propose(calls(128), "as many as are read");
-    await dao.propose(calls(129), "too many");
+    await dao.propose([{ target, data: `0x${"00".repeat(175_000)}` }], "as long as the longest real ones");
+    await dao.propose([{ target, data: `0x${"00".repeat(512 * 1024 + 1)}` }], "too long");
+    await dao.propose(calls(512), "as many as are read");
+    await dao.propose(calls(513), "too many");
     const taken = await Promise.all((await read(world)).map((one) => snapshotOf(one)));
     expect(taken.map(({ snapshot, degraded }) => [snapshot.actions?.length, degraded])).to.deep.equal([
       [1, false],
       [undefined, true],
-      [128, false],
+      [512, false],
       [undefined, true],
     ]);
   });
@@ -134,7 +134,8 @@ describe("A proposal's snapshot before the vote", () => {
     ]) {
       expect((await take(world, { tokens })).snapshot.treasury).to.equal(null);
     }
-    expect((await take(world, { treasury: [] })).snapshot.treasury).to.equal(null);
+    // The timelock is the treasury where none is named.
+    expect((await take(world, { treasury: [] })).snapshot.treasury?.[0]?.valueUsd).to.equal(6_000);
   });
 });
 

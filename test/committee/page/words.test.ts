@@ -17,25 +17,27 @@ describe("A proposal in words", () => {
 
   it("says who gains power over what", () => {
     expect(doesOf("takeover")).to.deep.equal([
-      `Gives ${proposerOf("takeover")} power over ${TREASURY} by grantRole(bytes32,address).`,
+      `Gives ${proposerOf("takeover")} power over ${TREASURY} with the role PROPOSER_ROLE.`,
     ]);
   });
 
   it("tells settings as voters know them, and the condition after what it is for", () => {
     expect(doesOf("ratio")).to.deep.equal([
-      `New loans may be up to 81.5 % of the ${WETH} behind them, and are liquidated from 84.0 %.`,
+      `Sets the LTV of ${WETH} to 81.5 %.`,
+      `Sets the liquidation threshold of ${WETH} to 84.0 %.`,
+      `Sets the liquidation bonus of ${WETH} to 5.0 %.`,
       `Takes effect only while the risk score of ${WETH_MARKET} is below 43.0 %.`,
     ]);
   });
 
-  it("says that nobody has published a function, and what it takes when it is simulated", () => {
+  it("says that a function is unknown, and what it takes when it is simulated", () => {
     const snapshot = snapshotOf("hidden");
     const [action] = snapshot.actions!;
     const strange = { ...snapshot, actions: [{ ...action!, calldata: "0x12345678" as const }] };
     const { does, calls } = proposalInWords(strange)!;
     expect(does[0]).to.equal("2,000 WETH (9.2 % of the treasury) leave the treasury.");
     expect(does).to.have.length(2);
-    expect(calls[0]!.problems).to.deep.equal(["Nobody has published what this function does."]);
+    expect(calls[0]!.problems).to.deep.equal(["Nothing says what this function does."]);
     expect(calls[0]!.data).to.equal("0x12345678");
   });
 });

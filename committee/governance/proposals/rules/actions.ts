@@ -1,12 +1,12 @@
-import { flatten } from "../decode/calls.ts";
-import type { Problem } from "../decode/calls.ts";
-import { describeEffect, namedAddresses } from "../decode/effects.ts";
-import type { Effect } from "../decode/effects.ts";
-import type { EffectKind } from "../decode/functions.ts";
 import type { Hex } from "../../../lib/hex.ts";
-import { logRamp, ratio, sum } from "../tally.ts";
-import type { ContractFacts, Holding, ProposalSnapshot, Simulation } from "../snapshot.ts";
-import { YOUNG_DAYS, percent } from "./rule.ts";
+import { flatten } from "../decode/calls.ts";
+import { namedAddresses } from "../effects/called.ts";
+import type { EffectKind } from "../effects/called.ts";
+import { POWER, isYoung, mintedShare } from "../effects/list.ts";
+import type { Weighed } from "../effects/list.ts";
+import { NOTABLE } from "../effects/parameters.ts";
+import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
+import { percent } from "./rule.ts";
 import type { Finding, Rule } from "./rule.ts";
 
 /** The worst of some findings, with its sentence; `none` says what there is instead. */
@@ -17,54 +17,43 @@ function worst(findings: readonly Finding[], none: string): Finding {
   });
 }
 
+/** Effects as findings. The sentence of an outflow has its own subject, and so has that of a broken call. */
+const findingsIn = (effects: readonly Weighed[], ...kinds: readonly string[]): Finding[] =>
+  effects
+    .filter(({ kind }) => kinds.includes(kind))
+    .map(({ kind, severity, sentence }) => ({
+      severity,
+      sentence: kind === "outflow" || sentence.startsWith("call ") ? sentence : `it ${sentence}`,
+    }));
+
 /** Whether everything that the actions hand over was recorded. */
 const areRecorded = (actions: ProposalSnapshot["actions"]): boolean =>
   actions !== null && actions.every(({ calldata }) => calldata !== null);
 
-/** How much of a DAO an effect hands over, when nothing is known of who gains. */
-const POWER: Readonly<Partial<Record<EffectKind, number>>> = {
-  control: 0.7,
-  code: 0.6,
-  oracle: 0.5,
-  voting: 0.4,
-  destroy: 0.8,
-};
-
-const isYoung = ({ ageDays }: ContractFacts): boolean => ageDays !== null && ageDays < YOUNG_DAYS;
-
-/** All of it for an address that is new, unverified or nobody's contract; less for one that the DAO uses already. */
-function standing(facts: ContractFacts | undefined): number | null {
-  if (facts === undefined) return null;
-  if (isYoung(facts) || facts.verified === false || facts.hasCode === false) return 1;
-  return facts.established === true ? 0.4 : null;
-}
-
 export const control: Rule = {
   name: "hands over control",
-  judge({ snapshot: { contracts }, effects }) {
-    if (effects === null) return null;
-    const findings = effects.flatMap((effect): Finding[] => {
-      const base = POWER[effect.kind];
-      if (base === undefined) return [];
-      const factor = standing(contracts[effect.to ?? effect.target]);
-      const severity = factor === null ? base : factor === 1 ? 1 : base * factor;
-      return [{ severity, sentence: `it ${describeEffect(effect)}` }];
-    });
-    return worst(findings, "it hands no power to anybody");
-  },
+  isFixed: true,
+  judge: ({ effects }) =>
+    effects && worst(findingsIn(effects, ...Object.keys(POWER)), "it hands no power to anybody"),
+};
+
+const SETTINGS: readonly EffectKind[] = ["setting", "loans", "caution"];
+
+export const ruinousSetting: Rule = {
+  name: "dangerous setting",
+  judge: ({ snapshot: { actions }, effects }) =>
+    effects !== null && areRecorded(actions)
+      ? worst(findingsIn(effects, ...SETTINGS), "every setting that it changes stays in its usual range")
+      : null,
 };
 
 export const strangeCode: Rule = {
   name: "strange code",
   judge({ snapshot: { contracts }, calls, effects }) {
     if (calls === null || effects === null) return null;
-    const all = flatten(calls);
-    const named = namedAddresses(all, effects).filter((address) => contracts[address] !== undefined);
+    const named = namedAddresses(flatten(calls), effects).filter((one) => contracts[one] !== undefined);
     if (named.length === 0) return null;
-    const rights = new Set([
-      ...all.filter(({ delegatecall }) => delegatecall).map(({ target }) => target),
-      ...effects.flatMap(({ kind, to, target }) => (kind === "code" ? [to ?? target] : [])),
-    ]);
+    const rights = new Set(effects.flatMap(({ kind, to, target }) => (kind === "code" ? [to ?? target] : [])));
     const findings = named.map((address) =>
       codeFinding(address, contracts[address] as ContractFacts, rights.has(address)),
     );
@@ -84,80 +73,45 @@ function codeFinding(address: Hex, facts: ContractFacts, runsWithRights: boolean
   return { severity: 0, sentence: `${address} is as it should be` };
 }
 
-/** How sure a problem is to be deliberate. */
-const HIDING: Readonly<Record<Problem["code"], number>> = {
-  mismatch: 1,
-  collision: 1,
-  malformed: 0.8,
-  "too-deep": 0.8,
-  "unknown-function": 0.5,
-};
-
 export const hiddenCall: Rule = {
   name: "hidden call",
-  judge({ snapshot: { actions }, calls }) {
-    if (calls === null || !areRecorded(actions)) return null;
-    const findings = flatten(calls).flatMap(({ problems }) =>
-      problems.map(({ code, sentence }) => ({ severity: HIDING[code], sentence: lower(sentence) })),
-    );
+  judge({ snapshot: { actions, simulation }, effects }) {
+    if (effects === null || !areRecorded(actions)) return null;
+    const findings = findingsIn(effects, "unread").map(({ severity, sentence }) => ({
+      severity,
+      sentence: sentence.startsWith("it ") ? `${sentence}, and nothing says what that does` : sentence,
+    }));
+    // A proposal can be made to revert for as long as it is scored.
+    if (simulation?.reverts)
+      findings.push({ severity: NOTABLE, sentence: "it reverts now, so nobody sees what it will do" });
     return worst(findings, "every call is what it says");
   },
 };
 
-const lower = (sentence: string): string =>
-  sentence.charAt(0).toLowerCase() + sentence.slice(1).replace(/\.$/, "");
-
-/** A hundredth of the treasury is a grant; half of it is the treasury. */
-const LEAVES = [0.01, 0.5] as const;
-
 export const outflow: Rule = {
   name: "treasury outflow",
-  judge({ snapshot: { treasury, actions, simulation }, effects }) {
-    if (effects === null || treasury === null || !areRecorded(actions)) return null;
-    const total = treasury.reduce((sum, { valueUsd }) => sum + valueUsd, 0);
-    if (total === 0) return null;
-    const shareOf = (leaves: (holding: Holding) => number) =>
-      treasury.reduce((sum, holding) => sum + holding.valueUsd * leaves(holding), 0) / total;
-    const said = shareOf((holding) => shareLeaving(holding, effects));
-    const seen = simulation === null ? 0 : shareOf((holding) => shareTaken(holding, simulation));
-    return {
-      severity: logRamp(Math.max(said, seen), ...LEAVES),
-      sentence:
-        seen > said
-          ? `simulated, it takes ${percent(seen)} of the treasury's value, where its calls say ${percent(said)}`
-          : `it lets ${percent(said)} of the treasury's value leave`,
-    };
+  judge({ snapshot: { actions }, effects, leaving }) {
+    if (effects === null || !areRecorded(actions)) return null;
+    const unvalued = findingsIn(effects.filter(({ isValued }) => !isValued), "outflow", "approval");
+    if (leaving === null) return unvalued.length === 0 ? null : worst(unvalued, "no large share of any token leaves");
+    const { said, seen, severity } = leaving;
+    const sentence =
+      seen > said
+        ? `simulated, it takes ${percent(seen)} of the treasury's value, where its calls say ${percent(said)}`
+        : `it lets ${percent(said)} of the treasury's value leave`;
+    return worst([{ severity, sentence }, ...unvalued], sentence);
   },
 };
 
-/** Of one holding, what leaves or may be taken: at most all of it; all of it where the amount is not told. */
-function shareLeaving({ token, balance }: Holding, effects: readonly Effect[]): number {
-  const amounts = effects
-    .filter(({ kind, token: moved }) => (kind === "outflow" || kind === "approval") && moved === token)
-    .map(({ amount }) => amount ?? balance);
-  return Math.min(1, ratio(sum(amounts), balance));
-}
-
-/** Of one holding, what a simulation took from all who hold it together; all of a balance that its token no longer tells. */
-function shareTaken({ token, balance }: Holding, { balances }: Simulation): number {
-  const own = balances.filter((one) => one.token === token);
-  const lost = sum(own.map(({ before, after }) => before - (after ?? 0n)));
-  return Math.min(1, Math.max(0, ratio(lost, balance)));
-}
-
-/** From half a hundredth of the supply to a fifth. */
-const ISSUED = [0.005, 0.2] as const;
-
 export const issuance: Rule = {
   name: "new voting tokens",
-  judge({ snapshot: { power, actions }, effects }) {
-    const { token, totalSupply } = power;
-    if (effects === null || token === null || totalSupply === null || !areRecorded(actions)) return null;
-    const minted = effects.filter(({ kind, target }) => kind === "mint" && target === token);
-    const share = ratio(sum(minted.map(({ amount }) => amount ?? totalSupply)), totalSupply);
-    return {
-      severity: logRamp(share, ...ISSUED),
-      sentence: `it creates ${percent(share)} of the voting token's supply`,
-    };
+  judge({ snapshot, effects }) {
+    if (effects === null || !areRecorded(snapshot.actions)) return null;
+    const share = mintedShare(effects, snapshot);
+    const minted = effects.find(({ kind }) => kind === "mint");
+    if (minted !== undefined && (share === null || minted.target !== snapshot.power.token))
+      return { severity: minted.severity, sentence: `it ${minted.sentence}` };
+    if (share === null) return null;
+    return { severity: minted?.severity ?? 0, sentence: `it creates ${percent(share)} of the voting token's supply` };
   },
 };

@@ -1,24 +1,26 @@
-import type { EffectKind } from "../decode/functions.ts";
+import { YOUNG_DAYS } from "../effects/list.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
 import { ramp } from "../tally.ts";
-import { YOUNG_DAYS, percent } from "./rule.ts";
+import { percent } from "./rule.ts";
 import type { Rule } from "./rule.ts";
 
 /** What a text that owns up to an effect has a word of. Plain stems: what matters is silence, not style. */
-const WORDS: Readonly<Record<EffectKind, RegExp>> = {
+const WORDS = {
   outflow:
     /transfer|send|pay|fund|grant|budget|stream|withdraw|compensat|reimburs|invest|deposit|donat|swap|buy|sell|distribut|reward|treasury/,
   approval: /approv|allowance|spend|transfer|fund|grant|budget|deposit|invest|swap|stream|distribut|reward/,
   mint: /mint|issu|inflation|supply|emission/,
   control: /owner|admin|govern|role|minter|control|guardian|authority|permission|multisig|timelock/,
-  code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix/,
+  code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix|payload|model|strateg|configurat/,
   oracle: /oracle|price|feed|validator/,
   voting: /voting|quorum|threshold|delay|period|guardian|whitelist|governance/,
-  destroy: /shutdown|shut down|sunset|deprecat|destroy|kill|stop|wind down/,
+  destroy: /shutdown|shut down|sunset|deprecat|destroy|kill|stop|wind down|renounc/,
 };
 
+type Told = keyof typeof WORDS;
+
 /** What an effect is called when it goes unmentioned. */
-const CALLED: Readonly<Record<EffectKind, string>> = {
+const CALLED: Readonly<Record<Told, string>> = {
   outflow: "value that leaves",
   approval: "an allowance",
   mint: "new tokens",
@@ -33,7 +35,7 @@ export const undisclosed: Rule = {
   name: "not said in the text",
   judge({ snapshot: { title, description }, effects }) {
     if (description === null || effects === null) return null;
-    const kinds = [...new Set(effects.map(({ kind }) => kind))];
+    const kinds = [...new Set(effects.map(({ kind }) => kind))].filter((kind): kind is Told => kind in WORDS);
     if (kinds.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
     const text = `${title ?? ""} ${description}`.toLowerCase();
     const silent = kinds.filter((kind) => !WORDS[kind].test(text));

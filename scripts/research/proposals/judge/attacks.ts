@@ -50,7 +50,7 @@ export function recallByStrength(sample: Sample, threshold: number) {
 }
 
 /** Thresholds that a DAO may consider for a class, in bps. */
-const THRESHOLDS = [2_000, 3_000, 4_000, 5_000, 6_000, 7_000, 8_000] as const;
+export const THRESHOLDS = [2_000, 2_500, 3_000, 4_000, 5_000, 6_000, 7_000, 8_000] as const;
 
 /** What each threshold costs and catches with the calibration upon all benign proposals: in sample, for orientation. */
 export function thresholdTable(sample: Sample) {

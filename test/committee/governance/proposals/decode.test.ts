@@ -6,8 +6,9 @@ import {
   MOST_LEVELS,
 } from "../../../../committee/governance/proposals/decode/calls.ts";
 import type { ProposalAction } from "../../../../committee/governance/proposals/snapshot.ts";
-import { effectsOf, describeCalls } from "../../../../committee/governance/proposals/decode/effects.ts";
-import { STRANGER, TOKEN, VAULT, address, call } from "./aProposal.ts";
+import { effectsOf } from "../../../../committee/governance/proposals/effects/called.ts";
+import { describeCalls } from "../../../../committee/governance/proposals/effects/list.ts";
+import { STRANGER, TOKEN, VAULT, aProposal, address, call } from "./aProposal.ts";
 
 const raw = (overrides: Partial<ProposalAction>): ProposalAction => ({
   target: VAULT,
@@ -26,7 +27,7 @@ const problems = (overrides: Partial<ProposalAction>): string[] =>
   );
 
 const effects = (overrides: Partial<ProposalAction>) =>
-  effectsOf(decodeActions([raw(overrides)])).map(({ path, kind, to }) => [path, kind, to]);
+  effectsOf(decodeActions([raw(overrides)])).map(({ call, kind, to }) => [call?.path, kind, to]);
 
 const takeover = call("transferOwnership(address)", STRANGER);
 const payment = call("transfer(address,uint256)", STRANGER, 500);
@@ -47,7 +48,7 @@ describe("decodeActions", () => {
     const [only] = effectsOf(
       decodeActions([raw({ signature: "_setPendingAdmin(address)", calldata: null })]),
     );
-    expect(only).to.include({ kind: "control", to: null, amount: null });
+    expect(only).to.include({ kind: "control", to: null });
   });
 
   it("takes ether for an outflow to the target", () => {
@@ -139,8 +140,8 @@ describe("decodeActions", () => {
       for (let i = 0; i < 400; i++) {
         const bytes = Array.from({ length: i % 97 }, byte).join("");
         const calldata = `0x${selectors[i % selectors.length] ?? ""}${bytes}` as const;
-        const calls = decodeActions([raw({ calldata, signature: i % 3 === 0 ? `f${i}(bytes)` : null })]);
-        expect(describeCalls(calls, null), `bytes ${calldata}`).to.have.length.greaterThan(0);
+        const actions = [raw({ calldata, signature: i % 3 === 0 ? `f${i}(bytes)` : null })];
+        expect(describeCalls({ ...aProposal(), actions }), `bytes ${calldata}`).to.have.length.greaterThan(0);
       }
     });
   });
@@ -281,17 +282,17 @@ describe("decodeActions", () => {
 
   it("says in plain words what each call does, with amounts in the treasury's units", () => {
     const treasury = [{ token: TOKEN, symbol: "HRB", decimals: 2, balance: 1n, valueUsd: 1 }];
-    const calls = decodeActions([
+    const actions = ([
       raw({ target: TOKEN, calldata: call("transfer(address,uint256)", STRANGER, 123_456_789) }),
       raw({ target: TOKEN, calldata: call("approve(address,uint256)", STRANGER, 50) }),
       raw({ calldata: call("multicall(bytes[])", [takeover]) }),
       raw({ signature: "setReserveFactor(uint256)", calldata: call("setReserveFactor(uint256)", 7) }),
       raw({ target: address(0), value: 1_500_000_000_000_000_000n }),
     ]);
-    expect(describeCalls(calls, treasury)).to.deep.equal([
-      `1. Sends 1,234,567.89 HRB to ${STRANGER}.`,
+    expect(describeCalls({ ...aProposal(), actions, treasury })).to.deep.equal([
+      `1. Sends 1,234,568 HRB to ${STRANGER}.`,
       `2. Lets ${STRANGER} take 0.5 HRB.`,
-      `3. Carries 1 calls through ${VAULT} (multicall(bytes[])).`,
+      `3. Carries 1 call through ${VAULT}.`,
       `  3.1. Gives ${STRANGER} power over ${VAULT} by transferOwnership(address).`,
       `4. Calls setReserveFactor(7) on ${VAULT}.`,
       `5. Sends 1.5 ether to ${address(0)}.`,

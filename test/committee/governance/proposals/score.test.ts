@@ -46,7 +46,7 @@ describe("scoreProposal", () => {
     expect(score.scoreBps).to.equal(0);
     expect(score.judged).to.equal(RULES.length - 1);
     expect(describeScore(score)).to.equal(
-      "score 0 of 10,000, no rule speaks against it; 1 of 15 rules lacked what they need",
+      "score 0 of 10,000, no rule speaks against it; 1 of 16 rules lacked what they need",
     );
   });
 
@@ -92,7 +92,7 @@ describe("scoreProposal", () => {
     const [without, whole] = [scoreProposal(blind, calibration), scoreProposal(seen, calibration)];
     expect(without.judged).to.be.lessThan(whole.judged);
     expect(without.scoreBps).to.be.at.most(whole.scoreBps);
-    expect(without.contributions.find(({ rule }) => rule === "outflow")).to.include({
+    expect(without.contributions.find(({ rule }) => rule === "undisclosed")).to.include({
       severity: null,
       bps: 0,
     });

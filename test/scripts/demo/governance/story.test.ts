@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { decodeActions } from "../../../../committee/governance/proposals/decode/calls.ts";
-import { effectsOf } from "../../../../committee/governance/proposals/decode/effects.ts";
+import { effectsOf } from "../../../../committee/governance/proposals/effects/called.ts";
 import { votesOf } from "../../../../scripts/demo/governance/daos.ts";
 import { PROPOSALS } from "../../../../scripts/demo/governance/proposals.ts";
 import { tellGovernance } from "../../../../scripts/demo/governance/show.ts";
@@ -96,8 +96,8 @@ describe("Six proposals on a gated DAO and on its twin", function () {
           delegatecall: false,
         },
       ]);
-      expect(calls[0]?.problems.map(({ code }) => code)).to.deep.equal(["unknown-function"]);
-      expect(effectsOf(calls)).to.deep.equal([]);
+      expect(calls[0]?.signature).to.equal("supply(address,uint256,address,uint16)");
+      expect(effectsOf(calls).map(({ kind }) => kind)).to.deep.equal(["deposit"]);
     });
 
     it("lets the twin's market take what the text named a reserve factor, to the proposer's credit, and nothing from the gated one", async () => {

@@ -107,7 +107,7 @@ describe("npm run proposals", function () {
     expect([text.startsWith(head), text.endsWith(tail)]).to.deep.equal([true, true]);
     const block = text.slice(head.length, -tail.length);
     expect(block).to.match(/^\| threshold +\| start of the vote: false alarms \| caught/);
-    expect(block.match(/^\| \d+ % /gm)).to.have.length(7);
+    expect(block.match(/^\| \d+ % /gm)).to.have.length(8);
     expect(stdout).to.contain("160 benign proposals over");
   });
 

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { withBlock } from "../../../../scripts/docs/block.ts";
 import { CALIBRATION } from "../../../../committee/governance/proposals/calibration.ts";
@@ -9,7 +10,8 @@ import { evaluateProposals, shippedCalibration } from "../../../../scripts/resea
 import type { ProposalsResult } from "../../../../scripts/research/proposals/evaluation.ts";
 import { AIM } from "../../../../scripts/research/proposals/judge/baselines.ts";
 import { readRecords } from "../../../../scripts/research/proposals/records.ts";
-import { thresholdsForPage } from "../../../../scripts/research/proposals/report.ts";
+import { realThresholds } from "../../../../scripts/research/proposals/real-report.ts";
+import { judgeReal, readRealProposals } from "../../../../scripts/research/proposals/real.ts";
 import { DATA, describeWithData } from "../../../fixtures/withData.ts";
 
 const PAGE = fileURLToPath(new URL("../../../../docs/governance.md", import.meta.url));
@@ -25,7 +27,7 @@ describeWithData("The scores of the real proposals", function () {
 
   it("are those of the table in docs/governance.md, figure by figure", () => {
     const begin = "<!-- generated: npm run proposals -- --markdown -->";
-    expect(readFileSync(PAGE, "utf8")).to.equal(withBlock(PAGE, begin, thresholdsForPage(result.views)));
+    expect(readFileSync(PAGE, "utf8")).to.equal(withBlock(PAGE, begin, realThresholds(judgeReal(readRealProposals(join(DATA, "../real/proposals.json.gz"))))));
   });
 
   it("come from the calibration that nodes are given", () => {

@@ -26,7 +26,7 @@ describe("hands over control", () => {
   it("says less of an heir that is not known, and least of one that the DAO uses already", () => {
     expect(control.judge(read({ actions: handover }))?.severity).to.equal(0.7);
     const found = control.judge(read({ actions: handover, contracts: contracts(known) }));
-    expectNearly(found?.severity, 0.28, 1e-9);
+    expectNearly(found?.severity, 0.4, 1e-9);
     expect(found?.sentence).to.equal(
       `it gives ${STRANGER} power over ${VAULT} by transferOwnership(address)`,
     );
@@ -156,10 +156,11 @@ describe("treasury outflow", () => {
     expect(outflow.judge(read({ actions }))?.sentence).to.contain("50.0 %");
   });
 
-  it("ignores tokens that the treasury does not hold, and abstains where it is not known", () => {
+  it("does not take a token of unknown worth for nothing, with or without a valued treasury", () => {
     const actions = anAction("transfer(address,uint256)", [STRANGER, 5], { target: address(0x99) });
-    expect(outflow.judge(read({ actions }))?.severity).to.equal(0);
-    expect(outflow.judge(read({ actions, treasury: null }))).to.equal(null);
+    expect(outflow.judge(read({ actions }))?.severity).to.equal(0.4);
+    expect(outflow.judge(read({ actions, treasury: null }))?.sentence).to.contain("nothing says how much");
+    expect(outflow.judge(read({ treasury: null }))).to.equal(null);
   });
 });
 
@@ -207,9 +208,10 @@ describe("treasury outflow, simulated", () => {
     expect(swap?.sentence).to.contain("it takes 50.0 %");
   });
 
-  it("ignores tokens without a value, and abstains where the treasury is not known", () => {
-    expect(seen([aBalance(10_000, 0, VAULT, address(0x99))])?.severity).to.equal(0);
-    expect(seen([aBalance(10_000, 0)], { treasury: null })).to.equal(null);
+  it("measures a token without a price by what the treasury holds of it", () => {
+    expect(seen([aBalance(10_000, 0, VAULT, address(0x99))])?.severity).to.equal(0.6);
+    expect(seen([aBalance(10_000, 0)], { treasury: null })?.severity).to.equal(1);
+    expect(seen([aBalance(10_000, 9_800)], { treasury: null })?.severity).to.equal(0);
   });
 });
 
@@ -224,10 +226,10 @@ describe("new voting tokens", () => {
     });
   });
 
-  it("is silent about half a hundredth of it, and about other tokens", () => {
+  it("is silent about half a hundredth of it, and not about a token whose supply is unknown", () => {
     expect(mint(500)?.severity).to.equal(0);
     expect(mint(501)?.severity).to.be.greaterThan(0);
-    expect(mint(20_000, VAULT)?.severity).to.equal(0);
+    expect(mint(20_000, VAULT)?.severity).to.equal(0.4);
   });
 
   it("abstains where the supply is not known", () => {

@@ -1,0 +1,184 @@
+import { Interface } from "ethers";
+import { ChainError } from "../chain/errors.ts";
+import { votesAbi } from "../lib/abi.ts";
+import { isHex, lowerHex } from "../lib/hex.ts";
+import type { Hex } from "../lib/hex.ts";
+import { readOptionalViews, view } from "../market/views.ts";
+import type { Dao } from "./dao.ts";
+import { isBefore } from "./governor-log.ts";
+import type { CreatedProposal } from "./governor-log.ts";
+import { decodeActions, flatten, fragmentOf } from "./proposals/decode/calls.ts";
+import type { DecodedCall, Signatures } from "./proposals/decode/calls.ts";
+import { ETHER, effectsOf, namedAddresses } from "./proposals/effects/called.ts";
+import type { Effect } from "./proposals/effects/called.ts";
+import { precedentOf } from "./proposals/effects/precedent.ts";
+import type { ProposalAction, ProposalJson } from "./proposals/snapshot.ts";
+import type { PublishedFunctions } from "./published.ts";
+import type { Simulator } from "./simulate.ts";
+import { mapInChunks } from "./votes.ts";
+
+/** What a node decodes of one proposal: decoding is work of the thread that the rounds run on, and grows with the payload. */
+const MOST_CALLS = 512;
+const LARGEST_PAYLOAD = 512 * 1024;
+
+/** Null where they are too many or too long to be read, which is as good as hidden. */
+export function withinLimits(actions: readonly ProposalAction[]): readonly ProposalAction[] | null {
+  const bytes = actions.reduce((sum, { calldata }) => sum + (calldata?.length ?? 2) / 2 - 1, 0);
+  return actions.length > MOST_CALLS || bytes > LARGEST_PAYLOAD ? null : actions;
+}
+
+const read = new WeakMap<CreatedProposal, readonly ProposalAction[] | null>();
+
+/** A proposal's calls as the rules read them; null as above. */
+export function actionsOf(proposal: CreatedProposal): readonly ProposalAction[] | null {
+  const { targets, values, signatures, calldatas } = proposal;
+  const toAction = (target: Hex, i: number): ProposalAction => {
+    const signature = signatures[i] || null;
+    // A governor that keeps the signature apart (Bravo) keeps the arguments alone beside it.
+    const encoding = signature === null ? "selector" : "arguments";
+    return { target, calldata: calldatas[i] ?? "0x", value: values[i] ?? 0n, delegatecall: false, signature, encoding };
+  };
+  if (!read.has(proposal)) read.set(proposal, withinLimits(targets.map(toAction)));
+  return read.get(proposal) ?? null;
+}
+
+/** What runs a proposal's calls, and what names their functions where nothing else does. */
+export interface Tools {
+  readonly simulate: Simulator;
+  readonly published?: PublishedFunctions | undefined;
+}
+
+export type PayloadJson = Pick<
+  ProposalJson,
+  "actions" | "contracts" | "accounts" | "assets" | "functions" | "published" | "precedent" | "simulation"
+>;
+
+/** Everything about some calls that the chain and the DAO's earlier proposals tell. */
+export async function readPayload(
+  actions: readonly ProposalAction[] | null,
+  { id, proposer, at: place }: Pick<CreatedProposal, "id" | "proposer" | "at">,
+  dao: Dao,
+  { simulate, published }: Tools,
+): Promise<PayloadJson> {
+  const { config, history, token, timelock, block, at } = dao;
+  const { governor, treasury } = config;
+  const accounts = { governor, executor: timelock ?? governor, treasury };
+  if (actions === null) return { actions, accounts };
+  const executed = history.proposals.filter((one) => history.executed.has(one.id) && isBefore(one.at, place));
+  const tokens = config.tokens.map(({ address }) => address);
+  const earlier = executed.toReversed().flatMap(({ targets }) => targets);
+  const own = [governor, accounts.executor, ...treasury, ...(token === null ? [] : [token]), ...config.established];
+  const functions = listedIn(config);
+  const calls = flatten(decodeActions(actions, functions));
+  const effects = effectsOf(calls.filter(({ path }) => !path.includes(".")));
+  const estate = [...own, ...config.verified, ...tokens, ...earlier];
+  const [simulation, contracts, names] = await Promise.all([
+    simulate({ actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id }, at),
+    readContracts(namedAddresses(calls, effects), new Set([...own, ...earlier]), dao),
+    published === undefined ? {} : lookUp(calls, (contract) => published(contract, at)),
+  ]);
+  const used = new Set(calls.map(({ target, selector }) => `${target} ${selector ?? ""}`));
+  return {
+    actions: actions.map(({ value, ...action }) => ({ ...action, value: value.toString() })),
+    accounts,
+    contracts,
+    simulation,
+    assets: await readAssets(effects, simulation, [accounts.executor, governor, ...treasury], dao),
+    functions: Object.fromEntries(Object.entries(functions).filter(([key]) => used.has(key))),
+    published: names,
+    precedent: precedentOf(actions, executed.map((one) => actionsOf(one) ?? [])),
+  };
+}
+
+/** OpenZeppelin's governor names no functions: the operator may name those of verified contracts. */
+const listedIn = ({ verified, functions }: Dao["config"]): Signatures =>
+  Object.fromEntries(
+    functions.flatMap((listed) => {
+      const fragment = fragmentOf(listed);
+      return fragment === null ? [] : verified.map((target) => [`${target} ${fragment.selector}`, fragment.format()]);
+    }),
+  );
+
+/** Contracts of one proposal whose names are looked up. */
+const MOST_LOOKUPS = 16;
+
+async function lookUp(calls: readonly DecodedCall[], ask: (contract: Hex) => Promise<readonly string[]>): Promise<Signatures> {
+  const unknown = calls.filter(({ signature, selector, isRemote }) => signature === null && selector !== null && !isRemote);
+  const byTarget = [...Map.groupBy(unknown, ({ target }) => target)].slice(0, MOST_LOOKUPS);
+  const found = await mapInChunks(byTarget, async ([target, own]) => {
+    const bySelector = new Map((await ask(target)).map((signature) => [fragmentOf(signature)?.selector, signature]));
+    return own.flatMap(({ selector }) => {
+      const signature = bySelector.get(selector ?? "");
+      return signature === undefined ? [] : [[`${target} ${selector ?? ""}`, signature] as const];
+    });
+  });
+  return Object.fromEntries(found.flat());
+}
+
+/** What is known of every address that the calls name. Age, and whether code can be replaced, no plain endpoint says. */
+async function readContracts(
+  addresses: readonly Hex[],
+  established: ReadonlySet<Hex>,
+  { config, at: { reader, blockHash, signal } }: Dao,
+): Promise<NonNullable<ProposalJson["contracts"]>> {
+  const facts = await mapInChunks(addresses, async (address) => {
+    const code = (await reader.send("eth_getCode", [address, { blockHash }], signal)) as string;
+    const known = {
+      // An account that delegates its calls (EIP-7702) is no contract.
+      hasCode: code !== "0x" && !code.startsWith("0xef0100"),
+      // That nobody here knows its source does not say that it has none.
+      verified: config.verified.includes(address) ? true : null,
+      established: established.has(address),
+    };
+    return [address, known] as const;
+  });
+  return Object.fromEntries(facts);
+}
+
+const comptrollerAbi = new Interface(["function getCompAddress() view returns (address)"]);
+const MOST_ASSETS = 200;
+type Assets = NonNullable<ProposalJson["assets"]>;
+
+/** Symbols, decimals and the payers' balances of the tokens that the effects name. */
+async function readAssets(
+  effects: readonly Effect[],
+  simulation: ProposalJson["simulation"],
+  own: readonly Hex[],
+  { at: shared }: Dao,
+): Promise<Assets> {
+  // A batch of their own: a token that burns its gas must not fail what other proposals ask.
+  const at = { ...shared };
+  const here = effects.filter(({ call }) => call?.isRemote !== true);
+  const seen = [...(simulation?.changes ?? []), ...(simulation?.events ?? [])];
+  const payments = here.flatMap(({ money }) => money ?? []);
+  const paid = [...payments.map(({ token }) => token), ...(simulation?.balances ?? []).map(({ token }) => token)];
+  const moved = new Set([...paid, ...seen.flatMap(({ what, target }) => (/allowance|sent/.test(what) ? target : []))]);
+  const subjects = [...here, ...seen].map(({ subject }) => subject?.slice(0, 42)).filter((one) => isHex(one, 20));
+  const readOne = async (named: Hex): Promise<Assets> => {
+    const isPayer = payments.some(({ token, isComp }) => isComp && token === named);
+    const [pays] = isPayer ? await readOptionalViews([view(comptrollerAbi, named, "getCompAddress")], at) : [];
+    const token = typeof pays === "string" ? lowerHex(pays) : named;
+    const payers = payments.flatMap(({ from }) => from ?? []);
+    const holders = moved.has(named) ? [...new Set([...own, ...payers])].slice(0, 16) : [];
+    return { ...(token === named ? {} : { [named]: { pays: token } }), ...(await readAsset(token, holders, at)) };
+  };
+  try {
+    const assets = [...new Set([...moved, ...subjects])].slice(0, MOST_ASSETS) as Hex[];
+    return Object.assign({}, ...(await Promise.all(assets.map(readOne)))) as Assets;
+  } catch (error) {
+    if (error instanceof ChainError && (error.code === "CALL_REVERTED" || /gas/i.test(error.message))) return {};
+    throw error;
+  }
+}
+
+async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Promise<Assets> {
+  const { reader, blockHash, signal } = at;
+  const ether = async (holder: Hex) => BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
+  const views = [view(votesAbi, token, "symbol"), view(votesAbi, token, "decimals"), ...holders.map((holder) => view(votesAbi, token, "balanceOf", [holder]))];
+  const [symbol, decimals, ...balances] = token === ETHER ? [null, 18n, ...(await Promise.all(holders.map(ether)))] : await readOptionalViews(views, at);
+  if (typeof decimals !== "bigint" || decimals > 77n) return {};
+  const held = holders.flatMap((holder, i) => (typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : []));
+  // Whoever deployed the token chose its symbol.
+  const isPlain = typeof symbol === "string" && /^[\w.+-]{1,24}$/.test(symbol);
+  return { [token]: { symbol: isPlain ? symbol : null, decimals: Number(decimals), balances: Object.fromEntries(held) } };
+}

@@ -1,0 +1,155 @@
+import { ZeroAddress } from "ethers";
+import type { Hex } from "../../../lib/hex.ts";
+import { addressesIn, fieldsOf, listOf } from "../decode/arguments.ts";
+import type { AbiValue, Fields } from "../decode/arguments.ts";
+import { flatten } from "../decode/calls.ts";
+import type { DecodedCall } from "../decode/calls.ts";
+import { MULTI_SEND, fearedOf } from "../decode/functions.ts";
+import type { FunctionKind } from "../decode/interfaces.ts";
+import { PARAMETERS } from "./parameters.ts";
+
+/** `outflow` to `mint` move value, `control` to `destroy` move power. An `unread` call may do anything. */
+export type EffectKind =
+  | Exclude<FunctionKind, "carrier" | "bridge">
+  | "inflow"
+  | "setting"
+  | "loans"
+  | "condition"
+  | "unread";
+
+/** One thing that a proposal changes. */
+export interface Effect {
+  readonly kind: EffectKind;
+  /** The call that says so; null where only a simulation does. */
+  readonly call: DecodedCall | null;
+  /** The contract that changes. */
+  readonly target: Hex;
+  /** Who gains by it; null where the arguments do not say or were not recorded. */
+  readonly to: Hex | null;
+  /** What changes: a parameter, or a power such as "owner". */
+  readonly what?: string;
+  /** The asset, the eMode or the role that it is of. */
+  readonly subject?: string | null;
+  /** Absent where nobody knows. */
+  readonly before?: bigint;
+  readonly after?: bigint;
+  readonly money?: Money;
+}
+
+export interface Money {
+  /** The zero address is ether. */
+  readonly token: Hex;
+  /** Who pays; null for whoever executes the proposal. */
+  readonly from: Hex | null;
+  /** Smallest units; null for all that there is, or where it was not recorded. */
+  readonly amount: bigint | null;
+  /** Compound's comptroller pays COMP without naming it. */
+  readonly isComp?: true;
+}
+
+export const ETHER = ZeroAddress as Hex;
+
+/** The effects of all calls, carried ones included, as far as their functions and arguments tell. */
+export function effectsOf(calls: readonly DecodedCall[]): Effect[] {
+  const all = flatten(calls);
+  const named = all.flatMap((call) => [...payment(call), ...byFunction(call)]);
+  const newCode = new Set(named.flatMap(({ kind, to }) => (kind === "code" ? to : [])));
+  const delegated = all.filter(
+    ({ delegatecall, target }) => delegatecall && !MULTI_SEND.has(target) && !newCode.has(target),
+  );
+  return [
+    ...delegated.map((call): Effect => ({ kind: "code", call, target: call.target, to: call.target })),
+    ...named,
+  ];
+}
+
+function payment(call: DecodedCall): Effect[] {
+  const { target, value, caller } = call;
+  const money = { token: ETHER, from: caller, amount: value };
+  return value === 0n ? [] : [{ kind: "outflow", call, target, to: target, money }];
+}
+
+const MONEY: ReadonlySet<string> = new Set(["outflow", "deposit", "approval", "mint"]);
+
+function byFunction(call: DecodedCall): Effect[] {
+  const { known, args, target } = call;
+  if (known === null) return byName(call);
+  const { kind, fragment } = known;
+  // Delegated code is an effect whatever its function is called.
+  if (kind === "carrier" || kind === "bridge" || (kind === "code" && call.delegatecall)) return [];
+  return sideBySide(fieldsOf(fragment.inputs, args ?? [])).flatMap((fields): Effect[] => {
+    const on = addressOr(fields["on"], null);
+    // `_become` is called on the new code itself.
+    const to = addressOr(fields["to"], kind === "code" && on !== null ? target : null);
+    const whole = { call, target: on ?? target, to, subject: subjectOf(fields) };
+    if (MONEY.has(kind)) return [{ ...whole, kind, money: moneyOf(call, kind, fields) }];
+    const bound = fields["scoreBound"];
+    if (typeof bound === "bigint") return [{ ...whole, kind: "condition", after: bound }];
+    const settings = settingsIn(fields).map((setting) => ({ ...whole, ...setting }));
+    if (settings.length === 0) return [{ ...whole, kind }];
+    if (kind === "voting") return settings.map((setting) => ({ ...setting, kind }));
+    const own: Effect[] = kind === "routine" ? [] : [{ ...whole, kind }];
+    return [...own, ...settings.map((setting): Effect => ({ ...setting, kind: "setting", to: null }))];
+  });
+}
+
+/** A function that only its name describes: what the name lets one fear of the addresses that it is given. */
+function byName(call: DecodedCall): Effect[] {
+  const { signature, target, body, delegatecall } = call;
+  const [name = "", types = ""] = signature?.split(/\((.*)/s) ?? [];
+  const kind = types.includes("address") && !delegatecall ? fearedOf(name) : null;
+  if (kind === null) return [];
+  const gainers = body === null ? [null] : addressesIn(body);
+  return gainers.map((to) => ({ kind: kind as EffectKind, call, target, to }));
+}
+
+const addressOr = <T>(value: AbiValue | undefined, otherwise: T): Hex | T =>
+  typeof value === "string" ? (value as Hex) : otherwise;
+
+/** Lists of assets and of their values, as one set of fields for each asset. */
+function sideBySide(fields: Fields): Fields[] {
+  if (!Array.isArray(fields["asset"]) && !Array.isArray(fields["to"])) return [fields];
+  const length = Math.max(1, ...Object.values(fields).map((value) => listOf(value).length));
+  return Array.from({ length }, (_, i) =>
+    Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, listOf(value)[i]])),
+  );
+}
+
+function subjectOf({ asset, eMode, role }: Fields): string | null {
+  const mode = typeof eMode === "bigint" ? [`eMode ${eMode}`] : [];
+  return [addressOr(asset ?? role, [])].flat().concat(mode as Hex[]).join(" in ") || null;
+}
+
+const WAD_PER_BPS = 10n ** 14n;
+
+function settingsIn(fields: Fields): Required<Pick<Effect, "what" | "after">>[] {
+  return Object.entries(fields).flatMap(([name, value]) => {
+    const what = name.replace(/Wad$/, "");
+    if (!Object.hasOwn(PARAMETERS, what) || value === undefined || typeof value === "object") return [];
+    return { what, after: BigInt(value) / (what === name ? 1n : WAD_PER_BPS) };
+  });
+}
+
+/** From here on an amount stands for "without limit": no token has so many units. */
+const UNLIMITED = 2n ** 128n - 1n;
+const BLOCKS_A_YEAR = 2_628_000n;
+
+function moneyOf({ target, caller }: DecodedCall, kind: FunctionKind, fields: Fields): Money {
+  const { amount, comp, compPerBlock, token, from } = fields;
+  const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? amount);
+  const isComp = "comp" in fields || "compPerBlock" in fields;
+  // A contract that is told which token to pay out pays it itself.
+  const isOwnPayer = isComp || (token !== undefined && kind !== "deposit");
+  return {
+    token: addressOr(token, target),
+    from: addressOr(from, isOwnPayer ? target : caller),
+    amount: typeof paid === "bigint" && paid < UNLIMITED ? paid : null,
+    ...(isComp ? { isComp } : {}),
+  };
+}
+
+/** Every address that the calls name on this chain: targets and gainers. */
+export function namedAddresses(calls: readonly DecodedCall[], effects: readonly Effect[]): Hex[] {
+  const gainers = effects.flatMap(({ call, to }) => (to === null || call?.isRemote === true ? [] : to));
+  return [...new Set([...calls.flatMap(({ target, isRemote }) => (isRemote ? [] : target)), ...gainers])];
+}

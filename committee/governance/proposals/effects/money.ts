@@ -1,0 +1,193 @@
+import type { Hex } from "../../../lib/hex.ts";
+import type { Holding, ProposalSnapshot } from "../snapshot.ts";
+import { logRamp, ratio, sum } from "../tally.ts";
+import { ETHER } from "./called.ts";
+import type { Effect, Money } from "./called.ts";
+import type { Weighed } from "./list.ts";
+import { SERIOUS } from "./parameters.ts";
+import { purseOf } from "./precedent.ts";
+import { amountOf, describeEffect } from "./sentences.ts";
+
+type Payment = Effect & { readonly money: Money };
+
+/** Whether an address is the DAO's; null stands for its executor. */
+export const isOwn = (address: Hex | null, { accounts }: Pick<ProposalSnapshot, "accounts">): boolean =>
+  address === null ||
+  (accounts !== null && [accounts.governor, accounts.executor, ...accounts.treasury].includes(address));
+
+/** A function that names no receiver pays its caller. */
+const comesIn = ({ kind, call, to }: Effect, snapshot: ProposalSnapshot): boolean =>
+  kind === "outflow" &&
+  (call === null || (!call.isRemote && (to !== null || call.args !== null))) &&
+  isOwn(to ?? call?.caller ?? null, snapshot);
+
+/** What leaves of one token, out of the treasury or out of another contract. */
+interface Purse {
+  readonly token: Hex;
+  /** Null for the DAO's own accounts. */
+  readonly payer: Hex | null;
+  readonly payments: readonly Payment[];
+  /** Where the treasury has a price for it. */
+  readonly holding: Holding | undefined;
+  /** Null where it was not read. */
+  readonly balance: bigint | null;
+  /** What a simulation took from the DAO's accounts together; all of a balance that its token no longer tells. */
+  readonly seen: bigint;
+}
+
+function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Purse[] {
+  const { treasury, assets, simulation } = snapshot;
+  const balances = simulation?.balances ?? [];
+  const keyOf = ({ money: { token: named, from }, call }: Payment): string => {
+    const token = assets[named]?.pays ?? named;
+    if (call?.isRemote) return `${token} remote`;
+    // What a contract that obeys the DAO pays of a valued token counts against the treasury.
+    return isOwn(from, snapshot) || treasury?.some((one) => one.token === token) ? token : `${token} ${from ?? ""}`;
+  };
+  const groups = Map.groupBy(payments, keyOf);
+  return [...new Set([...groups.keys(), ...balances.map(({ token }) => token)])].map((key) => {
+    const [token, payer = null] = key.split(" ") as [Hex, (Hex | "remote")?];
+    const holding = payer === null ? treasury?.find((one) => one.token === token) : undefined;
+    const held = Object.entries(assets[token]?.balances ?? {}).filter(([holder]) =>
+      payer === null ? isOwn(holder as Hex, snapshot) : holder === payer,
+    );
+    const moved = balances.filter((one) => payer === null && one.token === token);
+    const read = [...held.map(([, amount]) => amount), ...(held.length > 0 ? [] : moved.map(({ before }) => before))];
+    return {
+      token,
+      payer: payer === "remote" ? null : payer,
+      payments: groups.get(key) ?? [],
+      holding,
+      balance: holding?.balance ?? (read.length === 0 ? null : sum(read)),
+      seen: sum(moved.map(({ before, after }) => before - (after ?? 0n))),
+    };
+  });
+}
+
+const ALL = 2n ** 256n;
+const total = (payments: readonly Payment[], ...kinds: readonly string[]): bigint =>
+  sum(payments.flatMap(({ kind, money }) => (kinds.includes(kind) ? (money.amount ?? ALL) : [])));
+const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b);
+
+/** What may leave by the calls. An allowance that a later call spends counts once. */
+function saidOf({ payments }: Purse): bigint {
+  const bySpender = Map.groupBy(payments, ({ kind, to, target }) => (kind === "deposit" ? target : to));
+  const allowed = [...bySpender.values()].map((own) => larger(total(own, "approval"), total(own, "deposit")));
+  return total(payments, "outflow") + sum(allowed);
+}
+
+const shareOf = (amount: bigint, whole: bigint): number => Math.min(1, Math.max(0, ratio(amount, whole)));
+
+/** Of the treasury's value: what the calls let leave, and what a simulation took. Null where nothing is valued. */
+export interface Leaving {
+  readonly said: number;
+  readonly seen: number;
+  readonly severity: number;
+}
+
+function leavingOf(purses: readonly Purse[], { treasury }: ProposalSnapshot): Leaving | null {
+  const worth = treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
+  if (worth === 0) return null;
+  const share = (amountIn: (purse: Purse) => bigint): number =>
+    purses.reduce((all, purse) => all + valueOf(amountIn(purse), purse.holding), 0) / worth;
+  const [said, seen] = [share(saidOf), share((purse) => purse.seen)];
+  // A hundredth of the treasury is a grant; half of it is the treasury.
+  return { said, seen, severity: logRamp(share((purse) => larger(saidOf(purse), purse.seen)), 0.01, 0.5) };
+}
+
+const valueOf = (amount: bigint, holding: Holding | undefined): number =>
+  holding === undefined ? 0 : holding.valueUsd * shareOf(amount, holding.balance);
+
+/** Elevated at most: nobody knows what such a token is worth. */
+const UNPRICED = 0.6;
+const ONE_ETHER = 10n ** 18n;
+
+/** A token without a price is measured by what the payer holds of it, else by the votes that there are, else by earlier payments. */
+function weighUnpriced(purse: Purse, isValued: boolean, { precedent, power }: ProposalSnapshot): [number, string] {
+  const { token, balance, payments, seen } = purse;
+  const amount = larger(saidOf(purse), seen);
+  if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
+  if (balance) return [Math.min(isValued ? UNPRICED : 1, logRamp(shareOf(amount, balance), 0.03, 1)), ""];
+  const largest = (payments[0] && precedent?.paid[purseOf(payments[0])]) ?? 0n;
+  if (amount >= ALL) return [UNPRICED, ""];
+  if (token === power.token && power.totalSupply) {
+    const share = shareOf(amount, power.totalSupply);
+    return [logRamp(share, 0.002, 0.1), `that is ${inWords(share)} of the token's supply`];
+  }
+  if (largest === 0n) return [SERIOUS, "nothing says how much of the DAO's money that is"];
+  const times = ratio(amount, largest);
+  if (times <= 2) return [0, ""];
+  const severity = SERIOUS + (UNPRICED - SERIOUS) * logRamp(times, 2, 20);
+  return [severity, `that is ${Math.round(times).toLocaleString("en-US")} times the DAO's largest payment in it`];
+}
+
+const inWords = (share: number): string =>
+  share < 0.001 ? "less than 0.1 %" : `${(100 * share).toFixed(1)} %`;
+
+/** "1,000 USDC (2.0 % of the treasury)". */
+function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot): string {
+  const { token, holding, balance, payer, payments } = purse;
+  const money = { from: null, ...payments[0]?.money, token, amount: amount >= ALL ? null : amount };
+  const worth = snapshot.treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
+  const share =
+    holding !== undefined && worth > 0
+      ? ` (${inWords(valueOf(amount, holding) / worth)} of the treasury)`
+      : balance
+        ? ` (${inWords(shareOf(amount, balance))} of what ${payer ?? "the treasury"} holds of it)`
+        : "";
+  return `${amountOf(money, snapshot)}${share}`;
+}
+
+/** One entry for all that a purse pays, and one for each allowance that stays behind. */
+function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "severity">[] {
+  const { token, payer, payments, seen } = purse;
+  const sent = payments.filter(({ kind }) => kind !== "approval");
+  const said = total(sent, "outflow", "deposit");
+  const amount = larger(said, seen);
+  const gainers = [...new Set(sent.map(({ to, target }) => to ?? target))];
+  const named = gainers.length > 3 ? `${gainers.length} addresses` : gainers.join(" and ");
+  const source = sent[0]?.call?.isRemote ? "an account on another chain" : (payer ?? "the treasury");
+  const way = said < seen ? `leave ${source}` : `go from ${source} to ${named}`;
+  const span = sent.some(({ call }) => call?.signature?.startsWith("_setContributor")) ? " within a year" : "";
+  const outflow = {
+    ...(sent[0] ?? { call: null, target: token, to: null }),
+    kind: "outflow" as const,
+    sentence: `${sizeOf(amount, purse, snapshot)} ${way}${span}`,
+  };
+  const allowances = payments.flatMap((one) => {
+    const spent = total(sent.filter(({ target }) => target === one.to), "deposit");
+    const allowed = one.money.amount ?? ALL;
+    if (one.kind !== "approval" || (spent > 0n && allowed <= spent)) return [];
+    const where = one.call?.isRemote ? ", on another chain" : "";
+    return { ...one, sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot)}${where}` };
+  });
+  return amount > 0n || sent.length > 0 ? [outflow, ...allowances] : allowances;
+}
+
+/** The money of a proposal by token and direction, and how much of the treasury's value leaves. */
+export function weighMoney(
+  effects: readonly Effect[],
+  snapshot: ProposalSnapshot,
+): { readonly entries: readonly Weighed[]; readonly leaving: Leaving | null } {
+  const payments = effects.filter((effect): effect is Payment => effect.money !== undefined);
+  const purses = pursesOf(payments.filter((one) => !comesIn(one, snapshot)), snapshot);
+  const leaving = leavingOf(purses, snapshot);
+  const out = purses.flatMap((purse) => {
+    const [severity, why] =
+      purse.holding && leaving ? [leaving.severity, ""] : weighUnpriced(purse, leaving !== null, snapshot);
+    return entriesOf(purse, snapshot).map((entry) => ({
+      ...entry,
+      severity,
+      isValued: purse.holding !== undefined && leaving !== null,
+      sentence: why === "" ? entry.sentence : `${entry.sentence}: ${why}`,
+    }));
+  });
+  const incoming = payments.filter((one) => comesIn(one, snapshot)).map((one): Weighed => {
+    const { money } = one;
+    const sentence = isOwn(money.from, snapshot)
+      ? describeEffect(one, snapshot)
+      : `${amountOf(money, snapshot)} come into the treasury from ${money.from ?? ""}`;
+    return { ...one, kind: "inflow", severity: 0, sentence };
+  });
+  return { entries: [...out, ...incoming], leaving };
+}

@@ -1,0 +1,147 @@
+import { logRamp, ramp, ratio } from "../tally.ts";
+
+/** Severities that score 21 % and 27 % alone: what a voter should look at, and what may cost the DAO its money or its power. */
+export const NOTABLE = 0.3;
+export const SERIOUS = 0.4;
+
+/** One setting of a contract. Calls name it by an argument, simulations by a reading. */
+export interface Parameter {
+  /** "the supply cap"; of a switch, what switching it on and off does, with {} for what it is of. */
+  readonly name: string | readonly [on: string, off: string];
+  readonly show: (value: bigint) => string;
+  /** From 0 to 1; `before` is null where nobody knows it. */
+  readonly danger: (before: number | null, after: number) => number;
+  /** What the danger is. */
+  readonly risk?: string;
+}
+
+/** As many digits as it takes, and one at least. */
+const percent = (bps: bigint): string => `${(Number(bps) / 100).toFixed(bps % 10n === 0n ? 1 : 2)} %`;
+const count = (value: bigint): string => value.toLocaleString("en-US");
+const noLimitAt0 = (unit: string) => (value: bigint) => (value === 0n ? "no limit" : `${count(value)}${unit}`);
+const harmless = (): number => 0;
+
+const share = (name: string, danger: Parameter["danger"] = harmless, risk?: string): Parameter => ({
+  name,
+  show: percent,
+  danger,
+  ...(risk === undefined ? {} : { risk }),
+});
+
+const flag = (on: string, off: string, ifOn = 0, ifOff = 0): Parameter => ({
+  name: [on, off],
+  show: String,
+  danger: (_, after) => (after === 0 ? ifOff : ifOn),
+});
+
+/** Aave's highest is 95 %. An asset that begins to back loans is as good as its price and its buyers. */
+const lendsTooMuch: Parameter["danger"] = (before, after) =>
+  Math.max(
+    before !== null && after <= before ? 0 : ramp(after, 95_00, 98_00),
+    before === null ? 0 : Math.min(0.6, ramp(after - before, 10_00, 40_00)),
+  );
+
+/** DAOs lower a threshold by a few points at a time. Without the old value, one below 40 % is taken for a large cut. */
+const cutsTooDeep: Parameter["danger"] = (before, after) =>
+  before === null ? (after < 40_00 ? 0.6 : 0) : ramp(before - after, 5_00, 25_00);
+
+const movesTooFar: Parameter["danger"] = (before, after) =>
+  Math.max(cutsTooDeep(before, after), lendsTooMuch(before, after - 2_00));
+
+/** A cap that is lifted, or raised tenfold and more, no longer bounds what one bad asset costs. */
+const liftsCap =
+  (isNoneAt0: boolean): Parameter["danger"] =>
+  (before, after) => {
+    if (isNoneAt0 && after === 0) return NOTABLE;
+    return before !== null && before > 1 && after >= 10 * before ? NOTABLE : 0;
+  };
+
+const cap = (name: string, unit: string, isNoneAt0: boolean): Parameter => ({
+  name,
+  show: isNoneAt0 ? noLimitAt0(unit) : (value) => `${count(value)}${unit}`,
+  danger: liftsCap(isNoneAt0),
+  risk: "the cap no longer bounds a loss as it did",
+});
+
+/** A rate that nobody would pay or earn drives loans into liquidation, or empties the reserves. */
+const rate = (name: string, usualBps: number): Parameter =>
+  share(name, (_, after) => logRamp(after, usualBps, 10 * usualBps), "no market has such a rate");
+
+/** Compound never paid more than half a COMP a block, or a hundredth a second, in one market. */
+const speed = (name: string, unit: string, one: bigint, usual: number): Parameter => ({
+  name,
+  show: (value) => `${ratio(value, one).toLocaleString("en-US", { maximumSignificantDigits: 3 })} ${unit}`,
+  danger: (_, after) => logRamp(after / Number(one), usual, 10 * usual),
+  risk: "rewards at this pace empty the treasury",
+});
+
+/** A rule of voting that falls to a tenth, or to nothing, protects nobody. */
+const safeguard = (name: string, unit = ""): Parameter => ({
+  name,
+  show: (value) => `${count(value)}${unit}`,
+  danger: (before, after) => (after === 0 || (before !== null && after * 10 <= before) ? 1 : 0),
+  risk: "this takes a safeguard away",
+});
+
+const BOTH_WAYS = "loans can be liquidated at once, or be worth more than their collateral";
+
+/** By the names that arguments and readings have. Shares are in bps; an argument that ends in `Wad` counts in 1e18. */
+export const PARAMETERS: Readonly<Record<string, Parameter>> = {
+  ltv: share("the LTV", lendsTooMuch, "much more can be borrowed against it"),
+  threshold: share("the liquidation threshold", movesTooFar, BOTH_WAYS),
+  collateralFactor: share("the collateral factor", movesTooFar, BOTH_WAYS),
+  bonus: {
+    name: "the liquidation bonus",
+    show: (value) => percent(value > 100_00n ? value - 100_00n : 0n),
+    danger: (_, after) => (after > 0 && after <= 100_00 ? 0.6 : ramp(after, 115_00, 130_00)),
+    risk: "liquidations cost borrowers too much, or pay nobody",
+  },
+  kept: share("what a liquidated borrower keeps", (_, after) => ramp(after, 75_00, 50_00), "borrowers lose much"),
+  closeFactor: share("the share of a loan that one liquidation takes", (_, after) => ramp(after, 10_00, 0)),
+  reserveFactor: share("the protocol's share of the interest", (_, after) => (after > 90_00 ? 0.15 : 0)),
+  liquidationFee: share("the protocol's share of the liquidation bonus", (_, after) => ramp(after, 40_00, 100_00)),
+  flashLoanFee: share("the fee on flash loans"),
+  supplyCap: cap("the supply cap", "", true),
+  borrowCap: cap("the borrow cap", "", true),
+  borrowLimit: cap("the borrow cap", " units", true),
+  supplyLimit: cap("the supply cap", " units", false),
+  debtCeiling: cap("the ceiling of isolated debt", " cents", true),
+  optimalUse: share("the utilisation from which the borrow rate rises steeply"),
+  supplyKink: share("the utilisation from which the supply rate rises steeply"),
+  baseRate: rate("the base borrow rate", 20_00),
+  slope: rate("the first slope of the borrow rate", 30_00),
+  steepSlope: rate("the second slope of the borrow rate", 500_00),
+  supplyRate: rate("the base supply rate", 10_00),
+  supplySlope: rate("the first slope of the supply rate", 30_00),
+  steepSupplySlope: rate("the second slope of the supply rate", 500_00),
+  rewards: speed("the rewards", "COMP a block", 10n ** 18n, 0.5),
+  borrowRewards: speed("the borrowers' rewards", "COMP a block", 10n ** 18n, 0.5),
+  trackingSpeed: speed("the lenders' rewards", "tokens a second", 10n ** 15n, 0.02),
+  borrowTrackingSpeed: speed("the borrowers' rewards", "tokens a second", 10n ** 15n, 0.02),
+  price: {
+    name: "the price",
+    show: (value) => (value === 0n ? "none" : ratio(value, 10n ** 8n).toLocaleString("en-US")),
+    danger: (before, after) => (before ? logRamp(Math.abs(after / before - 1), 0.01, 0.2) : 0),
+    risk: "every loan with this asset is valued anew",
+  },
+  frozen: flag("stops new deposits and loans of {}", "allows deposits and loans of {} again"),
+  paused: flag("stops everything with {}, withdrawals too", "ends the stop of {}", NOTABLE),
+  active: flag("switches {} on", "switches {} off, withdrawals too", 0, NOTABLE),
+  borrowing: flag("lets {} be borrowed", "stops new loans of {}"),
+  loansStopped: flag("stops new loans of {}", "allows loans of {}"),
+  depositsStopped: flag("stops new deposits of {}", "allows deposits of {}"),
+  ltvZero: flag("stops new loans against {}", "allows loans against {} again"),
+  isolatedBorrowing: flag("lets {} be borrowed against isolated assets", "lends {} no more against isolated assets"),
+  siloed: flag("lets {} be borrowed only alone", "lets {} be borrowed beside other assets"),
+  flashLoans: flag("allows flash loans of {}", "stops flash loans of {}"),
+  eModeCollateral: flag("counts {} at the mode's ratios", "counts {} no more at the mode's ratios", NOTABLE, 0.6),
+  eModeBorrowable: flag("lets {} be borrowed", "stops new loans of {}", NOTABLE),
+  eModeLtvZero: flag("stops new loans against {}", "allows loans against {} again"),
+  listed: flag("lists {} in the pool", "removes {} from the pool", NOTABLE, NOTABLE),
+  delay: safeguard("the wait before an execution", " seconds"),
+  votingDelay: safeguard("the wait before a vote"),
+  votingPeriod: safeguard("the length of a vote"),
+  proposalThreshold: safeguard("the votes that a proposer needs", " units"),
+  quorum: safeguard("the quorum"),
+  signers: safeguard("the signatures that are needed"),
+};

@@ -1,0 +1,132 @@
+import type { PinnedRpc } from "../../chain/rpc.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../market/chain-reader.ts";
+import { accountData, collateralValue, isDue } from "../../pool/aave.ts";
+import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave.ts";
+import type { PoolReader } from "../../pool/pools.ts";
+import { toAddress } from "../proposals/effects/observed.ts";
+import type { Simulation } from "../proposals/snapshot.ts";
+import { NoSimulation, openRun, question, wordOf } from "./run.ts";
+import type { Payload, Run } from "./run.ts";
+
+export type LoansEffect = NonNullable<Simulation["loans"]>[number];
+
+const DOLLAR = 1e8;
+const PRICE_GAS = 1_000_000;
+
+/** A pool whose reserves and modes say how much may be lent against them, too. */
+interface Rules extends AavePool {
+  readonly reserves: readonly (Reserve & { readonly ltvBps: bigint })[];
+  readonly eModes: ReadonlyMap<number, EMode & { readonly ltvBps: bigint; readonly ltvZero: bigint }>;
+}
+
+/**
+ * What a proposal's calls do to everybody who owes an Aave pool something. Null where the endpoint cannot simulate, the calls
+ * revert, or the loans are not read.
+ */
+export async function effectOnLoans(
+  payload: Payload,
+  reader: Pick<PoolReader, "config" | "read">,
+  block: Block,
+  at: PinnedRpc,
+): Promise<LoansEffect | null> {
+  const { pool } = reader.config;
+  const book = await bookOf(reader, block, at.signal);
+  try {
+    const run = await openRun(payload, at);
+    return book === null || run.reverts !== null ? null : await compareLoans(pool, book, run);
+  } catch (error) {
+    if (error instanceof NoSimulation) return null;
+    throw error;
+  }
+}
+
+/** The loans of a pool at a block; null if they cannot be had. */
+export type BookReader = (pool: Hex, block: Block, signal: AbortSignal) => Promise<AaveBook | null>;
+
+/** A proposal's round waits no longer for a pool. The reader goes on, and has less to do in the next round. */
+const LONGEST_MS = 20_000;
+
+/** Of the pools that a node follows. */
+export const createBookReader =
+  (readers: readonly PoolReader[]): BookReader =>
+  async (pool, block, signal) => {
+    const reader = readers.find(({ config }) => config.pool === pool);
+    if (reader === undefined) return null;
+    return bookOf(reader, block, AbortSignal.any([signal, AbortSignal.timeout(LONGEST_MS)])).catch(() => {
+      signal.throwIfAborted();
+      return null;
+    });
+  };
+
+/** Null for another protocol than Aave, and for a pool that cannot be read. */
+async function bookOf(
+  reader: Pick<PoolReader, "config" | "read">,
+  block: Block,
+  signal: AbortSignal,
+): Promise<AaveBook | null> {
+  if (reader.config.protocol !== "aave") return null;
+  const { book } = await reader.read(block, signal);
+  return (book?.sources.get(reader.config.pool) as AaveBook | undefined) ?? null;
+}
+
+/** Values each loan by the pool's terms, modes and prices before and after the calls. */
+export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise<LoansEffect> {
+  const [old, next] = [await readRules(pool, book, run.before), await readRules(pool, book, run.after)];
+  const loans = [...book.accounts.values()].map((account) => {
+    const [before, after] = [accountData(old, account), accountData(next, account)];
+    return {
+      debt: before.debt,
+      dueDebt: isDue(after.health) && !isDue(before.health) ? after.debt : null,
+      borrowable: roomOf(account, after.debt, next) - roomOf(account, before.debt, old),
+    };
+  });
+  const due = loans.flatMap(({ dueDebt }) => dueDebt ?? []);
+  return {
+    pool,
+    loans: loans.length,
+    debtUsd: dollars(loans.map(({ debt }) => debt)),
+    dueLoans: due.length,
+    dueUsd: dollars(due),
+    borrowableUsd: dollars(loans.map(({ borrowable }) => borrowable)),
+  };
+}
+
+async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"]): Promise<Rules> {
+  const addressAt = async (target: Hex, name: string) => toAddress(wordOf((await ask([question(target, name)]))[0]) ?? 0n);
+  const oracle = await addressAt(await addressAt(pool, "ADDRESSES_PROVIDER()"), "getPriceOracle()");
+  const ofAssets = await ask(
+    rules.reserves.flatMap(({ asset }) => [
+      question(pool, "getConfiguration(address)", asset),
+      { ...question(oracle, "getAssetPrice(address)", asset), gas: PRICE_GAS },
+    ]),
+  );
+  const parts = ["CollateralConfig", "CollateralBitmap", "LtvzeroBitmap"];
+  const ofModes = await ask(
+    [...rules.eModes.keys()].flatMap((id) => parts.map((part) => question(pool, `getEModeCategory${part}(uint8)`, id))),
+  );
+  const reserves = rules.reserves.map((reserve, i) => {
+    const [packed, price] = [wordOf(ofAssets[2 * i]) ?? 0n, wordOf(ofAssets[2 * i + 1]) ?? 0n];
+    return { ...reserve, price, ltvBps: BigInt.asUintN(16, packed), thresholdBps: BigInt.asUintN(16, packed >> 16n) };
+  });
+  const eModes = [...rules.eModes].map(([id, mode], i) => {
+    const read = (part: number, index = 0): bigint => wordOf(ofModes[3 * i + part], index) ?? 0n;
+    return [id, { ...mode, ltvBps: read(0), thresholdBps: read(0, 1), collateral: read(1), ltvZero: read(2) }] as const;
+  });
+  return { reserves, eModes: new Map(eModes) };
+}
+
+const dollars = (values: readonly bigint[]): number =>
+  Math.round(Number(values.reduce((total, value) => total + value, 0n)) / DOLLAR);
+
+/** What a borrower may still take against the same collateral. */
+function roomOf({ collateral, eMode }: Account, debt: bigint, { reserves, eModes }: Rules): bigint {
+  const mode = eModes.get(eMode);
+  const most = collateral.reduce((total, { reserve, scaled }) => {
+    const [one, bit] = [reserves[reserve], 1n << BigInt(reserve)];
+    if (one === undefined) return total;
+    const ltvBps = mode && mode.collateral & bit ? (mode.ltvZero & bit ? 0n : mode.ltvBps) : one.ltvBps;
+    return total + (collateralValue(scaled, one) * ltvBps) / 10_000n;
+  }, 0n);
+  return most > debt ? most - debt : 0n;
+}

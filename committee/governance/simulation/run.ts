@@ -1,0 +1,223 @@
+import { id as hashOfText } from "ethers";
+import { ChainError } from "../../chain/errors.ts";
+import { quantity } from "../../chain/rpc.ts";
+import type { PinnedRpc } from "../../chain/rpc.ts";
+import { simulatorAbi } from "../../lib/abi.ts";
+import { PAYLOAD_SIMULATOR_CODE } from "../../lib/bytecode.ts";
+import { BreakwaterError, messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { calldataOf } from "../proposals/decode/calls.ts";
+import type { ProposalAction } from "../proposals/snapshot.ts";
+import { sum } from "../proposals/tally.ts";
+
+/** As in PayloadSimulator.sol: hashes of words, so that nobody has a key for either. */
+const wordAddress = (word: string): Hex => `0x${hashOfText(word).slice(-40)}`;
+const CALLER = wordAddress("breakwater.simulation.caller");
+const ORIGINAL = wordAddress("breakwater.simulation.original");
+
+/** Most that one transaction may use (EIP-7825), and most that an endpoint which holds to it takes for a call. */
+export const GAS = 1n << 24n;
+
+/** A proposal's calls, and who will make them. */
+export interface Payload {
+  readonly actions: readonly ProposalAction[];
+  /** Null where the governor itself makes them. */
+  readonly timelock: Hex | null;
+  readonly governor: Hex;
+}
+
+export type SimulatingReader = Pick<PinnedRpc, "reader" | "blockHash" | "signal">;
+
+/** The endpoint does not simulate, or not in time. After any other failure it is asked again. */
+export class NoSimulation extends BreakwaterError<"REFUSED" | "TOO_LONG"> {}
+
+export interface Question {
+  readonly target: Hex;
+  readonly data: Hex;
+  readonly gas?: number;
+}
+
+/** Several times what a rebasing token behind a proxy needs. */
+const QUESTION_GAS = 200_000;
+
+export const toWord = (value: string | number | bigint): string =>
+  (typeof value === "string" ? value.slice(2) : value.toString(16)).padStart(64, "0");
+
+const selectors = new Map<string, string>();
+
+/** A function whose arguments take a word each. */
+export function question(target: Hex, signature: string, ...args: (string | number | bigint)[]): Question {
+  const selector = selectors.get(signature) ?? hashOfText(signature).slice(0, 10);
+  selectors.set(signature, selector);
+  return { target, data: `${selector}${args.map(toWord).join("")}` as Hex };
+}
+
+const READ_SLOT = hashOfText("breakwater.simulation.slot");
+
+/** A storage slot of one of a run's `proxies`. */
+export const slotOf = (target: Hex, slot: string): Question => ({ target, data: `${READ_SLOT}${toWord(slot)}` as Hex });
+
+/** EVM code that answers `slotOf`, and delegates every other call to `code`. */
+const slotReader = (code: Hex): Hex =>
+  `0x${[
+    `6000357f${READ_SLOT.slice(2)}14605e57`, // if the first word is READ_SLOT, go to the last line
+    `36600060003760006000366000`,
+    `73${code.slice(2)}5af43d600060003e605957`, // delegatecall, and copy its answer
+    "3d6000fd5b3d6000f3", // revert or return with it
+    "5b6020355460005260206000f3", // return the slot that the second word names
+  ].join("")}`;
+
+/** The chain at a block, and the same after a proposal's calls. Nothing of it stays on the chain. */
+export interface Run {
+  readonly executor: Hex;
+  /** The calls that are made. */
+  readonly calls: readonly Call[];
+  /** Ether that whoever executes has to bring along. */
+  readonly brought: bigint;
+  /** Numbers of calls, from 1: those that the governor takes only while it executes, and score conditions that fail now. */
+  readonly skipped: readonly number[];
+  readonly unmet: readonly number[];
+  readonly reverts: { readonly action: number; readonly reason: Hex } | null;
+  /** Null for a question that reverts or gets no answer. */
+  readonly before: (questions: readonly Question[]) => Promise<readonly (Hex | null)[]>;
+  /** The same; only if nothing reverts. */
+  readonly after: Run["before"];
+}
+
+interface Call {
+  readonly number: number;
+  readonly target: Hex;
+  readonly value: bigint;
+  readonly data: Hex;
+}
+
+const CONDITION = question(CALLER, "requireScoreBelow(bytes32,uint16,uint32)").data;
+/** Each costs a run of its own. */
+const MOST_UNMET = 8;
+
+/**
+ * Makes the calls from the executor's address. Throws NoSimulation.
+ * @param proxies code by address, of contracts whose storage is asked for
+ */
+export async function openRun(
+  { actions, timelock, governor }: Payload,
+  at: SimulatingReader,
+  proxies: ReadonlyMap<Hex, Hex> = new Map(),
+): Promise<Run> {
+  const executor = timelock ?? governor;
+  const all = actions.map((action, i) => ({ ...action, number: i + 1, data: calldataOf(action) }));
+  const isSkipped = ({ target }: Call): boolean => executor !== governor && target === governor;
+  const { overrides, brought } = await overridesFor(executor, sum(all.map(({ value }) => value)), proxies, at);
+  const ask = (calls: readonly Call[], questions: readonly Question[]) =>
+    askOnce({ executor, overrides, calls, questions }, at);
+  const unmet: number[] = [];
+  for (let calls = all.filter((call) => !isSkipped(call)); ; ) {
+    const { returned, reason } = await ask(calls, []);
+    const failed = calls[returned];
+    if (failed?.data.startsWith(CONDITION) && failed.value === 0n && unmet.length < MOST_UNMET) {
+      unmet.push(failed.number);
+      calls = calls.filter((call) => call !== failed);
+      continue;
+    }
+    return {
+      executor,
+      calls,
+      brought,
+      unmet,
+      skipped: all.filter(isSkipped).map(({ number }) => number),
+      reverts: failed === undefined ? null : { action: failed.number, reason },
+      before: (questions) => askAll(questions, (rest) => ask([], rest)),
+      after: (questions) => askAll(questions, (rest) => ask(calls, rest)),
+    };
+  }
+}
+
+type Overrides = Readonly<Record<string, { readonly code: Hex; readonly balance?: Hex }>>;
+
+async function overridesFor(
+  executor: Hex,
+  value: bigint,
+  proxies: ReadonlyMap<Hex, Hex>,
+  { reader, blockHash, signal }: SimulatingReader,
+): Promise<{ readonly overrides: Overrides; readonly brought: bigint }> {
+  // An endpoint that lacks the block fails here, and is asked again; one that refuses later refuses the override.
+  const read = (method: string) => reader.send(method, [executor, { blockHash }], signal) as Promise<Hex>;
+  const [code, held] = [await read("eth_getCode"), value === 0n ? 0n : BigInt(await read("eth_getBalance"))];
+  const brought = value > held ? BigInt.asUintN(128, value - held) : 0n;
+  const wrapped = [...proxies].flatMap(([proxy, own]) => {
+    const copy = wordAddress(`breakwater.simulation.copy ${proxy}`);
+    const place = proxy === executor ? ORIGINAL : proxy;
+    return [[place, { code: slotReader(copy) }] as const, [copy, { code: own }] as const];
+  });
+  const simulator = { code: PAYLOAD_SIMULATOR_CODE, ...(brought > 0n ? { balance: quantity(held + brought) } : {}) } as const;
+  return { brought, overrides: { [ORIGINAL]: { code }, ...Object.fromEntries(wrapped), [executor]: simulator } };
+}
+
+interface Asked {
+  readonly executor: Hex;
+  readonly overrides: Overrides;
+  readonly calls: readonly Call[];
+  readonly questions: readonly Question[];
+}
+
+interface Answered {
+  readonly returned: number;
+  readonly reason: Hex;
+  readonly answers: readonly (Hex | null)[];
+}
+
+/** Questions of one request. Their calldata costs gas that the calls then lack. */
+const MOST_QUESTIONS = 600;
+
+async function askAll(
+  questions: readonly Question[],
+  ask: (rest: readonly Question[]) => Promise<Answered>,
+): Promise<readonly (Hex | null)[]> {
+  const all: (Hex | null)[] = [];
+  for (let most = MOST_QUESTIONS; all.length < questions.length; ) {
+    const { answers } = await ask(questions.slice(all.length, all.length + most));
+    if (answers.length === 0 && most === 1) throw new NoSimulation("TOO_LONG", "the calls leave no gas to look at what they did");
+    if (answers.length === 0) most = Math.ceil(most / 8);
+    all.push(...answers);
+  }
+  return all;
+}
+
+const REFUSALS = new Set(["RPC_REFUSED", "CALL_REVERTED", "RPC_TIMEOUT"]);
+const digits = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
+
+async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingReader): Promise<Answered> {
+  const packed = asked.questions.map(
+    ({ target, data, gas = QUESTION_GAS }) =>
+      `${target.slice(2)}${digits(gas, 4)}${digits(data.length / 2 - 1, 2)}${data.slice(2)}`,
+  );
+  const data = simulatorAbi.encodeFunctionData("ask", [asked.calls, `0x${packed.join("")}`]);
+  const call = { from: CALLER, to: asked.executor, data, gas: quantity(GAS), gasPrice: "0x0" };
+  const answer = await reader.send("eth_call", [call, { blockHash }, asked.overrides], signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
+    throw new NoSimulation(error.code === "RPC_TIMEOUT" ? "TOO_LONG" : "REFUSED", messageOf(error));
+  });
+  try {
+    const [returned, reason, answers] = simulatorAbi.decodeFunctionResult("ask", answer as Hex) as unknown as [bigint, Hex, Hex];
+    return { returned: Number(returned), reason, answers: unpack(answers) };
+  } catch {
+    throw new NoSimulation("REFUSED", "it answers as if there were no override");
+  }
+}
+
+function unpack(packed: Hex): (Hex | null)[] {
+  const answers: (Hex | null)[] = [];
+  for (let at = 2; at < packed.length; ) {
+    const end = at + 4 + 2 * Number.parseInt(packed.slice(at, at + 4), 16);
+    answers.push(end - at < 4 + 64 ? null : `0x${packed.slice(at + 4, end)}`);
+    at = end;
+  }
+  return answers;
+}
+
+/** One word of an answer; null if there is none. */
+export const wordOf = (answer: Hex | null | undefined, index = 0): bigint | null =>
+  answer == null || answer.length < 2 + 64 * (index + 1)
+    ? null
+    : BigInt(`0x${answer.slice(2 + 64 * index, 2 + 64 * (index + 1))}`);

@@ -1,0 +1,107 @@
+import type { Hex } from "../../lib/hex.ts";
+import { ROLES } from "../proposals/decode/functions.ts";
+import { ETHER } from "../proposals/effects/called.ts";
+import { keyOf } from "../proposals/effects/observed.ts";
+import type { Change, Simulation } from "../proposals/snapshot.ts";
+import { probe, word } from "./markets.ts";
+import type { Probe } from "./markets.ts";
+import { question, slotOf, toWord, wordOf } from "./run.ts";
+import type { Question, Run } from "./run.ts";
+
+/** Getters that contracts have for who rules them and how. */
+const GETTERS = {
+  "owner()": "owner",
+  "pendingOwner()": "pending owner",
+  "admin()": "admin",
+  "pendingAdmin()": "pending admin",
+  "guardian()": "guardian",
+  "pauseGuardian()": "guardian",
+  "governor()": "governor",
+  "minter()": "minter",
+  "riskOracle()": "source of scores",
+  "implementation()": "implementation",
+  "comptrollerImplementation()": "implementation",
+  "oracle()": "price oracle",
+  "getMinDelay()": "delay",
+  "delay()": "delay",
+  "votingDelay()": "votingDelay",
+  "votingPeriod()": "votingPeriod",
+  "proposalThreshold()": "proposalThreshold",
+};
+
+/** ERC-1967. A proxy has the first in its code. */
+export const SLOTS = {
+  implementation: "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc",
+  admin: "0xb53127684a568b3173ae13b9f8a6016e243e63b6e8ee1178d6a717850b5d6103",
+};
+
+export const powersOf = (contract: Hex, isProxy: boolean): Probe[] => [
+  ...Object.entries(GETTERS).map(([name, what]) => probe(question(contract, name), contract, null, { [what]: word() })),
+  ...Object.entries(isProxy ? SLOTS : {}).map(([what, slot]) => probe(slotOf(contract, slot), contract, null, { [what]: word() })),
+];
+
+/** What the probes read differently after the calls, and what they read of the `wanted` parameters. */
+export async function readChanges(probes: readonly Probe[], wanted: ReadonlySet<string>, run: Run): Promise<Change[]> {
+  const old = await run.before(probes);
+  const next = run.reverts === null ? await run.after(probes) : old;
+  const changes = probes.flatMap(({ fields }, i) =>
+    fields.flatMap(({ read, ...field }) => {
+      const [before, after] = [read(old[i] ?? null), read(next[i] ?? null)];
+      // What did not exist and is zero now has not changed.
+      const isNews = (before ?? 0n) !== (after ?? 0n);
+      return isNews || (before !== null && wanted.has(keyOf(field))) ? { ...field, before, after } : [];
+    }),
+  );
+  return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
+}
+
+export const balanceOf = (token: Hex, holder: Hex): Question =>
+  token === ETHER ? { target: ETHER, data: `0x${toWord(holder)}` } : question(token, "balanceOf(address)", holder);
+
+/** The holders' balances that change, and the tokens that they hold. */
+export async function readBalances(
+  tokens: readonly Hex[],
+  holders: readonly Hex[],
+  run: Run,
+): Promise<{ readonly balances: Simulation["balances"]; readonly held: readonly (readonly [Hex, Hex])[] }> {
+  const pairs = tokens.flatMap((token) => holders.map((holder) => [token, holder] as const));
+  const questions = pairs.map(([token, holder]) => balanceOf(token, holder));
+  const [old, next] = [await run.before(questions), await run.after(questions)];
+  const all = pairs.flatMap(([token, holder], i) => {
+    const [read, after] = [wordOf(old[i]), wordOf(next[i])];
+    const brought = token === ETHER && holder === run.executor ? run.brought : 0n;
+    return read === null ? [] : { token, holder, before: read - brought, after };
+  });
+  return {
+    balances: all.filter(({ before, after }) => before !== after),
+    held: all.flatMap(({ token, holder, after }) => (after && token !== ETHER ? [[token, holder] as const] : [])),
+  };
+}
+
+/** Roles and allowances that some addresses gain. No contract lists them, so each has to be asked for. */
+export async function readGrants(
+  contracts: readonly Hex[],
+  held: readonly (readonly [token: Hex, holder: Hex])[],
+  gainers: readonly Hex[],
+  run: Run,
+): Promise<Change[]> {
+  const hasRole = (contract: Hex, role: string, holder: Hex) => question(contract, "hasRole(bytes32,address)", role, holder);
+  const answers = await run.before(contracts.map((one) => hasRole(one, "0x00", ETHER)));
+  const roles = contracts
+    .filter((_, i) => answers[i] != null)
+    .flatMap((contract) =>
+      [...ROLES.keys()].flatMap((role) =>
+        gainers.map((to) => probe(hasRole(contract, role, to), contract, `${role} ${to}`, { role: word() })),
+      ),
+    );
+  const allowances = held.flatMap(([token, holder]) =>
+    gainers.map((to) =>
+      probe(question(token, "allowance(address,address)", holder, to), token, `${holder} ${to}`, { allowance: word() }),
+    ),
+  );
+  // Most are zero afterwards, and need no second look.
+  const all = [...roles, ...allowances];
+  const next = await run.after(all);
+  const changes = await readChanges(all.filter((_, i) => wordOf(next[i])), new Set(), run);
+  return changes.filter(({ before, after }) => (after ?? 0n) > (before ?? 0n));
+}

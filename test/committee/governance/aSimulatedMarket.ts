@@ -1,0 +1,37 @@
+import type { NetworkConnection } from "hardhat/types/network";
+import { wordsOf } from "../../../committee/page/words.ts";
+import { classOf, scoreProposal } from "../../../committee/governance/proposals/score.ts";
+import { draftSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
+import { createSimulator } from "../../../committee/governance/simulate.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { AaveBook } from "../../../committee/pool/aave.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { NEVER } from "./aChainOfLogs.ts";
+
+export type Call = readonly [target: string, data: string];
+
+interface Setting {
+  readonly book?: () => Promise<AaveBook>;
+  readonly estate?: readonly string[];
+  readonly tamper?: Tamper;
+}
+
+/** What is said of calls that Hardhat's first account makes. The second one proposes them. */
+export async function simulated({ ethers, provider }: NetworkConnection, calls: readonly Call[], setting: Setting = {}) {
+  const [executor, proposer] = (await ethers.getSigners()).map(({ address }) => lowerHex(address)) as [Hex, Hex];
+  const reader = hardhatRpc(provider, undefined, setting.tamper);
+  const block = await reader.head(NEVER);
+  const accounts = { governor: executor, executor, treasury: [] };
+  const draft = { dao: "DAO", accounts, actions: calls.map(([target, calldata]) => ({ target, calldata })) };
+  const input = { ...accounts, proposer, block, timelock: null, proposalId: 1n, tokens: [] };
+  const simulation = await createSimulator(silentLogger, async () => (await setting.book?.()) ?? null)(
+    { ...input, actions: draftSnapshot(draft).actions!, estate: (setting.estate ?? []).map(lowerHex) },
+    { reader, blockHash: block.hash, signal: NEVER },
+  );
+  const snapshot = draftSnapshot({ ...draft, simulation });
+  const { scoreBps } = scoreProposal(snapshot);
+  return { ...wordsOf(snapshot), simulation: snapshot.simulation!, scoreBps, class: classOf(scoreBps), proposer };
+}
