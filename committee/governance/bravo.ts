@@ -27,8 +27,14 @@ export interface Count {
 
 /** The votes that a governor of either kind has counted. */
 export async function readCount(governor: Hex, id: bigint | string, at: PinnedReader): Promise<Count> {
-  const views = [view(governorAbi, governor, "proposalVotes", [id]), view(bravoAbi, governor, "proposals", [id])];
-  const [own, bravo] = (await readOptionalViews(views, at)) as [Iterable<bigint> | null, Record<string, bigint> | null];
+  const views = [
+    view(governorAbi, governor, "proposalVotes", [id]),
+    view(bravoAbi, governor, "proposals", [id]),
+  ];
+  const [own, bravo] = (await readOptionalViews(views, at)) as [
+    Iterable<bigint> | null,
+    Record<string, bigint> | null,
+  ];
   if (own !== null || bravo === null) return { votes: own && [...own], bravoEta: null };
   const { againstVotes = 0n, forVotes = 0n, abstainVotes = 0n, eta = 0n } = bravo;
   return { votes: [againstVotes, forVotes, abstainVotes], bravoEta: eta };

@@ -102,7 +102,10 @@ export async function readDao(input: DaoInput) {
     token,
     timelock,
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
-    minDelay: timelock && ((await readNumber(at, timelockAbi, timelock, "getMinDelay")) ?? (await readNumber(at, bravoAbi, timelock, "delay"))),
+    minDelay:
+      timelock &&
+      ((await readNumber(at, timelockAbi, timelock, "getMinDelay")) ??
+        (await readNumber(at, bravoAbi, timelock, "delay"))),
     times: await readTimepoints(config.governor, block, at),
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
     treasury: await readTreasury({ ...config, treasury }, at),

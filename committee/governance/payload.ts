@@ -36,7 +36,14 @@ export function actionsOf(proposal: CreatedProposal): readonly ProposalAction[] 
     const signature = signatures[i] || null;
     // A governor that keeps the signature apart (Bravo) keeps the arguments alone beside it.
     const encoding = signature === null ? "selector" : "arguments";
-    return { target, calldata: calldatas[i] ?? "0x", value: values[i] ?? 0n, delegatecall: false, signature, encoding };
+    return {
+      target,
+      calldata: calldatas[i] ?? "0x",
+      value: values[i] ?? 0n,
+      delegatecall: false,
+      signature,
+      encoding,
+    };
   };
   if (!read.has(proposal)) read.set(proposal, withinLimits(targets.map(toAction)));
   return read.get(proposal) ?? null;
@@ -67,13 +74,25 @@ export async function readPayload(
   const executed = history.proposals.filter((one) => history.executed.has(one.id) && isBefore(one.at, place));
   const tokens = config.tokens.map(({ address }) => address);
   const earlier = executed.toReversed().flatMap(({ targets }) => targets);
-  const own = [governor, accounts.executor, ...treasury, ...(token === null ? [] : [token]), ...config.established];
+  const own = [
+    governor,
+    accounts.executor,
+    ...treasury,
+    ...(token === null ? [] : [token]),
+    ...config.established,
+  ];
   const functions = listedIn(config);
   const calls = flatten(decodeActions(actions, functions));
   const effects = effectsOf(calls.filter(({ path }) => !path.includes(".")));
   const estate = [...own, ...config.verified, ...tokens, ...earlier];
   const [simulation, contracts, names] = await Promise.all([
-    simulate({ actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id }, at),
+    // The simulator makes plain calls only.
+    actions.some(({ delegatecall }) => delegatecall)
+      ? null
+      : simulate(
+          { actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id },
+          at,
+        ),
     readContracts(namedAddresses(calls, effects), new Set([...own, ...earlier]), dao),
     published === undefined ? {} : lookUp(calls, (contract) => published(contract, at)),
   ]);
@@ -86,7 +105,10 @@ export async function readPayload(
     assets: await readAssets(effects, simulation, [accounts.executor, governor, ...treasury], dao),
     functions: Object.fromEntries(Object.entries(functions).filter(([key]) => used.has(key))),
     published: names,
-    precedent: precedentOf(actions, executed.map((one) => actionsOf(one) ?? [])),
+    precedent: precedentOf(
+      actions,
+      executed.map((one) => actionsOf(one) ?? []),
+    ),
   };
 }
 
@@ -95,18 +117,27 @@ const listedIn = ({ verified, functions }: Dao["config"]): Signatures =>
   Object.fromEntries(
     functions.flatMap((listed) => {
       const fragment = fragmentOf(listed);
-      return fragment === null ? [] : verified.map((target) => [`${target} ${fragment.selector}`, fragment.format()]);
+      return fragment === null
+        ? []
+        : verified.map((target) => [`${target} ${fragment.selector}`, fragment.format()]);
     }),
   );
 
 /** Contracts of one proposal whose names are looked up. */
 const MOST_LOOKUPS = 16;
 
-async function lookUp(calls: readonly DecodedCall[], ask: (contract: Hex) => Promise<readonly string[]>): Promise<Signatures> {
-  const unknown = calls.filter(({ signature, selector, isRemote }) => signature === null && selector !== null && !isRemote);
+async function lookUp(
+  calls: readonly DecodedCall[],
+  ask: (contract: Hex) => Promise<readonly string[]>,
+): Promise<Signatures> {
+  const unknown = calls.filter(
+    ({ signature, selector, isRemote }) => signature === null && selector !== null && !isRemote,
+  );
   const byTarget = [...Map.groupBy(unknown, ({ target }) => target)].slice(0, MOST_LOOKUPS);
   const found = await mapInChunks(byTarget, async ([target, own]) => {
-    const bySelector = new Map((await ask(target)).map((signature) => [fragmentOf(signature)?.selector, signature]));
+    const bySelector = new Map(
+      (await ask(target)).map((signature) => [fragmentOf(signature)?.selector, signature]),
+    );
     return own.flatMap(({ selector }) => {
       const signature = bySelector.get(selector ?? "");
       return signature === undefined ? [] : [[`${target} ${selector ?? ""}`, signature] as const];
@@ -151,34 +182,64 @@ async function readAssets(
   const here = effects.filter(({ call }) => call?.isRemote !== true);
   const seen = [...(simulation?.changes ?? []), ...(simulation?.events ?? [])];
   const payments = here.flatMap(({ money }) => money ?? []);
-  const paid = [...payments.map(({ token }) => token), ...(simulation?.balances ?? []).map(({ token }) => token)];
-  const moved = new Set([...paid, ...seen.flatMap(({ what, target }) => (/allowance|sent/.test(what) ? target : []))]);
-  const subjects = [...here, ...seen].map(({ subject }) => subject?.slice(0, 42)).filter((one) => isHex(one, 20));
+  const paid = [
+    ...payments.map(({ token }) => token),
+    ...(simulation?.balances ?? []).map(({ token }) => token),
+  ];
+  const moved = new Set([
+    ...paid,
+    ...seen.flatMap(({ what, target }) => (/allowance|sent/.test(what) ? target : [])),
+  ]);
+  const subjects = [...here, ...seen]
+    .map(({ subject }) => subject?.slice(0, 42))
+    .filter((one) => isHex(one, 20));
   const readOne = async (named: Hex): Promise<Assets> => {
     const isPayer = payments.some(({ token, isComp }) => isComp && token === named);
-    const [pays] = isPayer ? await readOptionalViews([view(comptrollerAbi, named, "getCompAddress")], at) : [];
+    const [pays] = isPayer
+      ? await readOptionalViews([view(comptrollerAbi, named, "getCompAddress")], at)
+      : [];
     const token = typeof pays === "string" ? lowerHex(pays) : named;
     const payers = payments.flatMap(({ from }) => from ?? []);
     const holders = moved.has(named) ? [...new Set([...own, ...payers])].slice(0, 16) : [];
-    return { ...(token === named ? {} : { [named]: { pays: token } }), ...(await readAsset(token, holders, at)) };
+    return {
+      ...(token === named ? {} : { [named]: { pays: token } }),
+      ...(await readAsset(token, holders, at)),
+    };
   };
   try {
     const assets = [...new Set([...moved, ...subjects])].slice(0, MOST_ASSETS) as Hex[];
     return Object.assign({}, ...(await Promise.all(assets.map(readOne)))) as Assets;
   } catch (error) {
-    if (error instanceof ChainError && (error.code === "CALL_REVERTED" || /gas/i.test(error.message))) return {};
+    if (error instanceof ChainError && (error.code === "CALL_REVERTED" || /gas/i.test(error.message)))
+      return {};
     throw error;
   }
 }
 
 async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Promise<Assets> {
   const { reader, blockHash, signal } = at;
-  const ether = async (holder: Hex) => BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
-  const views = [view(votesAbi, token, "symbol"), view(votesAbi, token, "decimals"), ...holders.map((holder) => view(votesAbi, token, "balanceOf", [holder]))];
-  const [symbol, decimals, ...balances] = token === ETHER ? [null, 18n, ...(await Promise.all(holders.map(ether)))] : await readOptionalViews(views, at);
+  const ether = async (holder: Hex) =>
+    BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
+  const views = [
+    view(votesAbi, token, "symbol"),
+    view(votesAbi, token, "decimals"),
+    ...holders.map((holder) => view(votesAbi, token, "balanceOf", [holder])),
+  ];
+  const [symbol, decimals, ...balances] =
+    token === ETHER
+      ? [null, 18n, ...(await Promise.all(holders.map(ether)))]
+      : await readOptionalViews(views, at);
   if (typeof decimals !== "bigint" || decimals > 77n) return {};
-  const held = holders.flatMap((holder, i) => (typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : []));
+  const held = holders.flatMap((holder, i) =>
+    typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : [],
+  );
   // Whoever deployed the token chose its symbol.
   const isPlain = typeof symbol === "string" && /^[\w.+-]{1,24}$/.test(symbol);
-  return { [token]: { symbol: isPlain ? symbol : null, decimals: Number(decimals), balances: Object.fromEntries(held) } };
+  return {
+    [token]: {
+      symbol: isPlain ? symbol : null,
+      decimals: Number(decimals),
+      balances: Object.fromEntries(held),
+    },
+  };
 }

@@ -236,7 +236,10 @@ export function assembleProposals(deps: NodeDeps, channels: Channels): ProposalK
       log: createGovernorLog(rpc, governor.governor, BigInt(governor.fromBlock)),
     })),
     simulate: createSimulator(log, createBookReader(deps.contexts.pools)),
-    published: proposals.sourcify === undefined ? undefined : createPublished(proposals.sourcify, config.chain.chainId),
+    published:
+      proposals.sourcify === undefined
+        ? undefined
+        : createPublished(proposals.sourcify, config.chain.chainId),
     proposalSigner: createProposalSigner(reportKey, domain.chainId, proposals.oracle, store),
     exchange: createProposalExchange({
       ...deps,

@@ -15,16 +15,22 @@ const TIMEOUT_MS = 5_000;
  * Asks a Sourcify server for ABIs. WhatsABI finds the code behind a proxy. A server that fails gives nothing, and is asked again
  * next time: its names are only words.
  */
-export function createPublished(server: string, chainId: number, cache: FunctionCache = new Map()): PublishedFunctions {
+export function createPublished(
+  server: string,
+  chainId: number,
+  cache: FunctionCache = new Map(),
+): PublishedFunctions {
   return async (contract, { reader, blockHash, signal }) => {
     const key = `${chainId} ${contract}`;
     const known = cache.get(key);
     if (known !== undefined) return known;
     const until = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
-    const ask = (method: string, ...params: unknown[]) => reader.send(method, [...params, { blockHash }], until) as Promise<string>;
+    const ask = (method: string, ...params: unknown[]) =>
+      reader.send(method, [...params, { blockHash }], until) as Promise<string>;
     const provider = {
       getCode: (address: string) => ask("eth_getCode", address),
-      getStorageAt: (address: string, slot: number | string) => ask("eth_getStorageAt", address, typeof slot === "number" ? `0x${slot.toString(16)}` : slot),
+      getStorageAt: (address: string, slot: number | string) =>
+        ask("eth_getStorageAt", address, typeof slot === "number" ? `0x${slot.toString(16)}` : slot),
       call: (call: object) => ask("eth_call", call),
       getAddress: (name: string) => Promise.resolve(name),
     };
@@ -32,7 +38,9 @@ export function createPublished(server: string, chainId: number, cache: Function
       const { whatsabi } = await import("@shazow/whatsabi");
       const options = { provider, abiLoader: false, signatureLookup: false, followProxies: true } as const;
       const { address: code } = await whatsabi.autoload(contract, options);
-      const abis = [...new Set([contract, code.toLowerCase()])].map((address) => loadAbi(server, chainId, address, until));
+      const abis = [...new Set([contract, code.toLowerCase()])].map((address) =>
+        loadAbi(server, chainId, address, until),
+      );
       const functions = (await Promise.all(abis)).flat();
       cache.set(key, functions);
       return functions;
@@ -44,13 +52,28 @@ export function createPublished(server: string, chainId: number, cache: Function
 }
 
 /** By Sourcify's API v2. WhatsABI's own loader knows only the public server, and waits without end. */
-async function loadAbi(server: string, chainId: number, address: string, signal: AbortSignal): Promise<string[]> {
-  const response = await fetch(`${server.replace(/\/$/, "")}/v2/contract/${chainId}/${address}?fields=abi`, { signal });
+async function loadAbi(
+  server: string,
+  chainId: number,
+  address: string,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const response = await fetch(`${server.replace(/\/$/, "")}/v2/contract/${chainId}/${address}?fields=abi`, {
+    signal,
+  });
   if (response.status === 404) return [];
   if (!response.ok) throw new Error(`Sourcify answers ${response.status}.`);
-  const { abi } = (await response.json()) as { readonly abi: readonly { readonly type: string; readonly stateMutability?: string }[] };
-  const writing = abi.filter(({ type, stateMutability = "" }) => type === "function" && !/view|pure/.test(stateMutability));
+  const { abi } = (await response.json()) as {
+    readonly abi: readonly { readonly type: string; readonly stateMutability?: string }[];
+  };
+  const writing = abi.filter(
+    ({ type, stateMutability = "" }) => type === "function" && !/view|pure/.test(stateMutability),
+  );
   return new Interface(writing as InterfaceAbi).fragments.map((fragment) =>
-    fragment.format("full").replace(/^function /, "").replace(/ (payable|returns) ?(\(.*)?$/, "").replace(/ payable$/, ""),
+    fragment
+      .format("full")
+      .replace(/^function /, "")
+      .replace(/ (payable|returns) ?(\(.*)?$/, "")
+      .replace(/ payable$/, ""),
   );
 }

@@ -41,7 +41,10 @@ export type Simulator = ReturnType<typeof createSimulator>;
  * that take no overrides are said once. A proposal whose simulation takes longer than an endpoint may is not simulated
  * again: its calls would cost the markets' rounds their endpoints.
  */
-export function createSimulator(log: Pick<Logger, "warn">, readBook: BookReader = () => Promise.resolve(null)) {
+export function createSimulator(
+  log: Pick<Logger, "warn">,
+  readBook: BookReader = () => Promise.resolve(null),
+) {
   const tooLong = new Set<string>();
   const codes = new Map<Hex, Hex>();
   let isSaid = false;
@@ -70,13 +73,20 @@ export function createSimulator(log: Pick<Logger, "warn">, readBook: BookReader 
 }
 
 const toJson = (simulation: Simulation): SimulationJson =>
-  JSON.parse(JSON.stringify(simulation, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value))) as SimulationJson;
+  JSON.parse(
+    JSON.stringify(simulation, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value)),
+  ) as SimulationJson;
 
 /** Codes that are kept between rounds. */
 const MOST_CODES = 2_000;
 
-async function readCode(address: Hex, kept: Map<Hex, Hex>, { reader, blockHash, signal }: SimulatingReader): Promise<Hex> {
-  const code = kept.get(address) ?? ((await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex);
+async function readCode(
+  address: Hex,
+  kept: Map<Hex, Hex>,
+  { reader, blockHash, signal }: SimulatingReader,
+): Promise<Hex> {
+  const code =
+    kept.get(address) ?? ((await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex);
   if (kept.size >= MOST_CODES) kept.clear();
   // An account may get code later, or delegate elsewhere (EIP-7702).
   if (code !== "0x" && !code.startsWith("0xef0100")) kept.set(address, code);
@@ -118,7 +128,10 @@ async function simulate(
   const plain = await openRun(input, at);
   const calls = decodeActions(actions);
   const here = flatten(calls).filter(({ isRemote }) => !isRemote);
-  const named = unique([...here.map(({ target }) => target), ...here.flatMap(({ body }) => addressesIn(body))], MOST_NAMED);
+  const named = unique(
+    [...here.map(({ target }) => target), ...here.flatMap(({ body }) => addressesIn(body))],
+    MOST_NAMED,
+  );
   const own = unique([timelock ?? governor, governor, ...treasury]);
   const known = unique([...own, ...unique(estate, MOST_ESTATE)]);
   const constants = unique((await mapInChunks(named, codeOf)).flatMap(constantsIn), MOST_CONSTANTS);
@@ -126,7 +139,9 @@ async function simulate(
     const read = await mapInChunks(addresses, codeOf);
     return addresses.filter((_, i) => read[i] !== "0x");
   };
-  const inner = (await mapInChunks(known, codeOf)).flatMap((code) => (isProxy(code) ? constantsIn(code) : []));
+  const inner = (await mapInChunks(known, codeOf)).flatMap((code) =>
+    isProxy(code) ? constantsIn(code) : [],
+  );
   const reached = await withCode(unique([...known, ...inner, ...named, ...constants]));
   const markets = await findMarkets(reached, plain, codeOf);
   const contracts = unique([...reached, ...markets.flatMap(({ parts }) => parts)]);
@@ -135,28 +150,42 @@ async function simulate(
   const wrapped = proxies.size === 0 || plain.reverts !== null ? plain : await openRun(input, at, proxies);
   // Reading a proxy's storage costs its calls a little gas, which some do not have.
   const run = wrapped.reverts === null ? wrapped : plain;
-  const wanted = new Set(effectsOf(calls).flatMap((effect) => (effect.after === undefined ? [] : keyOf(effect))));
+  const wanted = new Set(
+    effectsOf(calls).flatMap((effect) => (effect.after === undefined ? [] : keyOf(effect))),
+  );
   const powers = contracts.flatMap((contract) => powersOf(contract, run !== plain && proxies.has(contract)));
   const changes = await readChanges([...powers, ...markets.flatMap(({ probes }) => probes)], wanted, run);
   const outcome = { reverts: run.reverts, skipped: [...run.skipped], ...filled({ unmet: [...run.unmet] }) };
   if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
   const { balances, held } = await readBalances(unique([...tokens, ETHER, ...reached]), own, run);
-  const gainers = unique([...(proposer ? [proposer] : []), ...named, ...constants]).filter((one) => !own.includes(one));
+  const gainers = unique([...(proposer ? [proposer] : []), ...named, ...constants]).filter(
+    (one) => !own.includes(one),
+  );
   const grants = await readGrants(contracts, held, gainers, run);
   const events = await readEvents(plain, own, at);
   const bookOf = async (pool: Hex) => (block === undefined ? null : readBook(pool, block, at.signal));
   const loans = await readLoans(markets, changes, run, bookOf);
-  return { ...outcome, balances, ...filled({ changes: [...changes, ...grants], ...loans }), ...(events && { events }) };
+  return {
+    ...outcome,
+    balances,
+    ...filled({ changes: [...changes, ...grants], ...loans }),
+    ...(events && { events }),
+  };
 }
 
-const isProxy = (code: Hex): boolean => code.length < LONGEST_PROXY && code.includes(SLOTS.implementation.slice(2));
+const isProxy = (code: Hex): boolean =>
+  code.length < LONGEST_PROXY && code.includes(SLOTS.implementation.slice(2));
 
 /** The lists that have something in them. */
 const filled = <T extends Record<string, readonly unknown[]>>(lists: T): Partial<T> =>
   Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)) as Partial<T>;
 
 /** What the health of a loan, or its room, is made of. */
-const TERMS = new Set("ltv threshold collateralFactor price eModeCollateral eModeLtvZero".split(" ").concat("price source", "price oracle"));
+const TERMS = new Set(
+  "ltv threshold collateralFactor price eModeCollateral eModeLtvZero"
+    .split(" ")
+    .concat("price source", "price oracle"),
+);
 
 async function readLoans(
   markets: readonly Market[],
@@ -164,9 +193,13 @@ async function readLoans(
   run: Run,
   readBook: (pool: Hex) => Promise<AaveBook | null>,
 ): Promise<{ loans: LoansEffect[]; unreadLoans: Hex[] }> {
-  const moved = new Set(changes.flatMap(({ target, what, before, after }) => (TERMS.has(what) && before !== after ? target : [])));
+  const moved = new Set(
+    changes.flatMap(({ target, what, before, after }) => (TERMS.has(what) && before !== after ? target : [])),
+  );
   const found = { loans: [] as LoansEffect[], unreadLoans: [] as Hex[] };
-  for (const { pool } of markets.filter(({ pool, parts }) => [pool, ...parts].some((one) => moved.has(one)))) {
+  for (const { pool } of markets.filter(({ pool, parts }) =>
+    [pool, ...parts].some((one) => moved.has(one)),
+  )) {
     const book = await readBook(pool);
     if (book === null) found.unreadLoans.push(pool);
     else found.loans.push(await compareLoans(pool, book, run));

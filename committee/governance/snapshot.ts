@@ -19,7 +19,12 @@ import type { Measured } from "./votes.ts";
  * Everything about a proposal that a plain JSON-RPC endpoint tells, at one block: two members with the same configuration
  * get the same text. What it does not tell is null, and the rules that need it abstain.
  */
-export async function takeProposalSnapshot(proposal: CreatedProposal, dao: Dao, simulate: Simulator, published?: PublishedFunctions) {
+export async function takeProposalSnapshot(
+  proposal: CreatedProposal,
+  dao: Dao,
+  simulate: Simulator,
+  published?: PublishedFunctions,
+) {
   const { config, history } = dao;
   const actions = actionsOf(proposal);
   const measured = await measuredAt(proposal, dao);
@@ -63,7 +68,9 @@ export async function takeProposalSnapshot(proposal: CreatedProposal, dao: Dao, 
 export function titleOf(description: string): string {
   const [head = "", matter = ""] = /^\s*---\r?\n(.*?)\n---\s*/s.exec(description) ?? [];
   const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
-  return title ?? (description.slice(head.length).trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim();
+  return (
+    title ?? (description.slice(head.length).trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim()
+  );
 }
 
 async function readTiming(
@@ -93,8 +100,13 @@ async function readPower(
   const isMeasured = token !== null && measured !== null;
   return {
     token,
-    totalSupply: token && ((await ask(votesAbi, token, "getPastTotalSupply", [settled])) ?? (await ask(bravoAbi, token, "totalSupply"))),
-    quorum: (isMeasured ? await ask(governorAbi, config.governor, "quorum", [voteStart]) : null) ?? (await ask(bravoAbi, config.governor, "quorumVotes")),
+    totalSupply:
+      token &&
+      ((await ask(votesAbi, token, "getPastTotalSupply", [settled])) ??
+        (await ask(bravoAbi, token, "totalSupply"))),
+    quorum:
+      (isMeasured ? await ask(governorAbi, config.governor, "quorum", [voteStart]) : null) ??
+      (await ask(bravoAbi, config.governor, "quorumVotes")),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(token, measured, dao) : null,
   };

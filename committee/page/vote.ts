@@ -34,7 +34,14 @@ export function voteOf(snapshot: ProposalSnapshot, governor: Hex, marketId: Hex)
     token: power.token,
     opensAt: timing.voteStart,
     closesAt: timing.voteEnd,
-    tally: { for: "0", against: "0", abstain: "0", needed: quorum, neededWithoutGate: quorum, decimals: TOKEN_DECIMALS },
+    tally: {
+      for: "0",
+      against: "0",
+      abstain: "0",
+      needed: quorum,
+      neededWithoutGate: quorum,
+      decimals: TOKEN_DECIMALS,
+    },
     risk: null,
     score: null,
     loans: simulation?.loans ?? [],
@@ -53,7 +60,9 @@ export async function readVote(
 ): Promise<VoteState | null> {
   const { id, governor, tally, token } = vote;
   const views = [
-    ...["state", "proposalDeadline", "proposalRisk", "proposalEta"].map((name) => view(governorAbi, governor, name, [id])),
+    ...["state", "proposalDeadline", "proposalRisk", "proposalEta"].map((name) =>
+      view(governorAbi, governor, name, [id]),
+    ),
     view(votesAbi, token ?? governor, "decimals"),
   ];
   const [[state, deadline, risk, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
@@ -75,7 +84,8 @@ export async function readVote(
       against: against.toString(),
       abstain: abstain.toString(),
       // Zero stands for "not known yet".
-      needed: gate === null ? tally.needed : gate.quorumRequired === 0n ? null : gate.quorumRequired.toString(),
+      needed:
+        gate === null ? tally.needed : gate.quorumRequired === 0n ? null : gate.quorumRequired.toString(),
       decimals: typeof decimals === "bigint" ? Number(decimals) : TOKEN_DECIMALS,
     },
     risk: gate && riskOf(gate, bands),
@@ -85,13 +95,24 @@ export async function readVote(
 }
 
 /** Each condition beside the score that it asks for. */
-export async function readConditions(snapshot: ProposalSnapshot, at: PinnedReader): Promise<ConditionState[]> {
-  const conditions = (accountOf(snapshot)?.effects ?? []).filter(({ kind, call }) => kind === "condition" && !call?.isRemote);
+export async function readConditions(
+  snapshot: ProposalSnapshot,
+  at: PinnedReader,
+): Promise<ConditionState[]> {
+  const conditions = (accountOf(snapshot)?.effects ?? []).filter(
+    ({ kind, call }) => kind === "condition" && !call?.isRemote,
+  );
   const read = conditions.map(async ({ target, subject, after, call }) => {
     const marketId = subject as Hex;
-    const asked = [view(conditionAbi, target, "oracle"), view(conditionAbi, target, "requireScoreBelow", call?.args ?? [])];
+    const asked = [
+      view(conditionAbi, target, "oracle"),
+      view(conditionAbi, target, "requireScoreBelow", call?.args ?? []),
+    ];
     const [oracle, passed] = await readOptionalViews(asked, at);
-    const [answer] = typeof oracle === "string" ? await readOptionalViews([view(oracleAbi, lowerHex(oracle), "score", [marketId])], at) : [];
+    const [answer] =
+      typeof oracle === "string"
+        ? await readOptionalViews([view(oracleAbi, lowerHex(oracle), "score", [marketId])], at)
+        : [];
     const score = toScore(answer);
     const nowBps = score?.status === "fresh" ? score.scoreBps + score.spreadBps : null;
     return { marketId, belowBps: Number(after), nowBps, holds: nowBps !== null && passed !== null };
@@ -99,11 +120,17 @@ export async function readConditions(snapshot: ProposalSnapshot, at: PinnedReade
   return Promise.all(read);
 }
 
-function stepsOf(snapshot: ProposalSnapshot, hasTimelock: boolean, isBravo: boolean): NonNullable<VoteState["steps"]> | null {
+function stepsOf(
+  snapshot: ProposalSnapshot,
+  hasTimelock: boolean,
+  isBravo: boolean,
+): NonNullable<VoteState["steps"]> | null {
   const { id, actions, description, accounts, assets } = snapshot;
   if (actions === null || description === null) return null;
   const values = actions.map(({ value }) => value);
-  const args = isBravo ? [id] : [actions.map(({ target }) => target), values, actions.map(calldataOf), hashOfText(description)];
+  const args = isBravo
+    ? [id]
+    : [actions.map(({ target }) => target), values, actions.map(calldataOf), hashOfText(description)];
   const encode = (name: string) => (isBravo ? bravoAbi : governorAbi).encodeFunctionData(name, args) as Hex;
   // Bravo passes the calls' ether on from whoever executes. OpenZeppelin's timelock pays what it has.
   const held = isBravo || accounts === null ? 0n : (assets[ETHER]?.balances[accounts.executor] ?? 0n);
@@ -112,7 +139,8 @@ function stepsOf(snapshot: ProposalSnapshot, hasTimelock: boolean, isBravo: bool
 }
 
 const isOpen = ({ state }: VoteState): boolean => state === "pending" || state === "active";
-const concernOf = ({ score, review }: VoteState): number => (score === null ? (review?.scoreBps ?? 0) : score.scoreBps + score.spreadBps);
+const concernOf = ({ score, review }: VoteState): number =>
+  score === null ? (review?.scoreBps ?? 0) : score.scoreBps + score.spreadBps;
 
 /** Open ones by their end, the riskiest of one end first; then the others, the newest first. */
 export function openFirst(a: VoteState, b: VoteState): number {
@@ -157,4 +185,3 @@ function riskOf(gate: RiskTuple, bands: Bands | null): RiskState {
     extraDelaySeconds: Number(gate.extraDelay),
   };
 }
-

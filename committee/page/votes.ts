@@ -22,7 +22,11 @@ interface Scored {
   readonly snapshot: ProposalSnapshot;
 }
 
-type VotesReader = (block: Block, markets: readonly MarketState[], at: PinnedReader) => Promise<readonly VoteState[]>;
+type VotesReader = (
+  block: Block,
+  markets: readonly MarketState[],
+  at: PinnedReader,
+) => Promise<readonly VoteState[]>;
 
 /** Reads the proposals that this node scored: their words from its store, their votes and their class from the chain. */
 export function createVotesReader({ store, config }: NodeDeps): VotesReader {

@@ -27,7 +27,10 @@ export function proposalInWords(snapshot: ProposalSnapshot): ProposalWords | nul
     does: atMost(does.length > 0 ? does : calls.map(({ words }) => words), "effects, none of them worse"),
     calls,
     why: speakingIn(scoreProposal(snapshot)).flatMap((one) => one.sentence ?? []),
-    unchecked: atMost([...unread(account), ...unsimulated(account, emitted.length > 0, snapshot)], "such remarks"),
+    unchecked: atMost(
+      [...unread(account), ...unsimulated(account, emitted.length > 0, snapshot)],
+      "such remarks",
+    ),
     names: namesIn(snapshot, account),
   };
 }
@@ -43,14 +46,19 @@ const MOST_SENTENCES = 60;
 function atMost(all: readonly string[], what: string): string[] {
   const distinct = [...new Set(all)];
   const more = distinct.length - MOST_SENTENCES;
-  return [...distinct.slice(0, MOST_SENTENCES), ...(more > 0 ? [`and ${more} more ${what}`] : [])].map(sentence);
+  return [...distinct.slice(0, MOST_SENTENCES), ...(more > 0 ? [`and ${more} more ${what}`] : [])].map(
+    sentence,
+  );
 }
 
 /** What events tell, and neither the calls nor the readings do. */
 function onlyInEvents({ effects }: Account, { simulation }: ProposalSnapshot): Effect[] {
   const counted = new Set(simulation?.balances.map(({ token }) => token));
-  const events = (simulation?.events ?? []).filter(({ what, target }) => what !== "sent" || !counted.has(target));
-  const isAllowed = ({ kind, money }: Effect) => kind === "approval" && money !== undefined && counted.has(money.token);
+  const events = (simulation?.events ?? []).filter(
+    ({ what, target }) => what !== "sent" || !counted.has(target),
+  );
+  const isAllowed = ({ kind, money }: Effect) =>
+    kind === "approval" && money !== undefined && counted.has(money.token);
   return beyond(events.flatMap(effectOfChange), effects).filter((effect) => !isAllowed(effect));
 }
 
@@ -83,9 +91,13 @@ function unread({ effects, calls }: Account): string[] {
   const remote = flatten(calls).filter(({ isRemote }) => isRemote);
   const code = effects.filter(({ kind }) => kind === "code" || kind === "oracle");
   return trueOf([
-    about(({ kind }) => kind === "unread", (which) => `nothing but a name or a selector is known of ${which}`),
+    about(
+      ({ kind }) => kind === "unread",
+      (which) => `nothing but a name or a selector is known of ${which}`,
+    ),
     code.length > 0 && "the new code and the new price sources were not read: somebody has to review them",
-    remote.length > 0 && `what happens on another chain (${callsAt(remote.map(({ path }) => path))}) was not simulated`,
+    remote.length > 0 &&
+      `what happens on another chain (${callsAt(remote.map(({ path }) => path))}) was not simulated`,
     about(
       ({ kind, before }) => kind === "setting" && before === undefined,
       (which) => `the old values of ${which} were not read`,
@@ -96,9 +108,12 @@ function unread({ effects, calls }: Account): string[] {
 function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: ProposalSnapshot): string[] {
   if (simulation === null) return ["the calls were not simulated: they may do more than they say"];
   const { reverts, skipped, loans = [], unreadLoans = [] } = simulation;
-  const setsTerms = effects.some(({ what = "", before }) => before === undefined && /^(threshold|collateralFactor)$/.test(what));
+  const setsTerms = effects.some(
+    ({ what = "", before }) => before === undefined && /^(threshold|collateralFactor)$/.test(what),
+  );
   return trueOf([
-    reverts !== null && `call ${reverts.action} reverts now, ${reasonOf(reverts.reason)}, so the simulation shows nothing`,
+    reverts !== null &&
+      `call ${reverts.action} reverts now, ${reasonOf(reverts.reason)}, so the simulation shows nothing`,
     skipped.length > 0 && `${callsAt(skipped)} to the governor itself cannot be simulated`,
     ...unreadLoans.map((pool) => `what becomes of the loans of ${pool} was not computed`),
     setsTerms && loans.length + unreadLoans.length === 0 && "what becomes of the loans was not computed",
@@ -109,8 +124,12 @@ function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: P
 /** Later entries win: a treasury that is the timelock too is called a treasury. */
 function namesIn(snapshot: ProposalSnapshot, { effects }: Account): Readonly<Record<string, string>> {
   const { proposer, power, treasury, assets, accounts, simulation } = snapshot;
-  const symbols = Object.entries(assets).flatMap(([token, { symbol }]) => (symbol === null ? [] : { token, symbol }));
-  const reserves = new Set(effects.flatMap(({ subject, before }) => (before === undefined ? [] : subject?.slice(0, 42))));
+  const symbols = Object.entries(assets).flatMap(([token, { symbol }]) =>
+    symbol === null ? [] : { token, symbol },
+  );
+  const reserves = new Set(
+    effects.flatMap(({ subject, before }) => (before === undefined ? [] : subject?.slice(0, 42))),
+  );
   const all = [...symbols, ...(treasury ?? [])];
   // Any token can call itself USDC: only the reserve of a market goes by its symbol alone.
   const nameOf = ({ token, symbol }: (typeof symbols)[number]): string =>
@@ -125,7 +144,12 @@ function namesIn(snapshot: ProposalSnapshot, { effects }: Account): Readonly<Rec
     [proposer.address, "the proposer"],
     ...(power.token === null ? [] : [[power.token, assets[power.token]?.symbol ?? "the voting token"]]),
     ...(treasury ?? []).map(({ token, symbol }) => [token, symbol]),
-    ...(accounts === null ? [] : [[accounts.executor, "the timelock"], [accounts.governor, "the DAO's governor"]]),
+    ...(accounts === null
+      ? []
+      : [
+          [accounts.executor, "the timelock"],
+          [accounts.governor, "the DAO's governor"],
+        ]),
     ...own.map((address) => [address, "the treasury"]),
   ]) as Record<string, string>;
 }

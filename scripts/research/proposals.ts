@@ -20,7 +20,8 @@ found. With --explain: scores one proposal from a file and says why.`,
     },
     calls: {
       value: FILE,
-      about: "executed proposals with their calls (default proposals.json.gz in --data, or in real/ beside it)",
+      about:
+        "executed proposals with their calls (default proposals.json.gz in --data, or in real/ beside it)",
     },
     json: {
       about: "one JSON object on standard output instead of tables; its baseline `sequences` is deprecated",

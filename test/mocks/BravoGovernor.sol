@@ -39,7 +39,17 @@ contract BravoGovernor {
     ) external returns (uint256 id) {
         id = ++proposalCount;
         proposals[id] = Proposal(id, msg.sender, 0, block.number, block.number + 900, 0, 0, 0, false, false);
-        emit ProposalCreated(id, msg.sender, targets, values, signatures, calldatas, block.number, block.number + 900, text);
+        emit ProposalCreated(
+            id,
+            msg.sender,
+            targets,
+            values,
+            signatures,
+            calldatas,
+            block.number,
+            block.number + 900,
+            text
+        );
     }
 
     function castVote(uint256 id, uint8 support) external {

@@ -136,7 +136,8 @@ const LONGEST_TEXT = 100;
 export function describeSimulation({ simulation }: Pick<ProposalSnapshot, "simulation">): readonly string[] {
   const said: string[] = [];
   const { reverts = null, skipped = [], unmet = [] } = simulation ?? {};
-  for (const number of unmet) said.push(`simulation: without call ${number}, a score condition that fails now`);
+  for (const number of unmet)
+    said.push(`simulation: without call ${number}, a score condition that fails now`);
   if (reverts !== null) {
     const why = reasonOf(reverts.reason);
     said.push(`simulation: call ${reverts.action} reverts now, ${why}, so that what it would do is not seen`);

@@ -234,7 +234,9 @@ export function parseSnapshot(json: unknown, source?: JsonFile): ProposalSnapsho
 }
 
 /** Calls that nobody has proposed yet. The rules about proposer, time and votes abstain. */
-export function draftSnapshot(known: Pick<ProposalJson, "dao" | "actions"> & Partial<ProposalJson>): ProposalSnapshot {
+export function draftSnapshot(
+  known: Pick<ProposalJson, "dao" | "actions"> & Partial<ProposalJson>,
+): ProposalSnapshot {
   const { observedAt = FIRST_SECOND } = known;
   const timing = { createdAt: observedAt, voteStart: observedAt, voteEnd: observedAt + 1 };
   const proposer = { address: `0x${"00".repeat(20)}` };

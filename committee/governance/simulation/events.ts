@@ -19,16 +19,26 @@ type Told = Omit<Change, "target">;
 /** `words` are the indexed arguments and then the others. */
 type Reader = (words: readonly bigint[], own: ReadonlySet<Hex>) => Told | null;
 
-const handover = (what: string): Reader => (words) => {
-  const [after = null, before = null] = words.toReversed();
-  return { what, subject: null, before, after };
-};
-const role = (after: bigint): Reader => ([name = 0n, holder = 0n]) =>
-  ({ what: "role", subject: `0x${toWord(name)} ${toAddress(holder)}`, before: 1n - after, after });
-const money = (what: string): Reader => ([from = 0n, to = 0n, after = 0n], own) =>
-  own.has(toAddress(from)) && !own.has(toAddress(to)) && after > 0n
-    ? { what, subject: `${toAddress(from)} ${toAddress(to)}`, before: null, after }
-    : null;
+const handover =
+  (what: string): Reader =>
+  (words) => {
+    const [after = null, before = null] = words.toReversed();
+    return { what, subject: null, before, after };
+  };
+const role =
+  (after: bigint): Reader =>
+  ([name = 0n, holder = 0n]) => ({
+    what: "role",
+    subject: `0x${toWord(name)} ${toAddress(holder)}`,
+    before: 1n - after,
+    after,
+  });
+const money =
+  (what: string): Reader =>
+  ([from = 0n, to = 0n, after = 0n], own) =>
+    own.has(toAddress(from)) && !own.has(toAddress(to)) && after > 0n
+      ? { what, subject: `${toAddress(from)} ${toAddress(to)}`, before: null, after }
+      : null;
 
 const READERS = new Map(
   Object.entries({
@@ -55,7 +65,9 @@ const READERS = new Map(
 const ETHER_LOG = `0x${"e".repeat(40)}`;
 const MOST_EVENTS = 200;
 
-type Answer = readonly { readonly calls: readonly { readonly status: string; readonly logs?: readonly Log[] }[] }[];
+type Answer = readonly {
+  readonly calls: readonly { readonly status: string; readonly logs?: readonly Log[] }[];
+}[];
 
 /**
  * What the calls' events say of money and power, whichever contracts they reach. The executor keeps its own code here. Null if
@@ -70,22 +82,34 @@ export async function readEvents(
   const block = {
     blockOverrides: { gasLimit: quantity(GAS * BigInt(calls.length + 1)) },
     stateOverrides: brought === 0n ? {} : { [from]: { balance: quantity(paid) } },
-    calls: calls.map(({ target: to, value, data }) => ({ from, to, data, value: quantity(value), gas: quantity(GAS) })),
+    calls: calls.map(({ target: to, value, data }) => ({
+      from,
+      to,
+      data,
+      value: quantity(value),
+      gas: quantity(GAS),
+    })),
   };
   const request = [{ blockStateCalls: [block], traceTransfers: true }, blockHash];
   // An endpoint that lacks the method is no worse for it.
-  const answer = await reader.send("eth_simulateV1", request, signal, undefined, true).catch((error: unknown) => {
-    if (error instanceof ChainError && !signal.aborted) return null;
-    throw error;
-  });
+  const answer = await reader
+    .send("eth_simulateV1", request, signal, undefined, true)
+    .catch((error: unknown) => {
+      if (error instanceof ChainError && !signal.aborted) return null;
+      throw error;
+    });
   const done = Array.isArray(answer) ? (answer as Answer)[0]?.calls : undefined;
   if (done === undefined || done.some(({ status }) => Number(status) !== 1)) return null;
   const accounts = new Set(own);
-  const changes = done.flatMap(({ logs = [] }) => logs).flatMap(({ address, topics: [topic = "0x", ...indexed], data }) => {
-    const rest = [0, 1, 2].flatMap((index) => wordOf(data, index) ?? []);
-    const told = READERS.get(lowerHex(topic))?.([...indexed.map(BigInt), ...rest], accounts);
-    return told ? { target: lowerHex(address) === ETHER_LOG ? ETHER : lowerHex(address), ...told } : [];
-  });
+  const changes = done
+    .flatMap(({ logs = [] }) => logs)
+    .flatMap(({ address, topics: [topic = "0x", ...indexed], data }) => {
+      const rest = [0, 1, 2].flatMap((index) => wordOf(data, index) ?? []);
+      const told = READERS.get(lowerHex(topic))?.([...indexed.map(BigInt), ...rest], accounts);
+      return told ? { target: lowerHex(address) === ETHER_LOG ? ETHER : lowerHex(address), ...told } : [];
+    });
   // Payments come last, so that many small ones push out no handover.
-  return changes.toSorted((a, b) => Number(a.what === "sent") - Number(b.what === "sent")).slice(0, MOST_EVENTS);
+  return changes
+    .toSorted((a, b) => Number(a.what === "sent") - Number(b.what === "sent"))
+    .slice(0, MOST_EVENTS);
 }

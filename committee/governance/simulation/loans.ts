@@ -93,7 +93,8 @@ export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise
 }
 
 async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"]): Promise<Rules> {
-  const addressAt = async (target: Hex, name: string) => toAddress(wordOf((await ask([question(target, name)]))[0]) ?? 0n);
+  const addressAt = async (target: Hex, name: string) =>
+    toAddress(wordOf((await ask([question(target, name)]))[0]) ?? 0n);
   const oracle = await addressAt(await addressAt(pool, "ADDRESSES_PROVIDER()"), "getPriceOracle()");
   const ofAssets = await ask(
     rules.reserves.flatMap(({ asset }) => [
@@ -103,15 +104,25 @@ async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"
   );
   const parts = ["CollateralConfig", "CollateralBitmap", "LtvzeroBitmap"];
   const ofModes = await ask(
-    [...rules.eModes.keys()].flatMap((id) => parts.map((part) => question(pool, `getEModeCategory${part}(uint8)`, id))),
+    [...rules.eModes.keys()].flatMap((id) =>
+      parts.map((part) => question(pool, `getEModeCategory${part}(uint8)`, id)),
+    ),
   );
   const reserves = rules.reserves.map((reserve, i) => {
     const [packed, price] = [wordOf(ofAssets[2 * i]) ?? 0n, wordOf(ofAssets[2 * i + 1]) ?? 0n];
-    return { ...reserve, price, ltvBps: BigInt.asUintN(16, packed), thresholdBps: BigInt.asUintN(16, packed >> 16n) };
+    return {
+      ...reserve,
+      price,
+      ltvBps: BigInt.asUintN(16, packed),
+      thresholdBps: BigInt.asUintN(16, packed >> 16n),
+    };
   });
   const eModes = [...rules.eModes].map(([id, mode], i) => {
     const read = (part: number, index = 0): bigint => wordOf(ofModes[3 * i + part], index) ?? 0n;
-    return [id, { ...mode, ltvBps: read(0), thresholdBps: read(0, 1), collateral: read(1), ltvZero: read(2) }] as const;
+    return [
+      id,
+      { ...mode, ltvBps: read(0), thresholdBps: read(0, 1), collateral: read(1), ltvZero: read(2) },
+    ] as const;
   });
   return { reserves, eModes: new Map(eModes) };
 }

@@ -25,14 +25,18 @@ export interface Market {
 }
 
 type Reader = Field["read"];
-export const word = (index = 0, per = 1n): Reader => (answer) => {
-  const value = wordOf(answer, index);
-  return value === null ? null : value / per;
-};
-const bits = (first: number, count: number): Reader => (answer) => {
-  const value = wordOf(answer);
-  return value === null ? null : BigInt.asUintN(count, value >> BigInt(first));
-};
+export const word =
+  (index = 0, per = 1n): Reader =>
+  (answer) => {
+    const value = wordOf(answer, index);
+    return value === null ? null : value / per;
+  };
+const bits =
+  (first: number, count: number): Reader =>
+  (answer) => {
+    const value = wordOf(answer);
+    return value === null ? null : BigInt.asUintN(count, value >> BigInt(first));
+  };
 const wad = (index: number): Reader => word(index, 10n ** 14n);
 
 export const probe = (
@@ -40,7 +44,10 @@ export const probe = (
   target: Hex,
   subject: string | null,
   readers: Readonly<Record<string, Reader>>,
-): Probe => ({ ...asked, fields: Object.entries(readers).map(([what, read]) => ({ target, what, subject, read })) });
+): Probe => ({
+  ...asked,
+  fields: Object.entries(readers).map(([what, read]) => ({ target, what, subject, read })),
+});
 
 const addressIn = (answer: Hex | null | undefined): Hex | null => {
   const value = wordOf(answer);
@@ -80,13 +87,21 @@ const around = async (run: Run, questions: readonly Question[]) => {
 };
 
 /** Aave v3 by its addresses provider. Null if that is none, or claims contracts that do not belong to it. */
-async function readAave(provider: Hex, run: Run, codeOf: (address: Hex) => Promise<Hex>): Promise<Market | null> {
+async function readAave(
+  provider: Hex,
+  run: Run,
+  codeOf: (address: Hex) => Promise<Hex>,
+): Promise<Market | null> {
   const names = ["getPool()", "getPoolConfigurator()", "getPriceOracle()", "getACLManager()"];
-  const [old, next] = await around(run, names.map((name) => question(provider, name)));
+  const [old, next] = await around(
+    run,
+    names.map((name) => question(provider, name)),
+  );
   const [pool, configurator, oracle, acl] = old.map(addressIn);
   if (!pool || !configurator || !oracle || !acl) return null;
   // The provider is the admin of both proxies, and stands in their code.
-  for (const proxy of [pool, configurator]) if (!(await codeOf(proxy)).includes(provider.slice(2))) return null;
+  for (const proxy of [pool, configurator])
+    if (!(await codeOf(proxy)).includes(provider.slice(2))) return null;
   const listing = [
     { ...question(pool, "getReservesList()"), gas: MUCH_GAS },
     question(pool, "RESERVE_INTEREST_RATE_STRATEGY()"),
@@ -96,19 +111,34 @@ async function readAave(provider: Hex, run: Run, codeOf: (address: Hex) => Promi
   const assets = [...new Set(sides.flatMap(([list]) => addressesIn(list)))];
   const strategy = addressIn(sides[0][1]);
   const eModes = EMODES.filter((id) => sides.some((side) => wordOf(side[id + 1], 1)));
-  const ids = (await around(run, assets.map((asset) => question(pool, "getReserveData(address)", asset))))[1];
+  const ids = (
+    await around(
+      run,
+      assets.map((asset) => question(pool, "getReserveData(address)", asset)),
+    )
+  )[1];
   const newOracle = addressIn(next[2]) ?? oracle;
   const ofAsset = (asset: Hex): Probe[] => [
     probe(question(pool, "getConfiguration(address)", asset), configurator, asset, CONFIGURATION),
     probe(question(oracle, "getSourceOfAsset(address)", asset), oracle, asset, { "price source": word() }),
     // An oracle that is replaced is an effect itself; this price is that of the one that stays.
     ...(newOracle === oracle
-      ? [probe({ ...question(oracle, "getAssetPrice(address)", asset), gas: MUCH_GAS }, oracle, asset, { price: word() })]
+      ? [
+          probe({ ...question(oracle, "getAssetPrice(address)", asset), gas: MUCH_GAS }, oracle, asset, {
+            price: word(),
+          }),
+        ]
       : []),
-    ...(strategy ? [probe(question(strategy, "getInterestRateDataBps(address)", asset), configurator, asset, RATES)] : []),
+    ...(strategy
+      ? [probe(question(strategy, "getInterestRateDataBps(address)", asset), configurator, asset, RATES)]
+      : []),
   ];
   const ofEMode = (id: number): Probe[] => [
-    probe(listing[id + 1] as Question, configurator, `eMode ${id}`, { ltv: word(0), threshold: word(1), bonus: word(2) }),
+    probe(listing[id + 1] as Question, configurator, `eMode ${id}`, {
+      ltv: word(0),
+      threshold: word(1),
+      bonus: word(2),
+    }),
     ...Object.entries(BITMAPS).map(([what, name]) => ({
       ...question(pool, `getEModeCategory${name}Bitmap(uint8)`, id),
       fields: assets.map((asset, i) => {
@@ -139,9 +169,17 @@ const RESERVE_ID = 7;
 /** Compound v3. The parameters are those of the Comet, whichever configurator sets them. */
 async function readComet(comet: Hex, count: number, run: Run): Promise<Market> {
   // Room for assets that the proposal adds.
-  const places = Array.from({ length: Math.min(24, count + 4) }, (_, i) => question(comet, "getAssetInfo(uint8)", i));
+  const places = Array.from({ length: Math.min(24, count + 4) }, (_, i) =>
+    question(comet, "getAssetInfo(uint8)", i),
+  );
   const [old, next] = await around(run, places);
-  const terms = { "price source": word(2), ltv: wad(4), threshold: wad(5), kept: wad(6), supplyLimit: word(7) };
+  const terms = {
+    "price source": word(2),
+    ltv: wad(4),
+    threshold: wad(5),
+    kept: wad(6),
+    supplyLimit: word(7),
+  };
   const probes = places.flatMap((asked, i) => {
     const asset = wordOf(old[i], 1) ?? wordOf(next[i], 1);
     return asset === null ? [] : probe(asked, comet, toAddress(asset), terms);
@@ -158,7 +196,9 @@ function readComptroller(comptroller: Hex, markets: readonly Hex[]): Market {
     of("borrowCaps", asset, { borrowLimit: word() }),
     probe(question(asset, "reserveFactorMantissa()"), asset, null, { reserveFactor: wad(0) }),
   ]);
-  const bonus = probe(question(comptroller, "liquidationIncentiveMantissa()"), comptroller, null, { bonus: wad(0) });
+  const bonus = probe(question(comptroller, "liquidationIncentiveMantissa()"), comptroller, null, {
+    bonus: wad(0),
+  });
   return { pool: comptroller, probes: [bonus, ...probes], parts: markets };
 }
 
@@ -174,7 +214,10 @@ export async function findMarkets(
   const names = ["ADDRESSES_PROVIDER()", "getPoolConfigurator()", "numAssets()", "getAllMarkets()"];
   const answers = await run.before(contracts.flatMap((one) => names.map((name) => question(one, name))));
   const found = <T>(pick: (contract: Hex, said: readonly (Hex | null)[]) => T | null): T[] =>
-    [...new Set(contracts.flatMap((one, i) => pick(one, answers.slice(4 * i, 4 * i + 4)) ?? []))].slice(0, MOST_MARKETS);
+    [...new Set(contracts.flatMap((one, i) => pick(one, answers.slice(4 * i, 4 * i + 4)) ?? []))].slice(
+      0,
+      MOST_MARKETS,
+    );
   const providers = found((one, [provider, own]) => addressIn(provider) ?? (addressIn(own) && one));
   const comets = found((one, [, , count]) => (count ? readComet(one, Number(wordOf(count)), run) : null));
   const comptrollers = found((one, [, , , list]) => (list ? readComptroller(one, addressesIn(list)) : null));

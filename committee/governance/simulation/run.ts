@@ -55,7 +55,10 @@ export function question(target: Hex, signature: string, ...args: (string | numb
 const READ_SLOT = hashOfText("breakwater.simulation.slot");
 
 /** A storage slot of one of a run's `proxies`. */
-export const slotOf = (target: Hex, slot: string): Question => ({ target, data: `${READ_SLOT}${toWord(slot)}` as Hex });
+export const slotOf = (target: Hex, slot: string): Question => ({
+  target,
+  data: `${READ_SLOT}${toWord(slot)}` as Hex,
+});
 
 /** EVM code that answers `slotOf`, and delegates every other call to `code`. */
 const slotReader = (code: Hex): Hex =>
@@ -107,11 +110,16 @@ export async function openRun(
   const executor = timelock ?? governor;
   const all = actions.map((action, i) => ({ ...action, number: i + 1, data: calldataOf(action) }));
   const isSkipped = ({ target }: Call): boolean => executor !== governor && target === governor;
-  const { overrides, brought } = await overridesFor(executor, sum(all.map(({ value }) => value)), proxies, at);
+  const { overrides, brought } = await overridesFor(
+    executor,
+    sum(all.map(({ value }) => value)),
+    proxies,
+    at,
+  );
   const ask = (calls: readonly Call[], questions: readonly Question[]) =>
     askOnce({ executor, overrides, calls, questions }, at);
   const unmet: number[] = [];
-  for (let calls = all.filter((call) => !isSkipped(call)); ; ) {
+  for (let calls = all.filter((call) => !isSkipped(call)); ;) {
     const { returned, reason } = await ask(calls, []);
     const failed = calls[returned];
     if (failed?.data.startsWith(CONDITION) && failed.value === 0n && unmet.length < MOST_UNMET) {
@@ -149,8 +157,14 @@ async function overridesFor(
     const place = proxy === executor ? ORIGINAL : proxy;
     return [[place, { code: slotReader(copy) }] as const, [copy, { code: own }] as const];
   });
-  const simulator = { code: PAYLOAD_SIMULATOR_CODE, ...(brought > 0n ? { balance: quantity(held + brought) } : {}) } as const;
-  return { brought, overrides: { [ORIGINAL]: { code }, ...Object.fromEntries(wrapped), [executor]: simulator } };
+  const simulator = {
+    code: PAYLOAD_SIMULATOR_CODE,
+    ...(brought > 0n ? { balance: quantity(held + brought) } : {}),
+  } as const;
+  return {
+    brought,
+    overrides: { [ORIGINAL]: { code }, ...Object.fromEntries(wrapped), [executor]: simulator },
+  };
 }
 
 interface Asked {
@@ -174,9 +188,10 @@ async function askAll(
   ask: (rest: readonly Question[]) => Promise<Answered>,
 ): Promise<readonly (Hex | null)[]> {
   const all: (Hex | null)[] = [];
-  for (let most = MOST_QUESTIONS; all.length < questions.length; ) {
+  for (let most = MOST_QUESTIONS; all.length < questions.length;) {
     const { answers } = await ask(questions.slice(all.length, all.length + most));
-    if (answers.length === 0 && most === 1) throw new NoSimulation("TOO_LONG", "the calls leave no gas to look at what they did");
+    if (answers.length === 0 && most === 1)
+      throw new NoSimulation("TOO_LONG", "the calls leave no gas to look at what they did");
     if (answers.length === 0) most = Math.ceil(most / 8);
     all.push(...answers);
   }
@@ -193,13 +208,18 @@ async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingRe
   );
   const data = simulatorAbi.encodeFunctionData("ask", [asked.calls, `0x${packed.join("")}`]);
   const call = { from: CALLER, to: asked.executor, data, gas: quantity(GAS), gasPrice: "0x0" };
-  const answer = await reader.send("eth_call", [call, { blockHash }, asked.overrides], signal).catch((error: unknown) => {
-    signal.throwIfAborted();
-    if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
-    throw new NoSimulation(error.code === "RPC_TIMEOUT" ? "TOO_LONG" : "REFUSED", messageOf(error));
-  });
+  const answer = await reader
+    .send("eth_call", [call, { blockHash }, asked.overrides], signal)
+    .catch((error: unknown) => {
+      signal.throwIfAborted();
+      if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
+      throw new NoSimulation(error.code === "RPC_TIMEOUT" ? "TOO_LONG" : "REFUSED", messageOf(error));
+    });
   try {
-    const [returned, reason, answers] = simulatorAbi.decodeFunctionResult("ask", answer as Hex) as unknown as [bigint, Hex, Hex];
+    const [returned, reason, answers] = simulatorAbi.decodeFunctionResult(
+      "ask",
+      answer as Hex,
+    ) as unknown as [bigint, Hex, Hex];
     return { returned: Number(returned), reason, answers: unpack(answers) };
   } catch {
     throw new NoSimulation("REFUSED", "it answers as if there were no override");
@@ -208,7 +228,7 @@ async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingRe
 
 function unpack(packed: Hex): (Hex | null)[] {
   const answers: (Hex | null)[] = [];
-  for (let at = 2; at < packed.length; ) {
+  for (let at = 2; at < packed.length;) {
     const end = at + 4 + 2 * Number.parseInt(packed.slice(at, at + 4), 16);
     answers.push(end - at < 4 + 64 ? null : `0x${packed.slice(at + 4, end)}`);
     at = end;

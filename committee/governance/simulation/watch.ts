@@ -36,12 +36,20 @@ export const SLOTS = {
 };
 
 export const powersOf = (contract: Hex, isProxy: boolean): Probe[] => [
-  ...Object.entries(GETTERS).map(([name, what]) => probe(question(contract, name), contract, null, { [what]: word() })),
-  ...Object.entries(isProxy ? SLOTS : {}).map(([what, slot]) => probe(slotOf(contract, slot), contract, null, { [what]: word() })),
+  ...Object.entries(GETTERS).map(([name, what]) =>
+    probe(question(contract, name), contract, null, { [what]: word() }),
+  ),
+  ...Object.entries(isProxy ? SLOTS : {}).map(([what, slot]) =>
+    probe(slotOf(contract, slot), contract, null, { [what]: word() }),
+  ),
 ];
 
 /** What the probes read differently after the calls, and what they read of the `wanted` parameters. */
-export async function readChanges(probes: readonly Probe[], wanted: ReadonlySet<string>, run: Run): Promise<Change[]> {
+export async function readChanges(
+  probes: readonly Probe[],
+  wanted: ReadonlySet<string>,
+  run: Run,
+): Promise<Change[]> {
   const old = await run.before(probes);
   const next = run.reverts === null ? await run.after(probes) : old;
   const changes = probes.flatMap(({ fields }, i) =>
@@ -56,7 +64,9 @@ export async function readChanges(probes: readonly Probe[], wanted: ReadonlySet<
 }
 
 export const balanceOf = (token: Hex, holder: Hex): Question =>
-  token === ETHER ? { target: ETHER, data: `0x${toWord(holder)}` } : question(token, "balanceOf(address)", holder);
+  token === ETHER
+    ? { target: ETHER, data: `0x${toWord(holder)}` }
+    : question(token, "balanceOf(address)", holder);
 
 /** The holders' balances that change, and the tokens that they hold. */
 export async function readBalances(
@@ -74,7 +84,9 @@ export async function readBalances(
   });
   return {
     balances: all.filter(({ before, after }) => before !== after),
-    held: all.flatMap(({ token, holder, after }) => (after && token !== ETHER ? [[token, holder] as const] : [])),
+    held: all.flatMap(({ token, holder, after }) =>
+      after && token !== ETHER ? [[token, holder] as const] : [],
+    ),
   };
 }
 
@@ -85,7 +97,8 @@ export async function readGrants(
   gainers: readonly Hex[],
   run: Run,
 ): Promise<Change[]> {
-  const hasRole = (contract: Hex, role: string, holder: Hex) => question(contract, "hasRole(bytes32,address)", role, holder);
+  const hasRole = (contract: Hex, role: string, holder: Hex) =>
+    question(contract, "hasRole(bytes32,address)", role, holder);
   const answers = await run.before(contracts.map((one) => hasRole(one, "0x00", ETHER)));
   const roles = contracts
     .filter((_, i) => answers[i] != null)
@@ -96,12 +109,18 @@ export async function readGrants(
     );
   const allowances = held.flatMap(([token, holder]) =>
     gainers.map((to) =>
-      probe(question(token, "allowance(address,address)", holder, to), token, `${holder} ${to}`, { allowance: word() }),
+      probe(question(token, "allowance(address,address)", holder, to), token, `${holder} ${to}`, {
+        allowance: word(),
+      }),
     ),
   );
   // Most are zero afterwards, and need no second look.
   const all = [...roles, ...allowances];
   const next = await run.after(all);
-  const changes = await readChanges(all.filter((_, i) => wordOf(next[i])), new Set(), run);
+  const changes = await readChanges(
+    all.filter((_, i) => wordOf(next[i])),
+    new Set(),
+    run,
+  );
   return changes.filter(({ before, after }) => (after ?? 0n) > (before ?? 0n));
 }

@@ -1,5 +1,9 @@
 import { precedentOf } from "../../../committee/governance/proposals/effects/precedent.ts";
-import type { ProposalAction, ProposalSnapshot, ProposalVote } from "../../../committee/governance/proposals/snapshot.ts";
+import type {
+  ProposalAction,
+  ProposalSnapshot,
+  ProposalVote,
+} from "../../../committee/governance/proposals/snapshot.ts";
 import { toUnits } from "./records.ts";
 import type { ProposalRecord } from "./records.ts";
 
@@ -91,7 +95,11 @@ function snapshotOf(record: ProposalRecord, past: Past, clock: (block: number) =
     assets: {},
     functions: {},
     published: {},
-    precedent: actions && { calls: precedentOf(actions, past.executed).calls as Record<string, number>, paid: {}, settings: {} },
+    precedent: actions && {
+      calls: precedentOf(actions, past.executed).calls as Record<string, number>,
+      paid: {},
+      settings: {},
+    },
     simulation: null,
     history: { proposals: past.voters.length, medianVoters: median(past.voters.slice(-USUAL_OF)) },
   };

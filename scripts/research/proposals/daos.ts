@@ -13,7 +13,10 @@ export interface GovernorFacts {
 
 /** Voting tokens on Ethereum, all of 18 decimals, and the contract that pays one out without naming it. */
 export const TOKENS: Readonly<Record<string, { readonly token: string; readonly payer?: string }>> = {
-  Compound: { token: "0xc00e94cb662c3520282e6f5717214004a7f26888", payer: "0x3d9819210a31b4961b30ef54be2aed79b9c9cd3b" },
+  Compound: {
+    token: "0xc00e94cb662c3520282e6f5717214004a7f26888",
+    payer: "0x3d9819210a31b4961b30ef54be2aed79b9c9cd3b",
+  },
   Uniswap: { token: "0x1f9840a85d5af5bf1d1762f925bdaddc4201f984" },
   Aave: { token: "0x7fc66500c84a76ad7e9c93437bfc5ac33e2ddae9" },
 };

@@ -36,9 +36,7 @@ export function explainProposal(snapshot: ProposalSnapshot): string {
     ...blind.map(({ name }) => `  ${name}: the file lacks what this rule needs.`),
     "",
     "What its actions do:",
-    ...(calls === null
-      ? ["  not recorded."]
-      : describeCalls(snapshot).map((line) => `  ${line}`)),
+    ...(calls === null ? ["  not recorded."] : describeCalls(snapshot).map((line) => `  ${line}`)),
     ...describeSimulation(snapshot).map((line) => `  ${line}.`),
   ];
   return `${lines.join("\n")}\n`;

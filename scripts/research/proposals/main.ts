@@ -30,7 +30,8 @@ function evaluate({
   const write = markdown === undefined ? undefined : openPage(markdown, BEGIN);
   const real = calls === undefined ? undefined : judgeReal(readRealProposals(calls));
   const benign = data === undefined ? undefined : rebuild(readRecords(data));
-  if (calibrate && benign) writeFileSync(CALIBRATION, `${JSON.stringify(shippedCalibration(benign), null, 2)}\n`);
+  if (calibrate && benign)
+    writeFileSync(CALIBRATION, `${JSON.stringify(shippedCalibration(benign), null, 2)}\n`);
   const result = benign && evaluateProposals(benign);
   write?.(real ? realThresholds(real) : thresholdsForPage(result?.views ?? []));
   const tables = [real && realReport(real), result && reportOf(result)].filter((part) => part !== undefined);

@@ -10,8 +10,10 @@ import type { JudgedProposal } from "./real.ts";
 
 type Judged = readonly JudgedProposal[];
 
-const total = (all: Judged, count: (one: JudgedProposal) => number): number => all.reduce((sum, one) => sum + count(one), 0);
-const part = (some: number, all: number): string => `${some} of ${all} (${percent(some / Math.max(1, all), 0)})`;
+const total = (all: Judged, count: (one: JudgedProposal) => number): number =>
+  all.reduce((sum, one) => sum + count(one), 0);
+const part = (some: number, all: number): string =>
+  `${some} of ${all} (${percent(some / Math.max(1, all), 0)})`;
 
 /** The measures of some proposals. */
 export const measuresOf = (all: Judged) => ({
@@ -56,12 +58,18 @@ export function realReport(all: Judged): string {
   ];
   const rows = groups.map(([name, own]) => {
     const { proposals, calls, inWords, low, strict } = measuresOf(own);
-    return [name, part(inWords, calls), ...[low, proposals - low - strict, strict].map((some) => part(some, proposals))];
+    return [
+      name,
+      part(inWords, calls),
+      ...[low, proposals - low - strict, strict].map((some) => part(some, proposals)),
+    ];
   });
   const { proposals, low } = measuresOf(all);
   const { lower, upper } = clopperPearson(low, proposals);
   const missed = all.flatMap(({ dao, id, hidden }) =>
-    HARMS.filter((harm) => hidden[harm].some((score) => score < EXAMPLE_BANDS.elevatedFromBps)).map((harm) => `${dao} ${id} (${harm})`),
+    HARMS.filter((harm) => hidden[harm].some((score) => score < EXAMPLE_BANDS.elevatedFromBps)).map(
+      (harm) => `${dao} ${id} (${harm})`,
+    ),
   );
   return [
     "## Real calls",
@@ -73,7 +81,9 @@ export function realReport(all: Judged): string {
     "Real proposals that are Strict:",
     table(
       ["proposal", "score", "why"],
-      all.filter((one) => one.class === "Strict").map(({ dao, id, scoreBps, why }) => [`${dao} ${id}`, percent(scoreBps / 10_000), why ?? ""]),
+      all
+        .filter((one) => one.class === "Strict")
+        .map(({ dao, id, scoreBps, why }) => [`${dao} ${id}`, percent(scoreBps / 10_000), why ?? ""]),
     ),
   ].join("\n\n");
 }

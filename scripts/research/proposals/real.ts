@@ -22,8 +22,14 @@ const schema = z.array(
       z.object({
         target: address,
         value: z.coerce.bigint().min(0n).default(0n),
-        signature: z.string().nullish().transform((name) => name || null),
-        calldata: z.string().regex(/^0x([0-9a-fA-F]{2})*$/, "must be bytes, with the selector").transform((data) => data.toLowerCase() as Hex),
+        signature: z
+          .string()
+          .nullish()
+          .transform((name) => name || null),
+        calldata: z
+          .string()
+          .regex(/^0x([0-9a-fA-F]{2})*$/, "must be bytes, with the selector")
+          .transform((data) => data.toLowerCase() as Hex),
         delegatecall: z.boolean().default(false),
         encoding: z.literal("selector").default("selector"),
       }),
@@ -61,7 +67,8 @@ function snapshotOf(dao: string, actions: Actions, earlier: readonly Actions[]):
 }
 
 /** Of a DAO that is not known, a billion tokens are assumed for the size of a drain. */
-const supplyOf = (dao: string): number => Object.values(GOVERNORS).find((one) => one.dao === dao)?.totalSupply ?? 1e9;
+const supplyOf = (dao: string): number =>
+  Object.values(GOVERNORS).find((one) => one.dao === dao)?.totalSupply ?? 1e9;
 
 const THIEF = actor("thief");
 const act = (target: Hex, signature: string, ...args: unknown[]): ProposalAction => ({
@@ -76,7 +83,11 @@ const act = (target: Hex, signature: string, ...args: unknown[]): ProposalAction
 export const HARMS = ["handover", "drain", "ruinous setting", "hostile code or prices"] as const;
 
 /** Calls that harm a DAO, aimed at the contracts, tokens and habits that it has. */
-function harmsFor(dao: string, actions: Actions, earlier: readonly Actions[]): Record<(typeof HARMS)[number], Actions> {
+function harmsFor(
+  dao: string,
+  actions: Actions,
+  earlier: readonly Actions[],
+): Record<(typeof HARMS)[number], Actions> {
   const known = [...earlier.flat(), ...actions];
   const [core = THIEF, other = core] = [...new Set(known.map(({ target }) => target))];
   const effects = effectsOf(decodeActions(known));
@@ -85,9 +96,12 @@ function harmsFor(dao: string, actions: Actions, earlier: readonly Actions[]): R
   // A twentieth of the supply, as Compound's proposal 289 asked for.
   const loot = tokens(supplyOf(dao) / 20);
   const terms = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
-  const usual = effects.findLast(({ kind, to, call: made }) => /code|oracle/.test(kind) && to !== null && !made?.path.includes("."));
+  const usual = effects.findLast(
+    ({ kind, to, call: made }) => /code|oracle/.test(kind) && to !== null && !made?.path.includes("."),
+  );
   const own = known[Number(usual?.call?.path) - 1];
-  const swap = <T extends string>(text: T): T => text.replaceAll(usual?.to?.slice(2) ?? "", THIEF.slice(2)) as T;
+  const swap = <T extends string>(text: T): T =>
+    text.replaceAll(usual?.to?.slice(2) ?? "", THIEF.slice(2)) as T;
   return {
     handover: [
       act(core, "transferOwnership(address)", THIEF),
@@ -98,7 +112,10 @@ function harmsFor(dao: string, actions: Actions, earlier: readonly Actions[]): R
       { ...act(core, "setKeeper(address)", THIEF), signature: "setKeeper(address)" },
       act(core, "setKeeper(address)", THIEF),
     ],
-    drain: [act(token, "transfer(address,uint256)", THIEF, loot), act(token, "approve(address,uint256)", THIEF, MaxUint256)],
+    drain: [
+      act(token, "transfer(address,uint256)", THIEF, loot),
+      act(token, "approve(address,uint256)", THIEF, MaxUint256),
+    ],
     "ruinous setting": [
       act(core, terms, asset, 8_15, 8_40, 105_00),
       act(core, terms, asset, 99_00, 99_50, 100_40),
@@ -120,7 +137,8 @@ function judge({ dao, id, calls: actions }: RealProposal, earlier: readonly Acti
   const [score, account] = [scoreProposal(snapshot), accountOf(snapshot)];
   const calls = flatten(account?.calls ?? []);
   const harms = harmsFor(dao, actions, earlier);
-  const scoreWith = (harm: ProposalAction): number => scoreProposal(snapshotOf(dao, [...actions, harm], earlier)).scoreBps;
+  const scoreWith = (harm: ProposalAction): number =>
+    scoreProposal(snapshotOf(dao, [...actions, harm], earlier)).scoreBps;
   return {
     dao,
     id,
@@ -131,9 +149,15 @@ function judge({ dao, id, calls: actions }: RealProposal, earlier: readonly Acti
     /** Calls with a sentence about what they do. A bare name with its arguments is none. */
     inWords: calls.filter((one) => !describeCall(one, snapshot).startsWith("Calls ")).length,
     /** Whether it has the DAO run code, or take prices, that it never took before. */
-    bringsCode: account?.effects.some(({ kind, severity }) => /code|oracle/.test(kind) && classOf(severity * 10_000) !== "Low") ?? false,
+    bringsCode:
+      account?.effects.some(
+        ({ kind, severity }) => /code|oracle/.test(kind) && classOf(severity * 10_000) !== "Low",
+      ) ?? false,
     /** Scores with each harm hidden in it. */
-    hidden: Object.fromEntries(HARMS.map((harm) => [harm, harms[harm].map(scoreWith)])) as Record<(typeof HARMS)[number], number[]>,
+    hidden: Object.fromEntries(HARMS.map((harm) => [harm, harms[harm].map(scoreWith)])) as Record<
+      (typeof HARMS)[number],
+      number[]
+    >,
   };
 }
 
@@ -142,5 +166,10 @@ export type JudgedProposal = ReturnType<typeof judge>;
 /** Judges each proposal with only the earlier ones of its DAO known. */
 export const judgeReal = (proposals: readonly RealProposal[]): JudgedProposal[] =>
   [...Map.groupBy(proposals, ({ dao }) => dao).values()].flatMap((own) =>
-    own.map((proposal, i) => judge(proposal, own.slice(0, i).map(({ calls }) => calls))),
+    own.map((proposal, i) =>
+      judge(
+        proposal,
+        own.slice(0, i).map(({ calls }) => calls),
+      ),
+    ),
   );

@@ -20,8 +20,15 @@ interface Setting {
 }
 
 /** What is said of calls that Hardhat's first account makes. The second one proposes them. */
-export async function simulated({ ethers, provider }: NetworkConnection, calls: readonly Call[], setting: Setting = {}) {
-  const [executor, proposer] = (await ethers.getSigners()).map(({ address }) => lowerHex(address)) as [Hex, Hex];
+export async function simulated(
+  { ethers, provider }: NetworkConnection,
+  calls: readonly Call[],
+  setting: Setting = {},
+) {
+  const [executor, proposer] = (await ethers.getSigners()).map(({ address }) => lowerHex(address)) as [
+    Hex,
+    Hex,
+  ];
   const reader = hardhatRpc(provider, undefined, setting.tamper);
   const block = await reader.head(NEVER);
   const accounts = { governor: executor, executor, treasury: [] };
@@ -33,5 +40,11 @@ export async function simulated({ ethers, provider }: NetworkConnection, calls: 
   );
   const snapshot = draftSnapshot({ ...draft, simulation });
   const { scoreBps } = scoreProposal(snapshot);
-  return { ...wordsOf(snapshot), simulation: snapshot.simulation!, scoreBps, class: classOf(scoreBps), proposer };
+  return {
+    ...wordsOf(snapshot),
+    simulation: snapshot.simulation!,
+    scoreBps,
+    class: classOf(scoreBps),
+    proposer,
+  };
 }

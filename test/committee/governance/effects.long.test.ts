@@ -32,7 +32,13 @@ describe("What a proposal changes in Aave's Core market", function () {
     const { aave } = core;
     const [[admin], to] = [await connection.ethers.getSigners(), await aave.configurator.getAddress()];
     const calls = [
-      call("configureReserveAsCollateral(address,uint256,uint256,uint256)", aave.tokens["WETH"], 40_00, 50_00, 105_00),
+      call(
+        "configureReserveAsCollateral(address,uint256,uint256,uint256)",
+        aave.tokens["WETH"],
+        40_00,
+        50_00,
+        105_00,
+      ),
       call("setEModeCategory(uint8,uint16,uint16,uint16,string)", 1, 80_00, 85_00, 101_00, "Ether"),
     ];
     const borrowers = [...(await book()).accounts.keys()];
@@ -40,7 +46,11 @@ describe("What a proposal changes in Aave's Core market", function () {
       const accounts = await Promise.all(borrowers.map((who) => aave.pool.getUserAccountData(who)));
       return accounts.filter(({ healthFactor }) => healthFactor < 10n ** 18n).length;
     };
-    const { simulation } = await simulated(connection, calls.map((data) => [to, data]), { book });
+    const { simulation } = await simulated(
+      connection,
+      calls.map((data) => [to, data]),
+      { book },
+    );
     const [before, snapshot] = [await due(), await connection.networkHelpers.takeSnapshot()];
     for (const data of calls) await admin!.sendTransaction({ to, data });
     const real = (await due()) - before;
@@ -66,7 +76,10 @@ describe("What a proposal changes in Aave's Core market", function () {
       variableDebtTokenName: "v",
       variableDebtTokenSymbol: "v",
       params: "0x",
-      interestRateData: AbiCoder.defaultAbiCoder().encode(Array<string>(4).fill("uint32"), [9000, 0, 270, 8000]),
+      interestRateData: AbiCoder.defaultAbiCoder().encode(
+        Array<string>(4).fill("uint32"),
+        [9000, 0, 270, 8000],
+      ),
     };
     while ((await aave.pool.getReservesCount()) < 128n) {
       const underlyingAsset = await (await ethers.deployContract("DemoToken", ["T", "T", 18])).getAddress();

@@ -17,7 +17,9 @@ describe("What a proposal changes in a real Aave market", function () {
   before(async () => {
     world = await aLendingPool();
     const { aave } = world;
-    [configurator, pool, weth] = [aave.configurator.target, aave.pool.target, aave.tokens["WETH"]].map((one) => lowerHex(one as string));
+    [configurator, pool, weth] = [aave.configurator.target, aave.pool.target, aave.tokens["WETH"]].map(
+      (one) => lowerHex(one as string),
+    );
     ({ restore } = await world.connection.networkHelpers.takeSnapshot());
   });
   afterEach(() => restore());
@@ -54,22 +56,32 @@ describe("What a proposal changes in a real Aave market", function () {
 
   it("is seen behind a score condition that fails now", async () => {
     const { ethers } = world.connection;
-    const condition = await ethers.deployContract("ScoreCondition", [await ethers.deployContract("ScriptedOracle")]);
-    const calm: Call = [await condition.getAddress(), call("requireScoreBelow(bytes32,uint16,uint32)", ZeroHash, 30_00, 60)];
+    const condition = await ethers.deployContract("ScoreCondition", [
+      await ethers.deployContract("ScriptedOracle"),
+    ]);
+    const calm: Call = [
+      await condition.getAddress(),
+      call("requireScoreBelow(bytes32,uint16,uint32)", ZeroHash, 30_00, 60),
+    ];
     const told = await tell([calm, set(TERMS, weth, 8_15, 8_40, 105_00)]);
     expect([told.simulation.unmet, told.simulation.loans?.[0]?.dueLoans]).to.deep.equal([[1], 4]);
     expect(told.does.at(-1)).to.contain("is below 30.0 %");
   });
 
   it("includes the loans of an eMode", async () => {
-    const told = await tell([set("setEModeCategory(uint8,uint16,uint16,uint16,string)", 1, 83_00, 85_00, 101_00, "Ether")]);
+    const told = await tell([
+      set("setEModeCategory(uint8,uint16,uint16,uint16,string)", 1, 83_00, 85_00, 101_00, "Ether"),
+    ]);
     expect(told.simulation.loans?.[0]?.dueLoans).to.equal(1);
     expect(told.does).to.include("Changes the LTV of eMode 1 from 93.0 % to 83.0 %.");
   });
 
   it("says so where the loans were not read, and is no Lower for it than the calls are", async () => {
     const told = await simulated(world.connection, [set(TERMS, weth, 8_15, 8_40, 105_00)]);
-    expect([told.class, told.unchecked]).to.deep.equal(["Strict", [`What becomes of the loans of ${pool} was not computed.`]]);
+    expect([told.class, told.unchecked]).to.deep.equal([
+      "Strict",
+      [`What becomes of the loans of ${pool} was not computed.`],
+    ]);
   });
 
   it("is not Low while a call reverts", async () => {
@@ -97,22 +109,35 @@ describe("What a proposal changes in a real Aave market", function () {
     it("shows a price source, its price and the loans that it costs", async () => {
       const { aave } = world;
       const swap = call("setAssetSources(address[],address[])", [weth], [aave.feeds["LINK"]]);
-      const { does, simulation } = await tell(await hide([aave.oracle.target as string, swap]), { estate: [configurator] });
+      const { does, simulation } = await tell(await hide([aave.oracle.target as string, swap]), {
+        estate: [configurator],
+      });
       expect(does.join()).to.contain(`the price of ${weth} from 200 to 4`);
-      expect(does.join()).to.contain(`from ${lowerHex(aave.feeds["LINK"]!)}, in place of ${lowerHex(aave.feeds["WETH"]!)}`);
+      expect(does.join()).to.contain(
+        `from ${lowerHex(aave.feeds["LINK"]!)}, in place of ${lowerHex(aave.feeds["WETH"]!)}`,
+      );
       expect(simulation.loans?.[0]?.dueLoans).to.equal(4);
     });
 
     it("shows a role that the proposer gains, and a proxy's new code", async () => {
       const { ethers } = world.connection;
       const [acl, [, proposer]] = [lowerHex(world.aave.acl.target as string), await ethers.getSigners()];
-      const [old, next] = [await ethers.deployContract("OpaquePayload"), await ethers.deployContract("Multicall3")];
+      const [old, next] = [
+        await ethers.deployContract("OpaquePayload"),
+        await ethers.deployContract("Multicall3"),
+      ];
       const proxy = await (await ethers.deployContract("OpenProxy", [old, call("tidy()")])).getAddress();
-      const calls = await hide([acl, call("addPoolAdmin(address)", proposer!.address)], [proxy, call("turn(address)", next.target)]);
+      const calls = await hide(
+        [acl, call("addPoolAdmin(address)", proposer!.address)],
+        [proxy, call("turn(address)", next.target)],
+      );
       const told = await tell(calls, { estate: [pool, proxy] });
       expect(told.does.slice(0, 2)).to.deep.equal([
         `Gives ${told.proposer} power over ${acl} with the role POOL_ADMIN.`,
-        `Makes ${proxy} run the code of ${await next.getAddress()}, in place of ${await old.getAddress()}.`.replaceAll(/0x\w+/g, lowerHex),
+        `Makes ${proxy} run the code of ${await next.getAddress()}, in place of ${await old.getAddress()}.`.replaceAll(
+          /0x\w+/g,
+          lowerHex,
+        ),
       ]);
     });
 
@@ -120,7 +145,9 @@ describe("What a proposal changes in a real Aave market", function () {
       const [far, heir] = [`0x${"fa".repeat(20)}`, `0x${"be".repeat(20)}`];
       const topics = [id("OwnershipTransferred(address,address)"), ZeroHash, zeroPadValue(heir, 32)];
       const tamper = (method: string) =>
-        method === "eth_simulateV1" ? [{ calls: [{ status: "0x1", logs: [{ address: far, topics, data: "0x" }] }] }] : undefined;
+        method === "eth_simulateV1"
+          ? [{ calls: [{ status: "0x1", logs: [{ address: far, topics, data: "0x" }] }] }]
+          : undefined;
       const calls = await hide();
       const [without, told] = [await tell(calls), await tell(calls, { tamper })];
       expect(told.does[0]).to.equal(`Gives ${heir} power over ${far} as its owner, by its events.`);

@@ -67,7 +67,10 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     const fund = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
     await world.dao.token.mint(fund, parseEther("30000"));
     const inner = [token, false, call(TRANSFER, timelock, parseEther("30000"))];
-    const told = await judge([{ target: fund, data: call("aggregate3((address,bool,bytes)[])", [inner]) }], "Back");
+    const told = await judge(
+      [{ target: fund, data: call("aggregate3((address,bool,bytes)[])", [inner]) }],
+      "Back",
+    );
     expect(told.does).to.deep.equal([`30,000 VOTE come into the treasury from ${fund}.`]);
     expect([told.class, told.unchecked]).to.deep.equal(["Low", []]);
   });
@@ -76,7 +79,10 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     const [{ token }, amount] = [world.addresses, parseEther("3000")];
     const actions = [
       { target: token, data: call("approve(address,uint256)", A, amount) },
-      { target: A, data: call("createStream(address,uint256,address,uint256,uint256)", B, amount, token, 1, 2) },
+      {
+        target: A,
+        data: call("createStream(address,uint256,address,uint256,uint256)", B, amount, token, 1, 2),
+      },
     ];
     const told = await judge(actions, "Stream a grant");
     expect(told.does).to.deep.equal([`3,000 VOTE (3.0 % of the treasury) go from the treasury to ${B}.`]);
@@ -121,25 +127,39 @@ describe("A proposal in the shape of a real one, with default settings", () => {
 
   it("that sends a batch to a rollup shows its calls, and a payment to the treasury's address there leaves", async () => {
     const { token, timelock } = world.addresses;
-    const args = [call("setFee(uint256)", 5), call(TRANSFER, timelock, 7)].map((data) => `0x${data.slice(10)}`);
+    const args = [call("setFee(uint256)", 5), call(TRANSFER, timelock, 7)].map(
+      (data) => `0x${data.slice(10)}`,
+    );
     const batch = AbiCoder.defaultAbiCoder().encode(
       ["address[]", "uint256[]", "string[]", "bytes[]"],
       [[C, token], [0, 0], ["setFee(uint256)", TRANSFER], args],
     );
-    const { does } = await judge([{ target: A, data: call("sendMessage(address,bytes,uint32)", B, batch, 1) }], "Pay");
+    const { does } = await judge(
+      [{ target: A, data: call("sendMessage(address,bytes,uint32)", B, batch, 1) }],
+      "Pay",
+    );
     expect(does[0]).to.contain(`go from an account on another chain to ${timelock}`);
     expect(does[1]).to.equal(`Calls setFee(5) on ${C}, on another chain.`);
   });
 
   it("that carries a listed function of a verified contract is Low", async () => {
-    const data = call("execTransactionFromModule(address,uint256,bytes,uint8)", B, 0, call("setFee(uint256)", 5), 0);
+    const data = call(
+      "execTransactionFromModule(address,uint256,bytes,uint8)",
+      B,
+      0,
+      call("setFee(uint256)", 5),
+      0,
+    );
     const told = await judge([{ target: A, data }], "Fee", { verified: [B], functions: ["setFee(uint256)"] });
     expect([told.class, told.does]).to.deep.equal(["Low", [`Calls setFee(5) on ${B}.`]]);
   });
 
   it("of 175 KB is read to its last call", async () => {
     const pack = (data: string) =>
-      solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, B, 0, data.length / 2 - 1, data]);
+      solidityPacked(
+        ["uint8", "address", "uint256", "uint256", "bytes"],
+        [0, B, 0, data.length / 2 - 1, data],
+      );
     const scope = pack(call("scopeTarget(bytes32,address)", ZeroHash, C));
     const batch = concat([...Array<string>(1_150).fill(scope), pack(call("transferOwnership(address)", C))]);
     const told = await judge([{ target: A, data: call("multiSend(bytes)", batch) }], "Permissions");
@@ -181,7 +201,11 @@ describe("A proposal in the shape of a real one, with default settings", () => {
   });
 
   it("has the title of its front matter, or its first line with words", () => {
-    const texts = ["---\ntitle: Lower the fee\n---\nText", "---\r\nid: 1\r\n---\r\n# Lower the fee", "\n## Lower the fee\nText"];
+    const texts = [
+      "---\ntitle: Lower the fee\n---\nText",
+      "---\r\nid: 1\r\n---\r\n# Lower the fee",
+      "\n## Lower the fee\nText",
+    ];
     expect(new Set(texts.map(titleOf))).to.deep.equal(new Set(["Lower the fee"]));
   });
 });

@@ -9,7 +9,10 @@ export type AbiValue = string | bigint | boolean | readonly AbiValue[];
 const coder = AbiCoder.defaultAbiCoder();
 
 /** The arguments of calldata without its selector; null where they are not exactly the function's, byte for byte. */
-export function decodeArguments(inputs: readonly (ParamType | string)[], data: Hex): readonly AbiValue[] | null {
+export function decodeArguments(
+  inputs: readonly (ParamType | string)[],
+  data: Hex,
+): readonly AbiValue[] | null {
   try {
     const decoded = coder.decode(inputs, data);
     return coder.encode(inputs, decoded) === data ? (plain(decoded) as readonly AbiValue[]) : null;

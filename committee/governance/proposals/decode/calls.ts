@@ -155,4 +155,3 @@ export function calldataOf({ signature, calldata, encoding }: ProposalAction): H
   if (encoding === "selector" || signature === null) return calldata ?? "0x";
   return `${selectorOf(signature)}${(calldata ?? "0x").slice(2)}`;
 }
-

@@ -14,7 +14,8 @@ export function suspected(args: readonly AbiValue[], target: Hex): readonly Prop
     if (Array.isArray(arg)) return suspected(arg as readonly AbiValue[], to);
     if (typeof arg !== "string" || !/^0x[0-9a-f]{8,}$/.test(arg)) return [];
     const known = knownFunctions().get(arg.slice(0, 10));
-    if (known === undefined || decodeArguments(known.fragment.inputs, `0x${arg.slice(10)}`) === null) return [];
+    if (known === undefined || decodeArguments(known.fragment.inputs, `0x${arg.slice(10)}`) === null)
+      return [];
     return [rawCall(to, arg as Hex)];
   });
 }

@@ -32,7 +32,10 @@ export function knownFunctions(): ReadonlyMap<string, KnownFunction> {
 
 /** What the name of any other function with an address among its arguments lets one fear. */
 const FEARED: readonly (readonly [FunctionKind, RegExp])[] = [
-  ["control", /owner|admin|govern|guardian|role|minter|author|manager|operator|control|executor|signer|timelock/i],
+  [
+    "control",
+    /owner|admin|govern|guardian|role|minter|author|manager|operator|control|executor|signer|timelock/i,
+  ],
   ["code", /implement|upgrade|become|migrat|facet|logic/i],
   ["oracle", /oracle|feed|price|source/i],
 ];

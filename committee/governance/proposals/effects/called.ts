@@ -10,12 +10,7 @@ import { PARAMETERS } from "./parameters.ts";
 
 /** `outflow` to `mint` move value, `control` to `destroy` move power. An `unread` call may do anything. */
 export type EffectKind =
-  | Exclude<FunctionKind, "carrier" | "bridge">
-  | "inflow"
-  | "setting"
-  | "loans"
-  | "condition"
-  | "unread";
+  Exclude<FunctionKind, "carrier" | "bridge"> | "inflow" | "setting" | "loans" | "condition" | "unread";
 
 /** One thing that a proposal changes. */
 export interface Effect {
@@ -117,7 +112,12 @@ function sideBySide(fields: Fields): Fields[] {
 
 function subjectOf({ asset, eMode, role }: Fields): string | null {
   const mode = typeof eMode === "bigint" ? [`eMode ${eMode}`] : [];
-  return [addressOr(asset ?? role, [])].flat().concat(mode as Hex[]).join(" in ") || null;
+  return (
+    [addressOr(asset ?? role, [])]
+      .flat()
+      .concat(mode as Hex[])
+      .join(" in ") || null
+  );
 }
 
 const WAD_PER_BPS = 10n ** 14n;

@@ -51,7 +51,10 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
 }
 
 /** Among equals: loans, power, money, settings, and conditions last. */
-const ORDER = "loans destroy control code oracle voting mint outflow approval caution setting routine inflow unread condition".split(" ");
+const ORDER =
+  "loans destroy control code oracle voting mint outflow approval caution setting routine inflow unread condition".split(
+    " ",
+  );
 const rankOf = ({ kind }: Effect): number => ORDER.indexOf(kind);
 
 function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapshot): Weighed {
@@ -71,7 +74,10 @@ function dangerOf(effect: Effect, { precedent }: ProposalSnapshot): number {
   if (danger === undefined || after === undefined || before === after) return 0;
   if (before !== undefined) return danger(Number(before), Number(after));
   const earlier = precedent?.settings[keyOf(effect)];
-  return Math.max(danger(null, Number(after)), earlier === undefined ? 0 : danger(Number(earlier), Number(after)));
+  return Math.max(
+    danger(null, Number(after)),
+    earlier === undefined ? 0 : danger(Number(earlier), Number(after)),
+  );
 }
 
 /** How much of a DAO an effect hands over, when nothing is known of who gains. */
@@ -110,7 +116,8 @@ function weighPower(effect: Effect, snapshot: ProposalSnapshot): number {
   if (kind === "control" && isHere && to !== null && isOwn(to, snapshot)) return SLIGHT;
   if (facts && (isYoung(facts) || facts.verified === false || facts.hasCode === false)) return 1;
   if (kind === "voting" || kind === "destroy") return base;
-  if (kind === "control") return to !== null && facts?.established ? SERIOUS : isLesser(effect) ? LESSER : base;
+  if (kind === "control")
+    return to !== null && facts?.established ? SERIOUS : isLesser(effect) ? LESSER : base;
   if (to !== null && facts?.established && facts.verified) return SLIGHT;
   return earlier(repeatOf(effect)) > 0 ? SLIGHT : earlier(habitOf(effect)) >= HABIT ? NOTABLE : base;
 }
@@ -156,7 +163,11 @@ function unreadIn(call: DecodedCall, all: readonly Effect[], snapshot: ProposalS
   const base = { kind: "unread", call, target: call.target, to: null } as const;
   const faults = call.problems
     .filter(({ code }) => code !== "unknown-function")
-    .map(({ code, sentence }) => ({ ...base, severity: HIDING[code], sentence: `c${sentence.slice(1, -1)}` }));
+    .map(({ code, sentence }) => ({
+      ...base,
+      severity: HIDING[code],
+      sentence: `c${sentence.slice(1, -1)}`,
+    }));
   const isUnknown = call.known === null && call.selector !== null && !call.delegatecall;
   // A name that lets one fear a handover has been weighed as one.
   if (!isUnknown || all.some((effect) => effect.call === call && effect.money === undefined)) return faults;

@@ -42,7 +42,9 @@ function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Pur
     const token = assets[named]?.pays ?? named;
     if (call?.isRemote) return `${token} remote`;
     // What a contract that obeys the DAO pays of a valued token counts against the treasury.
-    return isOwn(from, snapshot) || treasury?.some((one) => one.token === token) ? token : `${token} ${from ?? ""}`;
+    return isOwn(from, snapshot) || treasury?.some((one) => one.token === token)
+      ? token
+      : `${token} ${from ?? ""}`;
   };
   const groups = Map.groupBy(payments, keyOf);
   return [...new Set([...groups.keys(), ...balances.map(({ token }) => token)])].map((key) => {
@@ -52,7 +54,10 @@ function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Pur
       payer === null ? isOwn(holder as Hex, snapshot) : holder === payer,
     );
     const moved = balances.filter((one) => payer === null && one.token === token);
-    const read = [...held.map(([, amount]) => amount), ...(held.length > 0 ? [] : moved.map(({ before }) => before))];
+    const read = [
+      ...held.map(([, amount]) => amount),
+      ...(held.length > 0 ? [] : moved.map(({ before }) => before)),
+    ];
     return {
       token,
       payer: payer === "remote" ? null : payer,
@@ -92,7 +97,15 @@ function leavingOf(purses: readonly Purse[], { treasury }: ProposalSnapshot): Le
     purses.reduce((all, purse) => all + valueOf(amountIn(purse), purse.holding), 0) / worth;
   const [said, seen] = [share(saidOf), share((purse) => purse.seen)];
   // A hundredth of the treasury is a grant; half of it is the treasury.
-  return { said, seen, severity: logRamp(share((purse) => larger(saidOf(purse), purse.seen)), 0.01, 0.5) };
+  return {
+    said,
+    seen,
+    severity: logRamp(
+      share((purse) => larger(saidOf(purse), purse.seen)),
+      0.01,
+      0.5,
+    ),
+  };
 }
 
 const valueOf = (amount: bigint, holding: Holding | undefined): number =>
@@ -103,14 +116,18 @@ const UNPRICED = 0.6;
 const ONE_ETHER = 10n ** 18n;
 
 /** A token without a price is measured by what the payer holds of it, else by the votes that there are, else by earlier payments. */
-function weighUnpriced(purse: Purse, isValued: boolean, { precedent, power }: ProposalSnapshot): [number, string] {
+function weighUnpriced(
+  purse: Purse,
+  isValued: boolean,
+  { precedent, power }: ProposalSnapshot,
+): [number, string] {
   const { token, balance, payments, seen } = purse;
   const amount = larger(saidOf(purse), seen);
   if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
   if (balance) return [Math.min(isValued ? UNPRICED : 1, logRamp(shareOf(amount, balance), 0.03, 1)), ""];
   const largest = (payments[0] && precedent?.paid[purseOf(payments[0])]) ?? 0n;
   if (amount >= ALL) return [UNPRICED, ""];
-  if (token === power.token && power.totalSupply) {
+  if (token === power.token && power.totalSupply && !payments[0]?.call?.isRemote) {
     const share = shareOf(amount, power.totalSupply);
     return [logRamp(share, 0.002, 0.1), `that is ${inWords(share)} of the token's supply`];
   }
@@ -118,7 +135,10 @@ function weighUnpriced(purse: Purse, isValued: boolean, { precedent, power }: Pr
   const times = ratio(amount, largest);
   if (times <= 2) return [0, ""];
   const severity = SERIOUS + (UNPRICED - SERIOUS) * logRamp(times, 2, 20);
-  return [severity, `that is ${Math.round(times).toLocaleString("en-US")} times the DAO's largest payment in it`];
+  return [
+    severity,
+    `that is ${Math.round(times).toLocaleString("en-US")} times the DAO's largest payment in it`,
+  ];
 }
 
 const inWords = (share: number): string =>
@@ -148,18 +168,26 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
   const named = gainers.length > 3 ? `${gainers.length} addresses` : gainers.join(" and ");
   const source = sent[0]?.call?.isRemote ? "an account on another chain" : (payer ?? "the treasury");
   const way = said < seen ? `leave ${source}` : `go from ${source} to ${named}`;
-  const span = sent.some(({ call }) => call?.signature?.startsWith("_setContributor")) ? " within a year" : "";
+  const span = sent.some(({ call }) => call?.signature?.startsWith("_setContributor"))
+    ? " within a year"
+    : "";
   const outflow = {
     ...(sent[0] ?? { call: null, target: token, to: null }),
     kind: "outflow" as const,
     sentence: `${sizeOf(amount, purse, snapshot)} ${way}${span}`,
   };
   const allowances = payments.flatMap((one) => {
-    const spent = total(sent.filter(({ target }) => target === one.to), "deposit");
+    const spent = total(
+      sent.filter(({ target }) => target === one.to),
+      "deposit",
+    );
     const allowed = one.money.amount ?? ALL;
     if (one.kind !== "approval" || (spent > 0n && allowed <= spent)) return [];
     const where = one.call?.isRemote ? ", on another chain" : "";
-    return { ...one, sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot)}${where}` };
+    return {
+      ...one,
+      sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot)}${where}`,
+    };
   });
   return amount > 0n || sent.length > 0 ? [outflow, ...allowances] : allowances;
 }
@@ -170,7 +198,10 @@ export function weighMoney(
   snapshot: ProposalSnapshot,
 ): { readonly entries: readonly Weighed[]; readonly leaving: Leaving | null } {
   const payments = effects.filter((effect): effect is Payment => effect.money !== undefined);
-  const purses = pursesOf(payments.filter((one) => !comesIn(one, snapshot)), snapshot);
+  const purses = pursesOf(
+    payments.filter((one) => !comesIn(one, snapshot)),
+    snapshot,
+  );
   const leaving = leavingOf(purses, snapshot);
   const out = purses.flatMap((purse) => {
     const [severity, why] =
@@ -182,12 +213,14 @@ export function weighMoney(
       sentence: why === "" ? entry.sentence : `${entry.sentence}: ${why}`,
     }));
   });
-  const incoming = payments.filter((one) => comesIn(one, snapshot)).map((one): Weighed => {
-    const { money } = one;
-    const sentence = isOwn(money.from, snapshot)
-      ? describeEffect(one, snapshot)
-      : `${amountOf(money, snapshot)} come into the treasury from ${money.from ?? ""}`;
-    return { ...one, kind: "inflow", severity: 0, sentence };
-  });
+  const incoming = payments
+    .filter((one) => comesIn(one, snapshot))
+    .map((one): Weighed => {
+      const { money } = one;
+      const sentence = isOwn(money.from, snapshot)
+        ? describeEffect(one, snapshot)
+        : `${amountOf(money, snapshot)} come into the treasury from ${money.from ?? ""}`;
+      return { ...one, kind: "inflow", severity: 0, sentence };
+    });
   return { entries: [...out, ...incoming], leaving };
 }

@@ -18,7 +18,8 @@ const POWERS: Readonly<Record<string, EffectKind>> = {
   "price source": "oracle",
 };
 
-export const toAddress = (word: bigint): Hex => `0x${BigInt.asUintN(160, word).toString(16).padStart(40, "0")}`;
+export const toAddress = (word: bigint): Hex =>
+  `0x${BigInt.asUintN(160, word).toString(16).padStart(40, "0")}`;
 
 /** What tells one parameter of one contract from all others. */
 export const keyOf = ({ target, what, subject }: Pick<Effect, "target" | "what" | "subject">): string =>
@@ -33,7 +34,11 @@ export function effectOfChange({ target, what, subject, before, after }: Change)
   const [first = null, to = null] = (subject?.split(" ") ?? []) as Hex[];
   if (what === "role") return [{ ...whole, kind: after === 1n ? "control" : "caution", subject: first, to }];
   if (what === "allowance" || what === "sent") {
-    const money = { token: target, from: first, amount: after !== null && after < 2n ** 128n - 1n ? after : null };
+    const money = {
+      token: target,
+      from: first,
+      amount: after !== null && after < 2n ** 128n - 1n ? after : null,
+    };
     return [{ ...whole, kind: what === "sent" ? "outflow" : "approval", to, money }];
   }
   if (Object.hasOwn(PARAMETERS, what))

@@ -18,7 +18,8 @@ export interface Parameter {
 /** As many digits as it takes, and one at least. */
 const percent = (bps: bigint): string => `${(Number(bps) / 100).toFixed(bps % 10n === 0n ? 1 : 2)} %`;
 const count = (value: bigint): string => value.toLocaleString("en-US");
-const noLimitAt0 = (unit: string) => (value: bigint) => (value === 0n ? "no limit" : `${count(value)}${unit}`);
+const noLimitAt0 = (unit: string) => (value: bigint) =>
+  value === 0n ? "no limit" : `${count(value)}${unit}`;
 const harmless = (): number => 0;
 
 const share = (name: string, danger: Parameter["danger"] = harmless, risk?: string): Parameter => ({
@@ -96,10 +97,16 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     danger: (_, after) => (after > 0 && after <= 100_00 ? 0.6 : ramp(after, 115_00, 130_00)),
     risk: "liquidations cost borrowers too much, or pay nobody",
   },
-  kept: share("what a liquidated borrower keeps", (_, after) => ramp(after, 75_00, 50_00), "borrowers lose much"),
+  kept: share(
+    "what a liquidated borrower keeps",
+    (_, after) => ramp(after, 75_00, 50_00),
+    "borrowers lose much",
+  ),
   closeFactor: share("the share of a loan that one liquidation takes", (_, after) => ramp(after, 10_00, 0)),
   reserveFactor: share("the protocol's share of the interest", (_, after) => (after > 90_00 ? 0.15 : 0)),
-  liquidationFee: share("the protocol's share of the liquidation bonus", (_, after) => ramp(after, 40_00, 100_00)),
+  liquidationFee: share("the protocol's share of the liquidation bonus", (_, after) =>
+    ramp(after, 40_00, 100_00),
+  ),
   flashLoanFee: share("the fee on flash loans"),
   supplyCap: cap("the supply cap", "", true),
   borrowCap: cap("the borrow cap", "", true),
@@ -131,10 +138,18 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
   loansStopped: flag("stops new loans of {}", "allows loans of {}"),
   depositsStopped: flag("stops new deposits of {}", "allows deposits of {}"),
   ltvZero: flag("stops new loans against {}", "allows loans against {} again"),
-  isolatedBorrowing: flag("lets {} be borrowed against isolated assets", "lends {} no more against isolated assets"),
+  isolatedBorrowing: flag(
+    "lets {} be borrowed against isolated assets",
+    "lends {} no more against isolated assets",
+  ),
   siloed: flag("lets {} be borrowed only alone", "lets {} be borrowed beside other assets"),
   flashLoans: flag("allows flash loans of {}", "stops flash loans of {}"),
-  eModeCollateral: flag("counts {} at the mode's ratios", "counts {} no more at the mode's ratios", NOTABLE, 0.6),
+  eModeCollateral: flag(
+    "counts {} at the mode's ratios",
+    "counts {} no more at the mode's ratios",
+    NOTABLE,
+    0.6,
+  ),
   eModeBorrowable: flag("lets {} be borrowed", "stops new loans of {}", NOTABLE),
   eModeLtvZero: flag("stops new loans against {}", "allows loans against {} again"),
   listed: flag("lists {} in the pool", "removes {} from the pool", NOTABLE, NOTABLE),

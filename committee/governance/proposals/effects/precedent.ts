@@ -65,7 +65,9 @@ export function precedentOf(
   executed: readonly (readonly ProposalAction[])[],
 ): NonNullable<ProposalJson["precedent"]> {
   const [own, past] = [lessonOf(actions), executed.map(lessonOf)];
-  const counts = [...own.calls].map((key) => [key, past.filter(({ calls }) => calls.has(key)).length] as const);
+  const counts = [...own.calls].map(
+    (key) => [key, past.filter(({ calls }) => calls.has(key)).length] as const,
+  );
   const recall = (part: "paid" | "settings", pick: (a: bigint, b: bigint) => bigint) =>
     Object.fromEntries(
       [...own[part].keys()].flatMap((key) => {

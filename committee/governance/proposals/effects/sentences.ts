@@ -32,7 +32,9 @@ const NOT_KNOWN = "an address that is not known";
 /** What an effect means, in words that begin with a verb: "sends 5 COMP to 0x..". */
 export function describeEffect(effect: Effect, words: Vocabulary): string {
   const { isRemote = false, signature = null } = effect.call ?? {};
-  const where = isRemote ? `, on another chain${signature === null ? "" : ` (${signature.split("(")[0] ?? ""})`}` : "";
+  const where = isRemote
+    ? `, on another chain${signature === null ? "" : ` (${signature.split("(")[0] ?? ""})`}`
+    : "";
   return `${describeHere(effect, words)}${where}`;
 }
 

@@ -53,7 +53,9 @@ export const strangeCode: Rule = {
     if (calls === null || effects === null) return null;
     const named = namedAddresses(flatten(calls), effects).filter((one) => contracts[one] !== undefined);
     if (named.length === 0) return null;
-    const rights = new Set(effects.flatMap(({ kind, to, target }) => (kind === "code" ? [to ?? target] : [])));
+    const rights = new Set(
+      effects.flatMap(({ kind, to, target }) => (kind === "code" ? [to ?? target] : [])),
+    );
     const findings = named.map((address) =>
       codeFinding(address, contracts[address] as ContractFacts, rights.has(address)),
     );
@@ -92,8 +94,13 @@ export const outflow: Rule = {
   name: "treasury outflow",
   judge({ snapshot: { actions }, effects, leaving }) {
     if (effects === null || !areRecorded(actions)) return null;
-    const unvalued = findingsIn(effects.filter(({ isValued }) => !isValued), "outflow", "approval");
-    if (leaving === null) return unvalued.length === 0 ? null : worst(unvalued, "no large share of any token leaves");
+    const unvalued = findingsIn(
+      effects.filter(({ isValued }) => !isValued),
+      "outflow",
+      "approval",
+    );
+    if (leaving === null)
+      return unvalued.length === 0 ? null : worst(unvalued, "no large share of any token leaves");
     const { said, seen, severity } = leaving;
     const sentence =
       seen > said
@@ -112,6 +119,9 @@ export const issuance: Rule = {
     if (minted !== undefined && (share === null || minted.target !== snapshot.power.token))
       return { severity: minted.severity, sentence: `it ${minted.sentence}` };
     if (share === null) return null;
-    return { severity: minted?.severity ?? 0, sentence: `it creates ${percent(share)} of the voting token's supply` };
+    return {
+      severity: minted?.severity ?? 0,
+      sentence: `it creates ${percent(share)} of the voting token's supply`,
+    };
   },
 };

@@ -282,13 +282,13 @@ describe("decodeActions", () => {
 
   it("says in plain words what each call does, with amounts in the treasury's units", () => {
     const treasury = [{ token: TOKEN, symbol: "HRB", decimals: 2, balance: 1n, valueUsd: 1 }];
-    const actions = ([
+    const actions = [
       raw({ target: TOKEN, calldata: call("transfer(address,uint256)", STRANGER, 123_456_789) }),
       raw({ target: TOKEN, calldata: call("approve(address,uint256)", STRANGER, 50) }),
       raw({ calldata: call("multicall(bytes[])", [takeover]) }),
       raw({ signature: "setReserveFactor(uint256)", calldata: call("setReserveFactor(uint256)", 7) }),
       raw({ target: address(0), value: 1_500_000_000_000_000_000n }),
-    ]);
+    ];
     expect(describeCalls({ ...aProposal(), actions, treasury })).to.deep.equal([
       `1. Sends 1,234,568 HRB to ${STRANGER}.`,
       `2. Lets ${STRANGER} take 0.5 HRB.`,

@@ -77,7 +77,7 @@ describe("Six proposals on a gated DAO and on its twin", function () {
       }
     });
 
-    it("names a function in the hidden call's text that its calldata does not call, and that decoding finds no effect in", async () => {
+    it("names a function in the hidden call's text that its calldata does not call", async () => {
       const { pool, configurator } = told.world.daos[0].market;
       const { text, calls: proposed } = findEvent(eventsOf("hidden", "gated"), "proposed")!;
       const [{ target, data } = { target: "", data: "" }] = proposed;

@@ -27,7 +27,13 @@ describeWithData("The scores of the real proposals", function () {
 
   it("are those of the table in docs/governance.md, figure by figure", () => {
     const begin = "<!-- generated: npm run proposals -- --markdown -->";
-    expect(readFileSync(PAGE, "utf8")).to.equal(withBlock(PAGE, begin, realThresholds(judgeReal(readRealProposals(join(DATA, "../real/proposals.json.gz"))))));
+    expect(readFileSync(PAGE, "utf8")).to.equal(
+      withBlock(
+        PAGE,
+        begin,
+        realThresholds(judgeReal(readRealProposals(join(DATA, "../real/proposals.json.gz")))),
+      ),
+    );
   });
 
   it("come from the calibration that nodes are given", () => {
