@@ -23,6 +23,7 @@ export interface Reading {
   readonly escrow?: number;
 }
 
+/** `npm run tripwires` chose gapBps, stuckBps, priceJumpBps and supplyJumpBps. No data shows what the others should be. */
 export const THRESHOLDS = {
   /** So many readings in a row must show the sign. Never less than 2. */
   readings: 2,
@@ -35,15 +36,15 @@ export const THRESHOLDS = {
   /** price-gap: no lag explains a gap this wide. */
   wideGapBps: 50_00,
   /** stuck-price: how far the market is from a price that does not move. */
-  stuckBps: 5_00,
+  stuckBps: 7_50,
   /** stuck-price: for how long, unless the price is at its feed's floor. */
   stuckSeconds: 900,
   /** price-jump, supply-jump and a draining escrow: the time within which the change comes. */
   jumpSeconds: 3_600,
-  priceJumpBps: 50_00,
+  priceJumpBps: 75_00,
   /** price-jump: a return to a price of this much time before is a rebound. */
   reboundSeconds: 86_400,
-  supplyJumpBps: 25_00,
+  supplyJumpBps: 75_00,
   /** backing-short: the share of the supply that has no backing. */
   shortBps: 5_00,
   /** backing-short: the share that leaves a bridge's escrow. */

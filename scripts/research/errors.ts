@@ -19,7 +19,8 @@ export type ResearchErrorCode =
   | "MONITOR_FILE_MISSING"
   | "MONITOR_BROKEN_ROWS"
   | "MONITOR_NO_HOURS"
-  | "THREAD_FAILED";
+  | "THREAD_FAILED"
+  | "TRIPWIRES_NO_HOURS";
 
 /** A study that cannot be made; the message is a sentence that says what, where and how to mend it. */
 export class ResearchError extends BreakwaterError<ResearchErrorCode> {}

@@ -1,0 +1,19 @@
+import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { FOLDER, MOMENT } from "../../committee/lib/command-line/values.ts";
+import { runCommand } from "../command-line/run.ts";
+
+const command = defineCommand({
+  call: "npm run tripwires --",
+  about: `Chooses the tripwires' thresholds on one data folder and judges them on a later one: what they catch, what they miss,
+and how often they trip falsely. Also says how much borrowing trailing caps would have delayed. Takes a few minutes.`,
+  options: {
+    data: { value: FOLDER, required: true, about: "the thresholds are chosen on it" },
+    later: { value: FOLDER, about: "they are judged on it; nothing is chosen on it" },
+    from: { value: MOMENT, default: "2024-07-01", about: "first day of --later, UTC; --data ends before it" },
+    json: { about: "one JSON object on standard output instead of tables" },
+  },
+  example: "--data data --later data-later",
+  read: (values) => values,
+});
+
+await runCommand(command, () => import("./tripwires/main.ts"));

@@ -1,0 +1,79 @@
+import { readCloses } from "../../market-data/closes.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { reservesSource } from "../monitors/sources/reserves.ts";
+
+/** ITrailingCaps.Rule with a `refillPeriod` of one hour and no ceiling; shares, not bps. */
+export interface CapRule {
+  readonly room: number;
+  readonly minRoom: number;
+  readonly refill: number;
+}
+
+/**
+ * Plays what users wanted, hour by hour, under a cap that is updated once an hour as contracts/libraries/caps/CapTrail.sol
+ * does it. What does not fit waits, and is given up only where the real amount fell again.
+ * @returns what is waiting at the end of each hour
+ */
+export function waitingUnder(wanted: readonly number[], { room, minRoom, refill }: CapRule): number[] {
+  let cap = Infinity;
+  return wanted.map((amount) => {
+    const used = Math.min(amount, cap);
+    const own = Math.max(minRoom, used * room);
+    cap = Math.min(used + own, cap + own * refill);
+    return amount - used;
+  });
+}
+
+/** The example of docs/hooks.md, and others beside it. A quarter of its room is what it leaves at the worst score. */
+const RULES = [
+  { room: 0.2, minRoom: 1e6, refill: 0.5 },
+  { room: 0.1, minRoom: 1e6, refill: 0.5 },
+  { room: 0.05, minRoom: 1e6, refill: 0.5 },
+  { room: 0.025, minRoom: 0.25e6, refill: 0.5 },
+] as const satisfies readonly CapRule[];
+
+/** Each reserve's hourly amounts within a time, USD. Ether is valued at its mean price, so that a rally is no borrowing. */
+function readAmounts(folder: string, side: "borrowed" | "supplied", from: number, to: number) {
+  const { closes, firstHour } = readCloses(folder, ["ETH"]);
+  const reserves = [...reservesSource.load(folder)].filter(([name]) => name.endsWith(`:${side}`));
+  return reserves.map(([name, { live }]) => {
+    const priceAt = (at: number): number | null | undefined =>
+      name.includes("_eth:") ? closes.get("ETH")?.[Math.round((at - firstHour) / HOUR_S)] : 1;
+    const hours = live.flatMap(({ knownAt, value }) => {
+      const price = priceAt(knownAt) ?? null;
+      return price === null || knownAt < from || knownAt >= to ? [] : [{ tokens: value / price, price }];
+    });
+    const price = sum(hours.map((hour) => hour.price)) / hours.length;
+    return hours.map(({ tokens }) => tokens * price);
+  });
+}
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const growthOf = (values: readonly number[]): number =>
+  sum(values.map((value, i) => Math.max(0, value - (values[i - 1] ?? value))));
+
+function longestRun(waiting: readonly number[]): number {
+  let run = 0;
+  return waiting.reduce((longest, amount) => Math.max(longest, (run = amount > 0 ? run + 1 : 0)), 0);
+}
+
+/** What trailing caps would have delayed on the reserves of a folder; none where it has no reserves. */
+export function judgeCaps(folder: string, from: number, to: number) {
+  return (["borrowed", "supplied"] as const).flatMap((side) => {
+    const reserves = readAmounts(folder, side, from, to).filter(({ length }) => length > 0);
+    return (reserves.length === 0 ? [] : RULES).map((rule) => {
+      const waiting = reserves.map((wanted) => waitingUnder(wanted, rule));
+      const [hours, delayed] = [waiting.flat(), sum(waiting.map(growthOf))];
+      return {
+        side,
+        ...rule,
+        reserves: reserves.length,
+        hoursBound: hours.filter((amount) => amount > 0).length / hours.length,
+        /** Of the hours' net growth. */
+        delayed: delayed / sum(reserves.map(growthOf)),
+        meanWaitHours: delayed === 0 ? 0 : sum(hours) / delayed,
+        longestHours: Math.max(...waiting.map(longestRun)),
+      };
+    });
+  });
+}
