@@ -2,6 +2,9 @@ import { expect } from "chai";
 import { RULE_NAMES, RULES, THRESHOLDS } from "../../../committee/tripwires/rules.ts";
 import type { Reading, RuleName } from "../../../committee/tripwires/rules.ts";
 
+/** Below `gapBps` by a margin, whatever the data has chosen. */
+const LIMITS = { ...THRESHOLDS, stuckBps: 5_00 };
+
 type Seen = Omit<Reading, "at">;
 
 const deep = (price: number) => ({ price, depthUsd: 5e6 });
@@ -14,9 +17,9 @@ function firstTrip(after: readonly Seen[], before = CALM, seconds = 12): [RuleNa
   const series = [...before, ...after].map((seen, i) => ({ ...seen, at: i * seconds }));
   for (let count = 1; count <= after.length; count++) {
     for (const rule of RULE_NAMES) {
-      const trip = RULES[rule](series.slice(0, before.length + count), THRESHOLDS);
+      const trip = RULES[rule](series.slice(0, before.length + count), LIMITS);
       if (trip === null) continue;
-      expect(RULES[rule](trip.evidence, THRESHOLDS), "the evidence alone").to.deep.equal(trip);
+      expect(RULES[rule](trip.evidence, LIMITS), "the evidence alone").to.deep.equal(trip);
       return [rule, count];
     }
   }
