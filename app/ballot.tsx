@@ -1,8 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
-import { votes } from "./format.ts";
-import { WrongChain, ballotOf, castVote, chainName, knownPower, sentenceOf, switchChain } from "./wallet.ts";
-import type { Provider, Support } from "./wallet.ts";
+import { Fold } from "./chart.tsx";
+import { isAddress, span, utc, votes, withNames } from "./format.ts";
+import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
+import { advance, ballotOf, castVote, delegate, delegationOf, knownPower } from "./wallet.ts";
+import type { Sending, Support } from "./wallet.ts";
+import { useWallet } from "./wallets.ts";
 
 const CHOICES = [
   ["for", "Vote for"],
@@ -10,153 +13,68 @@ const CHOICES = [
   ["abstain", "Abstain"],
 ] as const satisfies readonly (readonly [Support, string])[];
 
-/** After so long a wallet's window waits unseen, or a device is not plugged in. */
-const SILENT_MS = 8_000;
-
-interface Announcement {
-  readonly info: { readonly uuid: string; readonly name: string };
-  readonly provider: Provider;
-}
-
-/**
- * The wallets of this browser. Each announces itself (EIP-6963), so that several do not fight over `window.ethereum`; that
- * one is taken only where nobody does, as in some wallets' own browsers.
- */
-function useWallets(): readonly Announcement[] {
-  const [known, setKnown] = useState<readonly Announcement[]>([]);
-  useEffect(() => {
-    const onAnnounce = (event: Event) => {
-      const { detail } = event as CustomEvent<Announcement>;
-      setKnown((all) => (all.some(({ info }) => info.uuid === detail.info.uuid) ? all : [...all, detail]));
-    };
-    addEventListener("eip6963:announceProvider", onAnnounce);
-    dispatchEvent(new Event("eip6963:requestProvider"));
-    return () => {
-      removeEventListener("eip6963:announceProvider", onAnnounce);
-    };
-  }, []);
-  const { ethereum } = globalThis as { readonly ethereum?: Provider };
-  if (known.length > 0 || ethereum === undefined) return known;
-  return [{ info: { uuid: "", name: "Your wallet" }, provider: ethereum }];
-}
-
-/** What became of the last click, and what can be done about it. */
-interface News {
-  readonly text: string;
-  readonly onSwitch?: () => void;
-}
-
-interface BallotProps {
+interface ActionProps {
   readonly vote: VoteState;
   readonly chainId: number;
-  /** Asks the node for the new tally. */
-  readonly onCounted: () => void;
+  /** Asks the node for the new state. */
+  readonly onDone: () => void;
 }
 
 /** Voting, from the click to the count. Without a wallet the transaction can be copied. */
-export function Ballot({ vote, chainId, onCounted }: BallotProps) {
-  const wallets = useWallets();
-  const [chosen, setChosen] = useState("");
-  const [news, setNews] = useState<News | null>(null);
-  const [isBusy, setBusy] = useState(false);
+export function Ballot({ vote, chainId, onDone }: ActionProps) {
+  const { wallet } = useWallet();
+  const { news, isBusy, start } = useSending(chainId, "You can vote.");
   const [power, setPower] = useState<bigint | null>(null);
-  const wallet = (wallets.find(({ info }) => info.uuid === chosen) ?? wallets[0])?.provider;
   const count = (amount: bigint) => `${votes(amount, vote.tally.decimals)} votes`;
   useEffect(() => {
     setPower(null);
     if (wallet !== undefined) knownPower(vote, chainId, wallet).then(setPower, () => undefined);
   }, [vote.marketId, chainId, wallet]);
-
-  const attempt = async (provider: Provider, action: (onSent: () => void) => Promise<string>) => {
-    setBusy(true);
-    setNews({ text: "Confirm in your wallet." });
-    const timer = setTimeout(() => {
-      setNews({ text: "Your wallet has not answered. Look for its window." });
-      setBusy(false);
-    }, SILENT_MS);
-    const onSent = () => {
-      clearTimeout(timer);
-      setNews({ text: "Sent. Waiting for the chain." });
-    };
-    try {
-      setNews({ text: await action(onSent) });
-    } catch (error) {
-      const onSwitch = () =>
-        void attempt(provider, async () => {
-          await switchChain(provider, chainId);
-          return `Your wallet is on ${chainName(chainId)}. You can vote.`;
-        });
-      setNews({ text: sentenceOf(error), ...(error instanceof WrongChain ? { onSwitch } : {}) });
-    } finally {
-      clearTimeout(timer);
-      setBusy(false);
-    }
+  const cast = (support: Support) => async (sending: Sending) => {
+    const counted = await castVote({ ...sending, proposal: vote, support });
+    onDone();
+    const how = support === "abstain" ? "abstaining" : support;
+    return counted === null ? "Your vote is counted." : `Counted: ${count(counted)} ${how}.`;
   };
-  const cast = (support: Support, provider: Provider) =>
-    attempt(provider, async (onSent) => {
-      const counted = await castVote({ proposal: vote, chainId, support, wallet: provider, onSent });
-      onCounted();
-      const how = support === "abstain" ? "abstaining" : support;
-      return counted === null ? "Your vote is counted." : `Counted: ${count(counted)} ${how}.`;
-    });
-
   return (
     <section>
       <h2>Your vote</h2>
       <div class="cast">
-        <p role="status">
-          {news?.text ?? (power === null ? "" : `You have ${count(power)}.`)}{" "}
-          {news?.onSwitch !== undefined && (
-            <button type="button" onClick={news.onSwitch}>
-              Switch
-            </button>
-          )}
-        </p>
-        {wallet === undefined ? (
+        <Status news={news} otherwise={power === null ? "" : `You have ${count(power)}.`} />
+        {start === null ? (
           <button type="button" onClick={() => document.getElementById("transaction")?.scrollIntoView()}>
             How to vote
           </button>
         ) : (
           CHOICES.map(([support, name]) => (
-            <button key={support} type="button" disabled={isBusy} onClick={() => void cast(support, wallet)}>
+            <button
+              key={support}
+              type="button"
+              disabled={isBusy}
+              onClick={() => {
+                start(cast(support));
+              }}
+            >
               {name}
             </button>
           ))
         )}
       </div>
-      {wallets.length > 1 && (
-        <label>
-          With{" "}
-          <select
-            onChange={(event) => {
-              setChosen(event.currentTarget.value);
-            }}
-          >
-            {wallets.map(({ info: { uuid, name } }) => (
-              <option key={uuid} value={uuid}>
-                {name}
-              </option>
-            ))}
-          </select>
-        </label>
-      )}
-      {wallet === undefined && (
+      <WalletChoice />
+      {start === null && (
         <p>
           Reading needs no wallet. To vote, open this page in your wallet's browser or copy the transaction.
         </p>
       )}
-      <Transaction vote={vote} chainId={chainId} />
+      <BallotToCopy vote={vote} chainId={chainId} />
     </section>
   );
 }
 
-/** The vote as a transaction, for a Safe or a wallet on another device. */
-function Transaction({ vote, chainId }: Pick<BallotProps, "vote" | "chainId">) {
+function BallotToCopy({ vote, chainId }: Pick<ActionProps, "vote" | "chainId">) {
   const [support, setSupport] = useState<Support>("against");
-  const { to, data } = ballotOf(vote, support);
   return (
-    <details id="transaction">
-      <summary>Copy the transaction, for a Safe or another device</summary>
+    <Copy id="transaction" transaction={ballotOf(vote, support)} chainId={chainId}>
       <fieldset>
         <legend>Your vote</legend>
         {CHOICES.map(([choice, name]) => (
@@ -173,43 +91,112 @@ function Transaction({ vote, chainId }: Pick<BallotProps, "vote" | "chainId">) {
           </label>
         ))}
       </fieldset>
-      <Field name="To" value={to} />
-      <Field name="Data" value={data} />
-      <p class="soft">Send it on {chainName(chainId)}, without any value.</p>
-    </details>
+    </Copy>
   );
 }
 
-/** A page that did not come over HTTPS may not write to the clipboard: there the text is selected. */
-function Field({ name, value }: { readonly name: string; readonly value: string }) {
-  const [isCopied, setCopied] = useState(false);
-  useEffect(() => {
-    setCopied(false);
-  }, [value]);
+/** Tokens give no votes until their holder has delegated them, if only to the own address. */
+export function Delegation({ vote: { token, state }, chainId }: ActionProps) {
+  const { news, isBusy, start } = useSending(chainId);
+  const [named, setNamed] = useState("");
+  if (token == null) return null;
+  const isFit = named === "" || isAddress(named);
+  const give = async (sending: Sending) =>
+    `Your votes are delegated to ${await delegate(token, named || null, sending)}.`;
   return (
-    <div class="field">
-      <label>
-        {name}
-        <input
-          readOnly
-          value={value}
-          onFocus={(event) => {
-            event.currentTarget.select();
-          }}
-        />
-      </label>
-      {isSecureContext && (
+    <Fold title="Delegate your votes">
+      {() => (
+        <section>
+          <p>
+            Tokens count only once they are delegated, to yourself or to somebody else. They stay yours.{" "}
+            {state === "pending"
+              ? "Delegate before this vote opens."
+              : "It counts for later votes, not for this one."}
+          </p>
+          <div class="field">
+            <label>
+              Delegate's address{start !== null && " (empty: yourself)"}
+              <input
+                value={named}
+                spellcheck={false}
+                onInput={(event) => {
+                  setNamed(event.currentTarget.value.trim());
+                }}
+              />
+            </label>
+            {start !== null && (
+              <button
+                type="button"
+                disabled={isBusy || !isFit}
+                onClick={() => {
+                  start(give);
+                }}
+              >
+                Delegate
+              </button>
+            )}
+          </div>
+          {state !== "active" && state !== "succeeded" && state !== "queued" && <WalletChoice />}
+          <Status
+            news={isFit ? news : null}
+            otherwise={isFit ? "" : "An address is 0x and 40 hexadecimal digits."}
+          />
+          {isAddress(named) && <Copy transaction={delegationOf(token, named)} chainId={chainId} />}
+        </section>
+      )}
+    </Fold>
+  );
+}
+
+/** Why a proposal cannot be executed now; null where nothing is known against it. */
+function hindranceOf({ executableAt, conditions = [], names }: VoteState, now: number): string | null {
+  if (executableAt != null && executableAt > now)
+    return `It can be executed in ${span(executableAt - now)} (${utc(executableAt)}).`;
+  const failing = conditions.find(({ holds }) => !holds);
+  return failing
+    ? withNames(`It cannot be executed while its condition on ${failing.marketId} fails.`, names)
+    : null;
+}
+
+/** What is left to do once a vote has passed. Anybody may do it. */
+export function Execution({ vote, chainId, now, onDone }: ActionProps & { readonly now: number }) {
+  const { news, isBusy, start } = useSending(chainId);
+  const { steps, state, governor: to } = vote;
+  if (steps == null || (state !== "succeeded" && state !== "queued")) return null;
+  const queue = state === "succeeded" ? steps.queue : null;
+  const wei = queue === null ? BigInt(steps.value) : 0n;
+  const transaction = { to, data: queue ?? steps.execute, value: `0x${wei.toString(16)}` };
+  const hindrance = queue === null ? hindranceOf(vote, now) : null;
+  const go = async (sending: Sending) => {
+    const goal = queue === null ? "executed" : "queued";
+    await advance(vote, goal, transaction, sending);
+    onDone();
+    return `It is ${goal}.`;
+  };
+  return (
+    <section class="execution">
+      <h2>Carry it out</h2>
+      <p>
+        {hindrance ??
+          (queue === null
+            ? "Anybody may execute it now."
+            : "Anybody may queue it now. That begins the wait before its execution.")}
+        {wei > 0n && ` Whoever executes it sends ${Number(wei) / 1e18} ether with it.`}
+      </p>
+      {start !== null && (
         <button
           type="button"
+          disabled={isBusy || hindrance !== null}
           onClick={() => {
-            void navigator.clipboard.writeText(value).then(() => {
-              setCopied(true);
-            });
+            start(go);
           }}
         >
-          {isCopied ? "Copied" : `Copy ${name.toLowerCase()}`}
+          {queue === null ? "Execute" : "Queue"}
         </button>
       )}
-    </div>
+      <Status news={news} />
+      <WalletChoice />
+      <Copy transaction={transaction} chainId={chainId} />
+    </section>
   );
 }

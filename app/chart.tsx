@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { utc } from "./format.ts";
+import type { Plot, Tone } from "./plot.ts";
 
 interface TableProps {
   readonly caption?: ComponentChildren;
@@ -56,6 +57,12 @@ export function Fold({ title, isOpenAtFirst = false, children }: FoldProps) {
   );
 }
 
+/** Something that was done. */
+export interface Mark {
+  readonly time: number;
+  readonly text: string;
+}
+
 interface ChartProps {
   readonly title: string;
   readonly times: readonly number[];
@@ -66,58 +73,83 @@ interface ChartProps {
     readonly name: string;
     /** One for each time; null leaves a gap. */
     readonly values: readonly (number | null)[];
-    /** Each tone has its own colour and its own dashes. */
-    readonly tone: "first" | "second" | "level" | "faint";
+    readonly tone: Tone;
   }[];
   readonly format: (value: number) => string;
+  /** Shorter, for the axis. */
+  readonly tick?: (value: number) => string;
   /** Ends of the scale; by default those of the values. */
   readonly range?: readonly [number, number];
+  readonly marks?: readonly Mark[];
 }
 
-const SIDE = 100;
+/** The library that draws is loaded with the first chart. Without it the figures still stand in the table. */
+function Canvas(plot: Plot) {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    let erase: (() => void) | null | undefined;
+    import("./plot.js").then(
+      ({ draw }) => {
+        if (erase !== null && element.current !== null) erase = draw(element.current, plot);
+      },
+      () => undefined,
+    );
+    return () => {
+      erase?.();
+      erase = null;
+    };
+  }, [JSON.stringify(plot)]);
+  return <div class="plot" ref={element} aria-hidden="true" />;
+}
 
-/** Lines over time with their present values in words, and the same figures as a table. */
-export function Chart({ title, times, at, lines, format, range }: ChartProps) {
+function rangeOf(values: readonly number[]): readonly [number, number] {
+  const [low, high] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
+  const margin = (high - low || high || 1) / 20;
+  return [Math.max(0, low - margin), high + margin];
+}
+
+/** Lines over time, with the values of now or of the time under the pointer, and the same figures as a table. */
+export function Chart({ title, times, at, lines, format, tick = format, range, marks = [] }: ChartProps) {
+  const [pointed, setPointed] = useState<number | null>(null);
   const all = lines.flatMap(({ values }) => values.filter((value) => value !== null));
   if (all.length === 0) return null;
-  const [low, high] = range ?? [Math.min(...all), Math.max(...all)];
-  const x = (i: number) => (times.length < 2 ? 0 : (i / (times.length - 1)) * SIDE).toFixed(2);
-  const y = (value: number) => (SIDE - ((value - low) / (high - low || 1)) * SIDE).toFixed(2);
-  const pathOf = (values: readonly (number | null)[]) =>
-    values
-      .map((value, i) =>
-        value === null ? "" : `${(values[i - 1] ?? null) === null ? "M" : "L"}${x(i)} ${y(value)}`,
-      )
-      .join("");
+  const shown = Math.min(pointed ?? at, at);
   const say = (value: number | null | undefined) => (value == null ? "unknown" : format(value));
   const named = lines.filter(({ name }) => name !== "");
+  const drawn = marks.filter(({ time }) => time >= (times[0] ?? 0));
+  const done = drawn.filter(
+    ({ time }) => time >= (times[shown] ?? 0) && time < (times[shown + 1] ?? Infinity),
+  );
   return (
     <figure class="chart">
       <figcaption>{title}</figcaption>
       <ul class="legend">
+        <li class="soft">{utc(times[shown] ?? 0)}</li>
         {named.map(({ name, values, tone }) => (
           <li key={name} class={tone}>
             <svg viewBox="0 0 24 4" aria-hidden="true">
               <path d="M0 2H24" />
             </svg>
-            {name} <b>{say(values[at])}</b>
+            {name} <b>{say(values[shown])}</b>
           </li>
         ))}
       </ul>
-      <div class="plot">
-        <span class="high">{format(high)}</span>
-        <svg viewBox={`0 0 ${SIDE} ${SIDE}`} preserveAspectRatio="none" aria-hidden="true">
-          {lines.map(({ values, tone }, i) => (
-            <path key={i} class={tone} d={pathOf(values.slice(0, at + 1))} />
-          ))}
-          <path class="now" d={`M${x(at)} 0V${SIDE}`} />
-        </svg>
-        <span class="low">{format(low)}</span>
-      </div>
-      <p class="ends">
-        <span>{utc(times[0] ?? 0)}</span>
-        <span>{utc(times.at(-1) ?? 0)}</span>
-      </p>
+      <Canvas
+        times={times}
+        lines={lines.map(({ values, tone }) => ({
+          tone,
+          values: values.map((value, i) => (i > at ? null : value)),
+        }))}
+        range={range ?? rangeOf(all)}
+        format={tick}
+        marks={drawn.map(({ time }) => Math.min(time, times.at(-1) ?? time))}
+        onPoint={setPointed}
+      />
+      {drawn.length > 0 && (
+        <p class="soft marks">
+          ▼ {done.map(({ text }) => text).join(" ") || "Breakwater acted. Point at a mark to read how."}
+        </p>
+      )}
       <Fold title="As a table">
         {() => (
           <div class="scrolls" tabIndex={0} role="region" aria-label={title}>

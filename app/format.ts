@@ -1,9 +1,11 @@
-import { percent as inWords } from "../committee/lib/words.ts";
+import { RISK_NAMES, percent as inWords } from "../committee/lib/words.ts";
 import type { MarketState } from "../committee/page/types.ts";
 
 /** What a market's score is about. */
 export const titleOf = ({ kind, name }: Pick<MarketState, "kind" | "name">): string =>
-  kind === "pool" ? `Loans: ${withNames(name, {})}` : withNames(name, {});
+  `${isAddress(name) && kind === "pool" ? "Pool " : ""}${withNames(name, {})}: ${RISK_NAMES[kind]}`;
+
+export const isAddress = (text: string): boolean => /^0x[0-9a-fA-F]{40}$/.test(text);
 
 /** `31 % chance that the price falls by 3.6 % or more within 1 day`; a pool's chances are small, and told with a decimal. */
 export function chanceOf(
@@ -43,6 +45,15 @@ export function usd(value: number): string {
   if (size < WITH_CENTS && !Number.isInteger(value)) return `USD ${value.toFixed(2)}`;
   return `USD ${Math.round(value).toLocaleString("en-US")}`;
 }
+
+/** A price, with the digits that tell a cheap token's moves. */
+export const price = (value: number): string =>
+  `USD\u00a0${value.toLocaleString("en-US", value < 1 ? { maximumSignificantDigits: 4 } : { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`;
+
+const COMPACT = new Intl.NumberFormat("en-US", { notation: "compact", maximumSignificantDigits: 3 });
+
+/** `1.4M`, for a chart's axis. */
+export const compact = (value: number): string => COMPACT.format(value);
 
 const PART = {
   day: "numeric",

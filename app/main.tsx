@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { useNode, useRun } from "./feeds.ts";
 import type { Feed } from "./feeds.ts";
 import { span, utc } from "./format.ts";
+import { Loans } from "./loan.tsx";
 import { Markets } from "./markets.tsx";
 import { TrackRecord } from "./record.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
@@ -13,8 +14,14 @@ import { Votes } from "./votes.tsx";
 const PAGES = [
   ["", "Votes"],
   ["markets", "Markets"],
+  ["loan", "My loan"],
   ["record", "Record"],
 ] as const;
+
+const ABOUT =
+  "Breakwater warns of risky DAO votes and of loans in danger. Independent nodes score the risk, and contracts act on their scores.";
+const REVIEW =
+  "Breakwater reads what a DAO's proposals really do. This review is by its rules alone: no committee has signed it.";
 
 const pathOf = (): string[] => location.hash.replace(/^#?\/?/, "").split("/");
 
@@ -37,7 +44,11 @@ function Page(feed: Feed) {
   const [page = "", id = ""] = usePath();
   const { player } = feed;
   const isCrisis = player?.run.hours.some(({ guarded }) => guarded !== undefined) === true;
-  const place = page === "vote" ? "" : page;
+  // A review has no committee, and a run no chain to ask.
+  const isReview = feed.state?.committee.members === 0;
+  const pages = isReview ? [] : PAGES.filter(([path]) => path !== "loan" || player === null);
+  const shownPage = page === "vote" || pages.some(([path]) => path === page) ? page : "";
+  const place = shownPage === "vote" ? "" : shownPage;
   return (
     <>
       <a class="skip" href="#main" onClick={skip}>
@@ -48,7 +59,7 @@ function Page(feed: Feed) {
           Breakwater
         </a>
         <nav aria-label="Pages">
-          {PAGES.map(([path, name]) => (
+          {pages.map(([path, name]) => (
             <a key={path} href={`#/${path}`} aria-current={path === place ? "page" : undefined}>
               {path === "" && isCrisis ? "Replay" : name}
             </a>
@@ -58,8 +69,18 @@ function Page(feed: Feed) {
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
         <Trouble {...feed} />
-        <Content {...feed} page={page} id={id} isCrisis={isCrisis} />
+        {shownPage === "" && <p class="about">{isReview ? REVIEW : ABOUT}</p>}
+        {player?.run.head != null && (
+          <p class="doubt">
+            {player.run.isOver
+              ? "A recording of a simulation, unchecked"
+              : "A simulation on this machine, unchecked"}
+            : it holds no signatures.
+          </p>
+        )}
+        <Content {...feed} page={shownPage} id={id} isCrisis={isCrisis} />
       </main>
+      {shownPage !== "" && <footer class="soft">{isReview ? REVIEW : ABOUT}</footer>}
     </>
   );
 }
@@ -84,6 +105,8 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
       return <OneVote {...shown} id={id} />;
     case "markets":
       return <Markets {...shown} />;
+    case "loan":
+      return <Loans {...shown} address={id} />;
     case "record":
       return <TrackRecord {...shown} />;
     default:
@@ -137,7 +160,7 @@ function Trouble({ state, now, trouble, retry, player }: Feed) {
       </Alert>
     );
   const age = now - state.block.time;
-  if (player !== null || age < OLD_BLOCK_S) return null;
+  if (player !== null || state.committee.members === 0 || age < OLD_BLOCK_S) return null;
   return <Alert>This is {span(age)} old: the node has seen no newer block. It says nothing about now.</Alert>;
 }
 

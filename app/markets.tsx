@@ -1,34 +1,55 @@
 import { useEffect, useState } from "preact/hooks";
+import { RISK_NAMES } from "../committee/lib/words.ts";
 import type { MarketState, PoolState, ScoreState } from "../committee/page/types.ts";
+import { Acts, markOf } from "./acts.tsx";
 import { Chart, Fold, Table } from "./chart.tsx";
+import type { Mark } from "./chart.tsx";
 import { Check } from "./check.tsx";
 import { wordsOf } from "./feeds.ts";
 import type { Past, Shown } from "./feeds.ts";
-import { chanceOf, exactly, percent, span, titleOf, usd, withNames } from "./format.ts";
+import { chanceOf, compact, exactly, percent, price, span, titleOf, usd, utc, withNames } from "./format.ts";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
-  "borrowing-off": "The guardian stopped new loans of it.",
-  "ltv-zero": "The guardian stopped new loans against it.",
-  frozen: "The guardian froze it: no new deposits and no new loans.",
-  paused: "The guardian paused it: nothing moves, withdrawals neither.",
+  "borrowing-off": "It cannot be borrowed. Repaying and withdrawing go on.",
+  "ltv-zero": "New loans against it are stopped. Repaying and liquidations go on.",
+  frozen: "It is frozen: no new loans. Repaying and liquidations go on.",
+  paused: "It is paused: nobody can repay or withdraw.",
 };
 
+const MEANINGS = {
+  price:
+    "The chance that an asset's price falls. Where it is high, new loans get smaller; that does not protect old ones.",
+  pool: "The chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation.",
+} as const;
+
 export function Markets(shown: Shown) {
-  const { markets, committee } = shown.state;
+  const { markets, committee, acts, actsSince } = shown.state;
   const sorted = markets.toSorted((a, b) => (b.score?.scoreBps ?? -1) - (a.score?.scoreBps ?? -1));
+  const kinds = (["price", "pool"] as const).filter((kind) => markets.some((market) => market.kind === kind));
+  const isGuarded = actsSince !== undefined || acts.length > 0;
   return (
     <>
-      <h1>Markets</h1>
-      <p class="soft">
-        How likely each price is to fall: the median of {committee.members} nodes, of which {committee.needed}{" "}
-        must answer. Where a fall is likely, new loans get smaller; that does not protect old ones.
-      </p>
-      <ul class="cards">
-        {sorted.map((market) => (
-          <Market key={market.id} market={market} {...shown} />
-        ))}
-      </ul>
+      <section>
+        <h1>Markets</h1>
+        <p class="soft">
+          Each score is the median of {committee.members} nodes, of which {committee.needed} must answer.
+        </p>
+      </section>
+      {kinds.map((kind) => (
+        <section key={kind}>
+          <h2 class="capital">{RISK_NAMES[kind]}</h2>
+          <p class="soft">{MEANINGS[kind]}</p>
+          <ul class="cards">
+            {sorted
+              .filter((market) => market.kind === kind)
+              .map((market) => (
+                <Market key={market.id} market={market} {...shown} />
+              ))}
+          </ul>
+        </section>
+      ))}
+      {isGuarded && <Acts {...shown.state} />}
     </>
   );
 }
@@ -40,15 +61,22 @@ interface MarketProps extends Shown {
 /** Where there is room for charts. */
 const DESK = "(min-width: 60rem)";
 
-function Market({ market, state, now, readPast, player }: MarketProps) {
+function Market({ market, state, now, readPast, player, retry }: MarketProps) {
   const { kind, score, pool, priceUsd, ltv, rung } = market;
   const [chance, event] = chanceOf(market, score?.scoreBps ?? 0);
   const stopped = rung === null ? null : STOPPED[rung];
+  // Either score of an asset may have caused what was done to it.
+  const acts = state.acts.filter(
+    ({ marketId }) => state.markets.find(({ id }) => id === marketId)?.name === market.name,
+  );
+  const marks = acts.map(markOf);
+  const cause = marks[acts.findLastIndex(({ by }) => stopped === null || by === "guardian")];
   return (
     <li class="card">
-      <h2>
-        {titleOf(market)} {kind === "price" && priceUsd !== null && <span class="soft">{usd(priceUsd)}</span>}
-      </h2>
+      <h3>
+        {titleOf(market)}{" "}
+        {kind === "price" && priceUsd !== null && <span class="soft">{price(priceUsd)}</span>}
+      </h3>
       {market.unsupported !== undefined ? (
         <p class="problem">This market gets no score. {market.unsupported}</p>
       ) : score === null ? (
@@ -63,6 +91,7 @@ function Market({ market, state, now, readPast, player }: MarketProps) {
       {pool !== null && <Unjudged {...pool} />}
       {pool !== null && <Falls {...pool} />}
       <Members {...market} />
+      <Movers {...market} />
       {ltv !== null && (
         <p>
           {ltv.nowBps === 0
@@ -72,13 +101,20 @@ function Market({ market, state, now, readPast, player }: MarketProps) {
         </p>
       )}
       {stopped !== null && <p class="problem">{stopped}</p>}
+      {cause !== undefined && (
+        <p class="soft">
+          {utc(cause.time)}: {cause.text}
+        </p>
+      )}
       {score !== null && (
         <Fold title="The last days" isOpenAtFirst={matchMedia(DESK).matches}>
-          {() => <History market={market} readPast={readPast} />}
+          {() => <History market={market} readPast={readPast} marks={marks} />}
         </Fold>
       )}
       {/* A recording has no signatures. */}
-      {player === null && score !== null && <Check marketId={market.id} score={score} />}
+      {player === null && score !== null && (
+        <Check chainId={state.chainId} marketId={market.id} score={score} onOutdated={retry} />
+      )}
     </li>
   );
 }
@@ -115,7 +151,11 @@ const Falls = ({ falls, debtUsd }: PoolState) => (
 /** What keeps a score from saying much about now. */
 function Doubt({ status, age, maxAge }: Pick<ScoreState, "status"> & Record<"age" | "maxAge", number>) {
   if (status === "stale" || age > maxAge)
-    return <p class="problem">This score is {span(age)} old. It says nothing about now.</p>;
+    return (
+      <p class="problem">
+        This score is {age > 0 ? `${span(age)} old` : "stale"}. It says nothing about now.
+      </p>
+    );
   if (status === "degraded")
     return <p class="problem">Inputs were missing or unusual. Limits may tighten, not loosen.</p>;
   return null;
@@ -142,8 +182,25 @@ function Members({ members }: MarketState) {
   );
 }
 
+/** Less than this moves no headline. */
+const LEAST_MOVE_BPS = 100;
+
+/** What moved the score, by the node that answers. */
+function Movers({ movedBy = [] }: MarketState) {
+  const moves = movedBy.filter(({ bps }) => Math.abs(bps) >= LEAST_MOVE_BPS).slice(0, 3);
+  if (moves.length === 0) return null;
+  const said = moves.map(
+    ({ group, bps }) => `${group} ${bps < 0 ? "−" : "+"}${Math.round(Math.abs(bps) / 100)}`,
+  );
+  return <p class="soft">Points against a calm day, by this node's model: {said.join(", ")}.</p>;
+}
+
 /** A week of scores and prices, read when it is shown. */
-function History({ market, readPast }: Pick<MarketProps, "market" | "readPast">) {
+function History({
+  market,
+  readPast,
+  marks,
+}: Pick<MarketProps, "market" | "readPast"> & { readonly marks: readonly Mark[] }) {
   const { id, name, kind, tightensFromBps, score } = market;
   const [past, setPast] = useState<Past | string>("Reading...");
   useEffect(() => {
@@ -157,7 +214,7 @@ function History({ market, readPast }: Pick<MarketProps, "market" | "readPast">)
   }, [id, score?.observedAt]);
   if (typeof past === "string") return <p>{past}</p>;
   const { times, scoresBps, pricesUsd } = past;
-  const shared = { times, at: times.length - 1 };
+  const shared = { times, marks, at: times.length - 1 };
   const level = {
     name: "Limits tighten from",
     tone: "level",
@@ -167,7 +224,7 @@ function History({ market, readPast }: Pick<MarketProps, "market" | "readPast">)
     <>
       <Chart
         {...shared}
-        title={kind === "pool" ? "Chance of the loss" : "Chance of the fall"}
+        title={kind === "pool" ? "Loss risk" : "Fall risk"}
         format={percent}
         range={[0, 10_000]}
         lines={[
@@ -176,7 +233,13 @@ function History({ market, readPast }: Pick<MarketProps, "market" | "readPast">)
         ]}
       />
       {kind === "price" && (
-        <Chart {...shared} title="Price" format={usd} lines={[{ name, tone: "first", values: pricesUsd }]} />
+        <Chart
+          {...shared}
+          title="Price, USD"
+          format={price}
+          tick={compact}
+          lines={[{ name, tone: "first", values: pricesUsd }]}
+        />
       )}
     </>
   );

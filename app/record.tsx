@@ -1,26 +1,33 @@
-import type { CommitteeState, PageState } from "../committee/page/types.ts";
+import type { CommitteeState, OutcomesState, SkillState } from "../committee/page/types.ts";
 import { Table } from "./chart.tsx";
 import type { Shown } from "./feeds.ts";
 import { exactly, percent } from "./format.ts";
 
 export function TrackRecord({ state: { outcomes, committee }, player }: Shown) {
+  const models = player?.run.head?.members.map(({ model }) => model) ?? [];
   return (
     <>
       <h1>Record</h1>
       <section>
         <h2>Forecasts, and what came of them</h2>
-        {outcomes === null ? <p>This node is still reading the last month.</p> : <Forecasts {...outcomes} />}
+        {outcomes === null ? (
+          <p>This node is still reading the last month.</p>
+        ) : (
+          <Forecasts {...outcomes} models={models} />
+        )}
       </section>
-      <Health {...committee} models={player?.run.head?.members.map(({ model }) => model) ?? []} />
+      <Health {...committee} models={models} />
     </>
   );
 }
 
 /** What was forecast beside what came: the only measure of a forecaster. */
-function Forecasts({ bins, days }: NonNullable<PageState["outcomes"]>) {
+function Forecasts({ bins, days, skill, members = [], models }: OutcomesState & Pick<HealthProps, "models">) {
   if (bins.length === 0) return <p>No forecast is over yet: each looks a day ahead.</p>;
   return (
     <>
+      {skill !== undefined && <Skill skill={skill} members={members} days={days} models={models} />}
+      <h3>Did falls come as often as forecast?</h3>
       <p class="soft">Good forecasts have like figures on both sides.</p>
       <Table
         head={["Chance of a fall", "It came in"]}
@@ -32,6 +39,67 @@ function Forecasts({ bins, days }: NonNullable<PageState["outcomes"]>) {
       <p class="soft">
         They are of {days === 1 ? "one day" : `${days} days`}. Forecasts of one day overlap, and count little
         more than a single one.
+      </p>
+    </>
+  );
+}
+
+/** With fewer days than this, luck can outweigh skill. */
+const ENOUGH_DAYS = 28;
+/** Errors that are closer than this are told as equal. */
+const SAME_LOSS = 0.0005;
+
+const isBetter = ({ brierLoss, baseLoss }: SkillState): boolean => brierLoss < baseLoss - SAME_LOSS;
+const compared = (skill: SkillState): string =>
+  isBetter(skill) ? "better" : skill.brierLoss > skill.baseLoss + SAME_LOSS ? "worse" : "no better";
+
+/** The committee and each member beside somebody who always says the base rate, on the same forecasts. */
+function Skill({
+  skill,
+  members,
+  days,
+  models,
+}: Required<Omit<OutcomesState, "bins">> & Pick<HealthProps, "models">) {
+  const base = percent(skill.baseRateBps);
+  const rowOf = (one: SkillState) => [one.brierLoss.toFixed(3), one.baseLoss.toFixed(3), compared(one)];
+  if (skill.baseLoss === 0)
+    return (
+      <p>
+        <b>
+          {skill.baseRateBps === 0 ? "No fall has come yet" : "A fall came after every forecast"}, so these
+          forecasts cannot be compared with a base rate.
+        </b>
+      </p>
+    );
+  return (
+    <>
+      <p>
+        <b>
+          The committee did {compared(skill)} than always saying {base}
+        </b>
+        , the share of forecasts that a fall came after.{" "}
+        {members.length > 0 &&
+          `${members.filter(isBetter).length} of ${members.length} nodes did better than that base rate. `}
+        {!isBetter(skill) && "In this time its scores did not tell risky hours from calm ones well enough. "}
+        {days < ENOUGH_DAYS && "So few days cannot tell skill from luck."}
+      </p>
+      <div class="scrolls" tabIndex={0} role="region" aria-label="Errors">
+        <Table
+          head={["Who", "Error", "Base rate's error", "It did"]}
+          rows={[
+            ["Committee", ...rowOf(skill)],
+            ...members.map((one) => [
+              <>
+                Node {one.member} <span class="soft wide">{models[one.member]}</span>
+              </>,
+              ...rowOf(one),
+            ]),
+          ]}
+        />
+      </div>
+      <p class="soft">
+        Error is the mean squared error, from 0 to 1. The base rate has an advantage: it is known only
+        afterwards.
       </p>
     </>
   );
@@ -53,10 +121,10 @@ function Seats({ seats, models }: Pick<HealthProps, "seats" | "models">) {
   return (
     <div class="scrolls" tabIndex={0} role="region" aria-label="Nodes">
       <Table
-        head={["Node", "Rounds", ...(isWeighed ? ["Weight"] : []), ...(isJudged ? ["Error"] : [])]}
+        head={["Node", "Rounds", ...(isWeighed ? ["Weight"] : []), ...(isJudged ? ["Ledger's error"] : [])]}
         rows={seats.map(({ member, rounds, heard, silentFor, suspended, weightBps, brierLoss }) => [
           <>
-            {member} <span class="soft">{models[member]}</span>
+            {member} <span class="soft wide">{models[member]}</span>
           </>,
           <>
             {heard} of {rounds}
@@ -69,7 +137,8 @@ function Seats({ seats, models }: Pick<HealthProps, "seats" | "models">) {
       />
       {isJudged && (
         <p class="soft">
-          Error: the mean squared error of forecasts, from 0 to 1. Saying 50 % each time gives 0.25.
+          The ledger on chain sets the weights by these errors. It counts other forecasts than the comparison
+          above.
         </p>
       )}
     </div>

@@ -1,8 +1,8 @@
-import { sentence } from "../committee/lib/words.ts";
-import type { PageState } from "../committee/page/types.ts";
+import { Acts, markOf } from "./acts.tsx";
 import { Chart } from "./chart.tsx";
+import type { Mark } from "./chart.tsx";
 import type { Player, Shown } from "./feeds.ts";
-import { percent, usd, utc } from "./format.ts";
+import { compact, exactly, percent, price, usd, utc } from "./format.ts";
 import { NO_RUN, pastOf } from "./run.ts";
 import type { Run, RunLine, Side } from "./run.ts";
 
@@ -33,8 +33,6 @@ export function PlayerBar({ run, at, isPlaying, isLive, goTo, play }: Player) {
   );
 }
 
-const RECENT_ACTS = 5;
-
 /** A crisis on two equal markets: what became of both, and what was done and why. */
 export function Story({ state, player }: Shown) {
   const { run, at } = player ?? { run: NO_RUN, at: 0 };
@@ -43,7 +41,8 @@ export function Story({ state, player }: Shown) {
   if (head === null || now?.guarded === undefined || now.control === undefined) return null;
   const { focus, levels } = head;
   const calm = levels[focus]?.anchorLtvBps ?? 0;
-  const acts = state.acts.toReversed().map((act, i, { length }) => <Act key={length - i} {...act} />);
+  const { warnings } = result;
+  const marks = state.acts.filter(({ marketId }) => marketId === focus).map(markOf);
   return (
     <>
       <h1>{head.title}</h1>
@@ -69,20 +68,21 @@ export function Story({ state, player }: Shown) {
           {result.worth?.byTurnover.map((text) => (
             <p key={text}>{text}</p>
           ))}
+          {warnings !== undefined && (
+            <p>
+              {warnings.falseAlarms} of {warnings.alarms.length} alarms were false: no such fall came within a
+              day.
+            </p>
+          )}
         </section>
       )}
-      <section>
-        <h2>What Breakwater did</h2>
-        {acts.length === 0 && <p>Nothing yet: the risk has not asked for it.</p>}
-        <ol class="acts">{acts.slice(0, RECENT_ACTS)}</ol>
-        {acts.length > RECENT_ACTS && (
-          <details>
-            <summary>{acts.length - RECENT_ACTS} earlier acts</summary>
-            <ol class="acts">{acts.slice(RECENT_ACTS)}</ol>
-          </details>
-        )}
-      </section>
-      <Charts run={run} head={head} at={at} />
+      {head.notes.map((note) => (
+        <p key={note} class="soft">
+          {note}
+        </p>
+      ))}
+      <Charts run={run} head={head} at={at} marks={marks} />
+      <Acts {...state} />
     </>
   );
 }
@@ -99,30 +99,26 @@ interface SideCardProps extends Side {
   readonly loans: string;
 }
 
-const SideCard = ({ name, tone, badDebtUsd, liquidatedUsd, loans }: SideCardProps) => (
+const SideCard = ({ name, tone, badDebtUsd, liquidatedUsd, usersLiquidated, loans }: SideCardProps) => (
   <section class={`side ${tone}`}>
     <h2>{name}</h2>
     <p class="big">{usd(badDebtUsd)}</p>
     <p>of loans that nobody can repay</p>
-    <p>{usd(liquidatedUsd)} of collateral sold</p>
+    <p>
+      {usd(liquidatedUsd)} of collateral sold, of {usersLiquidated} borrowers
+    </p>
     <p>{loans}</p>
   </section>
-);
-
-const Act = ({ marketId, by, what, why, round }: PageState["acts"][number]) => (
-  <li>
-    <b>{utc(round * 3600)}</b> {sentence(`the ${by} on ${marketId}: ${what.replace("->", "→")}`)}{" "}
-    <span class="soft">{sentence(why)}</span>
-  </li>
 );
 
 interface ChartsProps {
   readonly run: Run;
   readonly head: RunLine;
   readonly at: number;
+  readonly marks: readonly Mark[];
 }
 
-function Charts({ run, head: { focus, levels, members }, at }: ChartsProps) {
+function Charts({ run, head: { focus, levels, members }, at, marks }: ChartsProps) {
   const { hours } = run;
   const { thresholdBps = 0, riskBps = 0 } = levels[focus] ?? {};
   const { times, scoresBps, pricesUsd } = pastOf(focus, run, hours.length - 1);
@@ -136,9 +132,10 @@ function Charts({ run, head: { focus, levels, members }, at }: ChartsProps) {
     ),
   }));
   return (
-    <section>
+    <section class="charts">
       <Chart
-        title="Bad debt"
+        title="Bad debt, USD"
+        tick={compact}
         times={times}
         at={at}
         format={usd}
@@ -149,7 +146,7 @@ function Charts({ run, head: { focus, levels, members }, at }: ChartsProps) {
       />
       {chances("guarded").some((chance) => chance !== null) && (
         <Chart
-          title="The pool's score: chance of losing more than 0.1 % of its loans within a day"
+          title="The pool's loss risk: the chance of losing more than 0.1 % of its loans within a day"
           times={times}
           at={at}
           format={percent}
@@ -161,14 +158,17 @@ function Charts({ run, head: { focus, levels, members }, at }: ChartsProps) {
         />
       )}
       <Chart
-        title={`Price of ${focus}`}
+        title={`Price of ${focus}, USD`}
         times={times}
         at={at}
-        format={usd}
+        marks={marks}
+        tick={compact}
+        format={price}
         lines={[{ name: focus, tone: "first", values: pricesUsd }]}
       />
       <Chart
-        title={`Chance that ${focus} falls by ${percent(thresholdBps)} or more within a day`}
+        title={`Fall risk of ${focus}: the chance of a fall by ${exactly(thresholdBps)} or more within a day`}
+        marks={marks}
         times={times}
         at={at}
         format={percent}

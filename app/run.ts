@@ -22,7 +22,9 @@ export interface RunLine extends Pick<
 
 /** `actions`, `lossBps`, `guarded` and `control` are of a crisis, `state` of a DAO's votes. */
 export interface HourLine
-  extends Pick<CrisisHour, "hour" | "accepted" | "alive">, Partial<Pick<CrisisHour, "actions" | "lossBps">> {
+  extends
+    Pick<CrisisHour, "hour" | "accepted" | "alive">,
+    Partial<Pick<CrisisHour, "actions" | "lossBps" | "assetLossBps">> {
   readonly kind: "hour";
   readonly prices: Named<number>;
   readonly markets: Named<recording.MarketHour>;
@@ -45,6 +47,7 @@ interface EndLine {
     readonly proposals?: readonly Ending[];
     /** What guarding saved and cost; older recordings lack it. */
     readonly worth?: Pick<CrisisSum["worth"], "summary" | "byTurnover">;
+    readonly warnings?: Pick<CrisisSum["warnings"], "falseAlarms" | "alarms">;
     /** What the skill ledger says of each member. */
     readonly ledger?: { readonly members: readonly Pick<SeatState, "member" | "weightBps" | "brierLoss">[] };
   };
@@ -114,11 +117,16 @@ export function stateAt({ head, hours: all, result }: Run, at: number): PageStat
         ...attendanceOf(member, heard),
       })),
     },
-    markets: Object.entries(markets).map(([name, market]) => marketOf(name, market, now, head)),
+    markets: [
+      ...Object.entries(markets).map(([name, market]) => marketOf(name, market, now, head)),
+      ...lossesOf(now),
+    ],
     votes: told?.votes ?? [],
     acts: hours.flatMap(({ hour: then, actions = [] }) =>
       actions.map((act) => ({
         ...act,
+        // Earlier releases do not name the asset in the sentence.
+        what: act.what.includes(act.market) ? act.what : `${act.market}, ${act.what.replace("->", "→")}`,
         marketId: act.market as Hex,
         round: then / HOUR,
         txHash: "0x" as const,
@@ -135,9 +143,11 @@ export function pastOf(name: string, { head, hours: all }: Pick<Run, "head" | "h
     fallBps: head?.levels[name]?.thresholdBps ?? 0,
     horizonSeconds: DAY,
     times: hours.map(({ hour }) => hour),
-    scoresBps: hours.map(({ markets: { [name]: market } }) =>
-      market === undefined || market.status === "unknown" ? null : market.scoreBps,
-    ),
+    scoresBps: hours.map(({ markets: { [name]: market }, assetLossBps }) => {
+      if (name.startsWith(LOSS)) return assetLossBps?.[name.slice(LOSS.length)] ?? null;
+      return market === undefined || market.status === "unknown" ? null : market.scoreBps;
+    }),
+    saidAt: (time) => hours.find(({ hour }) => hour === time)?.markets[name]?.votes ?? [],
     pricesUsd: hours.map(({ prices }) => prices[name] ?? null),
   };
 }
@@ -169,6 +179,32 @@ function marketOf(
     rung: RUNGS[rung] ?? null,
   };
 }
+
+/** Before an asset's symbol, the id of its second market. */
+const LOSS = "loss of ";
+/** The share of its loans whose loss a run's pool is scored for. */
+const LOSS_BPS = 10;
+
+/** The loss risk of each collateral. A recording has the score alone. */
+const lossesOf = ({ assetLossBps = {}, hour, accepted }: HourLine): readonly MarketState[] =>
+  Object.entries(assetLossBps).map(([name, scoreBps]) => ({
+    id: `${LOSS}${name}` as Hex,
+    name,
+    kind: "pool",
+    pool: null,
+    event: `loans against ${name} cost the pool more than ${LOSS_BPS / 100} % of all loans`,
+    fallBps: LOSS_BPS,
+    horizonSeconds: DAY,
+    score:
+      scoreBps === null
+        ? null
+        : { scoreBps, spreadBps: 0, contributors: 0, observedAt: hour, status: accepted ? "fresh" : "stale" },
+    members: [],
+    priceUsd: null,
+    ltv: null,
+    tightensFromBps: null,
+    rung: null,
+  }));
 
 /** Where a recording opens: in the hour that has most votes to look at; a crisis at its end. */
 export function firstHour({ hours }: Run): number {

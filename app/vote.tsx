@@ -1,11 +1,12 @@
 import { sentence } from "../committee/lib/words.ts";
 import type { LoansState, VoteState } from "../committee/page/types.ts";
-import { Ballot } from "./ballot.tsx";
+import { Ballot, Delegation, Execution } from "./ballot.tsx";
 import { Check } from "./check.tsx";
 import type { Shown } from "./feeds.ts";
-import { span, usd, utc, votes, withNames } from "./format.ts";
-import type { Ending } from "./run.ts";
-import { Badge, countOf, plainly, standingOf, tallyInWords } from "./votes.tsx";
+import { exactly, usd, utc, withNames } from "./format.ts";
+import { CLASSES, bandsOf, classOf, gapsOf, isOpen, newestRiskOf, standingOf } from "./standing.ts";
+import { Ended, Tally } from "./tally.tsx";
+import { Badge, isDraft, originOf, plainly } from "./votes.tsx";
 
 interface OneVoteProps extends Shown {
   /** The market id, or the id at the governor. */
@@ -24,30 +25,21 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
       </>
     );
   }
-  const standing = standingOf(vote);
   const ending = player?.run.result.proposals?.find(({ gated }) => gated.proposalId === vote.id);
+  const { chainId, block, committee } = state;
+  const acting = { vote, chainId, onDone: retry };
+  // In a recording nobody can vote, and there are no signatures.
+  const isLive = player === null && !isDraft(vote);
   return (
-    <article class="vote">
-      <section class={`verdict ${standing.riskClass ?? "none"}`}>
-        <h1>
-          <Badge {...standing} /> {standing.advice}
-        </h1>
-        <dl>
-          <dt class="soft">The text says</dt>
-          <dd class="quote">“{vote.title}”</dd>
-          <dt class="soft">It does</dt>
-          <dd>
-            {vote.does.map((does) => (
-              <p key={does}>{plainly(does, vote)}</p>
-            ))}
-          </dd>
-        </dl>
-      </section>
+    <article class="vote" key={vote.marketId}>
+      <Verdict {...vote} />
       <div class="columns">
         <div>
+          <Conditions {...vote} />
           <Why {...vote} />
-          <Borrowers {...vote} />
+          <Borrowers {...vote} canAsk={player === null && committee.members > 0} />
           <Calls {...vote} />
+          <Addresses {...vote} />
           <details>
             <summary>
               <h2>The whole text</h2>
@@ -57,24 +49,92 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
         </div>
         <div>
           <Tally vote={vote} now={now} />
-          {/* In a recording nobody can vote, and there are no signatures. */}
-          {player === null && vote.state === "active" && (
-            <Ballot vote={vote} chainId={state.chainId} onCounted={retry} />
+          {isLive && vote.state === "active" && <Ballot {...acting} />}
+          {isLive && <Execution {...acting} now={Math.max(now, block.time)} />}
+          {isLive && <Delegation {...acting} />}
+          {isLive && vote.score !== null && (
+            <Check
+              chainId={chainId}
+              marketId={vote.marketId}
+              score={vote.score}
+              vote={vote}
+              onOutdated={retry}
+            />
           )}
-          {player === null && vote.score !== null && <Check marketId={vote.marketId} score={vote.score} />}
           {ending !== undefined && <Ended {...ending} />}
-          <p class="soft">As told by this node, at {utc(state.block.time)}.</p>
+          <p class="soft">As of {utc(block.time)}.</p>
         </div>
       </div>
     </article>
   );
 }
 
+const SHOWN_EFFECTS = 4;
+
+function Verdict(vote: VoteState) {
+  const standing = standingOf(vote);
+  const does = vote.does.map((text, i) => <p key={i}>{plainly(text, vote)}</p>);
+  return (
+    <section class={`verdict ${standing.riskClass ?? "none"}`}>
+      <h1>
+        <Badge {...standing} /> {standing.advice}
+      </h1>
+      <dl>
+        <dt class="soft">The text says</dt>
+        <dd class="quote">“{vote.title}”</dd>
+        <dt class="soft">It does</dt>
+        <dd>
+          {does.slice(0, SHOWN_EFFECTS)}
+          {does.length > SHOWN_EFFECTS && (
+            <details>
+              <summary>{does.length - SHOWN_EFFECTS} more</summary>
+              {does.slice(SHOWN_EFFECTS)}
+            </details>
+          )}
+        </dd>
+      </dl>
+      {gapsOf(vote).map((gap) => (
+        <p key={gap} class="doubt">
+          {sentence(withNames(gap, vote.names))}
+        </p>
+      ))}
+      <p class="soft">{originOf(vote)}</p>
+    </section>
+  );
+}
+
+function Conditions(vote: VoteState) {
+  const { conditions = [], names, state } = vote;
+  if (conditions.length === 0 || !(isOpen(vote) || state === "succeeded" || state === "queued")) return null;
+  return (
+    <section>
+      <h2>Its {conditions.length === 1 ? "condition" : "conditions"}</h2>
+      {conditions.map(({ marketId, belowBps, nowBps, holds }, i) => (
+        <p key={i} class={holds ? "" : "doubt"}>
+          The score of {withNames(marketId, names)} must be below <b>{exactly(belowBps)}</b> when it is
+          executed.{" "}
+          {nowBps === null ? (
+            "There is no fresh score now"
+          ) : (
+            <>
+              With its spread it is <b>{exactly(nowBps)}</b> now
+            </>
+          )}
+          , so the condition {holds ? "holds" : "fails"}.
+        </p>
+      ))}
+    </section>
+  );
+}
+
 const SHOWN_REASONS = 3;
 
-function Why({ why, names, risk, score }: VoteState) {
-  const concern = risk?.riskBps ?? (score === null ? null : score.scoreBps + score.spreadBps);
-  const reasons = why.map((reason) => <li key={reason}>{sentence(withNames(reason, names))}</li>);
+function Why(vote: VoteState) {
+  const { why, names } = vote;
+  const gaps = gapsOf(vote);
+  const reasons = why
+    .filter((reason) => !gaps.includes(reason))
+    .map((reason) => <li key={reason}>{sentence(withNames(reason, names))}</li>);
   return (
     <section>
       <h2>Why</h2>
@@ -85,27 +145,57 @@ function Why({ why, names, risk, score }: VoteState) {
           <ul>{reasons.slice(SHOWN_REASONS)}</ul>
         </details>
       )}
-      {concern !== null && (
-        <p class="soft">
-          Risk: {Math.round(concern / 100)} of 100
-          {risk?.strictFromBps != null && `; high from ${Math.round(risk.strictFromBps / 100)} on`}. This is
-          not a probability.
-        </p>
-      )}
+      <Score {...vote} />
     </section>
   );
 }
 
+/** The newest score, and apart from it what the governor goes by. */
+function Score(vote: VoteState) {
+  const { risk, score, review } = vote;
+  const [newest, bands] = [newestRiskOf(vote), bandsOf(vote)];
+  if (newest === null) return null;
+  const whole = (bps: number) => Math.floor(bps / 100);
+  const fixed = risk?.reason === "scored" && risk.class !== classOf(newest, bands) ? risk : null;
+  const isReview = score === null && review !== undefined;
+  return (
+    <>
+      <p class="soft">
+        Risk: {whole(newest)} of 100{!isReview && `; high from ${whole(bands.strictFromBps)} on`}. This is not
+        a probability.
+        {isReview && " It is by the rules alone: no committee has signed it."}
+      </p>
+      {fixed !== null && (
+        <p class="doubt">
+          Its risk was {whole(fixed.riskBps ?? 0)} when the governor fixed its class. So it needs the votes of
+          a proposal of {CLASSES[fixed.class].words.toLowerCase()}, whatever its score is now.
+        </p>
+      )}
+      {risk?.reason === "exempt" && (
+        <p class="doubt">
+          The governor exempts its calls from the risk gate: it needs no extra votes, whatever its score.
+        </p>
+      )}
+      {risk === null && (
+        <p class="soft">This DAO's governor has no risk gate: the warning changes nothing in the vote.</p>
+      )}
+    </>
+  );
+}
+
 /** What it does to the loans of the pools that the node knows. */
-function Borrowers({ loans }: VoteState) {
+function Borrowers({ loans, canAsk }: VoteState & { readonly canAsk: boolean }) {
   if (loans?.length === 0) return null;
   return (
     <section>
       <h2>What changes for borrowers</h2>
       {loans === null && <p>This node is trying it out on every loan. That takes minutes the first time.</p>}
       {loans?.map((effect) => (
-        <p key={effect.pool}>{loansInWords(effect)}</p>
+        <p key={effect.pool} class={effect.dueLoans > 0 ? "problem" : ""}>
+          {loansInWords(effect)}
+        </p>
       ))}
+      {canAsk && <a href="#/loan">What it does to your loan</a>}
     </section>
   );
 }
@@ -120,7 +210,7 @@ function loansInWords({ loans, dueLoans, dueUsd, borrowableUsd }: LoansState): s
     ...(dueLoans > 0 ? [`${due} (${usd(dueUsd)}) could be liquidated at once.`] : []),
     ...(Math.abs(borrowableUsd) > LEAST_USD ? [room] : []),
   ];
-  return said.length > 0 ? said.join(" ") : `No loan changes, of ${loans}.`;
+  return said.length > 0 ? said.join(" ") : `None of ${loans} loans could be liquidated by it at once.`;
 }
 
 const Calls = ({ calls, names }: VoteState) => (
@@ -151,90 +241,24 @@ const Calls = ({ calls, names }: VoteState) => (
   </section>
 );
 
-function Tally({ vote, now }: { readonly vote: VoteState; readonly now: number }) {
-  const { tally, state, opensAt, closesAt, risk } = vote;
-  const { cast, needed } = countOf(vote);
-  const neededIn = (amount: bigint) => votes(amount, tally.decimals, "up");
-  const own = tally.neededWithoutGate === null ? null : BigInt(tally.neededWithoutGate);
+/** Every address in the sentences in full: a name or a shortened address can be imitated. */
+function Addresses({ does, calls, why, names }: VoteState) {
+  const text = [...does, ...why, ...calls.map(({ words }) => words)].join(" ").toLowerCase();
+  const addresses = [...new Set(text.match(/0x[0-9a-f]{40}(?![0-9a-f])/g))];
+  if (addresses.length === 0) return null;
   return (
-    <section class="tally">
-      <h2>The vote</h2>
-      {state === "pending" ? (
-        <p>Voting opens {utc(opensAt)}. The votes needed are known then.</p>
-      ) : (
-        <>
-          {needed !== null && (
-            <>
-              <p class="big">
-                {votes(cast, tally.decimals)} of {neededIn(needed)} votes needed
-              </p>
-              <Bars {...tally} needed={needed} />
-            </>
-          )}
-          <p>
-            {tallyInWords(vote, now)}
-            {state === "active" && ` (${utc(closesAt)})`}.
-          </p>
-        </>
-      )}
-      {needed !== null && own !== null && own !== needed && (
-        <p>It needs so many because of its risk: without that, {neededIn(own)} would do.</p>
-      )}
-      {risk !== null && risk.extraDelaySeconds > 0 && (
-        <p>If it passes, its execution waits {span(risk.extraDelaySeconds)} longer than usual.</p>
-      )}
-    </section>
+    <details>
+      <summary>
+        <h2>Who is who</h2>
+      </summary>
+      <ul>
+        {addresses.map((address) => (
+          <li key={address}>
+            {names[address] ?? "Unknown to this page"}
+            <code>{address}</code>
+          </li>
+        ))}
+      </ul>
+    </details>
   );
-}
-
-/** Abstaining votes count towards what is needed, those against do not. The words say the same. */
-function Bars({
-  needed,
-  decimals,
-  ...tally
-}: Omit<VoteState["tally"], "needed"> & { readonly needed: bigint }) {
-  const [inFavour, against, abstain] = [BigInt(tally.for), BigInt(tally.against), BigInt(tally.abstain)];
-  const most = [1n, needed, inFavour + abstain, against].reduce((max, one) => (one > max ? one : max));
-  const width = (amount: bigint) => `${Number((amount * 1000n) / most) / 10}%`;
-  return (
-    <div class="bars">
-      <p>
-        For {votes(inFavour, decimals)}
-        {abstain > 0n && `, abstaining ${votes(abstain, decimals)}`}
-      </p>
-      <div class="track" aria-hidden="true">
-        <span class="bar" style={{ width: width(inFavour) }} />
-        <span class="bar abstain" style={{ width: width(abstain) }} />
-        <span class="mark" style={{ left: width(needed) }} />
-      </div>
-      <p>Against {votes(against, decimals)}</p>
-      <div class="track" aria-hidden="true">
-        <span class="bar against" style={{ width: width(against) }} />
-      </div>
-    </div>
-  );
-}
-
-/** Of a recording: what came of it. */
-const Ended = ({ gated, ungated }: Ending) => (
-  <details>
-    <summary>
-      <h2>How it ended</h2>
-    </summary>
-    <p>Here, where riskier proposals need more votes: {outcomeInWords(gated.outcome)}.</p>
-    <p>In an equal DAO without that rule: {outcomeInWords(ungated.outcome)}.</p>
-  </details>
-);
-
-function outcomeInWords(outcome: Ending["ungated"]["outcome"]): string {
-  switch (outcome.end) {
-    case "executed":
-      return `passed, and executed after ${span(outcome.hours * 3600)}`;
-    case "defeated":
-      return outcome.missingVotes > 0
-        ? `defeated, ${outcome.missingVotes.toLocaleString("en-US")} votes short`
-        : "defeated by the votes against it";
-    case "waiting":
-      return `passed, but not executed: ${outcome.why}`;
-  }
 }

@@ -1,37 +1,8 @@
-import type { PageState, RiskClass, VoteState } from "../committee/page/types.ts";
+import type { PageState, VoteState } from "../committee/page/types.ts";
 import type { Shown } from "./feeds.ts";
 import { chanceOf, span, titleOf, utc, votes, withNames } from "./format.ts";
-
-/** The contracts' classes in a voter's words. */
-const CLASSES: Readonly<
-  Record<RiskClass, { readonly shape: string; readonly words: string; readonly advice: string }>
-> = {
-  Low: { shape: "○", words: "Low risk", advice: "No danger was found." },
-  Elevated: { shape: "▲", words: "Elevated risk", advice: "Read what it does before you vote." },
-  Strict: { shape: "■", words: "High risk", advice: "Look closely before you vote." },
-};
-
-/** How a proposal stands with the committee: the class that counts, or the one that its newest score would give. */
-interface Standing {
-  readonly riskClass: RiskClass | null;
-  readonly words: string;
-  readonly advice: string;
-}
-
-export function standingOf({ risk, score }: VoteState): Standing {
-  if (risk === null)
-    return { riskClass: null, words: "No risk class", advice: "This DAO's votes do not depend on the risk." };
-  if (risk.reason === "no-score-in-time")
-    return { riskClass: "Strict", words: "Not checked in time", advice: "It counts as high risk." };
-  if (risk.reason !== "awaiting-score") return { riskClass: risk.class, ...CLASSES[risk.class] };
-  const { elevatedFromBps, strictFromBps } = risk;
-  if (score === null || elevatedFromBps === null || strictFromBps === null)
-    return { riskClass: null, words: "Not checked yet", advice: "Until it is, it counts as high risk." };
-  const concern = score.scoreBps + score.spreadBps;
-  const riskClass = concern >= strictFromBps ? "Strict" : concern >= elevatedFromBps ? "Elevated" : "Low";
-  const { words, advice } = CLASSES[riskClass];
-  return { riskClass, words: `${words} so far`, advice };
-}
+import { CLASSES, isOpen, standingOf } from "./standing.ts";
+import type { Standing } from "./standing.ts";
 
 export function Badge({ riskClass, words }: Pick<Standing, "riskClass" | "words">) {
   return (
@@ -41,11 +12,14 @@ export function Badge({ riskClass, words }: Pick<Standing, "riskClass" | "words"
   );
 }
 
-const isOpen = ({ state }: VoteState): boolean => state === "pending" || state === "active";
+const hasPassed = ({ state }: VoteState): boolean => state === "succeeded" || state === "queued";
 
-export function Votes({ state: { votes: all, markets }, now, player }: Shown) {
-  const open = all.filter(isOpen);
-  const over = all.filter((vote) => !isOpen(vote));
+/** Calls that nobody has proposed yet. */
+export const isDraft = ({ id }: VoteState): boolean => id === "draft";
+
+export function Votes({ state: { votes: all, markets }, now }: Shown) {
+  const [open, passed] = [all.filter(isOpen), all.filter(hasPassed)];
+  const over = all.filter((vote) => !isOpen(vote) && !hasPassed(vote));
   const cardsOf = (some: readonly VoteState[]) => (
     <ul class="cards">
       {some.map((vote) => (
@@ -56,14 +30,19 @@ export function Votes({ state: { votes: all, markets }, now, player }: Shown) {
   return (
     <>
       <section>
-        <h1>{open.length === 0 ? "No vote is open" : "Open votes"}</h1>
+        <h1>{open.length === 0 ? "No vote is open" : open.every(isDraft) ? "A draft" : "Open votes"}</h1>
         <p class="soft">
-          {player !== null && `A simulation: ${player.run.head?.title ?? ""}. `}
           {open.length > 0 && "What each proposal does, whatever its text says. "}
           {open.some(({ risk }) => risk !== null) && "A riskier one needs more votes."}
         </p>
       </section>
-      {cardsOf(open)}
+      {open.length > 0 && cardsOf(open)}
+      {passed.length > 0 && (
+        <section>
+          <h2>Passed, and waiting for execution</h2>
+          {cardsOf(passed)}
+        </section>
+      )}
       <AtRisk markets={markets} />
       {over.length > 0 && (
         <details open={open.length === 0}>
@@ -81,17 +60,39 @@ export function Votes({ state: { votes: all, markets }, now, player }: Shown) {
 export const plainly = (does: string, { names }: VoteState): string =>
   withNames(does.replace(/ by \w+\(\S*\)(?=\.$)/, ""), names);
 
+/** The DAO and the proposer. Earlier releases give the proposer only among the names. */
+export function originOf(vote: VoteState): string {
+  const { dao, names } = vote;
+  const proposer = vote.proposer ?? Object.keys(names).find((address) => names[address] === "the proposer");
+  if (proposer === undefined || isDraft(vote)) return dao;
+  const name = names[proposer] ?? "the proposer";
+  return `${dao}, proposed by ${name === "the proposer" ? proposer : `${name} (${proposer})`}`;
+}
+
 function Card({ vote, now }: { readonly vote: VoteState; readonly now: number }) {
   const standing = standingOf(vote);
+  const [first = "It does nothing.", second, ...rest] = vote.does;
+  const due = vote.loans?.reduce((sum, { dueLoans }) => sum + dueLoans, 0) ?? 0;
+  const isFailing = (isOpen(vote) || hasPassed(vote)) && vote.conditions?.some(({ holds }) => !holds);
   return (
     <li>
       <a class={`card ${standing.riskClass ?? "none"}`} href={`#/vote/${vote.marketId}`}>
         <p>
           <Badge {...standing} /> {standing.advice}
         </p>
-        <h2>{plainly(vote.does[0] ?? "It does nothing.", vote)}</h2>
+        <h2>{plainly(first, vote)}</h2>
+        {second !== undefined && (
+          <p>
+            {plainly(second, vote)} {rest.length > 0 && <span class="soft">And {rest.length} more.</span>}
+          </p>
+        )}
+        {due > 0 && (
+          <p class="problem">{due === 1 ? "1 loan" : `${due} loans`} could be liquidated at once.</p>
+        )}
         <p class="soft quote">Its text says “{vote.title}”</p>
         <p>{tallyInWords(vote, now)}</p>
+        {isFailing && <p class="doubt">Its condition fails now, so it could not be executed.</p>}
+        <p class="soft">{withNames(originOf(vote), {})}</p>
       </a>
     </li>
   );
@@ -106,7 +107,7 @@ function AtRisk({ markets }: Pick<PageState, "markets">) {
   if (worst.length === 0) return null;
   return (
     <section>
-      <h2>Prices at risk now</h2>
+      <h2>Markets at risk now</h2>
       <ul class="plain">
         {worst.map(({ score, ...market }) => (
           <li key={market.id}>
@@ -134,7 +135,7 @@ export function tallyInWords(vote: VoteState, now: number): string {
   const short = `${votes(missing, tally.decimals, "up")} votes`;
   switch (vote.state) {
     case "pending":
-      return `Voting opens ${utc(opensAt)}`;
+      return isDraft(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
     case "active": {
       const stand =
         needed === null
@@ -143,14 +144,19 @@ export function tallyInWords(vote: VoteState, now: number): string {
             ? `Would fail now: ${short} short`
             : isAhead
               ? "Would pass now"
-              : "Would fail now: more are against it";
+              : "Would fail now: no majority for it";
       return `${stand} · closes in ${span(Math.max(0, closesAt - now))}`;
     }
     case "defeated":
-      return missing > 0n ? `Defeated: ${short} short` : "Defeated: more voted against it";
+      return missing > 0n
+        ? `Defeated: ${short} short`
+        : isAhead
+          ? "Defeated"
+          : "Defeated: no majority for it";
     case "succeeded":
-    case "queued":
       return "Passed, not executed yet";
+    case "queued":
+      return "Passed and queued, not executed yet";
     case "executed":
       return "Passed and executed";
     case "canceled":

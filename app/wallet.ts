@@ -1,4 +1,5 @@
 import type { Hex } from "../committee/lib/hex.ts";
+import { VOTE_STATES } from "../committee/page/types.ts";
 import type { VoteState } from "../committee/page/types.ts";
 
 /** A wallet's connection to its chain (EIP-1193). */
@@ -8,13 +9,16 @@ export interface Provider {
 
 const word = (value: string | bigint | number): string => BigInt(value).toString(16).padStart(64, "0");
 
-/** What is asked of OpenZeppelin's Governor. Five functions that take words alone need no library for the ABI. */
+/** What is asked of a governor and its token. Functions that take words alone need no library for the ABI. */
 export const SELECTORS = {
   "castVote(uint256,uint8)": "0x56781388",
   "proposalSnapshot(uint256)": "0x2d63f693",
   "getVotes(address,uint256)": "0xeb9019d4",
   "hasVoted(uint256,address)": "0x43859632",
   "state(uint256)": "0x3e4f49e6",
+  "getReceipt(uint256,address)": "0xe23a9a52",
+  "delegate(address)": "0x5c19a95c",
+  "delegates(address)": "0x587cde1e",
 } as const;
 
 type Call = readonly [name: keyof typeof SELECTORS, ...args: readonly (string | bigint | number)[]];
@@ -27,27 +31,60 @@ export type Support = keyof typeof SUPPORT;
 
 type Proposal = Pick<VoteState, "governor" | "id">;
 
+export interface Transaction {
+  readonly to: string;
+  readonly value: string;
+  readonly data: string;
+}
+
 /** The transaction that casts a vote, whoever sends it. */
-export const ballotOf = ({ governor, id }: Proposal, support: Support) => ({
+export const ballotOf = ({ governor, id }: Proposal, support: Support): Transaction => ({
   to: governor,
   value: "0x0",
   data: encode(["castVote(uint256,uint8)", id, SUPPORT[support]]),
 });
 
-/** A question to the governor through the wallet's own endpoint; null where it does not answer with a word. */
-async function ask({ governor }: Proposal, wallet: Provider, ...call: Call): Promise<bigint | null> {
-  const params = [{ to: governor, data: encode(call) }, "latest"];
-  const answer = await wallet.request({ method: "eth_call", params }).catch(() => null);
-  return typeof answer === "string" && /^0x[0-9a-f]{64}$/i.test(answer) ? BigInt(answer) : null;
+export const delegationOf = (token: string, delegate: string): Transaction => ({
+  to: token,
+  value: "0x0",
+  data: encode(["delegate(address)", delegate]),
+});
+
+/** A question through the wallet's own endpoint; null where it does not answer. */
+export async function read(wallet: Provider, call: Pick<Transaction, "to" | "data">): Promise<string | null> {
+  const answer = await wallet.request({ method: "eth_call", params: [call, "latest"] }).catch(() => null);
+  return typeof answer === "string" ? answer : null;
+}
+
+/** The first word of a contract's answer. */
+async function ask(to: string, wallet: Provider, ...call: Call): Promise<bigint | null> {
+  const [first] = /^0x[0-9a-f]{64}/i.exec((await read(wallet, { to, data: encode(call) })) ?? "") ?? [];
+  return first === undefined ? null : BigInt(first);
 }
 
 /** Votes that an account had when the vote began; null where the governor does not tell. */
-async function powerOf(proposal: Proposal, account: string, wallet: Provider): Promise<bigint | null> {
-  const begun = await ask(proposal, wallet, "proposalSnapshot(uint256)", proposal.id);
-  return begun === null ? null : ask(proposal, wallet, "getVotes(address,uint256)", account, begun);
+async function powerOf(
+  { governor, id }: Proposal,
+  account: string,
+  wallet: Provider,
+): Promise<bigint | null> {
+  const begun = await ask(governor, wallet, "proposalSnapshot(uint256)", id);
+  return begun === null ? null : ask(governor, wallet, "getVotes(address,uint256)", account, begun);
 }
 
-const chainOf = async (wallet: Provider): Promise<number> =>
+/** Governor Bravo says it in the first word of a receipt. */
+const hasVoted = async ({ governor, id }: Proposal, account: string, wallet: Provider): Promise<boolean> =>
+  ((await ask(governor, wallet, "hasVoted(uint256,address)", id, account)) ??
+    (await ask(governor, wallet, "getReceipt(uint256,address)", id, account))) === 1n;
+
+async function stateOf(
+  { governor, id }: Proposal,
+  wallet: Provider,
+): Promise<VoteState["state"] | undefined> {
+  return VOTE_STATES[Number((await ask(governor, wallet, "state(uint256)", id)) ?? -1)];
+}
+
+export const chainOf = async (wallet: Provider): Promise<number> =>
   Number(await wallet.request({ method: "eth_chainId" }));
 
 /** The votes of an account that this page may see already; a wallet that would have to be asked is left alone. */
@@ -61,7 +98,7 @@ export async function knownPower(
   return powerOf(proposal, account, wallet);
 }
 
-/** Why a vote was not cast, in a sentence for whoever cast it. */
+/** Why a transaction was not sent or did nothing, in a sentence for its sender. */
 export class BallotError extends Error {}
 
 /** The wallet is on another chain, and may be asked to change. */
@@ -78,54 +115,120 @@ const CHAINS: Readonly<Record<number, string>> = {
 };
 export const chainName = (chainId: number): string => CHAINS[chainId] ?? `chain ${chainId}`;
 
-const ACTIVE = 1n;
 const RECEIPT_MS = 1_500;
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-export interface CastInput {
-  readonly proposal: Proposal;
+export interface Sending {
   readonly chainId: number;
-  readonly support: Support;
   readonly wallet: Provider;
   /** The wallet has sent it: what follows is up to the chain. */
   readonly onSent: () => void;
+  /** Ends the waiting. */
+  readonly signal?: AbortSignal;
 }
 
-/** From connecting to the count: resolves with the votes that were counted, null where the governor does not tell how many. */
-export async function castVote({
-  proposal,
-  chainId,
-  support,
-  wallet,
-  onSent,
-}: CastInput): Promise<bigint | null> {
+async function connect({ wallet, chainId }: Sending): Promise<string> {
   const [account] = (await wallet.request({ method: "eth_requestAccounts" })) as readonly string[];
   if (account === undefined) throw new BallotError("Your wallet shows no account. Unlock it and try again.");
   const own = await chainOf(wallet);
   if (own !== chainId)
     throw new WrongChain(`Your wallet is on ${chainName(own)}, this vote on ${chainName(chainId)}.`);
-  const power = await powerOf(proposal, account, wallet);
-  if (power === 0n) throw new BallotError("This account had no votes when the vote began. Nothing was sent.");
-  if ((await ask(proposal, wallet, "hasVoted(uint256,address)", proposal.id, account)) === 1n)
-    throw new BallotError("This account has voted already. Nothing was sent.");
-  const params = [{ from: account, ...ballotOf(proposal, support) }];
-  const hash = await wallet.request({ method: "eth_sendTransaction", params });
+  return account;
+}
+
+/** What the contract shows of a transaction's purpose. */
+type Progress = "done" | "too late" | "open";
+
+/**
+ * Sends a transaction and waits for its end. One that is sped up, or sent by a Safe, is mined under another hash than the
+ * wallet gave, so the contract is asked too.
+ */
+async function send(
+  transaction: Transaction & { readonly from: string },
+  { wallet, onSent, signal }: Sending,
+  look: () => Promise<Progress>,
+): Promise<"done" | "too late" | "reverted"> {
+  const hash = await wallet.request({ method: "eth_sendTransaction", params: [transaction] });
   onSent();
-  for (;;) {
+  for (let wasLate = false; ; await pause(RECEIPT_MS)) {
+    signal?.throwIfAborted();
     const receipt = await wallet
       .request({ method: "eth_getTransactionReceipt", params: [hash] })
       .catch(() => null);
-    const { status } = (receipt ?? {}) as { readonly status?: string };
-    if (status !== undefined && BigInt(status) === 1n) return power;
-    if (status !== undefined) throw new BallotError(await whyNot(proposal, wallet));
-    await pause(RECEIPT_MS);
+    const { status } = (receipt ?? {}) as { readonly status?: string | null };
+    if (status != null && BigInt(status) === 1n) return "done";
+    const progress = await look();
+    if (progress === "done") return "done";
+    if (status != null) return "reverted";
+    // Twice, since it may have been mined between two questions.
+    if (progress === "too late" && wasLate) return "too late";
+    wasLate = progress === "too late";
   }
 }
 
-async function whyNot(proposal: Proposal, wallet: Provider): Promise<string> {
-  const state = await ask(proposal, wallet, "state(uint256)", proposal.id);
-  const why = state === null || state === ACTIVE ? "the chain refused it" : "voting had ended";
-  return `Your vote was not counted: ${why}. The network fee is spent.`;
+export interface CastInput extends Sending {
+  readonly proposal: Proposal;
+  readonly support: Support;
+}
+
+/** From connecting to the count: resolves with the votes that were counted, null where the governor does not tell how many. */
+export async function castVote(input: CastInput): Promise<bigint | null> {
+  const { proposal, support, wallet } = input;
+  const from = await connect(input);
+  const power = await powerOf(proposal, from, wallet);
+  if (power === 0n) throw new BallotError("This account had no votes when the vote began. Nothing was sent.");
+  if (await hasVoted(proposal, from, wallet))
+    throw new BallotError("This account has voted already. Nothing was sent.");
+  const isOver = async () => ((await stateOf(proposal, wallet)) ?? "active") !== "active";
+  const end = await send({ from, ...ballotOf(proposal, support) }, input, async () =>
+    (await hasVoted(proposal, from, wallet)) ? "done" : (await isOver()) ? "too late" : "open",
+  );
+  if (end === "done") return power;
+  if (end === "too late")
+    throw new BallotError("Your vote was not counted: voting ended before it reached the chain.");
+  const why = (await isOver()) ? "voting had ended" : "the chain refused it";
+  throw new BallotError(`Your vote was not counted: ${why}. The network fee is spent.`);
+}
+
+const REFUSED = "The chain refused it. The network fee is spent.";
+
+/** Gives the account's votes to an address, or to the account itself where none is named. Resolves with the delegate. */
+export async function delegate(token: string, named: string | null, sending: Sending): Promise<string> {
+  const from = await connect(sending);
+  const to = named ?? from;
+  const isDone = async () => (await ask(token, sending.wallet, "delegates(address)", from)) === BigInt(to);
+  if (await isDone())
+    throw new BallotError("This account's votes are delegated there already. Nothing was sent.");
+  const end = await send({ from, ...delegationOf(token, to) }, sending, async () =>
+    (await isDone()) ? "done" : "open",
+  );
+  if (end !== "done") throw new BallotError(REFUSED);
+  return to;
+}
+
+/** Queues or executes a proposal. The transaction is tried first, so that one that must fail costs no fee. */
+export async function advance(
+  proposal: Proposal,
+  goal: "queued" | "executed",
+  transaction: Transaction,
+  sending: Sending,
+): Promise<void> {
+  const { wallet } = sending;
+  const from = await connect(sending);
+  const look = async (): Promise<Progress> => {
+    const state = await stateOf(proposal, wallet);
+    if (state === goal || state === "executed") return "done";
+    return state === "canceled" || state === "expired" ? "too late" : "open";
+  };
+  if ((await look()) === "done") throw new BallotError(`It is ${goal} already. Nothing was sent.`);
+  await wallet
+    .request({ method: "eth_call", params: [{ from, ...transaction }, "latest"] })
+    .catch((error: unknown) => {
+      throw new BallotError(`It cannot be ${goal} now. ${sentenceOf(error)}`);
+    });
+  const end = await send({ from, ...transaction }, sending, look);
+  if (end !== "done")
+    throw new BallotError(end === "reverted" ? REFUSED : "The proposal was cancelled, or has expired.");
 }
 
 export const switchChain = (wallet: Provider, chainId: number): Promise<unknown> =>

@@ -97,7 +97,6 @@ export class RunningNode {
       ...this.#deps,
       checks,
       lastRound: () => this.#rounds.last,
-      acts: () => this.#hooks?.state.done ?? [],
     });
     await rpc.assertChain(signal);
     const head = await rpc.head(signal);

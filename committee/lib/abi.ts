@@ -88,6 +88,7 @@ export const stewardAbi = new Interface([
 ]);
 
 export const guardianAbi = new Interface([
+  "event EmergencyRaised(bytes32 indexed marketId, uint64 indexed nonce, uint8 from, uint8 to, uint256 memberBitmap, bytes32 reasonHash, address submitter)",
   "event RungRaised(bytes32 indexed marketId, uint64 indexed round, uint8 from, uint8 to, uint16 score, uint8 contributors)",
   "function authorityUntil(bytes32 marketId) view returns (uint256)",
   "function committee() view returns (address)",

@@ -18,7 +18,7 @@ export async function bundlePage(shows: Shows): Promise<Files> {
   const { build, stop } = await import("esbuild");
   const { outputFiles } = await build({
     absWorkingDir: APP,
-    entryPoints: ["main.tsx", "checker.ts", "style.css"],
+    entryPoints: { main: "main.tsx", plot: "plot.ts", checker: "check/worker.ts", style: "style.css" },
     outdir: APP,
     bundle: true,
     format: "esm",
@@ -27,9 +27,9 @@ export async function bundlePage(shows: Shows): Promise<Files> {
     target: "es2022",
     legalComments: "none",
     logLevel: "silent",
-    alias: { "node:crypto": "./crypto.ts" },
-    // ONNX Runtime asks for them only where it runs on Node.
-    external: ["module", "worker_threads"],
+    alias: { "node:crypto": "./check/crypto.ts" },
+    // ONNX Runtime asks for the first two only where it runs on Node. The third is loaded with the first chart.
+    external: ["module", "worker_threads", "./plot.js"],
   });
   // Its helper process would wait for more to build.
   await stop();

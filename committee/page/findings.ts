@@ -58,10 +58,10 @@ export async function* judge({ report, shown, by, grounds, run, who }: Case): As
   if (explanation !== null) yield { step: "explanation", ...explanation };
 }
 
-type Answer = Pick<Finding, "isFine" | "text">;
-const fine = (text: string): Answer => ({ isFine: true, text });
-const wrong = (text: string): Answer => ({ isFine: false, text });
-const unknown = (text: string): Answer => ({ isFine: null, text });
+export type Answer = Pick<Finding, "isFine" | "text">;
+export const fine = (text: string): Answer => ({ isFine: true, text });
+export const wrong = (text: string): Answer => ({ isFine: false, text });
+export const unknown = (text: string): Answer => ({ isFine: null, text });
 
 /** One bps: another machine may round the last digit otherwise. */
 const TOLERANCE_BPS = 1;
@@ -108,8 +108,8 @@ const FIGURES = {
   degraded: "the flag of missing or stale inputs",
 } as const satisfies Record<keyof Tally, string>;
 
-/** The score by the oracle's own rule, beside the one that somebody shows. */
-function checkMedian(report: ReportState, shown: Partial<StoredState>, by: string): Answer {
+/** What the oracle's own rule makes of the signed scores. */
+export function tallyOf(report: ReportState): Tally {
   const ballots = report.observations.flatMap((one) => {
     const [seat, score] = [
       report.members[one.member],
@@ -117,7 +117,12 @@ function checkMedian(report: ReportState, shown: Partial<StoredState>, by: strin
     ];
     return seat === undefined || score === undefined ? [] : { ...seat, ...score };
   });
-  const tally = countVotes(ballots, report);
+  return countVotes(ballots, report);
+}
+
+/** That score beside the one that somebody shows. */
+function checkMedian(report: ReportState, shown: Partial<StoredState>, by: string): Answer {
+  const tally = tallyOf(report);
   const { scoreBps, contributors } = tally;
   const result =
     scoreBps === null

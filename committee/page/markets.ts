@@ -68,7 +68,7 @@ export function readMarkets(
     ];
     const [score, symbol, latest, decimals, preview, policy, ladder] = await readOptionalViews(views, at);
     const answer = (latest as { readonly answer: bigint } | null)?.answer;
-    const pool = round?.scores.find(({ marketId }) => marketId === id)?.pool;
+    const { pool, attribution } = round?.scores.find(({ marketId }) => marketId === id) ?? {};
     return {
       id,
       fallBps,
@@ -78,6 +78,9 @@ export function readMarkets(
       pool: pool ? await toPool(pool, at) : null,
       score: toScore(score),
       members: said.map(({ member, scores }) => ({ member, scoreBps: scores[i]?.scoreBps ?? null })),
+      ...(attribution
+        ? { movedBy: attribution.attributions.toSorted((a, b) => Math.abs(b.bps) - Math.abs(a.bps)) }
+        : {}),
       priceUsd:
         answer === undefined || typeof decimals !== "bigint" ? null : toPrice(answer, Number(decimals)),
       ...limitsOf(preview as Preview | null, policy as Policy | null),
@@ -120,7 +123,7 @@ async function toPool(report: PoolReport, at: PinnedReader): Promise<PoolState> 
 }
 
 /** What the members signed in a round, as far as this node heard of it. */
-const saidIn = (round: bigint, markets: number, store: MarketsDeps["store"]) =>
+export const saidIn = (round: bigint, markets: number, store: MarketsDeps["store"]) =>
   store.observationsOf(round).flatMap(({ member, payload }) => {
     const message = decodeMessage(payload);
     const scores =

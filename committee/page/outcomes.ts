@@ -1,12 +1,17 @@
-import type { HistoryState, MarketState, OutcomesState } from "./types.ts";
+import type { HistoryState, MarketState, OutcomesState, SkillState } from "./types.ts";
 
 /** What a market's scores said, and what its price did. */
-export type Past = Omit<HistoryState, "marketId"> & Pick<MarketState, "fallBps" | "horizonSeconds">;
+export type Past = Omit<HistoryState, "marketId"> &
+  Pick<MarketState, "fallBps" | "horizonSeconds"> & {
+    /** What each member said in an hour, as far as that is known. */
+    readonly saidAt?: (time: number) => MarketState["members"];
+  };
 
 interface Judged {
   readonly time: number;
   readonly scoreBps: number;
   readonly fell: boolean;
+  readonly said: MarketState["members"];
 }
 
 const TENTH_BPS = 1_000;
@@ -16,7 +21,14 @@ const DAY = 86_400;
 export function outcomesOf(markets: readonly Past[]): OutcomesState {
   const judged = markets.flatMap(judge);
   const tenths = Map.groupBy(judged, ({ scoreBps }) => Math.min(9, Math.floor(scoreBps / TENTH_BPS)));
+  const own = judged.flatMap(({ said, fell }) =>
+    said.flatMap(({ member, scoreBps }) => (scoreBps === null ? [] : { member, scoreBps, fell })),
+  );
+  const members = [...Map.groupBy(own, ({ member }) => member)]
+    .sort(([a], [b]) => a - b)
+    .map(([member, all]) => ({ member, ...skillOf(all) }));
   return {
+    ...(judged.length === 0 ? {} : { skill: skillOf(judged), members }),
     days: new Set(judged.map(({ time }) => Math.floor(time / DAY))).size,
     bins: [...tenths]
       .sort(([a], [b]) => a - b)
@@ -29,8 +41,19 @@ export function outcomesOf(markets: readonly Past[]): OutcomesState {
   };
 }
 
+function skillOf(all: readonly Pick<Judged, "scoreBps" | "fell">[]): SkillState {
+  const rate = all.filter(({ fell }) => fell).length / all.length;
+  const errors = all.reduce((sum, { scoreBps, fell }) => sum + (scoreBps / 10_000 - Number(fell)) ** 2, 0);
+  return {
+    forecasts: all.length,
+    brierLoss: errors / all.length,
+    baseRateBps: Math.round(rate * 10_000),
+    baseLoss: rate * (1 - rate),
+  };
+}
+
 /** Leaves out forecasts whose time is not over, and those with a price missing in it: nothing is filled. */
-function judge({ times, scoresBps, pricesUsd, fallBps, horizonSeconds }: Past): readonly Judged[] {
+function judge({ times, scoresBps, pricesUsd, fallBps, horizonSeconds, saidAt }: Past): readonly Judged[] {
   const last = times.at(-1) ?? 0;
   return times.flatMap((time, i) => {
     const [scoreBps, price] = [scoresBps[i] ?? null, pricesUsd[i] ?? null];
@@ -42,6 +65,6 @@ function judge({ times, scoresBps, pricesUsd, fallBps, horizonSeconds }: Past): 
       if (next === null) return [];
       lowest = Math.min(lowest, next);
     }
-    return [{ time, scoreBps, fell: lowest <= price * (1 - fallBps / 10_000) }];
+    return [{ time, scoreBps, fell: lowest <= price * (1 - fallBps / 10_000), said: saidAt?.(time) ?? [] }];
   });
 }

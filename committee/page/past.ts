@@ -8,11 +8,12 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { toPrice } from "../market/closes.ts";
 import { feedOf, marketsIn, readRoster } from "../market/roster.ts";
-import type { Market } from "../market/roster.ts";
+import type { Market, Roster } from "../market/roster.ts";
 import { findSnapshotBlock } from "../market/rounds.ts";
 import type { Snapshot } from "../market/snapshot.ts";
 import type { NodeDeps } from "../parts.ts";
 import { SCORE_KINDS } from "../scores/table.ts";
+import { saidIn as saidInRound } from "./markets.ts";
 import { refuse, unpackStored } from "./report.ts";
 import type { Past } from "./outcomes.ts";
 import type { HistoryState } from "./types.ts";
@@ -32,7 +33,7 @@ const WEEK_HOURS = 168;
  * from this node's last snapshot. They are read beside the answers; null until they were read once.
  */
 export function createPastReader(deps: NodeDeps): PastReader {
-  const { config, contexts, log } = deps;
+  const { config, contexts, log, store } = deps;
   const scores = createScoreReader(deps);
   let isKnown = false;
   let reading: Promise<void> | null = null;
@@ -45,18 +46,33 @@ export function createPastReader(deps: NodeDeps): PastReader {
     }
     reading = null;
   };
+  const said = new Map<number, ReturnType<typeof saidInRound>>();
+  /** What the members signed in the first round of an hour. Before `from` the markets stood in another order. */
+  const createSaidReader =
+    ({ markets, roundLength }: Roster, from: number) =>
+    (time: number) => {
+      if (time < from) return [];
+      if (said.size > 2 * HOURS) said.clear();
+      const round = BigInt(Math.ceil(time / Number(roundLength)));
+      const known = said.get(time) ?? saidInRound(round, markets.length, store);
+      said.set(time, known);
+      return known;
+    };
   return () => {
     reading ??= readOn();
     const { roster, taker } = contexts.current ?? {};
     const snapshot = taker?.last ?? null;
     if (!isKnown || roster === undefined || snapshot === null) return null;
+    const saidIn = createSaidReader(roster, scores.orderedFrom());
     return new Map(
-      roster.markets.map((market) => {
+      roster.markets.map((market, index) => {
         const { id, thresholdBps: fallBps, horizonSeconds } = market;
         const prices = pricesOf(market, snapshot, config.feeds);
         const times = prices.map((_, i) => Number(snapshot.hour) - (prices.length - 1 - i) * HOUR);
         const scoresBps = times.map((time) => scores.at(id, time));
-        return [id, { fallBps, horizonSeconds, times, scoresBps, pricesUsd: prices }];
+        const saidAt = (time: number) =>
+          saidIn(time).map(({ member, scores: all }) => ({ member, scoreBps: all[index]?.scoreBps ?? null }));
+        return [id, { fallBps, horizonSeconds, times, scoresBps, pricesUsd: prices, saidAt }];
       }),
     );
   };
@@ -100,6 +116,8 @@ interface Read {
   events: Readonly<Record<Hex, string>>;
   /** Whether that was so at the first block too: endpoints may lack its state. */
   isSure: boolean;
+  /** The first hour that was scored with the markets in their present order. */
+  orderedFrom?: number | null;
   /** The first score of each hour, the one that was given for its price, by what it is the chance of. */
   scores: Record<string, Record<number, number | null>>;
 }
@@ -132,10 +150,12 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
       if (!known.isSure) known.scores = {};
       known.events = eventsOf(marketsIn(log, chainId));
       known.isSure = true;
+      known.orderedFrom = null;
       return;
     }
     const packed = BigInt(log.data);
     const observedAt = Number(BigInt.asUintN(64, packed >> 64n));
+    known.orderedFrom ??= observedAt - (observedAt % HOUR);
     const event = known.events[lowerHex(log.topics[1] ?? "")] ?? "";
     (known.scores[event] ??= {})[observedAt - (observedAt % HOUR)] ??= unpackStored(packed).scoreBps;
   };
@@ -151,6 +171,7 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
   return {
     at: (marketId: Hex, hour: number): number | null =>
       read?.scores[read.events[marketId] ?? ""]?.[hour] ?? null,
+    orderedFrom: (): number => read?.orderedFrom ?? Infinity,
     async readOn(): Promise<void> {
       const signal = AbortSignal.timeout(LONGEST_MS);
       const head = await rpc.head(signal);

@@ -1,6 +1,5 @@
 import { NOBODY } from "../chain/logs.ts";
 import type { Config } from "../config.ts";
-import type { HooksState } from "../keeping/hooks/turns.ts";
 import { ledgerAbi } from "../lib/abi.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
@@ -10,6 +9,8 @@ import { readOptionalViews, view } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 import type { RoundRecord } from "../round/round.ts";
 import type { Store } from "../store/sqlite.ts";
+import { createActsReader } from "./acts.ts";
+import { createBorrowerReader } from "./borrower/route.ts";
 import { createCheckReader, createGroundsReader } from "./check.ts";
 import { readMarkets } from "./markets.ts";
 import { outcomesOf } from "./outcomes.ts";
@@ -23,7 +24,6 @@ import { createVotesReader } from "./votes.ts";
 interface PageDeps extends NodeDeps {
   readonly checks: () => readonly HealthCheck[];
   readonly lastRound: () => RoundRecord | null;
-  readonly acts: () => HooksState["done"];
 }
 
 /** Serves the public page; null where the configuration asks for none. */
@@ -33,10 +33,12 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
   // The bundler is loaded only where there is a page.
   const { startPage } = await import("./listener.ts");
   const readPast = createPastReader(deps);
+  const readState = createStateReader(deps, readPast);
   const routes = {
-    "/api/state": createStateReader(deps, readPast),
+    "/api/state": readState,
     "/api/history": createHistoryReader(readPast),
     "/api/check": createCheckReader(deps),
+    "/api/loan": createBorrowerReader(deps, readState),
     "/api/grounds": createGroundsReader(deps),
   };
   return startPage({ listen: page.listen, shows: "node", routes });
@@ -51,6 +53,7 @@ const LONGEST_MS = 15_000;
 function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<PageState | null> {
   const { config, rpc } = deps;
   const { chainId, multicall } = config.chain;
+  const readActs = createActsReader(deps);
   const readVotes = createVotesReader(deps);
   /** The newest round that came to scores: the next one begins without any. */
   let scored: RoundRecord | null = null;
@@ -66,7 +69,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     if (round !== null && round.scores.length > 0) scored = round;
     const past = readPast();
     const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null]);
-    if (last?.key === key) return last.state;
+    if (last?.key === key && last.state.actsSince !== null) return last.state;
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
     const [markets, committee] = await Promise.all([
       readMarkets(roster, scored, deps, at),
@@ -78,7 +81,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       committee: { ...committee, checks },
       markets,
       votes: await readVotes(block, markets, at),
-      acts: deps.acts().map((act) => ({ ...act, round: Number(act.round) })),
+      ...(await readActs(block, markets, roster.roundLength)),
       outcomes: past && outcomesOf([...past.values()]),
     };
     last = { key, state };

@@ -15,8 +15,10 @@ export interface PageState {
   readonly markets: readonly MarketState[];
   /** Those that are open or to come first, the soonest end first. */
   readonly votes: readonly VoteState[];
-  /** What steward and guardian did when this node called them, the newest last. */
+  /** What steward and guardian did, the newest last. */
   readonly acts: readonly ActState[];
+  /** From when `acts` is complete; null while they are being read, absent where this node knows neither contract. */
+  readonly actsSince?: number | null;
   /** Forecasts of the last month, and what came of them; null until this node has read them. */
   readonly outcomes: OutcomesState | null;
 }
@@ -33,6 +35,17 @@ export interface OutcomesState {
   }[];
   /** Days that the forecasts are of: those of one day overlap. */
   readonly days: number;
+  /** How the committee's median and each member did; absent where nothing is judged. */
+  readonly skill?: SkillState;
+  readonly members?: readonly (SkillState & { readonly member: number })[];
+}
+
+/** Mean squared errors, 0 to 1: of some forecasts, and of always saying the share of them that the fall came after. */
+export interface SkillState {
+  readonly forecasts: number;
+  readonly brierLoss: number;
+  readonly baseRateBps: number;
+  readonly baseLoss: number;
 }
 
 /** What GET /api/history?market=ID answers: a market's last week, hour by hour, the oldest first. */
@@ -119,6 +132,8 @@ export interface MarketState {
   readonly score: ScoreState | null;
   /** What each member said in the newest round; a score is null where the member abstained. */
   readonly members: readonly { readonly member: number; readonly scoreBps: number | null }[];
+  /** What moved this node's own score of a price away from that of a calm day, the most first. */
+  readonly movedBy?: readonly { readonly group: string; readonly bps: number }[];
   readonly priceUsd: number | null;
   /** Most that a new loan may be, of its collateral's value, now and in calm; null where this node knows no steward. */
   readonly ltv: { readonly nowBps: number; readonly calmBps: number } | null;
@@ -257,4 +272,6 @@ export interface CallState {
 export interface ActState extends HookAction {
   readonly round: number;
   readonly txHash: Hex;
+  /** Of its block. */
+  readonly time?: number;
 }

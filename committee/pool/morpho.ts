@@ -71,6 +71,12 @@ export const openVault: OpenPool = (deps) => {
     return followSource({ id, contract: morpho, survey, value }, deps);
   };
   return {
+    async readBorrower(borrower, at) {
+      const { morpho, token, ids } = await readVault(config.pool, at);
+      for (const id of ids) if (!readers.has(id)) readers.set(id, follow(morpho, token, id));
+      const books = ids.map(async (id) => (await readers.get(id)?.readBorrower(borrower, at)) ?? []);
+      return (await Promise.all(books)).flat();
+    },
     async read(block, at) {
       const { morpho, token, ids } = await readVault(config.pool, at);
       const shares = await readShares({ vault: config.pool, morpho, ids }, block, rpc, at);

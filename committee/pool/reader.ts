@@ -57,7 +57,11 @@ export interface PoolDeps extends Pick<BookReaderDeps<never, never>, "store" | "
   readonly config: PoolConfig;
 }
 
-export type OpenPool = (deps: PoolDeps) => { read(block: Block, at: PinnedReader): Promise<PoolBook> };
+export type OpenPool = (deps: PoolDeps) => {
+  read(block: Block, at: PinnedReader): Promise<PoolBook>;
+  /** A book for each loan of one address. It searches nothing, and stores nothing. */
+  readBorrower(borrower: Hex, at: PinnedReader): Promise<readonly PoolBook[]>;
+};
 
 /** How a protocol's pool is read at a block. An account is plain data of numbers and integers. */
 export interface Survey<Pool, Account> {

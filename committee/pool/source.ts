@@ -27,6 +27,7 @@ export type ValuedBook = PoolBook & { readonly totalDebtUsd: number };
 
 export interface SourceReader {
   read(block: Block, at: PinnedReader, past?: Past): Promise<ValuedBook>;
+  readBorrower(borrower: Hex, at: PinnedReader): Promise<readonly PoolBook[]>;
 }
 
 /** Rounding, and dust that the pool no longer counts to an account, leave less of the total unexplained than one of these. */
@@ -44,7 +45,18 @@ export function followSource<Pool, Account>(
   const lastPrices = openNotes<LastPrice>(deps.store, id, "last prices");
   const sightings = openNotes<Sighting>(deps.store, id, "bad debt");
   const name = createNamer();
+  const surveys = new WeakMap<PinnedReader, ReturnType<typeof survey>>();
   return {
+    async readBorrower(borrower, at) {
+      const surveyed = surveys.get(at) ?? survey(at);
+      surveys.set(at, surveyed);
+      const { readAccount, readPool } = await surveyed;
+      const account = await readAccount(borrower);
+      if (account === null) return [];
+      const accounts = new Map([[borrower, account]]);
+      const book = source.value({ pool: await readPool(accounts), accounts, disagreeing: [] }, AS_SAID);
+      return [{ ...book, assets: await name(book.assets, at) }];
+    },
     async read(block, at, past = new Past(deps.rpc, block, at)) {
       const [time, prices] = [Number(block.timestamp), pricesAt(lastPrices, block.timestamp)];
       const book = source.value(await reader.read(block, at), prices.priceOf);

@@ -134,6 +134,10 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   );
   const firstEpoch = (await ledger.epoch()).index;
   const callHooks = await createHookCaller(breakwater, chain, multicall);
+  const lossOf = async ({ marketId }: { readonly marketId: string }): Promise<number | null> => {
+    const [{ score, round }] = await oracle.score(marketId);
+    return round === 0n ? null : Number(score);
+  };
 
   for (const now of people.hours) {
     const hour = path.hours[path.from + now.hour] ?? 0;
@@ -145,10 +149,10 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     await chain.startPhase();
     const actions = await callHooks(round);
     const scored = await readMarkets(breakwater, aave, report);
-    const losses = await Promise.all(pools.map(({ marketId }) => oracle.score(marketId)));
-    const [guardedBps = null, controlBps = null] = losses.map(([{ score, round: last }]) =>
-      last === 0n ? null : Number(score),
-    );
+    const [guardedBps = null, controlBps = null] = await Promise.all(pools.map(lossOf));
+    const assetLossBps: Record<string, number | null> = {};
+    for (const part of breakwater.pools)
+      if (part.symbol !== null) assetLossBps[part.symbol] = await lossOf(part);
 
     // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due.
     for (const market of markets) await market.live(now);
@@ -159,7 +163,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
 
     const lossBps = { guarded: guardedBps, control: controlBps };
     const sides = { guarded: guarded.side, control: control.side };
-    stage.record({ kind: "hour", ...begun, markets: scored, actions, ...sides, lossBps });
+    stage.record({ kind: "hour", ...begun, markets: scored, actions, ...sides, lossBps, assetLossBps });
   }
 
   const standing = await readLedger(breakwater, seats, firstEpoch);

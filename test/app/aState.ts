@@ -82,6 +82,8 @@ export const aMarket = (more: Partial<MarketState> = {}): MarketState => ({
   ...more,
 });
 
+const SKILL = { forecasts: 212, brierLoss: 0.23, baseRateBps: 3_396, baseLoss: 0.2243 };
+
 /** What a node answers an hour into the six votes. */
 export const aState = (more: Partial<PageState> = {}): PageState => ({
   chainId: 31_337,
@@ -105,6 +107,14 @@ export const aState = (more: Partial<PageState> = {}): PageState => ({
   markets: [aMarket(), aMarket({ id: id("WBTC") as Hex, name: "WBTC", priceUsd: 8_900 })],
   votes: KEYS.map((key) => aVote(key)).sort((a, b) => (b.risk?.riskBps ?? 0) - (a.risk?.riskBps ?? 0)),
   acts: [],
-  outcomes: { days: 30, bins: [{ fromBps: 3_000, toBps: 4_000, forecasts: 212, fell: 72 }] },
+  outcomes: {
+    days: 30,
+    bins: [{ fromBps: 3_000, toBps: 4_000, forecasts: 212, fell: 72 }],
+    skill: SKILL,
+    members: [
+      { member: 0, ...SKILL },
+      { member: 1, ...SKILL, brierLoss: 0.21 },
+    ],
+  },
   ...more,
 });

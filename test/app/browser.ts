@@ -9,14 +9,11 @@ import { aState } from "./aState.ts";
 const PHONE = { width: 360, height: 640 };
 const DESK = { width: 1280, height: 800 };
 
-/** A phone and a desk, by light and by dark. */
-export const LOOKS = [PHONE, DESK].flatMap((viewport) =>
-  (["light", "dark"] as const).map((colorScheme) => ({
-    colorScheme,
-    viewport,
-    name: `${viewport.width} px, ${colorScheme}`,
-  })),
-);
+/** Each width and each theme once: the theme changes only colours. */
+export const LOOKS = [
+  { viewport: PHONE, colorScheme: "light" },
+  { viewport: DESK, colorScheme: "dark" },
+] as const;
 
 interface VisitOptions extends BrowserContextOptions {
   /** What stands behind #/. */
@@ -33,7 +30,7 @@ const servers = new Map<string, ReturnType<typeof startPage>>();
 let answers: Readonly<Record<string, Route>> = {};
 
 async function serverOf(shows: PageInput["shows"]): Promise<string> {
-  const paths = ["/api/state", "/api/history", "/api/run", "/api/check"];
+  const paths = ["/api/state", "/api/history", "/api/run", "/api/check", "/api/loan"];
   const routes = Object.fromEntries(
     paths.map((path) => [path, (query: URLSearchParams) => answers[path]?.(query) ?? Promise.resolve(null)]),
   );
@@ -88,6 +85,14 @@ export const stateOf = (state: object): PageInput["routes"] => ({
 export const says = (page: Page, text: string | RegExp, timeout = 10_000): Promise<void> =>
   page.getByText(text).first().waitFor({ timeout });
 
+/** For `prepare`: the page's timeouts of requests pass eight times faster. */
+export const hurry = async (page: Page): Promise<void> => {
+  await page.addInitScript(() => {
+    const timeout = AbortSignal.timeout.bind(AbortSignal);
+    AbortSignal.timeout = (ms) => timeout(ms / 8);
+  });
+};
+
 export const textOf = (page: Page): Promise<string> => page.locator("body").innerText();
 
 /** Processor time of the page's own thread so far, whatever else the machine does. */
@@ -104,7 +109,7 @@ export async function expectUsable(page: Page): Promise<void> {
     () => [document.documentElement.scrollWidth, innerWidth] as const,
   );
   expect(width, "nothing is wider than the screen").to.be.at.most(room);
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
   const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`);
   expect(found).to.deep.equal([]);
 }

@@ -3,10 +3,10 @@ import type { Page } from "playwright-core";
 import type { CheckState } from "../../committee/page/check-types.ts";
 import { aCheck } from "./aCheck.ts";
 import { aMarket, aState } from "./aState.ts";
-import { says, visit } from "./browser.ts";
+import { hurry, says, visit } from "./browser.ts";
 
-/** Longer than the page waits for news. */
-const SLOW_MS = 9_000;
+/** Longer than the page waits for news, when it is hurried. */
+const SLOW_MS = 1_200;
 
 describe("Checking a score in the browser", () => {
   let check: CheckState;
@@ -17,12 +17,17 @@ describe("Checking a score in the browser", () => {
 
   const visitWith = (answer: () => CheckState | Promise<CheckState>, test: (page: Page) => Promise<void>) => {
     // The median of five that lie one bps apart, and their deviation from it.
-    const score = { ...aMarket().score!, scoreBps: scoreBps + 2, spreadBps: 1 };
+    const score = {
+      ...aMarket().score!,
+      observedAt: check.header.observedAt,
+      scoreBps: scoreBps + 2,
+      spreadBps: 1,
+    };
     const routes = {
       "/api/state": () => Promise.resolve(aState({ markets: [aMarket({ score })] })),
       "/api/check": () => Promise.resolve(answer()),
     };
-    return visit({ path: "markets", routes }, async (page) => {
+    return visit({ path: "markets", routes, prepare: hurry }, async (page) => {
       await page.getByRole("button", { name: "Check this score" }).click();
       await test(page);
     });
@@ -37,6 +42,8 @@ describe("Checking a score in the browser", () => {
         await says(page, `Their median is ${percent(scoreBps + 2)}, as this page has it.`);
         const done = `Your browser ran node 0's model on the prices that it signed: ${percent(scoreBps)}, the same.`;
         await says(page, done, 40_000);
+        await says(page, "This browser has no wallet that could ask the chain. So this check trusts node 0");
+        await says(page, "No step failed, but some points stay open.");
         expect(await page.locator(".check .problem").count()).to.equal(0);
       },
     ));
@@ -55,7 +62,7 @@ describe("Checking a score in the browser", () => {
       async (page) => {
         await says(page, "4 of its 5 signatures are right; 5 must be.");
         await says(page, "Node 0 signed for other prices than it shows.");
-        expect(await page.locator(".check .problem").count()).to.be.at.least(2);
+        await says(page, "The check failed.");
       },
     );
   });

@@ -1,5 +1,5 @@
 import { aMarket, aState } from "./aState.ts";
-import { says, visit } from "./browser.ts";
+import { hurry, says, visit } from "./browser.ts";
 
 const nextAnswer = 10_500;
 
@@ -37,8 +37,9 @@ describe("What the page does when news stops", () => {
     return visit({ routes, prepare: (page) => page.clock.install() }, async (page) => {
       await says(page, "Open votes");
       isAlive = false;
-      await page.clock.runFor(nextAnswer);
-      await page.clock.runFor(nextAnswer);
+      // The next question is planned only once the one before has failed.
+      const alert = page.getByRole("alert");
+      for (let i = 0; i < 50 && (await alert.count()) === 0; i++) await page.clock.runFor(nextAnswer);
       await says(page, /The node has stopped\. What you see is from/);
       isAlive = true;
       await page.getByRole("button", { name: "Try again" }).click();
@@ -47,7 +48,7 @@ describe("What the page does when news stops", () => {
   });
 
   it("does not wait for ever for a node that never answers", () =>
-    visit({ routes: { "/api/state": () => new Promise(() => undefined) } }, async (page) => {
+    visit({ routes: { "/api/state": () => new Promise(() => undefined) }, prepare: hurry }, async (page) => {
       await says(page, "Reading votes...");
       await says(page, "The node has not answered.");
     }));

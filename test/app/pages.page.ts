@@ -21,7 +21,7 @@ describe("The pages", () => {
   it("say in words what the colours say", () =>
     visit({}, async (page) => {
       await says(page, "Open votes");
-      const text = await textOf(page);
+      const text = (await page.locator(".badge").allTextContents()).join();
       expect(text.match(/■ High risk\./g)).to.have.length(3);
       expect(text.match(/▲ Elevated risk\./g)).to.have.length(1);
       expect(text.match(/○ Low risk\./g)).to.have.length(2);
@@ -100,6 +100,39 @@ describe("The pages", () => {
       expect(markets).to.have.length(2);
       await page.evaluate(() => (location.hash = "#/record"));
       await says(page, "34 % of 212 forecasts");
+      await says(page, "The committee did worse than always saying 34 %");
+      await says(page, "1 of 2 nodes did better than that base rate.");
+    });
+  });
+
+  it("list what steward and guardian did, and draw it where it belongs in time, with the values under the pointer", () => {
+    // A day in one step, then four hours in four.
+    const times = [-28, -4, -3, -2, -1, 0].map((hours) => BEGUN + hours * 3_600);
+    const past = {
+      times,
+      scoresBps: [1_000, 2_000, 3_000, 4_000, 5_000, 6_000],
+      pricesUsd: times.map(() => null),
+    };
+    const act = {
+      marketId: aMarket().id,
+      by: "guardian",
+      round: 0,
+      time: times[1]! + 60,
+      txHash: "0x",
+    } as const;
+    const acts = [{ ...act, what: "stopped new loans against WETH", why: "its loss risk is 13.6 %" }];
+    const state = aState({ markets: [aMarket()], acts, actsSince: times[0]! });
+    const routes = { ...stateOf(state), "/api/history": () => Promise.resolve(past) };
+    return visit({ path: "markets", routes, viewport: { width: 1280, height: 900 } }, async (page) => {
+      const said = "Stopped new loans against WETH: its loss risk is 13.6 %.";
+      await page.locator(".acts").getByText(said).waitFor();
+      const plot = page.locator(".u-over");
+      const { width } = (await plot.boundingBox())!;
+      await plot.hover({ position: { x: 0.38 * width, y: 20 } });
+      await says(page, "Committee 10 %");
+      await plot.hover({ position: { x: (24 / 28) * width, y: 20 } });
+      await says(page, "Committee 20 %");
+      await page.locator(".marks").getByText(said).waitFor();
     });
   });
 
@@ -121,7 +154,7 @@ describe("The pages", () => {
       members: [],
     });
     return visit({ path: "markets", routes: stateOf(aState({ markets: [market] })) }, async (page) => {
-      await says(page, "Loans: WETH");
+      await says(page, "WETH: loss risk");
       await says(page, "0.3 %");
       await says(page, "chance that more than 0.1 % of the loans is lost within 1 day");
       const rows = await page.locator("tbody tr").allInnerTexts();
@@ -149,16 +182,19 @@ describe("The pages", () => {
     ];
     let vote = aVote("ratio", { loans: null });
     const routes = { "/api/state": () => Promise.resolve(aState({ votes: [vote] })) };
-    return visit({ path: `vote/${vote.marketId}`, routes }, async (page) => {
-      await says(page, "This node is trying it out on every loan.");
-      vote = { ...vote, loans };
-      await says(
-        page,
-        "12 loans (USD 1.4 million) could be liquidated at once. Borrowers could take USD 20,000 less.",
-        15_000,
-      );
-      await says(page, "No loan changes, of 7.");
-    });
+    return visit(
+      { path: `vote/${vote.marketId}`, routes, prepare: (page) => page.clock.install() },
+      async (page) => {
+        await says(page, "This node is trying it out on every loan.");
+        vote = { ...vote, loans };
+        await page.clock.runFor(10_500);
+        await says(
+          page,
+          "12 loans (USD 1.4 million) could be liquidated at once. Borrowers could take USD 20,000 less.",
+        );
+        await says(page, "None of 7 loans could be liquidated by it at once.");
+      },
+    );
   });
 
   it("leave a stranger's text as text", () => {

@@ -16,14 +16,15 @@ describe("The page of a run", () => {
       await says(page, "Deploying Aave.");
       told = 30;
       await says(page, "live");
-      await says(page, "The steward on WETH: lowered the LTV");
+      await says(page, "WETH, lowered the LTV");
       await expectUsable(page);
       told = lines.length;
       await says(page, "The guarded market ends with 41 % less bad debt.");
       await page.getByRole("slider").fill("0");
       await page.getByText("Nothing yet: the risk has not asked for it.").waitFor();
+      await page.getByRole("slider").fill("18");
       await page.getByRole("button", { name: "Play" }).click();
-      await says(page, "The steward on WETH: lowered the LTV", 20_000);
+      await says(page, "WETH, lowered the LTV");
     });
   });
 
@@ -31,7 +32,7 @@ describe("The page of a run", () => {
     const worth = { summary: "The cost is <b>USD 5</b>.", byTurnover: ["At 1 % a day it keeps 97 %."] };
     const lines = [...aCrisis(60), { kind: "end", result: { worth } } as const];
     return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
-      for (const text of [worth.summary, ...worth.byTurnover, "The pool's score"]) await says(page, text);
+      for (const text of [worth.summary, ...worth.byTurnover, "The pool's loss risk"]) await says(page, text);
       expect(await page.getByText("less bad debt").count()).to.equal(0);
     });
   });
@@ -42,6 +43,7 @@ describe("The page of a run", () => {
       await says(page, "Open votes");
       await page.getByText("2,000 WETH").click();
       await says(page, "It does");
+      await says(page, "A recording of a simulation, unchecked");
       expect(await page.locator(".cast").count()).to.equal(0);
       await page.getByText("How it ended").click();
       await says(page, "Here, where riskier proposals need more votes: defeated, 5,000 votes short.");

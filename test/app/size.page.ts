@@ -22,7 +22,8 @@ describe("The size of the page", () => {
         return page.evaluate(() => performance.now());
       };
       // The best of three: the machine that runs the tests may be busy.
-      const seenMs = Math.min(await load(), await load(), await load());
+      let seenMs = Infinity;
+      for (let i = 0; i < 3 && seenMs >= 2_000; i++) seenMs = await load();
       expect(bytes).to.be.within(KB, 60 * KB);
       expect(seenMs).to.be.below(2_000);
     }));

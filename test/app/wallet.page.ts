@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { SELECTORS } from "../../app/wallet.ts";
 import { aState, aVote } from "./aState.ts";
 import { expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
+import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
 
 /** How a wallet of the test behaves; it is on the vote's chain and has 25,000 votes unless this says otherwise. */
 interface Manners {
@@ -12,7 +13,7 @@ interface Manners {
   readonly votes?: number;
   readonly hasVoted?: boolean;
   /** What becomes of the transaction. */
-  readonly sends?: "mined" | "reverted" | "refused" | "never";
+  readonly sends?: "mined" | "reverted" | "refused" | "never" | "under another hash" | "lost";
 }
 
 const word = (value: bigint) => `0x${value.toString(16).padStart(64, "0")}`;
@@ -27,7 +28,7 @@ const wallet = (manners: Manners) => async (page: Page) => {
     [SELECTORS["state(uint256)"]]: word(3n),
   };
   await page.addInitScript(
-    ({ name, chainId, sends, answers }) => {
+    ({ name, chainId, sends, answers, hasVoted }) => {
       let chain = chainId;
       const mined = sends === "mined" ? "0x1" : "0x0";
       const replies: Record<string, (params: readonly unknown[]) => unknown> = {
@@ -38,14 +39,19 @@ const wallet = (manners: Manners) => async (page: Page) => {
           chain = Number((to as { chainId: string }).chainId);
           return null;
         },
-        eth_call: ([call]) => answers[(call as { data: string }).data.slice(0, 10)],
+        eth_call: ([call]) => {
+          const selector = (call as { data: string }).data.slice(0, 10);
+          const isCounted = sends === "under another hash" && "sent" in globalThis && selector === hasVoted;
+          return isCounted ? `0x${"1".padStart(64, "0")}` : answers[selector];
+        },
         eth_sendTransaction: ([sent]) => {
           Object.assign(globalThis, { sent });
           if (sends === "refused")
             throw Object.assign(new Error("User rejected the request."), { code: 4001 });
           return sends === "never" ? new Promise(() => undefined) : `0x${"ab".repeat(32)}`;
         },
-        eth_getTransactionReceipt: () => ({ status: mined }),
+        eth_getTransactionReceipt: () =>
+          sends === "mined" || sends === "reverted" ? { status: mined } : null,
       };
       const provider = {
         request: ({ method, params = [] }: { method: string; params?: readonly unknown[] }) =>
@@ -61,6 +67,7 @@ const wallet = (manners: Manners) => async (page: Page) => {
       chainId: manners.chainId ?? 31_337,
       sends: manners.sends ?? "mined",
       answers,
+      hasVoted: SELECTORS["hasVoted(uint256,address)"],
     },
   );
 };
@@ -112,7 +119,12 @@ describe("Voting with a wallet", () => {
     ],
     ["has no votes", { votes: 0 }, "This account had no votes when the vote began. Nothing was sent."],
     ["has voted", { hasVoted: true }, "This account has voted already. Nothing was sent."],
-    ["does not answer", { sends: "never" }, "Your wallet has not answered. Look for its window."],
+    ["is sped up, or sent by a Safe", { sends: "under another hash" }, "Counted: 25,000 votes against."],
+    [
+      "is never mined",
+      { sends: "lost" },
+      "Your vote was not counted: voting ended before it reached the chain.",
+    ],
   ];
   for (const [what, manners, sentence] of failures) {
     it(`ends in a sentence when it ${what}`, () =>
@@ -122,6 +134,37 @@ describe("Voting with a wallet", () => {
         expect(await page.getByRole("button", { name: "Vote against" }).isEnabled()).to.equal(true);
       }));
   }
+
+  it("says where to look when the wallet does not answer", () => {
+    const prepare = async (page: Page) => {
+      await page.clock.install();
+      await wallet({ sends: "never" })(page);
+    };
+    return visit({ path, prepare }, async (page) => {
+      await against(page);
+      await says(page, "Confirm in your wallet.");
+      await page.clock.runFor(8_000);
+      await says(page, "Your wallet has not answered. Look for its window.");
+    });
+  });
+
+  it("does not execute a proposal before its time, or while its condition fails", () => {
+    const steps = { queue: "0x01", execute: "0x02", value: "0" } as const;
+    const conditions = [{ marketId: WETH_MARKET, belowBps: 4_300, nowBps: null, holds: false }];
+    const queued = { ...vote, state: "queued", steps } as const;
+    const votes = [
+      { ...queued, executableAt: BEGUN + 3 * 86_400 },
+      { ...queued, id: "7", marketId: "0x07" as const, conditions },
+    ];
+    return visit({ path, routes: stateOf(aState({ votes })), prepare: wallet({}) }, async (page) => {
+      const isOffered = () => page.getByRole("button", { name: "Execute" }).isEnabled();
+      await says(page, "It can be executed in 2 days");
+      expect(await isOffered()).to.equal(false);
+      await page.evaluate(() => (location.hash = "#/vote/7"));
+      await says(page, "It cannot be executed while its condition on WETH fails.");
+      expect(await isOffered()).to.equal(false);
+    });
+  });
 
   it("offers to change the network when the wallet is on another", () =>
     visit({ path, prepare: wallet({ chainId: 137 }) }, async (page) => {

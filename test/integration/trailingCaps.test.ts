@@ -115,8 +115,8 @@ describe("Trailing caps that a node calls", () => {
   it("moves the caps of listed and unlisted assets, and pays nothing for interest alone", async () => {
     const { said, call, time } = await load();
     expect(await said()).to.deep.equal([
-      "supply cap lowered by 89.0 %: it trails usage, with 100.0 % of the room of a calm market",
-      "set a borrow cap where there was none: it trails usage, with 100.0 % of the room of a calm market",
+      "lowered the supply cap of WETH by 89.0 %: it trails usage, with 100.0 % of the room of a calm market",
+      "set a borrow cap of WETH where there was none: it trails usage, with 100.0 % of the room of a calm market",
     ]);
     await time.increase(30 * 24 * HOUR);
     expect(await call()).to.deep.equal({ sent: [], undone: [] });

@@ -14,7 +14,9 @@ describe("Black Thursday, March 2020", function () {
     expect(result.source).to.equal("reconstructed");
     expect(result.committee).to.deep.equal({ members: 7, killed: 2, reportsAccepted: 20, reportsMissed: 0 });
     expect(said).to.include("killed 2 of the 7 nodes");
-    const tightened = result.actions.filter(({ by, what }) => by === "steward" && what.startsWith("LTV"));
+    const tightened = result.actions.filter(
+      ({ by, what }) => by === "steward" && what.startsWith("lowered the loan limit"),
+    );
     expect(tightened.some(({ market, hour }) => market === "WETH" && hour < "2020-03-13T02")).to.equal(true);
     expect(result.guarded.borrowedUsd < result.control.borrowedUsd).to.equal(true);
     expect(result.guarded.capacityHoursLost > 0).to.equal(true);

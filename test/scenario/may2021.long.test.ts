@@ -8,7 +8,7 @@ describe("The crash of 19 May 2021", function () {
     const { result } = await replayScenario("may-2021", { from: "2021-05-19T04", hours: 20 });
     expect(result.committee.reportsAccepted).to.equal(20);
     const steward = result.actions.filter(({ by }) => by === "steward");
-    expect(steward.some(({ what }) => what.startsWith("queued"))).to.equal(true);
+    expect(steward.some(({ what }) => what.startsWith("planned"))).to.equal(true);
     expect(steward.filter(({ why }) => why.endsWith("the wait is over"))).to.deep.equal([]);
     expect(result.control.usersLiquidated > 0).to.equal(true);
   });

@@ -1,9 +1,9 @@
 import { capsAbi, guardianAbi, stewardAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { percent } from "../../lib/words.ts";
+import { RISK_NAMES, percent } from "../../lib/words.ts";
 
-/** Something that the steward, the guardian or the trailing caps did, and why, in words. */
+/** Something that the steward, the guardian or the trailing caps did, and why, in words. `actInWords` joins the two. */
 export interface HookAction {
   readonly marketId: Hex;
   readonly by: "steward" | "guardian" | "caps";
@@ -11,84 +11,98 @@ export interface HookAction {
   readonly why: string;
 }
 
+/** The asset of a market, and which of its two scores the market has. */
+export interface Subject {
+  readonly name: string;
+  readonly kind: keyof typeof RISK_NAMES;
+}
+
 const ABIS = { steward: stewardAbi, guardian: guardianAbi, caps: capsAbi } as const;
 
-/** What an event of one of them says was done; null for one that is worth no words. */
+/**
+ * What an event of one of them says was done; null for one that is worth no words. A market that `subjectOf`
+ * does not know is named by its id.
+ */
 export function actionOf(
   { topics, data }: { readonly topics: readonly string[]; readonly data: string },
   by: HookAction["by"],
+  subjectOf?: (marketId: Hex) => Subject | undefined,
 ): HookAction | null {
   const log = ABIS[by].parseLog({ topics: [...topics], data });
-  const said = SENTENCES[log?.name ?? ""]?.(log?.args.toObject() as EventArguments);
-  return said === undefined
-    ? null
-    : { marketId: lowerHex(String(log?.args["marketId"])), by, what: said[0], why: said[1] };
+  const tell = SENTENCES[log?.name ?? ""];
+  if (log === null || tell === undefined) return null;
+  const marketId = lowerHex(String(log.args["marketId"]));
+  const subject = subjectOf?.(marketId);
+  const risk = subject === undefined ? "risk" : RISK_NAMES[subject.kind];
+  const [what, why] = tell(log.args.toObject() as Arguments, subject?.name ?? marketId, risk);
+  return { marketId, by, what, why };
 }
 
-type EventArguments = Readonly<Record<string, bigint>>;
+type Arguments = Readonly<Record<string, bigint>>;
+type Teller = (args: Arguments, asset: string, risk: string) => readonly [what: string, why: string];
 
-/** What was done, and why. */
-const SENTENCES: Readonly<Record<string, (args: EventArguments) => readonly [string, string]>> = {
-  Tightened: (args) => [
-    movement(args),
-    Number(args["parameter"]) === THRESHOLD
-      ? "the announced step is due"
-      : `${risk(args)} stands in a higher band`,
+const EMODES = "loans with higher limits (eMode) against";
+const WAITS = "allows it, after a wait";
+
+const SENTENCES: Readonly<Record<string, Teller>> = {
+  Tightened: (args, asset, risk) => [
+    movement(args, asset),
+    Number(args["parameter"]) === THRESHOLD ? "the announced step is due" : `its ${risk} is ${score(args)}`,
   ],
-  OutsideValueAdopted: (args) => [
-    `took ${isCap(args) ? `the ${parameter(args)} that stands` : `${parameter(args)} ${bps(args, "value")}`} as its calm value`,
-    "somebody else wrote it",
+  OutsideValueAdopted: (args, asset) => [
+    `took ${isCap(args) ? "the present value" : bps(args, "value")} as the normal ${parameter(args)} of ${asset}`,
+    "somebody else set it",
   ],
-  RampAnnounced: (args) => [
-    `announced that the liquidation threshold falls from ${bps(args, "from")} to ${bps(args, "to")}`,
-    "the risk has stood in a higher band for rounds in a row; the notice runs",
+  RampAnnounced: (args, asset, risk) => [
+    `announced a liquidation threshold of ${bps(args, "to")} for ${asset}, now ${bps(args, "from")}`,
+    `its ${risk} stays high`,
   ],
-  Loosened: (args) => [movement(args), `${risk(args)} fell, and the wait is over`],
-  LooseningQueued: (args) => [
-    `queued a loosening ${isCap(args) ? `of the ${parameter(args)}` : `to ${parameter(args)} ${bps(args, "to")}`}`,
-    "the score allows it; now it waits",
+  Loosened: (args, asset) => [movement(args, asset), "the wait is over"],
+  LooseningQueued: (args, asset, risk) => [
+    `planned a higher ${parameter(args)} for ${asset}${isCap(args) ? "" : `, ${bps(args, "to")}`}`,
+    `its ${risk} ${WAITS}`,
   ],
-  EModesClosed: () => [
-    "closed the asset's eMode categories to new loans",
-    "the risk stands in a band that asks for it",
-  ],
-  EModesOpeningQueued: () => [
-    "queued the opening of the eMode categories that it had closed",
-    "the score allows it; now it waits",
-  ],
-  EModesOpened: () => [
-    "opened the eMode categories that it had closed",
-    "the risk fell, and the wait is over",
-  ],
-  CapMoved: (args) => [
-    args["from"] === UNLIMITED ? `set a ${parameter(args)} where there was none` : movement(args),
+  EModesClosed: (_, asset, risk) => [`stopped new ${EMODES} ${asset}`, `its ${risk} is high`],
+  EModesOpeningQueued: (_, asset, risk) => [`planned to allow ${EMODES} ${asset}`, `its ${risk} ${WAITS}`],
+  EModesOpened: (_, asset) => [`allowed ${EMODES} ${asset} again`, "the wait is over"],
+  CapMoved: (args, asset) => [
+    args["from"] === UNLIMITED
+      ? `set a ${parameter(args)} of ${asset} where there was none`
+      : movement(args, asset),
     `it trails usage, with ${bps(args, "shareBps")} of the room of a calm market`,
   ],
-  OutsideCapSeen: (args) => [
-    `took the ${parameter(args)} that stands as its limit`,
-    "somebody else wrote it",
+  OutsideCapSeen: (args, asset) => [
+    `took the present ${parameter(args)} of ${asset} as its limit`,
+    "somebody else set it",
   ],
-  RungRaised: (args) => [
-    `raised the ladder from ${rung(args, "from")} to ${rung(args, "to")}`,
-    `score ${bps(args, "score")} for its dwell of rounds in a row, ${String(args["contributors"])} contributors`,
-  ],
+  RungRaised: (args, asset, risk) => [stop(args, asset), `its ${risk} is ${bps(args, "score")}`],
+  EmergencyRaised: (args, asset) => [stop(args, asset), "members of the committee signed an emergency order"],
 };
 
 /** Parameter and Rung, each in its order. */
-const PARAMETERS = ["LTV", "liquidation threshold", "supply cap", "borrow cap"] as const;
+const PARAMETERS = ["loan limit (LTV)", "liquidation threshold", "supply cap", "borrow cap"] as const;
 const THRESHOLD = 1;
 const UNLIMITED = 2n ** 128n - 1n;
-const RUNGS = ["nothing", "borrowing off", "LTV 0", "frozen", "paused"] as const;
+const STOPS = [
+  "stopped nothing of",
+  "stopped the borrowing of",
+  "stopped new loans against",
+  "froze the market for",
+  "paused everything, repaying too, for",
+] as const;
 
-const parameter = (args: EventArguments): string => PARAMETERS[Number(args["parameter"])] ?? "?";
-const rung = (args: EventArguments, key: string): string => RUNGS[Number(args[key])] ?? "?";
-const bps = (args: EventArguments, key: string): string => percent(Number(args[key]));
-const isCap = (args: EventArguments): boolean => Number(args["parameter"]) > THRESHOLD;
+const parameter = (args: Arguments): string => PARAMETERS[Number(args["parameter"])] ?? "setting";
+const stop = (args: Arguments, asset: string): string => `${STOPS[Number(args["to"])] ?? "stopped"} ${asset}`;
+const bps = (args: Arguments, key: string): string => percent(Number(args[key]));
+const score = (args: Arguments): string =>
+  `${bps(args, "score")} ±${(Number(args["spread"]) / 100).toFixed(1)}`;
+const isCap = (args: Arguments): boolean => Number(args["parameter"]) > THRESHOLD;
+
 /** A cap is in the asset's base units, which say nothing to people: they hear by how much it moved. */
-const movement = (args: EventArguments): string => {
-  if (!isCap(args)) return `${parameter(args)} ${bps(args, "from")} -> ${bps(args, "to")}`;
+function movement(args: Arguments, asset: string): string {
   const change = Number(args["to"]) / Number(args["from"]) - 1;
-  return `${parameter(args)} ${change < 0 ? "lowered" : "raised"} by ${percent(Math.abs(change) * 10_000)}`;
-};
-const risk = (args: EventArguments): string =>
-  `risk ${percent(Number(args["score"]) + Number(args["spread"]))} (score ${bps(args, "score")}, spread ${bps(args, "spread")})`;
+  const moved = `${change < 0 ? "lowered" : "raised"} the ${parameter(args)} of ${asset}`;
+  return isCap(args)
+    ? `${moved} by ${percent(Math.abs(change) * 10_000)}`
+    : `${moved} from ${bps(args, "from")} to ${bps(args, "to")}`;
+}

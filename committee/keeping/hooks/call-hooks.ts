@@ -119,7 +119,7 @@ async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contra
 async function readActions(
   act: Act,
   txHash: Hex,
-  { rpc, contracts, signal }: HookDeps,
+  { rpc, contracts, signal, subjectOf }: HookDeps,
 ): Promise<readonly HookAction[]> {
   const receipt = (await rpc.send("eth_getTransactionReceipt", [txHash], signal)) as {
     readonly logs: readonly { address: string; topics: readonly string[]; data: string }[];
@@ -127,5 +127,5 @@ async function readActions(
   const { by, target } = contractOf(act, contracts);
   return (receipt?.logs ?? [])
     .filter(({ address }) => lowerHex(address) === target)
-    .flatMap((log) => actionOf(log, by) ?? []);
+    .flatMap((log) => actionOf(log, by, subjectOf) ?? []);
 }

@@ -7,6 +7,7 @@ import { capsAbi, guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { decodeResults, encodeAggregate3 } from "../../market/views.ts";
 import { capSights, isWorthACall } from "./caps.ts";
+import type { Subject } from "./actions.ts";
 
 /** What anyone may call, in the order in which one pass calls it: what protects first, what gives back last. */
 export const ACTS = [
@@ -54,6 +55,8 @@ export interface HookDeps extends ReceiptDeps {
   /** Bound on one transaction. */
   readonly maxGas: bigint;
   readonly dryRun: boolean;
+  /** What the sentences call a market. */
+  readonly subjectOf?: (marketId: Hex) => Subject | undefined;
 }
 
 /** What a look at the contracts needs. */

@@ -6,6 +6,8 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import type { Metrics } from "../../lib/metrics.ts";
 import { Turns } from "../../lib/turns.ts";
+import { actInWords } from "../../lib/words.ts";
+import { MARKET_KIND } from "../../market/roster.ts";
 import type { Roster } from "../../market/roster.ts";
 import type { NodeDeps } from "../../parts.ts";
 import type { RoundRecord } from "../../round/round.ts";
@@ -102,8 +104,7 @@ export class HookTurns extends Turns {
       else log.warn({ ...about, reason }, "Steward or guardian could not be called.");
       if (txHash === undefined) continue;
       for (const action of actions) {
-        const { by, what, why } = action;
-        log.info({ event: "hooks.acted", ...action, txHash }, `The ${by}: ${what}, because ${why}.`);
+        log.info({ event: "hooks.acted", ...action, txHash }, actInWords(action));
       }
       const done = [...this.#state.done, ...actions.map((action) => ({ ...action, round, txHash }))];
       this.#state = { ...this.#state, done: done.slice(-KEPT_ACTIONS) };
@@ -141,11 +142,15 @@ export function assembleHooks(deps: NodeDeps): HookTurns | null {
   };
   const send: HookDeps["send"] = wallet === reporting ? sendInTime : (...call) => wallet.send(...call);
   const contracts = hookContracts(config);
+  const subjectOf: HookDeps["subjectOf"] = (marketId) => {
+    const market = contexts.current?.roster.markets.find(({ id }) => id === marketId);
+    return market && { name: market.subject, kind: market.kind === MARKET_KIND.Pool ? "pool" : "price" };
+  };
   return new HookTurns({
     ...deps,
     member,
     turnStageMs: hooks.stageMs,
     roster: () => contexts.current?.roster,
-    hooks: { ...deps, contracts, address: wallet.address, send, maxGas: BigInt(hooks.maxGas) },
+    hooks: { ...deps, contracts, address: wallet.address, send, subjectOf, maxGas: BigInt(hooks.maxGas) },
   });
 }

@@ -1,3 +1,4 @@
+import type { Subject } from "../../../committee/keeping/hooks/actions.ts";
 import { callHooks } from "../../../committee/keeping/hooks/call-hooks.ts";
 import type { HookDeps } from "../../../committee/keeping/hooks/due.ts";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
@@ -56,13 +57,17 @@ export async function createHookCaller(
   };
   // The guardian hears what the pool stands to lose on a collateral, too; nobody acts on whole pools.
   const parts = pools.flatMap(({ marketId, symbol }) => (symbol === null ? [] : { marketId, symbol }));
-  const symbols = new Map([...markets, ...parts].map(({ marketId, symbol }) => [lowerHex(marketId), symbol]));
+  const subjects = new Map<Hex, Subject>([
+    ...markets.map(({ marketId, symbol: name }) => [lowerHex(marketId), { name, kind: "price" }] as const),
+    ...parts.map(({ marketId, symbol: name }) => [lowerHex(marketId), { name, kind: "pool" }] as const),
+  ]);
+  const subjectOf = (marketId: Hex) => subjects.get(marketId);
   return async (round) => {
-    const { sent } = await callHooks([...symbols.keys()], BigInt(round), hooks);
+    const { sent } = await callHooks([...subjects.keys()], BigInt(round), { ...hooks, subjectOf });
     const stopped = sent.find(({ outcome }) => outcome === "stopped");
     if (stopped !== undefined) throw new Error(`${stopped.act} could not be called: ${stopped.reason ?? ""}`);
     return sent.flatMap(({ actions }) =>
-      actions.map(({ marketId, ...action }) => ({ market: symbols.get(marketId) ?? "?", ...action })),
+      actions.map(({ marketId, ...action }) => ({ market: subjectOf(marketId)?.name ?? "?", ...action })),
     );
   };
 }

@@ -17,6 +17,8 @@ export interface CrisisHour extends Hour {
   readonly control: Side;
   /** The chance that each pool has new bad debt above the stated share of its debt within a day; null before a score. */
   readonly lossBps: { readonly guarded: number | null; readonly control: number | null };
+  /** The same through each collateral of the guarded pool, by which the guardian acts. Older recordings lack it. */
+  readonly assetLossBps?: Readonly<Record<string, number | null>>;
 }
 
 /** Something that steward or guardian did, and why, in words. */

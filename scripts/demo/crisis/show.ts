@@ -1,4 +1,4 @@
-import { percent } from "../../../committee/lib/words.ts";
+import { actInWords, percent } from "../../../committee/lib/words.ts";
 import { speakTime } from "../../market-data/hours.ts";
 import { COLLATERALS } from "../../simulation/price-path.ts";
 import { IN_PERCENT } from "../picture.ts";
@@ -15,7 +15,9 @@ const HEADER_EVERY = 24;
 const MARKS = [
   "Marks: . a member's score is not in the report; abs it abstained; o its inputs are unlike those in training.",
   "Degraded: members say that inputs have gaps, or that falls come oftener than their forecasts allow.",
-  "A pool's score is the chance of new bad debt above 0.1 % of its loans within a day.",
+  "Each asset has two scores. Fall risk, in the table: the chance that its price falls far in a day.",
+  "Loss risk: the chance that loans against it cost the pool more than 0.1 % of all loans within a day.",
+  "The steward lowers limits by the fall risk. The guardian stops new loans by either.",
 ];
 
 /** One row an hour for the market in focus, a sentence for everything that was done, and both markets at the end. */
@@ -31,7 +33,7 @@ export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
       ...head,
       hourRow(line, run),
       ...poolRows(line),
-      ...line.actions.map(({ market, by, what, why }) => `    ${by} on ${market}: ${what}; ${why}`),
+      ...line.actions.map((action) => `    ${actInWords(action)}`),
     ];
   };
 }
@@ -47,7 +49,7 @@ function tellPools(): (hour: CrisisHour) => readonly string[] {
     if (Math.max(Math.abs(guarded - said.guarded), Math.abs(control - said.control)) < POOL_MOVE_BPS)
       return [];
     said = { guarded, control };
-    return [`    pool's score: ${percent(guarded)} guarded, ${percent(control)} left alone`];
+    return [`    whole pool's loss risk: ${percent(guarded)} guarded, ${percent(control)} left alone`];
   };
 }
 
@@ -58,7 +60,7 @@ const headerOf = ({ focus, members }: RunLine): readonly string[] => {
   return [
     "",
     rowOf(HOUR_WIDTHS, ["", focus, "scores of the members, %", "", "new loans", "bad debt", "USD"]),
-    rowOf(HOUR_WIDTHS, ["hour (UTC)  ", "USD", numbers, "score", "up to", "guarded", "alone"]),
+    rowOf(HOUR_WIDTHS, ["hour (UTC)  ", "USD", numbers, "fall risk", "up to", "guarded", "alone"]),
   ];
 };
 

@@ -2,9 +2,11 @@ import { expect } from "chai";
 import { formatEther } from "ethers";
 import { network } from "hardhat";
 import { judge } from "../../../committee/page/findings.ts";
-import type { Finding } from "../../../committee/page/findings.ts";
+import type { Answer, Finding } from "../../../committee/page/findings.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { explain } from "../../../committee/operator/explain.ts";
+import type { CallChain } from "../../../app/check/chain.ts";
+import { checkShown } from "../../../app/check/steps.ts";
 import { castVote } from "../../../app/wallet.ts";
 import type { Provider } from "../../../app/wallet.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
@@ -12,6 +14,7 @@ import type { HistoryState, PageState, VoteState } from "../../../committee/page
 import { beginNextHour, eventually } from "../../fixtures/committee/aCommittee.ts";
 import {
   deployGovernedChain,
+  notesOf,
   startGovernedCommittee,
   untilBeforeVote,
 } from "../../fixtures/committee/aGovernedCommittee.ts";
@@ -141,6 +144,94 @@ describe("The page of a node on the real contracts", function () {
     expect(findings.map(({ isFine }) => isFine)).to.deep.equal([true, true, true, true]);
     expect(findings[0]!.text).to.equal("5 nodes signed it; 5 must.");
     expect(findings[2]!.text).to.match(/^I applied the rules to what node 0 read: \d+\.\d.%, the same\.$/);
+  });
+
+  /** "Check this score", with the wallet's chain or without. */
+  const checked = async (vote: VoteState, check: CheckState, hasWallet = false) => {
+    const { provider } = world.chain.connection;
+    const call: CallChain = (to, data) =>
+      provider.request({ method: "eth_call", params: [{ to, data }, "latest"] }).then(String, () => null);
+    const noWallet = hasWallet ? null : "No wallet.";
+    const request = { check, vote, chainId: 31_337, marketId: vote.marketId, score: vote.score!, noWallet };
+    const all: Answer[] = [];
+    for await (const one of checkShown(request, () => Promise.reject(new Error("no model runs")), call))
+      all.push(one);
+    const those = (isFine: boolean | null) =>
+      all.filter((one) => one.isFine === isFine).map(({ text }) => text);
+    return { failed: those(false).join(" "), open: those(null).join(" ") };
+  };
+  const checkOf = async ({ marketId }: VoteState) =>
+    (await ask(`/api/check?market=${marketId}`)) as CheckState;
+
+  it("lets a voter check the proposal, its class and its words, and says whom a check without a wallet trusts", async () => {
+    const vote = await voteNow();
+    expect(await checked(vote, await checkOf(vote), true)).to.deep.equal({ failed: "", open: "" });
+    const { failed, open } = await checked(vote, await checkOf(vote));
+    expect(failed).to.equal("");
+    expect(open).to.include("trusts node 0, which serves this page, with the list of members");
+  });
+
+  it("fails that check where the page shows other words, another class, or another proposal's report", async () => {
+    const [vote, grant] = [await voteNow(), await voteNow(harmless)];
+    const check = await checkOf(vote);
+    const lies: readonly (readonly [Partial<VoteState>, string])[] = [
+      [{ does: grant.does }, "other things of its calls"],
+      [{ calls: grant.calls }, "other things of its calls"],
+      [{ text: grant.text }, "another text"],
+      [{ risk: { ...vote.risk!, class: "Low" } }, "the votes needed are those of low risk"],
+      [{ risk: grant.risk, score: grant.score }, "this page shows less"],
+      [{ id: grant.id }, "another proposal"],
+      [{ governor: world.chain.addresses.oracle as Hex }, "another proposal"],
+    ];
+    for (const [lie, found] of lies)
+      expect((await checked({ ...vote, ...lie }, check)).failed).to.include(found);
+    const other = await checkOf(grant);
+    const borrowed = { ...vote, risk: grant.risk, score: grant.score };
+    expect((await checked(borrowed, other)).failed).to.include("another proposal");
+    expect((await checked(borrowed, { ...other, marketId: vote.marketId })).failed).to.include(
+      "another proposal",
+    );
+  });
+
+  it("finds with a wallet what the node alone vouches for: the members, the oracle and the bands", async () => {
+    const vote = await voteNow();
+    const check = await checkOf(vote);
+    const lax = {
+      ...vote,
+      risk: { ...vote.risk!, class: "Low", elevatedFromBps: 20_000, strictFromBps: 20_000 },
+    } as const;
+    expect((await checked(lax, check)).failed).to.equal("");
+    expect((await checked(lax, check, true)).failed).to.include("another class, or other bands");
+    const members = check.members.toReversed();
+    expect((await checked(vote, { ...check, members }, true)).failed).to.include(
+      "other members than this node says",
+    );
+    const domain = { ...check.domain, oracle: vote.governor };
+    expect((await checked(vote, { ...check, domain }, true)).failed).to.include(
+      "the governor asks the oracle",
+    );
+  });
+
+  it("still lets a voter check a score that has not been sent again for five rounds", async () => {
+    const store = committee.stores.get(0)!;
+    const { marketId } = await voteNow();
+    const roundsKept = () => store.proposalSnapshots(marketId, 0n).map(({ round }) => Number(round));
+    let age = 0;
+    for (let hours = 0; hours < 16 && age < 5; hours++) {
+      const round = await beginNextHour(world.chain);
+      await eventually("the round is over", () =>
+        [...committee.nodes.values()].every((node) =>
+          notesOf(node).some(
+            (note) => note.marketId === marketId && note.round === round && note.outcome !== null,
+          ),
+        ),
+      );
+      age = Number(round) - (await checkOf(await voteNow())).header.round;
+    }
+    const vote = await voteNow();
+    expect(age).to.equal(5);
+    expect(await checked(vote, await checkOf(vote), true)).to.deep.equal({ failed: "", open: "" });
+    expect(roundsKept()).to.have.length(4);
   });
 
   it("says why a proposal has its score, by the rules that speak against it", async () => {

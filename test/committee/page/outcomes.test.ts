@@ -27,6 +27,21 @@ describe("outcomesOf", () => {
     expect(days).to.equal(1);
   });
 
+  it("compares the committee and each member with the base rate of the forecasts that it made", () => {
+    const saidAt = (time: number) => [
+      { member: 0, scoreBps: time === 0 ? 10_000 : 0 },
+      { member: 1, scoreBps: time === 0 ? null : 5_000 },
+    ];
+    const { skill, members } = outcomesOf([
+      { ...past([5_000, 5_000, null, null], [100, 90, 90, 90]), saidAt },
+    ]);
+    expect(skill).to.deep.equal({ forecasts: 2, brierLoss: 0.25, baseRateBps: 5_000, baseLoss: 0.25 });
+    expect(members).to.deep.equal([
+      { member: 0, forecasts: 2, brierLoss: 0, baseRateBps: 5_000, baseLoss: 0.25 },
+      { member: 1, forecasts: 1, brierLoss: 0.25, baseRateBps: 0, baseLoss: 0 },
+    ]);
+  });
+
   it("leaves out forecasts that are not over, and those with a price missing", () => {
     expect(outcomesOf([past([null, 500, 500], [100, 50, 50])]).bins).to.deep.equal([]);
     expect(outcomesOf([past([500, null, null], [100, null, 50])]).bins).to.deep.equal([]);

@@ -100,9 +100,9 @@ describe("createScreen", () => {
       [12_00, 12_00],
     ] as const;
     const rows = told(...scores.map(([guarded, control]) => anHour({ lossBps: { guarded, control } })));
-    expect(rows.filter((row) => row.startsWith("    pool's score"))).to.deep.equal([
-      "    pool's score: 0.0 % guarded, 0.0 % left alone",
-      "    pool's score: 9.0 % guarded, 10.0 % left alone",
+    expect(rows.filter((row) => row.startsWith("    whole pool's"))).to.deep.equal([
+      "    whole pool's loss risk: 0.0 % guarded, 0.0 % left alone",
+      "    whole pool's loss risk: 9.0 % guarded, 10.0 % left alone",
     ]);
   });
 
@@ -111,7 +111,7 @@ describe("createScreen", () => {
     const rows = told(anHour(), anHour(silent), anHour(silent), anHour());
     expect(rows.filter((row) => row.startsWith("    "))).to.deep.equal([
       ...rows.filter((row) => row.includes("scores of the members")),
-      "    pool's score: 1.2 % guarded, 3.0 % left alone",
+      "    whole pool's loss risk: 1.2 % guarded, 3.0 % left alone",
       "    no quorum: 4 of 5 nodes; no report is accepted, the score goes stale, nothing is loosened",
       "    reports are accepted again",
     ]);

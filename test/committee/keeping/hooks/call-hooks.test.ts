@@ -70,8 +70,8 @@ describe("A pass over the hooks", function () {
     const { adapter, hour } = await networkHelpers.loadFixture(fixture);
     await adapter.setState(assetAt(0), aCollateralState({ ltvBps: 75_00, supplyCap: 500n, borrowCap: 500n }));
     expect(wordsOf(await hour(CALM))).to.deep.equal([
-      "took LTV 75.0 % as its calm value",
-      "took the supply cap that stands as its calm value",
+      "took 75.0 % as the normal loan limit (LTV) of WETH",
+      "took the present value as the normal supply cap of WETH",
     ]);
     expect(await hour(CALM)).to.deep.equal({ sent: [], undone: [] });
   });
@@ -83,8 +83,8 @@ describe("A pass over the hooks", function () {
     expect(first.sent[0]!.actions[0]).to.deep.equal({
       marketId: marketIds[0],
       by: "steward",
-      what: "LTV 80.0 % -> 75.0 %",
-      why: "risk 30.0 % (score 30.0 %, spread 0.0 %) stands in a higher band",
+      what: "lowered the loan limit (LTV) of WETH from 80.0 % to 75.0 %",
+      why: "its fall risk is 30.0 % ±0.0",
     });
     expect(await ltv(0)).to.equal(75_00n);
     expect(await pass(), "nothing is left for whoever comes after").to.deep.equal({ sent: [], undone: [] });
@@ -94,14 +94,12 @@ describe("A pass over the hooks", function () {
     const { hour, time, steward, ids } = await networkHelpers.loadFixture(fixture);
     await hour([30_00, 1_00, 1_00]);
     const second = await hour([30_00, 1_00, 1_00]);
-    expect(wordsOf(second)).to.include(
-      "announced that the liquidation threshold falls from 83.0 % to 77.0 %",
-    );
+    expect(wordsOf(second)).to.include("announced a liquidation threshold of 77.0 % for WETH, now 83.0 %");
     expect(wordsOf(await hour([30_00, 1_00, 1_00])).join(), "the notice runs").to.not.include("threshold");
     await time.increase(RAMP.notice);
     const steps = await hour([30_00, 1_00, 1_00]);
     expect(actsOf(steps)).to.deep.include(["lowerThreshold", 1]);
-    expect(wordsOf(steps)).to.include("liquidation threshold 83.0 % -> 82.5 %");
+    expect(wordsOf(steps)).to.include("lowered the liquidation threshold of WETH from 83.0 % to 82.5 %");
     expect((await steward.stateOf(ids[0]!)).rampTo).to.equal(77_00n);
   });
 
@@ -141,16 +139,14 @@ describe("A pass over the hooks", function () {
       ["tighten", 1],
       ["queueLoosening", 1],
     ]);
-    expect(wordsOf(queued)).to.deep.equal(["queued a loosening to LTV 77.5 %"]);
+    expect(wordsOf(queued)).to.deep.equal(["planned a higher loan limit (LTV) for WETH, 77.5 %"]);
     const before = await sent();
     await hour(CALM);
     expect(await sent(), "it waits").to.equal(before);
     await time.increase(6 * HOUR);
     const done = await hour(CALM);
-    expect(wordsOf(done)).to.deep.equal(["LTV 75.0 % -> 77.5 %"]);
-    expect(done.sent[0]!.actions[0]!.why).to.equal(
-      "risk 1.0 % (score 1.0 %, spread 0.0 %) fell, and the wait is over",
-    );
+    expect(wordsOf(done)).to.deep.equal(["raised the loan limit (LTV) of WETH from 75.0 % to 77.5 %"]);
+    expect(done.sent[0]!.actions[0]!.why).to.equal("the wait is over");
   });
 
   it("G2 counts each round of a breach, raises the ladder when its dwell is full, and then leaves it", async () => {
@@ -161,8 +157,8 @@ describe("A pass over the hooks", function () {
     expect(second.sent[0]!.actions).to.deep.include({
       marketId: second.sent[0]!.marketIds[0]!,
       by: "guardian",
-      what: "raised the ladder from nothing to LTV 0",
-      why: "score 45.0 % for its dwell of rounds in a row, 7 contributors",
+      what: "stopped new loans against WETH",
+      why: "its fall risk is 45.0 %",
     });
     expect(await pauseAdapter.rungOf(stranger, assetAt(1))).to.equal(RUNG.ltvZero);
     const before = await sent();

@@ -79,7 +79,9 @@ describe("The members' turns at the hooks", function () {
     const states: HooksState[] = [];
     for (const { turns } of members) states.push(await seenTo(turns, 7n));
     const done = states.flatMap((state) => state.done);
-    expect(done.map(({ what, round }) => [what, round])).to.deep.equal([["LTV 80.0 % -> 75.0 %", 7n]]);
+    expect(done.map(({ what, round }) => [what, round])).to.deep.equal([
+      ["lowered the loan limit (LTV) of WETH from 80.0 % to 75.0 %", 7n],
+    ]);
     expect(await ltv()).to.equal(75_00n);
     expect(states.flatMap(({ undone }) => undone)).to.deep.equal([]);
     const waits = members.map(({ clock }) => clock.waits[0]).sort((a, b) => a! - b!);

@@ -36,19 +36,19 @@ describe("The demo's calls of the hooks", function () {
     expect((await hour())[0]).to.deep.equal({
       market: "M0",
       by: "steward",
-      what: "LTV 80.0 % -> 75.0 %",
-      why: "risk 30.0 % (score 30.0 %, spread 0.0 %) stands in a higher band",
+      what: "lowered the loan limit (LTV) of M0 from 80.0 % to 75.0 %",
+      why: "its fall risk is 30.0 % ±0.0",
     });
     expect(await hooks.time.latest()).to.equal(phase);
     expect((await hour()).map(({ what }) => what)).to.include.members([
-      "announced that the liquidation threshold falls from 83.0 % to 77.0 %",
-      "supply cap lowered by 20.0 %",
+      "announced a liquidation threshold of 77.0 % for M0, now 83.0 %",
+      "lowered the supply cap of M0 by 20.0 %",
     ]);
     expect(await hour(RAMP.notice)).to.deep.include({
       market: "M0",
       by: "steward",
       why: "the announced step is due",
-      what: "liquidation threshold 83.0 % -> 82.5 %",
+      what: "lowered the liquidation threshold of M0 from 83.0 % to 82.5 %",
     });
   });
 });

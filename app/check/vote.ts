@@ -1,0 +1,86 @@
+import { toBeHex } from "ethers";
+import { parseSnapshot } from "../../committee/governance/proposals/snapshot.ts";
+import type { ProposalSnapshot } from "../../committee/governance/proposals/snapshot.ts";
+import { MARKET_KIND, marketIdOf } from "../../committee/market/roster.ts";
+import type { CheckState } from "../../committee/page/check-types.ts";
+import { fine, tallyOf, unknown, wrong } from "../../committee/page/findings.ts";
+import type { Answer } from "../../committee/page/findings.ts";
+import { RISK_CLASSES } from "../../committee/page/types.ts";
+import type { VoteState } from "../../committee/page/types.ts";
+import { proposalInWords } from "../../committee/page/words.ts";
+import { withNames } from "../format.ts";
+import { CLASSES, bandsOf, classOf, standingOf } from "../standing.ts";
+
+const snapshotIn = (json: string): ProposalSnapshot => parseSnapshot(JSON.parse(json));
+
+/** Whether a report is about the proposal that the voter sees, and that a vote from this page is cast on. */
+export function checkProposal(vote: VoteState, chainId: number, check: CheckState): Answer {
+  const marketId = marketIdOf(chainId, MARKET_KIND.Proposal, vote.governor, toBeHex(vote.id, 32));
+  const isSame =
+    check.domain.chainId === chainId && check.marketId === marketId && vote.marketId === marketId;
+  if (!isSame) return wrong("The report is about another proposal than this one.");
+  if (check.proposal === null) return unknown(`Node ${check.member} does not show which text it signed.`);
+  const { id, dao, title, description, proposer } = snapshotIn(check.proposal);
+  if (id !== vote.id) return wrong("The report is about another proposal than this one.");
+  // The DAO's name is the operator's to change.
+  return (title ?? "") === vote.title &&
+    (description ?? "") === vote.text &&
+    (vote.proposer ?? proposer.address) === proposer.address
+    ? fine(`The report is about this proposal of ${dao}, with this text and this proposer.`)
+    : wrong("This page shows another text or another proposer than was signed.");
+}
+
+/** Whether the page warns as much as the signed score asks for, and the fixed class is that of its score. */
+export function checkClass(vote: VoteState, check: CheckState): Answer {
+  const { scoreBps, spreadBps } = tallyOf(check);
+  if (scoreBps === null) return wrong("The report holds no score, so it gives no class.");
+  const [bands, { risk }] = [bandsOf(vote), vote];
+  const signed = classOf(scoreBps + (spreadBps ?? 0), bands);
+  const said = `The signed score means ${CLASSES[signed].words.toLowerCase()}`;
+  if (RISK_CLASSES.indexOf(standingOf(vote).riskClass ?? "Low") < RISK_CLASSES.indexOf(signed))
+    return wrong(`${said}; this page shows less.`);
+  if (risk?.reason !== "scored" || risk.class === signed)
+    return fine(`${said}, and this page shows no less.`);
+  const fixed = `the votes needed are those of ${CLASSES[risk.class].words.toLowerCase()}`;
+  return risk.riskBps === scoreBps + (spreadBps ?? 0)
+    ? wrong(`${said}, but ${fixed}. Only a change of the DAO's bands during the vote would explain that.`)
+    : unknown(
+        `${said}, and this page shows no less. By an earlier score, which is not in this report, ${fixed}.`,
+      );
+}
+
+const TOLD = ["does", "calls", "why", "unchecked"] as const;
+const ADDRESS_LENGTH = 42;
+
+/** Whether the page's sentences, and its names of addresses, are those of a snapshot. Markets have their names from the chain. */
+function tells(vote: VoteState, snapshot: ProposalSnapshot): boolean {
+  const told: Partial<VoteState> = proposalInWords(snapshot) ?? {};
+  const { names = vote.names } = told;
+  const addresses = Object.keys({ ...names, ...vote.names }).filter(
+    ({ length }) => length === ADDRESS_LENGTH,
+  );
+  return (
+    TOLD.every((key) => told[key] === undefined || JSON.stringify(told[key]) === JSON.stringify(vote[key])) &&
+    addresses.every((address) => names[address] === vote.names[address])
+  );
+}
+
+const callsOf = ({ actions }: ProposalSnapshot): string =>
+  JSON.stringify(actions?.map(({ target, value, calldata }) => [target, String(value), calldata]) ?? null);
+
+/** Whether "It does", the calls and the reasons follow from what the node signed. Null where it does not show that. */
+export function checkWords(vote: VoteState, { proposal, later = [], member }: CheckState): Answer | null {
+  if (proposal === null) return null;
+  const signed = snapshotIn(proposal);
+  if (tells(vote, signed))
+    return fine("What this page says of its calls, and why, follows from what was signed.");
+  const { does = [], names = {} }: Partial<VoteState> = proposalInWords(signed) ?? {};
+  const said = `By what was signed it does this: ${withNames(does.join(" "), names)}`;
+  // Balances and prices move, and a score that stays the same is not sent again.
+  const isLater = later.map(snapshotIn).some((one) => callsOf(one) === callsOf(signed) && tells(vote, one));
+  return isLater
+    ? unknown(
+        `The calls are those that were signed. The words come from a newer reading by node ${member}, which no report holds. ${said}`,
+      )
+    : wrong(`This page says other things of its calls than follow from what was signed. ${said}`);
+}

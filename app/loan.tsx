@@ -1,0 +1,275 @@
+import { useEffect, useState } from "preact/hooks";
+import type {
+  BorrowerState,
+  FallChance,
+  LoanState,
+  PoolOfBorrower,
+  VoteOnLoan,
+} from "../committee/page/borrower/types.ts";
+import type { PageState } from "../committee/page/types.ts";
+import { ask, wordsOf } from "./feeds.ts";
+import type { Shown } from "./feeds.ts";
+import { exactly, isAddress, price, usd, utc, withNames } from "./format.ts";
+import { Freeze } from "./freeze.tsx";
+import { plainly } from "./votes.tsx";
+import { useWallet } from "./wallets.ts";
+
+const LONGEST_MS = 60_000;
+
+/** "Is my loan safe?" The address stands in the link. */
+export function Loans({ address, state }: Shown & { readonly address: string }) {
+  const [answer, setAnswer] = useState<BorrowerState | string | null>(null);
+  const [turn, setTurn] = useState(0);
+  useEffect(() => {
+    const stop = new AbortController();
+    setAnswer(
+      address === ""
+        ? null
+        : isAddress(address)
+          ? "Reading..."
+          : "That is no address. An address is 0x and 40 hexadecimal digits.",
+    );
+    if (isAddress(address)) {
+      const signal = AbortSignal.any([stop.signal, AbortSignal.timeout(LONGEST_MS)]);
+      ask<BorrowerState>(`/api/loan?address=${address}`, signal).then(setAnswer, (error: unknown) => {
+        if (!stop.signal.aborted) setAnswer(wordsOf(error));
+      });
+    }
+    return () => {
+      stop.abort();
+    };
+  }, [address, turn]);
+  const look = (at: string) => {
+    if (at === address) setTurn(turn + 1);
+    else location.hash = `#/loan/${encodeURIComponent(at)}`;
+  };
+  return (
+    <>
+      <section class="narrow">
+        <h1>Is my loan safe?</h1>
+        <AddressForm key={address} address={address} look={look} />
+        <p role="status">{typeof answer === "string" && answer}</p>
+      </section>
+      {answer !== null && typeof answer !== "string" && <Borrower {...answer} state={state} />}
+    </>
+  );
+}
+
+function AddressForm({ address, look }: { readonly address: string; readonly look: (at: string) => void }) {
+  const { wallet } = useWallet();
+  const [typed, setTyped] = useState(address);
+  const lookAtOwn = async () => {
+    const accounts = await wallet?.request({ method: "eth_requestAccounts" }).catch(() => []);
+    const [own] = accounts as readonly string[];
+    if (own !== undefined) look(own);
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        look(typed.trim());
+      }}
+    >
+      <div class="field">
+        <label>
+          Borrower's address
+          <input
+            value={typed}
+            placeholder="0x…"
+            spellcheck={false}
+            onInput={(event) => {
+              setTyped(event.currentTarget.value);
+            }}
+          />
+        </label>
+        <button type="submit">Look</button>
+      </div>
+      {wallet !== undefined && (
+        <button type="button" class="quiet" onClick={() => void lookAtOwn()}>
+          Use my wallet's address
+        </button>
+      )}
+    </form>
+  );
+}
+
+const PROTOCOLS = { aave: "Aave pool", comet: "Compound market", morpho: "Morpho vault" } as const;
+
+function Borrower({ pools, time, state }: BorrowerState & { readonly state: PageState }) {
+  if (pools.length === 0) return <p>This node knows no lending pool, so it can say nothing about a loan.</p>;
+  return (
+    <>
+      {pools.map(({ pool, protocol, loans }) => {
+        const name = withNames(`${PROTOCOLS[protocol]} ${pool}`, {});
+        if (loans === null)
+          return (
+            <p key={pool} class="problem">
+              The {name} could not be read. A loan there may be in danger.
+            </p>
+          );
+        if (loans.length === 0) return <p key={pool}>This address owes nothing in the {name}.</p>;
+        return loans.map((loan, i) => (
+          <Loan key={`${pool} ${i}`} loan={loan} name={name} protocol={protocol} state={state} />
+        ));
+      })}
+      <p class="soft">As of {utc(time)}. This node sees no loans in other pools.</p>
+    </>
+  );
+}
+
+/** Chances within three days from which the page warns. */
+const [ELEVATED_BPS, HIGH_BPS] = [1_00, 10_00];
+
+function verdictOf({
+  health,
+  chance,
+  votes,
+  doubts,
+  assets,
+}: LoanState): readonly [tone: string, words: string] {
+  if (health === null) return ["none", "Its health is unknown."];
+  if (health < 1) return ["Strict", "It can be liquidated now."];
+  if (votes.some(({ after }) => after?.isDue)) return ["Strict", "A proposal would let it be liquidated."];
+  if (chance === null) return ["none", "It stands now. Its chance of liquidation is unknown."];
+  const worst = chance.threeDaysBps ?? chance.dayBps;
+  if (worst >= HIGH_BPS || chance.bound === "at least") return ["Strict", "It is in danger."];
+  if (worst >= ELEVATED_BPS) return ["Elevated", "It is at some risk."];
+  const isKnown =
+    doubts.length === 0 &&
+    chance.threeDaysBps !== null &&
+    chance.models === chance.members &&
+    votes.every(({ after }) => after !== null) &&
+    assets.every(({ stopped }) => stopped !== null && stopped !== "paused");
+  return isKnown
+    ? ["Low", "A liquidation is unlikely in the next three days."]
+    : ["none", "It stands now. Some of its risk is unknown."];
+}
+
+/** Rounded down: 0.999 is not 1.00. */
+const healthInWords = (health: number): string =>
+  health >= 100 ? "above 100" : (Math.floor(health * 100) / 100).toFixed(2);
+
+interface LoanProps extends Pick<PoolOfBorrower, "protocol"> {
+  readonly loan: LoanState;
+  readonly name: string;
+  readonly state: PageState;
+}
+
+function Loan({ loan, name, protocol, state }: LoanProps) {
+  const { health, chance, fallBps, doubts, votes } = loan;
+  const assets = loan.assets.map((one) => ({ ...one, name: withNames(one.name, {}) }));
+  const [tone, words] = verdictOf(loan);
+  const amounts = (side: "debtUsd" | "collateralUsd") =>
+    assets.flatMap((one) => (one[side] > 0 ? `${usd(one[side])} in ${one.name}` : [])).join(" and ") ||
+    "nothing";
+  return (
+    <article class="vote">
+      <section class={`verdict ${tone}`}>
+        <h2>{words}</h2>
+        {health !== null && (
+          <>
+            <p>
+              <span class="big">Health {healthInWords(health)}</span>{" "}
+              <span class="soft">Below 1 anybody may liquidate it.</span>
+            </p>
+            <p>
+              It owes {amounts("debtUsd")} against {amounts("collateralUsd")}.
+            </p>
+          </>
+        )}
+        <p class="soft">In the {name}.</p>
+      </section>
+      <div class="columns">
+        <div>
+          <section>
+            <h3>Liquidation</h3>
+            {health !== null && health >= 1 && <Prices assets={assets} />}
+            {health !== null && health < 1 && <p>Repay some of the debt or add collateral to end this.</p>}
+            {chance !== null && fallBps !== null && <Chance {...chance} fallBps={fallBps} />}
+            {doubts.map((doubt) => (
+              <p key={doubt} class="doubt">
+                {withNames(doubt, {})}
+              </p>
+            ))}
+          </section>
+          <Proposals votes={votes} state={state} />
+        </div>
+        <div>
+          <Freeze assets={assets} protocol={protocol} />
+        </div>
+      </div>
+    </article>
+  );
+}
+
+function Prices({ assets }: Pick<LoanState, "assets">) {
+  const moves = assets.flatMap(({ name, priceUsd: now, liquidationPriceUsd: due }) =>
+    now === null || due === null ? [] : { name, now, due, share: Math.abs(due / now - 1) },
+  );
+  return (
+    <>
+      <p>It can be liquidated if, with all other prices as they are:</p>
+      <ul>
+        {moves
+          .sort((a, b) => a.share - b.share)
+          .map(({ name, now, due, share }) => (
+            <li key={name}>
+              {name} {due < now ? "falls" : "rises"} by {exactly(share * 10_000)}, from {price(now)} to{" "}
+              <b>{price(due)}</b>
+            </li>
+          ))}
+      </ul>
+    </>
+  );
+}
+
+function Chance({
+  dayBps,
+  threeDaysBps,
+  bound,
+  models,
+  members,
+  hour,
+  fallBps,
+}: FallChance & { readonly fallBps: number }) {
+  const say = (bps: number | null) =>
+    bps === null ? "unknown" : bps < 10 ? "below 0.1\u00a0%" : `${bound ?? ""} ${exactly(bps)}`;
+  return (
+    <>
+      <p>
+        The chance that its collateral falls by {exactly(fallBps)} is <b>{say(dayBps)}</b> within one day, and{" "}
+        <b>{say(threeDaysBps)}</b> within three days.
+      </p>
+      <p class={models < members ? "doubt" : "soft"}>
+        This is the median of the models of {models === members ? "all" : `only ${models} of`} {members}{" "}
+        members, which this node ran on the prices up to {utc(hour)}. It is not signed.
+      </p>
+    </>
+  );
+}
+
+function effectInWords(after: VoteOnLoan["after"]): string {
+  if (after === null) return "This node could not try it on this loan.";
+  const health = after.health === null ? "" : `Its health would be ${healthInWords(after.health)}. `;
+  return after.isDue
+    ? `${health}It could be liquidated at once.`
+    : health || "It could not be liquidated afterwards.";
+}
+
+const Proposals = ({ votes, state }: Pick<LoanState, "votes"> & Pick<LoanProps, "state">) => (
+  <section>
+    <h3>What open votes would do to it</h3>
+    {votes.length === 0 && <p>This node knows no proposal that may still be executed.</p>}
+    {votes.map(({ marketId, after }) => {
+      const vote = state.votes.find((one) => one.marketId === marketId);
+      return (
+        <p key={marketId} class={after === null ? "doubt" : after.isDue ? "problem" : ""}>
+          <b>{effectInWords(after)}</b>{" "}
+          <a href={`#/vote/${marketId}`}>
+            {vote?.does[0] === undefined ? "The proposal" : plainly(vote.does[0], vote)}
+          </a>
+        </p>
+      );
+    })}
+  </section>
+);
