@@ -14,7 +14,7 @@ export interface Bands {
   readonly strictFromBps: number;
 }
 
-/** For a governor that has no bands of its own. */
+/** For a governor that has no bands of its own: those of a review. The scorer is too large to be loaded for them. */
 const USUAL_BANDS: Bands = { elevatedFromBps: 2_000, strictFromBps: 4_000 };
 
 export const bandsOf = ({ risk }: Pick<VoteState, "risk">): Bands => ({

@@ -7,7 +7,7 @@ import { fine, tallyOf, unknown, wrong } from "../../committee/page/findings.ts"
 import type { Answer } from "../../committee/page/findings.ts";
 import { RISK_CLASSES } from "../../committee/page/types.ts";
 import type { VoteState } from "../../committee/page/types.ts";
-import { proposalInWords } from "../../committee/page/words.ts";
+import { wordsOf } from "../../committee/page/words.ts";
 import { withNames } from "../format.ts";
 import { CLASSES, bandsOf, classOf, standingOf } from "../standing.ts";
 
@@ -49,18 +49,18 @@ export function checkClass(vote: VoteState, check: CheckState): Answer {
       );
 }
 
-const TOLD = ["does", "calls", "why", "unchecked"] as const;
+const TOLD = ["does", "calls", "why", "unchecked", "loans"] as const;
 const ADDRESS_LENGTH = 42;
 
 /** Whether the page's sentences, and its names of addresses, are those of a snapshot. Markets have their names from the chain. */
 function tells(vote: VoteState, snapshot: ProposalSnapshot): boolean {
-  const told: Partial<VoteState> = proposalInWords(snapshot) ?? {};
-  const { names = vote.names } = told;
+  const { names, ...words } = wordsOf(snapshot);
+  const told = { ...words, loans: snapshot.simulation?.loans ?? [] };
   const addresses = Object.keys({ ...names, ...vote.names }).filter(
     ({ length }) => length === ADDRESS_LENGTH,
   );
   return (
-    TOLD.every((key) => told[key] === undefined || JSON.stringify(told[key]) === JSON.stringify(vote[key])) &&
+    TOLD.every((key) => JSON.stringify(told[key]) === JSON.stringify(vote[key])) &&
     addresses.every((address) => names[address] === vote.names[address])
   );
 }
@@ -74,7 +74,7 @@ export function checkWords(vote: VoteState, { proposal, later = [], member }: Ch
   const signed = snapshotIn(proposal);
   if (tells(vote, signed))
     return fine("What this page says of its calls, and why, follows from what was signed.");
-  const { does = [], names = {} }: Partial<VoteState> = proposalInWords(signed) ?? {};
+  const { does, names } = wordsOf(signed);
   const said = `By what was signed it does this: ${withNames(does.join(" "), names)}`;
   // Balances and prices move, and a score that stays the same is not sent again.
   const isLater = later.map(snapshotIn).some((one) => callsOf(one) === callsOf(signed) && tells(vote, one));

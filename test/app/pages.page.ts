@@ -24,14 +24,15 @@ describe("The pages", () => {
       const text = (await page.locator(".badge").allTextContents()).join();
       expect(text.match(/■ High risk\./g)).to.have.length(3);
       expect(text.match(/▲ Elevated risk\./g)).to.have.length(1);
-      expect(text.match(/○ Low risk\./g)).to.have.length(2);
+      expect(text.match(/○ Low risk\./g)).to.have.length(1);
+      expect(text.match(/\? Not fully checked\./g)).to.have.length(1);
     }));
 
   const shown: Readonly<Record<string, string>> = {
     harmless: "20,000 USDC (0.4 % of the treasury) go from the treasury",
-    ratio: "New loans may be up to 81.5 % of the WETH behind them",
+    ratio: "Sets the LTV of WETH to 81.5 %.",
     hidden: "2,000 WETH (9.2 % of the treasury) go from the treasury to the proposer.",
-    takeover: "Gives the proposer power over the treasury.",
+    takeover: "Gives the proposer power over the treasury",
     loan: "2,980,000 USDC (60.4 % of the treasury) go from the treasury to the proposer.",
     swing: "60,000 VOTE (4.9 % of the treasury) go from the treasury to the proposer.",
   };

@@ -1,5 +1,6 @@
 import { expect } from "chai";
-import { standingOf } from "../../app/standing.ts";
+import { bandsOf, standingOf } from "../../app/standing.ts";
+import { EXAMPLE_BANDS } from "../../committee/governance/proposals/score.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { aVote } from "./aState.ts";
 
@@ -41,6 +42,7 @@ describe("How the page warns of a proposal", () => {
   });
 
   it("goes by the score where the governor has no gate, and by the review where there is no committee", () => {
+    expect(bandsOf({ risk: null })).to.deep.equal(EXAMPLE_BANDS);
     expect(shown({ risk: null, ...scored(7_900) })).to.deep.equal(["Strict", "High risk"]);
     expect(shown({ risk: null, score: null, review: { class: "Elevated", scoreBps: 2_500 } })[0]).to.equal(
       "Elevated",

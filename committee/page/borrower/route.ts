@@ -135,7 +135,10 @@ function createPoolReader(entry: PoolConfig, deps: BorrowerDeps, readForecasts: 
     const books = await reader.readBorrower(user, at);
     const positions = books.flatMap(({ loans, assets }) => loans.map((loan) => positionOf(loan, assets)));
     if (positions.length === 0) return [];
-    const [forecasts, effects] = await Promise.all([readForecasts(time), votesOnLoan(votes)]);
+    const [forecasts, effects] = await Promise.all([
+      readForecasts(time),
+      votesOnLoan(votes, entry, user, deps, at),
+    ]);
     const loans = positions.map(async (position) => {
       const assets = position.assets.map(async (one) => ({
         ...one,

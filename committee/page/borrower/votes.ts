@@ -1,10 +1,37 @@
+import type { PinnedRpc } from "../../chain/rpc.ts";
+import type { PoolConfig } from "../../config.ts";
+import { parseSnapshot } from "../../governance/proposals/snapshot.ts";
+import { payloadOf, readAround } from "../../governance/simulate.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Store } from "../../store/sqlite.ts";
 import type { VoteState } from "../types.ts";
+import { QUESTIONS } from "./protocols.ts";
 import type { VoteOnLoan } from "./types.ts";
 
 const UNDER_WAY: readonly VoteState["state"][] = ["queued", "succeeded", "active", "pending"];
+/** Simulated for one answer, the nearest to their execution first. The others are said to be not simulated. */
+const MOST_VOTES = 8;
 
-/** The proposals that may still be executed, each said to be not simulated. */
-export const votesOnLoan = (votes: readonly VoteState[]): Promise<readonly VoteOnLoan[]> =>
-  Promise.resolve(
-    votes.filter(({ state }) => UNDER_WAY.includes(state)).map(({ marketId }) => ({ marketId, after: null })),
-  );
+/** What a pool would say of a loan after each proposal that may still be executed. */
+export async function votesOnLoan(
+  votes: readonly VoteState[],
+  { pool, protocol }: PoolConfig,
+  user: Hex,
+  { store }: { readonly store: Pick<Store, "proposalScore"> },
+  at: PinnedRpc,
+): Promise<readonly VoteOnLoan[]> {
+  const { health } = QUESTIONS[protocol];
+  const simulate = async (marketId: Hex): Promise<VoteOnLoan["after"]> => {
+    const kept = store.proposalScore(marketId);
+    const payload = kept && payloadOf(parseSnapshot(JSON.parse(kept.snapshot)));
+    if (health === null || payload === null) return null;
+    const [answer] = (await readAround(payload, [health.ask(pool, user)], at)) ?? [];
+    return answer?.after == null ? null : health.read(answer.after);
+  };
+  const effects: VoteOnLoan[] = [];
+  for (const { marketId } of UNDER_WAY.flatMap((state) => votes.filter((vote) => vote.state === state))) {
+    const after = effects.length < MOST_VOTES ? await simulate(marketId).catch(() => null) : null;
+    effects.push({ marketId, after });
+  }
+  return effects;
+}
