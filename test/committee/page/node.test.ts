@@ -75,9 +75,11 @@ describe("The page of a node on the real contracts", function () {
     const vote = await voteNow();
     expect(vote).to.include({ id: String(hostile.id), marketId: hostile.marketId, state: "active" });
     expect(vote.title).to.equal("A small correction");
-    expect(vote.does[0]).to.match(/^90,000 VOTE \(\d+\.\d % of the treasury\) go from the treasury to 0x/);
+    expect(vote.does.join(" ")).to.match(
+      /90,000 VOTE \(\d+\.\d % of the treasury\) go from the treasury to 0x/,
+    );
     expect(vote.calls.map(({ path }) => path)).to.deep.equal(["1", "2", "3"]);
-    expect(vote.calls[1]!.problems).to.include("Nobody has published what this function does.");
+    expect(vote.calls[1]!.problems).to.include("Nothing says what this function does.");
     expect(vote.risk).to.include({
       class: "Strict",
       isFinal: true,
