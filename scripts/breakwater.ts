@@ -8,6 +8,8 @@ const COMMANDS: Readonly<
   Record<string, readonly [about: string, load: () => Promise<unknown>, word?: string]>
 > = {
   assess: ["says what a lending pool stands to lose", () => import("./assess.ts")],
+  review: ["says what a governance proposal changes, and how risky it is", () => import("./review.ts")],
+  propose: ["turns a short file into a reviewed proposal", () => import("./propose.ts")],
   start: ["plays a crisis on a local chain, guarded and unguarded", () => import("./start.ts")],
   node: ["runs a node of a committee", () => import("../committee/main.ts")],
   keys: ["makes the keys of a new node", () => import("../committee/main.ts"), "keys"],

@@ -7,7 +7,10 @@ import type { SimulatingReader } from "./simulation/run.ts";
 export type PublishedFunctions = (contract: Hex, at: SimulatingReader) => Promise<readonly string[]>;
 
 /** What was found, by `chain contract`. */
-export type FunctionCache = Pick<Map<string, readonly string[]>, "get" | "set">;
+export interface FunctionCache {
+  get(key: string): readonly string[] | undefined;
+  set(key: string, functions: readonly string[]): void;
+}
 
 const TIMEOUT_MS = 5_000;
 

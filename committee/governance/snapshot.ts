@@ -88,8 +88,8 @@ async function readTiming(
   };
 }
 
-async function readPower(
-  { voteStart }: CreatedProposal,
+export async function readPower(
+  { voteStart }: Pick<CreatedProposal, "voteStart">,
   measured: Measured | null,
   dao: Dao,
 ): Promise<ProposalJson["power"]> {

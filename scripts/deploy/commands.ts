@@ -17,7 +17,7 @@ export const URL_OF_ENDPOINT: ValueKind<string> = {
   parse: (words) => (/^(https?|wss?):\/\/\S+$/.test(words) ? words : undefined),
 };
 
-const KEY: ValueKind<string> = {
+export const KEY: ValueKind<string> = {
   name: "URI",
   expected: "keystore://FILE (an encrypted JSON keystore) or file://FILE (a private key in a file)",
   isSecret: true,

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Interface, isError, keccak256, toUtf8Bytes } from "ethers";
+import { Interface, isError } from "ethers";
 import type { ParamType } from "ethers";
 import type { TimelockController } from "../../types/ethers-contracts/index.ts";
 import { createSimulator } from "../../committee/governance/simulate.ts";
@@ -12,7 +12,10 @@ import type { Chain } from "./chain.ts";
 import { callOf } from "./plan.ts";
 import type { Plan, Step } from "./plan.ts";
 import { explainWith } from "./record.ts";
+import { forSafe } from "./safe-file.ts";
 import { argumentsOf } from "./timelock.ts";
+
+export { checksumOf } from "./safe-file.ts";
 
 /** Leaves room for what governors and Safes do around the calls (EIP-7825: 16.8M gas). */
 const GAS_OF_A_PROPOSAL = 15_500_000;
@@ -83,37 +86,6 @@ const delayOf = async (timelock: TimelockController): Promise<bigint | null> => 
   }
 };
 
-/** The checksum without which Safe's Transaction Builder warns of a changed file: keys sorted, the name left out. */
-export const checksumOf = (value: unknown): string => {
-  const serialize = (part: unknown): string => {
-    if (Array.isArray(part)) return `[${part.map(serialize).join(",")}]`;
-    if (typeof part !== "object" || part === null) return JSON.stringify(part ?? null);
-    const keys = Object.keys(part).sort();
-    const values = keys.map((key) => `${serialize((part as Record<string, unknown>)[key])},`);
-    return `{${JSON.stringify(keys)}${values.join("")}}`;
-  };
-  return keccak256(toUtf8Bytes(serialize(value)));
-};
-
-const forSafe = (steps: readonly Step[], safe: string, chainId: number, now: number): object => {
-  const meta = {
-    description: DESCRIPTION,
-    txBuilderVersion: "1.17.1",
-    createdFromSafeAddress: safe,
-    createdFromOwnerAddress: "",
-  };
-  const transactions = steps.map(({ to, data }) => ({
-    to,
-    value: "0",
-    data,
-    contractMethod: null,
-    contractInputsValues: null,
-  }));
-  const batch = { version: "1.0", chainId: String(chainId), createdAt: now, transactions };
-  const checksum = checksumOf({ ...batch, meta: { ...meta, name: null } });
-  return { ...batch, meta: { name: "Breakwater", ...meta, checksum } };
-};
-
 /** Makes the calls from the executor's address on a copy of the chain's state; the reason where one of them fails. */
 const rehearse = async (
   steps: readonly Step[],
@@ -182,6 +154,15 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
   };
   writeFileSync(join(folder, "proposal.md"), text);
   write("calls.json", calls);
-  write("safe-transaction-builder.json", forSafe(steps, executor, chain.chainId, now));
+  write(
+    "safe-transaction-builder.json",
+    forSafe(steps, {
+      name: "Breakwater",
+      description: DESCRIPTION,
+      safe: executor,
+      chainId: chain.chainId,
+      now,
+    }),
+  );
   return tried;
 };

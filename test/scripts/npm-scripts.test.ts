@@ -15,6 +15,8 @@ const scripts = Object.fromEntries(Object.entries(manifest.scripts).filter(([nam
 const ALIASES: Readonly<Partial<Record<string, string>>> = {
   start: "start",
   assess: "assess",
+  review: "review",
+  propose: "propose",
   deploy: "deploy",
   "deploy:check": "check",
   "deploy:market": "market",

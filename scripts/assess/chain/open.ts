@@ -77,7 +77,11 @@ export const hasCode = async (
 function withMulticall(rpc: Rpc): Chain["rpc"] {
   const override = { [MULTICALL]: { code: MULTICALL_CODE } };
   const send: Rpc["send"] = (method, params, ...rest) =>
-    rpc.send(method, method === "eth_call" ? [...params.slice(0, 2), override] : params, ...rest);
+    rpc.send(
+      method,
+      method === "eth_call" ? [...params.slice(0, 2), { ...override, ...(params[2] as object) }] : params,
+      ...rest,
+    );
   return {
     send,
     head: (signal) => rpc.head(signal),

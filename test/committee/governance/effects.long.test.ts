@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { AbiCoder } from "ethers";
 import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { surveyAave } from "../../../committee/pool/aave-survey.ts";
 import { createBookReader } from "../../../committee/pool/reader.ts";
@@ -12,7 +13,7 @@ import { call } from "./proposals/aProposal.ts";
 
 describe("What a proposal changes in Aave's Core market", function () {
   this.timeout(900_000);
-  let connection: Awaited<ReturnType<typeof network.create>>;
+  let connection: NetworkConnection;
   let core: Awaited<ReturnType<typeof deployCore>>;
   before(async () => {
     connection = await network.create();

@@ -42,6 +42,14 @@ export interface Money {
   readonly isComp?: true;
 }
 
+/** An effect with its words, and how bad it is: from 0 to 1. */
+export interface Weighed extends Effect {
+  readonly severity: number;
+  readonly sentence: string;
+  /** Of money: whether its severity is that of all that leaves the valued treasury. */
+  readonly isValued?: boolean;
+}
+
 export const ETHER = ZeroAddress as Hex;
 
 /** The effects of all calls, carried ones included, as far as their functions and arguments tell. */

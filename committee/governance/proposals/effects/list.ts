@@ -4,21 +4,13 @@ import type { DecodedCall, Problem } from "../decode/calls.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { effectsOf } from "./called.ts";
-import type { Effect, EffectKind } from "./called.ts";
+import type { Effect, EffectKind, Weighed } from "./called.ts";
 import { isOwn, weighMoney } from "./money.ts";
 import type { Leaving } from "./money.ts";
 import { keyOf, withChanges } from "./observed.ts";
 import { NOTABLE, PARAMETERS, SERIOUS } from "./parameters.ts";
 import { habitOf, repeatOf, usesOf } from "./precedent.ts";
 import { callByName, describeEffect, describeLoans } from "./sentences.ts";
-
-/** An effect with its words, and how bad it is: from 0 to 1. */
-export interface Weighed extends Effect {
-  readonly severity: number;
-  readonly sentence: string;
-  /** Of money: whether its severity is that of all that leaves the valued treasury. */
-  readonly isValued?: boolean;
-}
 
 /** The one account of what a proposal changes. The rules, the card and the details all read it. */
 export interface Account {

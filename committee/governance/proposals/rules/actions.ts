@@ -1,9 +1,8 @@
 import type { Hex } from "../../../lib/hex.ts";
 import { flatten } from "../decode/calls.ts";
 import { namedAddresses } from "../effects/called.ts";
-import type { EffectKind } from "../effects/called.ts";
+import type { EffectKind, Weighed } from "../effects/called.ts";
 import { POWER, isYoung, mintedShare } from "../effects/list.ts";
-import type { Weighed } from "../effects/list.ts";
 import { NOTABLE } from "../effects/parameters.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { percent } from "./rule.ts";

@@ -1,0 +1,169 @@
+import { Interface } from "ethers";
+import type { ProposalAction } from "../../committee/governance/proposals/snapshot.ts";
+import { conditionAbi, oracleAbi, votesAbi } from "../../committee/lib/abi.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import type { PinnedReader } from "../../committee/market/chain-reader.ts";
+import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { contractAt, readOptionalViews, view } from "../../committee/market/views.ts";
+import { printable } from "../assess/words.ts";
+import { ReviewError } from "./reviewer.ts";
+import type { Wish } from "./wishes.ts";
+
+const AAVE = new Interface([
+  "function ADDRESSES_PROVIDER() view returns (address)",
+  "function getConfiguration(address asset) view returns (uint256)",
+  "function getPoolConfigurator() view returns (address)",
+  "function getReservesList() view returns (address[])",
+  "function configureReserveAsCollateral(address asset, uint256 ltv, uint256 threshold, uint256 bonus)",
+  "function setBorrowCap(address asset, uint256 cap)",
+  "function setReserveFactor(address asset, uint256 share)",
+  "function setReserveFreeze(address asset, bool frozen)",
+  "function setSupplyCap(address asset, uint256 cap)",
+]);
+const SETTERS = {
+  borrowCap: "setBorrowCap",
+  reserveFactor: "setReserveFactor",
+  frozen: "setReserveFreeze",
+  supplyCap: "setSupplyCap",
+};
+
+interface Reserve {
+  readonly asset: Hex;
+  readonly symbol: string;
+}
+
+export interface Calls {
+  /** Conditions come first. */
+  readonly actions: readonly ProposalAction[];
+  /** Of the markets that the conditions name. */
+  readonly names: Readonly<Record<string, string>>;
+}
+
+const act = (target: Hex, abi: Interface, name: string, args: readonly unknown[]): ProposalAction => ({
+  target: lowerHex(target),
+  value: 0n,
+  signature: null,
+  calldata: abi.encodeFunctionData(name, args) as Hex,
+  encoding: "selector",
+  delegatecall: false,
+});
+
+/** The calls that make the wishes true in an Aave v3 pool. */
+export async function callsFor(
+  wishes: readonly Wish[],
+  pool: Hex,
+  condition: Hex | undefined,
+  at: PinnedReader,
+): Promise<Calls> {
+  const [provider, list] = await readOptionalViews(
+    ["ADDRESSES_PROVIDER", "getReservesList"].map((name) => view(AAVE, pool, name)),
+    at,
+  );
+  if (provider === null || list === null)
+    throw new ReviewError(`There is no Aave v3 pool at ${pool}: check --pool and --rpc.`);
+  const assets = [...(list as Hex[])].map(lowerHex);
+  const symbols = await readOptionalViews(
+    assets.map((asset) => view(votesAbi, asset, "symbol")),
+    at,
+  );
+  const reserves = assets.map((asset, i) => ({ asset, symbol: (symbols[i] as string | null) ?? asset }));
+  const configurator = await contractAt(AAVE, provider as Hex, at)<Hex>("getPoolConfigurator");
+  const byAsset = Map.groupBy(wishes, ({ asset, place }) => find(asset, place, reserves).asset);
+  const changes = [...byAsset].map(async ([asset, own]) =>
+    changesOf(asset, own, await contractAt(AAVE, pool, at)<bigint>("getConfiguration", asset)).map(
+      ([name, ...args]) => act(configurator, AAVE, name, [asset, ...args]),
+    ),
+  );
+  const made = (await Promise.all(changes)).flat();
+  const { actions, names } = await conditionsOf(wishes, reserves, pool, condition, at);
+  return { actions: [...actions, ...made], names };
+}
+
+function find(written: string, place: string, reserves: readonly Reserve[]): Reserve {
+  const found = reserves.filter(({ asset, symbol }) =>
+    [asset, symbol.toLowerCase()].includes(written.toLowerCase()),
+  );
+  if (found.length === 1 && found[0]) return found[0];
+  if (found.length > 1)
+    throw new ReviewError(
+      `${place} names ${written}, and the pool has ${found.map(({ asset }) => asset).join(" and ")} of that name: write the address.`,
+    );
+  throw new ReviewError(
+    `${place} names ${written}, which the pool does not list. It lists ${printable(reserves.map(({ symbol }) => symbol).join(", "))}.`,
+  );
+}
+
+/** Aave sets LTV, threshold and bonus together: those that no line names keep their value. */
+function changesOf(asset: Hex, wishes: readonly Wish[], packed: bigint): (readonly [string, ...unknown[]])[] {
+  const twice = wishes.find(({ parameter }, i) => wishes.findIndex((one) => one.parameter === parameter) < i);
+  if (twice)
+    throw new ReviewError(
+      `${twice.place} changes what an earlier line changes for ${asset}: keep one of them.`,
+    );
+  const wished = (name: Wish["parameter"]) => wishes.find(({ parameter }) => parameter === name);
+  const [ltv, threshold, bonus] = [wished("ltv"), wished("threshold"), wished("bonus")];
+  const now = (first: bigint): bigint => BigInt.asUintN(16, packed >> first);
+  const terms = [
+    ltv?.value ?? now(0n),
+    threshold?.value ?? now(16n),
+    bonus ? 100_00n + bonus.value : now(32n),
+  ] as const;
+  const line = ltv ?? threshold ?? bonus;
+  if (line && terms[0] > terms[1])
+    throw new ReviewError(
+      `${line.place} leaves the LTV at ${Number(terms[0]) / 100} %, above the liquidation threshold of ${Number(terms[1]) / 100} %: change both.`,
+    );
+  const others = wishes.flatMap(({ parameter, value }) =>
+    parameter in SETTERS
+      ? [[SETTERS[parameter as keyof typeof SETTERS], parameter === "frozen" ? value === 1n : value] as const]
+      : [],
+  );
+  return line ? [["configureReserveAsCollateral", ...terms], ...others] : others;
+}
+
+async function conditionsOf(
+  wishes: readonly Wish[],
+  reserves: readonly Reserve[],
+  pool: Hex,
+  contract: Hex | undefined,
+  at: PinnedReader,
+): Promise<Calls> {
+  const asked = wishes.flatMap(({ condition, place }) => (condition ? { ...condition, place } : []));
+  if (asked[0] === undefined) return { actions: [], names: {} };
+  if (contract === undefined)
+    throw new ReviewError(`${asked[0].place} has a condition: name the ScoreCondition with --condition.`);
+  const [address] = await readOptionalViews([view(conditionAbi, contract, "oracle")], at);
+  if (typeof address !== "string")
+    throw new ReviewError(`There is no ScoreCondition at ${contract}: check --condition.`);
+  const oracle = contractAt(oracleAbi, lowerHex(address), at);
+  const [ids, roundLength] = await Promise.all([oracle<Hex[]>("marketIds"), oracle<bigint>("roundLength")]);
+  const markets = await Promise.all(
+    [...ids].map((id) => oracle<{ kind: bigint; target: Hex; subject: Hex }>("marketOf", id)),
+  );
+  const bounds = asked.map(({ asset: written, belowBps, place }) => {
+    const { asset, symbol } = find(written, place, reserves);
+    const id = ids.find((_, i) => {
+      const { kind, target, subject } = markets[i] ?? {};
+      return (
+        Number(kind) === MARKET_KIND.Collateral &&
+        target?.toLowerCase() === pool &&
+        subject?.endsWith(asset.slice(2))
+      );
+    });
+    if (id === undefined)
+      throw new ReviewError(
+        `${place} asks for the score of ${written}, which the committee does not score in this pool.`,
+      );
+    // One round may be missing.
+    return {
+      id,
+      symbol,
+      action: act(contract, conditionAbi, "requireScoreBelow", [id, belowBps, 2n * roundLength]),
+    };
+  });
+  return {
+    actions: [...new Map(bounds.map(({ action }) => [action.calldata, action])).values()],
+    names: Object.fromEntries(bounds.map(({ id, symbol }) => [id, symbol])),
+  };
+}

@@ -1,0 +1,118 @@
+import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
+import { ADDRESS, FILE, FOLDER, oneOf, text, whole } from "../../committee/lib/command-line/values.ts";
+import type { ValueKind } from "../../committee/lib/command-line/values.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { KEY, URL_OF_ENDPOINT } from "../deploy/commands.ts";
+
+const TOKEN: ValueKind<{ readonly address: Hex; readonly feed: Hex }> = {
+  name: "TOKEN=FEED",
+  expected: "the addresses of a token and of its feed in USD, with = between them",
+  parse: (words) => {
+    const [address, feed, ...more] = words.split("=").map((word) => ADDRESS.parse(word));
+    return address && feed && more.length === 0 ? { address, feed } : undefined;
+  },
+};
+
+/** How both commands read a DAO. */
+const reading = {
+  governor: { value: ADDRESS, about: "an OpenZeppelin Governor or a Governor Bravo" },
+  treasury: {
+    value: ADDRESS,
+    repeats: true,
+    about: "holds the DAO's money; repeatable (default the timelock)",
+  },
+  token: { value: TOKEN, repeats: true, about: "values this token of the treasury; repeatable" },
+  loans: { about: "search a long chain for the borrowers of an Aave pool whose terms change" },
+  sourcify: {
+    value: { ...text("URL", "the URL of a Sourcify server", /^https?:\/\/\S+$/), isSecret: true },
+    about: "names unknown functions by published ABIs, such as https://sourcify.dev/server",
+  },
+  "from-block": { value: whole(0, Infinity), about: "where the search for proposals begins (default found)" },
+  multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
+  cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps borrowers and published ABIs" },
+  json: { about: "one JSON object on standard output instead of text" },
+} as const;
+
+export const reviewCommand = defineCommand({
+  call: "npx breakwater review",
+  about: `Says what a proposal changes and how risky it is, by the rules that a committee applies. It needs no committee, no
+deployment and no key. Without an ID it reviews every proposal that is under way. A FILE is a draft: calls.json, or a file of
+Safe's Transaction Builder. docs/governance.md explains the verdict.`,
+  words: "[ID | FILE]",
+  options: {
+    rpc: {
+      value: URL_OF_ENDPOINT,
+      about: "endpoint of the chain; without it a draft is judged by its calls alone",
+    },
+    ...reading,
+    executor: {
+      value: ADDRESS,
+      about: "makes a draft's calls (default the governor's timelock, or the file's)",
+    },
+    markdown: { about: "Markdown on standard output, for a forum" },
+    page: { about: "serve the page on this machine, until Ctrl-C" },
+    port: { value: whole(0, 65_535), about: "of the page (default any that is free)" },
+  },
+  example: "--rpc https://… --governor 0xc0Da02939E1441F497fd74F78cE7Decb17B66529 289",
+  read: (values, [word, ...more]) => {
+    const { rpc, governor, json, markdown, page, port, executor } = values;
+    const id = /^(\d{1,78}|0x[0-9a-f]{1,64})$/i.test(word ?? "") ? BigInt(word ?? 0) : undefined;
+    const file = id === undefined ? word : undefined;
+    if (more.length > 0) throw new UsageError("Name one proposal or one file");
+    if (file === undefined && (rpc === undefined || governor === undefined))
+      throw new UsageError("Name --rpc and --governor, or the file of a draft");
+    if (rpc === undefined && governor !== undefined) throw new UsageError("--governor needs --rpc");
+    if ([json, markdown, page].filter(Boolean).length > 1)
+      throw new UsageError("Choose one of --json, --markdown and --page");
+    if (port !== undefined && !page) throw new UsageError("--port goes with --page only");
+    if (executor !== undefined && file === undefined)
+      throw new UsageError("--executor goes with a draft only");
+    return { ...values, id, file };
+  },
+});
+
+export const proposeCommand = defineCommand({
+  call: "npx breakwater propose",
+  about: `Turns a short file into a proposal for an Aave v3 market, and reviews it. Each line is one change:
+
+  # Lower the LTV of WETH
+  WETH's LTV to 78 % if its score is below 30 %
+  USDC's supply cap to 5,000,000
+
+Nothing is sent without --send. docs/governance.md lists what a line can say.`,
+  words: "FILE",
+  options: {
+    rpc: { value: URL_OF_ENDPOINT, default: "http://127.0.0.1:8545", about: "endpoint of the chain" },
+    pool: { value: ADDRESS, required: true, about: "the Aave v3 pool" },
+    condition: { value: ADDRESS, about: "the ScoreCondition, for a line with `if`" },
+    ...reading,
+    safe: {
+      value: ADDRESS,
+      about: "proposes to the governor, or makes the calls itself where none is named",
+    },
+    out: {
+      value: FOLDER,
+      about: "write proposal.md, calls.json and, with --safe, the Transaction Builder's file",
+    },
+    key: { value: KEY, about: "who proposes: keystore://FILE or file://FILE" },
+    "password-file": { value: FILE, about: "password of the keystore" },
+    send: { about: "propose it to the governor" },
+    accept: {
+      value: oneOf("CLASS", ["Elevated", "Strict"]),
+      about: "send it although the review gives this class",
+    },
+  },
+  example: "lower-weth.txt --pool 0x… --governor 0x… --condition 0x… --key keystore://me.json --send",
+  read: (values, [file, ...more]) => {
+    const { governor, safe, send, key, out } = values;
+    if (file === undefined || more.length > 0) throw new UsageError("Name one file with the changes");
+    if (governor === undefined && safe === undefined) throw new UsageError("Name --governor, --safe or both");
+    if (send && (safe !== undefined || key === undefined))
+      throw new UsageError("--send needs --key, and does not go with --safe");
+    return { ...values, file, out: out ?? (safe === undefined ? undefined : "proposal") };
+  },
+});
+
+export type ReviewOptions = ReturnType<typeof reviewCommand.read>;
+export type ProposeOptions = ReturnType<typeof proposeCommand.read>;
+export type ReadingOptions = Pick<ReviewOptions, keyof typeof reading>;

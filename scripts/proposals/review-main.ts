@@ -1,0 +1,140 @@
+import type { Dao } from "../../committee/governance/dao.ts";
+import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
+import { governorAbi } from "../../committee/lib/abi.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Block } from "../../committee/market/chain-reader.ts";
+import { readOptionalViews, view } from "../../committee/market/views.ts";
+import { VOTE_STATES } from "../../committee/page/types.ts";
+import type { PageState } from "../../committee/page/types.ts";
+import { openChain } from "../assess/chain/open.ts";
+import type { Chain } from "../assess/chain/open.ts";
+import { say } from "../assess/progress.ts";
+import type { ReviewOptions } from "./commands.ts";
+import { readDraftFile } from "./draft-file.ts";
+import type { DraftFile } from "./draft-file.ts";
+import { ReviewError, openReviewer, reviewCalls } from "./reviewer.ts";
+import type { Review } from "./reviewer.ts";
+import { asMarkdown, asText } from "./text.ts";
+
+interface Reviews {
+  /** Null without an endpoint. */
+  readonly chainId: number | null;
+  readonly block: Block | null;
+  readonly proposals: readonly Review[];
+}
+
+export async function main(options: ReviewOptions): Promise<void> {
+  const draft = options.file === undefined ? undefined : readDraftFile(options.file);
+  const chain = options.rpc === undefined ? undefined : await openChain(options.rpc, options.multicall);
+  try {
+    const offline = { chainId: null, block: null, proposals: draft && !chain ? [reviewCalls(draft)] : [] };
+    const review = chain ? await reviewerOf(chain, draft, options) : () => Promise.resolve(offline);
+    const reviews = await review();
+    if (options.page) await serve(reviews, review, options.port ?? 0);
+    else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
+  } finally {
+    chain?.rpc.close();
+  }
+}
+
+const toJson = ({ chainId, block, proposals }: Reviews): string =>
+  `${JSON.stringify({ chainId, block: block && Number(block.number), proposals })}\n`;
+
+const toText = ({ proposals }: Reviews, isMarkdown: boolean): string =>
+  proposals.length === 0
+    ? "No proposal is under way. Name the id of an earlier one to review it.\n"
+    : proposals.map(isMarkdown ? asMarkdown : asText).join("\n\n");
+
+async function reviewerOf(
+  chain: Chain,
+  draft: DraftFile | undefined,
+  options: ReviewOptions,
+): Promise<() => Promise<Reviews>> {
+  const { chainId } = chain;
+  if (draft?.chainId !== undefined && draft.chainId !== chainId)
+    throw new ReviewError(
+      `${options.file ?? ""} is for chain ${draft.chainId}, and the endpoint serves ${chainId}: name another --rpc.`,
+    );
+  const acting = options.governor ?? options.executor ?? draft?.executor;
+  if (acting === undefined)
+    throw new ReviewError(
+      `${options.file ?? ""} does not say who makes its calls: add --governor or --executor.`,
+    );
+  const reviewer = await openReviewer(chain, lowerHex(acting), options);
+  return async () => {
+    const dao = await reviewer.read();
+    const proposals: Review[] = [];
+    const executor = options.executor && lowerHex(options.executor);
+    if (draft)
+      proposals.push(await reviewer.reviewDraft(draft, { ...dao, timelock: executor ?? dao.timelock }));
+    else
+      for (const one of await choose(dao, options.id))
+        proposals.push(await reviewer.reviewProposal(one, dao));
+    return { chainId, block: dao.block, proposals };
+  };
+}
+
+const UNDER_WAY: ReadonlySet<string | undefined> = new Set(["pending", "active", "succeeded", "queued"]);
+
+async function choose(
+  { history, config: { governor }, at }: Dao,
+  id: bigint | undefined,
+): Promise<readonly CreatedProposal[]> {
+  if (id !== undefined) {
+    const named = history.proposals.filter((one) => one.id === id);
+    if (named.length > 0) return named;
+    const newest = history.proposals.at(-1);
+    const hint = newest ? `Its newest is ${newest.id}` : "It has none in the blocks that were searched";
+    throw new ReviewError(`${governor} has no proposal ${id}. ${hint}: check the id and --from-block.`);
+  }
+  const open = history.proposals.filter((one) => !history.executed.has(one.id));
+  const states = await readOptionalViews(
+    open.map((one) => view(governorAbi, governor, "state", [one.id])),
+    at,
+  );
+  return open.filter((_, i) => states[i] === null || UNDER_WAY.has(VOTE_STATES[Number(states[i])]));
+}
+
+/** The page asks often, and a review takes many requests. */
+const KEPT_MS = 15_000;
+
+/** Serves the page until the process is told to stop. */
+async function serve(first: Reviews, review: () => Promise<Reviews>, port: number): Promise<void> {
+  const { startPage } = await import("../../committee/page/listener.ts");
+  let [newest, readAt] = [first, Date.now()];
+  const state = (): Promise<PageState> => {
+    if (Date.now() - readAt > KEPT_MS) {
+      readAt = Infinity;
+      // The page says itself how old its block is.
+      void review()
+        .then(
+          (read) => (newest = read),
+          () => undefined,
+        )
+        .finally(() => (readAt = Date.now()));
+    }
+    return Promise.resolve(stateOf(newest));
+  };
+  const server = await startPage({
+    listen: `127.0.0.1:${port}`,
+    shows: "node",
+    routes: { "/api/state": state },
+  });
+  say(`The page is at http://${server.address}/ until you press Ctrl-C.`);
+  await new Promise((stop) => process.once("SIGINT", stop).once("SIGTERM", stop));
+  await server.close();
+}
+
+const stateOf = ({ chainId, block, proposals }: Reviews): PageState => ({
+  chainId: chainId ?? 0,
+  block: {
+    number: Number(block?.number ?? 0),
+    hash: block?.hash ?? "0x",
+    time: Number(block?.timestamp ?? Math.floor(Date.now() / 1_000)),
+  },
+  committee: { members: 0, needed: 0, maxAgeSeconds: 0, round: null, seats: [], checks: [] },
+  markets: [],
+  votes: proposals,
+  acts: [],
+  outcomes: null,
+});

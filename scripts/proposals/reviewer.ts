@@ -1,0 +1,187 @@
+import { join } from "node:path";
+import { ZeroHash, toBeHex } from "ethers";
+import type { GovernorConfig } from "../../committee/config.ts";
+import { readDao } from "../../committee/governance/dao.ts";
+import type { Dao } from "../../committee/governance/dao.ts";
+import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
+import { readPayload, withinLimits } from "../../committee/governance/payload.ts";
+import { EXAMPLE_BANDS, classOf, scoreProposal } from "../../committee/governance/proposals/score.ts";
+import type { ProposalScore } from "../../committee/governance/proposals/score.ts";
+import { draftSnapshot } from "../../committee/governance/proposals/snapshot.ts";
+import type { ProposalAction, ProposalSnapshot } from "../../committee/governance/proposals/snapshot.ts";
+import { createPublished } from "../../committee/governance/published.ts";
+import { createSimulator } from "../../committee/governance/simulate.ts";
+import { readPower, takeProposalSnapshot, titleOf } from "../../committee/governance/snapshot.ts";
+import { governorAbi } from "../../committee/lib/abi.ts";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { MARKET_KIND, marketIdOf } from "../../committee/market/roster.ts";
+import { readOptionalViews, view } from "../../committee/market/views.ts";
+import type { VoteState } from "../../committee/page/types.ts";
+import { readConditions, readGovernor, readVote, voteOf } from "../../committee/page/vote.ts";
+import type { Governor } from "../../committee/page/vote.ts";
+import { hasCode } from "../assess/chain/open.ts";
+import type { Chain } from "../assess/chain/open.ts";
+import type { ReadingOptions } from "./commands.ts";
+import { bookReaderOf, cacheIn, openLog } from "./sources.ts";
+
+/** A proposal or a draft cannot be reviewed or made. */
+export class ReviewError extends BreakwaterError<"REVIEW_REFUSED"> {
+  constructor(message: string, cause?: unknown) {
+    super("REVIEW_REFUSED", message, {}, cause);
+  }
+}
+
+/** Calls that nobody has proposed yet. */
+export interface Draft {
+  /** Null where the file has no text. */
+  readonly description: string | null;
+  readonly actions: readonly ProposalAction[];
+}
+
+export type Review = VoteState & Required<Pick<VoteState, "review">> & Pick<ProposalScore, "contributions">;
+
+/** Where the calls, the votes or the voting power cannot be read, a committee's score fixes no class either. */
+const DEGRADED =
+  "The calls, the votes or the voting power could not be read: a gate would keep this proposal Strict.";
+
+function judged(
+  vote: VoteState,
+  snapshot: ProposalSnapshot,
+  bands: Governor["bands"],
+  isDegraded = false,
+): Review {
+  const { scoreBps, contributions } = scoreProposal(snapshot);
+  const own = bands && {
+    elevatedFromBps: Number(bands.elevatedFrom),
+    strictFromBps: Number(bands.strictFrom),
+  };
+  const review = {
+    scoreBps,
+    class: snapshot.actions === null ? "Strict" : classOf(scoreBps, own ?? EXAMPLE_BANDS),
+  } as const;
+  return {
+    ...vote,
+    review,
+    contributions,
+    unchecked: [...(vote.unchecked ?? []), ...(isDegraded ? [DEGRADED] : [])],
+  };
+}
+
+const textOf = ({ description }: Draft) => ({
+  description,
+  title: description === null ? "Draft" : titleOf(description),
+});
+
+/** Without a chain nothing is simulated, and no old value is known. */
+export function reviewCalls(draft: Draft): Review {
+  const actions =
+    withinLimits(draft.actions)?.map((action) => ({ ...action, value: String(action.value) })) ?? null;
+  const snapshot = draftSnapshot({
+    dao: "Draft",
+    actions,
+    observedAt: Math.floor(Date.now() / 1_000),
+    ...textOf(draft),
+  });
+  return judged(voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), snapshot, null);
+}
+
+/** A node's default. */
+const FRESH_BLOCKS = 7_200n;
+
+/**
+ * Reads a DAO as a node with these settings does.
+ * @param governor or whoever makes the calls, where there is none
+ */
+export async function openReviewer(chain: Chain, governor: Hex, options: ReadingOptions) {
+  const { chainId, rpc, signal } = chain;
+  const isGovernor = options.governor !== undefined;
+  if (isGovernor && !(await hasCode(rpc, governor, "latest", signal)))
+    throw new ReviewError(
+      `There is no contract at ${governor} on chain ${chainId}: check --governor and --rpc.`,
+    );
+  const log = isGovernor ? await openLog(chain, governor, options["from-block"]) : null;
+  const simulate = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options));
+  const cache = cacheIn(join(options.cache, "published.json"));
+  const published =
+    options.sourcify === undefined ? undefined : createPublished(options.sourcify, chainId, cache);
+
+  /** The DAO at the newest block. */
+  async function read(): Promise<Dao> {
+    // The first reading may take so long that the endpoint forgets its block. The second has little left to do.
+    await log?.read(await rpc.head(signal), signal);
+    const { block, at: pinned } = await chain.pin();
+    const at = { ...pinned, reader: rpc };
+    const [name] = await readOptionalViews([view(governorAbi, governor, "name")], at);
+    const history = (await log?.read(block, signal)) ?? {
+      proposals: [],
+      votes: [],
+      executed: new Set<bigint>(),
+    };
+    const config: GovernorConfig = {
+      governor,
+      name: typeof name === "string" && name !== "" ? name.slice(0, 60) : governor,
+      fromBlock: 0,
+      treasury: options.treasury.map(lowerHex),
+      tokens: options.token.map(({ address, feed }) => ({
+        address: lowerHex(address),
+        feed: lowerHex(feed),
+      })),
+      verified: [],
+      established: [],
+      functions: [],
+    };
+    const dao = await readDao({ config, freshBlocks: FRESH_BLOCKS, history, block, at });
+    if (isGovernor && dao.token === null && dao.timelock === null && history.proposals.length === 0)
+      throw new ReviewError(
+        `${governor} is no OpenZeppelin Governor and no Governor Bravo: check --governor.`,
+      );
+    if (config.tokens.length > 0 && dao.treasury === null)
+      throw new ReviewError("A token of the treasury, or its feed, does not answer: check --token.");
+    return dao;
+  }
+
+  async function reviewProposal(proposal: CreatedProposal, dao: Dao): Promise<Review> {
+    const terms = await readGovernor(governor, dao.block, dao.at);
+    // What was executed has changed the state that it would be run on.
+    const run = dao.history.executed.has(proposal.id) ? () => Promise.resolve(null) : simulate;
+    const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, published);
+    const vote = voteOf(
+      snapshot,
+      governor,
+      marketIdOf(chainId, MARKET_KIND.Proposal, governor, toBeHex(proposal.id, 32)),
+    );
+    return judged((await readVote(vote, snapshot, terms, dao.at)) ?? vote, snapshot, terms.bands, degraded);
+  }
+
+  async function reviewDraft(
+    draft: Draft,
+    dao: Dao,
+    proposer?: Hex,
+  ): Promise<Review & { readonly reverts: boolean }> {
+    const { block, at, times, config } = dao;
+    const place = {
+      id: 0n,
+      proposer: proposer ?? governor,
+      at: { blockNumber: block.number + 1n, index: 0 },
+    };
+    const snapshot = draftSnapshot({
+      dao: config.name,
+      observedAt: Number(block.timestamp),
+      power: await readPower({ voteStart: times.now }, null, dao),
+      treasury: dao.treasury && [...dao.treasury],
+      ...(proposer && { proposer: { address: proposer } }),
+      ...textOf(draft),
+      ...(await readPayload(withinLimits(draft.actions), place, dao, { simulate, published })),
+    });
+    const vote = {
+      ...voteOf(snapshot, governor, ZeroHash as Hex),
+      conditions: await readConditions(snapshot, at),
+    };
+    const { bands } = await readGovernor(governor, block, at);
+    return { ...judged(vote, snapshot, bands), reverts: snapshot.simulation?.reverts != null };
+  }
+
+  return { read, reviewProposal, reviewDraft };
+}

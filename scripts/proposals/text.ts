@@ -1,0 +1,96 @@
+import type { ConditionState } from "../../committee/page/types.ts";
+import { dollars, percent, sentence } from "../../committee/lib/words.ts";
+import { printable } from "../assess/words.ts";
+import type { Review } from "./reviewer.ts";
+
+/** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
+export function verdictOf({ review, unchecked = [] }: Review): string {
+  const score = `The rules give it ${percent(review.scoreBps)}`;
+  if (review.class !== "Low") return `${review.class}. ${score}.`;
+  return unchecked.length === 0
+    ? `Low. ${score}, and all of it was checked.`
+    : `Low, but not all of it was checked. ${score}.`;
+}
+
+function gateOf({ risk }: Review): string[] {
+  if (risk === null) return [];
+  if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
+  return [`The gate has it as ${risk.class}${risk.isFinal ? "" : ", until a score fixes its class"}.`];
+}
+
+const conditionOf = ({ marketId, belowBps, nowBps, holds }: ConditionState): string =>
+  `The score of ${marketId} must be below ${percent(belowBps)}. ${nowBps === null ? "There is no fresh score now" : `It is ${percent(nowBps)} now`}: the condition ${holds ? "holds" : "fails"}.`;
+
+function votesOf({ id, state, tally }: Review): string[] {
+  const whole = (votes: string): string =>
+    (BigInt(votes) / 10n ** BigInt(tally.decimals)).toLocaleString("en-US");
+  const needed = tally.needed === null ? "" : `; the quorum is ${whole(tally.needed)}`;
+  return id === "draft"
+    ? []
+    : [`It is ${state}: ${whole(tally.for)} votes for, ${whole(tally.against)} against${needed}.`];
+}
+
+/** Calls that are listed one by one. */
+const MOST_CALLS = 40;
+
+function sectionsOf(vote: Review): readonly (readonly [string, readonly string[]])[] {
+  const { does, why, unchecked = [], conditions = [], loans, calls } = vote;
+  const room = (loans ?? []).map(({ pool, loans: count, dueLoans, borrowableUsd }) => {
+    const change = `${dollars(Math.abs(borrowableUsd))} ${borrowableUsd < 0 ? "less" : "more"}`;
+    return `Of the ${count} loans of ${pool}, ${dueLoans} could be liquidated at once. Their owners could borrow ${change}.`;
+  });
+  const listed = calls
+    .slice(0, MOST_CALLS)
+    .map(({ path, words, problems }) => [`Call ${path}: ${words}`, ...problems].join(" "));
+  const more = calls.length > MOST_CALLS ? [`${calls.length - MOST_CALLS} more: --json has them all.`] : [];
+  const sections = [
+    ["What it changes, the worst first", does],
+    ["Not checked", unchecked],
+    ["Conditions", conditions.map(conditionOf)],
+    ["Loans", room],
+    ["What raises the score", why.map(sentence)],
+    ["Calls", [...listed, ...more]],
+  ] as const;
+  return sections.filter(([, lines]) => lines.length > 0);
+}
+
+function linesOf(vote: Review, escape: (text: string) => string) {
+  const { id, dao, title, names, proposer } = vote;
+  const named = (text: string): string =>
+    escape(printable(text.replaceAll(/0x[0-9a-f]{40}(?:[0-9a-f]{24})?\b/g, (hex) => names[hex] ?? hex)));
+  const isDraft = id === "draft";
+  return {
+    title: escape(printable(title.slice(0, 200) || "No title")),
+    about: escape(
+      printable(
+        isDraft
+          ? `A draft${dao === "Draft" ? "" : ` for ${dao}`}.`
+          : `Proposal ${id} of ${dao}, by ${proposer ?? ""}.`,
+      ),
+    ),
+    facts: [...votesOf(vote), ...gateOf(vote)],
+    sections: sectionsOf(vote).map(([head, lines]) => [head, lines.map(named)] as const),
+  };
+}
+
+export function asText(vote: Review): string {
+  const { title, about, facts, sections } = linesOf(vote, (text) => text);
+  const parts = sections.map(([head, lines]) =>
+    [`${head}:`, ...lines.map((line) => `  - ${line}`)].join("\n"),
+  );
+  return `${[[`"${title}"`, about, ...facts].join("\n"), verdictOf(vote), ...parts].join("\n\n")}\n`;
+}
+
+/** A proposer's words make no link, picture, mention or markup in a forum. */
+const escapeMarkdown = (text: string): string =>
+  text
+    .replaceAll(/[\\`*_[\]<>#|~&!@]/g, "\\$&")
+    .replaceAll(/:\/\/|\bwww\./gi, (link) => link.replace(/[:.]/, "\\$&"));
+
+export function asMarkdown(vote: Review): string {
+  const { title, about, facts, sections } = linesOf(vote, escapeMarkdown);
+  const parts = sections.map(([head, lines]) =>
+    [`### ${head}`, "", ...lines.map((line) => `- ${line}`)].join("\n"),
+  );
+  return `${[`## Review: ${title}`, [about, ...facts].join(" "), `**${verdictOf(vote)}**`, ...parts].join("\n\n")}\n`;
+}

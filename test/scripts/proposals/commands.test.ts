@@ -1,0 +1,221 @@
+import { expect } from "chai";
+import { once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { parseEther } from "ethers";
+import type { Review } from "../../../scripts/proposals/reviewer.ts";
+import { call } from "../../committee/governance/proposals/aProposal.ts";
+import { aGovernedMarket } from "./aGovernedMarket.ts";
+
+const THIEF = `0x${"5e".repeat(20)}`;
+const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
+
+describe("The commands about proposals", function () {
+  this.timeout(120_000);
+  let world: Awaited<ReturnType<typeof aGovernedMarket>>;
+  let restore: () => Promise<void>;
+  before(async () => {
+    world = await aGovernedMarket();
+    ({ restore } = await world.connection.networkHelpers.takeSnapshot());
+  });
+  afterEach(() => restore());
+  after(() => world.close());
+
+  const review = (...words: string[]) => world.breakwater("review", "--rpc", world.rpc, ...words);
+  const reviewed = async (...words: string[]): Promise<readonly Review[]> => {
+    const { stdout, stderr, code } = await review("--json", ...words);
+    expect(code, stderr).to.equal(0);
+    return (JSON.parse(stdout) as { proposals: Review[] }).proposals;
+  };
+  const propose = (text: string, ...words: string[]) =>
+    world.breakwater(
+      "propose",
+      world.write("wish.txt", text),
+      "--rpc",
+      world.rpc,
+      "--pool",
+      world.pool,
+      ...words,
+    );
+
+  describe("review", () => {
+    it("tells what a missing digit costs, by names, and keeps the proposer's words as text", async () => {
+      const data = call(TERMS, world.weth, 8_15, 8_40, 105_00);
+      await world.dao.propose(
+        [{ target: world.aave.configurator.target as string, data }],
+        "# [Raise](https://x.example) \u001b[2J<b>",
+      );
+      const { stdout } = await review("--governor", world.governor, "--markdown");
+      expect(stdout).to.contain("## Review: \\[Raise\\](https\\://x.example) \uFFFD\\[2J\\<b\\>\n");
+      expect(stdout).to.contain("**Strict.").and.contain("Lets 1 of the 1 loans of the pool");
+      expect(stdout).to.contain("the liquidation threshold of WETH from 83.0 % to 8.4 %");
+    });
+
+    it("reads a Governor Bravo: its calls, votes, quorum and earlier proposals", async () => {
+      const { token, timelock } = world.dao;
+      const bravo = await world.connection.ethers.deployContract("BravoGovernor", [token, timelock]);
+      const args = `0x${call("transfer(address,uint256)", THIEF, parseEther("90000")).slice(10)}`;
+      await bravo.propose([token], [0], ["transfer(address,uint256)"], [args], "Earlier");
+      await bravo.execute(1);
+      await bravo.propose([token], [0], ["transfer(address,uint256)"], [args], "A small correction");
+      await bravo.castVote(2, 1);
+      const [vote, ...others] = await reviewed("--governor", await bravo.getAddress());
+      expect([vote?.id, vote?.review.class, others]).to.deep.equal(["2", "Strict", []]);
+      expect(vote?.tally).to.include({
+        for: String(parseEther("300000")),
+        needed: String(parseEther("40000")),
+      });
+      expect(vote?.does[0]).to.contain("(90.0 % of what the treasury holds of it)");
+      expect(vote?.steps?.execute).to.equal(call("execute(uint256)", 2));
+    });
+
+    it("reads a file of Safe's Transaction Builder whose calls are not encoded", async () => {
+      const inputs = [
+        ["assets", "address[]"],
+        ["sources", "address[]"],
+      ].map(([name, type]) => ({ name, type }));
+      const transaction = {
+        to: world.aave.oracle.target,
+        value: "0",
+        data: null,
+        contractMethod: { name: "setAssetSources", inputs, payable: false },
+        contractInputsValues: { assets: `[${world.weth}]`, sources: `["${world.aave.feeds["LINK"]!}"]` },
+      };
+      const meta = {
+        name: "Transactions Batch",
+        description: "",
+        createdFromSafeAddress: world.dao.timelock.target,
+      };
+      const [vote] = await reviewed(
+        world.write("safe.json", { chainId: "31337", meta, transactions: [transaction] }),
+      );
+      expect(vote?.review.class).to.equal("Strict");
+      expect(vote?.does.join()).to.contain(`the price of ${world.weth} from 200 to 4`);
+    });
+
+    it("takes names from a Sourcify server once, and scores the same with them", async () => {
+      const asked: (string | undefined)[] = [];
+      const abi = [
+        { type: "function", name: "tidy", inputs: [], outputs: [], stateMutability: "nonpayable" },
+      ];
+      const server = createServer((request, response) => {
+        asked.push(request.url);
+        response.end(JSON.stringify({ abi }));
+      });
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      const to = (
+        await (await world.connection.ethers.deployContract("OpaquePayload")).getAddress()
+      ).toLowerCase();
+      const words = [world.write("calls.json", [{ to, data: call("tidy()") }]), "--governor", world.governor];
+      const named = [...words, "--sourcify", `http://127.0.0.1:${(server.address() as AddressInfo).port}`];
+      const [[without], [first], [second]] = [
+        await reviewed(...words),
+        await reviewed(...named),
+        await reviewed(...named),
+      ];
+      server.close();
+      expect(first?.does)
+        .to.deep.equal([`Calls tidy() on ${to}, by its published name.`])
+        .and.deep.equal(second?.does);
+      expect(first?.review).to.deep.equal(without?.review).and.include({ scoreBps: 32_38 });
+      expect(asked).to.deep.equal([`/v2/contract/31337/${to}?fields=abi`]);
+    });
+
+    it("says that nothing was simulated without an endpoint", async () => {
+      const file = world.write("calls.json", [
+        { to: THIEF, data: call("setReserveFactor(address,uint256)", THIEF, 10_00) },
+      ]);
+      const { stdout } = await world.breakwater("review", file);
+      expect(stdout)
+        .to.contain("Low, but not all of it was checked.")
+        .and.contain("The calls were not simulated");
+    });
+
+    it("refuses in a sentence what is no governor, no proposal or no draft", async () => {
+      const cases: readonly (readonly [string[], RegExp])[] = [
+        [["--governor", world.pool], /is no OpenZeppelin Governor and no Governor Bravo/],
+        [["--governor", world.governor, "7"], /has no proposal 7\./],
+        [
+          [world.write("bad.json", { calls: [{ to: "0x1" }] })],
+          /^bad\.json is no draft: "calls\.0\.to" must be/,
+        ],
+        [[world.write("far.json", { chainId: 1, calls: [{ to: THIEF, data: "0x" }] })], /is for chain 1,/],
+      ];
+      for (const [words, sentence] of cases) {
+        const { code, stdout, stderr } = await review(...words);
+        expect(stderr).to.match(sentence).and.not.contain("    at ");
+        expect([code, stdout]).to.deep.equal([1, ""]);
+      }
+    });
+  });
+
+  describe("propose", () => {
+    it("sends a score-gated proposal, and shows that its condition fails without a score", async () => {
+      const { governor, condition, key } = world;
+      const words = ["--governor", governor, "--condition", condition, "--key", key, "--send"];
+      const { stdout, stderr } = await propose(
+        "# Lower it\nWETH’s LTV to 78 % if its score is below 30 %\n",
+        ...words,
+      );
+      expect(stdout, stderr).to.contain("Changes the LTV of WETH from 80.0 % to 78.0 %.");
+      expect(stdout).to.contain("The score of WETH must be below 30.0 %. There is no fresh score now");
+      const [vote] = await reviewed("--governor", governor, /Proposed as (\d+)\./.exec(stdout)![1]!);
+      expect([vote?.title, vote?.calls.length, vote?.review.class]).to.deep.equal(["Lower it", 2, "Low"]);
+    });
+
+    it("writes files for a Safe, whose call makes a proposal that changes the market", async () => {
+      const { dao, aave, weth, governor, folder } = world;
+      await propose(
+        "weth reserve factor to 20%\nfreeze LINK",
+        "--governor",
+        governor,
+        "--safe",
+        dao.proposer.address,
+      );
+      const batch = readFileSync(join(folder, "proposal/safe-transaction-builder.json"), "utf8");
+      const { to, data } = (JSON.parse(batch) as { transactions: { to: string; data: string }[] })
+        .transactions[0]!;
+      await dao.proposer.sendTransaction({ to, data });
+      const [{ id, steps }] = (await reviewed("--governor", governor)) as [Review];
+      const proposal = { id: BigInt(id) } as Parameters<typeof dao.vote>[0];
+      await dao.untilVote(proposal);
+      await dao.vote(proposal, dao.whale);
+      await dao.untilDecided(proposal);
+      await dao.whale.sendTransaction({ to, data: steps!.queue });
+      await dao.untilReady(proposal);
+      await dao.whale.sendTransaction({ to, data: steps!.execute });
+      expect((await aave.dataProvider.getReserveConfigurationData(weth)).reserveFactor).to.equal(20_00n);
+    });
+
+    it("sends nothing that the review warns of, that reverts, or that it does not understand", async () => {
+      const words = ["--governor", world.governor, "--key", world.key, "--send"];
+      const cases = [
+        ["WETH's LTV to 8 %\nWETH's liquidation threshold to 8.4 %", /class Strict, so nothing was sent/],
+        ["WETH's liquidation bonus to 40 %", /A call reverts/],
+        [
+          "WETH's LTV to 90 %",
+          /^Line 1 of wish.txt leaves the LTV at 90 %, above the liquidation threshold of 83 %/,
+        ],
+        ["WETH's supply cap to 0", /which Aave takes for no limit/],
+        ["# Title\nWETH's LTV to 0.78", /^Line 2 of wish.txt has "0.78"/],
+        ["PEPE's LTV to 5 %", /which the pool does not list/],
+      ] as const;
+      for (const [text, sentence] of cases) {
+        const { code, stderr } = await propose(text, ...words);
+        expect([code, sentence.test(stderr)], stderr).to.deep.equal([1, true]);
+      }
+      expect(
+        await world.dao.governor.queryFilter(world.dao.governor.filters.ProposalCreated()),
+      ).to.deep.equal([]);
+    });
+
+    it("leaves a file alone that it did not write", async () => {
+      world.write("calls.json", "mine");
+      const { stderr } = await propose("WETH's LTV to 78 %", "--governor", world.governor, "--out", ".");
+      expect(stderr).to.contain("holds text that this command did not write");
+      expect(existsSync(join(world.folder, "proposal.md"))).to.equal(false);
+    });
+  });
+});
