@@ -206,12 +206,6 @@ export function namesOf({ cast, treasury, breakwater, gate, daos }: World): Reco
 
 /** How far before the snapshot power must have been held: blocks of a chain that mines only what is sent. */
 const FRESH_BLOCKS = 50;
-/** What the DAO calls besides OpenZeppelin's usual functions; a call that nobody names counts as half hidden. */
-const FUNCTIONS = [
-  "requireScoreBelow(bytes32,uint16,uint32)",
-  "configureReserveAsCollateral(address,uint256,uint256,uint256)",
-  "setReserveFactor(address,uint256)",
-];
 
 /** What an operator would write into its node's configuration about this DAO. */
 export function proposalsSection({ breakwater, gate, treasury, daos }: World): object {
@@ -226,7 +220,6 @@ export function proposalsSection({ breakwater, gate, treasury, daos }: World): o
     tokens,
     // Their sources are published: OpenZeppelin's, Aave's, Breakwater's and the tokens'.
     verified: [...contracts.map(addressOf), ...tokens.map(({ address }) => address)],
-    functions: FUNCTIONS,
   };
   return { oracle: addressOf(gate.proposalOracle), governors: [governor], freshBlocks: FRESH_BLOCKS };
 }
