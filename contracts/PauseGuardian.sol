@@ -35,8 +35,9 @@ import {MarketId} from "./types/MarketId.sol";
 ///   until the score falls below `exit`, also when the DAO lowers the ladder meanwhile. Orders that were signed before a
 ///   raise are dead after it: none outlives the DAO's undoing of that raise.
 /// - G5 For each market, no stretch as long as the budget's period holds more raises on scores than the budget, nor more
-///   emergency raises than theirs. Where no round was counted for `silence`, all authority over the market ends until
-///   the DAO sets a policy; the DAO's own power over the protocol is nowhere touched.
+///   emergency raises to one rung than theirs. An order for a lower rung spends nothing of a higher rung's budget. Where
+///   no round was counted for `silence`, all authority over the market ends until the DAO sets a policy; the DAO's own
+///   power over the protocol is nowhere touched.
 /// - G6 Fewer than q observations are no report, fewer than q signatures no order; f liars stay in the honest range. Who
 ///   sets the score at will (f + 1 keys beside honest observations, or q keys) raises within budgets, lowers nothing.
 ///
@@ -203,7 +204,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
 
         // Effect: the rungs count as having had their effect, so that no score undoes the DAO's reset.
         _spend(marketId, state, order.rung);
-        _orders[marketId].raises.add(1);
+        _orders[marketId].spend(order.rung);
         _orders[marketId].void(marketId);
 
         // Interaction:
@@ -234,7 +235,12 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
 
     function emergencyStateOf(MarketId marketId) external view override returns (uint64 nonce, uint8 raisesLeft) {
         EmergencyOrders.Book storage book = _orders[marketId];
-        return (book.nonce, uint8(book.raisesLeft(policyOf(marketId))));
+        return (book.nonce, uint8(book.raisesLeft(policyOf(marketId), Rung.BorrowOff)));
+    }
+
+    /// @notice The orders for a rung that the budget holds now. Orders for lower rungs have taken none of them.
+    function ordersLeft(MarketId marketId, Rung rung) external view returns (uint256) {
+        return _orders[marketId].raisesLeft(policyOf(marketId), rung);
     }
 
     function authorityUntil(MarketId marketId) external view override returns (uint256) {

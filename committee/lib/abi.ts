@@ -95,6 +95,7 @@ export const guardianAbi = new Interface([
   "function emergencyRaise((bytes32 marketId, uint8 rung, uint8 from, uint64 nonce, uint64 validUntil, bytes32 committeeDigest, bytes32 reasonHash) order, (uint8 member, bytes32 r, bytes32 vs)[] signatures)",
   "function emergencyStateOf(bytes32 marketId) view returns (uint64 nonce, uint8 raisesLeft)",
   "function orderDigest((bytes32 marketId, uint8 rung, uint8 from, uint64 nonce, uint64 validUntil, bytes32 committeeDigest, bytes32 reasonHash) order) view returns (bytes32)",
+  "function ordersLeft(bytes32 marketId, uint8 rung) view returns (uint256)",
   "function policyOf(bytes32 marketId) view returns ((address adapter, address target, address asset, uint8 budget, uint32 budgetPeriod, uint32 silence, (uint8 ceiling, uint8 signers, uint8 operators, uint8 budget, uint32 validity) emergency, (uint16 enter, uint16 exit, uint8 dwell, uint8 minContributors)[4] rungs))",
   "function preview(bytes32 marketId) view returns (uint8 current, uint8 next, uint8 reason)",
   "function stateOf(bytes32 marketId) view returns (bool enabled, uint64 lastRound, uint8[4] counts, bool[4] spent, uint8 raisesLeft)",

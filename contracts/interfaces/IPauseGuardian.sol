@@ -22,7 +22,8 @@ interface IPauseGuardian {
     /// @param ceiling The highest rung that members can sign for; None for no emergency raise at all.
     /// @param signers How many active members must sign: at least 2f + 1, whatever f is by then.
     /// @param operators How many operators these members must belong to; 1 to `signers`.
-    /// @param budget Most emergency raises within any stretch as long as the policy's `budgetPeriod`; 1 to its `budget`.
+    /// @param budget Most emergency raises to one rung within any stretch as long as the policy's `budgetPeriod`; 1 to its
+    /// `budget`. A raise counts for its own rung and the lower ones.
     /// @param validity How far ahead of its use a signature may expire; 5 minutes to 1 day.
     struct EmergencyPolicy {
         Rung ceiling;
@@ -184,7 +185,8 @@ interface IPauseGuardian {
     /// @notice The EIP-712 digest that a member signs.
     function orderDigest(EmergencyRaise calldata order) external view returns (bytes32);
 
-    /// @notice The nonce that an order for the market must carry, and the emergency raises that the budget holds now.
+    /// @notice The nonce that an order for the market must carry, and the emergency raises that the budget holds now
+    /// for the lowest rung. Higher rungs have as many or more.
     function emergencyStateOf(MarketId marketId) external view returns (uint64 nonce, uint8 raisesLeft);
 
     /// @notice Until when the guardian may act on a market, if no further round is counted; 0 without a policy.

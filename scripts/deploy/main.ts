@@ -86,7 +86,7 @@ const checkMarket = async ({ input, breakwater, plan, deployer }: OpenDeployment
   if (!open.some(({ title }) => title.startsWith("Set the policies"))) return;
   const { aave } = input;
   const oracle = plan.connect<AaveOracle>(await aave.provider.getPriceOracle(), AAVE.AaveOracle);
-  for (const { symbol, asset, feed } of breakwater.markets) {
+  for (const { symbol, asset, feed, steward } of breakwater.markets) {
     const price = await oracle.getAssetPrice(asset);
     const [, answer] = await plan.at("AggregatorV3Interface", feed).latestRoundData();
     if (10n * (price > answer ? price - answer : answer - price) > price) {
@@ -95,6 +95,7 @@ const checkMarket = async ({ input, breakwater, plan, deployer }: OpenDeployment
           `reserves.${symbol}.feed.`,
       );
     }
+    if (steward === null) continue;
     const [configuration] = await aave.pool.getConfiguration(asset);
     const [ltv, threshold] = [Number(configuration & 0xffffn), Number((configuration >> 16n) & 0xffffn)];
     const { ltvBps, liquidationThresholdBps } = input.parameters.reserves[symbol] ?? {};

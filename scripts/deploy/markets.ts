@@ -73,28 +73,34 @@ const scored = (
   };
 };
 
-/** Every reserve that has a steward's policy, in the order of the parameters. */
+/** The event of a reserve that only the guardian has a policy for. Its scores keep the guardian's authority alive. */
+const LENT_FALL_BPS = 500;
+
+/** Every reserve that has a steward's policy, in the order of the parameters, then those with a guardian's alone. */
 export const collateralMarkets = (
   input: Scored,
   { collateralAdapter, pauseAdapter }: Pick<Adapters, "collateralAdapter" | "pauseAdapter">,
 ): readonly CollateralMarket[] => {
   const { market, parameters } = input;
   const { target } = market;
-  return Object.entries(parameters.steward).map(([symbol, ratios]) => {
+  return Object.keys({ ...parameters.steward, ...parameters.guardian }).map((symbol) => {
+    const [ratios, ladder] = [parameters.steward[symbol], parameters.guardian[symbol]];
     const asset = market.tokens[symbol];
     const feed = market.feeds[symbol];
     const reserve = parameters.reserves[symbol];
     if (asset === undefined || feed === undefined || reserve === undefined) {
       throw new ParametersError(
-        `steward.${symbol} has no reserve, token or feed: add it or remove the policy.`,
+        `${ratios === undefined ? "guardian" : "steward"}.${symbol} has no reserve, token or feed: add it or remove the policy.`,
       );
     }
-    const ladder = parameters.guardian[symbol];
-    const threshold = liquidationBufferBps(reserve);
+    const threshold = ratios === undefined ? LENT_FALL_BPS : liquidationBufferBps(reserve);
     return {
       symbol,
       ...scored(input, [MARKET_KIND.Collateral, target, asset, feed, threshold]),
-      steward: stewardPolicy({ adapter: addressOf(collateralAdapter), target, asset }, reserve, ratios),
+      steward:
+        ratios === undefined
+          ? null
+          : stewardPolicy({ adapter: addressOf(collateralAdapter), target, asset }, reserve, ratios),
       guardian:
         ladder === undefined
           ? null
@@ -117,7 +123,8 @@ export const poolMarkets = (
   if (terms === undefined) return [];
   const where = { adapter: addressOf(pauseAdapter), target: input.market.target };
   const all = terms.allCollateral === true ? [{ symbol: null, asset: ALL_COLLATERAL }] : [];
-  return [{ symbol: null, asset: WRITE_OFFS }, ...collaterals, ...all].map(({ symbol, asset }) => ({
+  const stewarded = collaterals.filter(({ steward }) => steward !== null);
+  return [{ symbol: null, asset: WRITE_OFFS }, ...stewarded, ...all].map(({ symbol, asset }) => ({
     pool,
     symbol,
     steward: null,

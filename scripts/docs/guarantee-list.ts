@@ -100,7 +100,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`BreachLadder`: reasons `RoundAlreadyUsed`, `ScoreStale`",
   ],
   G5: [
-    "Each market has a budget of raises per period. The DAO can always resume without the committee.",
+    "Each market has a budget of raises per period. An order for a lower rung spends nothing of a higher one's. The DAO can always resume without the committee.",
     "`SpendingLog`: reason `BudgetSpent`, `EmergencyBudgetSpent`",
   ],
   G6: [

@@ -33,7 +33,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "guardianAbi",
     "PauseGuardian",
-    "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest policyOf preview stateOf trigger",
+    "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
   ],
   ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen marketIds oracle policyOf preview update"],
   [

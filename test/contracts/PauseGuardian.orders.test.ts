@@ -185,6 +185,24 @@ describe("PauseGuardian.emergencyRaise, its order", () => {
     }
   });
 
+  it("G5 lets no order spend the budget of a higher rung, also where the DAO has lifted it", async () => {
+    const { guardian, pauseAdapter, id, policy, raise, rung } = await networkHelpers.loadFixture(fixture);
+    await guardian.setPolicy(id, {
+      ...(await policy()),
+      emergency: { ...AN_EMERGENCY, ceiling: RUNG.pause },
+    });
+    await raise({ rung: RUNG.ltvZero });
+    await raise({ rung: RUNG.freeze, from: RUNG.ltvZero });
+    await pauseAdapter.setRung(assetAt(0), RUNG.none);
+    const left = await Promise.all([1, 2, 3, 4].map((one) => guardian.ordersLeft(id, one)));
+    expect(left).to.deep.equal([0n, 0n, 0n, 1n]);
+    for (const spent of [RUNG.borrowOff, RUNG.freeze]) {
+      await expect(raise({ rung: spent })).to.be.revertedWithCustomError(guardian, "EmergencyBudgetSpent");
+    }
+    await raise({ rung: RUNG.pause });
+    expect(await rung()).to.equal(RUNG.pause);
+  });
+
   it("G5 reverts with EmergencyBudgetSpent until a period has passed, and leaves the score's budget alone", async () => {
     const { guardian, pauseAdapter, id, raise, rung, time, score } =
       await networkHelpers.loadFixture(fixture);

@@ -20,13 +20,14 @@ describe("deployBreakwater", () => {
     for (const { symbol, marketId, thresholdBps } of suite.markets) {
       const reserve = suite.parameters.reserves[symbol]!;
       const { rules } = await suite.steward.policyOf(marketId);
-      const capTokens = suite.parameters.steward[symbol]!.supplyCap?.anchorTokens ?? 0;
+      const ratios = suite.parameters.steward[symbol];
+      const capTokens = ratios?.supplyCap?.anchorTokens ?? 0;
       const cap = BigInt(capTokens) * 10n ** BigInt(reserve.decimals);
-      expect(rules.map(({ anchor }) => anchor)).to.deep.equal([BigInt(reserve.ltvBps), 0n, cap, 0n]);
+      expect(rules.map(({ anchor }) => anchor)).to.deep.equal([BigInt(ratios ? reserve.ltvBps : 0), 0n, cap, 0n]);
       const guarded = await suite.guardian.policyOf(marketId);
       expect(guarded.asset).to.equal(suite.aave.tokens[symbol]);
       const { signers, operators, budget, validity } = suite.parameters.guardian[symbol]!.emergency!;
-      const emergency = [RUNG.freeze, ...[signers, operators, budget, validity].map(BigInt)];
+      const emergency = [RUNG.pause, ...[signers, operators, budget, validity].map(BigInt)];
       expect([...guarded.emergency]).to.deep.equal(emergency);
       expect(guarded.silence).to.equal(BigInt(suite.parameters.guardian[symbol]!.silence));
       expect((await suite.oracle.marketOf(marketId)).threshold).to.equal(BigInt(thresholdBps));

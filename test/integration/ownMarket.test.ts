@@ -24,6 +24,7 @@ type Masters = Pick<CoreContracts, "steward" | "guardian">;
 const parametersFor = async (symbol: string, money: string, decimals: number) => {
   const file = await readParameters("localhost");
   const { rungs, ...ladder } = file.guardian.WETH!;
+  const emergency = { ...ladder.emergency!, ceiling: "freeze" } as const;
   return {
     ...file,
     bonds: { ...file.bonds, token: money },
@@ -32,7 +33,7 @@ const parametersFor = async (symbol: string, money: string, decimals: number) =>
       [money]: { decimals, ltvBps: 0, liquidationThresholdBps: 0 },
     },
     steward: { [symbol]: file.steward.WETH! },
-    guardian: { [symbol]: { ...ladder, rungs: { ...rungs, ltvZero: null } } },
+    guardian: { [symbol]: { ...ladder, emergency, rungs: { ...rungs, ltvZero: null } } },
   };
 };
 

@@ -200,7 +200,9 @@ describe("readNetworkParameters", () => {
         .to.be.a("string")
         .and.not.oneOf(read.proposers);
       expect(members.reduce((sum, { weightBps }) => sum + weightBps, 0)).to.equal(10_000);
-      expect(Object.keys(feeds)).to.deep.equal(Object.keys(parameters.steward));
+      expect(Object.keys(feeds)).to.deep.equal(Object.keys(parameters.reserves));
+      const ceilings = Object.keys(feeds).map((symbol) => parameters.guardian[symbol]?.emergency?.ceiling);
+      expect([...new Set(ceilings)], "members may pause every reserve").to.deep.equal(["pause"]);
     });
   }
 

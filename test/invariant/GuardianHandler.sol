@@ -224,7 +224,9 @@ abstract contract GuardianHandler is OrderForge {
             return;
         }
         (bool alive, bool timely) = (_isAlive(draft), block.timestamp <= its.heardAt + SILENCE);
-        bool within = _recent(its.orderedAt) < EMERGENCY_BUDGET;
+        uint256 spent = 0;
+        for (uint256 rung = uint256(draft.order.rung); rung <= 4; ++rung) spent += _recent(its.orderedAt[rung]);
+        bool within = spent < EMERGENCY_BUDGET;
         bool used = _send(draft);
         if (used && !alive) ++broken[4];
         if (used && draft.resets != its.resets) ++broken[4];
@@ -232,7 +234,7 @@ abstract contract GuardianHandler is OrderForge {
         if (rungOf(draft.market) != (used ? draft.order.rung : from)) ++broken[1];
         if (!used && alive && timely && within) ++refused;
         if (!used) return;
-        its.orderedAt.push(block.timestamp);
+        its.orderedAt[uint256(draft.order.rung)].push(block.timestamp);
         for (uint256 rung = 1; rung <= uint256(draft.order.rung); ++rung) its.spent[rung] = true;
         ++its.epoch;
         ++ordered;

@@ -42,7 +42,7 @@ abstract contract GuardianWorld {
     /// @param rows Rounds in a row at or above each rung's threshold.
     /// @param spent Rungs that had their effect.
     /// @param raisedAt Every raise on a score, ever.
-    /// @param orderedAt Every emergency raise, ever.
+    /// @param orderedAt By rung, every emergency raise to it, ever.
     /// @param epoch Counts what kills orders.
     /// @param resets Counts how often the DAO lowered the ladder.
     /// @param byHand Whether somebody else than the guardian raised the ladder last.
@@ -53,7 +53,7 @@ abstract contract GuardianWorld {
         uint256[5] rows;
         bool[5] spent;
         uint256[] raisedAt;
-        uint256[] orderedAt;
+        uint256[][5] orderedAt;
         uint256 epoch;
         uint256 resets;
         bool byHand;

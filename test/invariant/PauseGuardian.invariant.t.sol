@@ -64,7 +64,7 @@ contract PauseGuardianInvariants {
         for (uint256 i = 0; i < MARKETS; ++i) {
             LadderHandler.Book memory book = _handler.book(i);
             _checkStretches(book.raisedAt, BUDGET);
-            _checkStretches(book.orderedAt, EMERGENCY_BUDGET);
+            for (uint256 rung = 1; rung <= 4; ++rung) _checkStretches(book.orderedAt[rung], EMERGENCY_BUDGET);
         }
     }
 

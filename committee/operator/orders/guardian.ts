@@ -24,14 +24,14 @@ export type GuardianView = Awaited<ReturnType<typeof readGuardian>>;
 
 /** Reads the guardian, its committee and the market of an order, made or to be made, at the newest block. */
 export async function readGuardian(
-  { marketId, committeeDigest: madeUnder }: Pick<Order, "marketId"> & Partial<Order>,
+  { marketId, rung = "borrow-off", committeeDigest: madeUnder }: Pick<Order, "marketId"> & Partial<Order>,
   deps: OrderDeps,
 ) {
   const { contracts, rpc, signal } = deps;
   const block = await rpc.head(signal);
   const at = pinnedAt(deps, block);
   const market = await readMarket(contracts, marketId, at);
-  const { emergency, ...ladder } = await readLadder(contracts, marketId, at);
+  const { emergency, ...ladder } = await readLadder(contracts, marketId, rung, at);
   const { quorum, minOperators, ...electorate } = await readElectorate(contracts, madeUnder, at);
   // A committee with fewer members than the policy asks for is held to its own minimums.
   const asked = emergency.signers > electorate.members.length ? { signers: 0n, operators: 0n } : emergency;
@@ -57,7 +57,12 @@ interface Policy {
   readonly emergency: Readonly<Record<"ceiling" | "signers" | "operators" | "budget" | "validity", bigint>>;
 }
 
-async function readLadder({ guardian, committee }: OrderContracts, marketId: Hex, at: PinnedReader) {
+async function readLadder(
+  { guardian, committee }: OrderContracts,
+  marketId: Hex,
+  rung: Rung,
+  at: PinnedReader,
+) {
   const ask = contractAt(guardianAbi, guardian, at);
   const [trusted, policy, [enabled], [current], [nonce, raisesLeft], authorityUntil] = await Promise.all([
     ask<string>("committee"),
@@ -67,6 +72,11 @@ async function readLadder({ guardian, committee }: OrderContracts, marketId: Hex
     ask<[bigint, bigint]>("emergencyStateOf", marketId),
     ask<bigint>("authorityUntil", marketId),
   ]);
+  // A guardian of an earlier release has one budget for all rungs.
+  const [ordersLeft] = await readOptionalViews(
+    [view(guardianAbi, guardian, "ordersLeft", [marketId, RUNGS.indexOf(rung)])],
+    at,
+  );
   const found = lowerHex(trusted);
   if (found !== committee)
     throw refusal([
@@ -81,7 +91,7 @@ async function readLadder({ guardian, committee }: OrderContracts, marketId: Hex
     emergency,
     hasPolicy: BigInt(adapter) !== 0n,
     current: rungAt(current),
-    raisesLeft: Number(raisesLeft),
+    raisesLeft: Number(ordersLeft ?? raisesLeft),
   };
 }
 

@@ -171,7 +171,7 @@ async function checkOrder(group: SameOrder, setAside: readonly string[], deps: O
   return { order, reason, view, signatures, leftOut };
 }
 
-function faultOfSignature(
+export function faultOfSignature(
   { order, signature }: SignedOrder,
   contracts: OrderContracts,
   { members }: GuardianView,
@@ -189,7 +189,7 @@ function faultOfSignature(
 }
 
 /** What a quorum still lacks, one sentence each. */
-function missingOf(signatures: readonly MemberSignature[], view: GuardianView): string[] {
+export function missingOf(signatures: readonly MemberSignature[], view: GuardianView): string[] {
   const operators = new Set(signatures.map(({ member }) => view.members[member]?.operator)).size;
   return trueOf([
     signatures.length < view.signers &&

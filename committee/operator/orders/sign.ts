@@ -35,7 +35,7 @@ export interface SignDeps extends OrderDeps {
 export async function signPause(request: SignRequest, deps: SignDeps): Promise<SignedOrder> {
   const { contracts, member, key } = deps;
   if ("other" in request) refuse(faultsOfDomain("The order", request.other.domain, contracts));
-  const about = "other" in request ? request.other.order : { marketId: request.marketId };
+  const about = "other" in request ? request.other.order : { marketId: request.marketId, rung: request.rung };
   const view = await readGuardian(about, deps);
   const { order, reason } = "other" in request ? request.other : newOrder(request, view);
   refuse([...faultsOf(order, view), ...faultsOfMember(member, lowerHex(computeAddress(key)), view)]);
@@ -55,7 +55,7 @@ function newOrder(
   return { order: { ...terms, reasonHash: reasonHashOf(reason) }, reason };
 }
 
-function faultsOfMember(member: number, signer: Hex, { members }: GuardianView): string[] {
+export function faultsOfMember(member: number, signer: Hex, { members }: GuardianView): string[] {
   const listed = members[member];
   if (listed === undefined)
     return [

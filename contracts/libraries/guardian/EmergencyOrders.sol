@@ -17,9 +17,10 @@ library EmergencyOrders {
     using BreachLadder for BreachLadder.State;
     using SpendingLog for SpendingLog.Log;
 
+    /// @param raises By the rung that was ordered, BorrowOff first.
     struct Book {
         uint64 nonce;
-        SpendingLog.Log raises;
+        SpendingLog.Log[4] raises;
     }
 
     bytes32 internal constant TYPE_HASH = keccak256(
@@ -31,8 +32,21 @@ library EmergencyOrders {
         emit IPauseGuardian.OrdersVoided(marketId, ++book.nonce);
     }
 
-    function raisesLeft(Book storage book, IPauseGuardian.Policy memory policy) internal view returns (uint256) {
-        return book.raises.left(policy.emergency.budget, policy.budgetPeriod.toSeconds());
+    /// @dev `rung` is above None: an order for None finds the ladder there already.
+    function spend(Book storage book, Rung rung) internal {
+        book.raises[uint256(rung) - 1].add(1);
+    }
+
+    /// @notice The budget less the orders for this rung and for higher ones. Those for lower rungs take nothing of it.
+    function raisesLeft(
+        Book storage book,
+        IPauseGuardian.Policy memory policy,
+        Rung rung
+    ) internal view returns (uint256 left) {
+        left = policy.emergency.budget;
+        for (uint256 i = Math.saturatingSub(uint256(rung), 1); i < book.raises.length; ++i) {
+            left = book.raises[i].left(left, policy.budgetPeriod.toSeconds());
+        }
     }
 
     /// @notice Reverts unless the guardian has authority and the order is one for now: of this ladder, nonce and time,
@@ -54,7 +68,7 @@ library EmergencyOrders {
         if (block.timestamp > order.validUntil) revert IPauseGuardian.OrderExpired(order.validUntil, block.timestamp);
         uint256 latest = block.timestamp + emergency.validity.toSeconds();
         if (order.validUntil > latest) revert IPauseGuardian.OrderValidTooLong(order.validUntil, latest);
-        if (raisesLeft(book, policy) == 0) {
+        if (raisesLeft(book, policy, order.rung) == 0) {
             revert IPauseGuardian.EmergencyBudgetSpent(order.marketId, emergency.budget);
         }
     }

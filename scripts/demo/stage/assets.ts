@@ -77,10 +77,13 @@ export async function deployAssets(site: Site, path: PricePath) {
  * @param otherPools pools whose losses are scored beside the guarded one's; left away, none is scored
  */
 export async function guardMarket(
-  { chain, parameters, seats }: Site,
+  { chain, parameters: all, seats }: Site,
   aave: AaveMarket,
   otherPools?: readonly string[],
 ): Promise<Breakwater> {
+  // The stories are about collateral: the lent assets are not scored.
+  const guardian = Object.entries(all.guardian).filter(([symbol]) => symbol in all.steward);
+  const parameters = { ...all, guardian: Object.fromEntries(guardian) };
   const { pool, ...withoutPool } = parameters;
   const input = {
     aave,
