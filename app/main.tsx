@@ -8,6 +8,7 @@ import { Loans } from "./loan.tsx";
 import { Markets } from "./markets.tsx";
 import { TrackRecord } from "./record.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
+import { Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
 import { Votes } from "./votes.tsx";
 
@@ -43,7 +44,7 @@ function usePath(): string[] {
 function Page(feed: Feed) {
   const [page = "", id = ""] = usePath();
   const { player } = feed;
-  const isCrisis = player?.run.hours.some(({ guarded }) => guarded !== undefined) === true;
+  const isCrisis = player?.run.hours.some((one) => (one.guarded ?? one.incident) !== undefined) === true;
   // A review has no committee, and a run no chain to ask.
   const isReview = feed.state?.committee.members === 0;
   const pages = isReview ? [] : PAGES.filter(([path]) => path !== "loan" || player === null);
@@ -78,7 +79,9 @@ function Page(feed: Feed) {
             : it holds no signatures.
           </p>
         )}
+        <TripwireAlerts tripwires={feed.state?.tripwires} />
         <Content {...feed} page={shownPage} id={id} isCrisis={isCrisis} />
+        {shownPage === "markets" && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>
       {shownPage !== "" && <footer class="soft">{isReview ? REVIEW : ABOUT}</footer>}
     </>
@@ -110,6 +113,7 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "record":
       return <TrackRecord {...shown} />;
     default:
+      if (feed.player?.run.hours[0]?.incident !== undefined) return <Incident {...feed.player} />;
       return isCrisis ? <Story {...shown} /> : <Votes {...shown} />;
   }
 }

@@ -5,6 +5,7 @@ import { RUNGS, attendanceOf } from "../committee/page/types.ts";
 import type { MarketState, PageState, SeatState } from "../committee/page/types.ts";
 import type { CrisisHour, CrisisSum } from "../scripts/demo/crisis/result.ts";
 import type { ProposalResult } from "../scripts/demo/governance/result.ts";
+import type { IncidentBlock } from "../scripts/demo/incident/result.ts";
 import type * as recording from "../scripts/demo/recording.ts";
 
 /** What the page reads of a run's record, whatever the scenario; all else that a line holds is left alone. */
@@ -31,6 +32,9 @@ export interface HourLine
   readonly guarded?: Side;
   readonly control?: Side;
   readonly state?: PageState | undefined;
+  /** These two are of an incident, whose lines are blocks. */
+  readonly incident?: IncidentBlock["incident"];
+  readonly tripwires?: PageState["tripwires"];
 }
 
 export type Side = Pick<CrisisHour["guarded"], "badDebtUsd" | "liquidatedUsd" | "usersLiquidated">;
@@ -45,6 +49,8 @@ interface EndLine {
   readonly kind: "end";
   readonly result: {
     readonly proposals?: readonly Ending[];
+    /** What an incident comes to, in words. */
+    readonly summary?: readonly string[];
     /** What guarding saved and cost; older recordings lack it. */
     readonly worth?: Pick<CrisisSum["worth"], "summary" | "byTurnover">;
     readonly warnings?: Pick<CrisisSum["warnings"], "falseAlarms" | "alarms">;
@@ -122,6 +128,7 @@ export function stateAt({ head, hours: all, result }: Run, at: number): PageStat
       ...lossesOf(now),
     ],
     votes: told?.votes ?? [],
+    tripwires: now.tripwires,
     acts: hours.flatMap(({ hour: then, actions = [] }) =>
       actions.map((act) => ({
         ...act,

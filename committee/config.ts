@@ -9,6 +9,7 @@ import { faultsOf, address, hex, integer, keyUri, rpcUrl, socket, text } from ".
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { fragmentOf } from "./governance/proposals/decode/calls.ts";
+import { tripwiresSchema } from "./tripwires/settings.ts";
 
 /** The configuration cannot be used; the message names the file, the key and the remedy. */
 export class ConfigError extends BreakwaterError<"CONFIG_INVALID"> {}
@@ -154,6 +155,7 @@ const keysSchema = z.strictObject({
     .prefault({}),
   ledger: ledgerSchema.optional(),
   hooks: hooksSchema.optional(),
+  tripwires: tripwiresSchema.optional(),
   proposals: proposalsSchema.optional(),
   pools: listOf(poolSchema, "lending pools").default([]),
   mirrors: listOf(z.strictObject({ ...endpoints, gas: keyUri, stageMs }), "mirrors").default([]),
@@ -220,7 +222,7 @@ function withAbsolutePaths(config: Config, folder: string): Config {
 
 /** What no key of node.json can say alone. */
 function checkTogether(
-  { member, chain, feeds, transport, mirrors, proposals, pools }: Config,
+  { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires }: Config,
   context: z.core.$RefinementCtx<Config>,
 ): void {
   const report = (path: string[], message: string): void => {
@@ -238,6 +240,11 @@ function checkTogether(
     const which = chainId === chain.chainId ? "the home's own chain" : "a chain that is listed twice";
     report(["mirrors"], `names chain ${chainId}, ${which}: list one mirror for each other chain`);
   }
+  const modes = [tripwires, ...Object.values(tripwires?.assets ?? {})].flatMap((one) =>
+    Object.values(one?.rules ?? {}),
+  );
+  if (modes.includes("act") && (chain.guardian ?? hooks?.guardian) === undefined)
+    report(["tripwires"], 'has a rule that acts: name the PauseGuardian in "chain.guardian"');
   // Twice the same governor would be read, and signed for, under two readings.
   for (const governor of repeatedIn((proposals?.governors ?? []).map((one) => one.governor)))
     report(["proposals", "governors"], `names ${governor} twice: list every governor once`);

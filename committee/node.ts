@@ -20,6 +20,8 @@ import { openPage } from "./page/state.ts";
 import { assemble } from "./parts.ts";
 import type { NodeDeps, NodeParts } from "./parts.ts";
 import { RoundKeeper } from "./round/round-keeper.ts";
+import { assembleTripwires } from "./tripwires/keeper.ts";
+import type { TripwireKeeper } from "./tripwires/keeper.ts";
 
 /** Starts a node on its parts; rejects with a sentence when it may not run, and closes the parts then. */
 export async function startNode(config: Config, parts: NodeParts): Promise<RunningNode> {
@@ -48,6 +50,7 @@ export class RunningNode {
   readonly #keeper: LedgerKeeper;
   readonly #hooks: HookTurns | null;
   readonly #proposals: ProposalKeeper | null;
+  readonly #tripwires: TripwireKeeper | null;
   readonly #stop = new AbortController();
   readonly #startedAt: number;
   #server: StatusServer | null = null;
@@ -66,6 +69,7 @@ export class RunningNode {
     this.#keeper = new LedgerKeeper(deps);
     this.#hooks = assembleHooks(deps);
     this.#proposals = assembleProposals(deps, channels);
+    this.#tripwires = assembleTripwires(deps, channels);
     this.#rounds = new RoundKeeper({ ...deps, exchange }, (record) => {
       this.#keeper.onRound(record);
       this.#hooks?.onRound(record);
@@ -97,6 +101,7 @@ export class RunningNode {
       ...this.#deps,
       checks,
       lastRound: () => this.#rounds.last,
+      tripwires: () => this.#tripwires?.state,
     });
     await rpc.assertChain(signal);
     const head = await rpc.head(signal);
@@ -122,7 +127,7 @@ export class RunningNode {
   checks(): readonly HealthCheck[] {
     const { rpc, contexts, endpoints, transport, clock, config } = this.#deps;
     const { pollMs, rpcTimeoutMs } = config.timing;
-    return healthChecks({
+    const checks = healthChecks({
       started: this.#started,
       healthyEndpoints: rpc.healthy,
       endpoints: endpoints.length,
@@ -136,6 +141,7 @@ export class RunningNode {
       hooks: this.#hooks?.state ?? null,
       proposals: this.#proposals?.state ?? null,
     });
+    return this.#tripwires === null ? checks : [...checks, this.#tripwires.check];
   }
 
   status(): object {
@@ -159,6 +165,7 @@ export class RunningNode {
       keeping: this.#keeper.state,
       hooks: this.#hooks?.state,
       proposals: this.#proposals?.state.proposals,
+      tripwires: this.#tripwires?.state,
       timings: this.#rounds.timings,
     };
   }
@@ -177,6 +184,7 @@ export class RunningNode {
       this.#keeper.close(),
       this.#hooks?.close(),
       this.#proposals?.close(),
+      this.#tripwires?.close(),
       this.#following,
       this.#exchange.close(),
       this.#server?.close(),
@@ -202,6 +210,7 @@ export class RunningNode {
     };
     for await (const head of followHeads({ ...this.#deps, onPoll }, signal)) {
       this.#noteHead(head);
+      this.#tripwires?.onHead(head);
       try {
         await this.#rounds.onHead(head, signal);
         this.#keeper.onHead(head);

@@ -57,6 +57,23 @@ export const METRICS = {
   breakwater_hooks_undone: gauge(
     "Acts of steward and guardian that were due after the last round and that nobody made.",
   ),
+  breakwater_tripwire_looks_total: counter(
+    "Looks at a lending pool, by how they ended: done, failed.",
+    "outcome",
+  ),
+  breakwater_tripwire_block: gauge("The newest block at which a lending pool was looked at.", "pool"),
+  breakwater_tripwire_tripped: gauge(
+    "1 from a rule's trip until it has been quiet for ten minutes.",
+    "pool",
+    "asset",
+    "rule",
+  ),
+  breakwater_tripwire_alerts_total: counter("Trips of rules, by rule and mode.", "rule", "mode"),
+  breakwater_tripwire_orders_total: counter(
+    "Orders to freeze, by step: proposed, confirmed (a peer's was signed), frozen, refused.",
+    "step",
+  ),
+  breakwater_tripwire_webhook_failures_total: counter("Requests that the webhook did not take."),
   breakwater_proposal_rounds_total: counter("Rounds of single proposals, by how they ended.", "outcome"),
   breakwater_proposal_failures_total: counter(
     "Turns about proposals that ended in an error, by reason code.",

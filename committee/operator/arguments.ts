@@ -58,7 +58,7 @@ const run = defineCommand({
   ${NODE} keys        makes the keys of a new node
   ${NODE} config      writes node.json for a deployment
   ${NODE} doctor      checks keys, model, chain, roster and peers, then ends
-  ${NODE} verify      computes the scores of a report again
+  ${NODE} verify      computes the scores of a report, or the evidence of an order, again
   ${NODE} explain     says why a market has its score
   ${NODE} sign-pause  signs an emergency order with the report key
   ${NODE} send-pause  submits the order that a quorum has signed
@@ -161,22 +161,33 @@ const verify = defineCommand({
   about: `Computes scores again. REPORT is a transaction's hash or the number of a round: the signatures, the quorum, the median and the
 flags must be those that the contract stored. With --page, the model of that node's member also runs on what it read, and must
 give what it signed. Without REPORT, the newest scores of the page are checked by the node's word alone. Needs no key. Ends
-with 1 where something differs; a line that begins with "skip" says what could not be checked.`,
+with 1 where something differs; a line that begins with "skip" says what could not be checked.
+With --order, the blocks that a tripwire's order cites are read again, and its rule must trip on them.`,
   options: {
     rpc: { value: URLS, about: "an endpoint of the chain; old reports need one that keeps old states" },
     oracle: { value: ADDRESS, about: "the RiskOracle or ProposalOracle that took the report" },
     page: { value: PAGE, about: "the page of a member's node" },
     market: { value: MARKET, about: "this market alone" },
+    order: {
+      value: text("ORDER", "a transaction's hash or a file"),
+      about: "a tripwire's order instead: the transaction that froze a market, or a signed order's file",
+    },
     json: JSON_SWITCH,
   },
   words: "[REPORT]",
   example: "0x... --rpc https://rpc.example --oracle 0x... --page http://127.0.0.1:7301",
-  read: ({ rpc, oracle, page, market, json }, words) => ({
-    scores: scoresOf(words, rpc, oracle, page),
+  read: ({ rpc, oracle, page, market, order, json }, words) => ({
+    scores: order === undefined ? scoresOf(words, rpc, oracle, page) : orderOf(order, words, rpc),
     market: market && lowerHex(market),
     json,
   }),
 });
+
+function orderOf(order: string, words: readonly string[], rpc?: readonly string[]) {
+  if (words.length > 0) throw new UsageError("Name a report or an order, not both");
+  if (rpc === undefined) throw new UsageError("--rpc is missing");
+  return { order, rpc };
+}
 
 /** Where the scores are that are computed again: in a report of an oracle, or on a page. */
 function scoresOf(

@@ -47,9 +47,15 @@ export interface OracleAt {
 }
 
 /** Reads from an oracle, and closes the endpoints afterwards. */
-export async function withOracle<Result>(
-  { rpc: rpcUrls, oracle }: OracleAt,
+export const withOracle = <Result>(
+  { rpc, oracle }: OracleAt,
   read: (source: ReportSource) => Promise<Result>,
+) => withChain(rpc, (source) => read({ ...source, oracle }));
+
+/** Reads from whichever chain the endpoints serve, and closes them afterwards. */
+export async function withChain<Result>(
+  rpcUrls: readonly string[],
+  read: (source: Omit<ReportSource, "oracle">) => Promise<Result>,
 ): Promise<Result> {
   const endpoint = openEndpoint(rpcUrls[0] ?? "", LONGEST_MS);
   const { signal } = new AbortController();
@@ -58,9 +64,5 @@ export async function withOracle<Result>(
       endpoint.close();
     }),
   );
-  return withRpc(
-    (rpc, until) => read({ rpc, chainId, oracle, signal: until }),
-    { chainId, rpcUrls },
-    LONGEST_MS,
-  );
+  return withRpc((rpc, until) => read({ rpc, chainId, signal: until }), { chainId, rpcUrls }, LONGEST_MS);
 }

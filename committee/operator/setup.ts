@@ -19,6 +19,7 @@ import { readSeats } from "../market/roster.ts";
 import type { Member } from "../market/roster.ts";
 import { UPTIME_FEEDS } from "../market/snapshot.ts";
 import { contractAt } from "../market/views.ts";
+import { RULE_NAMES } from "../tripwires/rules.ts";
 import type { InputOf } from "./arguments.ts";
 import { withRpc } from "./open-rpc.ts";
 
@@ -31,7 +32,10 @@ const refuse = (message: string): never => {
 
 const MEMBER_FILE = "member.json";
 /** On every chain that docs/operators.md lists, and on the local chain of `npx breakwater market`. */
-const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
+export const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
+
+/** Hardhat's. */
+const LOCAL_CHAIN = 31_337;
 
 /** Blocks to wait before a snapshot, by chain id: docs/operators.md, "Home chains". */
 const CONFIRMATIONS: Readonly<Partial<Record<number, number>>> = { 1: 1, 137: 2 };
@@ -162,6 +166,10 @@ export async function configure(input: InputOf<"config">): Promise<string> {
       steward: addressOf("CollateralSteward"),
       guardian: addressOf("PauseGuardian"),
       caps: contracts["TrailingCaps"]?.address,
+    },
+    // On a public network people watch the alerts for a while before they let a rule freeze.
+    tripwires: {
+      rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, chainId === LOCAL_CHAIN ? "act" : "alert"])),
     },
   };
   parseConfig(config, input.out);

@@ -9,8 +9,10 @@ import type { Finding, RunModel } from "../page/findings.ts";
 import { blocksOf, readReports, refuse } from "../page/report.ts";
 import type { ReportSource } from "../page/report.ts";
 import type { InputOf } from "./arguments.ts";
-import { readGrounds, readPage, readState, withOracle } from "./evidence.ts";
+import { readGrounds, readPage, readState, withChain, withOracle } from "./evidence.ts";
 import type { OracleAt } from "./evidence.ts";
+import { orderIn, verifyOrder } from "./verify-order.ts";
+import type { OrderStep } from "./verify-order.ts";
 
 const runModel: RunModel = async (window, { input, output, steps }, onnx) => {
   const session = await InferenceSession.create(onnx);
@@ -20,7 +22,7 @@ const runModel: RunModel = async (window, { input, output, steps }, onnx) => {
 
 /** A finding, and what it is about; null where that is the whole report. */
 interface Step extends Omit<Finding, "step"> {
-  readonly step: Finding["step"] | "report";
+  readonly step: Finding["step"] | OrderStep["step"] | "report";
   readonly market: Hex | null;
   readonly name: string | null;
 }
@@ -37,7 +39,7 @@ export async function verify(
   say: (line: string) => void,
 ): Promise<boolean> {
   const isAsked = (id: Hex): boolean => market === undefined || id === market;
-  const all = "oracle" in scores ? ofReports(scores, isAsked) : onPage(scores.page, isAsked);
+  const all = await stepsOf(scores, isAsked);
   const steps: Step[] = [];
   for await (const step of all) {
     steps.push(step);
@@ -48,6 +50,28 @@ export async function verify(
   const isFine = steps.every((step) => step.isFine !== false);
   if (json) say(JSON.stringify({ isFine, steps }, null, 2));
   return isFine;
+}
+
+async function stepsOf(
+  asked: InputOf<"verify">["scores"],
+  isAsked: (id: Hex) => boolean,
+): Promise<AsyncIterable<Step>> {
+  if ("order" in asked) return ofOrder(asked);
+  if (!("oracle" in asked)) return onPage(asked.page, isAsked);
+  const { report, rpc } = asked;
+  const isOrder =
+    typeof report === "string" && (await withChain(rpc, (source) => orderIn(report, source))) !== null;
+  return isOrder ? ofOrder({ order: report, rpc }) : ofReports(asked, isAsked);
+}
+
+async function* ofOrder({
+  order,
+  rpc,
+}: {
+  readonly order: string;
+  readonly rpc: readonly string[];
+}): AsyncGenerator<Step> {
+  yield* await withChain(rpc, (source) => verifyOrder(order, source));
 }
 
 export function lineOf({ isFine, name, text }: Omit<Step, "step" | "market">): string {

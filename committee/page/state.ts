@@ -24,6 +24,7 @@ import { createVotesReader } from "./votes.ts";
 interface PageDeps extends NodeDeps {
   readonly checks: () => readonly HealthCheck[];
   readonly lastRound: () => RoundRecord | null;
+  readonly tripwires?: () => PageState["tripwires"];
 }
 
 /** Serves the public page; null where the configuration asks for none. */
@@ -69,7 +70,8 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     if (round !== null && round.scores.length > 0) scored = round;
     const past = readPast();
     const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null]);
-    if (last?.key === key && last.state.actsSince !== null) return last.state;
+    const tripwires = deps.tripwires?.();
+    if (last?.key === key && last.state.actsSince !== null) return { ...last.state, tripwires };
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
     const [markets, committee] = await Promise.all([
       readMarkets(roster, scored, deps, at),
@@ -83,6 +85,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       votes: await readVotes(block, markets, at),
       ...(await readActs(block, markets, roster.roundLength)),
       outcomes: past && outcomesOf([...past.values()]),
+      tripwires,
     };
     last = { key, state };
     return state;

@@ -2,6 +2,7 @@ import type { HookAction } from "../keeping/hooks/actions.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { PoolReport } from "../scores/pool/report.ts";
+import type { TripwiresState } from "../tripwires/types.ts";
 
 /**
  * What GET /api/state answers: all that the page shows, read at one block. Others build on it: fields are added, and none
@@ -21,6 +22,8 @@ export interface PageState {
   readonly actsSince?: number | null;
   /** Forecasts of the last month, and what came of them; null until this node has read them. */
   readonly outcomes: OutcomesState | null;
+  /** Left out where the node has none. */
+  readonly tripwires?: TripwiresState | undefined;
 }
 
 /** Forecasts of price falls whose time is over, of all markets together. */

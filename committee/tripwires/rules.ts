@@ -12,8 +12,8 @@ export interface Reading {
   readonly at: number;
   /** The lending pool's own price, USD. */
   readonly price?: number;
-  /** Whether that price is the lowest that its feed can report. */
-  readonly isAtFloor?: boolean;
+  /** The lowest price that its feed can report, USD. */
+  readonly floor?: number;
   readonly others?: readonly SecondPrice[];
   /** The token's total supply, in whole tokens. */
   readonly supply?: number;
@@ -37,7 +37,7 @@ export const THRESHOLDS = {
   wideGapBps: 50_00,
   /** stuck-price: how far the market is from a price that does not move. */
   stuckBps: 7_50,
-  /** stuck-price: for how long, unless the price is at its feed's floor. */
+  /** stuck-price: for how long, unless the market is under the feed's floor. */
   stuckSeconds: 900,
   /** price-jump, supply-jump and a draining escrow: the time within which the change comes. */
   jumpSeconds: 3_600,
@@ -74,7 +74,7 @@ export const priceGap: Rule = (series, limits) =>
 /** The pool's price stands still, or at its feed's floor, and the market has left it. */
 export const stuckPrice: Rule = (series, limits) => {
   const last = held(series, limits);
-  const isFloored = last.every((one) => one.isAtFloor === true && marketOf(one, limits) < (one.price ?? NaN));
+  const isFloored = last.every((one) => marketOf(one, limits) < (one.floor ?? 0));
   const window = isFloored ? last : lasting(series, limits.stuckSeconds, limits);
   const isStill = window.every(({ price }) => price === window[0]?.price);
   return isStill ? apart(window, limits.stuckBps, limits) : null;

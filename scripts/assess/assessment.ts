@@ -121,6 +121,7 @@ export async function assess(subject: Subject, options: Options, committee: Comm
     })),
     debtByHealth: debtByHealth(pool),
     cases: hearings.map((one) => one.result),
+    ...(subject.tripwires && { tripwires: subject.tripwires }),
   };
   return { verdict: verdictOf(findings), ...findings };
 }

@@ -58,6 +58,11 @@ const FOLLOWS = setting(
   text("", "", /^[a-z\d]{1,12}$/i).parse,
 );
 const FEED = setting("SERIES=ADDRESS", "a series and its feed in USD, such as ETH=0x5f4e...", ADDRESS.parse);
+const SECOND = setting(
+  "ASSET=ADDRESS",
+  "an asset and a feed or an exchange pool, such as WETH=0x88e6...",
+  ADDRESS.parse,
+);
 
 /** Unix seconds of the full hour at or before a moment. */
 const TIME: ValueKind<number> = {
@@ -100,6 +105,11 @@ models on them. It needs no key and sends no transaction. docs/assess.md explain
     "save-book": { value: FILE, about: "write the chain's loans as a book" },
     "save-data": { value: FOLDER, about: "write the hourly prices that were used, for --data" },
     feed: { value: FEED, repeats: true, about: "the feed of a series, if the chain's is not found" },
+    second: {
+      value: SECOND,
+      repeats: true,
+      about: "a second price for the tripwires: a feed in USD or an exchange pool",
+    },
     "from-block": { value: whole(0, Infinity), about: "where the search for borrowers begins" },
     multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
     cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps what was read from a chain" },
@@ -120,6 +130,7 @@ models on them. It needs no key and sends no transaction. docs/assess.md explain
     );
     if (rpc === undefined && (ofChain ?? feed) !== undefined)
       throw new UsageError(`--${ofChain ?? "feed"} goes with --rpc only`);
+    if (rpc === undefined && values.second.length > 0) throw new UsageError("--second goes with --rpc only");
     return values;
   },
 });

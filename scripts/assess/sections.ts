@@ -1,12 +1,13 @@
-import { percent, sentence } from "../../committee/lib/words.ts";
+import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
 import { chance, fallInWords, sameFallIn } from "./verdict.ts";
-import { count, moment, several, share, tokens, usd } from "./words.ts";
+import { count, duration, listed, moment, several, share, tokens, usd } from "./words.ts";
 
 /** One part of a report, for the terminal and the page alike. Its texts may hold anybody's names. */
 export interface Section {
-  readonly id: "flags" | "score" | "collaterals" | "falls" | "loans" | "caps" | "assets" | "assumptions";
+  readonly id:
+    "flags" | "tripwires" | "score" | "collaterals" | "falls" | "loans" | "caps" | "assets" | "assumptions";
   readonly title: string;
   readonly lead?: string;
   readonly points?: readonly string[];
@@ -18,7 +19,9 @@ export const summaryOf = ({ loans, debtUsd, judgedShare, at }: Assessment): stri
   `${several(loans, "loan")}, ${usd(debtUsd)} of debt, ${share(judgedShare)} of it judged. Forecast of ${moment(Date.parse(at) / 1_000)}.`;
 
 export const sectionsOf = (assessment: Assessment): Section[] =>
-  [flags, score, collaterals, falls, loans, caps, assets, assumptions].map((section) => section(assessment));
+  [flags, score, collaterals, falls, loans, caps, tripwires, assets, assumptions].flatMap((section) =>
+    section(assessment),
+  );
 
 /** A column's title, with the case if there are several. */
 const titled = (title: string, { depth }: Case): string => (depth === "given" ? title : `${title}, ${depth}`);
@@ -33,6 +36,26 @@ function flags({ flags: points, judgedShare, debtUsd }: Assessment): Section {
         ? missing
         : `All debt was judged${points.length === 0 ? ", and there is no flag" : ""}.`,
     points,
+  };
+}
+
+function tripwires({ tripwires: found }: Assessment): Section | [] {
+  if (found === undefined) return [];
+  const { block, pastSeconds, trips, withoutSecondPrice, faults } = found;
+  const said = trips?.length === 0 ? "No rule trips" : `${several(trips?.length ?? 0, "rule")} tripped`;
+  return {
+    id: "tripwires",
+    title: "Tripwires",
+    lead:
+      trips === null
+        ? "The rules could not be applied."
+        : `${said} at block ${count(block)}, with ${duration(1_000 * pastSeconds)} of the past read. No backing is checked here.`,
+    points: trueOf([
+      ...(trips ?? []).map(({ rule, evidence }) => `${rule}: ${evidence}`),
+      withoutSecondPrice.length > 0 &&
+        `There is no second price for ${listed(withoutSecondPrice, 100)}, so a stuck or wrong feed would not show. Name one with --second ASSET=ADDRESS.`,
+      ...faults,
+    ]),
   };
 }
 

@@ -2,6 +2,7 @@ import { BreakwaterError } from "../../committee/lib/errors.ts";
 import type { CallRules } from "../../committee/pool/liquidators.ts";
 import type { Loan } from "../../committee/pool/loan.ts";
 import type { PoolAsset } from "../../committee/scores/pool/types.ts";
+import type { Tripwires } from "./types.ts";
 
 /** What was asked cannot be assessed; the message says what, where, and the way out. */
 export class AssessError extends BreakwaterError<"CANNOT_ASSESS"> {
@@ -41,6 +42,7 @@ export interface Subject {
   readonly flags: readonly string[];
   /** What the source does not say, and what was taken instead, a sentence each. */
   readonly assumptions: readonly string[];
+  readonly tripwires?: Tripwires;
 }
 
 /**

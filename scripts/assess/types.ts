@@ -52,6 +52,18 @@ export interface Case extends Outlook {
   readonly loansThatMatter: readonly NamedLoan[];
 }
 
+/** What the tripwires' rules say of a pool on a chain, at one block. */
+export interface Tripwires {
+  readonly block: number;
+  /** How much of the time before it could be read. */
+  readonly pastSeconds: number;
+  /** Null where the pool could not be read. */
+  readonly trips:
+    readonly { readonly asset: string; readonly rule: string; readonly evidence: string }[] | null;
+  readonly withoutSecondPrice: readonly string[];
+  readonly faults: readonly string[];
+}
+
 /** What `--json` prints of one pool. The fields of `Case` are those of the worst case. */
 export interface Assessment extends Coverage, Case {
   readonly pool: string;
@@ -75,4 +87,6 @@ export interface Assessment extends Coverage, Case {
   /** Debt by the health of its loans: each band reaches from the one before up to `below`, the last without end. */
   readonly debtByHealth: readonly { readonly below: number | null; readonly debtUsd: number }[];
   readonly cases: readonly Case[];
+  /** Left out for a book. */
+  readonly tripwires?: Tripwires | undefined;
 }

@@ -25,6 +25,7 @@ import { diagnoseFeeds } from "./feeds.ts";
 import { diagnoseHooks } from "./hooks.ts";
 import { diagnoseKeeping } from "./keeping.ts";
 import { diagnoseProposals } from "./proposals.ts";
+import { diagnoseTripwires } from "./tripwires.ts";
 
 const PEER_TIMEOUT_MS = 3_000;
 
@@ -93,6 +94,7 @@ export async function diagnose(config: Config): Promise<boolean> {
   if (roster !== null) {
     await diagnoseKeeping({ config, rpc, roster, signer, check }, signal);
     await diagnoseHooks({ config, rpc, roster, check }, signal);
+    await diagnoseTripwires({ config, rpc, roster, check }, signal);
     await diagnoseProposals({ config, rpc, check }, signal);
   }
   for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));

@@ -27,6 +27,7 @@ import { linkBehind, oracleInWords, readOracle } from "./oracles.ts";
 import type { Oracle } from "./oracles.ts";
 import { findProtocol } from "./protocol.ts";
 import type { Listing, Protocol } from "./protocol.ts";
+import { readTripwires } from "./tripwires.ts";
 
 /** Prices that are older than the loans by more are flagged. */
 const FRESH_S = 6 * HOUR_S;
@@ -67,8 +68,13 @@ export async function readChain(
     );
     await pricesOf([], survey, block);
     const { assets, assumptions } = await lentAssetOf(survey, block, at);
+    const tripwires = await readTripwires({ pool, assets }, survey.known, chain, options);
     const reading = await readLoans({ pool, assets }, protocol, chain, options);
-    const subject = subjectOf(reading, survey, assumptions);
+    const found = subjectOf(reading, survey, assumptions);
+    const trips = (tripwires.trips ?? []).map(
+      ({ rule, evidence }) => `The tripwire ${rule} trips. ${evidence}`,
+    );
+    const subject = { ...found, tripwires, flags: [...trips, ...found.flags] };
     return { pool: subject, prices: await pricesOf(seriesIn(subject.assets), survey, reading.block) };
   } finally {
     chain.rpc.close();

@@ -77,9 +77,9 @@ describe("the tripwires' rules", () => {
       expect(firstTrip(times(200, {}).map((_, i) => priced(1 - i / 1e6, 0.93)))).to.equal(null);
     });
 
-    it("trips at once under a floor, and not when the market rises from it", () => {
-      expect(firstTrip(times(5, { ...priced(1, 0.93), isAtFloor: true }))).to.deep.equal(["stuck-price", 2]);
-      expect(firstTrip(times(5, { ...priced(1, 1.08), isAtFloor: true }))).to.equal(null);
+    it("trips at once under a floor, and not above it", () => {
+      expect(firstTrip(times(5, { ...priced(1, 0.93), floor: 0.95 }))).to.deep.equal(["stuck-price", 2]);
+      expect(firstTrip(times(5, { ...priced(1, 0.93), floor: 0.9 }))).to.equal(null);
     });
   });
 

@@ -1,0 +1,128 @@
+import type { AlertState, TripwiresState } from "../committee/tripwires/types.ts";
+import { Table } from "./chart.tsx";
+import type { Player } from "./feeds.ts";
+import { usd, utc } from "./format.ts";
+
+interface Props {
+  /** Undefined where the node has no tripwires. */
+  readonly tripwires: TripwiresState | undefined;
+}
+
+const Alert = ({ name, rule, sentence, outcome, time, isActive, isFrozen, lift }: AlertState) => (
+  <div
+    class={isActive ? "trouble" : undefined}
+    role={isActive ? "alert" : undefined}
+    style="overflow-wrap: anywhere"
+  >
+    <p>
+      <strong>
+        {isFrozen ? `${name} was frozen` : `Alert for ${name}`} ({rule}, {utc(time)}).
+      </strong>{" "}
+      {sentence} {outcome}
+    </p>
+    <details>
+      <summary>How the DAO lifts a freeze</summary>
+      <ol>
+        {lift.map((call) => (
+          <li key={call}>{call}</li>
+        ))}
+      </ol>
+    </details>
+  </div>
+);
+
+const keyOf = ({ pool, asset, rule, block }: AlertState): string => `${pool} ${asset} ${rule} ${block}`;
+
+/** The rules that trip now, on every page. */
+export const TripwireAlerts = ({ tripwires }: Props) => (
+  <>
+    {tripwires?.alerts
+      .filter(({ isActive }) => isActive)
+      .map((alert) => (
+        <Alert key={keyOf(alert)} {...alert} />
+      ))}
+  </>
+);
+
+/** What the tripwires watch, what they cannot see, and what they have said. */
+export function Tripwires({ tripwires }: Props) {
+  if (tripwires === undefined) return null;
+  const { block, problems, assets, alerts } = tripwires;
+  const alone = assets.filter(({ secondPrices }) => secondPrices === 0).map(({ name }) => name);
+  const faults = assets.flatMap(({ name, faults: own }) => own.map((fault) => `${name}: ${fault}`));
+  return (
+    <section style="overflow-wrap: anywhere">
+      <h2>Checks at every block</h2>
+      <p>
+        {block === null
+          ? "No block has been checked yet."
+          : `Prices and supplies of ${assets.length} assets were last checked at block ${block}.`}{" "}
+        {alone.length > 0 && `Nothing is compared with the pool's own price of ${alone.join(", ")}.`}
+      </p>
+      {[...problems, ...faults].map((sentence) => (
+        <p key={sentence} class="soft">
+          {sentence}
+        </p>
+      ))}
+      {alerts
+        .filter(({ isActive }) => !isActive)
+        .reverse()
+        .map((alert) => (
+          <Alert key={keyOf(alert)} {...alert} />
+        ))}
+    </section>
+  );
+}
+
+const SIDES = [
+  ["guarded", "first", "Guarded by Breakwater"],
+  ["control", "second", "Left alone"],
+] as const;
+
+/** A known loss on two equal markets, block by block. */
+export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
+  const blocks = hours.slice(0, at + 1).flatMap(({ incident }) => incident ?? []);
+  const now = blocks.at(-1);
+  if (head === null || now === undefined) return null;
+  const rows = blocks
+    .toReversed()
+    .map(({ second, feedUsd, marketUsd, isFrozen, guarded, control }) => [
+      new Date(second * 1_000).toISOString().slice(11, 19),
+      `${feedUsd.toPrecision(3)} / ${marketUsd.toPrecision(3)}`,
+      `${usd(guarded.badDebtUsd)}${isFrozen ? ", frozen" : ""}`,
+      usd(control.badDebtUsd),
+    ]);
+  return (
+    <>
+      <h1>{head.title}</h1>
+      <p class="soft">{head.story}</p>
+      <div class="sides">
+        {SIDES.map(([side, tone, name]) => (
+          <section key={side} class={`side ${tone}`}>
+            <h2>{name}</h2>
+            <p class="big">{usd(now[side].badDebtUsd)}</p>
+            <p>of loans that nobody can repay</p>
+            <p>The attacker has borrowed {usd(now[side].borrowedUsd)}.</p>
+          </section>
+        ))}
+      </div>
+      {isOver && at === hours.length - 1 && (
+        <section>
+          <h2>What it saved, and what it cannot</h2>
+          {result.summary?.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </section>
+      )}
+      <section>
+        <h2>Block by block</h2>
+        <Table head={["Time", "Feed / exchange, USD", "Bad debt, guarded", "Bad debt, alone"]} rows={rows} />
+        {head.notes.map((note) => (
+          <p key={note} class="soft">
+            {note}
+          </p>
+        ))}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,83 @@
+import { trueOf } from "../../lib/words.ts";
+import type { Roster } from "../../market/roster.ts";
+import { findMarket } from "../../tripwires/freezer.ts";
+import { UnknownPoolError } from "../../tripwires/listings.ts";
+import { guardianOf, marketsOf, planOf, poolsOf } from "../../tripwires/plans.ts";
+import { RULE_NAMES } from "../../tripwires/rules.ts";
+import type { WatchedState } from "../../tripwires/types.ts";
+import { Watcher } from "../../tripwires/watcher.ts";
+import { sentenceOf } from "../../tripwires/words.ts";
+import type { Doctor } from "./check.ts";
+
+type Examined = Doctor & { readonly roster: Roster; readonly signal: AbortSignal };
+
+/** Checks what the section `tripwires` names: pools that can be watched, sources that count, and markets that can be frozen. */
+export async function diagnoseTripwires(
+  doctor: Omit<Examined, "signal">,
+  signal: AbortSignal,
+): Promise<void> {
+  const { config, rpc, roster, check } = doctor;
+  const { tripwires } = config;
+  if (tripwires === undefined) return;
+  const own = { ...config, tripwires };
+  const unlisted = new Set(Object.keys(tripwires.assets));
+  for (const pool of poolsOf(own, roster.markets)) {
+    const open = async () => {
+      const deps = { rpc, multicall: config.chain.multicall, signal };
+      return Watcher.open(
+        planOf(pool, own, () => roster.markets),
+        await rpc.head(signal),
+        deps,
+      ).catch((error: unknown) => {
+        if (error instanceof UnknownPoolError) return error.message;
+        throw error;
+      });
+    };
+    const watcher = await check("tripwires", open, (one) => (typeof one === "string" ? one : summaryOf(one)));
+    if (!(watcher instanceof Watcher)) continue;
+    for (const watched of watcher.coverage()) {
+      unlisted.delete(watched.asset);
+      await diagnoseAsset(watched, watcher, { ...doctor, signal });
+    }
+  }
+  if (unlisted.size === 0) return;
+  await check("tripwires", () => {
+    throw new Error(`no watched pool lists ${[...unlisted].join(", ")}: correct "tripwires.assets"`);
+  });
+}
+
+function summaryOf(watcher: Watcher): string {
+  const all = watcher.coverage();
+  const alone = all.filter(({ secondPrices }) => secondPrices === 0).map(({ name }) => name);
+  const past = `${Math.floor(watcher.span / 60)} min of their past`;
+  return `${all.length} assets of ${watcher.plan.pool}, and ${past}; without a second price: ${alone.join(", ") || "none"}`;
+}
+
+/** A line for each asset that has sources or a market, or on which a rule trips. */
+async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Examined): Promise<void> {
+  const { config, rpc, roster, check, signal } = doctor;
+  const { pool, asset, name, secondPrices, hasBacking, faults } = watched;
+  const { feeds, exchanges, reserveFeed, escrow } = watcher.plan.sourcesOf(asset);
+  const ids = marketsOf(roster.markets, pool, asset).map(({ id }) => id);
+  const trips = watcher.findings().filter((one) => one.asset === asset);
+  const isMisnamed = feeds.length + exchanges.length > 0 && secondPrices === 0;
+  const isUnbacked = (reserveFeed ?? escrow) !== undefined && !hasBacking;
+  if (ids.length + trips.length + faults.length + secondPrices === 0 && !hasBacking) return;
+  const guardian = guardianOf(config);
+  const acts =
+    guardian !== undefined && RULE_NAMES.some((rule) => watcher.plan.modeOf(asset, rule) === "act");
+  await check(`tripwires of ${name}`, async () => {
+    const isWrong = watcher.survey.assets.some((one) => one.asset === asset && one.faults.length > 0);
+    if (isMisnamed || isUnbacked || isWrong) throw new Error(faults.join(" "));
+    const market = acts
+      ? await findMarket(ids, { rpc, contracts: { ...config.chain, guardian }, signal })
+      : null;
+    return trueOf([
+      `${secondPrices} second price(s), ${hasBacking ? "a" : "no"} backing.`,
+      ...faults,
+      acts && secondPrices === 1 && "Whoever moves that one source can freeze the market: name another.",
+      typeof market === "string" && `It cannot be frozen now. ${market}`,
+      ...trips.map(({ rule, trip }) => `${rule} trips now. ${sentenceOf(rule, name, trip)}`),
+    ]).join(" ");
+  });
+}

@@ -1,0 +1,161 @@
+import { id } from "ethers";
+import { sleepUnlessAborted } from "../lib/clock.ts";
+import { messageOf } from "../lib/errors.ts";
+import type { Hex } from "../lib/hex.ts";
+import { hideKeysOf, redact } from "../lib/secrets.ts";
+import type { NodeDeps } from "../parts.ts";
+import { openNotes } from "../pool/store.ts";
+import type { Notes } from "../pool/store.ts";
+import type { Outcome } from "./freezer.ts";
+import type { AlertState } from "./types.ts";
+import type { Finding } from "./watcher.ts";
+import { sentenceOf } from "./words.ts";
+
+interface AlertDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock" | "store"> {
+  readonly signal: AbortSignal;
+}
+
+/** One rule on one asset, from its first trip until it has been quiet for a while. */
+interface Episode {
+  alert: AlertState;
+  /** Unix seconds of its last trip. */
+  lastAt: number;
+  readonly told: Set<Outcome["kind"]>;
+}
+
+const QUIET_SECONDS = 600;
+const KEPT_ALERTS = 32;
+const [WEBHOOK_TRIES, WEBHOOK_MS] = [3, 5_000];
+
+const keyOf = ({ watcher, asset, rule }: Finding) => id(`${watcher.plan.pool} ${asset} ${rule}`) as Hex;
+const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
+
+/** Tells log, metrics, page and webhook of each trip once, and of what came of it. */
+export class Alerts {
+  readonly #deps: AlertDeps;
+  readonly #active = new Map<Hex, Episode>();
+  /** When each episode that led to a freeze last tripped. It is stored, so that a restart forgets none. */
+  readonly #answered: Notes<number>;
+  #ended: readonly AlertState[] = [];
+
+  constructor(deps: AlertDeps) {
+    const { chain, tripwires } = deps.config;
+    this.#deps = deps;
+    this.#answered = openNotes(deps.store, chain.oracle, "answered trips");
+    if (tripwires?.webhook !== undefined) hideKeysOf(tripwires.webhook);
+  }
+
+  get all(): readonly AlertState[] {
+    return [...this.#ended, ...[...this.#active.values()].map(({ alert }) => alert)];
+  }
+
+  /** Whether the market was frozen during this episode. If the DAO lifts that, the same trip must not freeze it again. */
+  isAnswered(finding: Finding, now: number): boolean {
+    return now - (this.#answered.all.get(keyOf(finding)) ?? -Infinity) <= QUIET_SECONDS;
+  }
+
+  /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */
+  see(pool: Hex, findings: readonly Finding[], now: number, marketOf: (asset: Hex) => Hex | undefined): void {
+    for (const finding of findings) {
+      const key = keyOf(finding);
+      const episode = this.#active.get(key) ?? this.#begin(finding, now, marketOf(finding.asset));
+      episode.lastAt = now;
+      this.#active.set(key, episode);
+      const isDue = now - (this.#answered.all.get(key) ?? now) >= QUIET_SECONDS / 10;
+      if (isDue && (episode.alert.isFrozen || this.isAnswered(finding, now)))
+        this.#answered.put(new Map([[key, now]]));
+    }
+    for (const [key, { alert, lastAt }] of this.#active) {
+      if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
+      this.#active.delete(key);
+      this.#ended = [...this.#ended, { ...alert, isActive: false }].slice(-KEPT_ALERTS);
+      this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
+      this.#tell(
+        "tripwire.cleared",
+        { ...alert, isActive: false },
+        `The rule ${alert.rule} no longer trips on ${alert.name}.`,
+      );
+    }
+  }
+
+  conclude(finding: Finding, { kind, sentence: outcome }: Outcome): void {
+    const episode = this.#active.get(keyOf(finding));
+    if (episode === undefined) return;
+    const alert = (episode.alert = { ...episode.alert, outcome, isFrozen: kind === "frozen" });
+    if (kind === "frozen") this.#answered.put(new Map([[keyOf(finding), episode.lastAt]]));
+    if (kind === "signed" || episode.told.has(kind)) return;
+    episode.told.add(kind);
+    this.#deps.metrics.count("breakwater_tripwire_orders_total", { step: kind });
+    const lift = kind === "frozen" ? liftOf(alert) : "It is not frozen.";
+    this.#tell(`tripwire.${kind}`, alert, `${alert.sentence} ${outcome} ${lift}`);
+  }
+
+  #begin(finding: Finding, now: number, marketId: Hex | undefined): Episode {
+    const { watcher, asset, name, rule, mode, trip } = finding;
+    const { metrics } = this.#deps;
+    const byHand =
+      marketId === undefined
+        ? ""
+        : ` To freeze it: npx breakwater sign-pause --market ${marketId} --rung freeze.`;
+    const acting = this.isAnswered(finding, now)
+      ? "It was frozen for this already."
+      : "The members are asked to freeze it.";
+    const alert: AlertState = {
+      pool: watcher.plan.pool,
+      asset,
+      name,
+      rule,
+      mode,
+      block: trip.evidence.at(-1)?.block ?? 0,
+      time: now,
+      isActive: true,
+      sentence: sentenceOf(rule, name, trip),
+      outcome: mode === "act" ? acting : `The rule only alerts.${byHand}`,
+      isFrozen: false,
+      lift: watcher.survey.liftOf(asset),
+    };
+    metrics.count("breakwater_tripwire_alerts_total", { rule, mode });
+    metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
+    this.#tell("tripwire.tripped", alert, `${alert.sentence} ${alert.outcome} ${liftOf(alert)}`);
+    return { alert, lastAt: now, told: new Set() };
+  }
+
+  /** Says that a pool cannot be watched: silence must not pass for calm. */
+  blind(pool: Hex, reason: string): void {
+    this.#tell("tripwire.blind", { pool, reason }, `The tripwires cannot watch ${pool}. ${reason}`);
+  }
+
+  #tell(event: string, about: object, text: string): void {
+    const { log, config } = this.#deps;
+    log.warn({ event, ...about }, text);
+    const url = config.tripwires?.webhook;
+    const body = { event, text, node: config.name, chainId: config.chain.chainId, ...about };
+    if (url !== undefined) void this.#post(url, redact(JSON.stringify(body)));
+  }
+
+  async #post(url: string, body: string): Promise<void> {
+    const { log, metrics, clock, signal } = this.#deps;
+    for (let tries = 1; ; tries++) {
+      const reason = await post(url, body, signal);
+      if (reason === null || signal.aborted) return;
+      metrics.count("breakwater_tripwire_webhook_failures_total");
+      log.warn({ event: "tripwire.unsent", reason, tries }, "The webhook did not take an alert.");
+      if (tries === WEBHOOK_TRIES || !(await sleepUnlessAborted(clock, tries * 1_000, signal))) return;
+    }
+  }
+}
+
+const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;
+
+/** Null where the webhook took it, else why not. */
+async function post(url: string, body: string, stop: AbortSignal): Promise<string | null> {
+  try {
+    const signal = AbortSignal.any([stop, AbortSignal.timeout(WEBHOOK_MS)]);
+    const headers = { "content-type": "application/json" };
+    const response = await fetch(url, { method: "POST", headers, body, redirect: "error", signal });
+    await response.body?.cancel();
+    return response.ok ? null : `It answered with the status ${response.status}.`;
+  } catch (error) {
+    return messageOf(error);
+  }
+}

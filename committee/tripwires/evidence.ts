@@ -1,0 +1,212 @@
+import { z } from "zod";
+import type { Hex } from "../lib/hex.ts";
+import { address, hex } from "../lib/schema.ts";
+import { trueOf } from "../lib/words.ts";
+import { pastBlock } from "../market/rounds.ts";
+import { Past } from "../pool/past.ts";
+import { look } from "./look.ts";
+import type { Figures } from "./look.ts";
+import type { Seen } from "./readings.ts";
+import { RULE_NAMES, RULES, THRESHOLDS } from "./rules.ts";
+import type { RuleName, Trip } from "./rules.ts";
+import { sourcesSchema, thresholdsSchema } from "./settings.ts";
+import { surveyPool } from "./survey.ts";
+import type { Survey } from "./survey.ts";
+import { pin } from "./watcher.ts";
+import type { Finding, WatchDeps, Watcher } from "./watcher.ts";
+
+const amount = z.number().min(0).exactOptional();
+const source = z.union([address, hex(32, "an id")]);
+
+const readingSchema = z.strictObject({
+  block: z.int().min(0),
+  hash: hex(32, "a block's hash"),
+  at: z.int().min(0),
+  price: amount,
+  floor: amount,
+  supply: amount,
+  backing: amount,
+  escrow: amount,
+  others: z
+    .array(z.strictObject({ source, price: z.number().min(0) }))
+    .max(40)
+    .exactOptional(),
+});
+
+const evidenceSchema = z.strictObject({
+  tripwire: z.enum(RULE_NAMES),
+  pool: address,
+  asset: address,
+  sources: sourcesSchema,
+  lentFeed: address.optional(),
+  uniswapV4: z.strictObject({ positionManager: address, stateView: address }).optional(),
+  thresholds: thresholdsSchema,
+  readings: z
+    .array(readingSchema)
+    .min(2)
+    .max(10)
+    .refine((all) => all.every(({ block }, i) => block > (all[i - 1]?.block ?? -1))),
+});
+
+/** The reason of a tripwire's order: all that anybody needs to read the same blocks and apply the same rule. */
+export type Evidence = z.infer<typeof evidenceSchema>;
+type Cited = Evidence["readings"][number];
+
+const AMOUNTS = ["price", "floor", "supply", "backing", "escrow"] as const;
+
+/** What each rule reads. The less is cited, the more members can confirm it from what they have read themselves. */
+const CITED: Readonly<Record<RuleName, readonly (keyof Cited)[]>> = {
+  "price-gap": ["price", "others"],
+  "stuck-price": ["price", "floor", "others"],
+  "price-jump": ["price"],
+  "supply-jump": ["price", "supply", "backing"],
+  "backing-short": ["price", "supply", "backing", "escrow"],
+};
+
+/** Members with the same sources who trip at the same block write the same text. */
+export function reasonOf({ watcher: { plan, survey }, asset, rule, trip }: Finding): string {
+  const readings = trip.evidence.map(({ others = [], ...seen }) => {
+    const all = { ...seen, others: others.map(({ source: from, price }) => ({ source: from, price })) };
+    const cited = Object.entries(all).filter(([name]) => CITED[rule].includes(name as keyof Cited));
+    return { block: seen.block, hash: seen.hash, at: seen.at, ...Object.fromEntries(cited) };
+  });
+  const used = CITED[rule].includes("others") ? trip.evidence.flatMap(({ others = [] }) => others) : [];
+  const named = (isFeed: boolean) =>
+    [
+      ...new Set(used.filter(({ depthUsd }) => (depthUsd === null) === isFeed).map((one) => one.source)),
+    ].sort();
+  const { reserveFeed, escrow } = plan.sourcesOf(asset);
+  const backing = CITED[rule].includes("backing") && { reserveFeed, escrow };
+  return JSON.stringify({
+    tripwire: rule,
+    pool: plan.pool,
+    asset,
+    sources: { feeds: named(true), exchanges: named(false), ...backing },
+    lentFeed: survey.lentFeed,
+    uniswapV4: plan.uniswapV4,
+    thresholds: plan.limitsOf(asset),
+    readings,
+  });
+}
+
+/** The reason that follows the arguments of an order's transaction; empty where there is none. */
+export function reasonIn(calldata: string): string {
+  const data = Buffer.from(calldata.slice(2), "hex");
+  const start = data.lastIndexOf('{"tripwire"');
+  return start < 0 ? "" : data.subarray(start).toString();
+}
+
+/** Null for a reason that people wrote. */
+export function evidenceIn(reason: string): Evidence | null {
+  try {
+    return evidenceSchema.parse(JSON.parse(reason));
+  } catch {
+    return null;
+  }
+}
+
+/** What the rule makes of the cited figures. Each member judges by itself which exchange pools are deep. */
+export function tripOf({ tripwire, readings, thresholds }: Evidence): Trip<Seen> | null {
+  const series = readings.map(({ others = [], ...reading }) => ({
+    ...reading,
+    others: others.map((one) => ({ ...one, depthUsd: null })),
+  }));
+  return RULES[tripwire](series, { ...THRESHOLDS, ...thresholds });
+}
+
+/** Members may ask Curve for the price of different amounts. All else differs by rounding only. */
+const [QUOTE_TOLERANCE, TOLERANCE] = [1e-2, 1e-7];
+
+const differs = (cited: number, found = NaN, tolerance = TOLERANCE): boolean =>
+  !(Math.abs(cited - found) <= tolerance * cited);
+
+type Found = Partial<Record<(typeof AMOUNTS)[number], number | undefined>> & Pick<Cited, "at" | "others">;
+
+/** The cited figures that are not what was found, a sentence each. */
+function differencesOf(cited: Cited, found: Found): string[] {
+  const tell = (what: string, said: number, is = NaN) =>
+    `At block ${cited.block} ${what} is ${Number.isNaN(is) ? "unknown" : is}, not ${said}.`;
+  const others = cited.others ?? [];
+  return trueOf([
+    cited.at !== found.at && tell("the time", cited.at, found.at),
+    new Set(others.map((one) => one.source)).size < others.length &&
+      `Block ${cited.block} cites a source twice.`,
+    ...AMOUNTS.map((name) => {
+      const said = cited[name];
+      return said !== undefined && differs(said, found[name]) && tell(`the ${name}`, said, found[name]);
+    }),
+    ...others.map(({ source: from, price }) => {
+      const is = found.others?.find((one) => one.source === from)?.price;
+      return differs(price, is, QUOTE_TOLERANCE) && tell(`the price of ${from}`, price, is);
+    }),
+  ]);
+}
+
+/** Whether this node has read the same at a cited block. That spares a request, and endpoints forget old states. */
+function isRecalled({ asset, sources, lentFeed }: Evidence, cited: Cited, watcher: Watcher): boolean {
+  const [seen, own] = [watcher.recalled(asset, cited.hash), watcher.plan.sourcesOf(asset)];
+  const backingOf = ({ reserveFeed, escrow }: typeof sources) =>
+    [reserveFeed, escrow?.holder, escrow?.token].join();
+  const isSameBacking =
+    (cited.backing ?? cited.escrow) === undefined || backingOf(sources) === backingOf(own);
+  if (seen?.block !== cited.block || !isSameBacking || lentFeed !== watcher.survey.lentFeed) return false;
+  return differencesOf(cited, { ...seen, others: [...(seen.others ?? [])] }).length === 0;
+}
+
+/** Surveys the pool for the sources that the evidence names, as they were at its last block. */
+export async function surveyOf(evidence: Evidence, deps: WatchDeps): Promise<Survey> {
+  const { pool, asset, sources, lentFeed, uniswapV4, readings } = evidence;
+  const last = await pastBlock(deps.rpc, BigInt(readings.at(-1)?.block ?? 0), deps.signal);
+  const sourcesOf = (one: Hex) => {
+    if (one !== asset) return { feeds: [], exchanges: [] };
+    // The feed that stood in for a second price may be the pool's own again.
+    return { ...sources, reference: sources.feeds[0] };
+  };
+  const plan = {
+    pool,
+    uniswapV4,
+    sourcesOf,
+    lentFeedOf: () => lentFeed,
+    minDepthOf: () => THRESHOLDS.minDepthUsd,
+  };
+  return surveyPool(plan, pin(last, deps));
+}
+
+/**
+ * Reads the cited blocks on the own endpoints, and says where they differ from the evidence. Rejects where an endpoint does
+ * not have a block or its state.
+ */
+export async function checkReadings(
+  evidence: Evidence,
+  deps: WatchDeps,
+  watcher?: Watcher,
+): Promise<string[]> {
+  const { rpc, signal } = deps;
+  const unknown = evidence.readings.filter(
+    (one) => watcher === undefined || !isRecalled(evidence, one, watcher),
+  );
+  if (unknown.length === 0) return [];
+  const survey = await surveyOf(evidence, deps);
+  const floor = survey.assets.find(({ asset }) => asset === evidence.asset)?.floor;
+  const head = await rpc.head(signal);
+  const past = new Past(rpc, head, pin(head, deps));
+  const check = async (cited: Cited): Promise<string[]> => {
+    const block = await pastBlock(rpc, BigInt(cited.block), signal);
+    if (block.hash !== cited.hash) return [`Block ${cited.block} is ${block.hash}, not ${cited.hash}.`];
+    const figures = (await look(survey, block, past.at(block.number))).figures.get(evidence.asset);
+    if (figures === undefined) return [`The pool ${evidence.pool} does not list ${evidence.asset}.`];
+    return differencesOf(cited, { ...foundIn(figures), floor, at: Number(block.timestamp) });
+  };
+  return (await Promise.all(unknown.map(check))).flat();
+}
+
+const foundIn = ({ price, supply, escrow, backing, feeds, reference, quotes }: Figures) => ({
+  price,
+  supply,
+  escrow,
+  backing: backing.value,
+  others: [
+    ...[...feeds, ...(reference ? [reference] : [])].map((one) => ({ ...one, price: one.value })),
+    ...quotes,
+  ],
+});

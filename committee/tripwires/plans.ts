@@ -1,0 +1,80 @@
+import type { Config } from "../config.ts";
+import type { Hex } from "../lib/hex.ts";
+import { feedOf, MARKET_KIND } from "../market/roster.ts";
+import type { Market } from "../market/roster.ts";
+import { THRESHOLDS } from "./rules.ts";
+import type { RuleName, Thresholds } from "./rules.ts";
+import type { Mode, TripwireSettings } from "./settings.ts";
+import type { Plan } from "./survey.ts";
+
+/** What of a node's configuration the tripwires go by. */
+export interface TripwireConfig {
+  readonly tripwires: TripwireSettings;
+  readonly pools: readonly Pick<Config["pools"][number], "pool" | "assets" | "uniswapV4">[];
+  readonly feeds: Pick<
+    Config["feeds"],
+    "markets" | "staleAfterSeconds" | "staleAfterSecondsOf" | "sequencer"
+  >;
+}
+
+/** A plan, and how to judge what it reads. */
+export interface WatchPlan extends Plan {
+  readonly limitsOf: (asset: Hex) => Thresholds;
+  readonly modeOf: (asset: Hex, rule: RuleName) => Mode;
+  /** The seconds after which a second feed, or a reserve feed, says nothing. */
+  readonly staleAfter: (feed: Hex | undefined, isReserve?: boolean) => number;
+}
+
+export const guardianOf = ({ chain, hooks }: Pick<Config, "chain" | "hooks">): Hex | undefined =>
+  chain.guardian ?? hooks?.guardian;
+
+/** Reserve feeds are written about once a day. */
+const RESERVE_STALE_SECONDS = 172_800;
+
+/** The lending pools that the configuration or a collateral's market names. */
+export const poolsOf = ({ pools }: TripwireConfig, markets: readonly Market[]): readonly Hex[] => [
+  ...new Set([
+    ...markets.filter(({ kind }) => kind === MARKET_KIND.Collateral).map(({ target }) => target),
+    ...pools.map(({ pool }) => pool),
+  ]),
+];
+
+/** The markets through which a guardian may stop an asset of a pool. */
+export const marketsOf = (markets: readonly Market[], pool: Hex, asset: Hex): readonly Market[] =>
+  markets.filter(({ target, subject }) => target === pool && subject === asset);
+
+export function planOf(
+  pool: Hex,
+  { tripwires, pools, feeds }: TripwireConfig,
+  markets: () => readonly Market[],
+): WatchPlan {
+  const entry = pools.find((one) => one.pool === pool);
+  const limitsOf = (asset: Hex) => ({
+    ...THRESHOLDS,
+    ...tripwires.thresholds,
+    ...tripwires.assets[asset]?.thresholds,
+  });
+  return {
+    pool,
+    limitsOf,
+    uniswapV4: entry?.uniswapV4,
+    sequencer: feeds.sequencer,
+    minDepthOf: (asset) => limitsOf(asset).minDepthUsd,
+    lentFeedOf: (asset) => entry?.assets[asset]?.feed,
+    modeOf: (asset, rule) => tripwires.assets[asset]?.rules[rule] ?? tripwires.rules[rule] ?? "alert",
+    staleAfter: (feed, isReserve = false) =>
+      (feed && feeds.staleAfterSecondsOf[feed]) ??
+      (isReserve ? RESERVE_STALE_SECONDS : feeds.staleAfterSeconds),
+    sourcesOf: (asset) => {
+      const { feeds: second = [], exchanges = [], reserveFeed, escrow } = tripwires.assets[asset] ?? {};
+      const market = marketsOf(markets(), pool, asset).find(({ kind }) => kind === MARKET_KIND.Collateral);
+      return {
+        feeds: [...new Set(second)],
+        exchanges: [...new Set([...exchanges, ...(entry?.assets[asset]?.soldIn ?? [])])],
+        reserveFeed,
+        escrow,
+        reference: market && feedOf(market, feeds),
+      };
+    },
+  };
+}

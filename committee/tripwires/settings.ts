@@ -1,0 +1,63 @@
+import { z } from "zod";
+import { address, hex, integer, text } from "../lib/schema.ts";
+import { RULE_NAMES, THRESHOLDS } from "./rules.ts";
+import type { Thresholds } from "./rules.ts";
+
+const mode = z.enum(["off", "alert", "act"], { error: "must be off, alert or act" });
+
+export type Mode = z.infer<typeof mode>;
+
+const NAMES = Object.keys(THRESHOLDS) as readonly (keyof Thresholds)[];
+
+/** The least and the most that a threshold may be, by the unit in its name. */
+function rangeOf(name: string): readonly [number, number] {
+  if (name.endsWith("JumpBps")) return [100, 1_000_000];
+  if (name.endsWith("Bps")) return [100, 9_999];
+  if (name.endsWith("Seconds")) return [1, 604_800];
+  return name.endsWith("Usd") ? [1_000, 1e12] : [2, 8];
+}
+
+export const thresholdsSchema = z.partialRecord(z.enum(NAMES), z.number()).superRefine((given, context) => {
+  for (const [name, value] of Object.entries(given)) {
+    const [least, most] = rangeOf(name);
+    if (Number.isInteger(value) && value >= least && value <= most) continue;
+    context.addIssue({
+      code: "custom",
+      path: [name],
+      message: `must be a whole number from ${least} to ${most}`,
+    });
+  }
+});
+
+const exchange = z.union([address, hex(32, "an id")], {
+  error: "must be the address of a pool of Uniswap v3 or Curve, or the id of a Uniswap v4 pool",
+});
+
+/** What an asset's price and supply are held against. */
+export const sourcesSchema = z.strictObject({
+  feeds: z.array(address).max(8).default([]),
+  exchanges: z.array(exchange).max(32).default([]),
+  reserveFeed: address.optional(),
+  /** Without `token` it holds the asset itself, for its copies on other chains. */
+  escrow: z.strictObject({ holder: address, token: address.optional() }).optional(),
+});
+
+export type Sources = z.infer<typeof sourcesSchema>;
+
+const tuning = {
+  rules: z.partialRecord(z.enum(RULE_NAMES), mode).default({}),
+  thresholds: thresholdsSchema.default({}),
+};
+
+const WEBHOOK = "an http:// or https:// URL without a user name";
+const isWebhook = (url: string): boolean => /^https?:\/\/[^/@]+(?:\/|$)/.test(url) && URL.canParse(url);
+
+/** The section `tripwires` of node.json. */
+export const tripwiresSchema = z.strictObject({
+  ...tuning,
+  assets: z.record(address, sourcesSchema.extend(tuning)).default({}),
+  webhook: text(WEBHOOK).refine(isWebhook, `must be ${WEBHOOK}`).optional(),
+  stageMs: integer(0, 600_000, "milliseconds").default(3_000),
+});
+
+export type TripwireSettings = z.infer<typeof tripwiresSchema>;

@@ -1,0 +1,41 @@
+import type { Hex } from "../lib/hex.ts";
+import type { RuleName } from "./rules.ts";
+
+/** What /status and the page show of the tripwires. */
+export interface TripwiresState {
+  /** The newest block that was looked at; null before the first look. */
+  readonly block: number | null;
+  /** Why a pool is not watched now, a sentence each. */
+  readonly problems: readonly string[];
+  readonly assets: readonly WatchedState[];
+  /** The newest last. */
+  readonly alerts: readonly AlertState[];
+}
+
+export interface WatchedState {
+  readonly pool: Hex;
+  readonly asset: Hex;
+  readonly name: string;
+  /** How many second feeds and exchange pools count now. */
+  readonly secondPrices: number;
+  readonly hasBacking: boolean;
+  /** What cannot be read or does not count, a sentence each. */
+  readonly faults: readonly string[];
+}
+
+export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"> {
+  readonly rule: RuleName;
+  readonly mode: "alert" | "act";
+  /** The block at which the rule tripped, and its time in unix seconds. */
+  readonly block: number;
+  readonly time: number;
+  /** Whether it has tripped within the last minutes. */
+  readonly isActive: boolean;
+  /** The evidence. */
+  readonly sentence: string;
+  /** What came of it, a sentence. */
+  readonly outcome: string;
+  readonly isFrozen: boolean;
+  /** The calls with which the DAO lifts a freeze. */
+  readonly lift: readonly string[];
+}

@@ -1,0 +1,81 @@
+import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { UPTIME_FEEDS } from "../../../committee/market/snapshot.ts";
+import { callOf, wordsAt } from "../../../committee/tripwires/gauge.ts";
+import { planOf } from "../../../committee/tripwires/plans.ts";
+import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
+import { Watcher } from "../../../committee/tripwires/watcher.ts";
+import { sentenceOf } from "../../../committee/tripwires/words.ts";
+import type { PoolConfig } from "../../../committee/config.ts";
+import type { AssessOptions } from "../command.ts";
+import { AssessError } from "../subject.ts";
+import type { Tripwires } from "../types.ts";
+import { listed } from "../words.ts";
+import type { Chain } from "./open.ts";
+
+interface Named {
+  readonly token: Hex;
+  readonly name: string;
+}
+
+/** What a node takes unless it is told. */
+const [STALE_SECONDS, GRACE_SECONDS] = [7_200, 3_600];
+
+/** The sources that `--second` names, by asset. A contract that has rounds is a feed, any other an exchange pool. */
+async function sourcesOf(known: readonly Named[], chain: Chain, { second }: Pick<AssessOptions, "second">) {
+  const { at } = await chain.pin();
+  const assets: TripwireSettings["assets"] = {};
+  for (const { asset = "", value } of second) {
+    const found = known.find(({ token, name }) => [token, name.toLowerCase()].includes(asset.toLowerCase()));
+    if (found === undefined) {
+      const names = listed(known.map(({ name }) => name));
+      throw new AssessError(`--second names ${asset}, and the pool's assets are ${names}: name one of them.`);
+    }
+    const isFeed = (await wordsAt(callOf(value, "latestRoundData()"), at)).length > 0;
+    const own = (assets[found.token] ??= { feeds: [], exchanges: [], rules: {}, thresholds: {} });
+    own[isFeed ? "feeds" : "exchanges"].push(lowerHex(value));
+  }
+  return assets;
+}
+
+/** What a node's rules would say of the pool at the newest block. */
+export async function readTripwires(
+  entry: Pick<PoolConfig, "pool" | "assets">,
+  known: readonly Named[],
+  chain: Chain,
+  options: Pick<AssessOptions, "second">,
+): Promise<Tripwires> {
+  const { rpc, signal, chainId } = chain;
+  const tripwires = { rules: {}, thresholds: {}, stageMs: 0, assets: await sourcesOf(known, chain, options) };
+  const feed = UPTIME_FEEDS[chainId];
+  const sequencer = feed && { feed, graceSeconds: GRACE_SECONDS };
+  const feeds = { markets: {}, staleAfterSeconds: STALE_SECONDS, staleAfterSecondsOf: {}, sequencer };
+  const nameOf = (asset: Hex): string => known.find(({ token }) => token === asset)?.name ?? asset;
+  const { block, at } = await chain.pin();
+  const when = { block: Number(block.number) };
+  try {
+    const plan = planOf(entry.pool, { tripwires, pools: [entry], feeds }, () => []);
+    const watcher = await Watcher.open(plan, block, { rpc, multicall: at.multicall, signal });
+    const all = watcher.coverage();
+    return {
+      ...when,
+      pastSeconds: watcher.span,
+      trips: watcher
+        .findings()
+        .map(({ asset, rule, trip }) => ({
+          asset: nameOf(asset),
+          rule,
+          evidence: sentenceOf(rule, nameOf(asset), trip),
+        })),
+      withoutSecondPrice: all
+        .filter(({ secondPrices }) => secondPrices === 0)
+        .map(({ asset }) => nameOf(asset)),
+      faults: all.flatMap(({ asset, faults }) => faults.map((fault) => `${nameOf(asset)}: ${fault}`)),
+    };
+  } catch (error) {
+    if (!(error instanceof BreakwaterError)) throw error;
+    const withoutSecondPrice = known.map(({ name }) => name);
+    return { ...when, pastSeconds: 0, trips: null, withoutSecondPrice, faults: [error.message] };
+  }
+}

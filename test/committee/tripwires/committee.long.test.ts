@@ -1,0 +1,313 @@
+import { expect } from "chai";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import { systemClock } from "../../../committee/lib/clock.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { toJson } from "../../../committee/lib/json.ts";
+import { createLogger } from "../../../committee/lib/logger.ts";
+import { readRoster } from "../../../committee/market/roster.ts";
+import type { RunningNode } from "../../../committee/node.ts";
+import type { Check } from "../../../committee/operator/doctor/check.ts";
+import { diagnoseTripwires } from "../../../committee/operator/doctor/tripwires.ts";
+import {
+  readOrder,
+  reasonHashOf,
+  serialiseOrder,
+  signOrder,
+} from "../../../committee/operator/orders/order.ts";
+import type { SignedOrder } from "../../../committee/operator/orders/order.ts";
+import { verifyOrder } from "../../../committee/operator/verify-order.ts";
+import type { PageState } from "../../../committee/page/types.ts";
+import { TRIPWIRES_SUBJECT } from "../../../committee/tripwires/keeper.ts";
+import { RULE_NAMES } from "../../../committee/tripwires/rules.ts";
+import type { TripwiresState } from "../../../committee/tripwires/types.ts";
+import { eventually, memberConfig, startMember } from "../../fixtures/committee/aCommittee.ts";
+import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
+import { hardhatEndpoint, hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
+import type { MemoryHub } from "../../fixtures/committee/memoryHub.ts";
+import { RUNG } from "../../fixtures/deployHooks.ts";
+import { memberKey } from "../../fixtures/deployOracle.ts";
+import { aWatchedPool, NEVER } from "./aWatchedPool.ts";
+import type { WatchedPool } from "./aWatchedPool.ts";
+
+const FIVE = [0, 1, 2, 3, 4];
+const MARK = `@${TRIPWIRES_SUBJECT} `;
+
+describe("Nodes with tripwires", () => {
+  let world: WatchedPool;
+  let chain: CommitteeChain;
+  let hub: MemoryHub;
+  let nodes: RunningNode[];
+  let logged: { event: string; member: number; reason?: string }[];
+  let proposals: SignedOrder[];
+
+  before(async () => {
+    world = await aWatchedPool();
+    const { connection, oracle, committee, multicall, aave, guardian } = world;
+    const addresses = {
+      oracle: oracle.target,
+      committee: committee.target,
+      guardian: guardian.target,
+      multicall,
+    };
+    chain = {
+      connection,
+      addresses,
+      feedAddresses: [aave.feeds["WBTC"], aave.feeds["WETH"]],
+    } as unknown as CommitteeChain;
+  });
+  beforeEach(async () => {
+    [nodes, logged, proposals] = [[], [], []];
+    const overhear = (_from: number, _to: number, payload: string): undefined => {
+      const { order } = JSON.parse(payload.startsWith(MARK) ? payload.slice(MARK.length) : "{}") as {
+        order?: string;
+      };
+      if (order !== undefined) proposals.push(readOrder("a message", order));
+    };
+    hub = createMemoryHub({ clock: systemClock, fault: overhear });
+    await world.connection.ethers.provider.send("evm_setAutomine", [false]);
+  });
+  afterEach(async () => {
+    await Promise.all(nodes.map((node) => node.close()));
+    await world.reset();
+  });
+
+  const stateOf = (node: RunningNode) => (node.status() as { tripwires: TripwiresState }).tripwires;
+  const said = (event: string) =>
+    [...new Set(logged.filter((line) => line.event === event).map(({ member }) => member))].sort();
+  const section = (mode = "act", more = {}) => ({
+    rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, mode])),
+    assets: { [world.link]: { exchanges: [world.deep.address] } },
+    stageMs: 300,
+    ...more,
+  });
+  const start = async (
+    members: readonly number[],
+    tripwires: object | null = section(),
+    tamper?: Tamper,
+    more = {},
+  ) => {
+    for (const member of members) {
+      const write = (line: string) => logged.push({ ...(JSON.parse(line) as { event: string }), member });
+      const parts = {
+        log: createLogger("info", {}, { write }),
+        endpoints: [hardhatEndpoint(world.connection.provider, undefined, tamper)],
+      };
+      const config = { tripwires: tripwires ?? undefined, timing: { pollMs: 50 }, ...more };
+      nodes.push(await startMember(chain, member, { hub, config, parts }));
+      if (tripwires !== null)
+        await eventually("the first look", () => said("tripwire.ready").includes(member));
+    }
+  };
+  /** Mines a block, and waits until these nodes have looked at it. */
+  const mine = async (watching = nodes): Promise<number> => {
+    await world.connection.networkHelpers.time.increase(12);
+    const block = await world.connection.ethers.provider.getBlockNumber();
+    await eventually("the looks", () => watching.every((node) => stateOf(node).block === block));
+    return block;
+  };
+  const depeg = async (watching = nodes) => {
+    await world.deep.quote(1.2);
+    const first = await mine(watching);
+    await mine(watching);
+    return first;
+  };
+  const sent = () => eventually("an order", () => said("tripwire.sent").length > 0);
+  const source = () => ({ rpc: hardhatRpc(world.connection.provider), chainId: 31_337, signal: NEVER });
+
+  it("freeze two blocks after the first sign with two of seven down, once, and leave evidence that verifies", async () => {
+    await start(FIVE, section("act", { stageMs: 600_000 }));
+    const first = await depeg();
+    await sent();
+    expect(await mine()).to.equal(first + 2);
+    expect(await world.rungOf()).to.equal(RUNG.freeze);
+    await eventually("the news", () => said("tripwire.frozen").length === 5);
+    expect(said("tripwire.sent")).to.have.length(1);
+
+    const [event] = await world.guardian.queryFilter(world.guardian.filters.EmergencyRaised());
+    const steps = await verifyOrder(event!.transactionHash, source());
+    expect(steps.map(({ step, isFine }) => [step, isFine])).to.deep.equal([
+      ["order", true],
+      ["reason", true],
+      ["readings", true],
+      ["rule", true],
+      ["depth", null],
+    ]);
+    expect(steps[3]!.text).to.equal(stateOf(nodes[0]!).alerts[0]!.sentence);
+
+    await world.aave.configurator.connect(world.dao).setReserveFreeze(world.link, false, { gasLimit: 3e6 });
+    proposals.length = 0;
+    for (let block = 0; block < 3; block++) await mine();
+    expect(proposals, "orders after the DAO has lifted the freeze").to.deep.equal([]);
+  });
+
+  it("add up their signatures when they are a block apart and have different sources", async () => {
+    let held: unknown;
+    const { provider } = world.connection;
+    const lagging: Tamper = (method, [tag]) =>
+      method === "eth_getBlockByNumber" && tag === "latest" ? held : undefined;
+    await start([0, 1, 2]);
+    const other = await world.connection.ethers.deployContract("ScriptedAggregator", { gasLimit: 2e6 });
+    await mine();
+    await start([3, 4], section("act", { assets: { [world.link]: { feeds: [other.target] } } }), lagging);
+    held = await provider.request({ method: "eth_getBlockByNumber", params: ["latest", false] });
+    await other.push([1.2e8], [await world.connection.networkHelpers.time.latest()], { gasLimit: 2e5 });
+    await depeg(nodes.slice(0, 3));
+    await eventually("three signatures", () => said("tripwire.signed").length === 3);
+    await mine(nodes.slice(0, 3));
+    expect(said("tripwire.sent")).to.deep.equal([]);
+    held = undefined;
+    await sent();
+    await mine();
+    expect(new Set(proposals.map(({ reason }) => reason)).size).to.equal(2);
+    expect(await world.rungOf()).to.equal(RUNG.freeze);
+  });
+
+  it("sign nothing because peers did: not without the rule, in the mode alert, or without tripwires", async () => {
+    await start([0, 1, 2, 3]);
+    await start([4], section("act", { assets: {} }));
+    await start([5], section("alert"));
+    await start([6], null);
+    const watching = nodes.slice(0, 6);
+    await depeg(watching);
+    await eventually("four confirmations", () => said("tripwire.confirmed").length === 4);
+    for (let block = 0; block < 2; block++) await mine(watching);
+    expect([said("tripwire.signed"), said("tripwire.confirmed")]).to.deep.equal([
+      [0, 1, 2, 3],
+      [0, 1, 2, 3],
+    ]);
+    expect(said("tripwire.tripped")).to.deep.equal([0, 1, 2, 3, 5]);
+    expect(await world.rungOf()).to.equal(RUNG.none);
+  });
+
+  it("decline a peer's order for a pause, and one with false evidence, which verify refutes too", async () => {
+    await start([0]);
+    await depeg();
+    const peer = hub.transport(6);
+    const ignore = () => undefined;
+    await peer.start({ onMessage: ignore, onConnected: ignore, onDisconnected: ignore });
+    await eventually("the order, said again", async () => (await mine()) > 0 && proposals.length > 0);
+    const { domain, order, reason } = proposals[0]!;
+    const offer = async (terms: object, text: string) => {
+      const own = { ...order, ...terms, reasonHash: reasonHashOf(text) };
+      const signed = serialiseOrder({
+        domain,
+        order: own,
+        reason: text,
+        signature: signOrder(domain, own, 6, memberKey(6).signingKey),
+      });
+      peer.send(0, `${MARK}${JSON.stringify({ type: "propose", order: signed })}`);
+      await mine();
+      return signed;
+    };
+    const declined = (why: string) =>
+      eventually(why, () => logged.some((line) => line.reason?.includes(why)));
+    await offer({ rung: "pause" }, reason);
+    await declined("Its terms are not those of a freeze now.");
+    const forged = await offer({}, reason.replaceAll('"price":4,', '"price":9,'));
+    await declined("the price is 4, not 9.");
+    expect(said("tripwire.confirmed")).to.deep.equal([]);
+    await offer({}, reason);
+    await eventually("a true order", () => said("tripwire.confirmed").length === 1);
+
+    const folder = mkdtempSync(join(tmpdir(), "breakwater-order-"));
+    writeFileSync(join(folder, "order.json"), forged);
+    const steps = await verifyOrder(join(folder, "order.json"), source());
+    rmSync(folder, { recursive: true });
+    expect(steps.filter(({ isFine }) => isFine === false).map(({ step }) => step)).to.deep.equal([
+      "readings",
+    ]);
+  });
+
+  it("tell log, metrics, page and webhook of an alert once, with the calls that lift a freeze", async () => {
+    const posts: { event: string; text: string }[] = [];
+    let requests = 0;
+    const server = createServer((request, response) => {
+      response.statusCode = ++requests === 1 ? 503 : 200;
+      void json(request).then((body) =>
+        response.end(String(response.statusCode === 200 && posts.push(body as never))),
+      );
+    });
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    const webhook = `http://127.0.0.1:${(server.address() as AddressInfo).port}/hooks/Zx81secretToken77`;
+    try {
+      await start([0], section("alert", { webhook }), undefined, { page: { listen: "127.0.0.1:0" } });
+      const [node] = nodes as [RunningNode];
+      await depeg();
+      await mine();
+      await eventually("the webhook's second try", () => posts.length === 1);
+      expect(posts[0]!.text).to.contain("70.0 % apart").and.contain(`setReserveFreeze(${world.link}, false)`);
+      const metrics = await (await fetch(`http://${node.httpAddress}/metrics`)).text();
+      expect(metrics).to.match(/breakwater_tripwire_alerts_total\{rule="price-gap",mode="alert".*\} 1/);
+      const { tripwires } = (await (
+        await fetch(`http://${node.pageAddress!}/api/state`)
+      ).json()) as PageState;
+      expect(tripwires!.alerts).to.have.length(1);
+      expect(tripwires!.alerts[0]).to.include({
+        name: "LINK",
+        rule: "price-gap",
+        isActive: true,
+        isFrozen: false,
+      });
+
+      await world.deep.quote(4);
+      await mine();
+      await world.connection.networkHelpers.time.increase(700);
+      await eventually("the all-clear", () => posts.length === 2);
+      expect(posts.map(({ event }) => event)).to.deep.equal(["tripwire.tripped", "tripwire.cleared"]);
+      expect(toJson([logged, node.status(), tripwires])).not.to.contain("Zx81secretToken77");
+    } finally {
+      server.close();
+      server.closeAllConnections();
+    }
+  });
+
+  it("say so when the guardian would not freeze, and when the pool cannot be read", async () => {
+    let isDown = false;
+    await world.guardian.connect(world.brake).disable(world.idOf("LINK"), { gasLimit: 2e5 });
+    await start([0], section(), (method) => (isDown && method === "eth_call" ? "0x1234" : undefined));
+    await depeg();
+    await eventually("the refusal", () => said("tripwire.refused").length === 1);
+    expect(stateOf(nodes[0]!).alerts[0]!.outcome).to.contain("The guardian is disabled on this market");
+    isDown = true;
+    await eventually("blindness", async () => (await mine([])) > 0 && said("tripwire.blind").length === 1);
+    expect(nodes[0]!.checks().find(({ name }) => name === "tripwires")).to.include({ ok: false });
+  });
+
+  it("are examined by the doctor, who names what has no second price and fails on sources that do not count", async () => {
+    const lines: string[] = [];
+    const check: Check = async (name, action, tell = String) => {
+      try {
+        const value = await action();
+        lines.push(`ok ${name}: ${tell(value)}`);
+        return value;
+      } catch (error) {
+        lines.push(`FAIL ${name}: ${(error as Error).message}`);
+        return null;
+      }
+    };
+    const stranger = lowerHex(world.stranger.address);
+    const assets = { ...section().assets, [world.usdc]: { exchanges: [world.thin.address] }, [stranger]: {} };
+    const config = memberConfig(chain, 0, { tripwires: section("act", { assets }) });
+    const { rpc } = source();
+    const at = {
+      reader: rpc,
+      multicall: config.chain.multicall,
+      blockHash: (await rpc.head(NEVER)).hash,
+      signal: NEVER,
+    };
+    const roster = await readRoster(config.chain.oracle, config.chain.committee, at);
+    await diagnoseTripwires({ config, rpc, roster, check }, NEVER);
+    expect(lines[0]).to.contain("without a second price: WETH, WBTC, wstETH, USDC, DAI");
+    expect(lines).to.include("ok tripwires of DAI: 0 second price(s), no backing.");
+    expect(lines.filter((line) => line.startsWith("FAIL")).join("\n")).to.match(
+      /^FAIL tripwires of USDC: The exchange pool .* less than \$250,000.\nFAIL tripwires: no watched pool lists 0x/,
+    );
+  });
+});
