@@ -1,6 +1,7 @@
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
 import { FOLDER, HOUR, text, whole } from "../../committee/lib/command-line/values.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { STORIES } from "./incident/stories.ts";
 
 const DEFAULT_SCENARIO = "black-thursday";
 /** A DAO's proposals instead of a crisis: scripts/governance. */
@@ -11,6 +12,7 @@ export const startCommand = defineCommand({
   call: "npx breakwater start",
   about: `Replays a crisis on two identical Aave v3.6 markets: one guarded by Breakwater, one left alone.
 With --scenario ${GOVERNANCE}: six proposals on two DAOs, one behind the gate, one without it.
+With --scenario ${[...STORIES.keys()].join(", ")}: a known loss, block by block, against the tripwires.
 
 Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folder or model that cannot be used;
 4 the machine refused (port, disk); 130 interrupted.`,
@@ -54,6 +56,9 @@ Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folde
     }
     if (scenario === GOVERNANCE && rest.hours !== undefined) {
       throw new UsageError(`--hours belongs to the crises; ${GOVERNANCE} ends with its last proposal`);
+    }
+    if (STORIES.has(scenario ?? "") && rest.hours !== undefined) {
+      throw new UsageError(`--hours belongs to the crises; ${scenario ?? ""} is told block by block`);
     }
     const window = data === undefined ? undefined : windowOf(data, from, to);
     return { scenario: scenario ?? DEFAULT_SCENARIO, data: window, killAt, ...rest };

@@ -9,7 +9,8 @@ import { LOOP_MODE } from "../simulation/book.ts";
 import { dataPath } from "../simulation/data-path.ts";
 import { Market } from "../simulation/market.ts";
 import { openingOf } from "../simulation/paper-market.ts";
-import { COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
+import { ASSETS, COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
+import type { Prices } from "../simulation/price-path.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario, scenarioNames, scenarioNear } from "../simulation/scenario.ts";
 import type { Scenario as Embedded } from "../simulation/scenario.ts";
@@ -23,6 +24,7 @@ import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
 import { drawCrisis, tellCrisis } from "./crisis/show.ts";
 import { worthOf } from "./crisis/worth.ts";
+import { STORIES } from "./incident/stories.ts";
 import type { RunLine } from "./recording.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
 import { writeFile } from "./run-folder.ts";
@@ -67,7 +69,7 @@ export const peopleOf = (plot: CrisisPlot): People =>
 function embedded(name: string): Embedded {
   const names = scenarioNames();
   if (names.includes(name)) return loadScenario(name);
-  const known = [...names, GOVERNANCE].join(", ");
+  const known = [...names, ...STORIES.keys(), GOVERNANCE].join(", ");
   throw new DemoError("badInput", `There is no scenario named "${name}"; choose one of: ${known}.`);
 }
 
@@ -117,6 +119,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const { path } = plot;
   const people = peopleOf(plot);
 
+  await mintCirculating(stage, pricesAt(path, path.from));
   const markets = await deployMarkets(stage, plot);
   const [guarded, control] = markets;
   const { aave } = guarded.pool;
@@ -126,7 +129,13 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const { ledger, oracle } = breakwater;
   const pools = breakwater.pools.filter(({ asset }) => asset === ALL_COLLATERAL);
   const committee = await stage.startNodes(
-    { breakwater, ledger, pools: pools.map(({ pool }) => poolSection(pool, stage, plot)) },
+    {
+      breakwater,
+      ledger,
+      pools: pools.map(({ pool }) => poolSection(pool, stage, plot)),
+      // One node's alerts show whether a rule would have frozen anything.
+      tripwiresOf: (isKeeper) => (isKeeper ? {} : undefined),
+    },
     async () => {
       say(`Opening ${people.residents.length} loans in both markets.`);
       await openLoans(stage, markets, people);
@@ -169,7 +178,25 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const standing = await readLedger(breakwater, seats, firstEpoch);
   const falls = bySymbol(await committee.fallsOf(pools[0]?.marketId ?? ""), stage);
   const worth = await worthOf({ ...plot, hours, opening: openingOf(stage.parameters, path) });
-  return { ...resultOf(hours, path, about.levels, standing, falls), worth };
+  const [watched] = await committee.tripwires();
+  const alerts = watched?.alerts.map(({ rule, sentence }) => `${rule}: ${sentence}`) ?? null;
+  const tripwire = { rule: watched?.alerts[0]?.rule ?? null, blocksToFreeze: null, alerts };
+  return { ...resultOf(hours, path, about.levels, standing, falls), worth, tripwire };
+}
+
+const CIRCULATING_USD = 1e10;
+/** An account that nothing else uses, so that no contract gets another address. */
+const HOLDER = 39;
+
+/** The demo's people mint what they deposit. Beside a real token's supply that is no jump. */
+async function mintCirculating({ chain, assets }: AssetSite, prices: Prices): Promise<void> {
+  const { ethers } = chain.connection;
+  const holder = await ethers.provider.getSigner(HOLDER);
+  for (const asset of ASSETS) {
+    const { token, decimals } = assets[asset];
+    const amount = BigInt(Math.round(CIRCULATING_USD / prices[asset])) * 10n ** BigInt(decimals);
+    await (await ethers.getContractAt("DemoToken", token, holder)).mint(holder, amount);
+  }
 }
 
 /** Nodes name an asset by its address. */

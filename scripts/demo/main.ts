@@ -7,6 +7,8 @@ import { DemoError, EXIT, GOVERNANCE } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { choosePlot, crisis } from "./crisis.ts";
 import { governance } from "./governance.ts";
+import { incident } from "./incident.ts";
+import { STORIES } from "./incident/stories.ts";
 import { openRunPage, readRecording } from "./page.ts";
 import type { RunPage } from "./page.ts";
 import type { Common } from "./recording.ts";
@@ -18,6 +20,11 @@ async function play(options: DemoOptions, deps: RunDeps): Promise<Common> {
   if (options.scenario === GOVERNANCE) {
     compileFor("scripts/demo/governance.ts");
     return run(await governance(), options, deps);
+  }
+  const story = STORIES.get(options.scenario);
+  if (story !== undefined) {
+    compileFor("scripts/demo/incident.ts");
+    return run(incident(options.scenario, story), options, deps);
   }
   const plot = choosePlot(options);
   compileFor("scripts/demo/crisis.ts");

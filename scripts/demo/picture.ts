@@ -71,7 +71,7 @@ const BAR = 18;
 const LANE = BAR + 34;
 const MOST_TICKS = 7;
 /** Hours between two labels of the axis. */
-const TICK_HOURS = [1, 3, 6, 12, 24, 48, 96, 168];
+const TICK_HOURS = [1 / 12, 1 / 4, 1, 3, 6, 12, 24, 48, 96, 168];
 
 type Scale = (at: number) => number;
 

@@ -13,6 +13,7 @@ const PARTS = [
   "pool",
   "report",
   "treasury",
+  "tripwires",
 ] as const;
 
 const command = defineCommand({

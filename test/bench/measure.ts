@@ -10,6 +10,7 @@ import { measureNode } from "./node.ts";
 import { measurePool } from "./pool.ts";
 import { measureReportGas } from "./report.ts";
 import { measureTreasuryGas } from "./treasury.ts";
+import { measureTripwires } from "./tripwires.ts";
 
 const PARTS = {
   caps: measureCaps,
@@ -20,6 +21,7 @@ const PARTS = {
   liquidity: measureLiquidityGas,
   pool: measurePool,
   treasury: measureTreasuryGas,
+  tripwires: measureTripwires,
 };
 
 interface Input {

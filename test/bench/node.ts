@@ -1,6 +1,7 @@
 import { measureGas } from "./report.ts";
 import { measureModels } from "./models.ts";
 import { MARKETS, measureRounds } from "./round.ts";
+import { measureTripwires } from "./tripwires.ts";
 
 const say = (sentence: string): void => {
   process.stderr.write(`${sentence}\n`);
@@ -16,8 +17,11 @@ export async function measureNode(): Promise<object> {
   const models = await measureModels();
   say(`Rounds: seven node processes, ${MARKETS} markets.`);
   const rounds = await measureRounds(say);
+  say("The tripwires' look at a large pool.");
+  const tripwires = await measureTripwires();
   return {
     gas,
+    tripwires,
     roundMs: { p50: rounded(rounds.roundMs.p50, 0), p99: rounded(rounds.roundMs.p99, 0) },
     nodeRssMb: rounded(rounds.nodeRssMb, 0),
     inferenceMsPerMarket: rounded(models.inferenceMsPerMarket),

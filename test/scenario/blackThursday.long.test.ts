@@ -22,5 +22,6 @@ describe("Black Thursday, March 2020", function () {
     expect(result.guarded.capacityHoursLost > 0).to.equal(true);
     expect(result.control.capacityHoursLost).to.equal(0);
     expect(result.warnings.firstHoursBeforeTrough).to.be.a("number");
+    expect(result.tripwire?.alerts).to.deep.equal([]);
   });
 });

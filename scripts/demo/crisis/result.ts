@@ -27,7 +27,15 @@ export interface Action extends Omit<HookAction, "marketId"> {
 }
 
 /** What a crisis comes to. */
-export type CrisisSum = ReturnType<typeof resultOf> & { readonly worth: Worth };
+export type CrisisSum = ReturnType<typeof resultOf> & {
+  readonly worth: Worth;
+  /** The rules only alert in a crisis. `alerts` is null where the node that watched was killed; older recordings lack all. */
+  readonly tripwire?: {
+    readonly rule: string | null;
+    readonly blocksToFreeze: null;
+    readonly alerts: readonly string[] | null;
+  };
+};
 export type CrisisResult = Common & CrisisSum;
 
 /** Sums a run up, by what its hours say; the ledger and the guarded pool's falls are read at its end. */

@@ -25,6 +25,9 @@ export interface CommitteeInput {
   /** Sections of node.json (docs/operators.md); left away, no node scores proposals, or pools. */
   readonly proposals?: object;
   readonly pools?: readonly object[];
+  /** The section of a member that has tripwires, and the guardian that their orders go to. */
+  readonly tripwiresOf?: (isKeeper: boolean) => object | undefined;
+  readonly guardian?: string;
 }
 
 /** The running nodes. */
@@ -108,6 +111,18 @@ export async function startCommittee(input: CommitteeInput) {
     /** Waits until the keeper has logged one of these events in a round. */
     keeperSays: (round: number, ...events: readonly string[]): Promise<void> =>
       until(() => !keeper?.isAlive() || keeper.said(events, round) !== undefined),
+    hasSaid: (event: string): boolean => haveSaid(event) > 0,
+    allSay: (event: string): Promise<void> => until(() => haveSaid(event) === living().length),
+    /** What the tripwires of each living node show, the keeper's first. */
+    tripwires: () =>
+      Promise.all(
+        members
+          .filter(({ index }) => nodes[index]?.isAlive())
+          .map(
+            async (member) =>
+              (await readJson<NodeStatus>(`http://${HOST}:${member.httpPort}/status`))?.tripwires,
+          ),
+      ),
     /** Why the keeper scored a proposal so in a round; none where it did not. */
     reasonsFor: async (proposal: bigint, round: number): Promise<readonly string[]> => {
       const { proposals = [] } = (await status()) ?? {};
@@ -148,6 +163,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
       oracle: addressOf(breakwater.oracle),
       committee: addressOf(breakwater.committee),
       multicall,
+      guardian: input.guardian,
     },
     feeds: { panel },
     keys: {
@@ -160,6 +176,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
     ...(ledger && { ledger: { address: addressOf(ledger), keep: isKeeper, stageMs: 0 } }),
     proposals,
     pools,
+    tripwires: input.tripwiresOf?.(isKeeper),
     // Where there is something to vote on, one node serves its page.
     ...(proposals && isKeeper && { page: { listen: `${HOST}:${pagePort}` } }),
   };
@@ -178,6 +195,7 @@ async function until(isDone: () => boolean): Promise<void> {
 
 /** What is read of a node's status; everything else in it is left alone. */
 interface NodeStatus {
+  readonly tripwires?: PageState["tripwires"];
   readonly lastRound: {
     readonly scores: readonly { marketId: string; pool?: Pick<PoolState, "falls"> }[];
   } | null;

@@ -1,0 +1,190 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { RUNGS } from "../../committee/operator/orders/order.ts";
+import { evidenceIn, reasonIn } from "../../committee/tripwires/evidence.ts";
+import { RULE_NAMES } from "../../committee/tripwires/rules.ts";
+import type { Breakwater } from "../deploy/breakwater.ts";
+import { addressOf } from "../deploy/plan.ts";
+import { HOUR_S } from "../market-data/hours.ts";
+import { pricesAt } from "../simulation/price-path.ts";
+import { reconstruct } from "../simulation/reconstruct.ts";
+import { loadScenario } from "../simulation/scenario.ts";
+import { BLOCK_S, firstSignOf } from "./incident/result.ts";
+import type { IncidentBlock, IncidentSum } from "./incident/result.ts";
+import { drawIncident, summaryOf, tellIncident } from "./incident/show.ts";
+import { pricesOf } from "./incident/stories.ts";
+import type { Story } from "./incident/stories.ts";
+import { deployWorld, PLAYED, withCaps } from "./incident/world.ts";
+import type { World } from "./incident/world.ts";
+import type { Plot, Scenario, Stage } from "./run.ts";
+import { guardMarket } from "./stage/assets.ts";
+import { readMarkets } from "./stage/committee.ts";
+import type { Committee } from "./stage/committee.ts";
+
+/** An exchange pool's depth must have stood for hours when the nodes start. */
+const SETUP_S = 6 * HOUR_S;
+/** The story begins so long after the hour whose round the nodes have just reported. */
+const START_S = 300;
+/** So long before and after the first sign every block comes. */
+const NEAR_SIGN_S = 6 * BLOCK_S;
+const EARLY_STEP_S = 5 * BLOCK_S;
+/** The rest of the story is shown in so many blocks. */
+const LATER_BLOCKS = 8;
+const POLL_MS = 50;
+
+const ASSUMED =
+  "The exchange is a stand-in with USD 50 million a side. Blocks come every 12 s around the first sign, and the attacker is first " +
+  "in each. The weeks before are those of the scenario calm, so no score warns.";
+
+/**
+ * What `npm start` shows of a known loss: two identical Aave v3.6 markets meet the same attacker. Seven nodes look at every
+ * block of one of them, and freeze it when a rule trips.
+ */
+export function incident(name: string, story: Story): Scenario<IncidentBlock, IncidentSum> {
+  const calm = reconstruct(loadScenario("calm"));
+  const scale = story.market.from / pricesAt(calm, calm.from)[PLAYED];
+  const usd = { ...calm.usd, [PLAYED]: calm.usd[PLAYED].map((price) => price && price * scale) };
+  const plot: Plot = {
+    head: {
+      scenario: name,
+      title: story.title,
+      story: story.story,
+      source: "reconstructed",
+      focus: PLAYED,
+      stepHours: 1,
+      proposals: [],
+    },
+    path: { ...calm, usd, to: calm.from, notes: [...story.notes, ASSUMED] },
+    setupS: SETUP_S,
+    killAfter: 0,
+  };
+  return { plot, play: (stage) => play(story, stage), tell: tellIncident, draw: drawIncident };
+}
+
+async function play(story: Story, given: Stage<IncidentBlock>): Promise<IncidentSum> {
+  const stage = { ...given, parameters: withCaps(given.parameters, story) };
+  const { chain, say, about, assets, seats } = stage;
+  say("Deploying Aave v3.6 twice: one market to be guarded, one left alone.");
+  const world = await deployWorld(stage, story);
+  say("Deploying Breakwater onto the guarded market.");
+  const breakwater = await guardMarket(stage, world.pools[0]);
+  const oneTransaction = await tryAtOnce(world, breakwater, stage);
+  await world.prepare();
+  for (let hours = SETUP_S / HOUR_S - 1; hours > 1; hours--) await chain.mineAt(about.from - hours * HOUR_S);
+
+  const tripwires = {
+    rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, "act"])),
+    assets: { [assets[PLAYED].token]: world.sources },
+  };
+  const guardian = addressOf(breakwater.guardian);
+  const committee = await stage.startNodes({ breakwater, guardian, tripwiresOf: () => tripwires });
+  const { report, ...round } = await stage.beginRound(about.from);
+  await committee.allSay("tripwire.ready");
+  await chain.connection.provider.request({ method: "evm_setAutomine", params: [false] });
+
+  const sign = firstSignOf(story);
+  for (let second: number | undefined = 0; second !== undefined;) {
+    const hour = about.from + START_S + second;
+    await world.live(second, hour);
+    const block = await chain.connection.ethers.provider.getBlockNumber();
+    const markets = await readMarkets(breakwater, world.pools[0], report);
+    const isFrozen = markets[PLAYED].rung >= RUNGS.indexOf("freeze");
+    const [shown] = await awaitNodes(block, isFrozen, committee, stage);
+    const { feedUsd, marketUsd } = pricesOf(story, second);
+    const [guarded, control] = [
+      await world.positionIn(world.pools[0], second),
+      await world.positionIn(world.pools[1], second),
+    ];
+    const seen = { block, second, feedUsd, marketUsd, isFrozen, guarded, control };
+    const prices = { ...round.prices, [PLAYED]: feedUsd };
+    stage.record({ kind: "hour", ...round, hour, prices, markets, incident: seen, tripwires: shown });
+    second = nextSecond(second, story, sign, isFrozen);
+  }
+
+  const { guarded, control } = (stage.hours.at(-1) as IncidentBlock).incident;
+  const sum = { guarded, control, tripwire: await readFreeze(breakwater, stage.hours, sign), oneTransaction };
+  const [members, reportsAccepted] = [seats.length, Number(round.accepted)];
+  const counts = {
+    members,
+    killed: members - round.alive,
+    reportsAccepted,
+    reportsMissed: 1 - reportsAccepted,
+  };
+  return { ...sum, summary: summaryOf(sum), committee: counts };
+}
+
+/** Undefined after the last block. Most blocks are left out long before the first sign, and once the nodes have had their say. */
+function nextSecond(
+  second: number,
+  { market: { seconds }, loan }: Story,
+  sign: number,
+  isFrozen: boolean,
+): number | undefined {
+  if (second >= seconds) return undefined;
+  const step = seconds / LATER_BLOCKS;
+  if (isFrozen || second >= sign + NEAR_SIGN_S) return Math.ceil((Math.floor(second / step) + 1) * step);
+  return second + (second + NEAR_SIGN_S < Math.min(sign, loan.at) ? EARLY_STEP_S : BLOCK_S);
+}
+
+/**
+ * Gives the nodes the time between two blocks, and resolves with what they show then. The next block comes early if they
+ * have nothing to do, or their order waits for it.
+ */
+async function awaitNodes(
+  block: number,
+  isFrozen: boolean,
+  committee: Committee,
+  { about }: Stage<IncidentBlock>,
+) {
+  const deadline = performance.now() + BLOCK_S * 1_000;
+  for (;;) {
+    const states = await committee.tripwires();
+    const hasLooked = states.every((state) => (state?.block ?? 0) >= block);
+    const open = states
+      .flatMap((state) => state?.alerts ?? [])
+      .filter((alert) => alert.isActive && !alert.isFrozen);
+    const isSent = !isFrozen && committee.hasSaid("tripwire.sent");
+    const isDone = hasLooked && (open.length === 0 || committee.alive < about.quorum || isSent);
+    if (isDone || performance.now() > deadline) return states;
+    await delay(POLL_MS);
+  }
+}
+
+/** The attack in one transaction, on the twin and on the guarded pool with its caps at work. Both are undone afterwards. */
+async function tryAtOnce({ pools, atOnce }: World, { caps }: Breakwater, { chain }: Stage<IncidentBlock>) {
+  const { provider } = chain.connection;
+  const undone = async <T>(action: () => Promise<T>): Promise<T> => {
+    const snapshot = (await provider.request({ method: "evm_snapshot", params: [] })) as string;
+    const result = await action();
+    await provider.request({ method: "evm_revert", params: [snapshot] });
+    return result;
+  };
+  const guarded = await undone(async () => {
+    await chain.startPhase();
+    await caps?.contract.update(caps.assets.map(({ marketId }) => marketId));
+    return atOnce(pools[0]);
+  });
+  return { guarded, control: await undone(() => atOnce(pools[1])) };
+}
+
+/** What the chain says of the order: its block, and the rule that its evidence names. */
+async function readFreeze(
+  { guardian }: Breakwater,
+  blocks: readonly IncidentBlock[],
+  sign: number,
+): Promise<IncidentSum["tripwire"]> {
+  const [event] = await guardian.queryFilter(guardian.filters.EmergencyRaised());
+  const [first, frozen] = [
+    blocks.find(({ incident: one }) => one.second === sign),
+    blocks.find(({ incident: one }) => one.isFrozen),
+  ];
+  if (event === undefined || frozen === undefined)
+    return { rule: null, blocksToFreeze: null, secondsToFreeze: null, evidence: null, txHash: null };
+  const rule = evidenceIn(reasonIn((await event.getTransaction()).data))?.tripwire ?? null;
+  return {
+    rule,
+    blocksToFreeze: first === undefined ? null : event.blockNumber - first.incident.block,
+    secondsToFreeze: frozen.incident.second,
+    evidence: frozen.tripwires?.alerts.find((alert) => alert.rule === rule)?.sentence ?? null,
+    txHash: event.transactionHash,
+  };
+}
