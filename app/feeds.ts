@@ -117,7 +117,9 @@ export function useNode(): Feed {
       clearInterval(timer);
     };
   }, []);
-  return { ...reading, state, now: time / 1000 + ahead, readPast, player: null };
+  // A test chain's clock may be far ahead.
+  const now = Math.max(time / 1000 + ahead, state?.block.time ?? 0);
+  return { ...reading, state, now, readPast, player: null };
 }
 
 const readPast: Feed["readPast"] = (marketId, signal) => ask(`/api/history?market=${marketId}`, soon(signal));

@@ -1,9 +1,9 @@
-import { RISK_NAMES, percent as inWords } from "../committee/lib/words.ts";
+import { RISK_NAMES, percent as inWords, sentence } from "../committee/lib/words.ts";
 import type { MarketState } from "../committee/page/types.ts";
 
 /** What a market's score is about. */
 export const titleOf = ({ kind, name }: Pick<MarketState, "kind" | "name">): string =>
-  `${isAddress(name) && kind === "pool" ? "Pool " : ""}${withNames(name, {})}: ${RISK_NAMES[kind]}`;
+  `${sentence(RISK_NAMES[kind]).slice(0, -1)} of ${isAddress(name) && kind === "pool" ? "the pool " : ""}${withNames(name, {})}`;
 
 export const isAddress = (text: string): boolean => /^0x[0-9a-fA-F]{40}$/.test(text);
 
@@ -50,6 +50,10 @@ export function usd(value: number): string {
 export const price = (value: number): string =>
   `USD\u00a0${value.toLocaleString("en-US", value < 1 ? { maximumSignificantDigits: 4 } : { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`;
 
+/** Rounded down: 0.999 is not 1.00. */
+export const healthInWords = (health: number): string =>
+  health >= 100 ? "above 100" : (Math.floor(health * 100) / 100).toFixed(2);
+
 const COMPACT = new Intl.NumberFormat("en-US", { notation: "compact", maximumSignificantDigits: 3 });
 
 /** `1.4M`, for a chart's axis. */
@@ -90,11 +94,11 @@ export function votes(amount: bigint, decimals: number, rounding: "down" | "up" 
   return ((amount + (rounding === "up" ? one - 1n : 0n)) / one).toLocaleString("en-US");
 }
 
+const HEX = /0x[0-9a-fA-F]{40,64}/g;
+
 /** A sentence with names in the place of addresses; one without a name is cut to what a person can compare. */
 export const withNames = (text: string, names: Readonly<Record<string, string>>): string =>
   text
-    .replaceAll(
-      /0x[0-9a-fA-F]{40,64}/g,
-      (address) => names[address.toLowerCase()] ?? `${address.slice(0, 6)}…${address.slice(-4)}`,
-    )
+    .replaceAll(HEX, (address) => names[address.toLowerCase()] ?? address)
+    .replaceAll(HEX, (address) => `${address.slice(0, 6)}…${address.slice(-4)}`)
     .replaceAll(" %", "\u00a0%");

@@ -4,14 +4,13 @@ import type {
   FallChance,
   LoanState,
   PoolOfBorrower,
-  VoteOnLoan,
 } from "../committee/page/borrower/types.ts";
 import type { PageState } from "../committee/page/types.ts";
 import { ask, wordsOf } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
-import { exactly, isAddress, price, usd, utc, withNames } from "./format.ts";
+import { exactly, healthInWords, isAddress, price, usd, utc, withNames } from "./format.ts";
 import { Freeze } from "./freeze.tsx";
-import { plainly } from "./votes.tsx";
+import { LoanVotes, isHarmless } from "./loan-votes.tsx";
 import { useWallet } from "./wallets.ts";
 
 const LONGEST_MS = 60_000;
@@ -120,13 +119,10 @@ function Borrower({ pools, time, state }: BorrowerState & { readonly state: Page
 /** Chances within three days from which the page warns. */
 const [ELEVATED_BPS, HIGH_BPS] = [1_00, 10_00];
 
-function verdictOf({
-  health,
-  chance,
-  votes,
-  doubts,
-  assets,
-}: LoanState): readonly [tone: string, words: string] {
+function verdictOf(
+  { health, chance, votes, doubts, assets }: LoanState,
+  state: PageState,
+): readonly [tone: string, words: string] {
   if (health === null) return ["none", "Its health is unknown."];
   if (health < 1) return ["Strict", "It can be liquidated now."];
   if (votes.some(({ after }) => after?.isDue)) return ["Strict", "A proposal would let it be liquidated."];
@@ -138,16 +134,12 @@ function verdictOf({
     doubts.length === 0 &&
     chance.threeDaysBps !== null &&
     chance.models === chance.members &&
-    votes.every(({ after }) => after !== null) &&
+    votes.every((effect) => isHarmless(effect, health, state.votes)) &&
     assets.every(({ stopped }) => stopped !== null && stopped !== "paused");
   return isKnown
     ? ["Low", "A liquidation is unlikely in the next three days."]
-    : ["none", "It stands now. Some of its risk is unknown."];
+    : ["none", "It stands now. Mind the points that are marked below."];
 }
-
-/** Rounded down: 0.999 is not 1.00. */
-const healthInWords = (health: number): string =>
-  health >= 100 ? "above 100" : (Math.floor(health * 100) / 100).toFixed(2);
 
 interface LoanProps extends Pick<PoolOfBorrower, "protocol"> {
   readonly loan: LoanState;
@@ -156,9 +148,9 @@ interface LoanProps extends Pick<PoolOfBorrower, "protocol"> {
 }
 
 function Loan({ loan, name, protocol, state }: LoanProps) {
-  const { health, chance, fallBps, doubts, votes } = loan;
+  const { health, chance, fallBps, doubts } = loan;
   const assets = loan.assets.map((one) => ({ ...one, name: withNames(one.name, {}) }));
-  const [tone, words] = verdictOf(loan);
+  const [tone, words] = verdictOf(loan, state);
   const amounts = (side: "debtUsd" | "collateralUsd") =>
     assets.flatMap((one) => (one[side] > 0 ? `${usd(one[side])} in ${one.name}` : [])).join(" and ") ||
     "nothing";
@@ -192,7 +184,7 @@ function Loan({ loan, name, protocol, state }: LoanProps) {
               </p>
             ))}
           </section>
-          <Proposals votes={votes} state={state} />
+          <LoanVotes loan={loan} known={state.votes} />
         </div>
         <div>
           <Freeze assets={assets} protocol={protocol} />
@@ -247,29 +239,3 @@ function Chance({
     </>
   );
 }
-
-function effectInWords(after: VoteOnLoan["after"]): string {
-  if (after === null) return "This node could not try it on this loan.";
-  const health = after.health === null ? "" : `Its health would be ${healthInWords(after.health)}. `;
-  return after.isDue
-    ? `${health}It could be liquidated at once.`
-    : health || "It could not be liquidated afterwards.";
-}
-
-const Proposals = ({ votes, state }: Pick<LoanState, "votes"> & Pick<LoanProps, "state">) => (
-  <section>
-    <h3>What open votes would do to it</h3>
-    {votes.length === 0 && <p>This node knows no proposal that may still be executed.</p>}
-    {votes.map(({ marketId, after }) => {
-      const vote = state.votes.find((one) => one.marketId === marketId);
-      return (
-        <p key={marketId} class={after === null ? "doubt" : after.isDue ? "problem" : ""}>
-          <b>{effectInWords(after)}</b>{" "}
-          <a href={`#/vote/${marketId}`}>
-            {vote?.does[0] === undefined ? "The proposal" : plainly(vote.does[0], vote)}
-          </a>
-        </p>
-      );
-    })}
-  </section>
-);

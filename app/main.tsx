@@ -70,7 +70,7 @@ function Page(feed: Feed) {
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
         <Trouble {...feed} />
-        {shownPage === "" && <p class="about">{isReview ? REVIEW : ABOUT}</p>}
+        {shownPage === "" && <p>{isReview ? REVIEW : ABOUT}</p>}
         {player?.run.head != null && (
           <p class="doubt">
             {player.run.isOver

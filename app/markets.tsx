@@ -73,10 +73,7 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
   const cause = marks[acts.findLastIndex(({ by }) => stopped === null || by === "guardian")];
   return (
     <li class="card">
-      <h3>
-        {titleOf(market)}{" "}
-        {kind === "price" && priceUsd !== null && <span class="soft">{price(priceUsd)}</span>}
-      </h3>
+      <h3>{titleOf(market)}</h3>
       {market.unsupported !== undefined ? (
         <p class="problem">This market gets no score. {market.unsupported}</p>
       ) : score === null ? (
@@ -88,6 +85,7 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
           <Doubt {...score} age={now - score.observedAt} maxAge={state.committee.maxAgeSeconds} />
         </>
       )}
+      {kind === "price" && priceUsd !== null && <p>Price: {price(priceUsd)}</p>}
       {pool !== null && <Unjudged {...pool} />}
       {pool !== null && <Falls {...pool} />}
       <Members {...market} />

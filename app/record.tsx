@@ -30,10 +30,10 @@ function Forecasts({ bins, days, skill, members = [], models }: OutcomesState & 
       <h3>Did falls come as often as forecast?</h3>
       <p class="soft">Good forecasts have like figures on both sides.</p>
       <Table
-        head={["Chance of a fall", "It came in"]}
+        head={["Chance of a fall", "Forecasts with a fall"]}
         rows={bins.map(({ fromBps, toBps, forecasts, fell }) => [
           `${fromBps / 100} to ${percent(toBps)}`,
-          `${percent((10_000 * fell) / forecasts)} of ${forecasts} forecasts`,
+          `${percent((10_000 * fell) / forecasts)} of ${forecasts}`,
         ])}
       />
       <p class="soft">
@@ -52,6 +52,14 @@ const SAME_LOSS = 0.0005;
 const isBetter = ({ brierLoss, baseLoss }: SkillState): boolean => brierLoss < baseLoss - SAME_LOSS;
 const compared = (skill: SkillState): string =>
   isBetter(skill) ? "better" : skill.brierLoss > skill.baseLoss + SAME_LOSS ? "worse" : "no better";
+
+/** A mean forecast this far from the base rate is worth a word. */
+const BIAS_BPS = 500;
+
+const biasOf = ({ meanBps, baseRateBps }: SkillState): string =>
+  Math.abs(meanBps - baseRateBps) < BIAS_BPS
+    ? ""
+    : `, so it expected too ${meanBps < baseRateBps ? "few" : "many"} falls`;
 
 /** The committee and each member beside somebody who always says the base rate, on the same forecasts. */
 function Skill({
@@ -80,7 +88,7 @@ function Skill({
         , the share of forecasts that a fall came after.{" "}
         {members.length > 0 &&
           `${members.filter(isBetter).length} of ${members.length} nodes did better than that base rate. `}
-        {!isBetter(skill) && "In this time its scores did not tell risky hours from calm ones well enough. "}
+        It forecast {percent(skill.meanBps)} on average{biasOf(skill)}.{" "}
         {days < ENOUGH_DAYS && "So few days cannot tell skill from luck."}
       </p>
       <div class="scrolls" tabIndex={0} role="region" aria-label="Errors">
@@ -164,7 +172,7 @@ function Health({ round, checks, needed, members, seats, models }: HealthProps) 
         <p>This node has not taken part in a round yet.</p>
       ) : (
         <p>
-          In round {round.number} {round.members.length} of {members} nodes gave their scores; {needed} must.{" "}
+          In round {round.number}, {round.members.length} of {members} nodes gave their scores; {needed} must.{" "}
           {OUTCOMES[round.outcome ?? ""] ?? "It is under way."}
         </p>
       )}

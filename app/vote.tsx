@@ -50,7 +50,7 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
         <div>
           <Tally vote={vote} now={now} />
           {isLive && vote.state === "active" && <Ballot {...acting} />}
-          {isLive && <Execution {...acting} now={Math.max(now, block.time)} />}
+          {isLive && <Execution {...acting} now={now} />}
           {isLive && <Delegation {...acting} />}
           {isLive && vote.score !== null && (
             <Check

@@ -86,7 +86,7 @@ function Card({ vote, now }: { readonly vote: VoteState; readonly now: number })
             {plainly(second, vote)} {rest.length > 0 && <span class="soft">And {rest.length} more.</span>}
           </p>
         )}
-        {due > 0 && (
+        {due > 0 && !first.includes("liquidated") && (
           <p class="problem">{due === 1 ? "1 loan" : `${due} loans`} could be liquidated at once.</p>
         )}
         <p class="soft quote">Its text says “{vote.title}”</p>

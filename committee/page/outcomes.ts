@@ -47,6 +47,7 @@ function skillOf(all: readonly Pick<Judged, "scoreBps" | "fell">[]): SkillState 
   return {
     forecasts: all.length,
     brierLoss: errors / all.length,
+    meanBps: Math.round(all.reduce((sum, { scoreBps }) => sum + scoreBps, 0) / all.length),
     baseRateBps: Math.round(rate * 10_000),
     baseLoss: rate * (1 - rate),
   };

@@ -47,6 +47,8 @@ export interface OutcomesState {
 export interface SkillState {
   readonly forecasts: number;
   readonly brierLoss: number;
+  /** The mean of the forecasts. */
+  readonly meanBps: number;
   readonly baseRateBps: number;
   readonly baseLoss: number;
 }

@@ -29,7 +29,7 @@ export const aLoan = (more: Partial<LoanState> = {}): LoanState => ({
   ],
   chance: { dayBps: 1_240, threeDaysBps: 2_650, bound: null, models: 7, members: 7, hour: BEGUN },
   doubts: [],
-  votes: [{ marketId: aVote("ratio").marketId, after: { isDue: false, health: 1.0838 } }],
+  votes: [{ marketId: aVote("harmless").marketId, after: { isDue: false, health: 1.0838 } }],
   ...more,
 });
 

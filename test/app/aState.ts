@@ -82,7 +82,7 @@ export const aMarket = (more: Partial<MarketState> = {}): MarketState => ({
   ...more,
 });
 
-const SKILL = { forecasts: 212, brierLoss: 0.23, baseRateBps: 3_396, baseLoss: 0.2243 };
+const SKILL = { forecasts: 212, brierLoss: 0.23, meanBps: 2_500, baseRateBps: 3_396, baseLoss: 0.2243 };
 
 /** What a node answers an hour into the six votes. */
 export const aState = (more: Partial<PageState> = {}): PageState => ({

@@ -20,6 +20,8 @@ interface VisitOptions extends BrowserContextOptions {
   readonly path?: string;
   readonly routes?: PageInput["routes"];
   readonly shows?: PageInput["shows"];
+  /** Of a node that runs already, in the place of `routes`. */
+  readonly node?: string;
   /** Before the first request. */
   readonly prepare?: (page: Page) => Promise<void>;
 }
@@ -49,12 +51,12 @@ export async function closeAll(): Promise<void> {
  * to another host, a violation of the policy or an error of a script fails it.
  */
 export async function visit(
-  { path = "", routes = stateOf(aState()), shows = "node", prepare, ...look }: VisitOptions,
+  { path = "", routes = stateOf(aState()), shows = "node", node, prepare, ...look }: VisitOptions,
   test: (page: Page) => Promise<void>,
 ): Promise<void> {
   browser ??= await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
   answers = routes;
-  const origin = await serverOf(shows);
+  const origin = node ?? (await serverOf(shows));
   const context = await browser.newContext({ viewport: PHONE, ...look });
   const page = await context.newPage();
   const faults: string[] = [];

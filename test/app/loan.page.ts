@@ -33,7 +33,7 @@ describe("Is my loan safe?", () => {
   it("calls a loan safe only where nothing about it is unknown", () => {
     const chance = { ...aLoan().chance!, dayBps: 1, threeDaysBps: 5 };
     const voteThat = (after: { isDue: boolean; health: number } | null) => [
-      { marketId: aVote("ratio").marketId, after },
+      { marketId: aVote("harmless").marketId, after },
     ];
     const cases = [
       [[aLoan({ chance })], "A liquidation is unlikely", 1],
@@ -45,6 +45,7 @@ describe("Is my loan safe?", () => {
         "A proposal would let it be liquidated.",
         0,
       ],
+      [[aLoan({ chance, votes: voteThat({ isDue: false, health: 1.01 }) })], "Its health would be 1.01.", 0],
       [null, "could not be read. A loan there may be in danger.", 0],
     ] as const;
     let answer = aBorrower([]);

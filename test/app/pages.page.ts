@@ -100,8 +100,9 @@ describe("The pages", () => {
       await says(page, "Limits tighten from");
       expect(markets).to.have.length(2);
       await page.evaluate(() => (location.hash = "#/record"));
-      await says(page, "34 % of 212 forecasts");
+      await says(page, "34 % of 212");
       await says(page, "The committee did worse than always saying 34 %");
+      await says(page, "It forecast 25 % on average, so it expected too few falls.");
       await says(page, "1 of 2 nodes did better than that base rate.");
     });
   });
@@ -155,7 +156,7 @@ describe("The pages", () => {
       members: [],
     });
     return visit({ path: "markets", routes: stateOf(aState({ markets: [market] })) }, async (page) => {
-      await says(page, "WETH: loss risk");
+      await says(page, "Loss risk of WETH");
       await says(page, "0.3 %");
       await says(page, "chance that more than 0.1 % of the loans is lost within 1 day");
       const rows = await page.locator("tbody tr").allInnerTexts();

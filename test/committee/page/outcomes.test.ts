@@ -35,10 +35,16 @@ describe("outcomesOf", () => {
     const { skill, members } = outcomesOf([
       { ...past([5_000, 5_000, null, null], [100, 90, 90, 90]), saidAt },
     ]);
-    expect(skill).to.deep.equal({ forecasts: 2, brierLoss: 0.25, baseRateBps: 5_000, baseLoss: 0.25 });
+    expect(skill).to.deep.equal({
+      forecasts: 2,
+      brierLoss: 0.25,
+      meanBps: 5_000,
+      baseRateBps: 5_000,
+      baseLoss: 0.25,
+    });
     expect(members).to.deep.equal([
-      { member: 0, forecasts: 2, brierLoss: 0, baseRateBps: 5_000, baseLoss: 0.25 },
-      { member: 1, forecasts: 1, brierLoss: 0.25, baseRateBps: 0, baseLoss: 0 },
+      { member: 0, forecasts: 2, brierLoss: 0, meanBps: 5_000, baseRateBps: 5_000, baseLoss: 0.25 },
+      { member: 1, forecasts: 1, brierLoss: 0.25, meanBps: 5_000, baseRateBps: 0, baseLoss: 0 },
     ]);
   });
 
