@@ -225,7 +225,7 @@ function Chance({
   fallBps,
 }: FallChance & { readonly fallBps: number }) {
   const say = (bps: number | null) =>
-    bps === null ? "unknown" : bps < 10 ? "below 0.1\u00a0%" : `${bound ?? ""} ${exactly(bps)}`;
+    bps === null ? "unknown" : bps < 10 ? "below 0.1\u00a0%" : `${bound ?? ""} ${exactly(bps)}`.trim();
   return (
     <>
       <p>

@@ -1,42 +1,76 @@
-import { lowerHex } from "../../committee/lib/hex.ts";
-import type { PageState } from "../../committee/page/types.ts";
-import { aLendingPool } from "../committee/pool/aLendingPool.ts";
+import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { Wallet, ZeroAddress, id, parseEther, zeroPadValue } from "ethers";
+import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { STORIES, aLendingPool } from "../committee/pool/aLendingPool.ts";
+import { beginHourAfter } from "../fixtures/committee/aCommittee.ts";
 import { deployGovernedChain, startGovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
+import { aMarket } from "../fixtures/deployOracle.ts";
 
-/** The real Aave with seven loans, a gated DAO that is its admin, and five nodes of which the first serves the page. */
+const ENTRY = join(import.meta.dirname, "../../scripts/breakwater.ts");
+
+/** The real Aave with one loan, a gated DAO that is its admin, and an oracle that lists its WETH. The whale has not delegated. */
 export async function aLendingDao() {
-  const { connection, aave, borrowers } = await aLendingPool();
-  const { ethers } = connection;
+  const { connection, aave, borrowers } = await aLendingPool(STORIES.slice(0, 1));
   const world = await deployGovernedChain(connection);
-  const { addresses, feedAddresses } = world.chain;
-  const provider = await ethers.getContractAt(
-    ["function getACLManager() view returns (address)"],
-    await aave.pool.ADDRESSES_PROVIDER(),
-  );
-  const acl = await ethers.getContractAt(
-    ["function addPoolAdmin(address)"],
-    String(await provider["getACLManager"]!()),
-  );
-  await acl["addPoolAdmin"]!(world.dao.timelock);
-  const condition = await ethers.deployContract("ScoreCondition", [addresses.oracle]);
-  const weth = aave.tokens["WETH"]!;
-  const pools = [
-    { pool: await aave.pool.getAddress(), assets: { [weth]: { depthUsd: 1e7, feed: feedAddresses[1] } } },
-  ];
-  // The example's guardian is a precompile, which burns all gas that it is given.
-  const chain = { ...addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined };
-  const committee = await startGovernedCommittee(world, [0, 1, 2, 3, 4], (member) => ({
-    config: member === 0 ? { chain, pools, page: { listen: "127.0.0.1:0" } } : { pools },
-  }));
-  const origin = `http://${committee.nodes.get(0)!.pageAddress!}`;
+  const { chain, dao } = world;
+  const [pool, weth] = [await aave.pool.getAddress(), aave.tokens["WETH"]!];
+  await aave.acl.addPoolAdmin(dao.timelock);
+  await dao.token.connect(dao.whale).delegate(ZeroAddress);
+  await chain.oracle.configureMarkets([
+    aMarket(0, { target: pool, subject: zeroPadValue(weth, 32), referenceFeed: chain.feedAddresses[1]! }),
+  ]);
+  const condition = await (
+    await connection.ethers.deployContract("ScoreCondition", [chain.oracle])
+  ).getAddress();
+  const author = new Wallet(id("author"));
+  await connection.networkHelpers.setBalance(author.address, parseEther("1"));
+  await dao.token.connect(dao.proposer).delegate(author);
+  await world.settle();
   return {
     ...world,
-    aave,
-    weth,
-    condition,
-    committee,
-    origin,
-    borrower: lowerHex(borrowers[0]!.address),
-    stateNow: async () => (await (await fetch(`${origin}/api/state`)).json()) as Partial<PageState>,
+    borrower: borrowers[0]!.address,
+    ltvNow: async () => (await aave.dataProvider.getReserveConfigurationData(weth)).ltv,
+    passTo: (time: number | bigint) => beginHourAfter(chain, Number(time)),
+    /** Runs `breakwater propose` on a file with this text; gives the proposal's id. */
+    propose: async (text: string): Promise<string> => {
+      const [server, cwd] = [
+        await serveRpc(connection.provider, 0),
+        mkdtempSync(join(tmpdir(), "breakwater-propose-")),
+      ];
+      writeFileSync(join(cwd, "wish.txt"), text);
+      writeFileSync(join(cwd, "author.key"), author.privateKey);
+      const options = {
+        rpc: `http://127.0.0.1:${server.port}`,
+        pool,
+        governor: await dao.governor.getAddress(),
+        condition,
+        key: "file://author.key",
+      };
+      const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]);
+      try {
+        const { stdout } = await promisify(execFile)(
+          process.execPath,
+          [ENTRY, "propose", "wish.txt", ...words, "--send"],
+          { cwd },
+        );
+        return /Proposed as (\d+)\./.exec(stdout)![1]!;
+      } finally {
+        await server.close();
+        rmSync(cwd, { recursive: true });
+      }
+    },
+    /** Five nodes, of which the first serves the page. */
+    startNodes: () => {
+      const pools = [{ pool, assets: {} }];
+      // The example's guardian is a precompile, which burns all gas that it is given.
+      const own = { ...chain.addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined };
+      return startGovernedCommittee(world, [0, 1, 2, 3, 4], (member) => ({
+        config: member === 0 ? { chain: own, pools, page: { listen: "127.0.0.1:0" } } : { pools },
+      }));
+    },
   };
 }

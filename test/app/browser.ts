@@ -85,7 +85,13 @@ export const stateOf = (state: object): PageInput["routes"] => ({
 
 /** Waits for a text that stands in one place, whatever is around it. */
 export const says = (page: Page, text: string | RegExp, timeout = 10_000): Promise<void> =>
-  page.getByText(text).first().waitFor({ timeout });
+  page
+    .getByText(text)
+    .first()
+    .waitFor({ timeout })
+    .catch(async (cause: unknown) => {
+      throw new Error(`The page does not say ${String(text)}, but:\n${await textOf(page)}`, { cause });
+    });
 
 /** For `prepare`: the page's timeouts of requests pass eight times faster. */
 export const hurry = async (page: Page): Promise<void> => {

@@ -1,0 +1,84 @@
+import { expect } from "chai";
+import type { Page } from "playwright-core";
+import type { PageState, VoteState } from "../../committee/page/types.ts";
+import { compileFor } from "../../scripts/hardhat/compile-for.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
+import type { GovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
+import { aLendingDao } from "./aLendingDao.ts";
+import { says, visit } from "./browser.ts";
+
+const PATIENCE_MS = 30_000;
+
+describe("A proposal, from its file to the market", function () {
+  this.timeout(300_000);
+  let world: Awaited<ReturnType<typeof aLendingDao>>;
+  let committee: GovernedCommittee | undefined;
+  before(async () => {
+    compileFor("test/app/proposal.page.ts");
+    world = await aLendingDao();
+  });
+  after(() => committee?.close());
+
+  /** The whale's wallet, on the real chain. */
+  const connect = async (page: Page) => {
+    const { provider } = world.chain.connection;
+    await page.exposeFunction("askWallet", (call: { method: string; params?: unknown[] }) =>
+      /^eth_(requestA|a)ccounts$/.test(call.method) ? [world.dao.whale.address] : provider.request(call),
+    );
+    await page.addInitScript("window.ethereum = { request: (call) => window.askWallet(call) }");
+  };
+
+  it("is proposed in the terminal; on the page it is delegated for, checked, voted on, queued and executed", async () => {
+    const { governor } = world.dao;
+    const id = await world.propose("# Lower the LTV\nWETH's LTV to 78 % if its score is below 30 %\n");
+    committee = await world.startNodes();
+    const node = `http://${committee.nodes.get(0)!.pageAddress!}`;
+    const until = (what: string, isSo: (vote: VoteState) => boolean | undefined) =>
+      eventually(what, async () => {
+        const { votes = [] } = (await (await fetch(`${node}/api/state`)).json()) as Partial<PageState>;
+        return votes.some((vote) => vote.id === id && isSo(vote));
+      });
+    const holds = ({ conditions }: VoteState) => conditions?.[0]?.holds;
+    await world.passTo(await world.dao.time.latest());
+    await until("it is scored", (vote) => vote.score !== null && holds(vote));
+
+    await visit({ node, path: `vote/${id}`, prepare: connect }, async (page) => {
+      const sees = (text: string | RegExp) => says(page, text, PATIENCE_MS);
+      const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
+      await sees("Changes the LTV of WETH from 80.0 % to 78.0 %.");
+      await sees(
+        /must be below 30\.0.% when it is executed\. With its spread it is \d\.\d.% now, so the condition holds/,
+      );
+      await page.getByText("Delegate your votes").click();
+      await click("Delegate");
+      await sees(`Your votes are delegated to ${world.dao.whale.address}.`);
+
+      await world.settle();
+      await world.passTo(await governor.proposalSnapshot(id));
+      await until("its class is fixed", ({ risk }) => risk?.reason === "scored");
+      await page.goto(`${node}/#/loan/${world.borrower}`);
+      await sees("Its health would stay 1.06.");
+      await sees(/The chance that its collateral falls by 6\.\d.% is \d\.\d.% within one day/);
+      await page.getByRole("link", { name: "Changes the LTV of WETH" }).click();
+      await page.reload();
+      await click("Check this score");
+      await sees("Every step is right.");
+      await click("Vote for");
+      await sees("Counted: 300,000 votes for.");
+
+      await world.passTo(await governor.proposalDeadline(id));
+      await until("it has passed", ({ state }) => state === "succeeded");
+      await page.reload();
+      await click("Queue");
+      await sees("It can be executed in");
+      expect(await world.ltvNow()).to.equal(80_00n);
+
+      await world.passTo(await governor.proposalEta(id));
+      await until("WETH has a fresh score", holds);
+      await page.reload();
+      await click("Execute");
+      await sees("Passed and executed");
+    });
+    expect(await world.ltvNow()).to.equal(78_00n);
+  });
+});
