@@ -96,7 +96,7 @@ export class Alerts {
     const byHand =
       marketId === undefined
         ? ""
-        : ` To freeze it: npx breakwater sign-pause --market ${marketId} --rung freeze.`;
+        : ` To freeze it: npx breakwater sign-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
     const acting = this.isAnswered(finding, now)
       ? "It was frozen for this already."
       : "The members are asked to freeze it.";
