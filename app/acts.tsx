@@ -45,7 +45,7 @@ export function Acts({ acts, actsSince }: Pick<PageState, "acts" | "actsSince">)
         Two contracts act on the scores. The steward moves limits on new loans, and the guardian stops them.
       </p>
       {actsSince === null ? (
-        <p>This node has not read it from the chain yet.</p>
+        <p>This node has not read all of it from the chain yet.</p>
       ) : (
         all.length === 0 && <p>{nothing}</p>
       )}

@@ -20,10 +20,19 @@ interface CheckProps {
 
 const LONGEST_MS = 40_000;
 
+const WALLET_MS = 10_000;
+
+/** Null where the wallet fails, or stays silent. */
+const inTime = <Value,>(answer: Promise<Value>): Promise<Value | null> =>
+  Promise.race([
+    answer.catch(() => null),
+    new Promise<null>((resolve) => setTimeout(resolve, WALLET_MS, null)),
+  ]);
+
 /** Why the chain cannot be asked; null where it can. Reading needs no account, so the wallet opens no window. */
 async function whyNoWallet(wallet: Provider | undefined, chainId: number): Promise<string | null> {
   if (wallet === undefined) return "This browser has no wallet that could ask the chain.";
-  const own = await chainOf(wallet).catch(() => null);
+  const own = await inTime(chainOf(wallet));
   if (own === null) return "Your wallet does not answer.";
   return own === chainId ? null : `Your wallet is on ${chainName(own)}, this score on ${chainName(chainId)}.`;
 }
@@ -56,7 +65,8 @@ export function Check({ chainId, marketId, score, vote, onOutdated }: CheckProps
   const listen = ({ data, ports: [port] }: MessageEvent<CheckerMessage>) => {
     if (data === null) end();
     else if ("text" in data) add(data);
-    else if (wallet !== undefined) void read(wallet, data).then((answer) => port?.postMessage(answer));
+    else if (wallet !== undefined)
+      void inTime(read(wallet, data)).then((answer) => port?.postMessage(answer));
   };
   const start = async () => {
     const own = turn.current;

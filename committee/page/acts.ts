@@ -19,6 +19,8 @@ const UNSETTLED_BLOCKS = 64n;
 const LONGEST_MS = 600_000;
 /** An answer waits no longer for the newest events. */
 const PATIENCE_MS = 2_000;
+/** A list that is further behind the chain is not called complete. */
+const MOST_LAG_S = 600n;
 
 interface Event {
   readonly by: HookAction["by"];
@@ -40,8 +42,9 @@ export function createActsReader({ rpc, config: { chain, hooks }, log }: ActsDep
     { by: "steward", abi: stewardAbi, address: hooks?.steward },
     { by: "guardian", abi: guardianAbi, address: hooks?.guardian ?? chain.guardian },
   ] as const;
-  let known: { readonly events: readonly Event[]; readonly from: bigint; readonly to: bigint } | null = null;
+  let known: { readonly events: readonly Event[]; readonly from: bigint; readonly to: Block } | null = null;
   let reading: Promise<void> | null = null;
+  let triedAt: Hex | null = null;
 
   const readEvents = async (from: bigint, to: bigint, signal: AbortSignal): Promise<Event[]> => {
     const found: Omit<Event, "time">[] = [];
@@ -66,22 +69,24 @@ export function createActsReader({ rpc, config: { chain, hooks }, log }: ActsDep
   const readOn = async (head: Block): Promise<void> => {
     const signal = AbortSignal.timeout(LONGEST_MS);
     const first = known?.from ?? (await findSnapshotBlock(rpc, head, head.timestamp - WEEK, signal)).number;
-    const settled = known === null ? first : known.to - UNSETTLED_BLOCKS;
+    const settled = known === null ? first : known.to.number - UNSETTLED_BLOCKS;
     const from = settled > first ? settled : first;
     const old = known?.events.filter((event) => BigInt(event.log.blockNumber) < from) ?? [];
     const events = [...old, ...(await readEvents(from, head.number, signal))].slice(-MOST_ACTS);
-    known = { events, from: first, to: head.number };
+    known = { events, from: first, to: head };
   };
 
   return async (head: Block, markets: readonly MarketState[], roundLength: bigint): Promise<Acts> => {
     if (contracts.every(({ address }) => address === undefined)) return { acts: [] };
-    reading ??= readOn(head)
-      .catch((error: unknown) => {
-        known = null;
-        log.warn({ event: "page.unread", reason: messageOf(error) }, "The page lacks what the hooks did.");
-      })
-      .finally(() => (reading = null));
-    await Promise.race([reading, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS).unref())]);
+    if (reading === null && triedAt !== head.hash) {
+      triedAt = head.hash;
+      reading = readOn(head)
+        .catch((error: unknown) => {
+          log.warn({ event: "page.unread", reason: messageOf(error) }, "The page lacks what the hooks did.");
+        })
+        .finally(() => (reading = null));
+      await Promise.race([reading, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS).unref())]);
+    }
     if (known === null) return { acts: [], actsSince: null };
     const since = Number(head.timestamp - WEEK);
     const events = known.events.filter(({ time }) => time >= since);
@@ -91,6 +96,7 @@ export function createActsReader({ rpc, config: { chain, hooks }, log }: ActsDep
       const round = Math.floor(time / Number(roundLength));
       return action === null ? [] : [{ ...action, round, time, txHash: lowerHex(event.transactionHash) }];
     });
+    if (head.timestamp - known.to.timestamp > MOST_LAG_S) return { acts, actsSince: null };
     return { acts, actsSince: events.length < MOST_ACTS ? since : (events[0]?.time ?? since) };
   };
 }

@@ -71,7 +71,8 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     const past = readPast();
     const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null]);
     const tripwires = deps.tripwires?.();
-    if (last?.key === key && last.state.actsSince !== null) return { ...last.state, tripwires };
+    if (last?.key === key)
+      return { ...last.state, tripwires, ...(await readActs(block, last.state.markets, roster.roundLength)) };
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
     const [markets, committee] = await Promise.all([
       readMarkets(roster, scored, deps, at),

@@ -23,7 +23,9 @@ export async function votesOnLoan(
   const { health } = QUESTIONS[protocol];
   const simulate = async (marketId: Hex): Promise<VoteOnLoan["after"]> => {
     const kept = store.proposalScore(marketId);
-    const payload = kept && payloadOf(parseSnapshot(JSON.parse(kept.snapshot)));
+    const snapshot = kept && parseSnapshot(JSON.parse(kept.snapshot));
+    // What the round could not simulate may take longer than an endpoint allows.
+    const payload = snapshot?.simulation ? payloadOf(snapshot) : null;
     if (health === null || payload === null) return null;
     const [answer] = (await readAround(payload, [health.ask(pool, user)], at)) ?? [];
     return answer?.after == null ? null : health.read(answer.after);
