@@ -24,7 +24,7 @@ export function chanceOf(
       ? `more than ${inWords(fallBps)} of the loans is lost`
       : `the price falls by ${inWords(fallBps)} or more`;
   return [
-    (kind === "pool" ? exactly : percent)(scoreBps),
+    (kind === "price" ? percent : exactly)(scoreBps),
     withNames(`chance that ${event ?? recorded} ${within}`, {}),
   ];
 }

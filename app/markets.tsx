@@ -21,12 +21,16 @@ const MEANINGS = {
   price:
     "The chance that an asset's price falls. Where it is high, new loans get smaller; that does not protect old ones.",
   pool: "The chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation.",
+  peg: "The chance that a pegged price falls from where it is now. A low one does not say that the peg holds.",
+  liquidity: "The chance that so much of a reserve is lent out that lenders cannot withdraw.",
 } as const;
 
 export function Markets(shown: Shown) {
   const { markets, committee, acts, actsSince } = shown.state;
   const sorted = markets.toSorted((a, b) => (b.score?.scoreBps ?? -1) - (a.score?.scoreBps ?? -1));
-  const kinds = (["price", "pool"] as const).filter((kind) => markets.some((market) => market.kind === kind));
+  const kinds = (["price", "pool", "peg", "liquidity"] as const).filter((kind) =>
+    markets.some((market) => market.kind === kind),
+  );
   const isGuarded = actsSince !== undefined || acts.length > 0;
   return (
     <>
@@ -222,7 +226,7 @@ function History({
     <>
       <Chart
         {...shared}
-        title={kind === "pool" ? "Loss risk" : "Fall risk"}
+        title={RISK_NAMES[kind].replace(/^./, (first) => first.toUpperCase())}
         format={percent}
         range={[0, 10_000]}
         lines={[

@@ -121,6 +121,7 @@ const keysSchema = z.strictObject({
   }),
   feeds: feedsSchema,
   model: text("the folder of the model, with model.onnx and manifest.json"),
+  withForecasters: isTrue,
   keys: z.strictObject({
     report: keyUri,
     gas: keyUri,

@@ -108,7 +108,7 @@ export async function openParts(config: Config): Promise<NodeParts> {
       gasKey: await loadKey(`gas key of chain ${mirror.chainId}`, mirror.gas),
     })),
   );
-  const model = await loadModel(config.model);
+  const model = await loadModel(config.model, config);
   let store: Store;
   try {
     store = openSqliteStore(config.store);

@@ -1,4 +1,3 @@
-import { FEATURE_COUNT } from "../../committee/features/schema.ts";
 import type { Answer, RunModel } from "../../committee/page/findings.ts";
 import type { CallChain } from "./chain.ts";
 import { checkShown } from "./steps.ts";
@@ -13,9 +12,10 @@ const run: RunModel = async (window, { input, output, steps }, onnx) => {
   env.wasm.numThreads = 1;
   env.wasm.wasmBinary = await (await fetch("/onnxruntime.wasm")).arrayBuffer();
   const session = await InferenceSession.create(onnx);
-  const results = await session.run({ [input]: new Tensor("float32", window, [1, steps, FEATURE_COUNT]) }, [
-    output,
-  ]);
+  const results = await session.run(
+    { [input]: new Tensor("float32", window, [1, steps, window.length / steps]) },
+    [output],
+  );
   return results[output]?.data as Float32Array;
 };
 

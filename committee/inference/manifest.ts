@@ -7,6 +7,7 @@ import type { JsonFile } from "../lib/json-file.ts";
 import { faultsOf } from "../lib/schema.ts";
 import { FileError } from "../lib/text-file.ts";
 import { ModelError } from "./errors.ts";
+import type { ForecasterName } from "./forecasters.ts";
 
 /**
  * Reads `manifest.json` of a folder, once it names the inputs that are computed here. Throws ModelError with a sentence for a
@@ -15,7 +16,7 @@ import { ModelError } from "./errors.ts";
 export function readManifestOf<T extends { readonly id: string; readonly featureSchema: string }>(
   schema: z.ZodType<T>,
   directory: string,
-  of: "model" | "monitor" = "model",
+  of: "model" | "monitor" | "forecaster" = "model",
   inputsOf: (manifest: T) => string = () => FEATURE_SCHEMA_HASH,
 ): T {
   const path = join(directory, "manifest.json");
@@ -113,6 +114,23 @@ export type ModelManifest = Readonly<z.infer<typeof manifestSchema>>;
 
 /** Reads the manifest of a member's folder. Throws ModelError. */
 export const readManifest = (directory: string): ModelManifest => readManifestOf(manifestSchema, directory);
+
+const { id, file, featureSchema } = modelFields;
+/** The rest of a forecaster's manifest is for people. A test compares its inputs with those of the code. */
+const forecasterSchema = z.object({ id, file, sha256, featureSchema });
+
+/** The folder of a forecaster that comes with the node. */
+export const forecasterFolder = (name: ForecasterName): string =>
+  join(import.meta.dirname, "../forecasters", name);
+
+/** That folder, and what its manifest says of the file. Throws ModelError. */
+export function readForecasterManifest(name: ForecasterName) {
+  const folder = forecasterFolder(name);
+  return [
+    folder,
+    readManifestOf(forecasterSchema, folder, "forecaster", (own) => own.featureSchema),
+  ] as const;
+}
 
 const MODELS = join(import.meta.dirname, "../models");
 

@@ -6,12 +6,13 @@ import { MessageChannel, Worker } from "node:worker_threads";
 import type { MessagePort } from "node:worker_threads";
 import { FEATURE_COUNT } from "../features/schema.ts";
 import { ModelError } from "./errors.ts";
-import { readManifest } from "./manifest.ts";
+import { EXCESS_OUTPUT, FAR_OUTPUT, NEAR_OUTPUT, withForecasters } from "./forecasters.ts";
+import type { ForecasterName } from "./forecasters.ts";
+import { readForecasterManifest, readManifest } from "./manifest.ts";
 import type { ModelManifest } from "./manifest.ts";
 import type { Runtime } from "./runtime.ts";
 
-/** The output with the probabilities of the same falls within three days, where a file has it. */
-export const FAR_OUTPUT = "probability72";
+export { FAR_OUTPUT };
 
 /** A verified model, ready to forecast. */
 export interface Model {
@@ -29,17 +30,52 @@ export interface Model {
   horizons(
     windows: readonly Float32Array[],
   ): Promise<readonly { readonly near: Float64Array; readonly far: Float64Array | null }[]>;
+  /** What a forecaster says of one market, within a day and within three; absent where the file carries none. */
+  forecast?(
+    name: ForecasterName,
+    inputs: readonly number[],
+  ): Promise<{ readonly near: Float32Array; readonly far: Float32Array; readonly isUnfamiliar: boolean }>;
   close(): Promise<void>;
+}
+
+/** Whether a member's file gets the forecasters that come with the node. Its model hash is another then. */
+export interface ModelOptions {
+  readonly withForecasters?: boolean | undefined;
+}
+
+const hashOf = (bytes: Uint8Array): string => "0x" + createHash("sha256").update(bytes).digest("hex");
+
+/** The ONNX file that a member signs for, and its hash. Throws ModelError. */
+export function readMemberFile(
+  directory: string,
+  options: ModelOptions = {},
+  manifest = readManifest(directory),
+) {
+  const own = readVerifiedModel(directory, manifest);
+  const shipped = (name: ForecasterName) => readVerifiedModel(...readForecasterManifest(name));
+  const bytes = options.withForecasters === true ? withForecasters(own, shipped) : own;
+  return { bytes, sha256: hashOf(bytes) };
 }
 
 /**
  * Loads a model folder into a worker thread of its own. Before the first inference it verifies the manifest, the
  * feature schema, the file's sha256, and the names and shapes of its tensors. Throws ModelError.
  */
-export async function loadModel(directory: string): Promise<Model> {
+export async function loadModel(directory: string, options: ModelOptions = {}): Promise<Model> {
   const manifest = readManifest(directory);
-  const { id, sha256, output } = manifest;
-  const session = await startSession(manifest, readVerifiedModel(directory, manifest));
+  const { id, output } = manifest;
+  const { bytes, sha256 } = readMemberFile(directory, options, manifest);
+  const session = await startSession(manifest, bytes);
+  const forecast: NonNullable<Model["forecast"]> = async (name, inputs) => {
+    const row = Float32Array.from(inputs);
+    const [near = row, far = row, excess = row] = await session.run(
+      row,
+      1,
+      [NEAR_OUTPUT, FAR_OUTPUT, EXCESS_OUTPUT],
+      name,
+    );
+    return { near, far, isUnfamiliar: excess.some((by) => by > 0) };
+  };
   const run = async (windows: readonly Float32Array[], names: readonly string[]) => {
     if (windows.length === 0) return [];
     const outputs = await session.run(batchOf(manifest, windows), windows.length, names);
@@ -58,6 +94,7 @@ export async function loadModel(directory: string): Promise<Model> {
       const [near = [], later] = await run(windows, [output.name, ...far]);
       return near.map((row, i) => ({ near: row, far: later?.[i] ?? null }));
     },
+    ...(session.hasForecasters && { forecast }),
     close: () => session.close(),
   };
 }
@@ -75,7 +112,7 @@ export function readVerifiedModel(
     const message = `Model ${manifest.id} has no readable file ${path}: restore it from the repository or retrain it.`;
     throw new ModelError("MODEL_FILE_MISSING", message, { path }, cause);
   }
-  const actual = "0x" + createHash("sha256").update(bytes).digest("hex");
+  const actual = hashOf(bytes);
   if (actual === manifest.sha256) return bytes;
   throw new ModelError(
     "MODEL_SHA256_MISMATCH",
@@ -128,7 +165,7 @@ export function rowsOf({ gridBps }: Grid, output: Float32Array, count: number): 
 }
 
 /** The worker's first message. */
-export interface Opened extends Pick<Runtime, "outputs"> {
+export interface Opened extends Pick<Runtime, "outputs" | "hasForecasters"> {
   /** What the operator should know of the runtime. */
   readonly notice: string | null;
 }
@@ -141,6 +178,7 @@ export interface Question {
   readonly windows: Float32Array;
   readonly count: number;
   readonly outputs: readonly string[];
+  readonly forecaster: ForecasterName | undefined;
   readonly port: MessagePort;
 }
 
@@ -177,15 +215,18 @@ async function startSession(
     }
     return answer;
   };
-  const { outputs, notice } = (await answerIn(once(worker, "message", { signal: ended.signal }))) as Opened;
+  const { outputs, hasForecasters, notice } = (await answerIn(
+    once(worker, "message", { signal: ended.signal }),
+  )) as Opened;
   if (notice !== null && !noticed) process.stderr.write(`${notice}\n`);
   noticed ||= notice !== null;
   worker.unref();
   return {
     outputs,
-    run: async (windows, count, names) => {
+    hasForecasters,
+    run: async (windows, count, names, forecaster) => {
       const { port1, port2 } = new MessageChannel();
-      const question: Question = { windows, count, outputs: names, port: port2 };
+      const question: Question = { windows, count, outputs: names, forecaster, port: port2 };
       worker.postMessage(question, [port2]);
       return (await answerIn(once(port1, "message", { signal: ended.signal }))) as readonly Float32Array[];
     },

@@ -2,6 +2,8 @@ import type { InferenceSession as Onnx } from "onnxruntime-node";
 import { FEATURE_COUNT } from "../features/schema.ts";
 import { messageOf } from "../lib/errors.ts";
 import { ModelError } from "./errors.ts";
+import { FORECASTER_INPUT, FORECASTERS, forecasterIn } from "./forecasters.ts";
+import type { ForecasterName } from "./forecasters.ts";
 import type { ModelManifest } from "./manifest.ts";
 
 /**
@@ -49,26 +51,44 @@ const OPTIONS: Onnx.SessionOptions = {
 export interface Runtime {
   /** Names of the outputs that the file has. */
   readonly outputs: readonly string[];
-  /** The named outputs of so many windows, each flat and row-major. */
-  run(windows: Float32Array, count: number, outputs: readonly string[]): Promise<readonly Float32Array[]>;
+  /** Whether it carries every forecaster. */
+  readonly hasForecasters: boolean;
+  /** The named outputs of so many windows, each flat and row-major: of the network, or of a forecaster. */
+  run(
+    windows: Float32Array,
+    count: number,
+    outputs: readonly string[],
+    forecaster?: ForecasterName,
+  ): Promise<readonly Float32Array[]>;
 }
 
 /** Loads a model's verified bytes and checks its tensors against its manifest. Throws ModelError. */
 export async function openRuntime(manifest: ModelTensors, bytes: Uint8Array): Promise<Runtime> {
   const { id, steps, gridBps, input } = manifest;
-  const session = await InferenceSession.create(bytes, OPTIONS).catch((error: unknown) => {
-    const message = `Model ${id} is corrupt, ONNX Runtime cannot load it (${messageOf(error)}): restore or retrain it.`;
-    throw new ModelError("MODEL_CORRUPT", message);
-  });
+  const open = (file: Uint8Array) =>
+    InferenceSession.create(file, OPTIONS).catch((error: unknown) => {
+      const message = `Model ${id} is corrupt, ONNX Runtime cannot load it (${messageOf(error)}): restore or retrain it.`;
+      throw new ModelError("MODEL_CORRUPT", message);
+    });
+  const session = await open(bytes);
+  const forecasters = new Map<ForecasterName, Onnx>();
+  for (const name of FORECASTERS) {
+    const file = forecasterIn(bytes, name);
+    if (file !== null) forecasters.set(name, await open(file));
+  }
   checkTensor(manifest, "input", [steps, FEATURE_COUNT], session.inputMetadata);
   checkTensor(manifest, "output", [gridBps.length], session.outputMetadata);
   return {
     outputs: [...session.outputNames],
-    run: async (windows, count, outputs) => {
+    hasForecasters: forecasters.size === FORECASTERS.length,
+    run: async (windows, count, outputs, forecaster) => {
+      const own = forecaster && forecasters.get(forecaster);
       // A challenger with a further free dimension takes the windows as one group.
       const dims = [...input.dims.slice(0, -3).map(() => 1), count, steps, FEATURE_COUNT];
-      const feeds = { [input.name]: new Tensor("float32", windows, dims) };
-      const results = await session.run(feeds, [...outputs]);
+      const feeds = own
+        ? { [FORECASTER_INPUT]: new Tensor("float32", windows, [count, 1, windows.length / count]) }
+        : { [input.name]: new Tensor("float32", windows, dims) };
+      const results = await (own ?? session).run(feeds, [...outputs]);
       return outputs.map((name) => results[name]?.data as Float32Array);
     },
   };

@@ -13,16 +13,20 @@ const failure = (error: unknown): Failure => ({
 try {
   const { manifest, bytes } = workerData as { readonly manifest: ModelManifest; readonly bytes: Uint8Array };
   const runtime = await openRuntime(manifest, bytes);
-  parentPort?.on("message", ({ windows, count, outputs, port }: Question) => {
+  parentPort?.on("message", ({ windows, count, outputs, forecaster, port }: Question) => {
     void runtime
-      .run(windows, count, outputs)
+      .run(windows, count, outputs, forecaster)
       .catch(failure)
       .then((answer) => {
         port.postMessage(answer);
         port.close();
       });
   });
-  parentPort?.postMessage({ outputs: runtime.outputs, notice } satisfies Opened);
+  parentPort?.postMessage({
+    outputs: runtime.outputs,
+    hasForecasters: runtime.hasForecasters,
+    notice,
+  } satisfies Opened);
 } catch (error) {
   parentPort?.postMessage(failure(error));
 }

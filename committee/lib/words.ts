@@ -16,8 +16,13 @@ export const signedPercent = (bps: number): string =>
 /** `$1,234`. */
 export const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;
 
-/** The two scores of one asset: the chance that its price falls, and that the pool loses money on loans against it. */
-export const RISK_NAMES = { price: "fall risk", pool: "loss risk" } as const;
+/** The scores of one asset: the chance that its price falls, that the pool loses money on loans against it, of a depeg, of a dry reserve. */
+export const RISK_NAMES = {
+  price: "fall risk",
+  pool: "loss risk",
+  peg: "depeg risk",
+  liquidity: "liquidity risk",
+} as const;
 
 /** What steward or guardian did, as the page, the terminal and the log say it. */
 export const actInWords = ({ what, why }: Readonly<Record<"what" | "why", string>>): string =>

@@ -68,6 +68,9 @@ interface FeedReading {
   readonly closes: readonly (bigint | null)[];
 }
 
+/** The share of a lending reserve that was not lent out in each hour, bps, oldest first; or why it has none. */
+export type ReserveHours = readonly (number | null)[] | string;
+
 /** All inputs of one round, read at one block. */
 export interface Snapshot {
   readonly block: Block;
@@ -81,6 +84,8 @@ export interface Snapshot {
   readonly pools?: readonly PoolReading[];
   /** One for each pool that could be read, under the same root as the prices. */
   readonly poolLeaves?: readonly Hex[];
+  /** By market; only where the liquidity of reserves is scored. */
+  readonly reserves?: ReadonlyMap<Hex, ReserveHours>;
   readonly root: Hex;
 }
 

@@ -83,7 +83,9 @@ function reasonsOf(check: CheckState, name: string): readonly string[] | null {
   const explained = explanations.find((one) => one.marketId === marketId);
   const reasons = explained && kindOf(explained)?.reasonsOf(explained);
   if (!reasons) return null;
-  return prices === null ? reasons : [sentence(situationOf(check, prices, name)), ...reasons];
+  return prices === null || explained.forecast
+    ? reasons
+    : [sentence(situationOf(check, prices, name)), ...reasons];
 }
 
 function reasonsAgainst(proposal: string): readonly string[] {

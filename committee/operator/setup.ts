@@ -7,6 +7,7 @@ import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
 import { readBond, readBondsAddress } from "../keeping/bonds.ts";
 import { modelFolder, modelNames, readManifest } from "../inference/manifest.ts";
+import { readMemberFile } from "../inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
 import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
@@ -127,6 +128,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
   const { index: member, modelHash } = seatOf(own.signer);
   const model = modelFolder(input.model ?? modelOf(modelHash));
   readManifest(model);
+  const withForecasters = hashWithForecasters(model) === modelHash;
   const config = {
     name: `breakwater-${member}`,
     member,
@@ -144,6 +146,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
       ...(uptimeFeed === undefined ? {} : { sequencer: { feed: uptimeFeed } }),
     },
     model: here(model),
+    ...(withForecasters && { withForecasters }),
     keys: {
       report: `keystore://${here(join(input.keys, "report.json"))}`,
       gas: `keystore://${here(join(input.keys, "gas.json"))}`,
@@ -177,9 +180,14 @@ export async function configure(input: InputOf<"config">): Promise<string> {
   return `${input.out} is written. Check it: npx breakwater doctor --config ${input.out}\n`;
 }
 
+const hashWithForecasters = (folder: string): string =>
+  readMemberFile(folder, { withForecasters: true }).sha256;
+
 /** The model that the committee expects of a member. */
 const modelOf = (hash: Hex): string =>
-  modelNames().find((name) => readManifest(modelFolder(name)).sha256 === hash) ??
+  modelNames().find((name) =>
+    [readManifest(modelFolder(name)).sha256, hashWithForecasters(modelFolder(name))].includes(hash),
+  ) ??
   refuse(
     `The committee lists the model ${hash}, which does not come with the node: add --model with its folder.`,
   );

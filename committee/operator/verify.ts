@@ -1,4 +1,3 @@
-import { FEATURE_COUNT } from "../features/schema.ts";
 import { InferenceSession, Tensor } from "../inference/runtime.ts";
 import { findAccepted } from "../keeping/accepted.ts";
 import { shortId } from "../keeping/types.ts";
@@ -16,7 +15,9 @@ import type { OrderStep } from "./verify-order.ts";
 
 const runModel: RunModel = async (window, { input, output, steps }, onnx) => {
   const session = await InferenceSession.create(onnx);
-  const results = await session.run({ [input]: new Tensor("float32", window, [1, steps, FEATURE_COUNT]) });
+  const results = await session.run({
+    [input]: new Tensor("float32", window, [1, steps, window.length / steps]),
+  });
   return results[output]?.data as Float32Array;
 };
 

@@ -58,10 +58,10 @@ export interface GroundsState {
 /** What GET /api/check?market=ID answers: all that is needed to compute the newest score of a market or a proposal again. */
 export interface CheckState extends ReportState, GroundsState {}
 
-/** Of a price `attribution` says what moved the score, of a lending pool `pool` what it stands to lose. */
+/** Of a price `attribution` says what moved the score, of a lending pool `pool` what it stands to lose, of a peg or a reserve `forecast` what was seen. */
 export type ExplanationState = Pick<
   Grounds["markets"][number],
-  "marketId" | "scoreBps" | "attribution" | "pool"
+  "marketId" | "scoreBps" | "attribution" | "pool" | "forecast"
 >;
 
 export interface PricesState extends Pick<Json<Grounds>, "feeds" | "panel" | "pools" | "sequencer"> {

@@ -1,4 +1,4 @@
-import { FAR_OUTPUT, readVerifiedModel } from "../inference/model.ts";
+import { FAR_OUTPUT, readMemberFile } from "../inference/model.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Json } from "../lib/json.ts";
@@ -85,7 +85,7 @@ function readGrounds(marketId: Hex, round: bigint, deps: NodeDeps): GroundsState
 
 function readModel({ config, model: { manifest } }: NodeDeps, horizonSeconds: number): PricesState["model"] {
   const { id, steps, strideHours, gridBps, input, output } = manifest;
-  const onnx = Buffer.from(readVerifiedModel(config.model, manifest)).toString("base64");
+  const onnx = Buffer.from(readMemberFile(config.model, config, manifest).bytes).toString("base64");
   const name = horizonSeconds === THREE_DAYS ? FAR_OUTPUT : output.name;
   return { id, steps, strideHours, gridBps, input: input.name, output: name, onnx };
 }

@@ -2,6 +2,7 @@ import { id, sha256 } from "ethers";
 import { proposalLeaf, scoreProposal } from "../governance/proposals/score.ts";
 import type { ProposalScore } from "../governance/proposals/score.ts";
 import { parseSnapshot } from "../governance/proposals/snapshot.ts";
+import { FAR_OUTPUT, FORECASTER_INPUT, NEAR_OUTPUT, forecasterIn } from "../inference/forecasters.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
@@ -15,6 +16,7 @@ import { createEngineKeeper, forecasterOf } from "../report/engine-keeper.ts";
 import { unpackScores } from "../report/scores.ts";
 import { signerOf } from "../report/verify.ts";
 import { collateralScore } from "../scores/collateral.ts";
+import type { RerunModel } from "../scores/kind.ts";
 import { kindOf, leavesOf } from "../scores/table.ts";
 
 /** One thing about a report, in a sentence. */
@@ -142,7 +144,7 @@ function inWords(figure: keyof Tally, value: Tally[keyof Tally] | undefined): st
   return figure.endsWith("Bps") ? exactly(value) : String(value);
 }
 
-/** Runs a model on one window; gives the probability of each fall of its grid. */
+/** Runs a model on one window of `steps` equal rows; gives the probability of each fall of its grid. */
 export type RunModel = (
   window: Float32Array,
   model: PricesState["model"],
@@ -181,11 +183,6 @@ async function checkScore(
   const { panel, feed, fallBps, model } = prices;
   const onnx = Uint8Array.from(atob(model.onnx), (char) => char.charCodeAt(0));
   if (sha256(onnx) !== own.modelHash) return wrong(`Node ${member} signed for another model.`);
-  const probabilities = async (windows: readonly Float32Array[]) => {
-    const rows: Float64Array[] = [];
-    for (const window of windows) rows.push(Float64Array.from(await run(window, model, onnx)));
-    return rows;
-  };
   const engine = createEngineKeeper(panel).advance(snapshot);
   const again = await kind.recompute(
     {
@@ -196,12 +193,28 @@ async function checkScore(
       feed,
       thresholdBps: fallBps,
     },
-    forecasterOf(engine, snapshot, panel, { manifest: model, probabilities }),
+    forecasterOf(engine, snapshot, panel, modelOf(model, onnx, run)),
   );
   if ("why" in again) return (again.isForged ? wrong : unknown)(`Node ${member} ${again.why}.`);
   const did = `ran node ${member}'s model on the ${again.from} that it signed`;
   return compare(did, again.scoreBps, signed, again.toleranceBps);
 }
+
+/** A member's file as the kinds of score run it again. */
+const modelOf = (manifest: PricesState["model"], onnx: Uint8Array, run: RunModel): RerunModel => ({
+  manifest,
+  async probabilities(windows) {
+    const rows: Float64Array[] = [];
+    for (const window of windows) rows.push(Float64Array.from(await run(window, manifest, onnx)));
+    return rows;
+  },
+  async rerun(name, inputs) {
+    const file = forecasterIn(onnx, name);
+    const output = manifest.output === FAR_OUTPUT ? FAR_OUTPUT : NEAR_OUTPUT;
+    const tensors = { ...manifest, steps: 1, input: FORECASTER_INPUT, output };
+    return file === null ? null : await run(Float32Array.from(inputs), tensors, file);
+  },
+});
 
 /** The rules on a proposal, as this release has them. */
 export const scoreOfProposal = (snapshot: string): ProposalScore =>

@@ -124,8 +124,8 @@ export interface MarketState {
   readonly id: Hex;
   /** The collateral's symbol; of a lending pool as a whole its address. */
   readonly name: string;
-  /** The score is the chance of a fall of the price; of a pool, that it loses such a share of its loans. */
-  readonly kind: "price" | "pool";
+  /** The score is the chance of a fall of the price; of a pool, that it loses such a share of its loans; of `liquidity`, that a reserve runs dry. */
+  readonly kind: "price" | "pool" | "peg" | "liquidity";
   /** The event in words, without its horizon. Recordings and earlier releases lack it. */
   readonly event?: string;
   /** Why nodes abstain from this market's event, if they do. */

@@ -49,6 +49,7 @@ export function createScorer({ model, calibrator, clock, panel, feedOf }: Scorer
         feedOf,
         hour: Number(snapshot.hour),
         readings: snapshot.pools ?? [],
+        reserves: snapshot.reserves,
         timed: (step) => (ms[step] += lap()),
       };
       const scored = new Map<Hex, Scored>();
@@ -74,8 +75,17 @@ export function createScorer({ model, calibrator, clock, panel, feedOf }: Scorer
           /** In the order of the signed vector; `feed` has the prices that a market was scored by. */
           markets: markets.map((market) => {
             const { id: marketId, thresholdBps: fallBps, horizonSeconds } = market;
-            const { scoreBps = null, attribution = null, pool = null } = scored.get(marketId) ?? {};
-            return { marketId, feed: feedOf(market), fallBps, horizonSeconds, scoreBps, attribution, pool };
+            const { scoreBps = null, attribution = null, pool = null, forecast } = scored.get(marketId) ?? {};
+            return {
+              marketId,
+              feed: feedOf(market),
+              fallBps,
+              horizonSeconds,
+              scoreBps,
+              attribution,
+              pool,
+              ...(forecast && { forecast }),
+            };
           }),
         },
         ms,

@@ -11,6 +11,7 @@ import { createSnapshotTaker } from "../market/snapshot.ts";
 import type { SnapshotTaker } from "../market/snapshot.ts";
 import { createPoolReaders, withPools } from "../pool/pools.ts";
 import type { PoolReader, PoolReaderDeps } from "../pool/pools.ts";
+import { createReserveReader } from "../pool/reserves.ts";
 import { createScorer } from "../report/scorer.ts";
 import type { Scorer } from "../report/scorer.ts";
 import { readsOf } from "../scores/table.ts";
@@ -54,6 +55,7 @@ export function createContextKeeper(deps: ContextDeps): ContextSource {
   const panel = [config.feeds.panel.BTC, config.feeds.panel.ETH];
   const modelHash = lowerHex(deps.model.sha256);
   const pools = createPoolReaders(deps);
+  const withReserves = createReserveReader({ ...deps, multicall });
   let current: RoundContext | null = null;
 
   const create = (roster: Roster): RoundContext => {
@@ -72,10 +74,11 @@ export function createContextKeeper(deps: ContextDeps): ContextSource {
     });
     const roundMs = Math.min(config.timing.roundTimeoutMs, 1_000 * Number(roster.roundLength));
     const budget = { ms: POOLS_PART * roundMs, clock: deps.clock };
+    const withBooks = withPools(taker, scored, deps.limitsPools === true ? budget : undefined);
     return {
       roster,
       modelHash,
-      taker: withPools(taker, scored, deps.limitsPools === true ? budget : undefined),
+      taker: withReserves(withBooks, deps.model.forecast === undefined ? [] : reads.reserves, budget),
       scorer: createScorer({ ...deps, panel, feedOf: feedIn }),
       problem: membershipProblem(roster, config.member, signer, modelHash),
     };
@@ -117,7 +120,7 @@ export function membershipProblem(
     );
   if (entry.modelHash !== modelHash)
     return because(
-      `the committee expects model ${entry.modelHash} of member ${member}, "model" holds ${modelHash}: install the right one, then start the node again`,
+      `the committee expects model ${entry.modelHash} of member ${member}, "model" holds ${modelHash}: install the right one or correct "withForecasters", then start the node again`,
     );
   if (!entry.suspended) return null;
   return because(

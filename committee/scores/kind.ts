@@ -2,20 +2,25 @@ import type { Calibrator, MarketCoverage } from "../calibration/calibrator.ts";
 import type { PoolConfig } from "../config.ts";
 import type { Explanation, ExplanationContext } from "../explain/explain.ts";
 import type { FeatureWindow } from "../features/engine.ts";
+import type { ForecasterName } from "../inference/forecasters.ts";
 import type { ModelManifest } from "../inference/manifest.ts";
 import type { Model } from "../inference/model.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Market } from "../market/roster.ts";
+import type { Snapshot } from "../market/snapshot.ts";
 import type { PoolReading } from "../pool/reader.ts";
 import type { MarketScore } from "../report/scores.ts";
+import type { ForecastReport } from "./forecast.ts";
 import type { PoolReport } from "./pool/report.ts";
 
 /** One kind of score: all that the node, `doctor`, `deploy`, `verify` and the page know of it. None of it needs a key or an oracle. */
 export interface ScoreKind {
   /** What the page calls it. */
-  readonly name: "price" | "pool";
+  readonly name: "price" | "pool" | "peg" | "liquidity";
   /** Seconds for which it forecasts. */
   readonly horizons: readonly number[];
+  /** The least and the most threshold for which it does at a horizon; any where absent. */
+  readonly thresholdsBps?: (horizonSeconds: number) => readonly [number, number];
   /** The event in words, without its horizon: "the price falls by 5.0 % or more". */
   readonly describe: (event: MarketEvent) => string;
   /** What a snapshot must hold for a market. */
@@ -44,6 +49,8 @@ export interface Reads {
   /** Feeds that may be unusable: their hours are then missing. */
   readonly optionalFeeds: readonly Hex[];
   readonly pools: readonly Hex[];
+  /** Markets whose target and subject are read as a lending reserve. */
+  readonly reserves?: readonly Market[];
 }
 
 /** A member's model and the prices that it reads. A series is a feed's address, or a symbol where prices come from a file. */
@@ -57,13 +64,18 @@ export interface Forecaster<Used = Model> {
 }
 
 /** As much of a model as a browser has. */
-export type RerunModel = Pick<Model, "probabilities"> & { readonly manifest: Pick<ModelManifest, "gridBps"> };
+export type RerunModel = Pick<Model, "probabilities"> & {
+  readonly manifest: Pick<ModelManifest, "gridBps">;
+  /** What a forecaster in its file says for the market's horizon; null where the file has none. */
+  readonly rerun?: (name: ForecasterName, inputs: readonly number[]) => Promise<ArrayLike<number> | null>;
+};
 
 export interface ScoringRound extends Forecaster, Pick<Sources, "feedOf"> {
   readonly round: bigint;
   /** Of the newest closes, unix seconds. */
   readonly hour: number;
   readonly readings: readonly PoolReading[];
+  readonly reserves?: Snapshot["reserves"];
   readonly calibrator: Calibrator;
   /** Counts the time since the last call for a step of the round. */
   readonly timed: (step: "features" | "inference" | "calibrate" | "explain") => void;
@@ -76,6 +88,8 @@ export interface Explained {
   readonly attribution?: Explanation | null;
   /** Of a lending pool: what its loans stand to lose. */
   readonly pool?: PoolReport | null;
+  /** Of a peg or a reserve: what its forecaster saw. */
+  readonly forecast?: ForecastReport | undefined;
 }
 
 /** A market's score and, for people, why. */

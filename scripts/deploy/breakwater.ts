@@ -3,7 +3,7 @@ import type { NetworkConnection } from "hardhat/types/network";
 import { adminOf, grantSteps, handOverSteps } from "./aave-roles.ts";
 import { bondSpec, bondSteps } from "./bonds.ts";
 import { policyBatches, setupBatches } from "./configuration.ts";
-import { collateralMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
+import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
 import { createCore } from "./core.ts";
 import type { Adapters, BreakwaterInput, CoreContracts, MarketInput } from "./core.ts";
 import { addressOf, carryOutWithHardhat } from "./plan.ts";
@@ -34,11 +34,16 @@ export const planOnMarket = async <A extends Adapters>(
   const scored = { market, parameters, chainId };
   const markets = collateralMarkets(scored, adapters);
   const pools = losses.flatMap((pool, i) => poolMarkets(scored, pool, i === 0 ? markets : [], adapters));
-  const caps = planTrailingCaps(plan, core, { ...input, chainId, scoreIds: scoreIdsOf(markets, pools) });
+  const forecasts = forecastMarkets(scored);
+  const caps = planTrailingCaps(plan, core, {
+    ...input,
+    chainId,
+    scoreIds: scoreIdsOf(markets, pools, forecasts),
+  });
   const { timelock, oracle, history, bonds } = core;
 
   plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));
-  for (const batch of setupBatches(core, markets, pools, input)) {
+  for (const batch of setupBatches(core, markets, [...pools, ...forecasts], input)) {
     plan.steps.push(...batchSteps(timelock, batch, deployer));
   }
   const feeds = markets.map(({ symbol, marketId }) => {
@@ -57,6 +62,8 @@ export const planOnMarket = async <A extends Adapters>(
     ...adapters,
     markets,
     pools,
+    /** Members score these only with a model that carries the forecasters. */
+    forecasts,
     /** Null where no cap trails usage. */
     caps,
     scoreFeeds: Object.fromEntries(feeds),

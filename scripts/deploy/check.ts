@@ -167,7 +167,7 @@ const checkPolicy = async (
   return [...differencesOf(true, enabled, `${name}.enabled`), ...differencesOf(reviewed, live, name)];
 };
 
-type Market = Breakwater["markets" | "pools"][number];
+type Market = Breakwater["markets" | "pools" | "forecasts"][number];
 
 const checkMarket = async (
   { oracle, steward, guardian }: Breakwater,
@@ -204,9 +204,9 @@ const OWNED_BY_STEWARD = 3n;
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
-  const { markets, pools, oracle } = breakwater;
+  const { markets, pools, forecasts, oracle } = breakwater;
   const roles = reviewedRoles(input);
-  const ids = [...markets, ...pools].map(({ marketId }) => marketId);
+  const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
   const parts: readonly Part[] = [
     ...plan.contracts.map(
       (contract) =>
@@ -234,6 +234,10 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
           : `losses of ${market.pool} on ${market.symbol ?? "all collateral"}`;
       return [what, () => checkMarket(breakwater, market)] as const;
     }),
+    ...forecasts.map((market): Part => [
+      `market ${market.section}.${market.symbol}`,
+      () => checkMarket(breakwater, market),
+    ]),
     ...partsOfCaps(breakwater),
   ];
   for (const [what, compare] of parts) yield { what, differences: await answered(compare) };

@@ -41,9 +41,9 @@ const NAMES_AT_ONCE = 16;
 const marketBatches = (
   { oracle, parameterFeed }: CoreContracts,
   markets: readonly CollateralMarket[],
-  pools: readonly PoolMarket[],
+  others: readonly Pick<PoolMarket, "event">[],
 ): readonly Batch[] => {
-  const events = [...markets, ...pools].map(({ event }) => event);
+  const events = [...markets, ...others].map(({ event }) => event);
   const names = markets.map(({ marketId, asset }) =>
     callOf(parameterFeed, "bind", [marketId, UPDATE_TYPE, asset]),
   );
@@ -68,7 +68,7 @@ const marketBatches = (
 export const setupBatches = (
   contracts: CoreContracts,
   markets: readonly CollateralMarket[],
-  pools: readonly PoolMarket[],
+  others: readonly Pick<PoolMarket, "event">[],
   input: Input,
 ): readonly Batch[] => [
   {
@@ -76,7 +76,7 @@ export const setupBatches = (
     calls: committeeCalls(contracts, input),
     gas: 300_000 + 130_000 * input.models.length + 50_000 * input.members.length,
   },
-  ...marketBatches(contracts, markets, pools),
+  ...marketBatches(contracts, markets, others),
 ];
 
 /**

@@ -38,6 +38,13 @@ export interface PoolMarket extends Market {
   readonly symbol: string | null;
 }
 
+/** A reserve's peg, or its liquidity. No steward and no guardian follows these. */
+export interface ForecastMarket extends Market {
+  /** The key of the parameters that lists it. */
+  readonly section: "pegs" | "liquidity";
+  readonly symbol: string;
+}
+
 const ONE_BPS = 10_000;
 
 /** 1 - LTV / LT in bps, rounded down: the price fall after which the fullest new loan can be liquidated. */
@@ -133,9 +140,41 @@ export const poolMarkets = (
   }));
 };
 
+/** The markets of `pegs` and `liquidity`. No feed says what a reserve has left: the pool stands in for one. */
+export const forecastMarkets = (input: Scored): readonly ForecastMarket[] => {
+  const { market, parameters } = input;
+  const missing = (key: string, what: string): never => {
+    throw new ParametersError(`${key} has no ${what}: add it to the reserve, or remove the market.`);
+  };
+  const of = (section: ForecastMarket["section"], symbol: string) => ({
+    about: { section, symbol, steward: null, guardian: null },
+    asset: market.tokens[symbol] ?? missing(`${section}.${symbol}`, "token"),
+  });
+  const pegs = Object.entries(parameters.pegs ?? {}).map(([symbol, { fallBps, feed }]) => {
+    const { about, asset } = of("pegs", symbol);
+    const priced = feed ?? market.feeds[symbol] ?? missing(`pegs.${symbol}`, "feed");
+    return { ...about, ...scored(input, [MARKET_KIND.Peg, asset, asset, priced, fallBps]) };
+  });
+  const reserves = Object.entries(parameters.liquidity ?? {}).map(([symbol, { freeBps }]) => {
+    const { about, asset } = of("liquidity", symbol);
+    return {
+      ...about,
+      ...scored(input, [MARKET_KIND.Liquidity, market.target, asset, market.target, freeBps]),
+    };
+  });
+  return [...pegs, ...reserves];
+};
+
 /** Ids of the markets whose score caps may follow, by the names that the parameters give them. */
-export const scoreIdsOf = (markets: readonly CollateralMarket[], pools: readonly PoolMarket[]) => {
+export const scoreIdsOf = (
+  markets: readonly CollateralMarket[],
+  pools: readonly PoolMarket[],
+  forecasts: readonly ForecastMarket[],
+) => {
   const all = pools.find(({ asset }) => asset === ALL_COLLATERAL);
   const named = markets.map(({ symbol, marketId }) => [symbol, marketId] as const);
-  return new Map([...named, ...(all === undefined ? [] : [["pool", all.marketId] as const])]);
+  const others = forecasts.map(
+    ({ section, symbol, marketId }) => [`${section}.${symbol}`, marketId] as const,
+  );
+  return new Map([...named, ...others, ...(all === undefined ? [] : [["pool", all.marketId] as const])]);
 };

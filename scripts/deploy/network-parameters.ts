@@ -2,6 +2,7 @@ import { basename } from "node:path";
 import { getAddress } from "ethers";
 import { z } from "zod";
 import { modelFolder, readManifest } from "../../committee/inference/manifest.ts";
+import { readMemberFile } from "../../committee/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, integer } from "../../committee/lib/schema.ts";
 import { depthKeys, ParametersError, parametersSchema, parseMarketParameters } from "./parameters.ts";
@@ -81,7 +82,7 @@ export const readNetworkParameters = (file: string) => {
     proposers: parameters.timelock.proposers,
     tokens: Object.fromEntries(reserves.map(([symbol, { token }]) => [symbol, token])),
     feeds: Object.fromEntries(reserves.flatMap(([symbol, { feed }]) => (feed ? [[symbol, feed]] : []))),
-    ...committeeOf(members),
+    ...committeeOf(members, Object.keys({ ...parameters.pegs, ...parameters.liquidity }).length > 0),
   };
 };
 
@@ -89,8 +90,14 @@ const isForTestMarket = (json: unknown): boolean =>
   typeof json === "object" && json !== null && "reserves" in json && !("addressesProvider" in json);
 
 /** Members as the contracts take them, with equal weights where none is given, and their models. */
-const committeeOf = (members: readonly z.infer<typeof memberSchema>[]) => {
-  const manifests = new Map(members.map(({ model }) => [model, readManifest(modelFolder(model))]));
+const committeeOf = (members: readonly z.infer<typeof memberSchema>[], withForecasters: boolean) => {
+  const read = (folder: string) => {
+    const manifest = readManifest(folder);
+    return withForecasters
+      ? { ...manifest, sha256: readMemberFile(folder, { withForecasters }).sha256 }
+      : manifest;
+  };
+  const manifests = new Map(members.map(({ model }) => [model, read(modelFolder(model))]));
   const equal = Math.floor(10_000 / members.length);
   return {
     members: members.map(({ signer, operator = signer, model, weightBps }, index) => ({

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { z } from "zod";
 import { parseJsonFile } from "../../committee/lib/json-file.ts";
 import type { JsonFile } from "../../committee/lib/json-file.ts";
-import { integer } from "../../committee/lib/schema.ts";
+import { address, integer } from "../../committee/lib/schema.ts";
 import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { whyUnsupported } from "../../committee/scores/table.ts";
@@ -77,6 +77,10 @@ export const parametersSchema = z.strictObject({
   guardian: z.record(z.string(), guardianSchema),
   /** Caps that trail usage, by reserve. */
   caps: z.record(z.string(), capsSchema).optional(),
+  /** Markets of the kind Peg, by reserve. `feed` prices it in what it is pegged to; default the reserve's own. */
+  pegs: z.record(z.string(), z.strictObject({ fallBps: bps, feed: address.optional() })).optional(),
+  /** Markets of the kind Liquidity, by reserve: it is dry where less than `freeBps` of it is not lent out. */
+  liquidity: z.record(z.string(), z.strictObject({ freeBps: bps })).optional(),
   /** Scores of the pool's own losses, and what the guardian makes of those on each scored collateral. */
   pool: z
     .strictObject({
@@ -114,6 +118,18 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
     if (why !== null)
       yield `oracle.horizon (${oracle.horizon}) would get no score, since ${why}: set it to 86400.`;
   }
+  const { pegs = {}, liquidity = {} } = parameters;
+  for (const [key, kind, thresholdBps] of [
+    ...Object.entries(pegs).map(
+      ([symbol, { fallBps }]) => [`pegs.${symbol}.fallBps`, MARKET_KIND.Peg, fallBps] as const,
+    ),
+    ...Object.entries(liquidity).map(
+      ([symbol, { freeBps }]) => [`liquidity.${symbol}.freeBps`, MARKET_KIND.Liquidity, freeBps] as const,
+    ),
+  ]) {
+    const why = whyUnsupported({ kind, thresholdBps, horizonSeconds: oracle.horizon });
+    if (why !== null) yield `${key} would get no score, since ${why}: correct it.`;
+  }
   if (reserves[bonds.token] === undefined) yield `bonds.token (${bonds.token}) names no reserve: name one.`;
   if (bonds.minimumBond > bonds.maximumMinimumBond)
     yield `bonds.minimumBond (${bonds.minimumBond}) is above bonds.maximumMinimumBond (${bonds.maximumMinimumBond}): lower one or raise the other.`;
@@ -130,11 +146,12 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
   const scoreNames = [
     ...Object.keys(parameters.steward),
     ...(parameters.pool?.allCollateral ? ["pool"] : []),
+    ...Object.keys(pegs).map((symbol) => `pegs.${symbol}`),
   ];
   for (const [symbol, policy] of Object.entries(parameters.caps ?? {}))
     for (const problem of capsProblems(policy, parameters.steward[symbol], scoreNames))
       yield `caps.${symbol}.${problem}`;
-  for (const section of ["steward", "guardian", "caps"] as const)
+  for (const section of ["steward", "guardian", "caps", "pegs", "liquidity"] as const)
     for (const symbol of Object.keys(parameters[section] ?? {}))
       if (reserves[symbol] === undefined)
         yield `${section}.${symbol} names no reserve: add it to reserves or remove the policy.`;

@@ -41,7 +41,11 @@ export const readRecord = (folder: string, chainId: number): DeploymentRecord | 
 export const writeRecord = (
   folder: string,
   { contracts }: Plan,
-  { markets, scoreFeeds }: Pick<Breakwater, "markets" | "scoreFeeds">,
+  {
+    markets,
+    scoreFeeds,
+    forecasts = [],
+  }: Pick<Breakwater, "markets" | "scoreFeeds"> & Partial<Pick<Breakwater, "forecasts">>,
   about: Omit<DeploymentRecord, "contracts">,
 ): void => {
   const libraries = contracts.filter(({ artifact }) => artifact.contractName.startsWith("Steward"));
@@ -58,9 +62,14 @@ export const writeRecord = (
     symbol,
     { marketId, asset, feed, scoreFeed: scoreFeeds[symbol] },
   ]);
+  const sections = [...Map.groupBy(forecasts, ({ section }) => section)].map(([section, own]) => [
+    section,
+    Object.fromEntries(own.map(({ symbol, marketId }) => [symbol, { marketId }])),
+  ]);
   write(fileIn(folder), {
     ...about,
     markets: Object.fromEntries(scored) as object,
+    ...(Object.fromEntries(sections) as object),
     contracts: Object.fromEntries(entries),
   });
   const addresses = contracts.map(({ id, address }) => [`Breakwater#${id}`, address]);

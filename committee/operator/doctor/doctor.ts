@@ -58,7 +58,7 @@ export async function diagnose(config: Config): Promise<boolean> {
   const transportKey = await check("transport key", () => loadTransportKey(keys.transport), publicKeyOf);
   const model = await check(
     "model",
-    () => loadModel(config.model),
+    () => loadModel(config.model, config),
     ({ sha256 }) => sha256,
   );
   await diagnoseMachine(config, transportKey, check);

@@ -6,7 +6,9 @@ import { silentLogger } from "../../lib/logger.ts";
 import { roundAt } from "../../market/rounds.ts";
 import { UPTIME_FEEDS } from "../../market/snapshot.ts";
 import type { BorrowerStore } from "../../pool/reader.ts";
+import { NO_RESERVE } from "../../pool/reserves.ts";
 import { createContextKeeper } from "../../round/context.ts";
+import { NO_FORECASTERS } from "../../scores/forecast.ts";
 import { whyUnsupported } from "../../scores/table.ts";
 import type { Doctor } from "./check.ts";
 
@@ -47,6 +49,12 @@ export async function diagnoseFeeds(
     const { feeds, sequencer } = snapshot;
     const round = roundAt(head.timestamp, roster.roundLength);
     const { markets } = await scorer.score(snapshot, roster.markets, round);
+    const hopeless = markets.flatMap(({ marketId, explanation }) =>
+      [NO_RESERVE, NO_FORECASTERS].flatMap((why) =>
+        explanation.endsWith(why) ? `market ${marketId} will get no score from this node, since ${why}` : [],
+      ),
+    );
+    if (hopeless.length > 0) throw new Error(hopeless.join("; "));
     const lacking = feeds.flatMap(({ feed, closes }) => {
       const missing = closes.filter((close) => close === null).length;
       return missing === 0 ? [] : `${feed} lacks ${missing} of ${closes.length} hours`;

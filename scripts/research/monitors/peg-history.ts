@@ -16,6 +16,12 @@ const FEEDS: readonly (readonly [string, (asset: string) => string])[] = [
   ["exchange", (asset) => `${asset}/USDT`],
 ];
 
+/** What the history of one of the data set's series is called. */
+export function seriesNameOf(key: string): string {
+  const [prefix, asset = ""] = key.split(":");
+  return FEEDS.find(([own]) => own === prefix)?.[1](asset) ?? key;
+}
+
 /** Runs the node's engine over every peg among the data set's series, one feed at a time. */
 export function pegHistory(series: ReadonlyMap<string, Series>): MonitorHistory {
   const histories = FEEDS.flatMap(([prefix, nameOf]) => {

@@ -111,9 +111,10 @@ describe("Nodes with every kind of market, and a pool under water whose collater
     );
     expect([(await stored(WEEK)).round, (await stored(PEG)).round]).to.deep.equal([0n, 0n]);
     const { markets } = await readState(page);
-    expect(markets[PEG]!.unsupported).to.equal(
-      "Nodes score markets of the kinds Collateral and Pool, not Peg.",
+    expect(markets[WEEK]!.unsupported).to.equal(
+      "Nodes score markets of the kind Collateral over 24 or 72 hours, not 168.",
     );
+    expect(said(PEG).explanation).to.contain("abstained: the member's model has no forecasters");
     expect(markets[ALL]!.event).to.equal("new bad debt exceeds 0.1 % of the loans");
   });
 

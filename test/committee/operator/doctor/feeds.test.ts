@@ -65,11 +65,20 @@ describe("The doctor of feeds", function () {
     const referenceFeed = chain.feedAddresses[0]!;
     await chain.oracle.configureMarkets([
       aMarket(0, { referenceFeed }),
-      aMarket(1, { referenceFeed, kind: 1 }),
+      aMarket(1, { referenceFeed, kind: 3 }),
     ]);
-    const [, peg] = await chain.oracle.marketIds();
+    const [, proposal] = await chain.oracle.marketIds();
     expect(await examine()).to.deep.equal([
-      `FAIL feeds: market ${peg!} will never have a score, since nodes score markets of the kinds Collateral and Pool, not Peg: ask the DAO to list another event`,
+      `FAIL feeds: market ${proposal!} will never have a score, since nodes score markets of the kinds Collateral, Pool, Peg, Liquidity, not Proposal: ask the DAO to list another event`,
     ]);
+  });
+
+  it("refuses a peg where the member's model carries no forecasters", async () => {
+    const referenceFeed = chain.feedAddresses[0]!;
+    await chain.oracle.configureMarkets([aMarket(1, { referenceFeed, kind: 1, threshold: 1_00 })]);
+    const [line] = await examine();
+    expect(line).to.match(
+      /^FAIL feeds: market \w+ will get no score from this node, since .*"withForecasters"/,
+    );
   });
 });

@@ -1,0 +1,96 @@
+import { id } from "ethers";
+import type { ForecasterName } from "../inference/forecasters.ts";
+import { probabilityAt, toScoreBps } from "../inference/score.ts";
+import { merkleLeaf } from "../lib/merkle.ts";
+import { percent, sentence } from "../lib/words.ts";
+import type { Market } from "../market/roster.ts";
+import { abstain } from "./kind.ts";
+import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
+
+/** What a member signs of a score that one of its forecasters made. */
+export interface ForecastReport {
+  readonly forecaster: ForecasterName;
+  /** What it saw, in words. */
+  readonly facts: readonly string[];
+  /** Hourly figures that the inputs follow from, oldest first, where a feed's closes are not those. */
+  readonly hours?: readonly (number | null)[];
+}
+
+/** What a forecaster is given for one market. */
+export interface Sight extends Omit<ForecastReport, "forecaster"> {
+  readonly inputs: readonly number[];
+  readonly degraded: boolean;
+}
+
+/** A kind of score that a forecaster makes of a few inputs. A sentence in place of a sight says why there is none. */
+interface Forecast extends Pick<ScoreKind, "name" | "describe" | "reads"> {
+  readonly forecaster: ForecasterName;
+  /** Thresholds for which the forecaster gives a probability, rising. */
+  readonly gridBps: readonly number[];
+  /** Where its skill over three days ends before the grid does. */
+  readonly mostInThreeDaysBps?: number;
+  readonly see: (market: Market, round: ScoringRound) => Sight | string;
+  /** The same from what a member signed. */
+  readonly seeAgain: (
+    signed: ForecastReport & { readonly feed: string },
+    prices: Pick<Forecaster, "closesOf">,
+  ) => Sight | string;
+}
+
+const DAY = 86_400;
+
+/** Why a member whose file carries no forecasters abstains. */
+export const NO_FORECASTERS =
+  'the member\'s model has no forecasters: see "withForecasters" in docs/models.md';
+
+export function forecastKind(kind: Forecast): ScoreKind {
+  const { name, describe, reads, forecaster, gridBps } = kind;
+  return {
+    name,
+    describe,
+    reads,
+    horizons: [DAY, 3 * DAY],
+    thresholdsBps: (seconds) => [
+      gridBps[0] ?? NaN,
+      (seconds === DAY ? undefined : kind.mostInThreeDaysBps) ?? gridBps.at(-1) ?? NaN,
+    ],
+    score: (markets, round) => Promise.all(markets.map((market) => score(kind, market, round))),
+    leafOf({ marketId, round, modelHash }, { scoreBps, forecast }) {
+      if (forecast?.forecaster !== forecaster || scoreBps === null) return null;
+      const types = ["bytes32", "uint64", "bytes32", "uint16", "bytes32"];
+      return merkleLeaf(types, [marketId, round, modelHash, scoreBps, id(JSON.stringify(forecast))]);
+    },
+    reasonsOf: ({ forecast }) => (forecast?.forecaster === forecaster ? forecast.facts.map(sentence) : null),
+    async recompute({ feed, thresholdBps, forecast }, prices) {
+      const sight = forecast ? kind.seeAgain({ ...forecast, feed }, prices) : "it gives no explanation";
+      if (typeof sight === "string") return { isForged: true, why: `gave a score although ${sight}` };
+      const row = (await prices.model.rerun?.(forecaster, sight.inputs)) ?? null;
+      if (row === null)
+        return { isForged: true, why: `signed for a model without a ${forecaster} forecaster` };
+      const scoreBps = toScoreBps(probabilityAt(row, gridBps, thresholdBps));
+      return { scoreBps, toleranceBps: 1, from: sight.hours === undefined ? "prices" : "readings" };
+    },
+  };
+}
+
+async function score(kind: Forecast, market: Market, round: ScoringRound): Promise<Scored> {
+  const { forecaster, gridBps } = kind;
+  const { model } = round;
+  if (model.forecast === undefined) return abstain(market, NO_FORECASTERS);
+  const sight = kind.see(market, round);
+  if (typeof sight === "string") return abstain(market, sight);
+  const { inputs, degraded, ...report } = sight;
+  const { near, far, isUnfamiliar } = await model.forecast(forecaster, inputs);
+  const scoreBps = toScoreBps(
+    probabilityAt(market.horizonSeconds === DAY ? near : far, gridBps, market.thresholdBps),
+  );
+  const chance = `${percent(scoreBps)} chance that ${kind.describe(market)} within ${market.horizonSeconds / 3_600} hours`;
+  return {
+    marketId: market.id,
+    scoreBps,
+    outOfDistribution: isUnfamiliar,
+    degraded,
+    forecast: { forecaster, ...report },
+    explanation: [chance, ...report.facts].join("; "),
+  };
+}

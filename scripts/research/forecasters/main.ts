@@ -1,0 +1,206 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { sha256, toUtf8Bytes } from "ethers";
+import {
+  FAR_OUTPUT,
+  FORECASTER_INPUT,
+  FORECASTERS,
+  NEAR_OUTPUT,
+} from "../../../committee/inference/forecasters.ts";
+import type { ForecasterName } from "../../../committee/inference/forecasters.ts";
+import { forecasterFolder, readForecasterManifest } from "../../../committee/inference/manifest.ts";
+import { readVerifiedModel } from "../../../committee/inference/model.ts";
+import { InferenceSession, Tensor } from "../../../committee/inference/runtime.ts";
+import { table } from "../../command-line/report.ts";
+import { checkFolder } from "../../market-data/file.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { change, changeWithin, dateOf, num } from "../cells.ts";
+import { ResearchError } from "../errors.ts";
+import { blocksOf, improvement } from "../metrics/bootstrap.ts";
+import { logLosses, mean } from "../metrics/probability.ts";
+import { averagePrecision, rank } from "../metrics/ranking.ts";
+import type { HourRange } from "../monitors/scored.ts";
+import { chancesOf, fitChain } from "./fit.ts";
+import { toOnnx } from "./onnx.ts";
+import { TARGETS, readSamples } from "./samples.ts";
+import type { Sample } from "./samples.ts";
+
+/** What each candidate reads. All are calibrated alike, on the event that the oracle lists. */
+const CANDIDATES = {
+  "base rate": () => [],
+  "first input alone": ({ inputs }) => inputs.slice(0, 1),
+  "monitor's LSTM": ({ network }) => network ?? [],
+  forecaster: ({ inputs }) => inputs,
+} satisfies Record<string, (sample: Sample) => readonly number[]>;
+
+type Candidate = keyof typeof CANDIDATES;
+type Horizon = 0 | 1;
+/** For each sample the chance of each event, from the mildest on. */
+type Chances = readonly (readonly number[])[];
+
+const EMBARGO_S = 72 * HOUR_S;
+/** Some events are far rarer than half a basis point. */
+const FLOOR = 1e-7;
+
+const fitOf = (name: ForecasterName, samples: readonly Sample[], candidate: Candidate, horizon: Horizon) =>
+  fitChain(
+    samples.map((one) => [CANDIDATES[candidate](one), one.reached[horizon]]),
+    TARGETS[name].gridBps.length,
+  );
+
+function forecast(
+  name: ForecasterName,
+  known: readonly Sample[],
+  asked: readonly Sample[],
+  candidate: Candidate,
+  horizon: Horizon,
+): Chances {
+  const chain = fitOf(name, known, candidate, horizon);
+  return asked.map((one) => chancesOf(chain, CANDIDATES[candidate](one)));
+}
+
+/** The shipped file's own answers. */
+async function runShipped(
+  name: ForecasterName,
+  samples: readonly Sample[],
+  horizon: Horizon,
+): Promise<Chances> {
+  const { inputs, gridBps, isWorstFirst } = TARGETS[name];
+  const session = await InferenceSession.create(readVerifiedModel(...readForecasterManifest(name)));
+  const rows = Float32Array.from(samples.flatMap((one) => one.inputs));
+  const results = await session.run({
+    [FORECASTER_INPUT]: new Tensor("float32", rows, [samples.length, 1, inputs.length]),
+  });
+  const all = results[horizon === 0 ? NEAR_OUTPUT : FAR_OUTPUT]?.data as Float32Array;
+  return samples.map((_, i) => {
+    const row = [...all.subarray(i * gridBps.length, (i + 1) * gridBps.length)];
+    return isWorstFirst ? row.reverse() : row;
+  });
+}
+
+/** A row for each event, on the hours in which it does not stand already. */
+function rowsOf(
+  name: ForecasterName,
+  samples: readonly Sample[],
+  horizon: Horizon,
+  said: ReadonlyMap<Candidate, Chances>,
+) {
+  const { gridBps, isWorstFirst } = TARGETS[name];
+  return (isWorstFirst ? gridBps.toReversed() : gridBps).map((bps, level) => {
+    const atRisk = samples.flatMap((one, i) => (one.standing <= level ? [{ ...one, i }] : []));
+    const y = Uint8Array.from(atRisk, ({ reached }) => Number(reached[horizon] > level));
+    const hits = atRisk
+      .filter((_, i) => y[i] === 1)
+      .sort((a, b) => a.series.localeCompare(b.series) || a.at - b.at);
+    const onsets = hits.filter(
+      ({ series, at }, i) => hits[i - 1]?.series !== series || at - (hits[i - 1]?.at ?? 0) > EMBARGO_S,
+    );
+    const head = [`${bps / 100} %`, horizon === 0 ? "24" : "72", String(onsets.length)];
+    if (onsets.length === 0) return head;
+    const pOf = (candidate: Candidate) =>
+      Float64Array.from(atRisk, ({ i }) => said.get(candidate)?.[i]?.[level] ?? NaN);
+    const lossOf = (candidate: Candidate) => logLosses(pOf(candidate), y, FLOOR);
+    const blocks = blocksOf(Float64Array.from(atRisk, ({ at }) => at));
+    const [base, own] = [lossOf("base rate"), lossOf("forecaster")];
+    const rivals = ["first input alone", "monitor's LSTM"] as const;
+    return [
+      ...head,
+      changeWithin(improvement(own, base, blocks)),
+      ...rivals.map((rival) => change(1 - mean(lossOf(rival)) / mean(base))),
+      [...rivals, "forecaster" as const]
+        .map((one) => num(averagePrecision(rank(pOf(one)), y), 2))
+        .join(" / "),
+      num(mean(pOf("forecaster")) / mean(y), 2),
+    ];
+  });
+}
+
+/** Judges all candidates on the hours that all of them can forecast. */
+async function tableOf(
+  name: ForecasterName,
+  samples: readonly Sample[],
+  ask: (candidate: Candidate, horizon: Horizon) => Chances | Promise<Chances>,
+) {
+  const rows: string[][] = [];
+  for (const horizon of [0, 1] as const) {
+    const said = new Map<Candidate, Chances>();
+    for (const candidate of Object.keys(CANDIDATES) as Candidate[])
+      said.set(candidate, await ask(candidate, horizon));
+    rows.push(...rowsOf(name, samples, horizon, said));
+  }
+  const first = TARGETS[name].inputs[0] ?? "";
+  const head = ["threshold", "hours", "onsets", "forecaster", first, "monitor's LSTM"];
+  return table([...head, "PR-AUC: one input / LSTM / forecaster", "mean score / event rate"], rows);
+}
+
+function write(name: ForecasterName, samples: readonly Sample[]): void {
+  const { inputs, gridBps, isWorstFirst } = TARGETS[name];
+  const extreme = (pick: (a: number, b: number) => number, valueOf: (sample: Sample) => number | undefined) =>
+    samples.map((one) => valueOf(one) ?? NaN).reduce((a, b) => pick(a, b));
+  const bounds = (pick: typeof Math.min) => inputs.map((_, i) => extreme(pick, (one) => one.inputs[i]));
+  const [near, far] = [fitOf(name, samples, "forecaster", 0), fitOf(name, samples, "forecaster", 1)];
+  const onnx = toOnnx(name, { near, far, least: bounds(Math.min), most: bounds(Math.max) }, isWorstFirst);
+  const [from, to] = [Math.min, Math.max].map((pick) => dateOf(extreme(pick, ({ at }) => at)).slice(0, 10));
+  const manifest = {
+    id: name,
+    file: "model.onnx",
+    sha256: sha256(onnx),
+    featureSchema: sha256(toUtf8Bytes(JSON.stringify([inputs, gridBps]))),
+    inputs,
+    gridBps,
+    trained: {
+      range: { from, to },
+      hours: samples.length,
+      series: [...new Set(samples.map(({ series }) => series))],
+    },
+  };
+  mkdirSync(forecasterFolder(name), { recursive: true });
+  writeFileSync(join(forecasterFolder(name), "model.onnx"), onnx);
+  writeFileSync(join(forecasterFolder(name), "manifest.json"), `${JSON.stringify(manifest, null, 1)}\n`);
+}
+
+async function read(name: ForecasterName, folder: string, range: HourRange) {
+  const all = await readSamples(name, folder, range);
+  const common = all.filter(({ network }) => network !== null).sort((a, b) => a.at - b.at);
+  if (common.length > 0) return { all, common };
+  const message = `${folder} has no hour of a ${name} on its side of --from: choose another day, or add the files that docs/data.md names.`;
+  throw new ResearchError("MONITOR_NO_HOURS", message);
+}
+
+interface Options {
+  readonly data: string;
+  readonly later: string | undefined;
+  readonly from: number;
+  readonly write: boolean;
+}
+
+export async function main({ data, later, from, write: isWritten }: Options): Promise<void> {
+  for (const folder of [data, later ?? data])
+    checkFolder(folder, "prices of stablecoins and Aave's reserves");
+  console.log(
+    "Log loss against the base rate's; positive is better. Brackets are 90 % bounds from resampled months.",
+  );
+  for (const name of FORECASTERS) {
+    const { all, common } = await read(name, data, { from: -Infinity, to: from });
+    if (isWritten) write(name, all);
+    const years = [...Map.groupBy(common, ({ at }) => new Date(at * 1_000).getUTCFullYear()).values()];
+    const apartFrom = (year: readonly Sample[]) =>
+      common.filter(
+        ({ at }) => at < (year[0]?.at ?? 0) - EMBARGO_S || at > (year.at(-1)?.at ?? 0) + EMBARGO_S,
+      );
+    const leftOut = await tableOf(name, common, (...asked) =>
+      years.flatMap((year) => forecast(name, apartFrom(year), year, ...asked)),
+    );
+    console.log(
+      `\n## ${name}: each year of ${data} left out (the LSTM was trained on those before 2023-07)\n\n${leftOut}`,
+    );
+    if (later === undefined) continue;
+    const { common: unseen } = await read(name, later, { from, to: Infinity });
+    const judged = await tableOf(name, unseen, (candidate, horizon) =>
+      candidate === "forecaster"
+        ? runShipped(name, unseen, horizon)
+        : forecast(name, common, unseen, candidate, horizon),
+    );
+    console.log(`\n## ${name}: the shipped file on ${later}\n\n${judged}`);
+  }
+}

@@ -1,0 +1,47 @@
+import { expect } from "chai";
+import { InferenceSession, Tensor } from "../../../../committee/inference/runtime.ts";
+import { chancesOf, fitChain } from "../../../../scripts/research/forecasters/fit.ts";
+import type { Case } from "../../../../scripts/research/forecasters/fit.ts";
+import { toOnnx } from "../../../../scripts/research/forecasters/onnx.ts";
+
+/** So many cases with this input for each number of events reached, from none on. */
+const casesOf = (input: number, counts: readonly number[]): Case[] =>
+  counts.flatMap((count, reached) => Array<Case>(count).fill([[input], reached]));
+
+describe("fitChain", () => {
+  const chain = fitChain([...casesOf(0, [90_000, 9_000, 1_000]), ...casesOf(2, [4_000, 2_000, 4_000])], 2);
+
+  it("gives the rates at which the events came", () => {
+    for (const [input, rates] of [
+      [0, [0.1, 0.01]],
+      [2, [0.6, 0.4]],
+    ] as const)
+      chancesOf(chain, [input]).forEach((chance, i) =>
+        expect(chance).to.be.closeTo(rates[i]!, 0.01 * rates[i]!),
+      );
+  });
+
+  it("gives an event that never came a small chance, and not none", () => {
+    const [, chance] = chancesOf(fitChain(casesOf(1, [900, 100]), 2), [1]);
+    expect(chance).to.be.within(1e-6, 1e-3);
+  });
+
+  for (const isWorstFirst of [false, true]) {
+    it(`is what its ONNX file computes, with the ${isWorstFirst ? "worst" : "mildest"} event first`, async () => {
+      const far = chain.map(([intercept = 0, slope = 0]) => [intercept + 1, slope]);
+      const session = await InferenceSession.create(
+        toOnnx("test", { near: chain, far, least: [0], most: [2] }, isWorstFirst),
+      );
+      const results = await session.run({ inputs: new Tensor("float32", Float32Array.of(3), [1, 1, 1]) });
+      const outputOf = (name: string) => [...(results[name]!.data as Float32Array)];
+      for (const [name, own] of [
+        ["probability", chain],
+        ["probability72", far],
+      ] as const) {
+        const said = isWorstFirst ? outputOf(name).reverse() : outputOf(name);
+        chancesOf(own, [3]).forEach((chance, i) => expect(said[i]).to.be.closeTo(chance, 1e-6));
+      }
+      expect(outputOf("excess")).to.deep.equal([1, -3]);
+    });
+  }
+});
