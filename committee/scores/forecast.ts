@@ -5,16 +5,7 @@ import { merkleLeaf } from "../lib/merkle.ts";
 import { percent, sentence } from "../lib/words.ts";
 import type { Market } from "../market/roster.ts";
 import { abstain } from "./kind.ts";
-import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
-
-/** What a member signs of a score that one of its forecasters made. */
-export interface ForecastReport {
-  readonly forecaster: ForecasterName;
-  /** What it saw, in words. */
-  readonly facts: readonly string[];
-  /** Hourly figures that the inputs follow from, oldest first, where a feed's closes are not those. */
-  readonly hours?: readonly (number | null)[];
-}
+import type { Forecaster, ForecastReport, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 
 /** What a forecaster is given for one market. */
 export interface Sight extends Omit<ForecastReport, "forecaster"> {

@@ -10,7 +10,6 @@ import type { Market } from "../market/roster.ts";
 import type { Snapshot } from "../market/snapshot.ts";
 import type { PoolReading } from "../pool/reader.ts";
 import type { MarketScore } from "../report/scores.ts";
-import type { ForecastReport } from "./forecast.ts";
 import type { PoolReport } from "./pool/report.ts";
 
 /** One kind of score: all that the node, `doctor`, `deploy`, `verify` and the page know of it. None of it needs a key or an oracle. */
@@ -90,6 +89,15 @@ export interface Explained {
   readonly pool?: PoolReport | null;
   /** Of a peg or a reserve: what its forecaster saw. */
   readonly forecast?: ForecastReport | undefined;
+}
+
+/** What a member signs of a score that one of its forecasters made. */
+export interface ForecastReport {
+  readonly forecaster: ForecasterName;
+  /** What it saw, in words. */
+  readonly facts: readonly string[];
+  /** Hourly figures that the inputs follow from, oldest first, where a feed's closes are not those. */
+  readonly hours?: readonly (number | null)[];
 }
 
 /** A market's score and, for people, why. */
