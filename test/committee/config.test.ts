@@ -53,6 +53,17 @@ describe("Node configuration", () => {
       { chain: { oracle: "0x12" } },
       '"chain.oracle" must be an address, 0x and 40 hexadecimal digits',
     ],
+    ["a tripwire's mode", { tripwires: { rules: { "price-gap": "pause" } } }, "must be off, alert or act"],
+    [
+      "a tripwire on one block",
+      { tripwires: { thresholds: { readings: 1 } } },
+      "must be a whole number from 2 to 8",
+    ],
+    [
+      "a misspelt tripwire",
+      { tripwires: { rules: { pricegap: "act" } } },
+      'unknown key "pricegap" in "tripwires.rules"',
+    ],
     ["no RPC URL", { chain: { rpcUrls: [] } }, '"chain.rpcUrls" must name one RPC URL or more'],
     [
       "an RPC URL of another kind",

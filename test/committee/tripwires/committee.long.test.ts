@@ -11,6 +11,8 @@ import { toJson } from "../../../committee/lib/json.ts";
 import { createLogger } from "../../../committee/lib/logger.ts";
 import { readRoster } from "../../../committee/market/roster.ts";
 import type { RunningNode } from "../../../committee/node.ts";
+import { readCommandLine } from "../../../committee/operator/arguments.ts";
+import type { InputOf } from "../../../committee/operator/arguments.ts";
 import type { Check } from "../../../committee/operator/doctor/check.ts";
 import { diagnoseTripwires } from "../../../committee/operator/doctor/tripwires.ts";
 import {
@@ -21,10 +23,12 @@ import {
 } from "../../../committee/operator/orders/order.ts";
 import type { SignedOrder } from "../../../committee/operator/orders/order.ts";
 import { verifyOrder } from "../../../committee/operator/verify-order.ts";
+import { verify } from "../../../committee/operator/verify.ts";
 import type { PageState } from "../../../committee/page/types.ts";
 import { TRIPWIRES_SUBJECT } from "../../../committee/tripwires/keeper.ts";
 import { RULE_NAMES } from "../../../committee/tripwires/rules.ts";
 import type { TripwiresState } from "../../../committee/tripwires/types.ts";
+import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import { eventually, memberConfig, startMember } from "../../fixtures/committee/aCommittee.ts";
 import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
 import { hardhatEndpoint, hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
@@ -140,6 +144,14 @@ describe("Nodes with tripwires", () => {
       ["depth", null],
     ]);
     expect(steps[3]!.text).to.equal(stateOf(nodes[0]!).alerts[0]!.sentence);
+
+    const server = await serveRpc(world.connection.provider, 0);
+    const lines: string[] = [];
+    const args = ["verify", "--order", event!.transactionHash, "--rpc", `http://127.0.0.1:${server.port}`];
+    const isFine = await verify(readCommandLine(args) as InputOf<"verify">, (line) =>
+      lines.push(line),
+    ).finally(server.close);
+    expect([isFine, lines[3]]).to.deep.equal([true, `ok    ${steps[3]!.text}`]);
 
     await world.aave.configurator.connect(world.dao).setReserveFreeze(world.link, false, { gasLimit: 3e6 });
     proposals.length = 0;

@@ -7,6 +7,7 @@ import { readChain } from "../../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../../scripts/assess/files.ts";
 import { examplePrices } from "../../../scripts/assess/prices.ts";
 import { NEVER } from "../../committee/pool/aLendingPool.ts";
+import { pushPrice } from "../../committee/pool/aMarketOf.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
@@ -69,6 +70,23 @@ describe("npx breakwater assess on a chain", () => {
     endpoint.provider = connection.provider;
     return address;
   };
+
+  it("says what the tripwires say of a second price, and which assets have none", async () => {
+    const { connection, address } = await aMarket([15_000n]);
+    endpoint.provider = connection.provider;
+    const feed = await (await connection.ethers.deployContract("ScriptedAggregator")).getAddress();
+    await pushPrice(connection, feed, 20);
+    await connection.networkHelpers.mine();
+    const { tripwires, flags } = await read(...withData(address), "--second", `weth=${feed}`);
+    expect(tripwires!.trips!.map(({ asset, rule }) => [asset, rule])).to.deep.include(["WETH", "price-gap"]);
+    expect(tripwires!.withoutSecondPrice).to.include("WBTC").and.not.include("WETH");
+    expect(flags.join(" ")).to.contain(
+      "The tripwire price-gap trips. The pool prices WETH at $200 and the market at $20",
+    );
+    expect(await refusalOf(...withData(address), "--second", `ETHER=${feed}`)).to.match(
+      /^--second names ETHER/,
+    );
+  });
 
   it("judges a market of Compound v3 with prices from a folder, and flags their age", async () => {
     const pool = await serve([15_000n, 3_000n]);
