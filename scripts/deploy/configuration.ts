@@ -80,7 +80,7 @@ export const setupBatches = (
 ];
 
 /**
- * One batch for each market, since steward and guardian try a policy on the protocol before they take it: 3.7M gas on
+ * One batch for each market, since steward and guardian try a policy on the protocol before they take it: 3.9M gas on
  * Aave, and more where the pool has many eModes. They rest on the adapters' roles.
  */
 export const policyBatches = (
@@ -94,6 +94,7 @@ export const policyBatches = (
       ...(ratios === null ? [] : [callOf(steward, "setPolicy", [marketId, ratios])]),
       ...(ladder === null ? [] : [callOf(guardian, "setPolicy", [marketId, ladder])]),
     ]);
-    const gas = losses.length === 0 ? 3_650_000 : 5_500_000;
+    const own = market.steward === null ? 1_550_000 : 3_900_000;
+    const gas = losses.length === 0 ? own : own + 1_850_000;
     return { title: `Set the policies of ${market.symbol}`, calls, gas };
   });
