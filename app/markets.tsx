@@ -40,6 +40,7 @@ export function Markets(shown: Shown) {
           Each score is the median of {committee.members} nodes, of which {committee.needed} must answer.
         </p>
       </section>
+      {isGuarded && <Acts {...shown.state} />}
       {kinds.map((kind) => (
         <section key={kind}>
           <h2 class="capital">{RISK_NAMES[kind]}</h2>
@@ -53,7 +54,6 @@ export function Markets(shown: Shown) {
           </ul>
         </section>
       ))}
-      {isGuarded && <Acts {...shown.state} />}
     </>
   );
 }
@@ -240,7 +240,7 @@ function History({
           title="Price, USD"
           format={price}
           tick={compact}
-          lines={[{ name, tone: "first", values: pricesUsd }]}
+          lines={[{ name: withNames(name, {}), tone: "first", values: pricesUsd }]}
         />
       )}
     </>

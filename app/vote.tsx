@@ -103,6 +103,9 @@ function Verdict(vote: VoteState) {
   );
 }
 
+/** A hundredth of a percent can decide a condition. */
+const toLastDigit = (bps: number): string => (bps % 10 === 0 ? exactly(bps) : `${bps / 100}\u00a0%`);
+
 function Conditions(vote: VoteState) {
   const { conditions = [], names, state } = vote;
   if (conditions.length === 0 || !(isOpen(vote) || state === "succeeded" || state === "queued")) return null;
@@ -111,13 +114,13 @@ function Conditions(vote: VoteState) {
       <h2>Its {conditions.length === 1 ? "condition" : "conditions"}</h2>
       {conditions.map(({ marketId, belowBps, nowBps, holds }, i) => (
         <p key={i} class={holds ? "" : "doubt"}>
-          The score of {withNames(marketId, names)} must be below <b>{exactly(belowBps)}</b> when it is
+          The score of {withNames(marketId, names)} must be below <b>{toLastDigit(belowBps)}</b> when it is
           executed.{" "}
           {nowBps === null ? (
             "There is no fresh score now"
           ) : (
             <>
-              With its spread it is <b>{exactly(nowBps)}</b> now
+              With its spread it is <b>{toLastDigit(nowBps)}</b> now
             </>
           )}
           , so the condition {holds ? "holds" : "fails"}.

@@ -47,7 +47,7 @@ describe("A proposal, from its file to the market", function () {
       const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
       await sees("Changes the LTV of WETH from 80.0 % to 78.0 %.");
       await sees(
-        /must be below 30\.0.% when it is executed\. With its spread it is \d\.\d.% now, so the condition holds/,
+        /must be below 30\.0.% when it is executed\. With its spread it is \d\.\d+.% now, so the condition holds/,
       );
       await page.getByText("Delegate your votes").click();
       await click("Delegate");
