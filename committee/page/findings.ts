@@ -201,7 +201,11 @@ async function checkScore(
 }
 
 /** A member's file as the kinds of score run it again. */
-const modelOf = (manifest: PricesState["model"], onnx: Uint8Array, run: RunModel): RerunModel => ({
+const modelOf = (
+  manifest: PricesState["model"],
+  onnx: Uint8Array,
+  run: RunModel,
+): RerunModel & { readonly manifest: typeof manifest } => ({
   manifest,
   async probabilities(windows) {
     const rows: Float64Array[] = [];

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { MaxUint256, ZeroHash } from "ethers";
+import { Interface, MaxUint256, ZeroHash } from "ethers";
 import { network } from "hardhat";
 import { addressOf, callOf } from "../../scripts/deploy/plan.ts";
 import type { Call } from "../../scripts/deploy/plan.ts";
@@ -8,6 +8,8 @@ import { BORROW_CAP, HOUR, REASON, SUPPLY_CAP, USDC, WETH, deployCaps } from "..
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
+
+const AAVE_ERRORS = { interface: new Interface(["error SupplyCapExceeded()", "error BorrowCapExceeded()"]) };
 
 /** The caps stand a room above usage: 1,100 WETH, and 22,001 USDC with the first interest. */
 const fixture = async () => {
@@ -25,11 +27,17 @@ describe("TrailingCaps.update on the real Aave", () => {
     const { aave, supply, borrower, usdc, wethCap, usdcCap } = await load();
     expect([await wethCap(), await usdcCap()]).to.deep.equal([1_100n, 22_001n]);
     const borrow = (amount: bigint) => aave.pool.connect(borrower).borrow(usdc, amount, 2, 0, borrower);
-    await expect(supply("WETH", borrower, 9_000n * WETH)).to.be.rejectedWith("SupplyCapExceeded");
-    await expect(borrow(50_000n * USDC)).to.be.rejectedWith("BorrowCapExceeded");
+    await expect(supply("WETH", borrower, 9_000n * WETH)).to.be.revertedWithCustomError(
+      AAVE_ERRORS,
+      "SupplyCapExceeded",
+    );
+    await expect(borrow(50_000n * USDC)).to.be.revertedWithCustomError(AAVE_ERRORS, "BorrowCapExceeded");
     await supply("WETH", borrower, 100n * WETH);
     await borrow(2_000n * USDC);
-    await expect(supply("WETH", borrower, 1n)).to.be.rejectedWith("SupplyCapExceeded");
+    await expect(supply("WETH", borrower, 1n)).to.be.revertedWithCustomError(
+      AAVE_ERRORS,
+      "SupplyCapExceeded",
+    );
   });
 
   it("T1 follows a withdrawal down at once, to the least room", async () => {
@@ -47,7 +55,10 @@ describe("TrailingCaps.update on the real Aave", () => {
     expect((await aave.pool.getReserveData(usdc)).accruedToTreasury).to.be.above(10n * USDC);
     const [used] = (await adapter.usageOf(pool, usdc)).used;
     await aave.configurator.setSupplyCap(usdc, used / USDC + 2n);
-    await expect(supply("USDC", lender, 3n * USDC)).to.be.rejectedWith("SupplyCapExceeded");
+    await expect(supply("USDC", lender, 3n * USDC)).to.be.revertedWithCustomError(
+      AAVE_ERRORS,
+      "SupplyCapExceeded",
+    );
     await supply("USDC", lender, (9n * USDC) / 10n);
   });
 

@@ -76,7 +76,8 @@ describe("Peg and Liquidity markets in a deployment", () => {
     const send = (method: string, params: readonly unknown[]) =>
       connection.provider.request({ method, params });
     const subject = { ...input, plan, breakwater, deployer: deployer!.address, fromBlock: 0, rpc: { send } };
-    const findings = await Array.fromAsync(checkDeployment(subject));
+    const findings = [];
+    for await (const finding of checkDeployment(subject)) findings.push(finding);
     expect(findings.map(({ what }) => what)).to.include.members([
       "market pegs.USDC",
       "market liquidity.USDC",

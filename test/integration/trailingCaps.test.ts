@@ -46,7 +46,9 @@ describe("Trailing caps in a deployment", () => {
       for await (const { what, differences: all } of checkDeployment(subject)) found[what] = all;
       return found;
     };
-    const wait = async (seconds: bigint) => void (await networkHelpers.time.increase(seconds));
+    const wait = async (seconds: bigint) => {
+      await networkHelpers.time.increase(seconds);
+    };
     const decide = (...calls: Call[]) => throughTimelock(breakwater.timelock, calls, undefined, wait);
     return { aave, breakwater, caps: breakwater.caps!, differences, decide };
   };

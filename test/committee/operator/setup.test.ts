@@ -6,12 +6,15 @@ import { join } from "node:path";
 import { computeAddress } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../../committee/config.ts";
+import { modelFolder } from "../../../committee/inference/manifest.ts";
+import { readMemberFile } from "../../../committee/inference/model.ts";
 import { loadSigningKey, loadTransportKey, publicKeyOf } from "../../../committee/lib/keystore.ts";
 import { configure, makeKeys } from "../../../committee/operator/setup.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
 import { deployCourt } from "../../fixtures/deployBonds.ts";
 import type { CourtSuite } from "../../fixtures/deployBonds.ts";
+import { activateModel, SCHEMA_HASH } from "../../fixtures/deployOracle.ts";
 
 const MULTICALL = "0xcA11bde05977b3631167028862bE2a173976CA11";
 const [ETH, OTHER] = [2, 3].map((digit) => `0x${String(digit).repeat(40)}`);
@@ -138,6 +141,23 @@ describe("A new node", () => {
       const refusal = await configureAs(signers[3]!, "har-lstm-12h-20").catch(String);
       expect(refusal).to.match(/node\.json exists: give --out a new file/);
       expect(readFileSync(at("node.json"), "utf8")).to.equal("mine");
+    });
+
+    it("gets the forecasters where the committee lists its model with them, and the trailing caps", async () => {
+      const folder = modelFolder("har-lstm-12h-20");
+      const { sha256: modelHash } = readMemberFile(folder, { withForecasters: true });
+      await activateModel(suite.registry, modelHash, SCHEMA_HASH, "file://README.md");
+      await suite.committee.configure(
+        suite.memberInputs.map((seat, i) => (i === 4 ? { ...seat, modelHash } : seat)),
+        2,
+        2,
+        2,
+      );
+      const { contracts } = deployment as { contracts: object };
+      deployment = { ...deployment, contracts: { ...contracts, TrailingCaps: { address: OTHER } } };
+      await configureAs(signers[4]!);
+      const { model, withForecasters, hooks } = loadConfig(at("node.json"));
+      expect([model, withForecasters, hooks?.caps]).to.deep.equal([folder, true, OTHER]);
     });
 
     it("gets none before the DAO has added it, but the commands that deposit its bond", async () => {
