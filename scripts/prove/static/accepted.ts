@@ -35,6 +35,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each recording takes the next id; the counter is warm after the first, beside at least three slots that every recording writes anyway.",
   },
   "divide-before-multiply": {
+    "CapTrail._draw":
+      "A rise is rounded down to whole units on purpose, and the refill is charged for just that.",
     "AaveCaps.quantise":
       "Whole tokens are what a cap is rounded to: the division drops what is no whole token.",
     "CometV3CollateralAdapter._wholeTokens":
@@ -62,7 +64,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Nothing left of a cap, or nothing to move: both are named, and neither moves anything.",
   },
   "missing-zero-check": {
-    "newSteward, newGuardian":
+    "newSteward, newGuardian, newCaps":
       "An adapter that answers to nobody fails closed: it writes nothing, and another one is deployed.",
     newMultisig:
       "Without a multisig nobody else has the pause guardian's calls passed on; the guardian raises all the same.",
@@ -104,6 +106,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "TrailingCaps._write": "Two caps of one asset, in a call of their own that is bounded in gas (T8).",
     "Committee._checkActive":
       "A call to the registry, a fixed and trusted contract, for each of at most 31 members.",
     "Committee._isBonded":
@@ -125,6 +128,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
   "reentrancy-events": {
+    "TrailingCaps.updateOne":
+      "The borrow cap's events follow the write of the supply cap; `update` is non-reentrant.",
     "PauseGuardian.setPolicy":
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
     "EquivocationCourt.prove":
@@ -135,6 +140,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "CapPolicy.validate, AaveV3CapAdapter.adjustable":
+      "Called for its reverts: a market or an asset that is not listed.",
     "CometLossFeed._takeStock, MetaMorphoLossFeed._lossOf":
       "Of a market's totals those are read from which a loss follows.",
     "PauseGuardian.preview": "Whether the latest round would count is not asked: only what would come of it.",
@@ -195,6 +202,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The balances before are what the move is measured against, and must be old; every entry point is non-reentrant, and what the vaults do meanwhile is what is judged.",
   },
   "reentrancy-no-eth": {
+    "TrailingCaps.updateOne":
+      "The borrow cap is noted after the supply cap was written; `update` is non-reentrant, and only this contract calls here.",
     "MetaMorphoLossFeed._takeStock":
       "Adding up interest, Morpho Blue calls its own rate models and nobody else.",
     "TreasuryRebalancer.moveOne":
