@@ -89,10 +89,20 @@ export function createGasWallet(
 
   return {
     address,
-    /** Simulates on the pending state: resolves when the call would go through, rejects with CALL_REVERTED. */
-    async simulate(to: Hex, data: Hex, gas: bigint, signal: AbortSignal): Promise<void> {
+    /**
+     * Simulates on the pending state. Resolves with gas that is enough: `gas`, or more where the chain's rules ask for more.
+     * Rejects with CALL_REVERTED.
+     */
+    async simulate(to: Hex, data: Hex, gas: bigint, signal: AbortSignal): Promise<bigint> {
+      const call = { from: address, to, data };
       const limit = gas + (await postingGas(chainId, to, data, rpc, signal));
-      await rpc.callPending({ from: address, to, data, gas: quantity(limit) }, signal);
+      try {
+        await rpc.callPending({ ...call, gas: quantity(limit) }, signal);
+        return gas;
+      } catch (error) {
+        if (!mayLackGas(error)) throw error;
+        return (5n * BigInt((await rpc.send("eth_estimateGas", [call, "pending"], signal)) as string)) / 4n;
+      }
     },
     /** Signs, records and sends; one that is still waiting is replaced at a higher fee, never stacked upon. */
     send: (round: bigint, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
@@ -112,6 +122,26 @@ export function createGasWallet(
         return submit({ round, to, data, gas }, nonce, null, false, signal);
       }),
   };
+}
+
+/** Gas that runs out is said in words, or is a revert without a reason. */
+export const mayLackGas = (error: unknown): boolean =>
+  error instanceof ChainError &&
+  (error.code === "CALL_REVERTED"
+    ? (error.data["data"] ?? "0x") === "0x"
+    : /out of gas|intrinsic gas/i.test(error.message));
+
+/** Whether a transaction succeeded; null while it is not mined, or the endpoint is still indexing. */
+export async function readOutcome(
+  hash: string,
+  rpc: Pick<Rpc, "send">,
+  signal: AbortSignal,
+): Promise<boolean | null> {
+  const receipt = (await rpc.send("eth_getTransactionReceipt", [hash], signal).catch((error: unknown) => {
+    if (error instanceof ChainError && /indexing/i.test(error.message)) return null;
+    throw error;
+  })) as { readonly status?: string } | null;
+  return receipt && receipt.status === "0x1";
 }
 
 function moneyError(address: Hex, most: bigint, cause: unknown): ChainError {
@@ -142,10 +172,8 @@ export async function waitForReceipt(
 ): Promise<boolean | null> {
   const deadline = clock.now() + Math.max(stageMs, LEAST_WAIT_MS);
   do {
-    const receipt = (await rpc.send("eth_getTransactionReceipt", [hash], signal)) as {
-      status?: string;
-    } | null;
-    if (receipt !== null) return receipt.status === "0x1";
+    const went = await readOutcome(hash, rpc, signal);
+    if (went !== null) return went;
     await withDeadline(clock, pollMs, signal, (until) => heads.next(until));
     signal.throwIfAborted();
   } while (clock.now() < deadline);

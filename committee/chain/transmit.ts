@@ -129,9 +129,9 @@ export async function transmit(
     const mask = maskOf(await readStored());
     if (mask === 0n) return BY_OTHER;
     const data = (deps.encode ?? encodeSubmit)(report, mask);
-    const gas = gasLimit(report.observations.length, markets.length);
+    const usual = gasLimit(report.observations.length, markets.length);
     try {
-      await wallet.simulate(oracle, data, gas, signal).catch(throwUnlessEarly);
+      const gas = (await wallet.simulate(oracle, data, usual, signal).catch(throwUnlessEarly)) ?? usual;
       const { hash, nonce } = await wallet.send(round, oracle, data, gas, signal);
       log.info({ event: "report.sent", round: round.toString(), txHash: hash, nonce }, "Report sent.");
       if (await waitForReceipt(hash, deps, signal)) return { outcome: "accepted", by: "self", txHash: hash };
@@ -158,11 +158,12 @@ export async function transmit(
 }
 
 /** What the oracle refuses only because the snapshot's block is not past yet, it takes in the next block. */
-function throwUnlessEarly(error: unknown): void {
-  if (!(error instanceof ChainError && isOnlyEarly(error.data["data"]))) throw error;
+function throwUnlessEarly(error: unknown): null {
+  if (error instanceof ChainError && isOnlyEarly(error.data["data"])) return null;
+  throw error;
 }
 
-/** An upper bound, of which only what is used is paid: base, one signature each, one slot and event per market. */
+/** Enough under Osaka's rules, of which only what is used is paid: base, one signature each, one slot and event per market. */
 export function gasLimit(observations: number, markets: number): bigint {
   const perObservation = 15_000 + 1_500 * markets;
   return BigInt(150_000 + observations * perObservation + markets * 60_000);

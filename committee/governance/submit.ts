@@ -92,8 +92,8 @@ export async function fixProposal({ note, live, roster, deps, signal }: Proposal
   if (deps.dryRun) return;
   const data = governorAbi.encodeFunctionData("fixRisk", [id]) as Hex;
   try {
-    await wallet.simulate(governor, data, FIX_GAS, signal);
-    const { hash: txHash } = await patientWallet(deps).send(round, governor, data, FIX_GAS, signal);
+    const gas = await wallet.simulate(governor, data, FIX_GAS, signal);
+    const { hash: txHash } = await patientWallet(deps).send(round, governor, data, gas, signal);
     const mined = await waitForReceipt(txHash, deps, signal);
     deps.metrics.count("breakwater_proposals_fixed_total");
     const fields = { ...about(note), txHash };

@@ -1,4 +1,4 @@
-import { waitForReceipt } from "../chain/gas-wallet.ts";
+import { mayLackGas, waitForReceipt } from "../chain/gas-wallet.ts";
 import { describeRevert } from "../chain/oracle.ts";
 import { quantity } from "../chain/rpc.ts";
 import { decodeResults, encodeAggregate3 } from "../market/views.ts";
@@ -29,7 +29,8 @@ export async function deliver(
 ): Promise<Delivery> {
   const { wallet, metrics, log, contracts, signal } = deps;
   const fitting = fit(calls, deps.maxGas);
-  const accepted = fitting.length === 0 ? [] : await simulate(fitting, deps);
+  const { accepted, times } =
+    fitting.length === 0 ? { accepted: [], times: 1n } : await simulate(fitting, deps);
   const refused = fitting.length - accepted.length;
   const [first] = accepted;
   if (first === undefined) {
@@ -41,7 +42,7 @@ export async function deliver(
   if (deps.dryRun) return { outcome: "dry-run", sent: accepted, refused };
   const together = { target: contracts.multicall, data: encodeAggregate3(accepted) };
   const { target, data } = accepted.length === 1 ? first : together;
-  const sent = await wallet.sendWhenIdle(round, target, data, gasOf(accepted), signal);
+  const sent = await wallet.sendWhenIdle(round, target, data, timesGas(accepted, times), signal);
   if (sent === null) return { outcome: "busy", sent: [], refused };
   for (const { job } of accepted) metrics.count("breakwater_keeping_calls_total", { job, outcome: "sent" });
   metrics.count("breakwater_keeping_transactions_total");
@@ -60,15 +61,38 @@ function fit(calls: readonly KeepingCall[], maxGas: bigint): readonly KeepingCal
   return tooMany < 0 ? calls : calls.slice(0, tooMany);
 }
 
-/** The calls that would go through on the pending state; says why the others would not. */
-async function simulate(
+/** Most that an endpoint takes for a call under EIP-7825. */
+const MOST_GAS = 1n << 24n;
+const timesGas = (calls: readonly KeepingCall[], times: bigint): bigint =>
+  times === 1n || times * gasOf(calls) < MOST_GAS ? times * gasOf(calls) : MOST_GAS;
+
+/**
+ * The calls' results, and by how much their gas had to be multiplied: new state costs several times more from Amsterdam on.
+ * An estimate cannot tell, since a multicall goes on when one of its calls runs out of gas.
+ */
+async function tryCalls(
   calls: readonly KeepingCall[],
-  { rpc, wallet, contracts: { multicall }, metrics, log, signal }: KeepingDeps,
-): Promise<readonly KeepingCall[]> {
+  { rpc, wallet, contracts: { multicall }, signal }: KeepingDeps,
+) {
   const call = { from: wallet.address, to: multicall, data: encodeAggregate3(calls) };
-  const answer = await rpc.callPending({ ...call, gas: quantity(gasOf(calls)) }, signal);
-  const results = decodeResults(answer, calls.length, { multicall, blockHash: "0x" });
-  return calls.filter(({ job, about }, index) => {
+  for (let times = 1n; ; times *= 2n) {
+    const gas = timesGas(calls, times);
+    const isLast = gas >= MOST_GAS || times === 8n;
+    const answer = await rpc.callPending({ ...call, gas: quantity(gas) }, signal).catch((error: unknown) => {
+      if (isLast || !mayLackGas(error)) throw error;
+      return null;
+    });
+    const results = answer && decodeResults(answer, calls.length, { multicall, blockHash: "0x" });
+    if (results && (isLast || results.every(({ ok, data }) => ok || data !== "0x")))
+      return { results, times };
+  }
+}
+
+/** The calls that would go through on the pending state; says why the others would not. */
+async function simulate(calls: readonly KeepingCall[], deps: KeepingDeps) {
+  const { metrics, log } = deps;
+  const { results, times } = await tryCalls(calls, deps);
+  const accepted = calls.filter(({ job, about }, index) => {
     const result = results[index];
     if (result?.ok !== false) return true;
     const reason = describeRevert(result.data);
@@ -79,4 +103,5 @@ async function simulate(
     else log.warn(fields, "The chain would refuse this.");
     return false;
   });
+  return { accepted, times };
 }

@@ -79,9 +79,9 @@ async function relay({ round, blockNumber, marketIds, rank }: RelayInput, deps: 
     return { outcome: "does-not-follow", reason: "it has not taken over the home's present configuration" };
   }
   const data = encodeSubmit(report, mask);
-  const gas = gasLimit(report.observations.length, marketIds.length);
+  let gas = gasLimit(report.observations.length, marketIds.length);
   try {
-    await wallet.simulate(mirror.oracle, data, gas, signal);
+    gas = await wallet.simulate(mirror.oracle, data, gas, signal);
   } catch (error) {
     const reason = revertIn(error);
     if (reason === null) throw error;

@@ -3,6 +3,7 @@ import type { SigningKey } from "ethers";
 import { openEndpoint } from "../../committee/chain/endpoint.ts";
 import { ChainError } from "../../committee/chain/errors.ts";
 import { above, readFees, refusalOf } from "../../committee/chain/fees.ts";
+import { readOutcome } from "../../committee/chain/gas-wallet.ts";
 import { createRpc } from "../../committee/chain/rpc.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
@@ -89,7 +90,13 @@ export function createSender(
   const estimate = async (title: string, call: object): Promise<number> => {
     try {
       const gas = Number(await ask("eth_estimateGas", [{ from: wallet.address, ...call }]));
-      return Math.min(GAS_CAP, Math.ceil(1.25 * gas));
+      const { gasLimit } = (await ask("eth_getBlockByNumber", ["latest", false])) as { gasLimit: string };
+      // A chain that estimates more than the cap takes more: Amsterdam pays for new state above it.
+      const most = gas > GAS_CAP ? Number(gasLimit) : Math.min(GAS_CAP, Number(gasLimit));
+      if (gas <= most) return Math.min(most, Math.ceil(1.25 * gas));
+      throw new DeployError(
+        `"${title}" needs ${gas} gas, and a block of this chain holds ${Number(gasLimit)}.`,
+      );
     } catch (error) {
       if (!(error instanceof ChainError) || error.code !== "CALL_REVERTED") throw error;
       const { data, reason } = error.data as { readonly data?: string; readonly reason?: string };
@@ -101,17 +108,27 @@ export function createSender(
   /** Whether one of them was mined, and went well; null while none is. */
   const outcomeOf = async (hashes: readonly string[]): Promise<boolean | null> => {
     for (const hash of hashes) {
-      const receipt = (await ask("eth_getTransactionReceipt", [hash])) as { status?: string } | null;
-      if (receipt !== null) return receipt.status === "0x1";
+      const went = await readOutcome(hash, rpc, FOREVER);
+      if (went !== null) return went;
     }
     return null;
+  };
+
+  const nextNonce = async (): Promise<number> =>
+    Number(await ask("eth_getTransactionCount", [wallet.address, "latest"]));
+
+  /** An endpoint behind a load balancer may have the receipt, and still answer from the block before. */
+  const catchUp = async (nonce: number): Promise<void> => {
+    const end = clock.now() + PATIENCE_MS;
+    for (let tries = 0; (await nextNonce()) <= nonce && clock.now() < end; tries++)
+      await clock.sleep(POLL_MS[tries] ?? 1_000, FOREVER);
   };
 
   return {
     address: wallet.address,
     send: async ({ title, to, data }) => {
       const gasLimit = await estimate(title, { to, data });
-      const nonce = Number(await ask("eth_getTransactionCount", [wallet.address, "latest"]));
+      const nonce = await nextNonce();
       const hashes: string[] = [];
       let fees = await readFees(chainId, rpc, FOREVER);
       for (let raises = 0; raises < MOST_RAISES; raises++, fees = above(fees)) {
@@ -130,7 +147,7 @@ export function createSender(
         const end = clock.now() + PATIENCE_MS;
         for (let tries = 0; clock.now() < end; tries++) {
           const went = await outcomeOf(hashes);
-          if (went === true) return;
+          if (went === true) return catchUp(nonce);
           if (went === false) throw new DeployError(`"${title}" failed in ${hashes.join(" or ")}.`);
           await clock.sleep(POLL_MS[tries] ?? 1_000, FOREVER);
         }
@@ -140,9 +157,13 @@ export function createSender(
   };
 }
 
-/** A chain of Hardhat's or Anvil's, which may be a fork of any other: it undoes no block by itself. */
+/** Of `geth --dev`. */
+const DEV_CHAIN = "0x539";
+
+/** A chain of Hardhat's or Anvil's, which may be a fork of any other, or geth's own for trials: it undoes no block by itself. */
 export async function isLocal({ rpc }: Pick<Chain, "rpc">): Promise<boolean> {
   const client = await rpc.send("web3_clientVersion", [], FOREVER).catch(() => "");
+  if (/^geth\/v1\./i.test(String(client))) return (await rpc.send("eth_chainId", [], FOREVER)) === DEV_CHAIN;
   return /hardhat|edr|anvil|ganache/i.test(String(client));
 }
 

@@ -14,12 +14,13 @@ export async function main({ parameters, rpc, from, watch }: InputOf<typeof chec
   const write = (line: string): void => {
     process.stdout.write(`${line}\n`);
   };
+  for (const notice of deployment.notices) write(`NOTE  ${notice}`);
   const { compare, compareAgain } = tellChanges(() => checkDeployment(subject), write);
   const { differing, parts } = await compare();
   process.exitCode = differing === 0 ? 0 : 1;
   write(
     differing === 0
-      ? "Everything is live as it was reviewed."
+      ? `Everything is live as it was reviewed${deployment.notices.length === 0 ? "" : ", but for the values that are lowered above"}.`
       : `${differing} of ${parts} differ from what was reviewed.`,
   );
   while (watch) {

@@ -57,7 +57,6 @@ export const eventsOf = async ({ rpc, fromBlock }: CheckInput, address: string, 
 
 const hashOf = (role: string): string => (role === "DEFAULT_ADMIN_ROLE" ? ZeroHash : hashOfText(role));
 
-/** Every account that was ever granted a role, and holds it still, beside who should. */
 export const checkRoles = async (
   input: CheckInput,
   contract: Committee,
@@ -68,6 +67,13 @@ export const checkRoles = async (
       .flatMap((holders) => Object.keys(holders))
       .map((name) => [hashOf(name), name]),
   );
+  return (await roleDifferences(input, contract, reviewed)).map(
+    ({ role, holder, holds }) => `${holder} ${holds ? "holds" : "does not hold"} ${names.get(role) ?? role}`,
+  );
+};
+
+/** Every account that was ever granted a role, and holds it still, beside who should. */
+export const roleDifferences = async (input: CheckInput, contract: Committee, reviewed: Holders) => {
   const logs = await eventsOf(
     input,
     addressOf(contract),
@@ -86,8 +92,7 @@ export const checkRoles = async (
     [...new Set([...granted, ...expected])].map(async (pair) => {
       const [role = "", holder = ""] = pair.split(" ");
       const holds = await contract.hasRole(role, holder);
-      if (holds === expected.has(pair)) return [];
-      return [`${holder} ${holds ? "holds" : "does not hold"} ${names.get(role) ?? role}`];
+      return holds === expected.has(pair) ? [] : [{ role, holder, holds }];
     }),
   );
   return found.flat();

@@ -26,7 +26,7 @@ export interface Finding {
 const SIGNAL = new AbortController().signal;
 
 /** Field by field, what `live` has otherwise; what only `live` has is not reviewed. */
-const differencesOf = (reviewed: unknown, live: unknown, path: string): readonly string[] => {
+export const differencesOf = (reviewed: unknown, live: unknown, path: string): readonly string[] => {
   if (typeof reviewed !== "object" || reviewed === null) {
     const same = String(reviewed).toLowerCase() === String(live).toLowerCase();
     return same ? [] : [`${path} is ${String(live)}, reviewed ${String(reviewed)}`];
@@ -154,13 +154,19 @@ const checkSettings = async ({ breakwater, aave, parameters }: CheckInput): Prom
   ];
 };
 
-const checkPolicy = async (
+type Hook = CollateralSteward | PauseGuardian | TrailingCaps;
+
+export const isEnabled = async (contract: Hook, marketId: string): Promise<boolean> =>
+  (await contract.policyOf(marketId)).adapter !== ZeroAddress && (await contract.stateOf(marketId)).enabled;
+
+export const checkPolicy = async (
   name: "steward" | "guardian" | "caps contract",
-  contract: CollateralSteward | PauseGuardian | TrailingCaps,
+  contract: Hook,
   marketId: string,
   reviewed: object | null,
 ): Promise<readonly string[]> => {
-  if (reviewed === null) return [];
+  if (reviewed === null)
+    return (await isEnabled(contract, marketId)) ? [`the ${name} has a policy that the file lacks`] : [];
   const live = await contract.policyOf(marketId);
   if (live.adapter === ZeroAddress) return [`the ${name} has no policy`];
   const { enabled } = await contract.stateOf(marketId);
@@ -244,7 +250,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
 }
 
 /** What is not there, or refuses to answer, differs from what was reviewed. */
-const answered = async (compare: () => Promise<readonly string[]>): Promise<readonly string[]> => {
+export const answered = async (compare: () => Promise<readonly string[]>): Promise<readonly string[]> => {
   try {
     return await compare();
   } catch (error) {

@@ -48,7 +48,8 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   const plan = new Plan(provider, args.name);
   const sender = createSender(key, chain, explainWith(plan));
   const assets = planDemoAssets(plan, parameters, wallet.address);
-  const now = (await provider.getBlock("latest"))?.timestamp ?? 0;
+  // The first block of `geth --dev` has the time 0.
+  const now = (await provider.getBlock("latest"))?.timestamp || Math.floor(Date.now() / 1_000) - 1;
   planPrices(plan, assets.feeds, now);
   planTokens(plan, parameters, assets.tokens, wallet.address);
   const market = planAaveMarket(plan, { id: args.name, ...assets, parameters }, wallet.address);
@@ -57,8 +58,24 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   if ((await openSteps(handOver.slice(-1))).length > 0) await carryOut([...plan.steps, ...handOver], sender);
   const owner = await market.provider.getACLAdmin();
   // Nodes read many views in one call of this contract, which public chains have at the same address.
-  await provider.send("hardhat_setCode", [MULTICALL, readArtifact("Multicall3").deployedBytecode]);
-  for (const { gas } of nodes) await provider.send("hardhat_setBalance", [gas, toQuantity(GAS_MONEY)]);
+  const isSet = await provider
+    .send("hardhat_setCode", [MULTICALL, readArtifact("Multicall3").deployedBytecode])
+    .then(
+      () => true,
+      () => false,
+    );
+  if (!isSet && (await provider.getCode(MULTICALL)) === "0x") {
+    const own = new Plan(provider, args.name);
+    const { target } = own.create("Multicall3");
+    await carryOut(own.steps, sender);
+    process.stdout.write(
+      `This chain has Multicall3 at ${target as string}: set "chain.multicall" in each node.json to it.\n`,
+    );
+  }
+  for (const { gas } of nodes) {
+    if (isSet) await provider.send("hardhat_setBalance", [gas, toQuantity(GAS_MONEY)]);
+    else await (await wallet.sendTransaction({ to: gas, value: GAS_MONEY })).wait();
+  }
   const text = fileFor(parameters, market, { chainId: chain.chainId, owner, members });
   for (const path of [file, copy]) {
     mkdirSync(dirname(path), { recursive: true });

@@ -5,7 +5,13 @@ import { modelFolder, readManifest } from "../../committee/inference/manifest.ts
 import { readMemberFile } from "../../committee/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, integer } from "../../committee/lib/schema.ts";
-import { depthKeys, ParametersError, parametersSchema, parseMarketParameters } from "./parameters.ts";
+import {
+  depthKeys,
+  noticesOf,
+  ParametersError,
+  parametersSchema,
+  parseMarketParameters,
+} from "./parameters.ts";
 
 const address = anyAddress.transform(getAddress);
 const bps = integer(0, 10_000, "basis points");
@@ -79,6 +85,7 @@ export const readNetworkParameters = (file: string) => {
     addressesProvider,
     parameters,
     brake,
+    notices: noticesOf(read),
     proposers: parameters.timelock.proposers,
     tokens: Object.fromEntries(reserves.map(([symbol, { token }]) => [symbol, token])),
     feeds: Object.fromEntries(reserves.flatMap(([symbol, { feed }]) => (feed ? [[symbol, feed]] : []))),

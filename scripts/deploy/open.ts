@@ -3,12 +3,15 @@ import { getAddress } from "ethers";
 import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { AAVE } from "./aave-roles.ts";
 import { planBreakwater, planName } from "./breakwater.ts";
+import type { Breakwater } from "./breakwater.ts";
+import { eventHashOf } from "./changes.ts";
 import type { GuardedMarket } from "./core.ts";
 import { openChain } from "./chain.ts";
 import { readNetworkParameters } from "./network-parameters.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
 import { Plan } from "./plan.ts";
+import type { RenewedContract } from "./plan.ts";
 import { readRecord } from "./record.ts";
 
 const marketAt = async (
@@ -63,8 +66,47 @@ export const openDeployment = async (file: string, url: string, payer: string | 
       (await chain.provider.getCode(contract.address)) === "0x" ? [] : [[id, contract] as const],
     ),
   );
-  const plan = new Plan(chain.provider, planName(input), Object.fromEntries(standing.flat()));
-  const breakwater = await planBreakwater(plan, input, deployer);
-  const fromBlock = record?.fromBlock;
-  return { chain, name, input, folder, fromBlock, deployer, plan, breakwater };
+  const known = Object.fromEntries(standing.flat());
+  const timelock = known["TimelockController"]?.address;
+  /** Whether the timelock is closed: from then on the contracts stay, and only the DAO changes them. */
+  const isLive =
+    timelock !== undefined &&
+    (await new Plan(chain.provider, name).at("TimelockController", timelock).getMinDelay()) > 0n;
+  const pinned = standing
+    .flat()
+    .map(([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const);
+  const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
+    const plan = new Plan(chain.provider, planName(input), { ...Object.fromEntries(pinned), ...renewed });
+    return { plan, breakwater: await planBreakwater(plan, input, deployer) };
+  };
+  const first = await planWith({});
+  const outdated = await outdatedFeeds(first.plan, first.breakwater);
+  const { plan, breakwater } = Object.keys(outdated).length === 0 ? first : await planWith(outdated);
+  const { notices } = reviewed;
+  return {
+    chain,
+    name,
+    input,
+    folder,
+    fromBlock: record?.fromBlock,
+    deployer,
+    plan,
+    breakwater,
+    isLive,
+    notices,
+  };
+};
+
+/** A score feed serves one event for good, so a market whose event changes gets a new one. */
+const outdatedFeeds = async (plan: Plan, { markets, scoreFeeds }: Breakwater) => {
+  const outdated: Record<string, RenewedContract> = {};
+  for (const { symbol, event } of markets) {
+    const [address = "", salt] = [scoreFeeds[symbol], eventHashOf(event)];
+    if (
+      (await plan.provider.getCode(address)) !== "0x" &&
+      (await plan.at("ScoreFeed", address).eventHash()) !== salt
+    )
+      outdated[`${symbol}ScoreFeed`] = { salt };
+  }
+  return outdated;
 };

@@ -163,13 +163,31 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
  */
 const keepWithinQuorum = (parameters: MarketParameters): void => {
   const quorum = 2 * parameters.committee.faults + 1;
-  for (const policy of Object.values(parameters.steward)) {
-    policy.minContributorsToLoosen = Math.min(policy.minContributorsToLoosen, quorum);
+  const notices = new Set<string>();
+  const lower = (key: string, value: number): number => {
+    if (value > quorum)
+      notices.add(
+        `${key} is ${value} in the file, and counts as ${quorum}: a policy may ask for 2f + 1 members at most.`,
+      );
+    return Math.min(value, quorum);
+  };
+  for (const [symbol, policy] of Object.entries(parameters.steward)) {
+    policy.minContributorsToLoosen = lower(
+      `steward.${symbol}.minContributorsToLoosen`,
+      policy.minContributorsToLoosen,
+    );
   }
   for (const rung of guardiansIn(parameters).flatMap(({ rungs }) => Object.values(rungs))) {
-    if (rung !== null) rung.minContributors = Math.min(rung.minContributors, quorum);
+    if (rung !== null)
+      rung.minContributors = lower("minContributors of a guardian's rung", rung.minContributors);
   }
+  lowered.set(parameters, [...notices]);
 };
+
+const lowered = new WeakMap<object, readonly string[]>();
+
+/** Which values of parsed parameters count as lower than their file says, a sentence each. */
+export const noticesOf = (parameters: MarketParameters): readonly string[] => lowered.get(parameters) ?? [];
 
 /** The first fault that a schema found; `file` is only named, with the line where `source` is given. */
 export const problemOf = (file: string, { issues }: z.ZodError, source?: JsonFile): ParametersError => {

@@ -53,6 +53,8 @@ export interface Step extends Call {
   readonly isDone: () => Promise<boolean>;
   /** Why somebody should grant what it asks for. */
   readonly reason?: string;
+  /** The timelock's operation that it schedules or executes. */
+  readonly operation?: string;
 }
 
 /** A contract that stands, or will stand, at an address that its code decides (CREATE2). */
@@ -69,6 +71,14 @@ export interface PlannedContract {
 export interface KnownContract {
   readonly address: string;
   readonly constructorArguments: string;
+  /** It stays, whatever arguments the plan gives it now. */
+  readonly isPinned?: boolean;
+}
+
+/** A contract whose place is taken by an outdated one of the same code. */
+export interface RenewedContract {
+  /** Makes its address another. */
+  readonly salt: string;
 }
 
 /** Sends a transaction and resolves once it is mined; rejects with the reason where the chain refuses it. */
@@ -109,7 +119,7 @@ export class Plan {
   readonly provider: Provider;
   readonly #runner: ContractRunner;
   readonly #salt: string;
-  readonly #known: Readonly<Record<string, KnownContract>>;
+  readonly #known: Readonly<Record<string, KnownContract | RenewedContract>>;
   readonly #addresses = new Map<string, string>();
 
   /**
@@ -117,7 +127,11 @@ export class Plan {
    * @param name Two deployments of the same contracts on one chain differ in it.
    * @param known Contracts that stand already: another build of the same sources would give them other addresses.
    */
-  constructor(runner: ContractRunner, name: string, known: Readonly<Record<string, KnownContract>> = {}) {
+  constructor(
+    runner: ContractRunner,
+    name: string,
+    known: Readonly<Record<string, KnownContract | RenewedContract>> = {},
+  ) {
     if (runner.provider === null) throw new Error("A plan needs a chain to read.");
     this.provider = runner.provider;
     this.#runner = runner;
@@ -134,13 +148,17 @@ export class Plan {
     const artifact = readArtifact(name);
     const code = creationCode(artifact, withAddresses(args), this.#addresses);
     const known = this.#known[id];
-    const isKnown = known?.constructorArguments === code.slice(artifact.bytecode.length);
+    const salt = known !== undefined && "salt" in known ? known.salt : this.#salt;
+    const isKnown =
+      known !== undefined &&
+      "address" in known &&
+      (known.isPinned === true || known.constructorArguments === code.slice(artifact.bytecode.length));
     const address = isKnown
       ? known.address
-      : getCreate2Address(CREATE2_FACTORY, this.#salt, keccak256(bytesOf(code)));
+      : getCreate2Address(CREATE2_FACTORY, salt, keccak256(bytesOf(code)));
     this.#addresses.set(id, address);
     this.contracts.push({ id, artifact, address, code });
-    const data = this.#salt + code.slice(2);
+    const data = salt + code.slice(2);
     this.steps.push({
       title: `Create ${id}`,
       by: null,

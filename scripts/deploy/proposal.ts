@@ -3,14 +3,13 @@ import { join } from "node:path";
 import { Interface, isError } from "ethers";
 import type { ParamType } from "ethers";
 import type { TimelockController } from "../../types/ethers-contracts/index.ts";
-import { createSimulator } from "../../committee/governance/simulate.ts";
+import { GAS, NoSimulation, openRun } from "../../committee/governance/simulation/run.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { silentLogger } from "../../committee/lib/logger.ts";
 import { AAVE } from "./aave-roles.ts";
 import type { Chain } from "./chain.ts";
 import { callOf } from "./plan.ts";
-import type { Plan, Step } from "./plan.ts";
+import type { Call, Plan, Step } from "./plan.ts";
 import { explainWith } from "./record.ts";
 import { forSafe } from "./safe-file.ts";
 import { argumentsOf } from "./timelock.ts";
@@ -51,10 +50,10 @@ const describeCall = (to: string, data: string, names: Names, indent: string): r
   const target = names.get(to);
   const call = target?.abi.parseTransaction({ data }) ?? null;
   if (target === undefined || call === null) return [`${indent}${to} ${data}`];
-  if (call.name === "executeBatch") {
+  if (call.name === "executeBatch" || call.name === "scheduleBatch") {
     const [targets, , payloads] = call.args as unknown as [string[], bigint[], string[]];
     const inner = targets.flatMap((one, i) => describeCall(one, payloads[i] ?? "0x", names, `${indent}  `));
-    return [`${indent}${target.name}.executeBatch, which calls`, ...inner];
+    return [`${indent}${target.name}.${call.name}, which calls`, ...inner];
   }
   const words = call.fragment.inputs.map((type, i) => `${type.name}: ${show(call.args[i], type, names)}`);
   return [`${indent}${target.name}.${call.name}(${words.join(", ")})`];
@@ -74,6 +73,10 @@ const show = (value: unknown, type: ParamType, names: Names): string => {
 const GOVERNOR = new Interface([
   "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
 ]);
+/** Of Aave's governance v3. An action is a plain call by the executor of level 1, with its selector in `callData`. */
+const PAYLOADS_CONTROLLER = new Interface([
+  "function createPayload((address target, bool withDelegateCall, uint8 accessLevel, uint256 value, string signature, bytes callData)[] actions) returns (uint40)",
+]);
 const DESCRIPTION = "Let Breakwater act on this market within its reviewed policies.";
 
 /** The delay of an executor that is OpenZeppelin's timelock; null for any other. */
@@ -87,8 +90,8 @@ const delayOf = async (timelock: TimelockController): Promise<bigint | null> => 
 };
 
 /** Makes the calls from the executor's address on a copy of the chain's state; the reason where one of them fails. */
-const rehearse = async (
-  steps: readonly Step[],
+export const rehearse = async (
+  steps: readonly Call[],
   executor: string,
   { rpc }: Pick<Chain, "rpc">,
   explain: (data: string) => string,
@@ -104,8 +107,19 @@ const rehearse = async (
     encoding: "selector" as const,
     delegatecall: false,
   }));
-  const input = { proposalId: 0n, actions, timelock: from, governor: from, treasury: [], tokens: [] };
-  const result = await createSimulator(silentLogger)(input, { reader: rpc, blockHash, signal });
+  const gas = BigInt(
+    ((await rpc.send("eth_getBlockByHash", [blockHash, false], signal)) as { gasLimit: string }).gasLimit,
+  );
+  const tryWith = (most: bigint) =>
+    openRun({ actions, timelock: from, governor: from, gas: most }, { reader: rpc, blockHash, signal }).catch(
+      (error: unknown) => {
+        if (error instanceof NoSimulation) return null;
+        throw error;
+      },
+    );
+  // From Amsterdam on, new state is paid for above the cap of EIP-7825.
+  const capped = await tryWith(GAS);
+  const result = capped?.reverts && gas > GAS ? ((await tryWith(gas)) ?? capped) : capped;
   if (result === null)
     return "This endpoint cannot try the calls: it takes no eth_call with state overrides.";
   if (result.reverts === null) return "Tried on a copy of the chain's state: every call goes through.";
@@ -136,6 +150,11 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     description: DESCRIPTION,
     calls: steps.map(({ to, data, title, reason }) => ({ to, value: "0", data, title, reason })),
     governor: { propose: GOVERNOR.encodeFunctionData("propose", [targets, values, payloads, DESCRIPTION]) },
+    aave: {
+      createPayload: PAYLOADS_CONTROLLER.encodeFunctionData("createPayload", [
+        steps.map(({ to, data }) => [to, false, 1, 0, "", data]),
+      ]),
+    },
     ...(delay === null ? {} : { timelock: { scheduleBatch, executeBatch } }),
   };
   const names = namesIn(plan, others);

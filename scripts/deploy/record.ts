@@ -47,10 +47,14 @@ export const writeRecord = (
     forecasts = [],
   }: Pick<Breakwater, "markets" | "scoreFeeds"> & Partial<Pick<Breakwater, "forecasts">>,
   about: Omit<DeploymentRecord, "contracts">,
+  /** What is written of a contract that stands stays as it is: this build may be a later one. */
+  keeps = false,
 ): void => {
+  const written = keeps ? (readJsonFile(fileIn(folder)).json as DeploymentRecord).contracts : {};
   const libraries = contracts.filter(({ artifact }) => artifact.contractName.startsWith("Steward"));
   const entries = contracts.map((contract) => {
     const { id, artifact, address, code } = contract;
+    if (written[id]?.address === address) return [id, written[id]] as const;
     const { solcLongVersion } = readBuildInfo(artifact);
     const input = `verification/${artifact.contractName}.json`;
     write(join(folder, input), verificationInput(artifact, libraries));
@@ -70,7 +74,7 @@ export const writeRecord = (
     ...about,
     markets: Object.fromEntries(scored) as object,
     ...(Object.fromEntries(sections) as object),
-    contracts: Object.fromEntries(entries),
+    contracts: Object.fromEntries<object>(entries),
   });
   const addresses = contracts.map(({ id, address }) => [`Breakwater#${id}`, address]);
   write(join(folder, "deployed_addresses.json"), Object.fromEntries(addresses) as object);

@@ -24,9 +24,9 @@ export const argumentsOf = (
 ];
 
 /** TimelockController.hashOperationBatch. */
-export const operationOf = (calls: readonly Call[]): string => {
+export const operationOf = (calls: readonly Call[], salt = ZeroHash): string => {
   const types = ["address[]", "uint256[]", "bytes[]", "bytes32", "bytes32"];
-  return keccak256(AbiCoder.defaultAbiCoder().encode(types, argumentsOf(calls)));
+  return keccak256(AbiCoder.defaultAbiCoder().encode(types, argumentsOf(calls, salt)));
 };
 
 const SCHEDULE_GAS = 30_000;
@@ -43,13 +43,15 @@ export const batchSteps = (
   const operation = operationOf(calls);
   const schedule = callOf(timelock, "scheduleBatch", [...argumentsOf(calls), 0n]);
   const events = EVENT_GAS * calls.length + (EVENT_BYTE_GAS * schedule.data.length) / 2;
+  const execute = callOf(timelock, "executeBatch", argumentsOf(calls));
   return [
-    stepOf(`Schedule: ${title}`, proposer, schedule, SCHEDULE_GAS + events, () =>
-      timelock.isOperation(operation),
-    ),
-    stepOf(title, null, callOf(timelock, "executeBatch", argumentsOf(calls)), gas, () =>
-      timelock.isOperationDone(operation),
-    ),
+    {
+      ...stepOf(`Schedule: ${title}`, proposer, schedule, SCHEDULE_GAS + events, () =>
+        timelock.isOperation(operation),
+      ),
+      operation,
+    },
+    { ...stepOf(title, null, execute, gas, () => timelock.isOperationDone(operation)), operation },
   ];
 };
 

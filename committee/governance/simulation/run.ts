@@ -24,6 +24,8 @@ export interface Payload {
   /** Null where the governor itself makes them. */
   readonly timelock: Hex | null;
   readonly governor: Hex;
+  /** For all of them together, if not what one transaction may use. */
+  readonly gas?: bigint;
 }
 
 export type SimulatingReader = Pick<PinnedRpc, "reader" | "blockHash" | "signal">;
@@ -103,7 +105,7 @@ const MOST_UNMET = 8;
  * @param proxies code by address, of contracts whose storage is asked for
  */
 export async function openRun(
-  { actions, timelock, governor }: Payload,
+  { actions, timelock, governor, gas = GAS }: Payload,
   at: SimulatingReader,
   proxies: ReadonlyMap<Hex, Hex> = new Map(),
 ): Promise<Run> {
@@ -117,7 +119,7 @@ export async function openRun(
     at,
   );
   const ask = (calls: readonly Call[], questions: readonly Question[]) =>
-    askOnce({ executor, overrides, calls, questions }, at);
+    askOnce({ executor, overrides, calls, questions, gas }, at);
   const unmet: number[] = [];
   for (let calls = all.filter((call) => !isSkipped(call)); ;) {
     const { returned, reason } = await ask(calls, []);
@@ -168,6 +170,7 @@ async function overridesFor(
 }
 
 interface Asked {
+  readonly gas: bigint;
   readonly executor: Hex;
   readonly overrides: Overrides;
   readonly calls: readonly Call[];
@@ -207,7 +210,7 @@ async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingRe
       `${target.slice(2)}${digits(gas, 4)}${digits(data.length / 2 - 1, 2)}${data.slice(2)}`,
   );
   const data = simulatorAbi.encodeFunctionData("ask", [asked.calls, `0x${packed.join("")}`]);
-  const call = { from: CALLER, to: asked.executor, data, gas: quantity(GAS), gasPrice: "0x0" };
+  const call = { from: CALLER, to: asked.executor, data, gas: quantity(asked.gas), gasPrice: "0x0" };
   const answer = await reader
     .send("eth_call", [call, { blockHash }, asked.overrides], signal)
     .catch((error: unknown) => {

@@ -34,11 +34,13 @@ class CrowdedChain {
   #answer(method: string, [first]: readonly unknown[]): unknown {
     switch (method) {
       case "eth_getBlockByNumber":
-        return { baseFeePerGas: "0x1" };
+        return { baseFeePerGas: "0x1", gasLimit: "0x3938700" };
       case "eth_maxPriorityFeePerGas":
         return `0x${GWEI.toString(16)}`;
       case "eth_sendRawTransaction":
         return this.#take(Transaction.from(first as string));
+      case "eth_getTransactionCount":
+        return `0x${(7 + this.#mined.size).toString(16)}`;
       case "eth_getTransactionReceipt":
         return this.#mined.has(first) ? { status: "0x1" } : null;
       default:
@@ -68,6 +70,37 @@ describe("createSender", () => {
     const refusal = await senderOn(chain.rpc).send(STEP).catch(String);
     expect(refusal).to.match(/"Create a thing" is not mined: look at 0x\w{40}, then run this again/);
     expect(chain.sent.at(-1)!.maxPriorityFeePerGas! < 11n * GWEI).to.equal(true);
+  });
+
+  /** The chain behind an endpoint that answers some methods otherwise. */
+  const behind = (chain: CrowdedChain, answer: (method: string) => unknown): Rpc => {
+    const send: Rpc["send"] = async (method, ...rest) => answer(method) ?? chain.rpc.send(method, ...rest);
+    return { send } as Rpc;
+  };
+
+  it("asks again while the endpoint is indexing, and until it has caught up with its own receipt", async () => {
+    const [chain, left] = [new CrowdedChain(0n), { indexing: 2, lagging: 3 }];
+    const rpc = behind(chain, (method) => {
+      if (method === "eth_getTransactionReceipt" && left.indexing-- > 0)
+        throw new ChainError("RPC_REFUSED", "transaction indexing is in progress");
+      return method === "eth_getTransactionCount" && chain.sent.length === 1 && left.lagging-- > 0
+        ? "0x7"
+        : undefined;
+    });
+    const sender = senderOn(rpc);
+    for (let times = 0; times < 2; times++) await sender.send(STEP);
+    expect(chain.sent.map(({ nonce }) => nonce)).to.deep.equal([7, 8]);
+  });
+
+  it("gives as much gas as the chain estimates, and sends nothing that no block holds", async () => {
+    const chain = new CrowdedChain(0n);
+    const needing = (gas: number) =>
+      senderOn(behind(chain, (method) => (method === "eth_estimateGas" ? gas : undefined)));
+    for (const gas of [16_000_000, 24_000_000]) await needing(gas).send(STEP);
+    expect(await needing(61_000_000).send(STEP).catch(String)).to.contain(
+      "a block of this chain holds 60000000",
+    );
+    expect(chain.sent.map(({ gasLimit }) => gasLimit)).to.deep.equal([1n << 24n, 30_000_000n]);
   });
 
   it("says that the account cannot pay", async () => {

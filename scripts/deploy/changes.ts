@@ -1,0 +1,241 @@
+import { AbiCoder, keccak256 } from "ethers";
+import type { Committee } from "../../types/ethers-contracts/index.ts";
+import { bondSpec } from "./bonds.ts";
+import type { Breakwater } from "./breakwater.ts";
+import { eventsOf, reviewedRoles, roleDifferences } from "./check-roles.ts";
+import type { CheckInput } from "./check-roles.ts";
+import { answered, checkPolicy, differencesOf, isEnabled } from "./check.ts";
+import { UPDATE_TYPE } from "./configuration.ts";
+import { addressOf, callOf } from "./plan.ts";
+import type { Call } from "./plan.ts";
+import type { Batch } from "./timelock.ts";
+
+/** What the timelock has to do so that a live deployment is as its file says. */
+export interface Changes {
+  /** In the order in which they can be executed. */
+  readonly batches: readonly Batch[];
+  /** What cannot be asked for yet, a sentence each. */
+  readonly later: readonly string[];
+}
+
+/** For the plan's table. What is sent is estimated by the chain. */
+const CALL_GAS = 150_000;
+const POLICY_GAS = 2_500_000;
+
+const batchOf = (title: string, calls: readonly Call[], gas = CALL_GAS): Batch[] =>
+  calls.length === 0 ? [] : [{ title, calls, gas: gas * calls.length }];
+
+const differs = async (compare: () => Promise<readonly string[]>): Promise<boolean> =>
+  (await answered(compare)).length > 0;
+
+/** Each batch keeps its calls until it is executed itself, whichever others were before it. */
+export async function readChanges(input: CheckInput): Promise<Changes> {
+  const { batches, later } = await committeeChanges(input);
+  const rest = [await marketChanges(input), await policyChanges(input), await settingChanges(input)];
+  return { batches: [...batches, ...rest.flat()], later };
+}
+
+/** IModelRegistry.Stage. */
+const STAGE = { unknown: 0n, shadow: 2n, active: 3n, retired: 4n } as const;
+
+/** A new model goes into shadow first. The committee changes once all its models may count. */
+async function committeeChanges({
+  breakwater,
+  models,
+  members,
+  parameters,
+  plan,
+}: CheckInput): Promise<Changes> {
+  const { registry, committee, timelock } = breakwater;
+  const [shadowTime, delay, block] = await Promise.all([
+    registry.shadowTime(),
+    timelock.getMinDelay(),
+    plan.provider.getBlock("latest"),
+  ]);
+  const [shadows, activations, later]: [Call[], Call[], string[]] = [[], [], []];
+  for (const { modelHash, schemaHash, cardUri } of models) {
+    const { stage, shadowSince } = await registry.modelAt(modelHash);
+    const from = shadowSince + shadowTime - delay;
+    const day = new Date(Number(from) * 1_000).toISOString().slice(0, 16);
+    if (stage === STAGE.retired)
+      later.push(`The model of ${cardUri} is retired for good: give its members another.`);
+    else if (stage < STAGE.shadow) {
+      const args = [modelHash, schemaHash, cardUri] as const;
+      const isProposed =
+        stage !== STAGE.unknown &&
+        (await registry.propose.staticCall(...args).then(
+          () => false,
+          () => true,
+        ));
+      shadows.push(
+        ...(isProposed ? [] : [callOf(registry, "propose", [...args])]),
+        callOf(registry, "startShadow", [...args]),
+      );
+      later.push(
+        `The model of ${cardUri} has to be in shadow for ${shadowTime} seconds before the committee can change.`,
+      );
+    } else if (stage === STAGE.shadow && from > BigInt(block?.timestamp ?? 0))
+      later.push(
+        `The model of ${cardUri} is in shadow: run this again from ${day} UTC to change the committee.`,
+      );
+    else if (stage === STAGE.shadow) activations.push(callOf(registry, "activate", [modelHash]));
+  }
+  const seating =
+    later.length > 0 ? [] : [...activations, ...(await seatingOf(committee, members, parameters.committee))];
+  return {
+    later,
+    batches: [
+      ...batchOf("Put new models into shadow", shadows),
+      ...batchOf("Change the committee", seating, 4 * CALL_GAS),
+    ],
+  };
+}
+
+async function seatingOf(
+  committee: Committee,
+  members: CheckInput["members"],
+  { faults, minModels, minOperators }: CheckInput["parameters"]["committee"],
+): Promise<Call[]> {
+  const [seats, ...terms] = await committee.configuration();
+  const weights = await committee.baseWeights();
+  const live = seats.map(({ signer, operator, modelHash }, i) => ({
+    signer,
+    operator,
+    modelHash,
+    weightBps: weights[i],
+  }));
+  const isSame =
+    differencesOf([members, faults, minModels, minOperators], [live, ...terms.slice(0, 3)], "").length === 0;
+  // A suspension was somebody's decision in an emergency: no file ends it in passing.
+  return isSame ? [] : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
+}
+
+export const eventHashOf = ({
+  kind,
+  target,
+  subject,
+  threshold,
+  horizon,
+  referenceFeed,
+}: Breakwater["markets"][number]["event"]): string =>
+  keccak256(
+    AbiCoder.defaultAbiCoder().encode(
+      ["uint8", "address", "bytes32", "uint16", "uint32", "address"],
+      [kind, target, subject, threshold, horizon, referenceFeed],
+    ),
+  );
+
+/** The list of markets, their names for readers, and the end of the policies of those that leave. */
+async function marketChanges(input: CheckInput): Promise<Batch[]> {
+  const { oracle, parameterFeed, steward, guardian, markets, pools } = input.breakwater;
+  const all = [...markets, ...pools];
+  const listed = [...(await oracle.marketIds())];
+  const events = await Promise.all(listed.map((id) => oracle.marketOf(id)));
+  if (
+    differencesOf(
+      all.map(({ event }) => event),
+      events,
+      "",
+    ).length === 0
+  )
+    return [];
+  const [bound, calls]: [ReadonlyMap<string, string>, Call[]] = [await bindingsOf(input), []];
+  for (const id of listed) {
+    const stays = all.find(({ marketId }) => marketId === id);
+    for (const hook of stays ? [] : [steward, guardian])
+      if (await isEnabled(hook, id)) calls.push(callOf(hook, "disable", [id]));
+    if (bound.has(id) && (stays === undefined || bound.get(id) !== eventHashOf(stays.event)))
+      calls.push(callOf(parameterFeed, "unbind", [id]));
+  }
+  calls.push(callOf(oracle, "configureMarkets", [all.map(({ event }) => event)]));
+  for (const { marketId, asset, event } of markets) {
+    if (bound.get(marketId) !== eventHashOf(event))
+      calls.push(callOf(parameterFeed, "bind", [marketId, UPDATE_TYPE, asset]));
+  }
+  return batchOf(LIST_MARKETS, calls);
+}
+
+/** The hash of the event with which each market is bound now. */
+async function bindingsOf(input: CheckInput): Promise<ReadonlyMap<string, string>> {
+  const { parameterFeed } = input.breakwater;
+  const bound = new Map<string, string>();
+  for (const log of await eventsOf(
+    input,
+    addressOf(parameterFeed),
+    "Bound(bytes32,string,address,bytes32)",
+    "Unbound(bytes32)",
+  )) {
+    const [id, , , eventHash] = (parameterFeed.interface.parseLog(log)?.args.toArray() ?? []) as string[];
+    if (eventHash === undefined) bound.delete(id ?? "");
+    else bound.set(id ?? "", eventHash);
+  }
+  return bound;
+}
+
+export const LIST_MARKETS = "Change the list of markets";
+
+/** One batch for each market, as in a first deployment. */
+async function policyChanges({ breakwater }: CheckInput): Promise<Batch[]> {
+  const { steward, guardian, markets, pools, caps } = breakwater;
+  const batches: Batch[] = [];
+  for (const { marketId: id, symbol, steward: ratios, guardian: ladder } of [...markets, ...pools]) {
+    const calls: Call[] = [];
+    if (await differs(() => checkPolicy("steward", steward, id, ratios)))
+      calls.push(
+        ratios === null ? callOf(steward, "disable", [id]) : callOf(steward, "setPolicy", [id, ratios]),
+      );
+    if (await differs(() => checkPolicy("guardian", guardian, id, ladder)))
+      calls.push(
+        ladder === null ? callOf(guardian, "disable", [id]) : callOf(guardian, "setPolicy", [id, ladder]),
+      );
+    batches.push(
+      ...batchOf(
+        `Set the policies of ${symbol ?? "the pool"}${markets.some(({ marketId }) => marketId === id) ? "" : "'s losses"}`,
+        calls,
+        POLICY_GAS,
+      ),
+    );
+  }
+  if (caps === null) return batches;
+  for (const [i, { marketId, policy }] of caps.assets.entries())
+    if (await differs(() => checkPolicy("caps contract", caps.contract, marketId, policy)))
+      batches.push(...caps.batches.slice(i, i + 1));
+  const live = await caps.contract.marketIds().catch(() => []);
+  const gone = [...live].filter((id) => !caps.assets.some(({ marketId }) => marketId === id));
+  return [
+    ...batches,
+    ...batchOf(
+      "End trailing caps that the file lacks",
+      gone.map((id) => callOf(caps.contract, "disable", [id])),
+    ),
+  ];
+}
+
+/** Roles and delays come last: they may take the right to propose from whoever proposes the others. */
+async function settingChanges(input: CheckInput): Promise<Batch[]> {
+  const { breakwater, parameters, aave, plan } = input;
+  const { registry, bonds, timelock } = breakwater;
+  const { minimumBond } = bondSpec(aave, parameters).terms;
+  const [{ shadowTime }, { minDelay }] = [parameters.models, parameters.timelock];
+  const settings = [
+    ...((await registry.shadowTime()) === BigInt(shadowTime)
+      ? []
+      : [callOf(registry, "setShadowTime", [shadowTime])]),
+    ...((await bonds.minimumBond()) === minimumBond ? [] : [callOf(bonds, "setMinimumBond", [minimumBond])]),
+    ...((await timelock.getMinDelay()) === BigInt(minDelay)
+      ? []
+      : [callOf(timelock, "updateDelay", [minDelay])]),
+  ];
+  const roles: Call[] = [];
+  for (const { id, address, artifact } of plan.contracts) {
+    const reviewed = reviewedRoles(input)[id];
+    if (reviewed === undefined || (await plan.provider.getCode(address)) === "0x") continue;
+    const contract = plan.connect<Committee>(address, artifact.interface);
+    for (const { role, holder, holds } of await roleDifferences(input, contract, reviewed))
+      roles.push(callOf(contract, holds ? "revokeRole" : "grantRole", [role, holder]));
+  }
+  return [
+    ...batchOf("Change delays and the minimum bond", settings),
+    ...batchOf("Change who holds which role", roles),
+  ];
+}

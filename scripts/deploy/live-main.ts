@@ -1,0 +1,110 @@
+import { ZeroAddress } from "ethers";
+import type { SigningKey } from "ethers";
+import { adminOf } from "./aave-roles.ts";
+import { DeployError, createSender, waitForFinality } from "./chain.ts";
+import type { CheckInput } from "./check-roles.ts";
+import { checkDeployment } from "./check.ts";
+import { planLive } from "./live.ts";
+import type { LivePlan } from "./live.ts";
+import type { OpenDeployment } from "./open.ts";
+import { addressOf, carryOut } from "./plan.ts";
+import type { Step } from "./plan.ts";
+import { rehearse } from "./proposal.ts";
+import { explainWith } from "./record.ts";
+import { askOthers, checkMarket, record, say, showPlan } from "./stages.ts";
+import type { Batch } from "./timelock.ts";
+
+const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDeployment): CheckInput => ({
+  ...input,
+  ...deployment,
+  rpc: chain.rpc,
+  fromBlock,
+});
+
+/** Shows what `check` shows; returns how many parts differ. */
+async function showDifferences(deployment: OpenDeployment): Promise<number> {
+  let differing = 0;
+  for await (const { what, differences } of checkDeployment(inputOf(deployment))) {
+    if (differences.length > 0) say(`DIFF  ${what}: ${differences.join("; ")}`);
+    differing += Number(differences.length > 0);
+  }
+  return differing;
+}
+
+/** Takes a live deployment towards its file, as far as the key and the timelock's delay allow. */
+export async function change(
+  first: OpenDeployment,
+  reopen: () => Promise<OpenDeployment>,
+  key?: SigningKey,
+  signer?: string,
+): Promise<void> {
+  const admin = await adminOf(first.input.aave, first.deployer);
+  let [deployment, differing, sent] = [first, await showDifferences(first), 0];
+  for (;;) {
+    const live = await planLive(inputOf(deployment), [signer, admin]);
+    const { steps, waiting } = live;
+    await checkMarket(deployment, await withoutPolicy(deployment));
+    await rehearseChanges(deployment, live);
+    if (sent === 0) await showPlan(deployment, steps);
+    const sender = key && createSender(key, deployment.chain, explainWith(deployment.plan));
+    const before = sent;
+    const onSent = ({ title }: Step) => {
+      say(`done  ${String(++sent).padStart(3)} ${title}`);
+    };
+    if (sender !== undefined || steps.length + waiting.length === 0) await record(deployment);
+    const left = sender ? await carryOut(steps, sender, onSent) : steps;
+    if (sent > before) {
+      await record(deployment);
+      deployment = await reopen();
+      continue;
+    }
+    const asked = left.filter(({ by }) => by !== null);
+    if (asked.length > 0 && (sender !== undefined || left[0]?.by !== null))
+      await askOthers(deployment, left, sender?.address ?? "", live.proposer);
+    if (sender === undefined && left.length > 0)
+      say(`Nothing was sent. Add --send and --key to carry out what that key may.`);
+    for (const sentence of waiting) say(sentence);
+    if (left.length + waiting.length > 0) return;
+    if (sent > 0) await waitForFinality(deployment.chain);
+    differing = sent > 0 ? await showDifferences(deployment) : differing;
+    if (differing > 0) throw new DeployError(CANNOT_MEND);
+    say(`Everything stands as planned. ${deployment.folder}/ has the addresses.`);
+    return;
+  }
+}
+
+const CANNOT_MEND =
+  "No proposal from here mends what differs above. Code and what is fixed in it take a new deployment: give the file another name. " +
+  "A suspended member, a role on Aave that is too much and an operation that others scheduled are for the DAO to decide.";
+
+/** The timelock's part is tried before anybody is asked for it, once the contracts, roles and bonds that it needs are there. */
+async function rehearseChanges(
+  { breakwater, chain, plan }: OpenDeployment,
+  { steps, batches }: LivePlan,
+): Promise<void> {
+  const isPrepared = steps.every(({ to }) => to === addressOf(breakwater.timelock));
+  if (!isPrepared || !steps.some(({ title }) => title.startsWith("Schedule"))) return;
+  const isPolicy = ({ title }: Batch): boolean => /^(Set the policies|Let the caps)/.test(title);
+  const setup = batches.filter((batch) => !isPolicy(batch)).flatMap(({ calls }) => calls);
+  // One transaction does not take all policies.
+  for (const { title, calls } of [{ title: "The changes", calls: [] }, ...batches.filter(isPolicy)]) {
+    const tried = await rehearse(
+      [...setup, ...calls],
+      addressOf(breakwater.timelock),
+      chain,
+      explainWith(plan),
+    );
+    if (tried.includes("FAILS"))
+      throw new DeployError(`${title} would fail in the timelock. ${tried} Correct the file.`);
+    if (!tried.startsWith("Tried")) say(tried);
+  }
+}
+
+const withoutPolicy = async ({
+  breakwater: { markets, steward, guardian },
+}: OpenDeployment): Promise<OpenDeployment["breakwater"]["markets"]> => {
+  const policies = await Promise.all(
+    markets.map((market) => (market.steward === null ? guardian : steward).policyOf(market.marketId)),
+  );
+  return markets.filter((_, i) => policies[i]?.adapter === ZeroAddress);
+};

@@ -1,0 +1,118 @@
+import { join } from "node:path";
+import { formatEther, formatUnits } from "ethers";
+import type { AaveOracle } from "../../types/ethers-contracts/index.ts";
+import { AAVE, adminOf } from "./aave-roles.ts";
+import { DeployError } from "./chain.ts";
+import type { OpenDeployment } from "./open.ts";
+import { addressOf } from "./plan.ts";
+import type { Step } from "./plan.ts";
+import { proposedSteps, writeProposal } from "./proposal.ts";
+import { writeRecord } from "./record.ts";
+
+// What a first deployment and a change of a live one both do.
+
+export const say = (line: string): void => {
+  process.stdout.write(`${line}\n`);
+};
+
+export const record = async ({
+  plan,
+  breakwater,
+  folder,
+  deployer,
+  chain,
+  fromBlock,
+  isLive,
+}: OpenDeployment) => {
+  const since = fromBlock ?? (await chain.provider.getBlockNumber());
+  writeRecord(folder, plan, breakwater, { chainId: chain.chainId, deployer, fromBlock: since }, isLive);
+};
+
+/** Before the policies stand, the market must be as it was when they were reviewed; afterwards the steward moves it. */
+export const checkMarket = async (
+  { input, plan }: OpenDeployment,
+  markets: OpenDeployment["breakwater"]["markets"],
+) => {
+  const { aave } = input;
+  const oracle = plan.connect<AaveOracle>(await aave.provider.getPriceOracle(), AAVE.AaveOracle);
+  for (const { symbol, asset, feed, steward } of markets) {
+    const price = await oracle.getAssetPrice(asset);
+    const [, answer] = await plan.at("AggregatorV3Interface", feed).latestRoundData();
+    if (10n * (price > answer ? price - answer : answer - price) > price) {
+      throw new DeployError(
+        `The feed of ${symbol} says ${formatUnits(answer, 8)} USD and Aave's own oracle ${formatUnits(price, 8)}: correct ` +
+          `reserves.${symbol}.feed.`,
+      );
+    }
+    if (steward === null) continue;
+    const [configuration] = await aave.pool.getConfiguration(asset);
+    const [ltv, threshold] = [Number(configuration & 0xffffn), Number((configuration >> 16n) & 0xffffn)];
+    const { ltvBps, liquidationThresholdBps } = input.parameters.reserves[symbol] ?? {};
+    if (ltv === ltvBps && threshold === liquidationThresholdBps) continue;
+    throw new DeployError(
+      `${symbol} has an LTV of ${ltv} and a threshold of ${threshold} bps on this market, the parameters say ${String(ltvBps)} ` +
+        `and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
+    );
+  }
+};
+
+export const showPlan = async (
+  { plan, chain, name, deployer, input }: OpenDeployment,
+  open: readonly Step[],
+) => {
+  const admin = await adminOf(input.aave, deployer);
+  const nameOf = (by: string | null) =>
+    by === null ? "anyone" : by === deployer ? "deployer" : by === admin ? "Aave's admin" : by;
+  say(`${name} on chain ${chain.chainId}: ${open.length} of ${plan.steps.length} transactions are open.`);
+  say(`The deployer is ${deployer}, Aave's admin ${admin}.`);
+  if (open.length === 0) return;
+  say("  #         gas  who signs     what");
+  for (const [index, { title, gas, by }] of open.entries()) {
+    const columns = [String(index + 1).padStart(3), Math.round(gas).toLocaleString("en").padStart(11)];
+    say(`${columns.join(" ")}  ${nameOf(by).padEnd(12)}  ${title}`);
+  }
+  const total = open.reduce((sum, { gas }) => sum + Math.round(gas), 0);
+  const price = BigInt((await chain.provider.send("eth_gasPrice", [])) as string);
+  say(
+    `${total.toLocaleString("en")} gas, about ${formatEther(BigInt(total) * price)} of the chain's currency.`,
+  );
+};
+
+/** Writes the proposal where Aave's admin is next, and names whoever else is. */
+export const askOthers = async (
+  deployment: OpenDeployment,
+  left: readonly Step[],
+  account: string,
+  proposer?: string,
+): Promise<void> => {
+  const { plan, chain, folder, input, deployer } = deployment;
+  const [next] = left;
+  const executor = next?.by;
+  if (typeof executor !== "string") return;
+  if (executor !== proposer && executor !== (await adminOf(input.aave, deployer))) {
+    const end = left.findIndex(({ by }) => by === null || by === account);
+    say("These have to be sent by others first. Then run this again:");
+    for (const { by, title, to, data } of left.slice(0, end === -1 ? left.length : end)) {
+      say(`${by === deployer ? "the deployer " : ""}${String(by)}: ${title}\n  to ${to}\n  data ${data}`);
+    }
+    return;
+  }
+  const { aave } = input;
+  const others = { ACLManager: addressOf(aave.acl), PoolInstance: addressOf(aave.pool) };
+  const steps = proposedSteps(left);
+  const about = { steps, executor, chain, plan, others, now: Date.now() };
+  const tried = await writeProposal(join(folder, "proposal"), about);
+  say(
+    `\nThe deployer's part is over. The rest takes rights of ${executor === proposer ? "the DAO" : "Aave's admin"} ${executor}:`,
+  );
+  for (const { title, reason } of steps) say(`  ${title}${reason === undefined ? "" : `: ${reason}`}`);
+  say(
+    `${tried} ${folder}/proposal/ has it in words, and for governors, timelocks, Safes and Aave's governance.`,
+  );
+  if (steps.length < left.length) {
+    say(
+      "Afterwards run this again: what is left anybody may send, and one transaction does not take it all.",
+    );
+  }
+  say("An admin with a key of its own runs this command with that --key instead.");
+};
