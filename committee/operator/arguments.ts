@@ -128,10 +128,14 @@ const keys = defineCommand({
 writes member.json, which is public, for the DAO and the other operators.`,
   options: {
     out: { value: FOLDER, required: true, about: "a new folder" },
-    address: { value: SOCKET, required: true, about: "where the other members reach the node" },
+    address: { value: SOCKET, about: "where the other members reach the node" },
+    rotate: { value: FOLDER, about: "make a new report key only, and keep the other keys of this folder" },
   },
   example: "--out keys --address node.example.org:7101",
-  read: (values) => values,
+  read: ({ out, address, rotate }) => {
+    if (address === undefined && rotate === undefined) throw new UsageError("--address is missing");
+    return { out, address, ...(rotate === undefined ? {} : { rotate }) };
+  },
 });
 
 const config = defineCommand({

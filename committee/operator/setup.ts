@@ -15,6 +15,7 @@ import type { Hex } from "../lib/hex.ts";
 import { readJsonFile } from "../lib/json-file.ts";
 import { publicKeyOf } from "../lib/keystore.ts";
 import { address, faultsOf, hex, integer, socket, splitSocket } from "../lib/schema.ts";
+import { readTextFile } from "../lib/text-file.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readSeats } from "../market/roster.ts";
 import type { Member } from "../market/roster.ts";
@@ -34,6 +35,9 @@ const refuse = (message: string): never => {
 const MEMBER_FILE = "member.json";
 /** On every chain that docs/operators.md lists, and on the local chain of `npx breakwater market`. */
 export const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
+
+/** The first members keep the ledger: one is enough, and a second stands in for it. */
+const KEEPERS = 2;
 
 /** Hardhat's. */
 const LOCAL_CHAIN = 31_337;
@@ -66,6 +70,7 @@ const deploymentSchema = z.object({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   markets: z.record(z.string(), z.object({ feed: address })),
   contracts: z.record(z.string(), z.object({ address })),
+  pools: z.array(z.object({ pool: address, assets: z.record(z.string(), z.unknown()) })).optional(),
 });
 
 export const readMember = (file: string) => readForm(file, memberSchema);
@@ -78,14 +83,19 @@ function readForm<Form>(file: string, schema: z.ZodType<Form>): Form {
   return refuse(`${file}: ${faultsOf(parsed.error.issues, source).join("; ")}.`);
 }
 
-/** Makes a node's three keys in a new folder, which only its owner can read. Resolves with what to tell him. */
-export async function makeKeys({ out, address: reachedAt }: InputOf<"keys">): Promise<string> {
+function openKeyFolder(out: string) {
   mkdirSync(out, { recursive: true, mode: 0o700 });
   if (readdirSync(out).length > 0)
     refuse(`${out} is not empty: give --out a new folder, so that no key is lost.`);
-  const write = (name: string, text: string, mode = 0o600): void => {
+  return (name: string, text: string, mode = 0o600): void => {
     writeFileSync(join(out, name), text, { flag: "wx", mode });
   };
+}
+
+/** Makes a node's three keys in a new folder, which only its owner can read. Resolves with what to tell him. */
+export async function makeKeys({ out, address: reachedAt, rotate }: InputOf<"keys">): Promise<string> {
+  if (rotate !== undefined) return rotateKey(out, rotate, reachedAt);
+  const write = openKeyFolder(out);
   const password = randomBytes(24).toString("base64url");
   write("password.txt", `${password}\n`);
   const [report, gas] = [Wallet.createRandom(), Wallet.createRandom()];
@@ -104,9 +114,26 @@ Next, with the DAO's deployment.json: npx breakwater config --help
 `;
 }
 
+/** Makes a new report key beside the old gas and transport keys, so that peers and money stay as they are. */
+async function rotateKey(out: string, from: string, reachedAt?: string): Promise<string> {
+  const member = readMember(join(from, MEMBER_FILE));
+  const kept = ["password.txt", "gas.json", "transport.pem"].map(
+    (name) => [name, readTextFile(join(from, name))] as const,
+  );
+  const write = openKeyFolder(out);
+  for (const [name, text] of kept) write(name, text);
+  const report = Wallet.createRandom();
+  write("report.json", await report.encrypt(kept[0]?.[1].trim() ?? ""));
+  const next = { ...member, signer: report.address, address: reachedAt ?? member.address };
+  write(MEMBER_FILE, `${JSON.stringify(next, null, 2)}\n`, 0o644);
+  return `The keys are in ${out}. Only the report key is new: the other members need change nothing.
+Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it has, point "keys" in node.json to ${out} and restart.
+`;
+}
+
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
 export async function configure(input: InputOf<"config">): Promise<string> {
-  const { chainId, markets, contracts } = readForm(input.deployment, deploymentSchema);
+  const { chainId, markets, contracts, pools } = readForm(input.deployment, deploymentSchema);
   const addressOf = (name: string): Hex =>
     contracts[name]?.address ??
     refuse(`${input.deployment} has no contract ${name}: give the file of a whole deployment.`);
@@ -164,7 +191,8 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     // No port is above 65535.
     http: { listen: `127.0.0.1:${port < 65_000 ? port + 100 : port - 100}` },
     store: `breakwater-${member}.sqlite`,
-    ledger: { address: addressOf("SkillLedger"), history: addressOf("ScoreHistory") },
+    ledger: { address: addressOf("SkillLedger"), history: addressOf("ScoreHistory"), keep: member < KEEPERS },
+    ...(pools && { pools }),
     hooks: {
       steward: addressOf("CollateralSteward"),
       guardian: addressOf("PauseGuardian"),

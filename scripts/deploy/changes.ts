@@ -127,8 +127,8 @@ export const eventHashOf = ({
 
 /** The list of markets, their names for readers, and the end of the policies of those that leave. */
 async function marketChanges(input: CheckInput): Promise<Batch[]> {
-  const { oracle, parameterFeed, steward, guardian, markets, pools } = input.breakwater;
-  const all = [...markets, ...pools];
+  const { oracle, parameterFeed, steward, guardian, markets, pools, forecasts } = input.breakwater;
+  const all = [...markets, ...pools, ...forecasts];
   const listed = [...(await oracle.marketIds())];
   const events = await Promise.all(listed.map((id) => oracle.marketOf(id)));
   if (

@@ -1,11 +1,13 @@
 import { join } from "node:path";
-import { formatEther, formatUnits } from "ethers";
-import type { AaveOracle } from "../../types/ethers-contracts/index.ts";
+import { formatEther, formatUnits, isError } from "ethers";
+import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
+import { mapInChunks } from "../../committee/governance/votes.ts";
 import { AAVE, adminOf } from "./aave-roles.ts";
 import { DeployError } from "./chain.ts";
 import type { OpenDeployment } from "./open.ts";
 import { addressOf } from "./plan.ts";
-import type { Step } from "./plan.ts";
+import type { Plan, Step } from "./plan.ts";
+import type { StewardPolicy } from "./policies.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
 import { writeRecord } from "./record.ts";
 
@@ -15,6 +17,23 @@ export const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 
+/** What a node has to know of a pool whose losses are scored, in the form of `pools` in node.json. Without a stated depth nobody buys. */
+function poolsOf(
+  { aave: { tokens, feeds }, parameters }: OpenDeployment["input"],
+  { pools }: OpenDeployment["breakwater"],
+) {
+  const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0 }]) => [
+    tokens[symbol],
+    { feed: feeds[symbol], depthUsd },
+  ]);
+  const scored = [...Map.groupBy(pools, ({ pool }) => pool)].map(([pool, own]) => ({
+    pool,
+    assets: Object.fromEntries(assets) as object,
+    markets: Object.fromEntries(own.map(({ asset, marketId }) => [asset, marketId])),
+  }));
+  return scored.length === 0 ? {} : { pools: scored };
+}
+
 export const record = async ({
   plan,
   breakwater,
@@ -23,9 +42,16 @@ export const record = async ({
   chain,
   fromBlock,
   isLive,
+  input,
 }: OpenDeployment) => {
   const since = fromBlock ?? (await chain.provider.getBlockNumber());
-  writeRecord(folder, plan, breakwater, { chainId: chain.chainId, deployer, fromBlock: since }, isLive);
+  writeRecord(
+    folder,
+    plan,
+    breakwater,
+    { chainId: chain.chainId, deployer, fromBlock: since, ...poolsOf(input, breakwater) },
+    isLive,
+  );
 };
 
 /** Before the policies stand, the market must be as it was when they were reviewed; afterwards the steward moves it. */
@@ -37,7 +63,7 @@ export const checkMarket = async (
   const oracle = plan.connect<AaveOracle>(await aave.provider.getPriceOracle(), AAVE.AaveOracle);
   for (const { symbol, asset, feed, steward } of markets) {
     const price = await oracle.getAssetPrice(asset);
-    const [, answer] = await plan.at("AggregatorV3Interface", feed).latestRoundData();
+    const answer = await newestAnswer(plan, feed, symbol);
     if (10n * (price > answer ? price - answer : answer - price) > price) {
       throw new DeployError(
         `The feed of ${symbol} says ${formatUnits(answer, 8)} USD and Aave's own oracle ${formatUnits(price, 8)}: correct ` +
@@ -45,6 +71,7 @@ export const checkMarket = async (
       );
     }
     if (steward === null) continue;
+    await checkEModes(aave.pool, symbol, asset, steward.eModes);
     const [configuration] = await aave.pool.getConfiguration(asset);
     const [ltv, threshold] = [Number(configuration & 0xffffn), Number((configuration >> 16n) & 0xffffn)];
     const { ltvBps, liquidationThresholdBps } = input.parameters.reserves[symbol] ?? {};
@@ -55,6 +82,44 @@ export const checkMarket = async (
     );
   }
 };
+
+/** Nodes and ledger read a price's history from its feed's rounds. Aave's capped adapters have none. */
+async function newestAnswer(plan: Plan, feed: string, symbol: string): Promise<bigint> {
+  const contract = plan.at("AggregatorV3Interface", feed);
+  try {
+    const [round, answer] = await contract.latestRoundData();
+    await contract.getRoundData(round);
+    return answer;
+  } catch (error) {
+    if (!isError(error, "BAD_DATA") && !isError(error, "CALL_EXCEPTION")) throw error;
+    throw new DeployError(
+      `The feed of ${symbol}, ${feed}, keeps no rounds: name a Chainlink feed of its price in reserves.${symbol}.feed.`,
+      error,
+    );
+  }
+}
+
+const EMODES = Array.from({ length: 255 }, (_, i) => i + 1);
+
+/** The steward refuses a policy that does not name each eMode in which the asset is collateral. */
+async function checkEModes(
+  pool: PoolInstance,
+  symbol: string,
+  asset: string,
+  { followed, left }: StewardPolicy["eModes"],
+): Promise<void> {
+  const { id } = await pool.getReserveData(asset);
+  const bitmaps = await mapInChunks(EMODES, (category) => pool.getEModeCategoryCollateralBitmap(category));
+  const live = EMODES.filter((_, i) => ((bitmaps[i] ?? 0n) >> id) % 2n === 1n);
+  const named = EMODES.filter(
+    (category) => ((BigInt(followed) | BigInt(left)) >> BigInt(category)) % 2n === 1n,
+  );
+  if (live.join() === named.join()) return;
+  throw new DeployError(
+    `${symbol} is collateral in the eModes [${live.join(", ")}], and steward.${symbol}.eModes names [${named.join(", ")}]: ` +
+      'list each of them in "followed" or in "left".',
+  );
+}
 
 export const showPlan = async (
   { plan, chain, name, deployer, input }: OpenDeployment,

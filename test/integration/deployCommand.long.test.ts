@@ -70,11 +70,17 @@ describe("npx breakwater deploy", function () {
       chainId: number;
       addressesProvider: string;
       reserves: Record<string, { feed: string; ltvBps: number }>;
+      steward: Record<string, { eModes: object }>;
     }
     const faults: readonly (readonly [string, (file: File) => void])[] = [
       ["is for chain 1, the endpoint serves 31337", (file) => (file.chainId = 1)],
       ["has no code on this chain", (file) => (file.addressesProvider = `0x${"12".repeat(20)}`)],
       ["The feed of WETH says", ({ reserves }) => (reserves["WETH"]!.feed = reserves["LINK"]!.feed)],
+      ["keeps no rounds", (file) => (file.reserves["WETH"]!.feed = file.addressesProvider)],
+      [
+        "eModes names [3]",
+        ({ steward }) => (steward["WETH"]!.eModes = { fromBand: 1, followed: [], left: [3] }),
+      ],
       ["WETH has an LTV of 8000", ({ reserves }) => (reserves["WETH"]!.ltvBps = 79_00)],
     ];
     for (const [sentence, spoil] of faults) {

@@ -59,6 +59,16 @@ describe("A new node", () => {
     expect(readFileSync(at("keys/report.json"), "utf8")).to.equal(before);
   });
 
+  it("stays the same peer, with the same gas account, when it rotates its report key", async () => {
+    await makeKeys({ out: at("old"), address: "127.0.0.1:7101" });
+    await makeKeys({ out: at("new"), address: undefined, rotate: at("old") });
+    const [old, next] = [read("old/member.json"), read("new/member.json")];
+    const key = await loadSigningKey("key", `keystore://${at("new/report.json")}`, at("new/password.txt"));
+    expect(next.signer).to.equal(computeAddress(key)).and.not.equal(old.signer);
+    expect([next.gas.toLowerCase(), next.address]).to.deep.equal([old.gas.toLowerCase(), old.address]);
+    expect(publicKeyOf(loadTransportKey(`file://${at("new/transport.pem")}`))).to.equal(old.publicKey);
+  });
+
   it("is told how to install the packages where they are missing", () => {
     cpSync(new URL("../../../committee", import.meta.url), at("committee"), { recursive: true });
     const args = [at("committee/main.ts"), "keys", "--out", at("keys"), "--address", "127.0.0.1:7101"];
