@@ -97,7 +97,8 @@ describe("A new node", () => {
         SkillLedger: { address: OTHER },
         ScoreHistory: { address: OTHER },
       };
-      deployment = { chainId: BASE, markets: { WETH: { feed: ETH } }, contracts };
+      const pools = [{ pool: OTHER, assets: { [OTHER!]: { feed: ETH, depthUsd: 5 } }, markets: {} }];
+      deployment = { chainId: BASE, markets: { WETH: { feed: ETH } }, contracts, pools };
       server = await serveRpc(provider, 0);
     });
     after(() => server.close());
@@ -131,7 +132,12 @@ describe("A new node", () => {
 
     it("gets a node.json with its seat, its peers and both feeds that models read, though only ETH is scored", async () => {
       await configureAs(signers[3]!, "har-lstm-12h-20");
-      const { member, chain, feeds, keys, transport } = loadConfig(at("node.json"));
+      const { member, chain, feeds, keys, transport, pools, ledger } = loadConfig(at("node.json"));
+      expect([pools[0]?.pool, Object.values(pools[0]!.assets)[0]?.depthUsd, ledger?.keep]).to.deep.equal([
+        OTHER,
+        5,
+        false,
+      ]);
       expect([member, chain.chainId, feeds.panel]).to.deep.equal([3, BASE, { BTC: BTC_ON_BASE, ETH }]);
       expect(keys.report).to.equal(`keystore://${at("keys/report.json")}`);
       const { address, publicKey } = read("other/member.json");
