@@ -114,7 +114,7 @@ export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
           ))}
         </section>
       )}
-      <section>
+      <section style="overflow-wrap: anywhere">
         <h2>Block by block</h2>
         <Table head={["Time", "Feed / exchange, USD", "Bad debt, guarded", "Bad debt, alone"]} rows={rows} />
         {head.notes.map((note) => (

@@ -72,7 +72,8 @@ describe("npx breakwater assess on a chain", () => {
   };
 
   it("says what the tripwires say of a second price, and which assets have none", async () => {
-    const { connection, address } = await aMarket([15_000n]);
+    const { connection, address, borrow } = await aMarket([]);
+    await borrow(await connection.ethers.provider.getSigner(2), { weth: 100n, owed: 15_000n });
     endpoint.provider = connection.provider;
     const feed = await (await connection.ethers.deployContract("ScriptedAggregator")).getAddress();
     await pushPrice(connection, feed, 20);
