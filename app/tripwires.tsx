@@ -87,8 +87,7 @@ export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
   const rows = blocks
     .toReversed()
     .map(({ second, feedUsd, marketUsd, isFrozen, guarded, control }) => [
-      new Date(second * 1_000).toISOString().slice(11, 19),
-      `${feedUsd.toPrecision(3)} / ${marketUsd.toPrecision(3)}`,
+      `${new Date(second * 1_000).toISOString().slice(11, 19)}: ${feedUsd.toPrecision(3)} / ${marketUsd.toPrecision(3)}`,
       `${usd(guarded.badDebtUsd)}${isFrozen ? ", frozen" : ""}`,
       usd(control.badDebtUsd),
     ]);
@@ -114,9 +113,9 @@ export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
           ))}
         </section>
       )}
-      <section style="overflow-wrap: anywhere">
+      <section>
         <h2>Block by block</h2>
-        <Table head={["Time", "Feed / exchange, USD", "Bad debt, guarded", "Bad debt, alone"]} rows={rows} />
+        <Table head={["Time: feed / exchange, USD", "Bad debt, guarded", "Bad debt, alone"]} rows={rows} />
         {head.notes.map((note) => (
           <p key={note} class="soft">
             {note}
