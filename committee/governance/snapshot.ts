@@ -65,7 +65,9 @@ export async function takeProposalSnapshot(
 }
 
 /** The title of the front matter, or the first line that has words, as governors' pages show it. */
-export function titleOf(description: string): string {
+export function titleOf(text: string): string {
+  // The patterns below take long on a long line of spaces.
+  const description = text.slice(0, 4_000);
   const [head = "", matter = ""] = /^\s*---\r?\n(.*?)\n---\s*/s.exec(description) ?? [];
   const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
   return (

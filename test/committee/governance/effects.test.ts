@@ -12,7 +12,7 @@ const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
 describe("What a proposal changes in a real Aave market", function () {
   this.timeout(120_000);
   let world: Awaited<ReturnType<typeof aLendingPool>>;
-  let restore: () => Promise<void>;
+  let snapshot: { restore(): Promise<void> };
   let [configurator, pool, weth]: Hex[] = [] as Hex[];
   before(async () => {
     world = await aLendingPool();
@@ -20,9 +20,9 @@ describe("What a proposal changes in a real Aave market", function () {
     [configurator, pool, weth] = [aave.configurator.target, aave.pool.target, aave.tokens["WETH"]].map(
       (one) => lowerHex(one as string),
     );
-    ({ restore } = await world.connection.networkHelpers.takeSnapshot());
+    snapshot = await world.connection.networkHelpers.takeSnapshot();
   });
-  afterEach(() => restore());
+  afterEach(() => snapshot.restore());
 
   const book = () => world.read(world.openReader());
   const set = (signature: string, ...args: unknown[]): Call => [configurator!, call(signature, ...args)];

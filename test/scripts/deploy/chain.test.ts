@@ -74,7 +74,8 @@ describe("createSender", () => {
 
   /** The chain behind an endpoint that answers some methods otherwise. */
   const behind = (chain: CrowdedChain, answer: (method: string) => unknown): Rpc => {
-    const send: Rpc["send"] = async (method, ...rest) => answer(method) ?? chain.rpc.send(method, ...rest);
+    const send: Rpc["send"] = async (method, ...rest) =>
+      answer(method) ?? (await chain.rpc.send(method, ...rest));
     return { send } as Rpc;
   };
 

@@ -15,12 +15,12 @@ const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
 describe("The commands about proposals", function () {
   this.timeout(120_000);
   let world: Awaited<ReturnType<typeof aGovernedMarket>>;
-  let restore: () => Promise<void>;
+  let snapshot: { restore(): Promise<void> };
   before(async () => {
     world = await aGovernedMarket();
-    ({ restore } = await world.connection.networkHelpers.takeSnapshot());
+    snapshot = await world.connection.networkHelpers.takeSnapshot();
   });
-  afterEach(() => restore());
+  afterEach(() => snapshot.restore());
   after(() => world.close());
 
   const review = (...words: string[]) => world.breakwater("review", "--rpc", world.rpc, ...words);

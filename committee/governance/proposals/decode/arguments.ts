@@ -36,7 +36,7 @@ export const fieldsOf = (inputs: readonly ParamType[], values: readonly AbiValue
     inputs.flatMap(({ name, components }, i) =>
       components === null ? [[name, values[i]]] : Object.entries(fieldsOf(components, listOf(values[i]))),
     ),
-  ) as Fields;
+  );
 
 /** One value, or several side by side. */
 export const listOf = (value: AbiValue | undefined): readonly AbiValue[] =>
