@@ -20,6 +20,8 @@ interface Forecast extends Pick<ScoreKind, "name" | "describe" | "reads"> {
   readonly gridBps: readonly number[];
   /** Where its skill over three days ends before the grid does. */
   readonly mostInThreeDaysBps?: number;
+  /** Whether the event has come already: that needs no forecast. */
+  readonly stands?: (sight: Sight, thresholdBps: number) => boolean;
   readonly see: (market: Market, round: ScoringRound) => Sight | string;
   /** The same from what a member signed. */
   readonly seeAgain: (
@@ -58,23 +60,29 @@ export function forecastKind(kind: Forecast): ScoreKind {
       const row = (await prices.model.rerun?.(forecaster, sight.inputs)) ?? null;
       if (row === null)
         return { isForged: true, why: `signed for a model without a ${forecaster} forecaster` };
-      const scoreBps = toScoreBps(probabilityAt(row, gridBps, thresholdBps));
+      const scoreBps = scoreOf(kind, sight, row, thresholdBps);
       return { scoreBps, toleranceBps: 1, from: sight.hours === undefined ? "prices" : "readings" };
     },
   };
 }
 
+const scoreOf = (
+  { stands, gridBps }: Forecast,
+  sight: Sight,
+  row: ArrayLike<number>,
+  thresholdBps: number,
+): number =>
+  toScoreBps(stands?.(sight, thresholdBps) === true ? 1 : probabilityAt(row, gridBps, thresholdBps));
+
 async function score(kind: Forecast, market: Market, round: ScoringRound): Promise<Scored> {
-  const { forecaster, gridBps } = kind;
+  const { forecaster } = kind;
   const { model } = round;
   if (model.forecast === undefined) return abstain(market, NO_FORECASTERS);
   const sight = kind.see(market, round);
   if (typeof sight === "string") return abstain(market, sight);
   const { inputs, degraded, ...report } = sight;
   const { near, far, isUnfamiliar } = await model.forecast(forecaster, inputs);
-  const scoreBps = toScoreBps(
-    probabilityAt(market.horizonSeconds === DAY ? near : far, gridBps, market.thresholdBps),
-  );
+  const scoreBps = scoreOf(kind, sight, market.horizonSeconds === DAY ? near : far, market.thresholdBps);
   const chance = `${percent(scoreBps)} chance that ${kind.describe(market)} within ${market.horizonSeconds / 3_600} hours`;
   return {
     marketId: market.id,

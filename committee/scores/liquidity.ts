@@ -33,7 +33,7 @@ export function seeReserve(hours: readonly (number | null)[]): Sight | string {
 }
 
 /**
- * The chance that a lending reserve runs dry: at one of the coming hourly readings less than the market's threshold of it is
+ * The chance that a lending reserve runs dry: now or at one of the coming hourly readings less than the market's threshold of it is
  * left to withdraw. The target is an Aave v3 pool, the subject its asset. For an exchange pool no forecaster has skill.
  */
 export const liquidityScore = forecastKind({
@@ -42,6 +42,8 @@ export const liquidityScore = forecastKind({
   gridBps: RESERVE_GRID_BPS,
   describe: ({ thresholdBps }) => `less than ${percent(thresholdBps)} of the reserve is left to withdraw`,
   reads: (market) => ({ feeds: [], optionalFeeds: [], pools: [], reserves: [market] }),
+  // The data has no reserve that stays dry and still, so the forecaster would call one calm.
+  stands: ({ hours }, thresholdBps) => (hours?.at(-1) ?? Infinity) < thresholdBps,
   see(market, { reserves }) {
     const hours = reserves?.get(market.id) ?? "the reserve was not read";
     return typeof hours === "string" ? hours : seeReserve(hours);

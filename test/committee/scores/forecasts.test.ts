@@ -14,8 +14,15 @@ import {
 import { loadModel, readMemberFile } from "../../../committee/inference/model.ts";
 import type { Model } from "../../../committee/inference/model.ts";
 import { MARKET_KIND } from "../../../committee/market/roster.ts";
+import type { Market } from "../../../committee/market/roster.ts";
+import type { ScoringRound } from "../../../committee/scores/kind.ts";
 import type { Sight } from "../../../committee/scores/forecast.ts";
-import { RESERVE_GRID_BPS, RESERVE_INPUTS, seeReserve } from "../../../committee/scores/liquidity.ts";
+import {
+  RESERVE_GRID_BPS,
+  RESERVE_INPUTS,
+  liquidityScore,
+  seeReserve,
+} from "../../../committee/scores/liquidity.ts";
 import { PEG_GRID_BPS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
 import { whyUnsupported } from "../../../committee/scores/table.ts";
 
@@ -91,6 +98,16 @@ describe("A member's file with forecasters", () => {
     expect([...calm.near]).to.deep.equal([...calm.near].sort((a, b) => a - b));
     expect(afterPeak.near[2]).to.be.above(3 * calm.near[2]!);
     expect((await ofReserve(times(24, 100_00))).isUnfamiliar).to.equal(false);
+  });
+
+  it("is certain of a reserve that is dry now, also where it has not moved for a day", async () => {
+    const scoreOf = async (thresholdBps: number) => {
+      const market = { id: "0x01", thresholdBps, horizonSeconds: 86_400 } as unknown as Market;
+      const round = { model, reserves: new Map([[market.id, times(24, 3_00)]]) } as unknown as ScoringRound;
+      return (await liquidityScore.score([market], round))[0]!.scoreBps;
+    };
+    expect(await scoreOf(5_00)).to.equal(100_00);
+    expect(await scoreOf(2_00)).to.be.below(50_00);
   });
 
   it("flags inputs beyond all that it was fitted on", async () => {
