@@ -21,7 +21,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Shortens an array that it owns, and fills one with an element for each set bit; the tests read back every seat.",
     "CodeStore.read, CodeStore.readSome, CodeStore.readWords, CodeStore.write":
       "Solidity has no words for keeping data as code; `CodeStore.t.sol` fuzzes what comes back.",
-    "BoundedCall.tryCall, PayloadSimulator._ask":
+    "BoundedCall.tryCall, PayloadSimulator._answers, PayloadSimulator._ask":
       "Copies no more of an answer than it has room for, so that what a callee returns cannot use up its caller's gas.",
     "FeedReader._query, ScoreReader._ask, ScoreReader.hasEvent, ScoreReader.read, ScoreReader.readDoubted":
       "Reads an answer of bounded length and checks it before it is used, so that no feed or oracle can make a reader fail; fuzzed over scripted answers.",
