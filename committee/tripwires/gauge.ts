@@ -2,7 +2,7 @@ import { id } from "ethers";
 import { ChainError } from "../chain/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readMany, wordsOf } from "../market/views.ts";
+import { decodeResults, encodeAggregate3, readMany, wordsOf } from "../market/views.ts";
 import type { Call } from "../market/views.ts";
 
 /** One word of what a call answered at a block; NaN where it failed, or the word is below 0. */
@@ -74,5 +74,25 @@ export async function openFeed(source: Hex, at: PinnedReader): Promise<FeedGauge
     calls: [call],
     read: (answers) => answers(call, 1) / unit,
     updatedAt: (answers) => answers(call, 3),
+  };
+}
+
+/** Sends each request as one call of Multicall3. Only the first must go through. */
+export async function ask(requests: readonly (readonly Call[])[], at: PinnedReader): Promise<Answers> {
+  const answered = new Map<Call, Hex>();
+  const send = async (calls: readonly Call[]) => {
+    if (calls.length === 0) return;
+    const answer = await at.reader.call(at.multicall, encodeAggregate3(calls), at.blockHash, at.signal);
+    for (const [i, { ok, data }] of decodeResults(answer, calls.length, at).entries()) {
+      if (ok) answered.set(calls[i] as Call, data);
+    }
+  };
+  const forgive = (error: unknown) => {
+    if (!isRefusal(error)) throw error;
+  };
+  await Promise.all(requests.map((calls, i) => (i === 0 ? send(calls) : send(calls).catch(forgive))));
+  return (call, word = 0) => {
+    const digits = answered.get(call)?.slice(2 + 64 * word, 66 + 64 * word) ?? "";
+    return digits.length === 64 && digits < "8" ? Number(BigInt(`0x${digits}`)) : NaN;
   };
 }

@@ -1,8 +1,6 @@
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { decodeResults, encodeAggregate3 } from "../market/views.ts";
-import type { Call } from "../market/views.ts";
-import { isRefusal } from "./gauge.ts";
+import { ask } from "./gauge.ts";
 import type { Answers, FeedGauge, Gauge } from "./gauge.ts";
 import type { Survey, Watched } from "./survey.ts";
 
@@ -37,26 +35,6 @@ export interface Look {
   /** Whether the sequencer is down, has just come back, or does not say: feeds may be behind then. */
   readonly isSettling: boolean;
   readonly figures: ReadonlyMap<Hex, Figures>;
-}
-
-/** Sends each request as one call of Multicall3. Only the first must go through. */
-export async function ask(requests: Survey["requests"], at: PinnedReader): Promise<Answers> {
-  const answered = new Map<Call, Hex>();
-  const send = async (calls: readonly Call[]) => {
-    if (calls.length === 0) return;
-    const answer = await at.reader.call(at.multicall, encodeAggregate3(calls), at.blockHash, at.signal);
-    for (const [i, { ok, data }] of decodeResults(answer, calls.length, at).entries()) {
-      if (ok) answered.set(calls[i] as Call, data);
-    }
-  };
-  const forgive = (error: unknown) => {
-    if (!isRefusal(error)) throw error;
-  };
-  await Promise.all(requests.map((calls, i) => (i === 0 ? send(calls) : send(calls).catch(forgive))));
-  return (call, word = 0) => {
-    const digits = answered.get(call)?.slice(2 + 64 * word, 66 + 64 * word) ?? "";
-    return digits.length === 64 && digits < "8" ? Number(BigInt(`0x${digits}`)) : NaN;
-  };
 }
 
 /** Reads every asset of a pool at one block. */

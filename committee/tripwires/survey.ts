@@ -6,11 +6,10 @@ import type { Call } from "../market/views.ts";
 import { createNamer } from "../pool/symbols.ts";
 import { openQuote } from "./exchanges.ts";
 import type { Quote, Token } from "./exchanges.ts";
-import { addressAt, answerAt, callOf, gaugeOf, openFeed, unitOf, wordsAt } from "./gauge.ts";
+import { addressAt, answerAt, ask, callOf, gaugeOf, openFeed, unitOf, wordsAt } from "./gauge.ts";
 import type { FeedGauge, Gauge } from "./gauge.ts";
 import { readListings } from "./listings.ts";
 import type { Listing, Listings } from "./listings.ts";
-import { ask } from "./look.ts";
 import type { Sources } from "./settings.ts";
 
 /** What to watch in one lending pool. */

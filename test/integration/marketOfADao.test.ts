@@ -140,6 +140,8 @@ describe("A market that a DAO owns", () => {
     await proposer.sendTransaction({ to: dao, data: timelock["scheduleBatch"]! });
     await networkHelpers.time.increase(DAY_S);
     await proposer.sendTransaction({ to: dao, data: timelock["executeBatch"]! });
+    // One transaction does not hold all policies: anybody sends the rest.
+    expect(await carryOut(plan.steps, sender)).to.have.length(0);
     expect(await differences()).to.deep.equal({});
     expect(
       await carryOut(plan.steps, { ...sender, send: () => Promise.reject(new Error("Sent.")) }),
@@ -159,14 +161,14 @@ describe("A market that a DAO owns", () => {
       transactions: { to: string; data: string }[];
     };
     expect(safe.transactions.map(({ to, data }) => [to, data])).to.deep.equal(
-      left.map(({ to, data }) => [to, data]),
+      proposedSteps(left).map(({ to, data }) => [to, data]),
     );
     const { checksum, ...meta } = safe.meta;
     expect(checksumOf({ ...safe, meta: { ...meta, name: null } })).to.equal(checksum);
     const { governor } = JSON.parse(read("calls.json")) as { governor: { propose: string } };
     const abi = plan.at("RiskGatedGovernor", ZeroAddress).interface;
     const [targets] = abi.decodeFunctionData("propose", governor.propose) as unknown as [string[]];
-    expect([...targets]).to.deep.equal(left.map(({ to }) => to));
+    expect([...targets]).to.deep.equal(proposedSteps(left).map(({ to }) => to));
   });
 
   it("computes the checksum as Safe's Transaction Builder does", () => {
@@ -204,13 +206,14 @@ describe("A market that a DAO owns", () => {
 
 describe("checkDeployment", () => {
   it("names a role that nobody reviewed, a changed policy, a waiting operation and another immutable", async () => {
-    const { propose, dao, breakwater, differences, plan, stranger, aave } = await load();
+    const { propose, dao, breakwater, differences, plan, stranger, aave, sender } = await load();
     const { read } = await propose();
     const { calls } = JSON.parse(read("calls.json")) as { calls: { to: string; data: string }[] };
     await networkHelpers.impersonateAccount(addressOf(dao));
     await networkHelpers.setBalance(addressOf(dao), 10n ** 20n);
     const decided = await ethers.getSigner(addressOf(dao));
     for (const { to, data } of calls) await decided.sendTransaction({ to, data });
+    await carryOut(plan.steps, sender);
     const { timelock, committee, steward, markets } = breakwater;
     await networkHelpers.impersonateAccount(addressOf(timelock));
     await networkHelpers.setBalance(addressOf(timelock), 10n ** 20n);
