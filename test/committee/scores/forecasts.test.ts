@@ -25,6 +25,7 @@ import {
 } from "../../../committee/scores/liquidity.ts";
 import { PEG_GRID_BPS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
 import { whyUnsupported } from "../../../committee/scores/table.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const FOLDER = modelFolder("har-lstm-12h-20");
 const times = <T>(count: number, value: T): T[] => Array<T>(count).fill(value);
@@ -86,7 +87,7 @@ describe("A member's file with forecasters", () => {
     for (const { near } of [calm, slipping]) expect([...near]).to.deep.equal([...near].sort((a, b) => b - a));
     expect(slipping.near[1]).to.be.above(20 * calm.near[1]!);
     const staked = await ofPeg([...held(1.2), 1.2 * 0.995, 1.2 * 0.98]);
-    expect(staked.near[1]).to.be.closeTo(slipping.near[1]!, 1e-5);
+    expectNearly(staked.near[1], slipping.near[1]!, 1e-5);
     expect([calm.isUnfamiliar, slipping.isUnfamiliar]).to.deep.equal([false, false]);
   });
 

@@ -102,19 +102,25 @@ export function callByName(call: DecodedCall, published: Vocabulary["published"]
   const outside = signature === null ? fragmentOf(published[`${target} ${selector ?? ""}`] ?? "") : null;
   const args = outside === null ? call.args : decodeArguments(outside.inputs, body ?? "0x");
   if (outside?.selector === selector && args !== null) {
-    const named = args.map((arg, i) => [outside.inputs[i]?.name, show(arg)].filter(Boolean).join(": "));
+    const named = args.map((arg, i) =>
+      [outside.inputs[i]?.name, showArgument(arg)].filter(Boolean).join(": "),
+    );
     return `calls ${outside.name}(${named.join(", ")}) on ${target}, by its published name`;
   }
-  const values = signature === null || call.args === null ? "" : `(${call.args.map(show).join(", ")})`;
+  const values =
+    signature === null || call.args === null ? "" : `(${call.args.map(showArgument).join(", ")})`;
   return `calls ${signature?.split("(")[0] ?? selector ?? "no function"}${values} on ${target}`;
 }
+
+/** Commas between thousands would look like commas between arguments. */
+const showArgument = (value: AbiValue): string => (typeof value === "bigint" ? String(value) : show(value));
 
 const MOST_SHOWN = 8;
 
 function show(value: AbiValue): string {
   if (typeof value === "object") {
     const more = value.length > MOST_SHOWN ? [`${value.length - MOST_SHOWN} more`] : [];
-    return `[${[...value.slice(0, MOST_SHOWN).map(show), ...more].join(", ")}]`;
+    return `[${[...value.slice(0, MOST_SHOWN).map(showArgument), ...more].join(", ")}]`;
   }
   if (typeof value !== "string") return value.toLocaleString("en-US");
   const text = value.length <= 80 ? value : `${value.slice(0, 40)}... (${value.length} characters)`;

@@ -3,6 +3,7 @@ import { InferenceSession, Tensor } from "../../../../committee/inference/runtim
 import { chancesOf, fitChain } from "../../../../scripts/research/forecasters/fit.ts";
 import type { Case } from "../../../../scripts/research/forecasters/fit.ts";
 import { toOnnx } from "../../../../scripts/research/forecasters/onnx.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** So many cases with this input for each number of events reached, from none on. */
 const casesOf = (input: number, counts: readonly number[]): Case[] =>
@@ -16,9 +17,7 @@ describe("fitChain", () => {
       [0, [0.1, 0.01]],
       [2, [0.6, 0.4]],
     ] as const)
-      chancesOf(chain, [input]).forEach((chance, i) =>
-        expect(chance).to.be.closeTo(rates[i]!, 0.01 * rates[i]!),
-      );
+      chancesOf(chain, [input]).forEach((chance, i) => expectNearly(chance, rates[i]!, 0.01 * rates[i]!));
   });
 
   it("gives an event that never came a small chance, and not none", () => {
@@ -39,7 +38,7 @@ describe("fitChain", () => {
         ["probability72", far],
       ] as const) {
         const said = isWorstFirst ? outputOf(name).reverse() : outputOf(name);
-        chancesOf(own, [3]).forEach((chance, i) => expect(said[i]).to.be.closeTo(chance, 1e-6));
+        chancesOf(own, [3]).forEach((chance, i) => expectNearly(said[i], chance, 1e-6));
       }
       expect(outputOf("excess")).to.deep.equal([1, -3]);
     });
