@@ -23,7 +23,12 @@ describe("deployBreakwater", () => {
       const ratios = suite.parameters.steward[symbol];
       const capTokens = ratios?.supplyCap?.anchorTokens ?? 0;
       const cap = BigInt(capTokens) * 10n ** BigInt(reserve.decimals);
-      expect(rules.map(({ anchor }) => anchor)).to.deep.equal([BigInt(ratios ? reserve.ltvBps : 0), 0n, cap, 0n]);
+      expect(rules.map(({ anchor }) => anchor)).to.deep.equal([
+        BigInt(ratios ? reserve.ltvBps : 0),
+        0n,
+        cap,
+        0n,
+      ]);
       const guarded = await suite.guardian.policyOf(marketId);
       expect(guarded.asset).to.equal(suite.aave.tokens[symbol]);
       const { signers, operators, budget, validity } = suite.parameters.guardian[symbol]!.emergency!;

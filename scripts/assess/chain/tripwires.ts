@@ -61,13 +61,11 @@ export async function readTripwires(
     return {
       ...when,
       pastSeconds: watcher.span,
-      trips: watcher
-        .findings()
-        .map(({ asset, rule, trip }) => ({
-          asset: nameOf(asset),
-          rule,
-          evidence: sentenceOf(rule, nameOf(asset), trip),
-        })),
+      trips: watcher.findings().map(({ asset, rule, trip }) => ({
+        asset: nameOf(asset),
+        rule,
+        evidence: sentenceOf(rule, nameOf(asset), trip),
+      })),
       withoutSecondPrice: all
         .filter(({ secondPrices }) => secondPrices === 0)
         .map(({ asset }) => nameOf(asset)),
