@@ -17,7 +17,9 @@ describe("fitChain", () => {
       [0, [0.1, 0.01]],
       [2, [0.6, 0.4]],
     ] as const)
-      chancesOf(chain, [input]).forEach((chance, i) => expectNearly(chance, rates[i]!, 0.01 * rates[i]!));
+      chancesOf(chain, [input]).forEach((chance, i) => {
+        expectNearly(chance, rates[i]!, 0.01 * rates[i]!);
+      });
   });
 
   it("gives an event that never came a small chance, and not none", () => {
@@ -38,7 +40,9 @@ describe("fitChain", () => {
         ["probability72", far],
       ] as const) {
         const said = isWorstFirst ? outputOf(name).reverse() : outputOf(name);
-        chancesOf(own, [3]).forEach((chance, i) => expectNearly(said[i], chance, 1e-6));
+        chancesOf(own, [3]).forEach((chance, i) => {
+          expectNearly(said[i], chance, 1e-6);
+        });
       }
       expect(outputOf("excess")).to.deep.equal([1, -3]);
     });
