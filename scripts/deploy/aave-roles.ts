@@ -31,6 +31,8 @@ export const AAVE = {
   ]),
   PoolInstance: new Interface([
     "function getConfiguration(address asset) view returns (tuple(uint256 data))",
+    "function getEModeCategoryCollateralBitmap(uint8 id) view returns (uint128)",
+    "function getReserveData(address asset) view returns (tuple(uint256 configuration, uint128, uint128, uint128, uint128, uint128, uint40, uint16 id))",
   ]),
   AaveOracle: new Interface(["function getAssetPrice(address asset) view returns (uint256)"]),
 } as const;
