@@ -1,13 +1,13 @@
-import type { BaseContract } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { adminOf, grantSteps, handOverSteps } from "./aave-roles.ts";
+import { onAave } from "./aave.ts";
 import { bondSpec, bondSteps } from "./bonds.ts";
 import { policyBatches, setupBatches } from "./configuration.ts";
 import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
 import { createCore } from "./core.ts";
-import type { Adapters, BreakwaterInput, CoreContracts, MarketInput } from "./core.ts";
+import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
 import { addressOf, carryOutWithHardhat } from "./plan.ts";
 import type { Plan } from "./plan.ts";
+import type { Protocol } from "./protocol.ts";
 import { batchSteps, closing, operationOf } from "./timelock.ts";
 import { planTrailingCaps } from "./trailing-caps.ts";
 
@@ -72,30 +72,19 @@ export const planOnMarket = async <A extends Adapters>(
   };
 };
 
-/** The same on an Aave market. */
-export const planBreakwater = async (plan: Plan, input: BreakwaterInput, deployer: string) => {
-  const { aave, parameters, otherPools = [] } = input;
-  const admin = await adminOf(aave, deployer);
-  const market = {
-    target: addressOf(aave.pool),
-    tokens: aave.tokens,
-    feeds: aave.feeds,
-    pools: [addressOf(aave.pool), ...otherPools],
-    createAdapters: (_: Plan, { steward, guardian }: Pick<CoreContracts, "steward" | "guardian">) => {
-      const { provider, acl } = aave;
-      const collateralAdapter = plan.create("AaveV3CollateralAdapter", [provider, steward]);
-      const pauseAdapter = plan.create("AaveV3PauseAdapter", [provider, guardian]);
-      const adapters = { collateral: addressOf(collateralAdapter), pause: addressOf(pauseAdapter) };
-      return { collateralAdapter, pauseAdapter, grants: grantSteps(acl, admin, adapters, parameters) };
-    },
-    createCapAdapter: (_: Plan, caps: BaseContract) => {
-      const adapter = plan.create("AaveV3CapAdapter", [aave.provider, caps]);
-      return { adapter, grants: grantSteps(aave.acl, admin, { cap: addressOf(adapter) }, parameters) };
-    },
-    handOver: (timelock: string) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
-  };
-  return planOnMarket(plan, { ...input, market }, deployer);
+/** The same on a protocol that the commands know. */
+export const planOnProtocol = async <A extends Adapters>(
+  plan: Plan,
+  input: Omit<MarketInput, "market"> & { readonly protocol: Protocol<A> },
+  deployer: string,
+) => {
+  const { protocol } = input;
+  return { ...(await planOnMarket(plan, { ...input, market: protocol }, deployer)), protocol };
 };
+
+/** The same on an Aave market. */
+export const planBreakwater = async (plan: Plan, input: BreakwaterInput, deployer: string) =>
+  planOnProtocol(plan, { ...input, protocol: await onAave(plan, input, deployer) }, deployer);
 
 /** Two Aave markets on one chain have a Breakwater each. */
 export const planName = ({ deploymentId = "", aave }: Pick<BreakwaterInput, "deploymentId" | "aave">) =>
@@ -118,5 +107,8 @@ export const deployOnMarket = <A extends Adapters>(connection: NetworkConnection
     planOnMarket(plan, input, deployer),
   );
 
-/** A deployed Breakwater: its contracts, its markets in the order of the signed vectors, a score feed for each. */
+/** A Breakwater on any protocol that the commands know. */
+export type AnyBreakwater = Awaited<ReturnType<typeof planOnProtocol<Adapters>>>;
+
+/** A deployed Breakwater on Aave: its contracts, its markets in the order of the signed vectors, a score feed for each. */
 export type Breakwater = Awaited<ReturnType<typeof planBreakwater>>;

@@ -1,11 +1,10 @@
-import { AbiCoder, keccak256 } from "ethers";
 import type { Committee } from "../../types/ethers-contracts/index.ts";
 import { bondSpec } from "./bonds.ts";
-import type { Breakwater } from "./breakwater.ts";
 import { eventsOf, reviewedRoles, roleDifferences } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { answered, checkPolicy, differencesOf, isEnabled } from "./check.ts";
 import { UPDATE_TYPE } from "./configuration.ts";
+import { eventHashOf } from "./market-event.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Call } from "./plan.ts";
 import type { Batch } from "./timelock.ts";
@@ -110,21 +109,6 @@ async function seatingOf(
   return isSame ? [] : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
 }
 
-export const eventHashOf = ({
-  kind,
-  target,
-  subject,
-  threshold,
-  horizon,
-  referenceFeed,
-}: Breakwater["markets"][number]["event"]): string =>
-  keccak256(
-    AbiCoder.defaultAbiCoder().encode(
-      ["uint8", "address", "bytes32", "uint16", "uint32", "address"],
-      [kind, target, subject, threshold, horizon, referenceFeed],
-    ),
-  );
-
 /** The list of markets, their names for readers, and the end of the policies of those that leave. */
 async function marketChanges(input: CheckInput): Promise<Batch[]> {
   const { oracle, parameterFeed, steward, guardian, markets, pools, forecasts } = input.breakwater;
@@ -213,9 +197,9 @@ async function policyChanges({ breakwater }: CheckInput): Promise<Batch[]> {
 
 /** Roles and delays come last: they may take the right to propose from whoever proposes the others. */
 async function settingChanges(input: CheckInput): Promise<Batch[]> {
-  const { breakwater, parameters, aave, plan } = input;
+  const { breakwater, parameters, plan } = input;
   const { registry, bonds, timelock } = breakwater;
-  const { minimumBond } = bondSpec(aave, parameters).terms;
+  const { minimumBond } = bondSpec(breakwater.protocol, parameters).terms;
   const [{ shadowTime }, { minDelay }] = [parameters.models, parameters.timelock];
   const settings = [
     ...((await registry.shadowTime()) === BigInt(shadowTime)

@@ -2,14 +2,14 @@ import { ZeroAddress, ZeroHash, dataSlice, getAddress, id as hashOfText } from "
 import type { Committee } from "../../types/ethers-contracts/index.ts";
 import { readAllLogs } from "../../committee/chain/logs.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
-import type { Breakwater } from "./breakwater.ts";
-import type { BreakwaterInput } from "./core.ts";
+import type { AnyBreakwater } from "./breakwater.ts";
+import type { MarketInput } from "./core.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 
-export interface CheckInput extends BreakwaterInput {
+export interface CheckInput extends Omit<MarketInput, "market"> {
   readonly plan: Plan;
-  readonly breakwater: Breakwater;
+  readonly breakwater: AnyBreakwater;
   readonly deployer: string;
   readonly proposers: readonly string[];
   readonly fromBlock: number;

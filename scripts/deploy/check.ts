@@ -1,4 +1,4 @@
-import { ZeroAddress, ZeroHash, isError } from "ethers";
+import { ZeroAddress, isError } from "ethers";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
 import type {
@@ -7,10 +7,9 @@ import type {
   PauseGuardian,
   TrailingCaps,
 } from "../../types/ethers-contracts/index.ts";
-import { ROLE_METHODS, rightsFor } from "./aave-roles.ts";
 import { namesOfImmutables, withoutMetadata } from "./artifacts.ts";
 import { bondSpec } from "./bonds.ts";
-import type { Breakwater } from "./breakwater.ts";
+import type { AnyBreakwater } from "./breakwater.ts";
 import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { addressOf } from "./plan.ts";
@@ -88,27 +87,6 @@ const checkWaiting = async (input: CheckInput): Promise<readonly string[]> => {
   return found.flat();
 };
 
-const checkAave = async ({
-  aave: { acl },
-  parameters,
-  breakwater,
-  deployer,
-}: CheckInput): Promise<readonly string[]> => {
-  const rights = rightsFor(parameters);
-  const { collateralAdapter: collateral, pauseAdapter: pause, caps } = breakwater;
-  const adapters = { collateral, pause, ...(caps && { cap: caps.adapter }) };
-  const found = await Promise.all(
-    Object.entries(adapters).flatMap(([adapter, contract]) =>
-      Object.entries(ROLE_METHODS).map(async ([role, [, holds]]) => {
-        const needs = rights.some((one) => one.adapter === adapter && one.role === role);
-        return differencesOf(needs, await acl[holds](contract), `${adapter} adapter.${role}`);
-      }),
-    ),
-  );
-  const isAdmin = await acl.hasRole(ZeroHash, deployer);
-  return [...found.flat(), ...(isAdmin ? [`the deployer ${deployer} administers Aave's roles`] : [])];
-};
-
 /** The ledger moves a member's weight away from its base. */
 const checkCommittee = async ({
   breakwater: { committee },
@@ -142,9 +120,9 @@ const checkModels = async ({
 };
 
 /** Settings that contracts keep in storage; those that are fixed are in their code. */
-const checkSettings = async ({ breakwater, aave, parameters }: CheckInput): Promise<readonly string[]> => {
+const checkSettings = async ({ breakwater, parameters }: CheckInput): Promise<readonly string[]> => {
   const { timelock, bonds, ledger } = breakwater;
-  const { minimumBond } = bondSpec(aave, parameters).terms;
+  const { minimumBond } = bondSpec(breakwater.protocol, parameters).terms;
   const { minEvents, learningRate, stepBps, floorBps, operatorCapBps, modelCapBps } = parameters.ledger;
   const rule = { minEvents, learningRate, stepBps, floorBps, operatorCapBps, modelCapBps };
   return [
@@ -173,10 +151,10 @@ export const checkPolicy = async (
   return [...differencesOf(true, enabled, `${name}.enabled`), ...differencesOf(reviewed, live, name)];
 };
 
-type Market = Breakwater["markets" | "pools" | "forecasts"][number];
+type Market = AnyBreakwater["markets" | "pools" | "forecasts"][number];
 
 const checkMarket = async (
-  { oracle, steward, guardian }: Breakwater,
+  { oracle, steward, guardian }: AnyBreakwater,
   { marketId, event, ...policies }: Market,
 ): Promise<readonly string[]> => [
   ...differencesOf(event, await oracle.marketOf(marketId), "market"),
@@ -187,7 +165,7 @@ const checkMarket = async (
 type Part = readonly [what: string, compare: () => Promise<readonly string[]>];
 
 /** Each asset's policy, that nobody else has one, and that the steward has not taken a cap over. */
-const partsOfCaps = ({ caps }: Breakwater): readonly Part[] => {
+const partsOfCaps = ({ caps }: AnyBreakwater): readonly Part[] => {
   if (caps === null) return [];
   const { contract, assets } = caps;
   const ids = assets.map(({ marketId }) => marketId).sort();
@@ -210,7 +188,7 @@ const OWNED_BY_STEWARD = 3n;
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
-  const { markets, pools, forecasts, oracle } = breakwater;
+  const { markets, pools, forecasts, oracle, protocol } = breakwater;
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
   const parts: readonly Part[] = [
@@ -224,7 +202,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       const contract = plan.connect<Committee>(address, artifact.interface);
       return [[`roles of ${id}`, () => checkRoles(input, contract, holders)] as const];
     }),
-    ["roles on Aave", () => checkAave(input)],
+    [`roles on ${protocol.name}`, () => protocol.checkRoles(breakwater)],
     ["delays, bonds and the ledger's rule", () => checkSettings(input)],
     ["waiting operations of the timelock", () => checkWaiting(input)],
     ["models", () => checkModels(input)],

@@ -28,9 +28,11 @@ export async function main(args: Arguments): Promise<void> {
     throw new DeployError(`Chain ${chain.chainId} is no local chain: its hours pass by themselves.`);
   if ((await chain.provider.getCode(addressOf(breakwater.oracle))) === "0x")
     throw new DeployError("Breakwater is not on this market yet: run npx breakwater deploy first.");
-  const unknown = Object.keys(args.moves).find((symbol) => input.aave.feeds[symbol] === undefined);
+  const unknown = Object.keys(args.moves).find((symbol) => input.protocol.feeds[symbol] === undefined);
   if (unknown !== undefined) {
-    throw new DeployError(`${unknown} has no feed here: name ${Object.keys(input.aave.feeds).join(", ")}.`);
+    throw new DeployError(
+      `${unknown} has no feed here: name ${Object.keys(input.protocol.feeds).join(", ")}.`,
+    );
   }
   const sender = createSender(key, chain, explainWith(plan));
   for (let left = args.hours; left > 0; left--) {
@@ -52,7 +54,7 @@ const passHour = async (
   const now = (await provider.getBlock("latest"))?.timestamp ?? 0;
   const full = Math.ceil((now + BEFORE_S + 1) / HOUR_S) * HOUR_S;
   await provider.send("evm_setNextBlockTimestamp", [full - BEFORE_S]);
-  for (const [symbol, address] of Object.entries(input.aave.feeds)) {
+  for (const [symbol, address] of Object.entries(input.protocol.feeds)) {
     const feed = plan.at("ReplayFeed", address);
     const [, price] = await feed.latestRoundData();
     const move = moves[symbol];
@@ -89,14 +91,15 @@ const settle = async ({ chain, input, breakwater }: OpenDeployment, at: number):
 };
 
 const show = async ({ plan, input, breakwater }: OpenDeployment): Promise<void> => {
+  const adapter = plan.at("ICollateralAdapter", addressOf(breakwater.collateralAdapter));
   for (const { symbol, marketId, asset, feed } of breakwater.markets) {
     const [, price] = await plan.at("ReplayFeed", feed).latestRoundData();
     const [{ score }] = await breakwater.oracle.score(marketId);
-    const [configuration] = await input.aave.pool.getConfiguration(asset);
+    const { parameters } = await adapter.collateralState(input.protocol.target, asset);
     const usd = Number(formatUnits(price, 8)).toFixed(2);
     const percent = (bps: bigint) => `${(Number(bps) / 100).toFixed(2)} %`;
     process.stdout.write(
-      `  ${symbol.padEnd(8)}${usd.padStart(12)} USD   score ${percent(score).padStart(7)}   LTV ${percent(configuration & 0xffffn)}\n`,
+      `  ${symbol.padEnd(8)}${usd.padStart(12)} USD   score ${percent(score).padStart(7)}   LTV ${percent(parameters.ltvBps)}\n`,
     );
   }
 };

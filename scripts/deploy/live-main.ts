@@ -1,6 +1,5 @@
 import { ZeroAddress } from "ethers";
 import type { SigningKey } from "ethers";
-import { adminOf } from "./aave-roles.ts";
 import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { checkDeployment } from "./check.ts";
@@ -11,7 +10,7 @@ import { addressOf, carryOut } from "./plan.ts";
 import type { Step } from "./plan.ts";
 import { rehearse } from "./proposal.ts";
 import { explainWith } from "./record.ts";
-import { askOthers, checkMarket, record, say, showPlan } from "./stages.ts";
+import { askOthers, record, say, showPlan } from "./stages.ts";
 import type { Batch } from "./timelock.ts";
 
 const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDeployment): CheckInput => ({
@@ -38,12 +37,12 @@ export async function change(
   key?: SigningKey,
   signer?: string,
 ): Promise<void> {
-  const admin = await adminOf(first.input.aave, first.deployer);
+  const { admin } = first.input.protocol;
   let [deployment, differing, sent] = [first, await showDifferences(first), 0];
   for (;;) {
     const live = await planLive(inputOf(deployment), [signer, admin]);
     const { steps, waiting } = live;
-    await checkMarket(deployment, await withoutPolicy(deployment));
+    await deployment.input.protocol.checkMarkets(await withoutPolicy(deployment));
     await rehearseChanges(deployment, live);
     if (sent === 0) await showPlan(deployment, steps);
     const sender = key && createSender(key, deployment.chain, explainWith(deployment.plan));
@@ -75,7 +74,7 @@ export async function change(
 
 const CANNOT_MEND =
   "No proposal from here mends what differs above. Code and what is fixed in it take a new deployment: give the file another name. " +
-  "A suspended member, a role on Aave that is too much and an operation that others scheduled are for the DAO to decide.";
+  "A suspended member, a role on the market that is too much and an operation that others scheduled are for the DAO to decide.";
 
 /** The timelock's part is tried before anybody is asked for it, once the contracts, roles and bonds that it needs are there. */
 async function rehearseChanges(

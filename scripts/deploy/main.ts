@@ -8,8 +8,7 @@ import { openDeployment } from "./open.ts";
 import { carryOut, openSteps } from "./plan.ts";
 import type { Step } from "./plan.ts";
 import { explainWith } from "./record.ts";
-import { askOthers, checkMarket, record, say, showPlan } from "./stages.ts";
-import { excessiveCaps } from "./supply-caps.ts";
+import { askOthers, record, say, showPlan } from "./stages.ts";
 
 /** Plans, and with `send` carries out what the key may sign; ends with what others have to. */
 export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
@@ -29,12 +28,12 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     return;
   }
   const open = await openSteps(plan.steps);
-  await checkMarket(
-    deployment,
+  const { protocol } = deployment.input;
+  await protocol.checkMarkets(
     open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.markets : [],
   );
   await showPlan(deployment, open);
-  for (const sentence of await excessiveCaps(plan, deployment.input)) say(sentence);
+  for (const sentence of await protocol.advice()) say(sentence);
   if (open.length === 0) {
     await record(deployment);
     say(`Everything stands as planned. ${folder}/ has the addresses.`);

@@ -6,6 +6,7 @@ import type {
   MirrorOracle,
   RiskOracle,
 } from "../../types/ethers-contracts/index.ts";
+import { eventOf } from "./market-event.ts";
 import { callOf, carryOutWithHardhat } from "./plan.ts";
 import type { Call } from "./plan.ts";
 import { closing, openingArguments, throughTimelock } from "./timelock.ts";
@@ -47,14 +48,7 @@ export const homeMarkets = async ({ oracle }: Pick<Home, "oracle">) => {
   const markets = await Promise.all(
     (await oracle.marketIds()).map((marketId) => oracle.getFunction("marketOf")(marketId)),
   );
-  return markets.map(({ kind, target, subject, threshold, horizon, referenceFeed }) => ({
-    kind,
-    target,
-    subject,
-    threshold,
-    horizon,
-    referenceFeed,
-  }));
+  return markets.map(eventOf);
 };
 
 /** What the mirror's timelock has to call for the mirror to follow its home; nothing where it does already. */

@@ -1,38 +1,15 @@
 import { join } from "node:path";
 import { getAddress } from "ethers";
-import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
-import { AAVE } from "./aave-roles.ts";
-import { planBreakwater, planName } from "./breakwater.ts";
-import type { Breakwater } from "./breakwater.ts";
-import { eventHashOf } from "./changes.ts";
-import type { GuardedMarket } from "./core.ts";
+import { planOnProtocol } from "./breakwater.ts";
+import type { AnyBreakwater } from "./breakwater.ts";
 import { openChain } from "./chain.ts";
+import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "./network-parameters.ts";
-import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
 import { Plan } from "./plan.ts";
 import type { RenewedContract } from "./plan.ts";
+import { openProtocol } from "./protocols.ts";
 import { readRecord } from "./record.ts";
-
-const marketAt = async (
-  plan: Plan,
-  { addressesProvider, tokens, feeds }: NetworkParameters,
-): Promise<GuardedMarket> => {
-  const provider = plan.connect<PoolAddressesProvider>(addressesProvider, AAVE.PoolAddressesProvider);
-  if ((await plan.provider.getCode(addressesProvider)) === "0x") {
-    throw new ParametersError(
-      `"addressesProvider" ${addressesProvider} has no code on this chain: correct it.`,
-    );
-  }
-  const [acl, pool] = await Promise.all([provider.getACLManager(), provider.getPool()]);
-  return {
-    provider,
-    tokens,
-    feeds,
-    acl: plan.connect<ACLManager>(acl, AAVE.ACLManager),
-    pool: plan.connect<PoolInstance>(pool, AAVE.PoolInstance),
-  };
-};
 
 /** A reviewed file beside the chain that it is for. */
 export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
@@ -59,8 +36,8 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     );
   }
   const deployer = getAddress(given);
-  const aave = await marketAt(new Plan(chain.provider, name), reviewed);
-  const input = { aave, parameters, members, models, proposers, brake, deploymentId: name };
+  const protocol = await openProtocol(new Plan(chain.provider, name), reviewed, deployer);
+  const input = { protocol, parameters, members, models, proposers, brake, deploymentId: name };
   const standing = await Promise.all(
     Object.entries(record?.contracts ?? {}).map(async ([id, contract]) =>
       (await chain.provider.getCode(contract.address)) === "0x" ? [] : [[id, contract] as const],
@@ -76,8 +53,11 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     .flat()
     .map(([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const);
   const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
-    const plan = new Plan(chain.provider, planName(input), { ...Object.fromEntries(pinned), ...renewed });
-    return { plan, breakwater: await planBreakwater(plan, input, deployer) };
+    const plan = new Plan(chain.provider, `${name} ${protocol.address}`, {
+      ...Object.fromEntries(pinned),
+      ...renewed,
+    });
+    return { plan, breakwater: await planOnProtocol(plan, input, deployer) };
   };
   const first = await planWith({});
   const outdated = await outdatedFeeds(first.plan, first.breakwater);
@@ -98,7 +78,7 @@ export const openDeployment = async (file: string, url: string, payer: string | 
 };
 
 /** A score feed serves one event for good, so a market whose event changes gets a new one. */
-const outdatedFeeds = async (plan: Plan, { markets, scoreFeeds }: Breakwater) => {
+const outdatedFeeds = async (plan: Plan, { markets, scoreFeeds }: AnyBreakwater) => {
   const outdated: Record<string, RenewedContract> = {};
   for (const { symbol, event } of markets) {
     const [address = "", salt] = [scoreFeeds[symbol], eventHashOf(event)];

@@ -6,10 +6,10 @@ import type { TimelockController } from "../../types/ethers-contracts/index.ts";
 import { GAS, NoSimulation, openRun } from "../../committee/governance/simulation/run.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { AAVE } from "./aave-roles.ts";
 import type { Chain } from "./chain.ts";
-import { callOf } from "./plan.ts";
+import { addressOf, callOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
+import type { Protocol } from "./protocol.ts";
 import { explainWith } from "./record.ts";
 import { forSafe } from "./safe-file.ts";
 import { argumentsOf } from "./timelock.ts";
@@ -30,8 +30,8 @@ export const proposedSteps = (open: readonly Step[]): readonly Step[] => {
   return end === -1 ? open : open.slice(0, end);
 };
 
-/** Contracts of Aave's that calls may reach, by the names of their ABIs. */
-type Others = Readonly<Partial<Record<keyof typeof AAVE, string>>>;
+/** The market's contracts that calls may reach, by name. */
+type Others = Protocol["contracts"];
 
 type Names = ReadonlyMap<string, { readonly name: string; readonly abi: Interface }>;
 
@@ -40,8 +40,8 @@ const namesIn = ({ contracts }: Plan, others: Others): Names => {
   const names = new Map(
     contracts.map(({ id, address, artifact }) => [address, { name: id, abi: artifact.interface }]),
   );
-  for (const [name, address] of Object.entries(others))
-    names.set(address, { name, abi: AAVE[name as keyof typeof AAVE] });
+  for (const [name, contract] of Object.entries(others))
+    names.set(addressOf(contract), { name, abi: contract.interface });
   return names;
 };
 

@@ -2,10 +2,10 @@ import { join } from "node:path";
 import { formatEther, formatUnits, isError } from "ethers";
 import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { mapInChunks } from "../../committee/governance/votes.ts";
-import { AAVE, adminOf } from "./aave-roles.ts";
+import { AAVE } from "./aave-roles.ts";
 import { DeployError } from "./chain.ts";
+import type { BreakwaterInput } from "./core.ts";
 import type { OpenDeployment } from "./open.ts";
-import { addressOf } from "./plan.ts";
 import type { Plan, Step } from "./plan.ts";
 import type { StewardPolicy } from "./policies.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
@@ -19,7 +19,7 @@ export const say = (line: string): void => {
 
 /** What a node has to know of a pool whose losses are scored, in the form of `pools` in node.json. Without a stated depth nobody buys. */
 function poolsOf(
-  { aave: { tokens, feeds }, parameters }: OpenDeployment["input"],
+  { protocol: { tokens, feeds }, parameters }: OpenDeployment["input"],
   { pools }: OpenDeployment["breakwater"],
 ) {
   const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0 }]) => [
@@ -56,7 +56,7 @@ export const record = async ({
 
 /** Before the policies stand, the market must be as it was when they were reviewed; afterwards the steward moves it. */
 export const checkMarket = async (
-  { input, plan }: OpenDeployment,
+  { input, plan }: { readonly input: Pick<BreakwaterInput, "aave" | "parameters">; readonly plan: Plan },
   markets: OpenDeployment["breakwater"]["markets"],
 ) => {
   const { aave } = input;
@@ -125,11 +125,12 @@ export const showPlan = async (
   { plan, chain, name, deployer, input }: OpenDeployment,
   open: readonly Step[],
 ) => {
-  const admin = await adminOf(input.aave, deployer);
+  const { admin } = input.protocol;
+  const adminName = `${input.protocol.name}'s admin`;
   const nameOf = (by: string | null) =>
-    by === null ? "anyone" : by === deployer ? "deployer" : by === admin ? "Aave's admin" : by;
+    by === null ? "anyone" : by === deployer ? "deployer" : by === admin ? adminName : by;
   say(`${name} on chain ${chain.chainId}: ${open.length} of ${plan.steps.length} transactions are open.`);
-  say(`The deployer is ${deployer}, Aave's admin ${admin}.`);
+  say(`The deployer is ${deployer}, ${adminName} ${admin}.`);
   if (open.length === 0) return;
   say("  #         gas  who signs     what");
   for (const [index, { title, gas, by }] of open.entries()) {
@@ -143,7 +144,7 @@ export const showPlan = async (
   );
 };
 
-/** Writes the proposal where Aave's admin is next, and names whoever else is. */
+/** Writes the proposal where the market's admin or the DAO is next, and names whoever else is. */
 export const askOthers = async (
   deployment: OpenDeployment,
   left: readonly Step[],
@@ -154,7 +155,7 @@ export const askOthers = async (
   const [next] = left;
   const executor = next?.by;
   if (typeof executor !== "string") return;
-  if (executor !== proposer && executor !== (await adminOf(input.aave, deployer))) {
+  if (executor !== proposer && executor !== input.protocol.admin) {
     const end = left.findIndex(({ by }) => by === null || by === account);
     say("These have to be sent by others first. Then run this again:");
     for (const { by, title, to, data } of left.slice(0, end === -1 ? left.length : end)) {
@@ -162,13 +163,12 @@ export const askOthers = async (
     }
     return;
   }
-  const { aave } = input;
-  const others = { ACLManager: addressOf(aave.acl), PoolInstance: addressOf(aave.pool) };
+  const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now() };
   const tried = await writeProposal(join(folder, "proposal"), about);
   say(
-    `\nThe deployer's part is over. The rest takes rights of ${executor === proposer ? "the DAO" : "Aave's admin"} ${executor}:`,
+    `\nThe deployer's part is over. The rest takes rights of ${executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,
   );
   for (const { title, reason } of steps) say(`  ${title}${reason === undefined ? "" : `: ${reason}`}`);
   say(

@@ -75,13 +75,12 @@ const fixture = async () => {
   };
   const propose = async () => {
     const folder = mkdtempSync(join(tmpdir(), "proposal-"));
-    const others = { ACLManager: addressOf(aave.acl), PoolInstance: addressOf(aave.pool) };
     const tried = await writeProposal(folder, {
       steps: proposedSteps(left),
       executor: addressOf(dao),
       chain: { rpc, chainId: 31_337 },
       plan,
-      others,
+      others: breakwater.protocol.contracts,
       now: 0,
     });
     const read = (file: string) => readFileSync(join(folder, file), "utf8");

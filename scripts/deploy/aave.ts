@@ -1,0 +1,88 @@
+import { ZeroHash } from "ethers";
+import type { BaseContract } from "ethers";
+import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
+import { AAVE, ROLE_METHODS, adminOf, grantSteps, handOverSteps, rightsFor } from "./aave-roles.ts";
+import { differencesOf } from "./check.ts";
+import type { Adapters, BreakwaterInput, CoreContracts, GuardedMarket } from "./core.ts";
+import { ParametersError } from "./parameters.ts";
+import { addressOf } from "./plan.ts";
+import type { Plan } from "./plan.ts";
+import type { Deployed, Protocol } from "./protocol.ts";
+import { checkMarket } from "./stages.ts";
+import { excessiveCaps } from "./supply-caps.ts";
+
+type Input = Pick<BreakwaterInput, "aave" | "parameters" | "otherPools">;
+
+/** The market that a `PoolAddressesProvider` names. */
+export const aaveMarketAt = async (
+  plan: Plan,
+  addressesProvider: string,
+  { tokens, feeds }: Pick<GuardedMarket, "tokens" | "feeds">,
+): Promise<GuardedMarket> => {
+  const provider = plan.connect<PoolAddressesProvider>(addressesProvider, AAVE.PoolAddressesProvider);
+  if ((await plan.provider.getCode(addressesProvider)) === "0x") {
+    throw new ParametersError(
+      `"addressesProvider" ${addressesProvider} has no code on this chain: correct it.`,
+    );
+  }
+  const [acl, pool] = await Promise.all([provider.getACLManager(), provider.getPool()]);
+  return {
+    provider,
+    tokens,
+    feeds,
+    acl: plan.connect<ACLManager>(acl, AAVE.ACLManager),
+    pool: plan.connect<PoolInstance>(pool, AAVE.PoolInstance),
+  };
+};
+
+/** Aave v3. Where the deployer is the market's admin, the timelock is afterwards. */
+export const onAave = async (reader: Plan, input: Input, deployer: string) => {
+  const { aave, parameters, otherPools = [] } = input;
+  const { provider, acl, pool, tokens, feeds } = aave;
+  const admin = await adminOf(aave, deployer);
+  const createAdapters = (plan: Plan, { steward, guardian }: Pick<CoreContracts, "steward" | "guardian">) => {
+    const collateralAdapter = plan.create("AaveV3CollateralAdapter", [provider, steward]);
+    const pauseAdapter = plan.create("AaveV3PauseAdapter", [provider, guardian]);
+    const adapters = { collateral: addressOf(collateralAdapter), pause: addressOf(pauseAdapter) };
+    return { collateralAdapter, pauseAdapter, grants: grantSteps(acl, admin, adapters, parameters) };
+  };
+  const protocol: Protocol<ReturnType<typeof createAdapters>> = {
+    name: "Aave",
+    address: addressOf(provider),
+    admin,
+    contracts: { ACLManager: acl, PoolInstance: pool },
+    target: addressOf(pool),
+    tokens,
+    feeds,
+    pools: [addressOf(pool), ...otherPools],
+    createAdapters,
+    createCapAdapter: (plan: Plan, caps: BaseContract) => {
+      const adapter = plan.create("AaveV3CapAdapter", [provider, caps]);
+      return { adapter, grants: grantSteps(acl, admin, { cap: addressOf(adapter) }, parameters) };
+    },
+    handOver: (timelock) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
+    checkMarkets: (markets) => checkMarket({ input, plan: reader }, markets),
+    checkRoles: (deployed) => checkRoles(input, deployed, deployer),
+    advice: () => excessiveCaps(reader, input),
+  };
+  return protocol;
+};
+
+async function checkRoles(
+  { aave: { acl }, parameters }: Input,
+  { collateralAdapter: collateral, pauseAdapter: pause, caps }: Deployed<Adapters>,
+  deployer: string,
+): Promise<readonly string[]> {
+  const rights = rightsFor(parameters);
+  const adapters = { collateral, pause, ...(caps && { cap: caps.adapter }) };
+  const found = await Promise.all(
+    Object.entries(adapters).flatMap(([adapter, contract]) =>
+      Object.entries(ROLE_METHODS).map(async ([role, [, holds]]) => {
+        const needs = rights.some((one) => one.adapter === adapter && one.role === role);
+        return differencesOf(needs, await acl[holds](contract), `${adapter} adapter.${role}`);
+      }),
+    ),
+  );
+  const isAdmin = await acl.hasRole(ZeroHash, deployer);
+  return [...found.flat(), ...(isAdmin ? [`the deployer ${deployer} administers Aave's roles`] : [])];
+}

@@ -1,0 +1,26 @@
+import type { BaseContract } from "ethers";
+import type { Adapters, LendingMarket } from "./core.ts";
+import type { CollateralMarket } from "./markets.ts";
+
+/** The adapters of a deployment; `caps` is null where no cap trails usage. */
+export type Deployed<A extends Adapters> = Omit<A, "grants"> & {
+  readonly caps: { readonly adapter: BaseContract } | null;
+};
+
+/** All that `deploy` and `check` know of a lending protocol. A new protocol is one of these, and a row in protocols.ts. */
+export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A> {
+  /** As a sentence names it: "Aave", "the vault". */
+  readonly name: string;
+  /** What the parameters name the market by. Two deployments on one chain differ in it. */
+  readonly address: string;
+  /** Who grants the adapters their roles. */
+  readonly admin: string;
+  /** Its contracts that a proposal may call, by the names under which people read of them. */
+  readonly contracts: Readonly<Record<string, BaseContract>>;
+  /** Rejects with a `DeployError` unless these markets, which have no policy yet, are as they were when they were reviewed. */
+  checkMarkets(markets: readonly CollateralMarket[]): Promise<void>;
+  /** How the adapters' roles differ from those that the policies use. */
+  checkRoles(deployed: Deployed<A>): Promise<readonly string[]>;
+  /** What the reviewers should know, a sentence each. None stops a deployment. */
+  advice(): Promise<readonly string[]>;
+}
