@@ -5,7 +5,17 @@ import { isHex } from "./lib/hex.ts";
 import { readJsonFile } from "./lib/json-file.ts";
 import type { JsonFile } from "./lib/json-file.ts";
 import { LOG_LEVELS } from "./lib/logger.ts";
-import { faultsOf, address, hex, integer, keyUri, rpcUrl, socket, text } from "./lib/schema.ts";
+import {
+  faultsOf,
+  address,
+  hex,
+  integer,
+  keyUri,
+  rpcUrl,
+  SIGNER_SCHEME,
+  socket,
+  text,
+} from "./lib/schema.ts";
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { fragmentOf } from "./governance/proposals/decode/calls.ts";
@@ -127,6 +137,9 @@ const keysSchema = z.strictObject({
     gas: keyUri,
     transport: text(TRANSPORT_KEY).regex(/^file:\/\/.+$/, `must be ${TRANSPORT_KEY}`),
     passwordFile: text("the file that holds the keystores' password").optional(),
+    signer: z
+      .url({ protocol: /^https?$/, error: "must be the http:// or https:// URL of a remote signer" })
+      .optional(),
   }),
   transport: z.strictObject({
     listen: socket,
@@ -204,7 +217,7 @@ export function parseConfig(json: unknown, file: string, source?: JsonFile): Con
 /** Keys are named by URIs whose path follows the scheme. */
 function withAbsolutePaths(config: Config, folder: string): Config {
   const path = (file: string) => resolve(folder, file);
-  const uri = (key: string) => key.replace(/(?<=:\/\/).*/s, path);
+  const uri = (key: string) => (key.startsWith(SIGNER_SCHEME) ? key : key.replace(/(?<=:\/\/).*/s, path));
   const { keys, hooks } = config;
   return {
     ...config,
@@ -213,6 +226,7 @@ function withAbsolutePaths(config: Config, folder: string): Config {
     mirrors: config.mirrors.map((mirror) => ({ ...mirror, gas: uri(mirror.gas) })),
     hooks: hooks && { ...hooks, gas: hooks.gas && uri(hooks.gas) },
     keys: {
+      ...keys,
       report: uri(keys.report),
       gas: uri(keys.gas),
       transport: uri(keys.transport),
@@ -223,12 +237,15 @@ function withAbsolutePaths(config: Config, folder: string): Config {
 
 /** What no key of node.json can say alone. */
 function checkTogether(
-  { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires }: Config,
+  { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires, keys }: Config,
   context: z.core.$RefinementCtx<Config>,
 ): void {
   const report = (path: string[], message: string): void => {
     context.addIssue({ code: "custom", path, message });
   };
+  const uris = [keys.report, keys.gas, hooks?.gas, ...mirrors.map(({ gas }) => gas)];
+  if (keys.signer === undefined && uris.some((uri) => uri?.startsWith(SIGNER_SCHEME)))
+    report(["keys"], 'names a key of a remote signer: give the URL of the signer in "keys.signer"');
   // A model that reads one price twice gives a forecast all the same.
   if (feeds.panel.BTC === feeds.panel.ETH)
     report(["feeds", "panel", "ETH"], "is the feed of BTC too: name the feed of each");

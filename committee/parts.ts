@@ -1,4 +1,3 @@
-import type { SigningKey } from "ethers";
 import { createNodeCalibrator } from "./calibration/calibrator.ts";
 import { openEndpoint } from "./chain/endpoint.ts";
 import type { Endpoint } from "./chain/endpoint.ts";
@@ -9,7 +8,9 @@ import { loadModel } from "./inference/model.ts";
 import type { Model } from "./inference/model.ts";
 import { createPulse, systemClock } from "./lib/clock.ts";
 import type { Clock } from "./lib/clock.ts";
-import { loadSigningKey, loadTransportKey } from "./lib/keystore.ts";
+import { openKey } from "./lib/keys.ts";
+import type { Key } from "./lib/keys.ts";
+import { loadTransportKey } from "./lib/keystore.ts";
 import { createLogger } from "./lib/logger.ts";
 import type { Logger } from "./lib/logger.ts";
 import { createMetrics } from "./lib/metrics.ts";
@@ -27,7 +28,7 @@ import type { Store } from "./store/sqlite.ts";
 interface MirrorParts {
   readonly config: MirrorConfig;
   readonly endpoints: readonly Endpoint[];
-  readonly gasKey: SigningKey;
+  readonly gasKey: Key;
 }
 
 /** Everything outside the pipeline that a node runs on; tests and the simulator bring their own. */
@@ -39,10 +40,10 @@ export interface NodeParts {
   readonly transport: Transport & { address?(): string };
   readonly store: Store;
   readonly model: Model;
-  readonly reportKey: SigningKey;
-  readonly gasKey: SigningKey;
+  readonly reportKey: Key;
+  readonly gasKey: Key;
   /** Pays for the hooks; null where `gasKey` does. */
-  readonly hooksKey: SigningKey | null;
+  readonly hooksKey: Key | null;
   readonly mirrors: readonly MirrorParts[];
 }
 
@@ -95,7 +96,7 @@ export async function openParts(config: Config): Promise<NodeParts> {
   const { keys, chain, hooks, timing, member } = config;
   const log = createLogger(config.logLevel, { node: config.name });
   const metrics = createMetrics(config.name);
-  const loadKey = (what: string, uri: string) => loadSigningKey(what, uri, keys.passwordFile);
+  const loadKey = (what: string, uri: string) => openKey(what, uri, config);
   const open = (urls: readonly string[]) => urls.map((url) => openEndpoint(url, timing.rpcTimeoutMs));
   const transportKey = loadTransportKey(keys.transport);
   const reportKey = await loadKey("report key", keys.report);

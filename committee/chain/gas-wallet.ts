@@ -1,9 +1,9 @@
-import { computeAddress, formatEther, Transaction } from "ethers";
-import type { SigningKey } from "ethers";
+import { formatEther, Transaction } from "ethers";
 import { withDeadline } from "../lib/clock.ts";
 import type { Clock, Pulse } from "../lib/clock.ts";
-import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { addressOfKey, signTransaction } from "../lib/keys.ts";
+import type { Key } from "../lib/keys.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { SentTransaction, Store } from "../store/sqlite.ts";
 import { ChainError } from "./errors.ts";
@@ -26,13 +26,13 @@ interface Call {
 
 /** Pays for reports with a key of its own. `lane` tells its account on its chain from the others in the store. */
 export function createGasWallet(
-  key: SigningKey,
+  key: Key,
   chainId: number,
   rpc: Rpc,
   store: Pick<Store, "recordSent" | "lastSent">,
   lane = "home",
 ) {
-  const address = lowerHex(computeAddress(key));
+  const address = addressOfKey(key);
   const nextNonce = async (signal: AbortSignal) =>
     Number(await rpc.send("eth_getTransactionCount", [address, "latest"], signal));
 
@@ -58,7 +58,7 @@ export function createGasWallet(
     let refused: unknown;
     const offer = async (fees: Fees): Promise<Refusal | null> => {
       const transaction = Transaction.from({ type: 2, chainId, nonce, to, data, gasLimit, ...fees });
-      transaction.signature = key.sign(transaction.unsignedHash);
+      transaction.signature = await signTransaction(key, transaction, signal);
       sent = { round, nonce, hash: transaction.hash as Hex, ...fees };
       store.recordSent(sent, lane);
       try {

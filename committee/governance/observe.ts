@@ -1,5 +1,6 @@
 import { withDeadline } from "../lib/clock.ts";
 import { lowerHex } from "../lib/hex.ts";
+import { SignerError } from "../lib/keys.ts";
 import { collect, selectReport } from "../quorum/select.ts";
 import type { QuorumReport } from "../quorum/select.ts";
 import { ReportError } from "../report/observation.ts";
@@ -41,14 +42,14 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   const scores = packScores([{ scoreBps, outOfDistribution: false, degraded }]);
   const observation = { ...header, snapshotRoot: root, modelHash, explanationRoot, scores };
   try {
-    const signed = signer.sign(config.member, marketId, observation);
+    const signed = await signer.sign(config.member, marketId, observation, signal);
     const kept = { marketId, round, explanationRoot, score: JSON.stringify(score), snapshot: json };
     deps.store.saveProposalScore(kept);
     const fields = { event: "proposal.signed", ...about(note), scoreBps, degraded };
     log.info(fields, "Observation of a proposal signed.");
     return signed;
   } catch (error) {
-    if (!(error instanceof ReportError)) throw error;
+    if (!(error instanceof ReportError || error instanceof SignerError)) throw error;
     note.reason = error.message;
     log.warn({ event: "proposal.unsigned", ...about(note), reason: note.reason }, "Not signed.");
     return null;

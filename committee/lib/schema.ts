@@ -33,8 +33,13 @@ const isSocket = (address: string): boolean =>
   /^(\[[0-9a-fA-F:]+\]|[^\s:/]+):\d{1,5}$/.test(address) && splitSocket(address).port < 2 ** 16;
 export const socket = text(SOCKET).refine(isSocket, `must be ${SOCKET}`);
 
-const KEY_URI = "keystore://FILE (an encrypted JSON keystore) or file://FILE (a private key in a file)";
-export const keyUri = text(KEY_URI).regex(/^(keystore|file):\/\/.+$/, `must be ${KEY_URI}`);
+export const SIGNER_SCHEME = "signer://";
+const KEY_URI =
+  "keystore://FILE (an encrypted JSON keystore) or file://FILE (a private key in a file) or signer://ADDRESS (a key of the remote signer)";
+export const keyUri = text(KEY_URI).regex(
+  /^((keystore|file):\/\/.+|signer:\/\/0x[0-9a-fA-F]{40})$/,
+  `must be ${KEY_URI}`,
+);
 
 const RPC_URL = "an http://, https://, ws:// or wss:// URL";
 export const rpcUrl = text(RPC_URL).regex(/^(https?|wss?):\/\/[^\s]+$/, `must be ${RPC_URL}`);

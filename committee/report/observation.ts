@@ -1,6 +1,7 @@
 import { AbiCoder, keccak256, TypedDataEncoder } from "ethers";
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
+import type { TypedData } from "../lib/keys.ts";
 
 type ReportErrorCode = "SCORE_INVALID" | "ALREADY_SIGNED";
 
@@ -67,6 +68,14 @@ function eip712Domain({ chainId, oracle, name = "Breakwater RiskOracle" }: Signi
 export function observationDigest(domain: SigningDomain, observation: Observation): Hex {
   return TypedDataEncoder.hash(eip712Domain(domain), OBSERVATION_TYPES, observation) as Hex;
 }
+
+/** The same as a signer takes it. */
+export const observationData = (domain: SigningDomain, observation: Observation): TypedData => ({
+  domain: eip712Domain(domain),
+  types: OBSERVATION_TYPES,
+  value: observation,
+  digest: observationDigest(domain, observation),
+});
 
 /** Identifies chain and contract: rounds of another domain are other rounds. */
 export function domainSeparator(domain: SigningDomain): Hex {

@@ -1,28 +1,28 @@
-import { computeAddress } from "ethers";
-import type { SigningKey } from "ethers";
-import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { addressOfKey, signTyped } from "../lib/keys.ts";
+import type { Answer, Key } from "../lib/keys.ts";
 import type { Store } from "../store/sqlite.ts";
-import { domainSeparator, observationDigest, ReportError } from "./observation.ts";
+import { domainSeparator, observationData, ReportError } from "./observation.ts";
 import type { Observation, SignedObservation, SigningDomain } from "./observation.ts";
 
 /** The only holder of the report key. */
-export function createObservationSigner(
-  key: SigningKey,
+export function createObservationSigner<K extends Key>(
+  key: K,
   domain: SigningDomain,
   record: Pick<Store, "claim">,
 ) {
-  const address = lowerHex(computeAddress(key));
+  const address = addressOfKey(key);
   const separator = domainSeparator(domain);
   return {
     address,
     /**
      * Signs an observation, at most one per round for ever: the same observation gives the same signature again, a
-     * different one is refused with ReportError ALREADY_SIGNED, across restarts too.
+     * different one is refused with ReportError ALREADY_SIGNED, across restarts too. It is recorded before the key is
+     * asked, so a remote signer that answers late or never cannot have signed anything unrecorded.
      */
-    sign(member: number, observation: Observation): SignedObservation {
-      const digest = observationDigest(domain, observation);
-      const { round } = observation;
+    sign(member: number, observation: Observation, signal?: AbortSignal): Answer<K, SignedObservation> {
+      const data = observationData(domain, observation);
+      const [{ digest }, { round }] = [data, observation];
       const standing = record.claim({ domain: separator, signer: address, round, digest, observation });
       if (standing !== digest) {
         throw new ReportError(
@@ -30,8 +30,7 @@ export function createObservationSigner(
           `Round ${round} was signed before as ${standing}; ${digest} would be a second observation, so this round is left out.`,
         );
       }
-      const { r, yParityAndS } = key.sign(digest);
-      return { member, observation, r: r as Hex, vs: yParityAndS as Hex };
+      return signTyped(key, data, (signature) => ({ member, observation, ...signature }), signal);
     },
   };
 }
@@ -39,8 +38,8 @@ export function createObservationSigner(
 export type ProposalSigner = ReturnType<typeof createProposalSigner>;
 
 /** Signs observations of proposals with the report key, under the ProposalOracle's domain and no other. */
-export function createProposalSigner(
-  key: SigningKey,
+export function createProposalSigner<K extends Key>(
+  key: K,
   chainId: bigint,
   oracle: Hex,
   record: Pick<Store, "claimProposal">,
@@ -53,7 +52,11 @@ export function createProposalSigner(
     address: signerOf("0x").address,
     domain,
     /** At most one for a proposal and round for ever; a second, different one is refused with ReportError ALREADY_SIGNED. */
-    sign: (member: number, marketId: Hex, observation: Observation): SignedObservation =>
-      signerOf(marketId).sign(member, observation),
+    sign: (
+      member: number,
+      marketId: Hex,
+      observation: Observation,
+      signal?: AbortSignal,
+    ): Answer<K, SignedObservation> => signerOf(marketId).sign(member, observation, signal),
   };
 }

@@ -1,6 +1,7 @@
 import { transmit } from "../chain/transmit.ts";
 import { stopwatch } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
+import { SignerError } from "../lib/keys.ts";
 import { toJson } from "../lib/json.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
@@ -90,7 +91,7 @@ export async function runRound(
   lap();
 
   const said = { snapshotRoot: snapshot.root, modelHash, explanationRoot, scores: packScores(markets) };
-  const own = sign({ ...header, ...said }, problem, record, deps);
+  const own = await sign({ ...header, ...said }, problem, record, deps, signal);
   if (own !== null) {
     deps.store.keepGrounds(record.round, toJson(grounds));
     steps.sign = lap();
@@ -133,13 +134,14 @@ async function observe(
   return { context, snapshot: await context.taker.take(block, signal) };
 }
 
-/** The own observation; null when this node may not sign, or signed this round otherwise before: it only listens then. */
-function sign(
+/** The own observation; null when this node may not or cannot sign, or signed this round otherwise before: it only listens then. */
+async function sign(
   observation: Observation,
   problem: string | null,
   record: RoundRecord,
   { config, signer, log }: RoundDeps,
-): SignedObservation | null {
+  signal: AbortSignal,
+): Promise<SignedObservation | null> {
   const round = record.round.toString();
   const leave = (reason: string): null => {
     record.reason = reason;
@@ -148,12 +150,12 @@ function sign(
   };
   if (problem !== null) return leave(problem);
   try {
-    const signed = signer.sign(config.member, observation);
+    const signed = await signer.sign(config.member, observation, signal);
     const scores = record.scores.map(({ scoreBps }) => scoreBps);
     log.info({ event: "round.signed", round, scores }, "Observation signed.");
     return signed;
   } catch (error) {
-    if (!(error instanceof ReportError)) throw error;
+    if (!(error instanceof ReportError || error instanceof SignerError)) throw error;
     return leave(error.message);
   }
 }

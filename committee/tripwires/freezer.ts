@@ -1,7 +1,6 @@
-import { computeAddress } from "ethers";
 import { messageOf } from "../lib/errors.ts";
-import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { addressOfKey } from "../lib/keys.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
 import { readGuardian } from "../operator/orders/guardian.ts";
@@ -137,9 +136,9 @@ export class Freezer {
     if (isFrozen(view))
       return { kind: "frozen", sentence: `The market is frozen at block ${view.block.number}.` };
     if (!isTripped) return null;
-    const [fault] = faultsOfMember(member, lowerHex(computeAddress(reportKey)), view);
+    const [fault] = faultsOfMember(member, addressOfKey(reportKey), view);
     if (fault !== undefined) return { kind: "refused", sentence: fault };
-    this.#propose(findings[0], view);
+    await this.#propose(findings[0], view);
     const unsigned = [...book.proposalsOf(view.marketId)].filter(
       ([peer, proposal]) => !checked.has(peer) && !book.hasSigned(peer, proposal),
     );
@@ -153,8 +152,8 @@ export class Freezer {
     };
   }
 
-  #propose(finding: Finding, view: MarketView): void {
-    const { member, book, contracts, reportKey, clock, turnMs, log, metrics } = this.#deps;
+  async #propose(finding: Finding, view: MarketView): Promise<void> {
+    const { member, book, contracts, reportKey, clock, turnMs, log, metrics, signal } = this.#deps;
     const own = book.proposalsOf(view.marketId).get(member);
     const isLive = own !== undefined && faultsOf(own.order, view).length === 0;
     if (isLive && own.order.committeeDigest === view.committeeDigest) {
@@ -166,7 +165,12 @@ export class Freezer {
         { chainId: contracts.chainId, guardian: contracts.guardian },
       ];
       const order = freezeOrder(view, finding.trip.evidence.at(-1)?.at ?? 0, reason);
-      book.propose({ domain, order, reason, signature: signOrder(domain, order, member, reportKey) });
+      book.propose({
+        domain,
+        order,
+        reason,
+        signature: await signOrder(domain, order, member, reportKey, signal),
+      });
       metrics.count("breakwater_tripwire_orders_total", { step: "proposed" });
       const fields = {
         event: "tripwire.signed",
@@ -192,7 +196,7 @@ export class Freezer {
       log.info(fields, "A peer's order is not signed at this block.");
       return;
     }
-    book.sign(peer, proposal, signOrder(contracts, proposal.order, member, reportKey));
+    book.sign(peer, proposal, await signOrder(contracts, proposal.order, member, reportKey, signal));
     metrics.count("breakwater_tripwire_orders_total", { step: "confirmed" });
     log.info(
       { event: "tripwire.confirmed", marketId, peer, reasonHash },

@@ -1,9 +1,9 @@
-import { computeAddress, formatEther, formatUnits } from "ethers";
-import type { SigningKey } from "ethers";
+import { formatEther, formatUnits } from "ethers";
 import { readFees } from "../../chain/fees.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Config } from "../../config.ts";
-import { lowerHex } from "../../lib/hex.ts";
+import { addressOfKey } from "../../lib/keys.ts";
+import type { Key } from "../../lib/keys.ts";
 import type { Roster } from "../../market/roster.ts";
 
 /** One line: what is checked, the check, and what to say when it holds. */
@@ -23,12 +23,12 @@ export interface Doctor {
 
 /** What the account of a key has to pay with; rejects where that is nothing. `need` is said in either case. */
 export async function moneyOf(
-  key: SigningKey,
+  key: Key,
   rpc: Pick<Rpc, "send">,
   signal: AbortSignal,
   need = "",
 ): Promise<string> {
-  const account = lowerHex(computeAddress(key));
+  const account = addressOfKey(key);
   const balance = BigInt((await rpc.send("eth_getBalance", [account, "latest"], signal)) as string);
   if (balance > 0n) return `${formatEther(balance)} on ${account}${need}`;
   throw new Error(`the account ${account} is empty: send it some of the chain's currency${need}`);

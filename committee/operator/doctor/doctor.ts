@@ -1,8 +1,7 @@
 import type { KeyObject } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
-import { computeAddress } from "ethers";
-import type { SigningKey } from "ethers";
+import { getAddress } from "ethers";
 import type { Config } from "../../config.ts";
 import { loadModel } from "../../inference/model.ts";
 import { pinnedAt } from "../../keeping/types.ts";
@@ -10,7 +9,9 @@ import { systemClock } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import { startStatusServer } from "../../lib/http-server.ts";
-import { loadSigningKey, loadTransportKey, publicKeyOf } from "../../lib/keystore.ts";
+import { addressOfKey, openCheckedKey } from "../../lib/keys.ts";
+import type { Key } from "../../lib/keys.ts";
+import { loadTransportKey, publicKeyOf } from "../../lib/keystore.ts";
 import { silentLogger } from "../../lib/logger.ts";
 import { splitSocket } from "../../lib/schema.ts";
 import { readRoster } from "../../market/roster.ts";
@@ -52,9 +53,10 @@ export async function diagnose(config: Config): Promise<boolean> {
   };
   const { keys, chain, timing, member, transport } = config;
   const { signal } = new AbortController();
-  const loadKey = (what: string, uri: string) => () => loadSigningKey(what, uri, keys.passwordFile);
-  const report = await check("report key", loadKey("report key", keys.report), computeAddress);
-  const gas = await check("gas key", loadKey("gas key", keys.gas), computeAddress);
+  const loadKey = (what: string, uri: string) => () => openCheckedKey(what, uri, config);
+  const nameOf = (key: Key) => getAddress(addressOfKey(key));
+  const report = await check("report key", loadKey("report key", keys.report), nameOf);
+  const gas = await check("gas key", loadKey("gas key", keys.gas), nameOf);
   const transportKey = await check("transport key", () => loadTransportKey(keys.transport), publicKeyOf);
   const model = await check(
     "model",
@@ -76,7 +78,7 @@ export async function diagnose(config: Config): Promise<boolean> {
     ({ members, quorum, markets }) =>
       `${members.length} members, a quorum of ${quorum}, ${markets.length} markets`,
   );
-  const signer = report && lowerHex(computeAddress(report));
+  const signer = report && addressOfKey(report);
   if (roster !== null && signer !== null && model !== null) {
     const assertMember = () => {
       const problem = membershipProblem(roster, member, signer, lowerHex(model.sha256));
@@ -86,7 +88,7 @@ export async function diagnose(config: Config): Promise<boolean> {
     await diagnoseFeeds({ config, rpc, model, signer, check }, signal);
   }
   await model?.close();
-  const gasMoney = async (key: SigningKey) => {
+  const gasMoney = async (key: Key) => {
     const need = roster === null ? "" : await costOfReports(roster, chain.chainId, rpc, signal);
     return moneyOf(key, rpc, signal, need);
   };

@@ -5,7 +5,7 @@ import type { DueAct, HookContracts } from "../../keeping/hooks/due.ts";
 import { pinnedAt, shortId } from "../../keeping/types.ts";
 import { stewardAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
-import { loadSigningKey } from "../../lib/keystore.ts";
+import { openCheckedKey } from "../../lib/keys.ts";
 import type { Roster } from "../../market/roster.ts";
 import { contractAt } from "../../market/views.ts";
 import { moneyOf } from "./check.ts";
@@ -16,7 +16,7 @@ export async function diagnoseHooks(
   { config, rpc, roster, check }: Doctor & { readonly roster: Roster },
   signal: AbortSignal,
 ): Promise<void> {
-  const { hooks, keys } = config;
+  const { hooks } = config;
   if (hooks === undefined) return;
   const contracts = await check(
     "hooks",
@@ -27,7 +27,7 @@ export async function diagnoseHooks(
   const gasMoney = async (): Promise<string> =>
     hooks.gas === undefined
       ? "the account of the reports pays"
-      : moneyOf(await loadSigningKey("hooks' gas key", hooks.gas, keys.passwordFile), rpc, signal);
+      : moneyOf(await openCheckedKey("hooks' gas key", hooks.gas, config), rpc, signal);
   await check("hooks' gas money", gasMoney);
   if (contracts === null) return;
   /** What the node would call for now; rejects where a contract or a protocol would refuse it. */

@@ -12,7 +12,7 @@ import { pinnedAt } from "../../keeping/types.ts";
 import type { KeepingContracts } from "../../keeping/types.ts";
 import { committeeAbi, ledgerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { loadSigningKey } from "../../lib/keystore.ts";
+import { openCheckedKey } from "../../lib/keys.ts";
 import { trueOf } from "../../lib/words.ts";
 import type { Block, PinnedReader } from "../../market/chain-reader.ts";
 import type { Roster } from "../../market/roster.ts";
@@ -31,7 +31,7 @@ interface KeepingDoctor extends Doctor {
 /** Checks what follows a round: the own bond, how far the ledger is behind, and each mirror. */
 export async function diagnoseKeeping(doctor: KeepingDoctor, signal: AbortSignal): Promise<void> {
   const { config, rpc, roster, signer, check } = doctor;
-  const { chain, keys, ledger, mirrors, timing } = config;
+  const { chain, ledger, mirrors, timing } = config;
   const head = await rpc.head(signal);
   const at = pinnedAt({ rpc, contracts: chain, signal }, head);
   if (signer !== null) {
@@ -44,7 +44,7 @@ export async function diagnoseKeeping(doctor: KeepingDoctor, signal: AbortSignal
   const ids = roster.markets.map(({ id: marketId }) => marketId);
   const newest = newestRound(await readScores(chain.oracle, ids, at));
   for (const mirror of mirrors) {
-    const read = (away: Rpc) => behindHome(mirror, keys, roster, newest, away, signal);
+    const read = (away: Rpc) => behindHome(mirror, config, roster, newest, away, signal);
     const follows = () => withRpc(read, mirror, timing.rpcTimeoutMs);
     await check(`mirror ${mirror.chainId}`, follows, (behind) =>
       behind <= 0n ? "it has the newest round" : `${behind} round behind`,
@@ -117,13 +117,13 @@ const ALLOWED_ROUNDS = 1n;
 /** Resolves with how many rounds a mirror is behind. */
 async function behindHome(
   mirror: MirrorConfig,
-  { passwordFile }: Config["keys"],
+  config: Config,
   { configDigest: homeDigest, markets }: Roster,
   newest: bigint,
   rpc: Rpc,
   signal: AbortSignal,
 ): Promise<bigint> {
-  const key = await loadSigningKey(`gas key of chain ${mirror.chainId}`, mirror.gas, passwordFile);
+  const key = await openCheckedKey(`gas key of chain ${mirror.chainId}`, mirror.gas, config);
   await moneyOf(key, rpc, signal);
   const ids = markets.map(({ id }) => id);
   const { configDigest, stored } = await readMirror(ids, { ...mirror, rpc }, signal);

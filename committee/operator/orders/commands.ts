@@ -4,7 +4,7 @@ import { ConfigError } from "../../config.ts";
 import type { Config } from "../../config.ts";
 import { systemClock } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
-import { loadSigningKey } from "../../lib/keystore.ts";
+import { openKey } from "../../lib/keys.ts";
 import type { InputOf } from "../arguments.ts";
 import { withRpc } from "../open-rpc.ts";
 import type { OrderDeps } from "./guardian.ts";
@@ -29,7 +29,7 @@ export async function runSignPause(
   const say = sayTo(process.stderr);
   const wanted = "order" in request ? { other: readOrder(request.order) } : request;
   const { keys, member } = config;
-  const key = await loadSigningKey("report key", keys.report, keys.passwordFile);
+  const key = await openKey("report key", keys.report, config);
   const confirm = () => (yes ? Promise.resolve(true) : askOnTerminal());
   const signed = await withOrders(config, say, (deps) =>
     signPause(wanted, { ...deps, member, key, confirm }),
@@ -51,7 +51,7 @@ export async function runSendPause(config: Config, { files, dryRun }: InputOf<"s
   const say = sayTo(process.stdout);
   const { keys, timing } = config;
   const submitted = readOrders(files, say);
-  const gasKey = await loadSigningKey("gas key", keys.gas, keys.passwordFile);
+  const gasKey = await openKey("gas key", keys.gas, config);
   const given = { ...timing, gasKey, clock: systemClock, dryRun: dryRun || config.dryRun };
   await withOrders(config, say, (deps) => sendPause(submitted, { ...given, ...deps }));
 }

@@ -1,11 +1,12 @@
 import { id, TypedDataEncoder } from "ethers";
-import type { SigningKey } from "ethers";
 import { z } from "zod";
 import { BreakwaterError } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { parseJsonFile } from "../../lib/json-file.ts";
 import type { JsonFile } from "../../lib/json-file.ts";
+import { signTyped } from "../../lib/keys.ts";
+import type { Answer, Key, TypedData } from "../../lib/keys.ts";
 import { address, faultsOf, hex, moment } from "../../lib/schema.ts";
 import { FileError, readTextFile } from "../../lib/text-file.ts";
 import { recoverSigner } from "../../report/verify.ts";
@@ -73,21 +74,29 @@ export function orderTuple(order: Order) {
   return { ...order, rung: RUNGS.indexOf(order.rung), from: RUNGS.indexOf(order.from) };
 }
 
-/** The EIP-712 digest that a report key signs. */
-export function orderDigest({ chainId, guardian }: OrderDomain, order: Order): Hex {
+function orderData({ chainId, guardian }: OrderDomain, order: Order): TypedData {
   const domain = { name: "Breakwater PauseGuardian", version: "1", chainId, verifyingContract: guardian };
-  return TypedDataEncoder.hash(domain, ORDER_TYPES, orderTuple(order)) as Hex;
+  const value = orderTuple(order);
+  return {
+    domain,
+    types: ORDER_TYPES,
+    value,
+    digest: TypedDataEncoder.hash(domain, ORDER_TYPES, value) as Hex,
+  };
 }
 
+/** The EIP-712 digest that a report key signs. */
+export const orderDigest = (domain: OrderDomain, order: Order): Hex => orderData(domain, order).digest;
+
 /** No store records it: if a member signs two orders, the first one used advances the nonce and voids the other. */
-export function signOrder(
+export function signOrder<K extends Key>(
   domain: OrderDomain,
   order: Order,
   member: number,
-  key: SigningKey,
-): MemberSignature {
-  const { r, yParityAndS } = key.sign(orderDigest(domain, order));
-  return { member, r: r as Hex, vs: yParityAndS as Hex };
+  key: K,
+  signal?: AbortSignal,
+): Answer<K, MemberSignature> {
+  return signTyped(key, orderData(domain, order), (signature) => ({ member, ...signature }), signal);
 }
 
 /** Who signed; null for a signature that no key made, or one with a high s. */

@@ -1,5 +1,3 @@
-import { computeAddress } from "ethers";
-import type { SigningKey } from "ethers";
 import { createGasWallet, waitForReceipt } from "../../chain/gas-wallet.ts";
 import type { SentRecord } from "../../chain/gas-wallet.ts";
 import { revertIn } from "../../chain/oracle.ts";
@@ -7,8 +5,9 @@ import { quantity } from "../../chain/rpc.ts";
 import { guardianAbi } from "../../lib/abi.ts";
 import { createPulse } from "../../lib/clock.ts";
 import type { Clock } from "../../lib/clock.ts";
-import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { addressOfKey } from "../../lib/keys.ts";
+import type { Key } from "../../lib/keys.ts";
 import { trueOf } from "../../lib/words.ts";
 import type { Block } from "../../market/chain-reader.ts";
 import { readGuardian } from "./guardian.ts";
@@ -19,7 +18,7 @@ import { describeOrder, faultsOf, faultsOfDomain } from "./terms.ts";
 
 export interface SendDeps extends OrderDeps {
   /** Pays; anyone's may. */
-  readonly gasKey: SigningKey;
+  readonly gasKey: Key;
   readonly clock: Clock;
   readonly pollMs: number;
   /** How long one transaction is waited for before it is sent again at a higher fee. */
@@ -53,7 +52,7 @@ async function submit(
 ): Promise<Hex | null> {
   const { rpc, contracts, gasKey, dryRun, say, signal } = deps;
   const data = guardianAbi.encodeFunctionData("emergencyRaise", [orderTuple(order), signatures]) as Hex;
-  const from = lowerHex(computeAddress(gasKey));
+  const from = addressOfKey(gasKey);
   const call = { from, to: contracts.guardian, data };
   try {
     await rpc.callPending({ ...call, gas: quantity(SIMULATED_GAS) }, signal);

@@ -1,8 +1,8 @@
-import { computeAddress } from "ethers";
-import type { SigningKey } from "ethers";
 import { guardianAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { addressOfKey } from "../../lib/keys.ts";
+import type { Key } from "../../lib/keys.ts";
 import { readGuardian } from "./guardian.ts";
 import type { GuardianView, OrderDeps } from "./guardian.ts";
 import { OrderError, orderDigest, orderTuple, reasonHashOf, refuse, signOrder } from "./order.ts";
@@ -23,7 +23,7 @@ export type SignRequest =
 export interface SignDeps extends OrderDeps {
   readonly member: number;
   /** The member's report key: what the committee lists is what the guardian asks for. */
-  readonly key: SigningKey;
+  readonly key: Key;
   /** Whether the person agrees to what was said. */
   readonly confirm: () => Promise<boolean>;
 }
@@ -38,12 +38,12 @@ export async function signPause(request: SignRequest, deps: SignDeps): Promise<S
   const about = "other" in request ? request.other.order : { marketId: request.marketId, rung: request.rung };
   const view = await readGuardian(about, deps);
   const { order, reason } = "other" in request ? request.other : newOrder(request, view);
-  refuse([...faultsOf(order, view), ...faultsOfMember(member, lowerHex(computeAddress(key)), view)]);
+  refuse([...faultsOf(order, view), ...faultsOfMember(member, addressOfKey(key), view)]);
   await assertSameDigest(order, deps, view);
   for (const line of describeOrder(order, reason, contracts, view)) deps.say(line);
   if (!(await deps.confirm())) throw new OrderError("ORDER_UNCONFIRMED", "Nothing was signed.");
   const domain = { chainId: contracts.chainId, guardian: contracts.guardian };
-  return { domain, order, reason, signature: signOrder(domain, order, member, key) };
+  return { domain, order, reason, signature: await signOrder(domain, order, member, key, deps.signal) };
 }
 
 function newOrder(

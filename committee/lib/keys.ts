@@ -1,0 +1,162 @@
+import { computeAddress, recoverAddress, Signature, toQuantity, Transaction, TypedDataEncoder } from "ethers";
+import type { SigningKey, TypedDataDomain, TypedDataField } from "ethers";
+import { openEndpoint } from "../chain/endpoint.ts";
+import type { Endpoint } from "../chain/endpoint.ts";
+import { ChainError } from "../chain/errors.ts";
+import type { Config } from "../config.ts";
+import { BreakwaterError, messageOf } from "./errors.ts";
+import { lowerHex } from "./hex.ts";
+import type { Hex } from "./hex.ts";
+import { loadSigningKey } from "./keystore.ts";
+import { SIGNER_SCHEME } from "./schema.ts";
+import { hostOf } from "./secrets.ts";
+
+/** A remote signer gave no signature, or a wrong one. */
+export class SignerError extends BreakwaterError<"SIGNER_FAILED"> {}
+
+/** A key in this process, or one that a remote signer holds. */
+export type Key = SigningKey | RemoteKey;
+
+/** What a key in this process gives at once, a remote one gives later. */
+export type Answer<K extends Key, T> = K extends RemoteKey ? Promise<T> : T;
+
+/** A message of EIP-712 with its digest. */
+export interface TypedData {
+  readonly domain: TypedDataDomain;
+  readonly types: Record<string, TypedDataField[]>;
+  readonly value: object;
+  readonly digest: Hex;
+}
+
+/** Opens the key that a URI of node.json names. `what` names it in errors. A remote signer is not asked yet. */
+export async function openKey(
+  what: string,
+  uri: string,
+  { keys, timing }: Pick<Config, "keys" | "timing">,
+): Promise<Key> {
+  if (!uri.startsWith(SIGNER_SCHEME)) return loadSigningKey(what, uri, keys.passwordFile);
+  const address = lowerHex(uri.slice(SIGNER_SCHEME.length));
+  return new RemoteKey(address, openEndpoint(keys.signer ?? "", timing.rpcTimeoutMs));
+}
+
+/** The same, and rejects unless a remote signer says now that it holds the key. */
+export async function openCheckedKey(...given: Parameters<typeof openKey>): Promise<Key> {
+  const key = await openKey(...given);
+  if (key instanceof RemoteKey) await key.assertHeld();
+  return key;
+}
+
+export const addressOfKey = (key: Key): Hex =>
+  key instanceof RemoteKey ? key.address : lowerHex(computeAddress(key));
+
+/** Signs a message, and makes the result of its signature in the short form of EIP-2098. */
+export function signTyped<K extends Key, T>(
+  key: K,
+  data: TypedData,
+  resultOf: (signature: { readonly r: Hex; readonly vs: Hex }) => T,
+  signal?: AbortSignal,
+): Answer<K, T> {
+  const finish = ({ r, yParityAndS }: Signature): T => resultOf({ r: r as Hex, vs: yParityAndS as Hex });
+  const result =
+    key instanceof RemoteKey ? key.signTyped(data, signal).then(finish) : finish(key.sign(data.digest));
+  return result as Answer<K, T>;
+}
+
+export const signTransaction = async (
+  key: Key,
+  transaction: Transaction,
+  signal: AbortSignal,
+): Promise<Signature> =>
+  key instanceof RemoteKey ? key.signTransaction(transaction, signal) : key.sign(transaction.unsignedHash);
+
+const NEVER = new AbortController().signal;
+
+/** A key behind Web3Signer's JSON-RPC. No signature is used before it has been checked against what was asked. */
+export class RemoteKey {
+  readonly address: Hex;
+  readonly #signer: Pick<Endpoint, "url" | "send">;
+  #failure: string | null = null;
+
+  constructor(address: Hex, signer: Pick<Endpoint, "url" | "send">) {
+    this.address = address;
+    this.#signer = signer;
+  }
+
+  /** Why the last request failed; null if it did not. */
+  get failure(): string | null {
+    return this.#failure;
+  }
+
+  assertHeld(signal = NEVER): Promise<void> {
+    return this.#attempt(signal, async () => {
+      const accounts = await this.#signer.send("eth_accounts", [], signal);
+      if (Array.isArray(accounts) && accounts.some((one) => String(one).toLowerCase() === this.address))
+        return;
+      throw new Error("It does not list this account.");
+    });
+  }
+
+  signTyped({ domain, types, value, digest }: TypedData, signal = NEVER): Promise<Signature> {
+    // Web3Signer takes the message as a text, and reads the chain's id as a decimal number.
+    const payload = TypedDataEncoder.getPayload(domain, types, value) as object;
+    const params = [
+      this.address,
+      JSON.stringify({ ...payload, domain: { ...domain, chainId: Number(domain.chainId) } }),
+    ];
+    return this.#attempt(signal, async () => {
+      const answer = await this.#signer.send("eth_signTypedData", params, signal).catch((error: unknown) => {
+        if (!(error instanceof ChainError) || !NO_SUCH_METHOD.test(error.message)) throw error;
+        return this.#signer.send("eth_signTypedData_v4", params, signal);
+      });
+      return this.#checked(digest, () => Signature.from(answer as string));
+    });
+  }
+
+  signTransaction(transaction: Transaction, signal: AbortSignal): Promise<Signature> {
+    const {
+      to,
+      data,
+      nonce,
+      chainId,
+      gasLimit: gas,
+      value,
+      maxFeePerGas,
+      maxPriorityFeePerGas,
+    } = transaction;
+    const numbers = Object.entries({ nonce, chainId, gas, value, maxFeePerGas, maxPriorityFeePerGas });
+    const quantities = Object.fromEntries(numbers.map(([name, number]) => [name, toQuantity(number ?? 0)]));
+    return this.#attempt(signal, async () => {
+      const asked = { from: this.address, to, data, ...quantities };
+      const answer = await this.#signer.send("eth_signTransaction", [asked], signal);
+      // geth wraps the signed transaction.
+      const rawOf = () => (typeof answer === "string" ? answer : (answer as { readonly raw: string }).raw);
+      return this.#checked(transaction.unsignedHash, () => Transaction.from(rawOf()).signature);
+    });
+  }
+
+  #checked(digest: string, read: () => Signature | null): Signature {
+    try {
+      const signature = read();
+      if (signature?.isValid() && lowerHex(recoverAddress(digest, signature)) === this.address)
+        return signature;
+    } catch {
+      // What cannot be read is as wrong as a signature of something else.
+    }
+    throw new Error("Its answer is not this account's signature of what was asked, on this chain.");
+  }
+
+  async #attempt<T>(signal: AbortSignal, request: () => Promise<T>): Promise<T> {
+    try {
+      const result = await request();
+      this.#failure = null;
+      return result;
+    } catch (error) {
+      signal.throwIfAborted();
+      const why = messageOf(error).replace(/\.?$/, ".");
+      this.#failure = `The remote signer ${hostOf(this.#signer.url)} does not sign for ${this.address}: ${why} Check the signer and "keys.signer".`;
+      throw new SignerError("SIGNER_FAILED", this.#failure, {}, error);
+    }
+  }
+}
+
+const NO_SUCH_METHOD = /not (implemented|supported|found)|unsupported|does not exist/i;
