@@ -71,6 +71,7 @@ const deploymentSchema = z.object({
   markets: z.record(z.string(), z.object({ feed: address })),
   contracts: z.record(z.string(), z.object({ address })),
   pools: z.array(z.object({ pool: address, assets: z.record(z.string(), z.unknown()) })).optional(),
+  secondPrices: z.record(z.string(), z.unknown()).optional(),
 });
 
 export const readMember = (file: string) => readForm(file, memberSchema);
@@ -133,7 +134,7 @@ Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it 
 
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
 export async function configure(input: InputOf<"config">): Promise<string> {
-  const { chainId, markets, contracts, pools } = readForm(input.deployment, deploymentSchema);
+  const { chainId, markets, contracts, pools, secondPrices } = readForm(input.deployment, deploymentSchema);
   const addressOf = (name: string): Hex =>
     contracts[name]?.address ??
     refuse(`${input.deployment} has no contract ${name}: give the file of a whole deployment.`);
@@ -201,6 +202,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     // On a public network people watch the alerts for a while before they let a rule freeze.
     tripwires: {
       rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, chainId === LOCAL_CHAIN ? "act" : "alert"])),
+      assets: secondPrices,
     },
   };
   parseConfig(config, input.out);

@@ -67,7 +67,9 @@ export function planOf(
       (isReserve ? RESERVE_STALE_SECONDS : feeds.staleAfterSeconds),
     sourcesOf: (asset) => {
       const { feeds: second = [], exchanges = [], reserveFeed, escrow } = tripwires.assets[asset] ?? {};
-      const market = marketsOf(markets(), pool, asset).find(({ kind }) => kind === MARKET_KIND.Collateral);
+      const market = marketsOf(markets(), pool, asset).find(
+        ({ kind }) => kind === MARKET_KIND.Collateral || kind === MARKET_KIND.Peg,
+      );
       return {
         feeds: [...new Set(second)],
         exchanges: [...new Set([...exchanges, ...(entry?.assets[asset]?.soldIn ?? [])])],

@@ -77,7 +77,8 @@ const TIME: ValueKind<number> = {
 export const assessCommand = defineCommand({
   call: "npx breakwater assess",
   about: `Says what a lending pool stands to lose within a day. It reads the loans from a chain or from a file, and runs all seven
-models on them. It needs no key and sends no transaction. docs/assess.md explains the report.`,
+models on them. It needs no key and sends no transaction. docs/assess.md explains the report.
+With --parameters it drafts the file of npx breakwater deploy for an Aave v3 market instead. Each MEMBER is the member.json of a node.`,
   options: {
     rpc: { value: URL_OF_ENDPOINT, about: "read the loans from this endpoint" },
     book: { value: FILE, about: "read the loans from this CSV file" },
@@ -113,9 +114,15 @@ models on them. It needs no key and sends no transaction. docs/assess.md explain
     "from-block": { value: whole(0, Infinity), about: "where the search for borrowers begins" },
     multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
     cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps what was read from a chain" },
+    parameters: { value: FILE, about: "draft the parameters of a deployment into this new file" },
+    dao: { value: ADDRESS, about: "in a draft, who decides afterwards (default Aave's admin)" },
+    brake: { value: ADDRESS, about: "in a draft, who may suspend and disable at once" },
+    bond: { value: text("ASSET", "a reserve"), about: "in a draft, the token of the bonds (default USDC)" },
   },
+  words: "[MEMBER...]",
   example: "--example --shock wstETH=-20 --html report.html",
-  read: (values) => {
+  read: (values, members) => {
+    checkDraft(values, members);
     const { rpc, book, example, pool, data, rules } = values;
     if ([rpc, book, example || undefined].filter((one) => one !== undefined).length !== 1)
       throw new UsageError("Name the loans with one of --rpc, --book and --example");
@@ -131,8 +138,26 @@ models on them. It needs no key and sends no transaction. docs/assess.md explain
     if (rpc === undefined && (ofChain ?? feed) !== undefined)
       throw new UsageError(`--${ofChain ?? "feed"} goes with --rpc only`);
     if (rpc === undefined && values.second.length > 0) throw new UsageError("--second goes with --rpc only");
-    return values;
+    return { ...values, members };
   },
 });
+
+const OF_DRAFT = ["dao", "brake", "bond"];
+const OF_REPORT = "at shock oracle follows html json save-book save-data from-block".split(" ");
+
+/** A draft reads no loans and writes no report: an option of the one is refused with the other. */
+function checkDraft(values: Readonly<Record<string, unknown>>, [member]: readonly string[]): void {
+  const isGiven = (name: string): boolean =>
+    [values[name]].flat().some((value) => value !== undefined && value !== false);
+  if (!isGiven("parameters")) {
+    const option = OF_DRAFT.find(isGiven);
+    if (option !== undefined) throw new UsageError(`--${option} goes with --parameters only`);
+    if (member !== undefined) throw new UsageError(`"${member}" follows no option`);
+    return;
+  }
+  if (!isGiven("rpc")) throw new UsageError("--parameters reads a live market: add --rpc and --pool");
+  const option = OF_REPORT.find(isGiven);
+  if (option !== undefined) throw new UsageError(`--${option} does not go with --parameters`);
+}
 
 export type AssessOptions = ReturnType<typeof assessCommand.read>;

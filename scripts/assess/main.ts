@@ -27,6 +27,11 @@ export async function main(options: AssessOptions): Promise<void> {
   if ((statSync(options.book ?? EXAMPLE, { throwIfNoEntry: false })?.size ?? 0) > LARGE_BOOK_BYTES)
     setFlagsFromString("--heap-growing-percent=20 --semi-space-growth-factor=1");
   try {
+    if (options.parameters !== undefined) {
+      const { draft } = await import("./draft/main.ts");
+      process.stdout.write((await draft(options.parameters, options)).text);
+      return;
+    }
     const assessments = await run(options);
     process.stdout.write(
       options.json ? `${JSON.stringify(asJson(assessments), null, 2)}\n` : asText(assessments),

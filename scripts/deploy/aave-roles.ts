@@ -34,7 +34,10 @@ export const AAVE = {
     "function getEModeCategoryCollateralBitmap(uint8 id) view returns (uint128)",
     "function getReserveData(address asset) view returns (tuple(uint256 configuration, uint128, uint128, uint128, uint128, uint128, uint40, uint16 id))",
   ]),
-  AaveOracle: new Interface(["function getAssetPrice(address asset) view returns (uint256)"]),
+  AaveOracle: new Interface([
+    "function getAssetPrice(address asset) view returns (uint256)",
+    "function getSourceOfAsset(address asset) view returns (address)",
+  ]),
 } as const;
 
 /** The market's book of addresses and its book of roles. */

@@ -1,6 +1,7 @@
 import { ZeroHash } from "ethers";
 import type { BaseContract } from "ethers";
 import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
+import { checkAaveMarkets } from "./aave-checks.ts";
 import { AAVE, ROLE_METHODS, adminOf, grantSteps, handOverSteps, rightsFor } from "./aave-roles.ts";
 import { differencesOf } from "./check.ts";
 import type { Adapters, BreakwaterInput, CoreContracts, GuardedMarket } from "./core.ts";
@@ -8,7 +9,6 @@ import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 import type { Deployed, Protocol } from "./protocol.ts";
-import { checkMarket } from "./stages.ts";
 import { excessiveCaps } from "./supply-caps.ts";
 
 type Input = Pick<BreakwaterInput, "aave" | "parameters" | "otherPools">;
@@ -61,7 +61,7 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
       return { adapter, grants: grantSteps(acl, admin, { cap: addressOf(adapter) }, parameters) };
     },
     handOver: (timelock) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
-    checkMarkets: (markets) => checkMarket({ input, plan: reader }, markets),
+    checkMarkets: (markets) => checkAaveMarkets(reader, input, markets),
     checkRoles: (deployed) => checkRoles(input, deployed, deployer),
     advice: () => excessiveCaps(reader, input),
   };

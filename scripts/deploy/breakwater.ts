@@ -34,7 +34,7 @@ export const planOnMarket = async <A extends Adapters>(
   const scored = { market, parameters, chainId };
   const markets = collateralMarkets(scored, adapters);
   const pools = losses.flatMap((pool, i) => poolMarkets(scored, pool, i === 0 ? markets : [], adapters));
-  const forecasts = forecastMarkets(scored);
+  const forecasts = forecastMarkets(scored, adapters);
   const caps = planTrailingCaps(plan, core, {
     ...input,
     chainId,
@@ -50,7 +50,8 @@ export const planOnMarket = async <A extends Adapters>(
     const feed = plan.create("ScoreFeed", [oracle, marketId, history], `${symbol}ScoreFeed`);
     return [symbol, addressOf(feed)] as const;
   });
-  const policies = [...policyBatches(core, markets, pools), ...(caps?.batches ?? [])];
+  const guarded = [...markets, ...forecasts.filter(({ guardian }) => guardian !== null)];
+  const policies = [...policyBatches(core, guarded, pools), ...(caps?.batches ?? [])];
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
   plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
@@ -61,6 +62,8 @@ export const planOnMarket = async <A extends Adapters>(
     ...core,
     ...adapters,
     markets,
+    /** The markets of reserves that have a policy: `markets`, and those of `forecasts` that the guardian follows. */
+    guarded,
     pools,
     /** Members score these only with a model that carries the forecasters. */
     forecasts,

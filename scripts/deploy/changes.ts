@@ -160,7 +160,8 @@ export const LIST_MARKETS = "Change the list of markets";
 
 /** One batch for each market, as in a first deployment. */
 async function policyChanges({ breakwater }: CheckInput): Promise<Batch[]> {
-  const { steward, guardian, markets, pools, caps } = breakwater;
+  const { steward, guardian, pools, forecasts, caps } = breakwater;
+  const markets = [...breakwater.markets, ...forecasts];
   const batches: Batch[] = [];
   for (const { marketId: id, symbol, steward: ratios, guardian: ladder } of [...markets, ...pools]) {
     const calls: Call[] = [];

@@ -100,7 +100,7 @@ async function rehearseChanges(
 }
 
 const withoutPolicy = async ({
-  breakwater: { markets, steward, guardian },
+  breakwater: { guarded: markets, steward, guardian },
 }: OpenDeployment): Promise<OpenDeployment["breakwater"]["markets"]> => {
   const policies = await Promise.all(
     markets.map((market) => (market.steward === null ? guardian : steward).policyOf(market.marketId)),

@@ -30,7 +30,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   const open = await openSteps(plan.steps);
   const { protocol } = deployment.input;
   await protocol.checkMarkets(
-    open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.markets : [],
+    open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.guarded : [],
   );
   await showPlan(deployment, open);
   for (const sentence of await protocol.advice()) say(sentence);

@@ -86,17 +86,19 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   );
 }
 
-/** What the members' bonds take. */
+/** What the members' bonds take. A draft of `assess` holds them in USDC. */
 const planTokens = (
   plan: Plan,
   { bonds, reserves }: DeploymentParameters,
   tokens: Readonly<Record<string, string>>,
   holder: string,
 ): void => {
-  const token = plan.at("DemoToken", tokens[bonds.token] ?? "");
-  const amount = parseUnits(String(31 * bonds.minimumBond), reserves[bonds.token]?.decimals);
-  const isDone = async () => (await token.balanceOf(holder)) > 0n;
-  plan.steps.push(stepOf(`Mint ${bonds.token}`, null, callOf(token, "mint", [holder, amount]), 0, isDone));
+  for (const symbol of new Set([bonds.token, "USDC"])) {
+    const token = plan.at("DemoToken", tokens[symbol] ?? "");
+    const amount = parseUnits(String(31 * bonds.minimumBond), reserves[symbol]?.decimals);
+    const isDone = async () => (await token.balanceOf(holder)) > 0n;
+    plan.steps.push(stepOf(`Mint ${symbol}`, null, callOf(token, "mint", [holder, amount]), 0, isDone));
+  }
 };
 
 /** The reviewed policies on this market, with thresholds that a committee of this size can reach. */

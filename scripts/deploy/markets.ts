@@ -38,7 +38,7 @@ export interface PoolMarket extends Market {
   readonly symbol: string | null;
 }
 
-/** A reserve's peg, or its liquidity. No steward and no guardian follows these. */
+/** A reserve's peg, or its liquidity. No steward follows these. */
 export interface ForecastMarket extends Market {
   /** The key of the parameters that lists it. */
   readonly section: "pegs" | "liquidity";
@@ -81,7 +81,7 @@ const scored = (
 };
 
 /** The event of a reserve that only the guardian has a policy for. Its scores keep the guardian's authority alive. */
-const LENT_FALL_BPS = 500;
+export const GUARDED_FALL_BPS = 500;
 
 /** Every reserve that has a steward's policy, in the order of the parameters, then those with a guardian's alone. */
 export const collateralMarkets = (
@@ -90,7 +90,10 @@ export const collateralMarkets = (
 ): readonly CollateralMarket[] => {
   const { market, parameters } = input;
   const { target } = market;
-  return Object.keys({ ...parameters.steward, ...parameters.guardian }).map((symbol) => {
+  const symbols = Object.keys({ ...parameters.steward, ...parameters.guardian }).filter(
+    (symbol) => parameters.guardian[symbol]?.market === undefined,
+  );
+  return symbols.map((symbol) => {
     const [ratios, ladder] = [parameters.steward[symbol], parameters.guardian[symbol]];
     const asset = market.tokens[symbol];
     const feed = market.feeds[symbol];
@@ -100,7 +103,7 @@ export const collateralMarkets = (
         `${ratios === undefined ? "guardian" : "steward"}.${symbol} has no reserve, token or feed: add it or remove the policy.`,
       );
     }
-    const threshold = ratios === undefined ? LENT_FALL_BPS : liquidationBufferBps(reserve);
+    const threshold = ratios === undefined ? GUARDED_FALL_BPS : liquidationBufferBps(reserve);
     return {
       symbol,
       ...scored(input, [MARKET_KIND.Collateral, target, asset, feed, threshold]),
@@ -141,19 +144,29 @@ export const poolMarkets = (
 };
 
 /** The markets of `pegs` and `liquidity`. No feed says what a reserve has left: the pool stands in for one. */
-export const forecastMarkets = (input: Scored): readonly ForecastMarket[] => {
+export const forecastMarkets = (
+  input: Scored,
+  { pauseAdapter }: Pick<Adapters, "pauseAdapter">,
+): readonly ForecastMarket[] => {
   const { market, parameters } = input;
   const missing = (key: string, what: string): never => {
     throw new ParametersError(`${key} has no ${what}: add it to the reserve, or remove the market.`);
   };
-  const of = (section: ForecastMarket["section"], symbol: string) => ({
-    about: { section, symbol, steward: null, guardian: null },
-    asset: market.tokens[symbol] ?? missing(`${section}.${symbol}`, "token"),
-  });
+  const of = (section: ForecastMarket["section"], symbol: string) => {
+    const asset = market.tokens[symbol] ?? missing(`${section}.${symbol}`, "token");
+    const [ladder, where] = [parameters.guardian[symbol], { target: market.target, asset }];
+    const guardian =
+      ladder?.market === section
+        ? guardianPolicy({ adapter: addressOf(pauseAdapter), ...where }, ladder)
+        : null;
+    return { about: { section, symbol, steward: null, guardian }, asset };
+  };
   const pegs = Object.entries(parameters.pegs ?? {}).map(([symbol, { fallBps, feed }]) => {
     const { about, asset } = of("pegs", symbol);
     const priced = feed ?? market.feeds[symbol] ?? missing(`pegs.${symbol}`, "feed");
-    return { ...about, ...scored(input, [MARKET_KIND.Peg, asset, asset, priced, fallBps]) };
+    // A guardian follows only a market that names the pool.
+    const target = about.guardian === null ? asset : market.target;
+    return { ...about, ...scored(input, [MARKET_KIND.Peg, target, asset, priced, fallBps]) };
   });
   const reserves = Object.entries(parameters.liquidity ?? {}).map(([symbol, { freeBps }]) => {
     const { about, asset } = of("liquidity", symbol);

@@ -5,6 +5,7 @@ import { modelFolder, readManifest } from "../../committee/inference/manifest.ts
 import { readMemberFile } from "../../committee/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, integer } from "../../committee/lib/schema.ts";
+import { sourcesSchema } from "../../committee/tripwires/settings.ts";
 import {
   depthKeys,
   noticesOf,
@@ -33,6 +34,8 @@ const reserveSchema = z.strictObject({
   ltvBps: bps.default(0),
   liquidationThresholdBps: bps.default(0),
   ...depthKeys,
+  /** What the tripwires hold the pool's price against; `config` copies it into node.json. */
+  secondPrices: sourcesSchema.pick({ feeds: true, exchanges: true }).optional(),
 });
 
 const { committee, timelock } = parametersSchema.shape;
@@ -40,6 +43,8 @@ const { committee, timelock } = parametersSchema.shape;
 /** Parameters of a deployment on an Aave market that stands already. */
 const schema = z.strictObject({
   ...parametersSchema.shape,
+  /** For the reviewers; no command reads them. */
+  notes: z.record(z.string(), z.string()).optional(),
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   /** Aave's PoolAddressesProvider. */
   addressesProvider: address,

@@ -7,8 +7,19 @@ import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { whyUnsupported } from "../../committee/scores/table.ts";
 import { capsProblems, capsSchema } from "./caps-policy.ts";
-import { bps, guardianSchema, seconds, stewardProblems, stewardSchema, whole } from "./policies.ts";
+import {
+  bps,
+  guardianSchema,
+  reserveGuardianSchema,
+  seconds,
+  stewardProblems,
+  stewardSchema,
+  whole,
+} from "./policies.ts";
 import type { ReserveTerms } from "./policies.ts";
+
+/** Most markets that one oracle takes. */
+export const MOST_MARKETS = 64;
 
 /** An address for each asset symbol. */
 export type AddressBySymbol = Readonly<Record<string, string>>;
@@ -74,7 +85,7 @@ export const parametersSchema = z.strictObject({
   /** Under an hour is no wait in which anyone could object (C1). */
   timelock: z.strictObject({ minDelay: whole(3_600) }),
   steward: z.record(z.string(), stewardSchema),
-  guardian: z.record(z.string(), guardianSchema),
+  guardian: z.record(z.string(), reserveGuardianSchema),
   /** Caps that trail usage, by reserve. */
   caps: z.record(z.string(), capsSchema).optional(),
   /** Markets of the kind Peg, by reserve. `feed` prices it in what it is pegged to; default the reserve's own. */
@@ -143,6 +154,15 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
     yield `oracle.horizon (${oracle.horizon}) is less than four times oracle.maxAge (${oracle.maxAge}): lower maxAge, or a late observation is judged on a window that it has seen.`;
   for (const [symbol, policy] of Object.entries(parameters.steward))
     for (const problem of stewardProblems(policy)) yield `steward.${symbol}.${problem}`;
+  for (const [symbol, { market, rungs }] of Object.entries(parameters.guardian)) {
+    if (market === undefined) continue;
+    if (parameters.steward[symbol] !== undefined)
+      yield `guardian.${symbol}.market stands beside steward.${symbol}, whose market the guardian follows: remove one.`;
+    if (parameters[market]?.[symbol] === undefined)
+      yield `guardian.${symbol}.market names ${market}.${symbol}, which is not listed: add it.`;
+    if (market === "liquidity" && Object.values(rungs).some((rung) => rung !== null))
+      yield `guardian.${symbol} has rungs on a score of liquidity, which any large borrower can raise: set them to null.`;
+  }
   const scoreNames = [
     ...Object.keys(parameters.steward),
     ...(parameters.pool?.allCollateral ? ["pool"] : []),

@@ -34,6 +34,9 @@ const bandSchema = z.strictObject({
   borrowCapTokens: tokens.optional(),
 });
 
+/** Most eModes that one policy of the steward may follow. */
+export const MOST_FOLLOWED = 4;
+
 const categories = z.array(whole(1, 255));
 
 /** A rule that is null leaves its parameter out; `ltv` always stands. */
@@ -79,6 +82,11 @@ export const guardianSchema = z.strictObject({
     freeze: rungSchema,
     pause: rungSchema,
   }),
+});
+
+/** Without a steward's policy, a reserve's guardian may follow its market in `pegs` or `liquidity` instead of a fall of its price. */
+export const reserveGuardianSchema = guardianSchema.extend({
+  market: z.enum(["pegs", "liquidity"]).optional(),
 });
 
 export type RuleParameters = Readonly<z.infer<typeof ruleSchema>>;
@@ -189,10 +197,12 @@ const rung = (parameters: RungParameters | null) => ({
 
 export const guardianPolicy = (
   where: Where,
-  { rungs, emergency, ...policy }: GuardianParameters,
+  { rungs, emergency, budget, budgetPeriod, silence }: GuardianParameters,
 ): GuardianPolicy => ({
   ...where,
-  ...policy,
+  budget,
+  budgetPeriod,
+  silence,
   emergency: {
     ceiling: RUNG_NAMES.indexOf(emergency?.ceiling ?? "none"),
     signers: emergency?.signers ?? 0,

@@ -1,13 +1,7 @@
 import { join } from "node:path";
-import { formatEther, formatUnits, isError } from "ethers";
-import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
-import { mapInChunks } from "../../committee/governance/votes.ts";
-import { AAVE } from "./aave-roles.ts";
-import { DeployError } from "./chain.ts";
-import type { BreakwaterInput } from "./core.ts";
+import { formatEther } from "ethers";
 import type { OpenDeployment } from "./open.ts";
-import type { Plan, Step } from "./plan.ts";
-import type { StewardPolicy } from "./policies.ts";
+import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
 import { writeRecord } from "./record.ts";
 
@@ -44,82 +38,24 @@ export const record = async ({
   isLive,
   input,
 }: OpenDeployment) => {
+  const seconds = Object.entries(input.parameters.reserves).flatMap(([symbol, { secondPrices }]) =>
+    secondPrices === undefined ? [] : [[input.protocol.tokens[symbol], secondPrices]],
+  );
   const since = fromBlock ?? (await chain.provider.getBlockNumber());
   writeRecord(
     folder,
     plan,
     breakwater,
-    { chainId: chain.chainId, deployer, fromBlock: since, ...poolsOf(input, breakwater) },
+    {
+      chainId: chain.chainId,
+      deployer,
+      fromBlock: since,
+      ...poolsOf(input, breakwater),
+      ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
+    },
     isLive,
   );
 };
-
-/** Before the policies stand, the market must be as it was when they were reviewed; afterwards the steward moves it. */
-export const checkMarket = async (
-  { input, plan }: { readonly input: Pick<BreakwaterInput, "aave" | "parameters">; readonly plan: Plan },
-  markets: OpenDeployment["breakwater"]["markets"],
-) => {
-  const { aave } = input;
-  const oracle = plan.connect<AaveOracle>(await aave.provider.getPriceOracle(), AAVE.AaveOracle);
-  for (const { symbol, asset, feed, steward } of markets) {
-    const price = await oracle.getAssetPrice(asset);
-    const answer = await newestAnswer(plan, feed, symbol);
-    if (10n * (price > answer ? price - answer : answer - price) > price) {
-      throw new DeployError(
-        `The feed of ${symbol} says ${formatUnits(answer, 8)} USD and Aave's own oracle ${formatUnits(price, 8)}: correct ` +
-          `reserves.${symbol}.feed.`,
-      );
-    }
-    if (steward === null) continue;
-    await checkEModes(aave.pool, symbol, asset, steward.eModes);
-    const [configuration] = await aave.pool.getConfiguration(asset);
-    const [ltv, threshold] = [Number(configuration & 0xffffn), Number((configuration >> 16n) & 0xffffn)];
-    const { ltvBps, liquidationThresholdBps } = input.parameters.reserves[symbol] ?? {};
-    if (ltv === ltvBps && threshold === liquidationThresholdBps) continue;
-    throw new DeployError(
-      `${symbol} has an LTV of ${ltv} and a threshold of ${threshold} bps on this market, the parameters say ${String(ltvBps)} ` +
-        `and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
-    );
-  }
-};
-
-/** Nodes and ledger read a price's history from its feed's rounds. Aave's capped adapters have none. */
-async function newestAnswer(plan: Plan, feed: string, symbol: string): Promise<bigint> {
-  const contract = plan.at("AggregatorV3Interface", feed);
-  try {
-    const [round, answer] = await contract.latestRoundData();
-    await contract.getRoundData(round);
-    return answer;
-  } catch (error) {
-    if (!isError(error, "BAD_DATA") && !isError(error, "CALL_EXCEPTION")) throw error;
-    throw new DeployError(
-      `The feed of ${symbol}, ${feed}, keeps no rounds: name a Chainlink feed of its price in reserves.${symbol}.feed.`,
-      error,
-    );
-  }
-}
-
-const EMODES = Array.from({ length: 255 }, (_, i) => i + 1);
-
-/** The steward refuses a policy that does not name each eMode in which the asset is collateral. */
-async function checkEModes(
-  pool: PoolInstance,
-  symbol: string,
-  asset: string,
-  { followed, left }: StewardPolicy["eModes"],
-): Promise<void> {
-  const { id } = await pool.getReserveData(asset);
-  const bitmaps = await mapInChunks(EMODES, (category) => pool.getEModeCategoryCollateralBitmap(category));
-  const live = EMODES.filter((_, i) => ((bitmaps[i] ?? 0n) >> id) % 2n === 1n);
-  const named = EMODES.filter(
-    (category) => ((BigInt(followed) | BigInt(left)) >> BigInt(category)) % 2n === 1n,
-  );
-  if (live.join() === named.join()) return;
-  throw new DeployError(
-    `${symbol} is collateral in the eModes [${live.join(", ")}], and steward.${symbol}.eModes names [${named.join(", ")}]: ` +
-      'list each of them in "followed" or in "left".',
-  );
-}
 
 export const showPlan = async (
   { plan, chain, name, deployer, input }: OpenDeployment,

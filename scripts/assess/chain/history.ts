@@ -26,7 +26,7 @@ export interface Candidate extends Leg {
   readonly isNamed?: true;
 }
 
-const seriesBehind = (coin: string): string | null => familyOf(coin)?.follows ?? seriesOf(coin);
+export const seriesBehind = (coin: string): string | null => familyOf(coin)?.follows ?? seriesOf(coin);
 
 /** The best first: feeds that options name, the pool's own, Chainlink's of this chain, then those of a linked asset. */
 export function candidatesOf(
@@ -93,15 +93,20 @@ export function openHistory(candidates: readonly Candidate[], hour: number, at: 
 }
 
 /** None if the contract is no feed that keeps its rounds. */
-async function closesOf(feed: Hex, hour: bigint, at: PinnedReader): Promise<Closes> {
+export async function closesOf(
+  feed: Hex,
+  hour: bigint,
+  at: PinnedReader,
+  hours = HISTORY_HOURS,
+): Promise<Closes> {
   try {
     const [decimals, [latest = null]] = await Promise.all([
       readDecimals(feed, at),
       readMany([latestRoundCall(feed)], at),
     ]);
-    const window = { firstHour: hour - BigInt(HISTORY_HOURS - 1) * HOUR, now: hour };
+    const window = { firstHour: hour - BigInt(hours - 1) * HOUR, now: hour };
     const { rounds } = await readHistory({ feed, decimals }, decodeRound(latest), window, roundsOf(feed, at));
-    return hourlyCloses(rounds, hour, HISTORY_HOURS, STALE_AFTER_SECONDS).map((close) =>
+    return hourlyCloses(rounds, hour, hours, STALE_AFTER_SECONDS).map((close) =>
       close === null ? null : toPrice(close, decimals),
     );
   } catch (error) {

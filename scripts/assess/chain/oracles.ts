@@ -12,7 +12,7 @@ import { familyOf, linkOf, seriesOf } from "../symbols.ts";
  * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds, of Compound v3 and of
  * Morpho. An adapter with both of the first two has the second for its cap alone.
  */
-const FEED_GETTERS =
+export const FEED_GETTERS =
   `ASSET_TO_USD_AGGREGATOR BASE_TO_USD_AGGREGATOR PEG_TO_BASE ASSET_TO_PEG REFERENCE_FEED underlyingPriceFeed
   priceFeedA priceFeedB stETHtoETHPriceFeed stETHtoUSDPriceFeed BASE_FEED_1 BASE_FEED_2`.split(/\s+/);
 /** What they call the contract that gives an exchange rate. */
@@ -27,7 +27,7 @@ const ABI = new Interface([
 const PAIR = /([\w.+]{1,24})\s*\/\s*(\w{1,12})/;
 
 /** Adapters read adapters, but not without end. */
-const DEEPEST = 4;
+export const DEEPEST = 4;
 
 /** A feed with rounds that gives the price of `base` in `quote`. */
 export interface Leg {
@@ -82,7 +82,7 @@ export async function readOracle(
 }
 
 /** The coin whose market price the oracle follows: of "MKR / ETH" times "ETH / USD" it is MKR. */
-const coinOf = ({ legs }: Oracle): string | undefined =>
+export const coinOf = ({ legs }: Oracle): string | undefined =>
   legs.find(({ base }) => !legs.some(({ quote }) => quote === base.toUpperCase()))?.base;
 
 /** How an asset's price moves. The feeds count for more than the symbol, which anybody can choose. */

@@ -33,7 +33,7 @@ import { readTripwires } from "./tripwires.ts";
 const FRESH_S = 6 * HOUR_S;
 
 /** An asset of the pool with what stands behind its price. */
-interface Known extends Listing {
+export interface Known extends Listing {
   readonly name: string;
   readonly symbol: string;
   readonly oracle: Oracle;
@@ -82,7 +82,10 @@ export async function readChain(
 }
 
 /** A symbol is anybody's text. One that is no plain word, or that an earlier token has, gives way to the address. */
-async function readListings({ name: protocol, listings }: Protocol, at: PinnedReader): Promise<Known[]> {
+export async function readListings(
+  { name: protocol, listings }: Protocol,
+  at: PinnedReader,
+): Promise<Known[]> {
   const distinct = listings.filter(({ token }, i) => listings.findIndex((one) => one.token === token) === i);
   const tokens = distinct.map(({ token }) => ({ asset: token, price: 0n, unit: 1n }));
   const symbols = (await createNamer()(tokens, at)).map(({ symbol }) => symbol);

@@ -23,7 +23,11 @@ interface Named {
 const [STALE_SECONDS, GRACE_SECONDS] = [7_200, 3_600];
 
 /** The sources that `--second` names, by asset. A contract that has rounds is a feed, any other an exchange pool. */
-async function sourcesOf(known: readonly Named[], chain: Chain, { second }: Pick<AssessOptions, "second">) {
+export async function sourcesOf(
+  known: readonly Named[],
+  chain: Chain,
+  { second }: Pick<AssessOptions, "second">,
+) {
   const { at } = await chain.pin();
   const assets: TripwireSettings["assets"] = {};
   for (const { asset = "", value } of second) {

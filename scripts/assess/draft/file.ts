@@ -1,0 +1,161 @@
+import { getAddress } from "ethers";
+import { z } from "zod";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
+import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";
+import { guardianSchema, stewardSchema } from "../../deploy/policies.ts";
+import type { GuardianParameters, StewardParameters } from "../../deploy/policies.ts";
+import type { Choice } from "./choices.ts";
+import { BANDS } from "./levels.ts";
+import type { Levels } from "./levels.ts";
+import type { Reserve } from "./reserves.ts";
+
+/** What only people know, or what the options say. */
+export interface Decided {
+  readonly chainId: number;
+  readonly provider: Hex;
+  readonly dao: Hex;
+  readonly brake: Hex | undefined;
+  readonly members: readonly { readonly signer: string; readonly model: string }[];
+  readonly bond: Reserve;
+  readonly depthOf: (reserve: Reserve) => number | undefined;
+  readonly seconds: TripwireSettings["assets"];
+  readonly withPool: boolean;
+}
+
+const { models, bonds, ledger, oracle, timelock } = parametersSchema.shape;
+
+/** What no market says is as in the example for Ethereum. */
+const exampleSchema = z.object({
+  models,
+  bonds,
+  ledger,
+  oracle,
+  timelock: z.object(timelock.shape),
+  steward: z.object({ WETH: stewardSchema }),
+  guardian: z.object({ WETH: guardianSchema }),
+});
+
+/** Until members are named, the policies are those of the smallest committee. */
+const LEAST_MEMBERS = 4;
+const [PEG_FALL_BPS, DRY_BPS, POOL_LOSS_BPS] = [1_00, 5_00, 10];
+/** Where the guardian acts on the chance that a collateral costs the pool that much: LTV 0, and a freeze. */
+const POOL_RUNGS_BPS = [5_00, 25_00];
+/** Points of LTV that the bands take away. An LTV under 60 % loses less, in proportion. */
+const [CUTS_BPS, FULL_CUTS_FROM_BPS] = [[3_00, 7_00, 12_00, 20_00], 60_00];
+
+const exitOf = (enterBps: number): number => Math.floor(0.75 * enterBps);
+
+/** The parameters of `npx breakwater deploy`, as JSON. */
+export async function fileOf(choices: readonly Choice[], decided: Decided): Promise<object> {
+  const example = await readParameterFile("ethereum", "arbitrum", (_, json) => exampleSchema.parse(json));
+  const { members, bond, brake } = decided;
+  const faults = Math.floor((Math.max(members.length, LEAST_MEMBERS) - 1) / 3);
+  const quorum = 2 * faults + 1;
+  const section = <Entry>(entryOf: (choice: Choice) => Entry | false) => {
+    const entries = choices.map((choice) => [choice.reserve.name, entryOf(choice)] as const);
+    return Object.fromEntries(entries.filter(([, entry]) => entry !== false));
+  };
+  const guardian = (rungs: readonly number[]) => guardianOf(example.guardian.WETH, rungs, quorum);
+  const isIn = ({ role }: Choice): boolean => role !== "left out";
+  const [pegs, liquidity] = [
+    section((one) => isIn(one) && one.price.kind === "peg" && { fallBps: PEG_FALL_BPS }),
+    section((one) => isIn(one) && one.price.kind === "none" && { freeBps: DRY_BPS }),
+  ];
+  const pool = { lossBps: POOL_LOSS_BPS, allCollateral: true };
+  return {
+    notes: section(({ role, why }) => `${role}. ${why}`),
+    chainId: decided.chainId,
+    addressesProvider: getAddress(decided.provider),
+    committee: { faults, minModels: Math.min(3, quorum), minOperators: Math.min(5, quorum), members },
+    timelock: { ...example.timelock, proposers: [getAddress(decided.dao)] },
+    brake: brake && getAddress(brake),
+    bonds: { ...example.bonds, ...bondsIn(bond, example.bonds) },
+    models: example.models,
+    ledger: example.ledger,
+    oracle: example.oracle,
+    reserves: section((one) => (isIn(one) || one.reserve === bond) && reserveOf(one, decided)),
+    steward: section((one) => one.role === "steered" && stewardOf(example.steward.WETH, one, quorum)),
+    guardian: section((one) => {
+      const market = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
+      return isIn(one) && { market, ...guardian(one.levels?.enterBps.slice(BANDS) ?? []) };
+    }),
+    ...(Object.keys(pegs).length > 0 && { pegs }),
+    ...(Object.keys(liquidity).length > 0 && { liquidity }),
+    ...(decided.withPool && {
+      pool: { ...pool, guardian: { ...guardian(POOL_RUNGS_BPS), emergency: null } },
+    }),
+  };
+}
+
+/** The example's bonds are dollars. */
+function bondsIn({ name, priceUsd }: Reserve, example: z.infer<typeof bonds>) {
+  const tokens = (usd: number): number => Math.max(1, Math.round(Number((usd / priceUsd).toPrecision(2))));
+  return {
+    token: name,
+    minimumBond: tokens(example.minimumBond),
+    maximumMinimumBond: tokens(example.maximumMinimumBond),
+  };
+}
+
+function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds }: Decided): object {
+  const { token, decimals, ltvBps, thresholdBps } = reserve;
+  const [depthUsd, second] = [depthOf(reserve), seconds[token]];
+  return {
+    token: getAddress(token),
+    feed: price.kind === "none" ? undefined : getAddress(price.leg.feed),
+    decimals,
+    ...(role === "steered" && { ltvBps, liquidationThresholdBps: thresholdBps }),
+    ...(depthUsd !== undefined && depthUsd >= 1 && { depthUsd: Math.round(depthUsd) }),
+    secondPrices: second && { feeds: second.feeds, exchanges: second.exchanges },
+  };
+}
+
+function stewardOf(example: StewardParameters, choice: Choice, quorum: number): StewardParameters {
+  const { reserve, followed = [] } = choice;
+  const { ltvBps, thresholdBps } = reserve;
+  const scaled = (bps: number): number => Math.round(bps * Math.min(1, ltvBps / FULL_CUTS_FROM_BPS));
+  const { driftBps, tightenStepBps, tightenBudgetBps, loosenStepBps } = example.ltv;
+  const left = reserve.eModes.map(({ id }) => id).filter((id) => !followed.includes(id));
+  return {
+    ...example,
+    minGapBps: Math.min(example.minGapBps, thresholdBps - ltvBps),
+    minContributorsToLoosen: quorum,
+    ltv: {
+      ...example.ltv,
+      driftBps: scaled(driftBps),
+      tightenStepBps: scaled(tightenStepBps),
+      tightenBudgetBps: scaled(tightenBudgetBps),
+      loosenStepBps: scaled(loosenStepBps),
+    },
+    eModes: reserve.eModes.length === 0 ? null : { fromBand: BANDS, followed: [...followed], left },
+    bands: (choice.levels as Levels).enterBps.slice(0, BANDS).map((enterBps, band) => ({
+      enterBps,
+      exitBps: exitOf(enterBps),
+      ltvBps: ltvBps - scaled(CUTS_BPS[band] ?? 0),
+    })),
+  };
+}
+
+/** @param rungs the scores of LTV 0 and of a freeze; none for orders alone */
+function guardianOf(
+  example: GuardianParameters,
+  rungs: readonly number[],
+  quorum: number,
+): GuardianParameters {
+  const { emergency } = example;
+  const rungOf = (name: "ltvZero" | "freeze", enterBps: number | undefined) => {
+    const rung = example.rungs[name];
+    if (rung === null || enterBps === undefined) return null;
+    return { ...rung, enterBps, exitBps: exitOf(enterBps), minContributors: quorum };
+  };
+  return {
+    ...example,
+    emergency: emergency && {
+      ...emergency,
+      signers: quorum,
+      operators: Math.min(emergency.operators, quorum),
+    },
+    rungs: { ...example.rungs, ltvZero: rungOf("ltvZero", rungs[0]), freeze: rungOf("freeze", rungs[1]) },
+  };
+}

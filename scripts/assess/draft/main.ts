@@ -1,0 +1,142 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { getAddress } from "ethers";
+import { modelFolder, modelNames } from "../../../committee/inference/manifest.ts";
+import { loadModel } from "../../../committee/inference/model.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { trueOf } from "../../../committee/lib/words.ts";
+import { readMember } from "../../../committee/operator/setup.ts";
+import { claimFile } from "../../command-line/claim.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { MARKET_ASSETS } from "../../market-data/panel.ts";
+import { hasCode, openChain } from "../chain/open.ts";
+import type { Chain } from "../chain/open.ts";
+import { sourcesOf } from "../chain/tripwires.ts";
+import type { AssessOptions } from "../command.ts";
+import { AssessError } from "../subject.ts";
+import { listed, several } from "../words.ts";
+import { choose } from "./choices.ts";
+import type { Choice } from "./choices.ts";
+import { fileOf } from "./file.ts";
+import type { Decided } from "./file.ts";
+import { readPrices } from "./prices.ts";
+import { readMarket } from "./reserves.ts";
+import type { Reserve } from "./reserves.ts";
+
+/** Bonds are held in the first of these that the market lists. */
+const BOND_TOKENS = ["USDC", "DAI", "USDT", "WETH"];
+const [LEAST_MEMBERS, MOST_MEMBERS] = [4, 31];
+
+/** Writes the parameters of a deployment on a live market. Resolves with what it chose, and with that in words. */
+export async function draft(file: string, options: AssessOptions) {
+  // A draft becomes the reviewed file, so not even an earlier draft is replaced.
+  const claim = () => claimFile(file, () => false, "name another file for --parameters, or delete it");
+  claim();
+  const members = membersOf(options.members);
+  const chain = await openChain(options.rpc ?? "", options.multicall);
+  try {
+    const { choices, decided } = await decide(chain, members, options);
+    const json = await fileOf(choices, decided);
+    claim();
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, `${JSON.stringify(json, null, 2)}\n`);
+    return { choices, text: inWords(file, choices, decided, options) };
+  } finally {
+    chain.rpc.close();
+  }
+}
+
+function membersOf(files: readonly string[]): Decided["members"] {
+  const signers = files.map((file) => getAddress(readMember(file).signer));
+  const again = files.find((_, i) => signers.indexOf(signers[i] ?? "") < i);
+  if (again !== undefined)
+    throw new AssessError(`${again} names a member twice: name each member.json once.`);
+  if (files.length > 0 && (files.length < LEAST_MEMBERS || files.length > MOST_MEMBERS)) {
+    throw new AssessError(
+      `A committee has ${LEAST_MEMBERS} to ${MOST_MEMBERS} members, not ${files.length}: name the member.json of each, or none.`,
+    );
+  }
+  const names = modelNames();
+  return signers.map((signer, i) => ({ signer, model: names[i % names.length] ?? "" }));
+}
+
+async function decide(chain: Chain, members: Decided["members"], options: AssessOptions) {
+  const [address, { chainId }, { block, at }] = [lowerHex(options.pool ?? ""), chain, await chain.pin()];
+  if (!(await hasCode(chain.rpc, address, "latest", chain.signal)))
+    throw new AssessError(`There is no contract at ${address} on chain ${chainId}: check --pool and --rpc.`);
+  const { provider, admin, reserves } = await readMarket(address, at);
+  const depths = options.depth.map(({ asset, value }) => ({
+    reserve: asset === undefined ? undefined : reserveCalled(reserves, "depth", asset),
+    value,
+  }));
+  for (const { asset = "" } of options.feed)
+    if (!MARKET_ASSETS.includes(asset)) reserveCalled(reserves, "feed", asset);
+  const decided: Decided = {
+    chainId,
+    provider,
+    members,
+    dao: options.dao ?? admin,
+    brake: options.brake,
+    bond: bondOf(reserves, options.bond),
+    depthOf: (reserve) =>
+      (depths.findLast((one) => one.reserve === reserve) ?? depths.findLast((one) => !one.reserve))?.value,
+    seconds: await sourcesOf(reserves, chain, options),
+    withPool: depths.length > 0,
+  };
+  const names = members.length === 0 ? modelNames() : [...new Set(members.map(({ model }) => model))];
+  const models = await Promise.all(names.map((name) => loadModel(modelFolder(name))));
+  try {
+    const hour = Number(block.timestamp) - (Number(block.timestamp) % HOUR_S);
+    const prices = await readPrices(reserves, models, { chainId, hour, at, options });
+    const choices = choose(prices, models, decided.withPool);
+    if (choices.every(({ role }) => role === "left out"))
+      throw new AssessError(
+        `No reserve of ${address} can be guarded. ${choices[0]?.why ?? "It lists none."}`,
+      );
+    return { choices, decided };
+  } finally {
+    await Promise.all(models.map((model) => model.close()));
+  }
+}
+
+function reserveCalled(reserves: readonly Reserve[], option: string, words: string): Reserve {
+  const found = reserves.find(({ name, token }) => [name.toLowerCase(), token].includes(words.toLowerCase()));
+  if (found !== undefined) return found;
+  const names = reserves.map(({ name }) => name);
+  throw new AssessError(`--${option} names ${words}, which is no reserve: name one of ${listed(names, 70)}.`);
+}
+
+function bondOf(reserves: readonly Reserve[], named: string | undefined): Reserve {
+  const usual = BOND_TOKENS.flatMap((token) => reserves.find(({ name }) => name === token) ?? []);
+  const [bond] = named === undefined ? usual : [reserveCalled(reserves, "bond", named)];
+  if (bond !== undefined && bond.priceUsd > 0) return bond;
+  throw new AssessError("The members' bonds need a reserve that has a price: name one with --bond.");
+}
+
+function inWords(file: string, choices: readonly Choice[], decided: Decided, options: AssessOptions): string {
+  const width = Math.max(...choices.map(({ reserve }) => reserve.name.length));
+  const roles = ["steered", "guarded", "left out"] as const;
+  const [steered = [], guarded = [], leftOut = []] = roles.map((role) =>
+    choices.filter((one) => one.role === role),
+  );
+  const { members, dao, brake, bond, withPool } = decided;
+  const lines = [
+    ...[...steered, ...guarded, ...leftOut].map(
+      ({ reserve, role, why }) => `${reserve.name.padEnd(width)}  ${role.padEnd(8)}  ${why}`,
+    ),
+    "",
+    `${file} guards ${steered.length + guarded.length} of ${several(choices.length, "reserve")}, and steers ${steered.length} of them.`,
+    ...trueOf([
+      members.length === 0 &&
+        "It has no members yet: list four to six in committee.members, or draft again with their member.json files.",
+      options.dao === undefined &&
+        `The DAO is taken to be Aave's admin ${getAddress(dao)}; --dao names another.`,
+      brake === undefined &&
+        "It has no brake, so stopping anything takes the timelock's delay; --brake names one.",
+      options.bond === undefined && `Bonds are held in ${bond.name}; --bond names another reserve.`,
+      !withPool && "The pool's own losses are not scored; --depth adds that.",
+    ]),
+    `Review it, then show the plan: npx breakwater deploy --parameters ${file} --rpc URL --from ADDRESS`,
+  ];
+  return `${lines.join("\n")}\n`;
+}

@@ -1,0 +1,127 @@
+import { WARMUP_HOURS, MAX_SPAN_HOURS } from "../../../committee/features/engine.ts";
+import type { Model } from "../../../committee/inference/model.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
+import { seePeg } from "../../../committee/scores/peg.ts";
+import { DOLLAR } from "../../../committee/scores/pool/types.ts";
+import { readCloses } from "../../market-data/closes.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { MARKET_ASSETS } from "../../market-data/panel.ts";
+import { candidatesOf, closesOf, seriesBehind } from "../chain/history.ts";
+import { coinOf } from "../chain/oracles.ts";
+import type { Leg } from "../chain/oracles.ts";
+import type { AssessOptions } from "../command.ts";
+import { startProgress } from "../progress.ts";
+import { AssessError } from "../subject.ts";
+import { seriesOf } from "../symbols.ts";
+import { forecastHistory } from "./levels.ts";
+import type { Forecasts, History } from "./levels.ts";
+import type { Reserve } from "./reserves.ts";
+
+/** A year of scores from a feed, two from a folder, and what the models read before the first. */
+const [FEED_HOURS, DATA_HOURS] = [365, 730].map((days) => days * 24 + WARMUP_HOURS + MAX_SPAN_HOURS) as [
+  number,
+  number,
+];
+
+/** What nodes can make of a reserve's price. */
+export type Price =
+  | { readonly kind: "none"; readonly why: string }
+  | { readonly kind: "peg"; readonly leg: Leg }
+  | { readonly kind: "fall"; readonly leg: Leg; readonly forecasts: Forecasts };
+
+interface Sources {
+  readonly chainId: number;
+  readonly hour: number;
+  readonly at: PinnedReader;
+  readonly options: Pick<AssessOptions, "feed" | "data">;
+}
+
+/** The feed in USD that a reserve's price moves with: one that `--feed` names, else the one behind the pool's oracle. */
+function legOf({ name, oracle }: Reserve, named: AssessOptions["feed"]): Leg | string {
+  const coin = coinOf(oracle);
+  const own = named.findLast(({ asset = "" }) => asset.toLowerCase() === name.toLowerCase());
+  if (own !== undefined) return { feed: lowerHex(own.value), base: name, quote: "USD" };
+  const way = `--feed ${name}=ADDRESS names one`;
+  if (coin === undefined) return `its oracle reads no feed that keeps rounds (${way})`;
+  const leg = oracle.legs.find(
+    ({ base, quote }) => quote === "USD" && seriesBehind(base) === seriesBehind(coin),
+  );
+  return leg ?? `its oracle reads no feed of ${coin} in USD (${way})`;
+}
+
+/** Reads the history of each reserve's feed, and lets the models forecast it. */
+export async function readPrices(
+  reserves: readonly Reserve[],
+  models: readonly Model[],
+  sources: Sources,
+): Promise<ReadonlyMap<Reserve, Price>> {
+  const legs = new Map(reserves.map((reserve) => [reserve, legOf(reserve, sources.options.feed)]));
+  const used = [...legs.values()].filter((leg) => typeof leg !== "string");
+  const history = await readFeeds(used, sources);
+  const isDollar = ({ base }: Leg): boolean => seriesBehind(base) === DOLLAR;
+  const moving = used.filter((leg) => !isDollar(leg));
+  const wanted = new Set<string>([...history.panel, ...moving.map(({ feed }) => feed)]);
+  const ofFeeds = await forecast({ ...history, closes: only(history.closes, wanted) }, models);
+  const { data } = sources.options;
+  const ofData = data === undefined ? undefined : await forecast(readData(data, moving), models);
+  const priceOf = (leg: Leg | string): Price => {
+    if (typeof leg === "string") return { kind: "none", why: leg };
+    const feed = `its feed ${leg.base}/USD at ${leg.feed}`;
+    if (isDollar(leg)) {
+      const sight = seePeg(history.closes.get(leg.feed) ?? []);
+      return typeof sight === "string"
+        ? { kind: "none", why: `${feed} gets no score, since ${sight}` }
+        : { kind: "peg", leg };
+    }
+    const [own, other] = [ofFeeds.get(leg.feed), ofData?.get(columnOf(leg))];
+    if (own === undefined || own.days === 0 || history.closes.get(leg.feed)?.at(-1) === null)
+      return { kind: "none", why: `${feed} lacks the rounds of the last 40 days` };
+    return { kind: "fall", leg, forecasts: other !== undefined && other.days > own.days ? other : own };
+  };
+  return new Map([...legs].map(([reserve, leg]) => [reserve, priceOf(leg)]));
+}
+
+const only = (closes: History["closes"], wanted: ReadonlySet<string>): History["closes"] =>
+  new Map([...closes].filter(([series]) => wanted.has(series)));
+
+const columnOf = ({ base }: Leg): string => seriesBehind(base) ?? seriesOf(base) ?? "";
+
+function forecast(history: History, models: readonly Model[]) {
+  let left = history.closes.size;
+  const tell = startProgress(left);
+  return forecastHistory(history, models, () => {
+    tell(--left, "Scoring the history of each price");
+  });
+}
+
+async function readFeeds(legs: readonly Leg[], { chainId, hour, at, options }: Sources): Promise<History> {
+  const candidates = candidatesOf(legs, chainId, options.feed).filter(({ quote }) => quote === "USD");
+  const panel = MARKET_ASSETS.flatMap((name) => candidates.find(({ series }) => series === name)?.feed ?? []);
+  if (panel.length < MARKET_ASSETS.length) {
+    throw new AssessError(
+      "Every model reads the prices of BTC and ETH, and the market lacks a feed of one: add --feed BTC=ADDRESS and --feed ETH=ADDRESS.",
+    );
+  }
+  const feeds = new Set([...panel, ...legs.map(({ feed }) => feed)]);
+  const closes = new Map<string, readonly (number | null)[]>();
+  const tell = startProgress(feeds.size);
+  for (const feed of feeds) {
+    const own = await closesOf(feed, BigInt(hour), at, FEED_HOURS);
+    closes.set(feed, own.length === 0 ? Array<null>(FEED_HOURS).fill(null) : own);
+    tell(feeds.size - closes.size, "Reading a year of each feed");
+  }
+  return { hour, closes, panel };
+}
+
+function readData(folder: string, legs: readonly Leg[]): History {
+  const { firstHour, hours, closes } = readCloses(folder, [
+    ...new Set([...MARKET_ASSETS, ...legs.map(columnOf).filter((name) => name !== "")]),
+  ]);
+  if (!MARKET_ASSETS.every((name) => closes.has(name)))
+    throw new AssessError(
+      `${folder} lacks the hourly closes of BTC or ETH, which every model reads: add them.`,
+    );
+  const recent = [...closes].map(([series, own]) => [series, own.slice(-DATA_HOURS)] as const);
+  return { hour: firstHour + (hours - 1) * HOUR_S, closes: new Map(recent), panel: MARKET_ASSETS };
+}

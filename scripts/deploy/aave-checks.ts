@@ -1,0 +1,130 @@
+import { Contract, ZeroAddress, formatUnits, isError } from "ethers";
+import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
+import { mapInChunks } from "../../committee/governance/votes.ts";
+import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { DEEPEST, FEED_GETTERS } from "../assess/chain/oracles.ts";
+import { AAVE } from "./aave-roles.ts";
+import { DeployError } from "./chain.ts";
+import type { BreakwaterInput } from "./core.ts";
+import type { CollateralMarket } from "./markets.ts";
+import type { Plan } from "./plan.ts";
+import type { StewardPolicy } from "./policies.ts";
+
+type Input = Pick<BreakwaterInput, "aave" | "parameters">;
+
+/** Before the policies stand, the market must be as it was when they were reviewed; afterwards the steward moves it. */
+export async function checkAaveMarkets(
+  plan: Plan,
+  { aave, parameters }: Input,
+  markets: readonly CollateralMarket[],
+): Promise<void> {
+  const oracle = plan.connect<AaveOracle>(await aave.provider.getPriceOracle(), AAVE.AaveOracle);
+  const bitmaps = markets.some(({ steward }) => steward !== null)
+    ? await mapInChunks(EMODES, (category) => aave.pool.getEModeCategoryCollateralBitmap(category))
+    : [];
+  for (const market of markets) {
+    const { symbol, asset, steward, event } = market;
+    const { decimals, ltvBps, liquidationThresholdBps } = parameters.reserves[symbol] ?? {};
+    const [configuration] = await aave.pool.getConfiguration(asset);
+    const field = (first: bigint, bits: number): number =>
+      Number(BigInt.asUintN(bits, configuration >> first));
+    if (field(56n, 1) === 0)
+      throw new DeployError(
+        `${asset} is no active reserve of this market: correct reserves.${symbol}.token.`,
+      );
+    if (field(48n, 8) !== decimals)
+      throw new DeployError(`${symbol} has ${field(48n, 8)} decimals: correct reserves.${symbol}.decimals.`);
+    if (event.kind !== MARKET_KIND.Liquidity) await checkFeed(plan, oracle, market);
+    if (steward === null) continue;
+    await checkEModes(aave.pool, market, steward.eModes, bitmaps);
+    const [ltv, threshold] = [field(0n, 16), field(16n, 16)];
+    if (ltv === ltvBps && threshold === liquidationThresholdBps) continue;
+    throw new DeployError(
+      `${symbol} has an LTV of ${ltv} and a threshold of ${threshold} bps on this market, the parameters say ${String(ltvBps)} ` +
+        `and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
+    );
+  }
+}
+
+/** A feed must give the price of the asset, or of what Aave's adapter reads for it: ether's, for staked ether. */
+async function checkFeed(plan: Plan, oracle: AaveOracle, { symbol, asset, feed, event }: CollateralMarket) {
+  const answer = await newestAnswer(plan, feed, symbol);
+  // A peg's feed may count in what the asset is pegged to.
+  if (event.kind === MARKET_KIND.Peg) return;
+  const isNear = (price: number): boolean => Math.abs(price - answer) <= price / 10;
+  const price = Number(formatUnits(await oracle.getAssetPrice(asset), 8));
+  if (isNear(price) || (await pricesBehind(plan, await oracle.getSourceOfAsset(asset))).some(isNear)) return;
+  throw new DeployError(
+    `The feed of ${symbol} says ${answer} USD and Aave's own oracle ${price}, which reads no such price: correct ` +
+      `reserves.${symbol}.feed.`,
+  );
+}
+
+/** What a contract answers, or null if it lacks the function. */
+const ask = <Answer>(plan: Plan, address: string, name: string, type: string): Promise<Answer | null> =>
+  (
+    new Contract(address, [`function ${name}() view returns (${type})`], plan.provider).getFunction(
+      name,
+    )() as Promise<Answer>
+  ).catch((error: unknown) => {
+    if (isRefusal(error)) return null;
+    throw error;
+  });
+
+const isRefusal = (error: unknown): boolean => isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION");
+
+/** The prices of the feeds and adapters that an adapter reads. */
+async function pricesBehind(plan: Plan, source: string, depth = 0): Promise<number[]> {
+  const named = await Promise.all(FEED_GETTERS.map((name) => ask<string>(plan, source, name, "address")));
+  const prices: number[] = [];
+  for (const inner of named) {
+    if (inner === null || inner === ZeroAddress || depth > DEEPEST) continue;
+    const [answer, decimals] = await Promise.all([
+      ask<bigint>(plan, inner, "latestAnswer", "int256"),
+      ask<bigint>(plan, inner, "decimals", "uint8"),
+    ]);
+    if (answer !== null && decimals !== null) prices.push(Number(formatUnits(answer, decimals)));
+    prices.push(...(await pricesBehind(plan, inner, depth + 1)));
+  }
+  return prices;
+}
+
+/** Nodes and ledger read a price's history from its feed's rounds. Aave's capped adapters have none. */
+async function newestAnswer(plan: Plan, feed: string, symbol: string): Promise<number> {
+  const contract = plan.at("AggregatorV3Interface", feed);
+  const refusal = `The feed of ${symbol}, ${feed}, keeps no rounds: name a Chainlink feed of its price in reserves.${symbol}.feed.`;
+  try {
+    const [round, answer, , updatedAt] = await contract.latestRoundData();
+    await contract.getRoundData(round);
+    // Some adapters answer every round, also the next, with their present price.
+    const next = await contract.getRoundData(round + 1n).catch((error: unknown) => {
+      if (isRefusal(error)) return null;
+      throw error;
+    });
+    if (updatedAt === 0n || next?.[3] === updatedAt) throw new DeployError(refusal);
+    return Number(formatUnits(answer, await contract.decimals()));
+  } catch (error) {
+    throw isRefusal(error) ? new DeployError(refusal, error) : error;
+  }
+}
+
+const EMODES = Array.from({ length: 255 }, (_, i) => i + 1);
+
+/** The steward refuses a policy that does not name each eMode in which the asset is collateral. */
+async function checkEModes(
+  pool: PoolInstance,
+  { symbol, asset }: CollateralMarket,
+  { followed, left }: StewardPolicy["eModes"],
+  bitmaps: readonly bigint[],
+): Promise<void> {
+  const { id } = await pool.getReserveData(asset);
+  const live = EMODES.filter((_, i) => ((bitmaps[i] ?? 0n) >> id) % 2n === 1n);
+  const named = EMODES.filter(
+    (category) => ((BigInt(followed) | BigInt(left)) >> BigInt(category)) % 2n === 1n,
+  );
+  if (live.join() === named.join()) return;
+  throw new DeployError(
+    `${symbol} is collateral in the eModes [${live.join(", ")}], and steward.${symbol}.eModes names [${named.join(", ")}]: ` +
+      'list each of them in "followed" or in "left".',
+  );
+}
