@@ -1,0 +1,61 @@
+// What makes cryptography cheap enough for many rounds a second. Every signature and hash is a true one, as the replay on
+// the real contracts shows.
+import { computeAddress, hexlify, id, keccak256, Signature, SigningKey, toBeHex } from "ethers";
+import type { BytesLike } from "ethers";
+import { lowerHex } from "../../committee/lib/hex.ts";
+
+const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
+/** The curve's generator has this x, and an even y. */
+const GENERATOR_X = "0x79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
+
+/** Forgets the older half when it is full. */
+export class Cache<Value> {
+  #newer = new Map<string, Value>();
+  #older = new Map<string, Value>();
+
+  of(key: string, make: () => Value): Value {
+    const known = this.#newer.get(key);
+    if (known !== undefined) return known;
+    const value = this.#older.get(key) ?? make();
+    if (this.#newer.size >= 2_000) [this.#older, this.#newer] = [this.#newer, new Map<string, Value>()];
+    this.#newer.set(key, value);
+    return value;
+  }
+}
+
+const recovered = new Cache<string>();
+
+/** Signs with the nonce 1, which needs no point of the curve and gives the key away. Use it for worthless keys only. */
+class WorthlessKey extends SigningKey {
+  readonly #publicKey = super.publicKey;
+  readonly address = lowerHex(computeAddress(this.#publicKey));
+
+  override get publicKey(): string {
+    return this.#publicKey;
+  }
+
+  override sign(digest: BytesLike): Signature {
+    const s = (BigInt(hexlify(digest)) + BigInt(GENERATOR_X) * BigInt(this.privateKey)) % ORDER;
+    const isHigh = 2n * s > ORDER;
+    const low = toBeHex(isHigh ? ORDER - s : s, 32);
+    const signature = Signature.from({ r: GENERATOR_X, s: low, v: isHigh ? 28 : 27 });
+    recovered.of(`${hexlify(digest)} ${signature.serialized}`, () => this.#publicKey);
+    return signature;
+  }
+}
+
+const keys = new Cache<WorthlessKey>();
+const keyOf = (name: string) => keys.of(name, () => new WorthlessKey(id(`breakwater simulated ${name}`)));
+export const reportKeyOf = (member: number) => keyOf(`member ${member}`);
+export const gasKeyOf = (member: number) => keyOf(`gas ${member}`);
+
+/** From now on all nodes of this process share their hashes and the signers that they recover. */
+export function shareCryptography(): void {
+  const hashes = new Cache<Uint8Array>();
+  keccak256.register((data) =>
+    hashes.of(Buffer.from(data).toString("latin1"), () => keccak256._(data)),
+  );
+  const recover = SigningKey.recoverPublicKey.bind(SigningKey);
+  SigningKey.recoverPublicKey = (digest, signature) =>
+    recovered.of(`${hexlify(digest)} ${Signature.from(signature).serialized}`, () => recover(digest, signature));
+}

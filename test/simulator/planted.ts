@@ -1,0 +1,42 @@
+import { registerHooks } from "node:module";
+
+/** Faults that the simulator must find: in a file of committee/, one text is replaced by another while Node loads it. */
+export const FAULTS = {
+  /** A member signs a round again after its block was reorganised away. */
+  "signs-again": { file: "report/signer.ts", text: "standing !== digest", by: "false" },
+  /** A peer's observation counts whoever signed it. */
+  "trusts-peers": {
+    file: "report/verify.ts",
+    text: 'signerOf(signed, domain) === member.signer ? null : "signature"',
+    by: "null",
+  },
+  /** Nobody sends a report whose first sender fails. */
+  "first-sender-only": {
+    file: "chain/transmit.ts",
+    text: "stages * deps.stageMs",
+    by: "stages * 1e9",
+  },
+  /** One odd block freezes a market. */
+  "one-reading": { file: "tripwires/rules.ts", text: "const count = Math.max(2, readings);", by: "const count = 1;" },
+  /** While its own rule trips, a member signs a peer's order without reading the blocks that it cites. */
+  "trusts-evidence": { file: "tripwires/evidence.ts", text: "unknown.length === 0", by: "true" },
+  /** A peer that comes back is not told what it has missed. */
+  "no-catching-up": { file: "network/exchange.ts", text: "if (!book?.own) return;", by: "return;" },
+} as const;
+
+export const FAULT_NAMES = Object.keys(FAULTS) as readonly (keyof typeof FAULTS)[];
+
+/** Call it before the node's sources are imported. Loading fails if the text is no longer there, once. */
+export function plant(name: keyof typeof FAULTS): void {
+  const { file, text, by } = FAULTS[name];
+  const url = new URL(`../../committee/${file}`, import.meta.url).href;
+  registerHooks({
+    load(asked, context, next) {
+      const loaded = next(asked, context);
+      if (asked !== url) return loaded;
+      const parts = Buffer.from(loaded.source as string).toString().split(text);
+      if (parts.length !== 2) throw new Error(`The fault ${name} needs "${text}" once in committee/${file}.`);
+      return { ...loaded, source: parts.join(by) };
+    },
+  });
+}
