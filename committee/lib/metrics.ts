@@ -24,6 +24,9 @@ export const METRICS = {
     "reason",
   ),
   breakwater_reports_sent_total: counter("Transactions sent with a report."),
+  breakwater_reports_missing_total: counter(
+    "Times that the chain lacked scores of a round that was over, mostly after a reorganisation.",
+  ),
   breakwater_keeping_transactions_total: counter(
     "Transactions sent to keep the skill ledger, witnesses included.",
   ),

@@ -39,6 +39,8 @@ export interface ShareInput {
 /** What is known of a round while it is being shared. */
 export interface SharedRound {
   readonly accepted: ReadonlyMap<number, AcceptedObservation>;
+  /** Verified, but late and equal to an earlier one: the last resort of a report. */
+  copies(): readonly AcceptedObservation[];
   /** Clock time at which the own observation was revealed; null until then. */
   revealedAt(): number | null;
   /** Members whose observation may still come: connected or committed, and not refused. */
@@ -104,6 +106,7 @@ export class Exchange {
     void this.#revealInTime(book, input, signal);
     return {
       accepted: book.accepted,
+      copies: () => [...book.copies.values()],
       revealedAt: () => book.own?.revealed?.at ?? null,
       expected: () => {
         const may = new Set([...this.#deps.transport.connected(), ...book.commitments.keys()]);

@@ -44,6 +44,8 @@ export type Outcome =
 export class RoundBook {
   readonly round: bigint;
   readonly accepted = new Map<number, AcceptedObservation>();
+  /** Refused as copies. An honest member that comes late is among them if another one runs its model, or has guessed its scores. */
+  readonly copies = new Map<number, AcceptedObservation>();
   own: OwnMessages | null = null;
   readonly commitments = new Map<number, Commitment>();
   /** Reveals that came before this node knew the round's block, one for each sender and member. */
@@ -99,6 +101,7 @@ export class RoundBook {
   /** The own observation needs no commitment of anybody's. */
   addOwn(signed: SignedObservation, digest: Hex): void {
     this.accepted.set(signed.member, { signed, digest, late: false });
+    this.copies.delete(signed.member);
   }
 
   addReveal(from: number, signed: SignedObservation, seen: readonly SeenCommitment[] = []): Outcome {
@@ -115,10 +118,12 @@ export class RoundBook {
     if (reason !== null) {
       // Only what a member says itself is held against it.
       if (from === signed.member) this.refused.add(from);
+      if (reason === "copied") this.copies.set(signed.member, { signed, digest, late: true });
       return { kind: "refused", reason };
     }
     const accepted = { signed, digest, late: this.commitments.get(signed.member)?.late ?? true };
     this.accepted.set(signed.member, accepted);
+    this.copies.delete(signed.member);
     if (!this.#revealed) {
       for (const { member, commitment } of seen) this.#vouched.add(`${member}/${commitment}`);
     }

@@ -1,4 +1,4 @@
-import { sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
+import { withDeadline } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Voters } from "../market/roster.ts";
@@ -20,25 +20,25 @@ interface CollectDeps {
 }
 
 /**
- * Waits for a quorum until the signal fires, and then for those that may still answer, at most the grace.
- * What came is in the shared round; whether it is enough is for the selection to say.
+ * Waits for a quorum until the signal fires, and then for those that may still answer, at most the grace. What came is in
+ * the shared round; whether it is enough is for the selection to say. Resolves with the copies that the selection may
+ * use: none unless the patience ran out.
  */
-export async function collect(shared: SharedRound, deps: CollectDeps, signal: AbortSignal): Promise<void> {
-  const { clock, quorum, graceMs, patienceMs } = deps;
-  const done = new AbortController();
-  const until = AbortSignal.any([signal, done.signal]);
+export async function collect(
+  shared: SharedRound,
+  { clock, quorum, graceMs, patienceMs, onShort }: CollectDeps,
+  signal: AbortSignal,
+): Promise<readonly AcceptedObservation[]> {
+  const until = async (isOver: () => boolean, over: AbortSignal) => {
+    while (!isOver() && !over.aborted) await shared.changed(over);
+  };
   const hasQuorum = () => shared.accepted.size >= quorum;
-  const patience = sleepUnlessAborted(clock, patienceMs, until).then((over) => {
-    if (over && !hasQuorum()) deps.onShort(shared.accepted.size);
-  });
-  while (!hasQuorum() && !signal.aborted) await shared.changed(signal);
-  if (hasQuorum()) {
-    await withDeadline(clock, graceMs, signal, async (over) => {
-      while (shared.expected().length > 0 && !over.aborted) await shared.changed(over);
-    });
-  }
-  done.abort();
-  await patience;
+  const hasQuorumWithCopies = () => shared.accepted.size + shared.copies().length >= quorum;
+  await withDeadline(clock, patienceMs, signal, (over) => until(hasQuorum, over));
+  if (!hasQuorumWithCopies() && !signal.aborted) onShort(shared.accepted.size);
+  await until(hasQuorumWithCopies, signal);
+  await withDeadline(clock, graceMs, signal, (over) => until(() => shared.expected().length === 0, over));
+  return hasQuorum() ? [] : shared.copies();
 }
 
 /** What the contract will make of one market. */
@@ -58,34 +58,43 @@ export type Selection =
   { readonly ok: true; readonly report: QuorumReport } | ({ readonly ok: false } & Lack);
 
 /**
- * Chooses what goes into the report: everybody who committed in time; those who came late only to fill a quorum, the
- * lowest indices first.
+ * Chooses what goes into the report: everybody who committed in time. Those who came late, and after them the copies, only
+ * fill a quorum that the report or one of its markets lacks, the lowest indices first.
  */
 export function selectReport(
   header: RoundHeader,
   accepted: Iterable<AcceptedObservation>,
   roster: Voters,
+  copies: readonly AcceptedObservation[] = [],
 ): Selection {
-  const all = [...accepted].sort((a, b) => a.signed.member - b.signed.member);
-  const inTime = all.filter(({ late }) => !late);
-  const filling = all.filter(({ late }) => late).slice(0, Math.max(0, roster.quorum - inTime.length));
-  const observations = [...inTime, ...filling]
-    .map(({ signed }) => signed)
-    .sort((a, b) => a.member - b.member);
-  const speakers = observations.map(({ member, observation: { modelHash, scores } }) => ({
-    modelHash,
-    operator: roster.members[member]?.operator ?? "0x",
-    weightBps: roster.members[member]?.weightBps ?? 0,
-    scores: unpackScores(scores, roster.markets.length) ?? [],
-  }));
-  const lack = lackOf(speakers, roster);
+  const all = [...[...accepted].sort(byMember), ...copies.toSorted(byMember)].map((one) => speakerOf(one, roster));
+  const lack = lackOf(all, roster);
   if (lack !== null) return { ok: false, ...lack };
+  const votersOf = (speakers: readonly Speaker[], market: number) =>
+    speakers.filter(({ scores }) => (scores[market]?.scoreBps ?? null) !== null);
+  const quorums = [all, ...roster.markets.map((_, market) => votersOf(all, market))];
+  const chosen = new Set(all.filter(({ late }) => !late));
+  for (const voters of quorums.filter((some) => lackOf(some, roster) === null)) {
+    const isShort = () => lackOf(voters.filter((one) => chosen.has(one)), roster) !== null;
+    for (const voter of voters) if (!chosen.has(voter) && isShort()) chosen.add(voter);
+  }
+  const speakers = [...chosen].sort(byMember);
   const preview = roster.markets.map(({ id: marketId }, index): MarketPreview => {
-    const ballots = speakers.flatMap(({ scores, ...speaker }) => {
+    const ballots = speakers.flatMap(({ scores, modelHash, operator, weightBps }) => {
       const score = scores[index];
-      return score === undefined ? [] : { ...speaker, ...score };
+      return score === undefined ? [] : { modelHash, operator, weightBps, ...score };
     });
     return { marketId, ...countVotes(ballots, roster) };
   });
-  return { ok: true, report: { header, observations, preview } };
+  return { ok: true, report: { header, observations: speakers.map(({ signed }) => signed), preview } };
+}
+
+const byMember = (a: Pick<AcceptedObservation, "signed">, b: typeof a): number => a.signed.member - b.signed.member;
+
+type Speaker = ReturnType<typeof speakerOf>;
+
+function speakerOf({ signed, late }: AcceptedObservation, { members, markets }: Voters) {
+  const { modelHash, scores } = signed.observation;
+  const { operator = "0x", weightBps = 0 } = members[signed.member] ?? {};
+  return { signed, late, modelHash, operator, weightBps, scores: unpackScores(scores, markets.length) ?? [] };
 }

@@ -1,6 +1,6 @@
 import type { MarketCoverage } from "../calibration/calibrator.ts";
 import { ChainError } from "../chain/errors.ts";
-import { sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
+import { createPulse, sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { MarketError, PASSING } from "../market/chain-reader.ts";
 import type { Block } from "../market/chain-reader.ts";
@@ -19,11 +19,16 @@ type Timing = Readonly<{ round: string } & Record<`${(typeof STEPS)[number] | "t
 
 /** What another attempt may mend: endpoints that failed, a chain that moved under the round. */
 const RETRY: ReadonlySet<string> = new Set([...PASSING, "ROUND_REORGED"]);
+const mayPass = (error: unknown): error is ChainError | MarketError =>
+  (error instanceof ChainError || error instanceof MarketError) && RETRY.has(error.code);
+
+/** After these, a round's report is held against every new block. */
+const WATCHED: readonly RoundRecord["outcome"][] = ["accepted", "nothing-due", "no-quorum"];
 
 /** The newest rounds whose timings are kept. */
 const KEPT_TIMINGS = 256;
 
-/** Runs one round at a time: a newer round ends the one before, a reorg begins it anew. */
+/** Runs one round at a time: a newer round ends the one before, a reorg begins it anew or sends its report again. */
 export class RoundKeeper {
   /** The newest round, under way or over. */
   last: RoundRecord | null = null;
@@ -31,10 +36,12 @@ export class RoundKeeper {
   timings: readonly Timing[] = [];
   readonly #deps: RoundDeps;
   readonly #onEnded: (record: RoundRecord) => void;
+  /** Heads under which the round's snapshot block still stands. */
+  readonly #sameRound = createPulse<Block>();
   #running: Running | null = null;
   #head: Block | null = null;
 
-  /** `onEnded` is told of every round that has ended, however it ended. */
+  /** `onEnded` is told of every round that has ended, however it ended, and again if its report was sent again. */
   constructor(deps: RoundDeps, onEnded: (record: RoundRecord) => void) {
     this.#deps = deps;
     this.#onEnded = onEnded;
@@ -45,11 +52,15 @@ export class RoundKeeper {
     if (roundLength === undefined) return;
     const round = roundAt(head.timestamp, roundLength);
     const extendsChain = head.parentHash === this.#head?.hash;
-    this.#head = head;
     this.#deps.heads.fire(head);
     const notes = this.#running?.notes;
     const isDropped = notes !== undefined && !extendsChain && (await this.#isReorged(notes, head, signal));
-    if (notes !== undefined && !isDropped && round <= notes.record.round) return;
+    // Only now: a reorganisation that could not be looked into is looked into at the next head.
+    this.#head = head;
+    if (notes !== undefined && !isDropped && round <= notes.record.round) {
+      this.#sameRound.fire(head);
+      return;
+    }
     await this.close();
     // The node may have been stopped while the round before was ending.
     if (!signal.aborted) this.#begin(round, head);
@@ -95,6 +106,31 @@ export class RoundKeeper {
       this.#noteFailure(notes.record, error, signal);
     }
     this.#finish(notes, clock.now() - startedAt);
+    await this.#watch(notes, signal);
+  }
+
+  /** Until the next round: sends the report again whenever the chain lacks it. */
+  async #watch({ record, delivery }: RoundNotes, signal: AbortSignal): Promise<void> {
+    const { clock, config, log, metrics } = this.#deps;
+    if (delivery === undefined || !WATCHED.includes(record.outcome)) return;
+    for (let seen = this.#head; !signal.aborted; ) {
+      const head = this.#head === seen ? await this.#sameRound.next(signal) : this.#head;
+      seen = head;
+      // An endpoint that fails is asked again at the next head.
+      const report = head && (await delivery.missingAt(head, signal).catch(() => null));
+      if (report === null || record.outcome === "dropped") continue;
+      record.reason = "The chain lacks scores of this round: the report is sent again.";
+      log.warn({ event: "report.missing", round: record.round.toString() }, record.reason);
+      metrics.count("breakwater_reports_missing_total");
+      try {
+        await withDeadline(clock, config.timing.roundTimeoutMs, signal, (until) => delivery.send(report, until));
+      } catch (error) {
+        this.#noteFailure(record, error, signal);
+        if (!mayPass(error)) return;
+        continue;
+      }
+      this.#onEnded(record);
+    }
   }
 
   async #tryUntilDone(notes: RoundNotes, first: Block, signal: AbortSignal): Promise<void> {
@@ -105,9 +141,9 @@ export class RoundKeeper {
         return;
       } catch (error) {
         signal.throwIfAborted();
-        const known = error instanceof ChainError || error instanceof MarketError;
-        if (!known || !RETRY.has(error.code)) throw error;
+        if (!mayPass(error)) throw error;
         notes.block = null;
+        delete notes.delivery;
         const fields = { event: "round.retried", round: notes.record.round.toString(), code: error.code };
         log.warn({ ...fields, reason: error.message }, "The round is tried again.");
       }

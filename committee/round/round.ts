@@ -1,21 +1,21 @@
-import { transmit } from "../chain/transmit.ts";
 import { stopwatch } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { SignerError } from "../lib/keys.ts";
 import { toJson } from "../lib/json.ts";
 import type { Block } from "../market/chain-reader.ts";
-import type { Roster } from "../market/roster.ts";
-import { assertCanonical, findSnapshotBlock, waitForConfirmations } from "../market/rounds.ts";
+import { findSnapshotBlock, waitForConfirmations } from "../market/rounds.ts";
 import type { Snapshot } from "../market/snapshot.ts";
 import type { Exchange } from "../network/exchange.ts";
 import type { NodeDeps } from "../parts.ts";
 import { collect, selectReport } from "../quorum/select.ts";
 import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
 import { ReportError } from "../report/observation.ts";
-import type { Observation, RoundHeader, SignedObservation } from "../report/observation.ts";
+import type { Observation, SignedObservation } from "../report/observation.ts";
 import type { ScoredMarket } from "../report/scorer.ts";
 import { packScores } from "../report/scores.ts";
 import type { RoundContext } from "./context.ts";
+import { Delivery } from "./delivery.ts";
+import type { Gathered } from "./delivery.ts";
 
 /** What is known of one round so far; /status shows the newest. */
 export interface RoundRecord {
@@ -38,6 +38,8 @@ export interface RoundNotes {
   readonly steps: Partial<Record<Step, number>>;
   /** Set once the snapshot block is known, so that a reorg can be noticed. */
   block: Block | null;
+  /** Set once the observations are collected. */
+  delivery?: Delivery;
 }
 
 export const STEPS = [
@@ -97,12 +99,16 @@ export async function runRound(
     steps.sign = lap();
   }
 
-  const report = await agree(own, header, roster, notes, deps, signal);
+  const { round } = record;
+  const verify = { domain: deps.domain, header, members: roster.members, markets: roster.markets.length };
+  const shared = deps.exchange.share({ round, quorum: roster.quorum, verify, own }, signal);
+  const gathered = { block, header, roster, shared };
+  const report = await agree(gathered, notes, deps, signal);
+  notes.delivery = new Delivery(gathered, record, deps);
   if (report === null) return;
   lap();
 
-  await assertCanonical(deps.rpc, block, signal);
-  await send(report, roster, record, deps, signal);
+  await notes.delivery.send(report, signal);
   steps.transmit = lap();
 }
 
@@ -160,20 +166,16 @@ async function sign(
   }
 }
 
-/** Shares and collects until a quorum stands; null when what stands may not be reported. */
+/** Collects until a quorum stands; null when what stands may not be reported. */
 async function agree(
-  own: SignedObservation | null,
-  header: RoundHeader,
-  roster: Roster,
+  { header, roster, shared }: Gathered,
   { record, steps }: RoundNotes,
-  { config, domain, exchange, clock, log }: RoundDeps,
+  { config, clock, log }: RoundDeps,
   signal: AbortSignal,
 ): Promise<QuorumReport | null> {
-  const { quorum, members, markets } = roster;
+  const { quorum } = roster;
   const { round } = header;
   const started = clock.now();
-  const verify = { domain, header, members, markets: markets.length };
-  const shared = exchange.share({ round, quorum, verify, own }, signal);
   const noteShort = (lack: string): void => {
     record.outcome = "no-quorum";
     record.observations = shared.accepted.size;
@@ -186,53 +188,19 @@ async function agree(
     noteShort(`${observations} of ${quorum}`);
   };
   const patience = { quorum, graceMs, patienceMs: revealDelayMs + graceMs, clock, onShort };
-  await collect(shared, patience, signal);
-  const revealedAt = shared.revealedAt() ?? started;
+  const copies = await collect(shared, patience, signal);
+  const revealedAt = Math.max(started, shared.revealedAt() ?? started);
   steps.share = revealedAt - started;
   record.observations = shared.accepted.size;
   record.members = [...shared.accepted.keys()].sort((a, b) => a - b);
-  const selection = selectReport(header, shared.accepted.values(), roster);
+  const selection = selectReport(header, shared.accepted.values(), roster, copies);
   steps.quorum = clock.now() - revealedAt;
   signal.throwIfAborted();
   if (!selection.ok) {
     noteShort(`${selection.found} of ${selection.needed} ${selection.reason}`);
     return null;
   }
-  delete record.outcome;
   delete record.reason;
-  record.aggregate = selection.report.preview;
   log.info({ event: "round.quorum", round: round.toString(), members: record.members }, "Quorum.");
   return selection.report;
-}
-
-/** Sees the report onto the chain, whoever sends it. */
-async function send(
-  report: QuorumReport,
-  roster: Roster,
-  record: RoundRecord,
-  deps: RoundDeps,
-  signal: AbortSignal,
-): Promise<void> {
-  const { config, wallet, metrics, log } = deps;
-  const { chain, due, member } = config;
-  const counting: typeof wallet = {
-    ...wallet,
-    send: (...call) => {
-      metrics.count("breakwater_reports_sent_total");
-      return wallet.send(...call);
-    },
-  };
-  const policyOf = (marketId: Hex) => due.markets[marketId] ?? due;
-  const { oracle, multicall } = chain;
-  const result = await transmit(
-    report,
-    roster,
-    { ...deps, member, oracle, multicall, policyOf, wallet: counting },
-    signal,
-  );
-  record.outcome = result.outcome;
-  if (result.outcome !== "accepted") return;
-  const { by, txHash } = result;
-  if (txHash !== undefined) record.txHash = txHash;
-  log.info({ event: "report.accepted", round: record.round.toString(), by, txHash }, "Report accepted.");
 }

@@ -3,6 +3,7 @@ import { sleepUnlessAborted } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { hideKeysOf, redact } from "../lib/secrets.ts";
+import type { Block } from "../market/chain-reader.ts";
 import type { NodeDeps } from "../parts.ts";
 import { openNotes } from "../pool/store.ts";
 import type { Notes } from "../pool/store.ts";
@@ -11,7 +12,7 @@ import type { AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
 
-interface AlertDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock" | "store"> {
+interface AlertDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock" | "store" | "rpc"> {
   readonly signal: AbortSignal;
 }
 
@@ -36,12 +37,15 @@ export class Alerts {
   readonly #active = new Map<Hex, Episode>();
   /** When each episode that led to a freeze last tripped. It is stored, so that a restart forgets none. */
   readonly #answered: Notes<number>;
+  /** The block at which each of them was seen frozen; null once that block is reorganised away. */
+  readonly #frozenAt: Notes<Pick<Block, "number" | "hash"> | null>;
   #ended: readonly AlertState[] = [];
 
   constructor(deps: AlertDeps) {
     const { chain, tripwires } = deps.config;
     this.#deps = deps;
     this.#answered = openNotes(deps.store, chain.oracle, "answered trips");
+    this.#frozenAt = openNotes(deps.store, chain.oracle, "blocks of freezes");
     if (tripwires?.webhook !== undefined) hideKeysOf(tripwires.webhook);
   }
 
@@ -51,7 +55,28 @@ export class Alerts {
 
   /** Whether the market was frozen during this episode. If the DAO lifts that, the same trip must not freeze it again. */
   isAnswered(finding: Finding, now: number): boolean {
-    return now - (this.#answered.all.get(keyOf(finding)) ?? -Infinity) <= QUIET_SECONDS;
+    return this.#isAnswered(keyOf(finding), now);
+  }
+
+  /** Forgets the freezes whose blocks are no longer part of the chain, so that a rule that still trips orders them again. */
+  async dropReorganised(now: number): Promise<void> {
+    const { rpc, signal } = this.#deps;
+    for (const [key, block] of this.#frozenAt.all) {
+      if (block === null || !this.#isAnswered(key, now)) continue;
+      if ((await rpc.block(block.number, signal))?.hash === block.hash) continue;
+      this.#frozenAt.put(new Map([[key, null]]));
+      const episode = this.#active.get(key);
+      if (episode === undefined) continue;
+      const outcome = `Block ${block.number}, at which the market was frozen, was reorganised away.`;
+      episode.alert = { ...episode.alert, outcome, isFrozen: false };
+      episode.told.clear();
+      this.#tell("tripwire.reorganised", episode.alert, `${episode.alert.sentence} ${outcome}`);
+    }
+  }
+
+  #isAnswered(key: Hex, now: number): boolean {
+    const isRecent = now - (this.#answered.all.get(key) ?? -Infinity) <= QUIET_SECONDS;
+    return isRecent && this.#frozenAt.all.get(key) !== null;
   }
 
   /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */
@@ -78,11 +103,15 @@ export class Alerts {
     }
   }
 
-  conclude(finding: Finding, { kind, sentence: outcome }: Outcome): void {
+  conclude(finding: Finding, { kind, sentence: outcome, block }: Outcome): void {
     const episode = this.#active.get(keyOf(finding));
     if (episode === undefined) return;
     const alert = (episode.alert = { ...episode.alert, outcome, isFrozen: kind === "frozen" });
-    if (kind === "frozen") this.#answered.put(new Map([[keyOf(finding), episode.lastAt]]));
+    if (block !== undefined) {
+      // The block first: a node that dies between the two must not keep a freeze that it cannot check.
+      this.#frozenAt.put(new Map([[keyOf(finding), { number: block.number, hash: block.hash }]]));
+      this.#answered.put(new Map([[keyOf(finding), episode.lastAt]]));
+    }
     if (kind === "signed" || episode.told.has(kind)) return;
     episode.told.add(kind);
     this.#deps.metrics.count("breakwater_tripwire_orders_total", { step: kind });

@@ -32,6 +32,8 @@ export type Findings = readonly [Finding, ...Finding[]];
 export interface Outcome {
   readonly kind: "signed" | "frozen" | "refused";
   readonly sentence: string;
+  /** At which the market is frozen. */
+  readonly block?: Block;
 }
 
 /** A rule orders this rung, and never a higher one. */
@@ -134,7 +136,7 @@ export class Freezer {
     const { view, checked } = this.#turn;
     if (typeof view === "string") return { kind: "refused", sentence: view };
     if (isFrozen(view))
-      return { kind: "frozen", sentence: `The market is frozen at block ${view.block.number}.` };
+      return { kind: "frozen", sentence: `The market is frozen at block ${view.block.number}.`, block: view.block };
     if (!isTripped) return null;
     const [fault] = faultsOfMember(member, addressOfKey(reportKey), view);
     if (fault !== undefined) return { kind: "refused", sentence: fault };

@@ -161,6 +161,7 @@ export class TripwireKeeper {
     }
     await post.watcher.advance(head);
     const [findings, now] = [post.watcher.findings(), Number(head.timestamp)];
+    await this.#alerts.dropReorganised(now);
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
     const due = findings.filter((one) => one.mode === "act" && !this.#alerts.isAnswered(one, now));
     post.due = Map.groupBy(due, ({ asset }) => asset) as unknown as Post["due"];

@@ -1,0 +1,94 @@
+import { readScores } from "../chain/oracle.ts";
+import { dueMask, transmit } from "../chain/transmit.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { Block } from "../market/chain-reader.ts";
+import type { Roster } from "../market/roster.ts";
+import { assertCanonical } from "../market/rounds.ts";
+import type { SharedRound } from "../network/exchange.ts";
+import type { NodeDeps } from "../parts.ts";
+import { selectReport } from "../quorum/select.ts";
+import type { QuorumReport } from "../quorum/select.ts";
+import type { RoundHeader } from "../report/observation.ts";
+import type { RoundRecord } from "./round.ts";
+
+/** What a report is made of. Observations may still come after it was sent. */
+export interface Gathered {
+  readonly block: Block;
+  readonly header: RoundHeader;
+  readonly roster: Roster;
+  readonly shared: SharedRound;
+}
+
+/** Sees a round's report onto the chain, and knows when the chain lacks it again. */
+export class Delivery {
+  readonly #gathered: Gathered;
+  readonly #record: RoundRecord;
+  readonly #deps: NodeDeps;
+  /** The newest block that was known to lack nothing, and how many observations had come by then. */
+  #checked: { readonly block: Block; readonly observations: number } | null = null;
+
+  constructor(gathered: Gathered, record: RoundRecord, deps: NodeDeps) {
+    this.#gathered = gathered;
+    this.#record = record;
+    this.#deps = deps;
+  }
+
+  /** Resolves once the report is on chain, whoever sent it. */
+  async send(report: QuorumReport, signal: AbortSignal): Promise<void> {
+    const [deps, record] = [this.#deps, this.#record];
+    const { config, wallet, metrics, log } = deps;
+    const counting: typeof wallet = {
+      ...wallet,
+      send: (...call) => {
+        metrics.count("breakwater_reports_sent_total");
+        return wallet.send(...call);
+      },
+    };
+    delete record.outcome;
+    delete record.txHash;
+    record.aggregate = report.preview;
+    await assertCanonical(deps.rpc, this.#gathered.block, signal);
+    const { oracle, multicall } = config.chain;
+    const own = { member: config.member, oracle, multicall, policyOf: this.#policyOf, wallet: counting };
+    const result = await transmit(report, this.#gathered.roster, { ...deps, ...own }, signal);
+    record.outcome = result.outcome;
+    delete record.reason;
+    if (result.outcome !== "accepted") return;
+    const { by, txHash } = result;
+    if (txHash !== undefined) record.txHash = txHash;
+    log.info({ event: "report.accepted", round: record.round.toString(), by, txHash }, "Report accepted.");
+  }
+
+  /**
+   * The report, if the chain lacks a score of it at a new head: its block was reorganised away, or an observation that came
+   * late has given another market its quorum. Null otherwise.
+   */
+  async missingAt(head: Block, signal: AbortSignal): Promise<QuorumReport | null> {
+    const { header, roster, shared } = this.#gathered;
+    const observations = shared.accepted.size + shared.copies().length;
+    if (this.#checked?.observations !== observations || !(await this.#stands(this.#checked.block, head, signal))) {
+      const selection = selectReport(header, shared.accepted.values(), roster, shared.copies());
+      if (selection.ok && (await this.#isDue(selection.report, head, signal))) {
+        // The head may be older than the block that took the report.
+        const isDue = await this.#isDue(selection.report, await this.#deps.rpc.head(signal), signal);
+        return isDue ? selection.report : null;
+      }
+    }
+    this.#checked = { block: head, observations };
+    return null;
+  }
+
+  readonly #policyOf = (marketId: Hex) => this.#deps.config.due.markets[marketId] ?? this.#deps.config.due;
+
+  async #stands({ number, hash }: Block, head: Block, signal: AbortSignal): Promise<boolean> {
+    return head.parentHash === hash || (await this.#deps.rpc.block(number, signal))?.hash === hash;
+  }
+
+  async #isDue({ header, preview }: QuorumReport, { hash }: Block, signal: AbortSignal): Promise<boolean> {
+    const { rpc, config } = this.#deps;
+    const at = { reader: rpc, multicall: config.chain.multicall, blockHash: hash, signal };
+    const marketIds = preview.map(({ marketId }) => marketId);
+    const stored = await readScores(config.chain.oracle, marketIds, at);
+    return dueMask(header.round, header.observedAt, preview, stored, this.#policyOf) !== 0n;
+  }
+}
