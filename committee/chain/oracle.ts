@@ -1,7 +1,8 @@
 import { oracleAbi, revertsAbi } from "../lib/abi.ts";
+import { abiEncode, wordOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readMany, selectorOf, wordsOf } from "../market/views.ts";
 import type { QuorumReport } from "../quorum/select.ts";
 import { ChainError } from "./errors.ts";
 
@@ -11,18 +12,20 @@ export interface StoredScore {
   readonly observedAt: bigint;
 }
 
+const [SCORE, SUBMIT] = [selectorOf(oracleAbi, "score"), selectorOf(oracleAbi, "submit")];
+/** The record's nine and the status. */
+const SCORE_WORDS = 10;
+
 /** The stored score of every market, in the order given; a market without one has round 0. */
 export async function readScores(
   oracle: Hex,
   marketIds: readonly Hex[],
   at: PinnedReader,
 ): Promise<readonly StoredScore[]> {
-  const views = marketIds.map((id) => view(oracleAbi, oracle, "score", [id]));
-  const answers = (await readOptionalViews(views, at)) as readonly (
-    readonly [Record<string, bigint>] | null
-  )[];
-  return answers.map((answer) => {
-    const { score = 0n, round = 0n, observedAt = 0n } = answer?.[0] ?? {};
+  const calls = marketIds.map((id) => ({ target: oracle, data: `${SCORE}${id.slice(2)}` as Hex }));
+  return (await readMany(calls, at)).map((answer) => {
+    const words = answer !== null && answer.length >= 2 + 64 * SCORE_WORDS ? wordsOf(answer) : [];
+    const [score = 0n, , , , , , round = 0n, observedAt = 0n] = words;
     return { scoreBps: Number(score), round, observedAt };
   });
 }
@@ -31,8 +34,31 @@ export async function readScores(
 export const newestRound = (stored: readonly Pick<StoredScore, "round">[]): bigint =>
   stored.reduce((newest, { round }) => (round > newest ? round : newest), 0n);
 
+/** Calldata of `submit`, word by word: it is on the path from block to report. A test holds it to the coder of ethers. */
 export function encodeSubmit(report: Pick<QuorumReport, "header" | "observations">, marketMask: bigint): Hex {
-  return oracleAbi.encodeFunctionData("submit", [reportTuple(report, marketMask)]) as Hex;
+  const { round, observedAt, blockNumber, blockHash } = report.header;
+  const tuples = report.observations.map(
+    ({ member, observation: { snapshotRoot, explanationRoot, scores }, r, vs }) => {
+      const types = ["uint8", "bytes32", "bytes32", "uint8", "bytes32", "bytes32", "uint16"];
+      const head = abiEncode(types, [
+        member,
+        snapshotRoot,
+        explanationRoot,
+        6 * 32,
+        r,
+        vs,
+        scores.length / 2 - 1,
+      ]);
+      return head.slice(2) + scores.slice(2).padEnd(64 * Math.ceil((scores.length - 2) / 64), "0");
+    },
+  );
+  let end = 32 * tuples.length;
+  const offsets = tuples.map(({ length }) => wordOf((end += length / 2) - length / 2));
+  const head = abiEncode(
+    ["uint8", "uint64", "uint64", "uint64", "bytes32", "uint64", "uint8", "uint16"],
+    [32, round, observedAt, blockNumber, blockHash, marketMask, 6 * 32, tuples.length],
+  );
+  return [SUBMIT, head.slice(2), ...offsets, ...tuples].join("") as Hex;
 }
 
 /** IRiskOracle.Report, as oracle, mirror and ledger take it. */

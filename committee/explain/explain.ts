@@ -82,13 +82,15 @@ export const maskedWindows = (
   window: Float32Array,
   coalitions: readonly number[],
 ): Float32Array[] =>
-  coalitions.map((coalition) =>
-    window.map((value, at) => {
-      const column = at % FEATURE_COUNT;
-      const isInside = (coalition >> (GROUP_OF_COLUMN[column] ?? 0)) & 1;
-      return isInside === 1 ? value : (baselineRow[column] ?? NaN);
-    }),
-  );
+  coalitions.map((coalition) => {
+    const masked = window.slice();
+    for (let column = 0; column < FEATURE_COUNT; column++) {
+      if ((coalition >> (GROUP_OF_COLUMN[column] ?? 0)) & 1) continue;
+      const calm = baselineRow[column] ?? NaN;
+      for (let at = column; at < masked.length; at += FEATURE_COUNT) masked[at] = calm;
+    }
+    return masked;
+  });
 
 /** Divides a score among the groups, by the chance of its event for each of `COALITIONS`. */
 export function attribute(scoreBps: number, chances: readonly number[]): Explanation {

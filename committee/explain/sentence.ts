@@ -42,12 +42,14 @@ export function strongestMove({ name, closes }: NamedCloses): Move | null {
 
 /** Root mean square of the hourly log returns between closes that stand side by side. */
 function volatility(closes: readonly (number | null)[]): number | null {
-  const squares = closes.slice(1).flatMap((close, i) => {
-    const before = closes[i] ?? null;
-    return before === null || close === null ? [] : Math.log(close / before) ** 2;
-  });
-  const sum = squares.reduce((total, square) => total + square, 0);
-  return squares.length < LEAST_RETURNS || sum === 0 ? null : Math.sqrt(sum / squares.length);
+  let [sum, count] = [0, 0];
+  for (let i = 1; i < closes.length; i++) {
+    const [before = null, close = null] = [closes[i - 1], closes[i]];
+    if (before === null || close === null) continue;
+    sum += Math.log(close / before) ** 2;
+    count += 1;
+  }
+  return count < LEAST_RETURNS || sum === 0 ? null : Math.sqrt(sum / count);
 }
 
 /** Another's move must be stronger by a quarter to be told instead of the asset's own. */

@@ -1,4 +1,3 @@
-import { EventEmitter, once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
 
 /** Time as an argument, so that a test or a simulator can hold it still. */
@@ -36,6 +35,9 @@ export async function sleepUnlessAborted(clock: Clock, ms: number, signal: Abort
   }
 }
 
+/** An error costs more to make than the wait that it ends, so those that nobody reads are made once. */
+const FINISHED = new DOMException("The action has ended.", "AbortError");
+
 /** Runs an action under a signal that also fires after `ms` milliseconds. */
 export async function withDeadline<T>(
   clock: Clock,
@@ -45,13 +47,14 @@ export async function withDeadline<T>(
 ): Promise<T> {
   const deadline = new AbortController();
   const finished = new AbortController();
-  const timer = sleepUnlessAborted(clock, ms, AbortSignal.any([signal, finished.signal])).then((over) => {
-    if (over) deadline.abort(new DOMException(`Not done within ${ms} ms.`, "TimeoutError"));
+  const timer = sleepUnlessAborted(clock, ms, finished.signal).then((over) => {
+    if (over && !signal.aborted)
+      deadline.abort(new DOMException(`Not done within ${ms} ms.`, "TimeoutError"));
   });
   try {
     return await action(AbortSignal.any([signal, deadline.signal]));
   } finally {
-    finished.abort();
+    finished.abort(FINISHED);
     await timer;
   }
 }
@@ -60,17 +63,29 @@ export async function withDeadline<T>(
 export type Pulse<T> = ReturnType<typeof createPulse<T>>;
 
 export function createPulse<T>() {
-  const values = new EventEmitter().setMaxListeners(0);
+  let waiting = new Set<(value: T) => void>();
   return {
     fire: (value: T): void => {
-      values.emit("value", value);
+      if (waiting.size === 0) return;
+      const told = waiting;
+      waiting = new Set();
+      for (const tell of told) tell(value);
     },
     /** The next value; null once the signal fires. */
     next: (signal: AbortSignal): Promise<T | null> =>
-      once(values, "value", { signal }).then(
-        ([value]) => value as T,
-        () => null,
-      ),
+      new Promise((resolve) => {
+        const tell = (value: T | null) => {
+          waiting.delete(tell);
+          signal.removeEventListener("abort", callOff);
+          resolve(value);
+        };
+        const callOff = () => {
+          tell(null);
+        };
+        waiting.add(tell);
+        if (signal.aborted) callOff();
+        else signal.addEventListener("abort", callOff);
+      }),
   };
 }
 

@@ -1,19 +1,18 @@
-import { AbiCoder, ZeroHash, concat, keccak256 } from "ethers";
+import { ZeroHash } from "ethers";
+import { abiEncode, keccakOf } from "./abi-words.ts";
 import type { Hex } from "./hex.ts";
-
-const coder = AbiCoder.defaultAbiCoder();
 
 /**
  * A leaf as OpenZeppelin's StandardMerkleTree makes it, hashed twice so that no inner node passes for a leaf:
  * `keccak256(keccak256(abi.encode(types, values)))`.
  */
 export function merkleLeaf(types: readonly string[], values: readonly unknown[]): Hex {
-  return keccak256(keccak256(coder.encode(types, values))) as Hex;
+  return keccakOf(keccakOf(abiEncode(types, values)));
 }
 
 function hashPair(a: Hex, b: Hex): Hex {
   const [left, right] = a < b ? [a, b] : [b, a];
-  return keccak256(concat([left, right])) as Hex;
+  return keccakOf(left + right.slice(2));
 }
 
 function levelAbove(level: readonly Hex[]): readonly Hex[] {

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Hex } from "../lib/hex.ts";
+import { memoised } from "../lib/memo.ts";
 import type { FeedRound } from "./feed.ts";
 
 export const HOUR = 3_600n;
@@ -63,10 +64,12 @@ export function learnStaleAfter(rounds: readonly FeedRound[], lastHour: bigint, 
   return learned > least ? learned : least;
 }
 
-/** sha256 of the closes as decimal texts joined by commas, nothing between two commas for a missing one. */
+/** Decimal texts joined by commas, nothing between two commas for a missing one. */
+export const textOfCloses = memoised((closes: readonly (bigint | null)[]) => closes.join(","));
+
+/** sha256 of that text. */
 export function hashCloses(closes: readonly (bigint | null)[]): Hex {
-  const text = closes.map((close) => (close === null ? "" : close.toString())).join(",");
-  return `0x${createHash("sha256").update(text).digest("hex")}`;
+  return `0x${createHash("sha256").update(textOfCloses(closes)).digest("hex")}`;
 }
 
 /** The one conversion of a feed's answer to a price in its quote currency. */

@@ -1,5 +1,6 @@
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { memoised } from "../lib/memo.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
 import { MarketError } from "./chain-reader.ts";
 import type { Block, ChainReader, PinnedReader } from "./chain-reader.ts";
@@ -186,6 +187,9 @@ async function readHistories(
   return Promise.all(readings);
 }
 
+/** A feed that has not spoken within the same hour keeps its reading, and with it all that was computed of that. */
+const readings = new WeakMap<FeedHistory, { readonly hour: bigint; readonly reading: FeedReading }>();
+
 function assemble(
   block: Block,
   configDigest: Hex,
@@ -194,11 +198,16 @@ function assemble(
   { historyHours, staleAfterSeconds, staleAfterSecondsOf }: SnapshotDeps,
 ): Snapshot {
   const hour = hourOf(block.timestamp);
-  const feeds = histories.map(({ feed, decimals, rounds }) => {
+  const feeds = histories.map((history) => {
+    const { feed, decimals, rounds } = history;
+    const before = readings.get(history);
+    if (before?.hour === hour) return before.reading;
     const own = staleAfterSecondsOf?.[feed];
     const ownLimit = own === undefined ? undefined : BigInt(own);
     const closes = hourlyCloses(rounds, hour, historyHours, BigInt(staleAfterSeconds), ownLimit);
-    return { feed, decimals, latest: rounds.at(-1) ?? null, closes };
+    const reading = { feed, decimals, latest: rounds.at(-1) ?? null, closes };
+    readings.set(history, { hour, reading });
+    return reading;
   });
   const watched = sequencer === undefined ? {} : { sequencer };
   return { block, hour, configDigest, feeds, ...watched, root: snapshotRoot(feeds, sequencer) };
@@ -209,15 +218,15 @@ function assemble(
  * (feed, id, answer and time of the newest round, sha256 of the hourly window); then one of the sequencer, if watched.
  */
 export function snapshotRoot(feeds: readonly FeedReading[], sequencer?: SequencerState): Hex {
-  const leaves = feeds.map(snapshotLeaf);
+  const leaves = feeds.map((feed) => snapshotLeaf(feed));
   if (sequencer === undefined) return merkleRoot(leaves);
   const { feed, up, since } = sequencer;
   return merkleRoot([...leaves, merkleLeaf(["address", "bool", "uint256"], [feed, up, since])]);
 }
 
-function snapshotLeaf({ feed, latest, closes }: FeedReading): Hex {
-  return merkleLeaf(
+const snapshotLeaf = memoised(({ feed, latest, closes }: FeedReading): Hex =>
+  merkleLeaf(
     ["address", "uint80", "int256", "uint256", "bytes32"],
     [feed, latest?.id ?? 0n, latest?.answer ?? 0n, latest?.updatedAt ?? 0n, hashCloses(closes)],
-  );
-}
+  ),
+);

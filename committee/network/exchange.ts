@@ -112,7 +112,7 @@ export class Exchange {
         const may = new Set([...this.#deps.transport.connected(), ...book.commitments.keys()]);
         return [...may].filter((member) => !book.accepted.has(member) && !book.refused.has(member));
       },
-      changed: (until) => this.#changes.next(AbortSignal.any([signal, until])),
+      changed: (until) => this.#changes.next(until),
     };
   }
 
@@ -143,6 +143,7 @@ export class Exchange {
 
   /** Waits for a condition, at most so long, and not past the signal. */
   #changedUntil(condition: () => boolean, ms: number, signal: AbortSignal): Promise<void> {
+    if (condition()) return Promise.resolve();
     return withDeadline(this.#deps.clock, ms, signal, async (until) => {
       while (!condition() && !until.aborted) await this.#changes.next(until);
     });

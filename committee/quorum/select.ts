@@ -37,7 +37,8 @@ export async function collect(
   await withDeadline(clock, patienceMs, signal, (over) => until(hasQuorum, over));
   if (!hasQuorumWithCopies() && !signal.aborted) onShort(shared.accepted.size);
   await until(hasQuorumWithCopies, signal);
-  await withDeadline(clock, graceMs, signal, (over) => until(() => shared.expected().length === 0, over));
+  const isEverybody = () => shared.expected().length === 0;
+  if (!isEverybody()) await withDeadline(clock, graceMs, signal, (over) => until(isEverybody, over));
   return hasQuorum() ? [] : shared.copies();
 }
 
@@ -67,7 +68,9 @@ export function selectReport(
   roster: Voters,
   copies: readonly AcceptedObservation[] = [],
 ): Selection {
-  const all = [...[...accepted].sort(byMember), ...copies.toSorted(byMember)].map((one) => speakerOf(one, roster));
+  const all = [...[...accepted].sort(byMember), ...copies.toSorted(byMember)].map((one) =>
+    speakerOf(one, roster),
+  );
   const lack = lackOf(all, roster);
   if (lack !== null) return { ok: false, ...lack };
   const votersOf = (speakers: readonly Speaker[], market: number) =>
@@ -75,7 +78,11 @@ export function selectReport(
   const quorums = [all, ...roster.markets.map((_, market) => votersOf(all, market))];
   const chosen = new Set(all.filter(({ late }) => !late));
   for (const voters of quorums.filter((some) => lackOf(some, roster) === null)) {
-    const isShort = () => lackOf(voters.filter((one) => chosen.has(one)), roster) !== null;
+    const isShort = () =>
+      lackOf(
+        voters.filter((one) => chosen.has(one)),
+        roster,
+      ) !== null;
     for (const voter of voters) if (!chosen.has(voter) && isShort()) chosen.add(voter);
   }
   const speakers = [...chosen].sort(byMember);
@@ -89,7 +96,8 @@ export function selectReport(
   return { ok: true, report: { header, observations: speakers.map(({ signed }) => signed), preview } };
 }
 
-const byMember = (a: Pick<AcceptedObservation, "signed">, b: typeof a): number => a.signed.member - b.signed.member;
+const byMember = (a: Pick<AcceptedObservation, "signed">, b: typeof a): number =>
+  a.signed.member - b.signed.member;
 
 type Speaker = ReturnType<typeof speakerOf>;
 

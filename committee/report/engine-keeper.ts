@@ -1,6 +1,7 @@
 import { createFeatureEngine } from "../features/engine.ts";
 import type { FeatureEngine } from "../features/engine.ts";
 import type { Hex } from "../lib/hex.ts";
+import { memoised } from "../lib/memo.ts";
 import { toPrice, HOUR } from "../market/closes.ts";
 import type { Snapshot } from "../market/snapshot.ts";
 import type { Forecaster } from "../scores/kind.ts";
@@ -43,9 +44,14 @@ export const forecasterOf = <Used extends { readonly manifest: Parameters<Featur
   panel,
   windowOf: (feed) => engine.window(feed, model.manifest),
   closesOf(feed) {
-    const { closes = [], decimals = 0 } = snapshot.feeds.find((entry) => entry.feed === feed) ?? {};
-    return closes.map((close) => (close === null ? null : toPrice(close, decimals)));
+    const reading = snapshot.feeds.find((entry) => entry.feed === feed);
+    return reading === undefined ? [] : pricesOf(reading);
   },
+});
+
+const pricesOf = memoised(({ closes, decimals }: Snapshot["feeds"][number]) => {
+  const unit = 10 ** decimals;
+  return closes.map((close) => (close === null ? null : Number(close) / unit));
 });
 
 /** Whether the hours that two snapshots share have the same prices. */
@@ -53,6 +59,7 @@ function agrees(before: Snapshot, after: Snapshot, shift: number): boolean {
   return after.feeds.every(({ feed, closes }, index) => {
     const old = before.feeds[index];
     if (old?.feed !== feed) return false;
+    if (shift === 0 && closes === old.closes) return true;
     return closes.slice(0, closes.length - shift).every((close, at) => close === old.closes[at + shift]);
   });
 }

@@ -1,7 +1,9 @@
-import { AbiCoder, keccak256, TypedDataEncoder } from "ethers";
+import { id, TypedDataEncoder } from "ethers";
+import { abiEncode, keccakOf } from "../lib/abi-words.ts";
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { TypedData } from "../lib/keys.ts";
+import { memoised } from "../lib/memo.ts";
 
 type ReportErrorCode = "SCORE_INVALID" | "ALREADY_SIGNED";
 
@@ -64,9 +66,19 @@ function eip712Domain({ chainId, oracle, name = "Breakwater RiskOracle" }: Signi
   return { name, version: "1", chainId, verifyingContract: oracle };
 }
 
+const TYPE_HASH = id(TypedDataEncoder.from(OBSERVATION_TYPES).encodeType("Observation"));
+/** The type's hash, and the fields with the scores as their hash. */
+const STRUCT = [
+  "bytes32",
+  ...OBSERVATION_TYPES.Observation.map(({ type }) => (type === "bytes" ? "bytes32" : type)),
+];
+
 /** The EIP-712 digest that the report key signs. */
 export function observationDigest(domain: SigningDomain, observation: Observation): Hex {
-  return TypedDataEncoder.hash(eip712Domain(domain), OBSERVATION_TYPES, observation) as Hex;
+  const hashed = { ...observation, scores: keccakOf(observation.scores) };
+  const fields = OBSERVATION_TYPES.Observation.map(({ name }) => hashed[name as keyof Observation]);
+  const struct = keccakOf(abiEncode(STRUCT, [TYPE_HASH, ...fields]));
+  return keccakOf(`0x1901${domainSeparator(domain).slice(2)}${struct.slice(2)}`);
 }
 
 /** The same as a signer takes it. */
@@ -78,16 +90,14 @@ export const observationData = (domain: SigningDomain, observation: Observation)
 });
 
 /** Identifies chain and contract: rounds of another domain are other rounds. */
-export function domainSeparator(domain: SigningDomain): Hex {
-  return TypedDataEncoder.hashDomain(eip712Domain(domain)) as Hex;
-}
+export const domainSeparator = memoised(
+  (domain: SigningDomain) => TypedDataEncoder.hashDomain(eip712Domain(domain)) as Hex,
+);
 
 /**
  * What a member publishes before it reveals: the hash of its whole signed observation. The signature inside makes it
  * hiding, though scores have few bits, and binding to one member.
  */
 export function commitmentOf(digest: Hex, { member, r, vs }: SignedObservation): Hex {
-  return keccak256(
-    AbiCoder.defaultAbiCoder().encode(["uint8", "bytes32", "bytes32", "bytes32"], [member, digest, r, vs]),
-  ) as Hex;
+  return keccakOf(abiEncode(["uint8", "bytes32", "bytes32", "bytes32"], [member, digest, r, vs]));
 }

@@ -66,7 +66,10 @@ export class Delivery {
   async missingAt(head: Block, signal: AbortSignal): Promise<QuorumReport | null> {
     const { header, roster, shared } = this.#gathered;
     const observations = shared.accepted.size + shared.copies().length;
-    if (this.#checked?.observations !== observations || !(await this.#stands(this.#checked.block, head, signal))) {
+    if (
+      this.#checked?.observations !== observations ||
+      !(await this.#stands(this.#checked.block, head, signal))
+    ) {
       const selection = selectReport(header, shared.accepted.values(), roster, shared.copies());
       if (selection.ok && (await this.#isDue(selection.report, head, signal))) {
         // The head may be older than the block that took the report.

@@ -113,7 +113,7 @@ export class RoundKeeper {
   async #watch({ record, delivery }: RoundNotes, signal: AbortSignal): Promise<void> {
     const { clock, config, log, metrics } = this.#deps;
     if (delivery === undefined || !WATCHED.includes(record.outcome)) return;
-    for (let seen = this.#head; !signal.aborted; ) {
+    for (let seen = this.#head; !signal.aborted;) {
       const head = this.#head === seen ? await this.#sameRound.next(signal) : this.#head;
       seen = head;
       // An endpoint that fails is asked again at the next head.
@@ -123,7 +123,9 @@ export class RoundKeeper {
       log.warn({ event: "report.missing", round: record.round.toString() }, record.reason);
       metrics.count("breakwater_reports_missing_total");
       try {
-        await withDeadline(clock, config.timing.roundTimeoutMs, signal, (until) => delivery.send(report, until));
+        await withDeadline(clock, config.timing.roundTimeoutMs, signal, (until) =>
+          delivery.send(report, until),
+        );
       } catch (error) {
         this.#noteFailure(record, error, signal);
         if (!mayPass(error)) return;

@@ -1,7 +1,6 @@
 import { stopwatch } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { SignerError } from "../lib/keys.ts";
-import { toJson } from "../lib/json.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { findSnapshotBlock, waitForConfirmations } from "../market/rounds.ts";
 import type { Snapshot } from "../market/snapshot.ts";
@@ -11,6 +10,7 @@ import { collect, selectReport } from "../quorum/select.ts";
 import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
 import { ReportError } from "../report/observation.ts";
 import type { Observation, SignedObservation } from "../report/observation.ts";
+import { groundsToJson } from "../report/scorer.ts";
 import type { ScoredMarket } from "../report/scorer.ts";
 import { packScores } from "../report/scores.ts";
 import type { RoundContext } from "./context.ts";
@@ -95,7 +95,7 @@ export async function runRound(
   const said = { snapshotRoot: snapshot.root, modelHash, explanationRoot, scores: packScores(markets) };
   const own = await sign({ ...header, ...said }, problem, record, deps, signal);
   if (own !== null) {
-    deps.store.keepGrounds(record.round, toJson(grounds));
+    deps.store.keepGrounds(record.round, groundsToJson(grounds));
     steps.sign = lap();
   }
 

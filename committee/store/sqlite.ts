@@ -1,4 +1,4 @@
-import type { SQLInputValue, SQLOutputValue } from "node:sqlite";
+import type { SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
@@ -78,9 +78,11 @@ export function openSqliteStore(file: string) {
     }
   };
   const db = guarded(() => openDatabase(file));
+  const statements = new Map<string, StatementSync>();
   const rows = (sql: string, ...values: readonly SQLInputValue[]): Record<string, SQLOutputValue>[] =>
     guarded(() => {
-      const statement = db.prepare(sql);
+      const statement = statements.get(sql) ?? db.prepare(sql);
+      statements.set(sql, statement);
       // Node 24.0 to 24.3 cannot be told so for the whole database.
       statement.setReadBigInts(true);
       return statement.all(...values).map((row) => ({ ...row }));
@@ -150,7 +152,7 @@ export function openSqliteStore(file: string) {
     },
     /** Keeps what the own scores of a round rest on, as JSON, and drops what is too old. */
     keepGrounds(round: bigint, json: string): void {
-      insert("OR REPLACE INTO grounds", round, deflateRawSync(json));
+      insert("OR REPLACE INTO grounds", round, deflateRawSync(json, { level: 1 }));
       rows("DELETE FROM grounds WHERE round <= ?", round - ROUNDS_WITH_GROUNDS);
     },
     groundsOf(round: bigint): string | null {

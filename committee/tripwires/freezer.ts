@@ -136,7 +136,11 @@ export class Freezer {
     const { view, checked } = this.#turn;
     if (typeof view === "string") return { kind: "refused", sentence: view };
     if (isFrozen(view))
-      return { kind: "frozen", sentence: `The market is frozen at block ${view.block.number}.`, block: view.block };
+      return {
+        kind: "frozen",
+        sentence: `The market is frozen at block ${view.block.number}.`,
+        block: view.block,
+      };
     if (!isTripped) return null;
     const [fault] = faultsOfMember(member, addressOfKey(reportKey), view);
     if (fault !== undefined) return { kind: "refused", sentence: fault };

@@ -45,7 +45,13 @@ export class Chain {
     this.#clock = clock;
     this.#dice = dice;
     const ladder = { rung: 0, nonce: 1n, since: 0 };
-    const state = { setup: setupAfter(size, FIRST_CHANGES), scores: {}, nonces: {}, ladder, isMispriced: false };
+    const state = {
+      setup: setupAfter(size, FIRST_CHANGES),
+      scores: {},
+      nonces: {},
+      ladder,
+      isMispriced: false,
+    };
     this.blocks = [{ number: 0, hash: dice.hex(32), parent: null, time: GENESIS, state }];
     this.byHash.set(this.head.hash, this.head);
   }

@@ -46,8 +46,13 @@ export function revertData(name: string): Hex {
 
 /** Calldata by the index of a word. */
 function wordsIn(data: Hex) {
-  const bytes = (index: number, length = 32): Hex => `0x${data.slice(10 + 64 * index, 10 + 64 * index + 2 * length)}`;
-  return { bytes, number: (index: number) => Number(bytes(index)), big: (index: number) => BigInt(bytes(index)) };
+  const bytes = (index: number, length = 32): Hex =>
+    `0x${data.slice(10 + 64 * index, 10 + 64 * index + 2 * length)}`;
+  return {
+    bytes,
+    number: (index: number) => Number(bytes(index)),
+    big: (index: number) => BigInt(bytes(index)),
+  };
 }
 
 const reports = new Cache<ReturnType<typeof decodeReport>>();
@@ -78,7 +83,8 @@ export function orderIn(data: Hex): { order: Order; signatures: MemberSignature[
 }
 
 function faultOfSigners(signatures: readonly MemberSignature[], { members }: Setup): string | null {
-  if (signatures.some(({ member }, i) => member <= (signatures[i - 1]?.member ?? -1))) return "MembersNotAscending";
+  if (signatures.some(({ member }, i) => member <= (signatures[i - 1]?.member ?? -1)))
+    return "MembersNotAscending";
   if (signatures.some(({ member }) => member >= members.length)) return "UnknownMember";
   return signatures.some(({ member }) => members[member]!.suspended) ? "MembersSuspended" : null;
 }
@@ -110,7 +116,8 @@ function submit(report: ReturnType<typeof reportIn>, place: Place): Result {
     const digest = observationDigest(DOMAIN, { ...header, ...said, configDigest, modelHash });
     if (recoverSigner(digest, signature) !== signer) return "InvalidSignature";
   }
-  if (new Set(observations.map(({ member }) => members[member]!.modelHash)).size < MIN_MODELS) return "TooFewModels";
+  if (new Set(observations.map(({ member }) => members[member]!.modelHash)).size < MIN_MODELS)
+    return "TooFewModels";
   const stored = chosen.flatMap((market) => {
     const ballots = observations.map(({ member, said }) => ({
       ...members[member]!,

@@ -14,7 +14,8 @@ import type { World } from "./world.ts";
 type Tag = string | { readonly blockHash: Hex };
 const GWEI = quantity(10 ** 9);
 
-const refusal = (why: string) => new ChainError("RPC_REFUSED", `The endpoint refuses: ${why}`, { tooMuch: false });
+const refusal = (why: string) =>
+  new ChainError("RPC_REFUSED", `The endpoint refuses: ${why}`, { tooMuch: false });
 const revert = (data: Hex) => new ChainError("CALL_REVERTED", "The call reverts.", { data });
 
 function blockAt(chain: Chain, tag: Tag): Block | undefined {
@@ -87,7 +88,11 @@ function answer(chain: Chain, member: number, method: string, [first, second]: r
 }
 
 /** One process's line to the chain. Requests and answers take time, and while it is down either may be lost. */
-export function endpointOf({ chain, clock, dice, judge }: World, member: number, isUp: () => boolean): Endpoint {
+export function endpointOf(
+  { chain, clock, dice, judge }: World,
+  member: number,
+  isUp: () => boolean,
+): Endpoint {
   const listeners: (() => void)[] = [];
   const push = () =>
     clock.after(dice.between(5, 400), () => {

@@ -1,5 +1,10 @@
 import type { Hex } from "../../committee/lib/hex.ts";
-import { orderDigest, readOrder, reasonHashOf, serialiseOrder } from "../../committee/operator/orders/order.ts";
+import {
+  orderDigest,
+  readOrder,
+  reasonHashOf,
+  serialiseOrder,
+} from "../../committee/operator/orders/order.ts";
 import type { MemberSignature, Order, SignedOrder } from "../../committee/operator/orders/order.ts";
 import { TRIPWIRES_SUBJECT } from "../../committee/tripwires/keeper.ts";
 import { calldataOf } from "../../committee/tripwires/send.ts";
@@ -44,8 +49,15 @@ export class FalseOrders {
     const about = { tripwire: "price-gap", pool: AT.pool, asset: AT.asset, sources: { feeds: [AT.ETH] } };
     const reason = JSON.stringify({ ...about, thresholds: {}, readings });
     const { ladder, setup } = head.state;
-    const terms = { nonce: ladder.nonce, validUntil: BigInt(head.time + 600), committeeDigest: setup.committeeDigest };
-    this.#propose({ marketId: WATCHED, rung: "freeze", from: "none", ...terms, reasonHash: reasonHashOf(reason) }, reason);
+    const terms = {
+      nonce: ladder.nonce,
+      validUntil: BigInt(head.time + 600),
+      committeeDigest: setup.committeeDigest,
+    };
+    this.#propose(
+      { marketId: WATCHED, rung: "freeze", from: "none", ...terms, reasonHash: reasonHashOf(reason) },
+      reason,
+    );
   }
 
   /** Once a round it answers an honest member's order: with a false signature, and with an order of its own. */
@@ -56,7 +68,14 @@ export class FalseOrders {
     const { order, reason } = readOrder("An honest member's order", text);
     clock.after(1, () => {
       const { r, vs } = signatureOf(this.#liar.index, dice.hex(32));
-      this.#say({ type: "sign", marketId: WATCHED, proposer, digest: orderDigest(ORDER_DOMAIN, order), r, vs });
+      this.#say({
+        type: "sign",
+        marketId: WATCHED,
+        proposer,
+        digest: orderDigest(ORDER_DOMAIN, order),
+        r,
+        vs,
+      });
       const terms = dice.pick([null, { rung: "pause" as const }, { validUntil: order.validUntil + 2_000n }]);
       if (terms === null) this.makeUp();
       else this.#propose({ ...order, ...terms }, reason);
@@ -74,7 +93,13 @@ export class FalseOrders {
     this.#say({ type: "propose", order: serialiseOrder(signed) });
     clock.after(1_500, () => {
       const each = [...new Map(signatures.map((one) => [one.member, one])).values()];
-      this.#liar.submit({ to: AT.guardian, data: calldataOf(signed, each.sort((a, b) => a.member - b.member)) });
+      this.#liar.submit({
+        to: AT.guardian,
+        data: calldataOf(
+          signed,
+          each.sort((a, b) => a.member - b.member),
+        ),
+      });
     });
   }
 

@@ -94,10 +94,13 @@ export class Judge {
     const { setup, scores, ladder, isMispriced } = head.state;
     const snapshot = blocks[blocks.findLastIndex(({ time }) => time < Number(round) * ROUND_SECONDS) + 1]!;
     // Whoever has signed for a block that is gone must not sign again. A new configuration voids all signatures.
-    const free = well.filter(({ firstClaim: own }) => own?.round !== round || own.blockHash === snapshot.hash);
+    const free = well.filter(
+      ({ firstClaim: own }) => own?.round !== round || own.blockHash === snapshot.hash,
+    );
     const owed = this.#configs.size === 1 && isQuorum(free, setup);
     const lacking = setup.markets.filter(({ id }) => scores[id]?.round !== round).length;
-    if (owed && lacking > 0) this.note("report-missed", `${lacking} market(s) have no score of round ${round}.`);
+    if (owed && lacking > 0)
+      this.note("report-missed", `${lacking} market(s) have no score of round ${round}.`);
     const isOrderOwed = isMispriced && head.parent?.state.isMispriced === true && isQuorum(well, setup);
     if (isOrderOwed && ladder.rung < FREEZE) this.note("order-missed", "The mispriced market is not frozen.");
     if (!Object.values(scores).some((one) => one?.round === round)) this.#checkStatus(round, well);
@@ -110,7 +113,10 @@ export class Judge {
     for (const { index, node } of well) {
       const { lastRound } = node?.status() as { lastRound: RoundRecord | null };
       if (lastRound?.round === round && lastRound.outcome === "accepted")
-        this.note("false-status", `Member ${index} calls round ${round} accepted, and the chain has none of it.`);
+        this.note(
+          "false-status",
+          `Member ${index} calls round ${round} accepted, and the chain has none of it.`,
+        );
     }
   }
 
@@ -140,7 +146,11 @@ export class Judge {
     const [least, most] = bandOf(member);
     if (scoresIn(scores).some((bps) => bps === null || bps < least || bps > most))
       this.note("signed-wrongly", `Member ${member} signed ${scores}, which its model does not say.`);
-    if (this.observationsOf(round).some((one) => one.blockHash === blockHash && one.snapshotRoot !== snapshotRoot))
+    if (
+      this.observationsOf(round).some(
+        (one) => one.blockHash === blockHash && one.snapshotRoot !== snapshotRoot,
+      )
+    )
       this.note("signed-wrongly", `Member ${member} read other prices than a peer did at the same block.`);
     this.#saidOf(round).observations.set(member, observation);
   }
@@ -148,7 +158,11 @@ export class Judge {
   #see(block: Block, mined: readonly Mined[]): void {
     const { number, hash, state, parent, time } = block;
     this.trace.update(hash);
-    this.#world.tell("block", { number, hash, mined: mined.map(({ result }) => typeof result !== "string" || result) });
+    this.#world.tell("block", {
+      number,
+      hash,
+      mined: mined.map(({ result }) => typeof result !== "string" || result),
+    });
     this.#configs.add(state.setup.configDigest);
     if (state.isMispriced && parent?.state.isMispriced === true) this.#signAt = time;
     for (const { to, place, result } of mined) {
@@ -164,18 +178,24 @@ export class Judge {
       if (stored === undefined || stored === before.scores[id]) continue;
       const honest = this.observationsOf(stored.round).flatMap((one) => scoresIn(one.scores)[index] ?? []);
       if (stored.scoreBps < Math.min(...honest) || stored.scoreBps > Math.max(...honest))
-        this.note("out-of-range", `The oracle took ${stored.scoreBps} bps, honest members said ${honest.join()}.`);
+        this.note(
+          "out-of-range",
+          `The oracle took ${stored.scoreBps} bps, honest members said ${honest.join()}.`,
+        );
     }
   }
 
   #checkFreeze({ ladder }: State, time: number): void {
     this.#world.count("freezes");
-    if (ladder.rung !== FREEZE) this.note("false-freeze", `The guardian was ordered to ${RUNGS[ladder.rung]!}.`);
-    if (time > this.#signAt + EVIDENCE_SECONDS) this.note("false-freeze", "A market was frozen without its sign.");
+    if (ladder.rung !== FREEZE)
+      this.note("false-freeze", `The guardian was ordered to ${RUNGS[ladder.rung]!}.`);
+    if (time > this.#signAt + EVIDENCE_SECONDS)
+      this.note("false-freeze", "A market was frozen without its sign.");
   }
 }
 
-const scoresIn = (packed: Hex) => unpackScores(packed, (packed.length - 2) / 4)!.map(({ scoreBps }) => scoreBps);
+const scoresIn = (packed: Hex) =>
+  unpackScores(packed, (packed.length - 2) / 4)!.map(({ scoreBps }) => scoreBps);
 
 function isQuorum(some: readonly Member[], { members, quorum }: Setup): boolean {
   const seated = some.map(({ index }) => index).filter((index) => !members[index]!.suspended);

@@ -1,8 +1,19 @@
 // What makes cryptography cheap enough for many rounds a second. Every signature and hash is a true one, as the replay on
 // the real contracts shows.
-import { computeAddress, hexlify, id, keccak256, Signature, SigningKey, toBeHex } from "ethers";
+import {
+  computeAddress,
+  hexlify,
+  id,
+  Interface,
+  keccak256,
+  Signature,
+  SigningKey,
+  toBeHex,
+  TypedDataEncoder,
+} from "ethers";
 import type { BytesLike } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { toJson } from "../../committee/lib/json.ts";
 
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 /** The curve's generator has this x, and an even y. */
@@ -24,6 +35,8 @@ export class Cache<Value> {
 }
 
 const recovered = new Cache<string>();
+const keyOfSignature = (digest: BytesLike, { r, s, v }: Signature) =>
+  `${typeof digest === "string" ? digest : hexlify(digest)} ${r} ${s} ${v}`;
 
 /** Signs with the nonce 1, which needs no point of the curve and gives the key away. Use it for worthless keys only. */
 class WorthlessKey extends SigningKey {
@@ -39,7 +52,7 @@ class WorthlessKey extends SigningKey {
     const isHigh = 2n * s > ORDER;
     const low = toBeHex(isHigh ? ORDER - s : s, 32);
     const signature = Signature.from({ r: GENERATOR_X, s: low, v: isHigh ? 28 : 27 });
-    recovered.of(`${hexlify(digest)} ${signature.serialized}`, () => this.#publicKey);
+    recovered.of(keyOfSignature(digest, signature), () => this.#publicKey);
     return signature;
   }
 }
@@ -49,13 +62,30 @@ const keyOf = (name: string) => keys.of(name, () => new WorthlessKey(id(`breakwa
 export const reportKeyOf = (member: number) => keyOf(`member ${member}`);
 export const gasKeyOf = (member: number) => keyOf(`gas ${member}`);
 
-/** From now on all nodes of this process share their hashes and the signers that they recover. */
-export function shareCryptography(): void {
+/** Replaces a pure method by one that remembers. Its answers must be frozen, or never changed. */
+function remember(owner: object, name: string, keyOf: (self: never, ...values: never[]) => string): void {
+  const [method, cache] = [Reflect.get(owner, name) as (...values: never[]) => unknown, new Cache()];
+  Reflect.set(owner, name, function (this: never, ...values: never[]) {
+    return cache.of(keyOf(this, ...values), () => method.apply(this, values));
+  });
+}
+
+/** From now on all nodes of this process share what ethers hashes, recovers, encodes and decodes for one of them. */
+export function shareEthers(): void {
   const hashes = new Cache<Uint8Array>();
   keccak256.register((data) =>
-    hashes.of(Buffer.from(data).toString("latin1"), () => keccak256._(data)),
+    hashes.of(String.fromCharCode.apply(null, data as never), () => keccak256._(data)),
   );
   const recover = SigningKey.recoverPublicKey.bind(SigningKey);
   SigningKey.recoverPublicKey = (digest, signature) =>
-    recovered.of(`${hexlify(digest)} ${Signature.from(signature).serialized}`, () => recover(digest, signature));
+    recovered.of(keyOfSignature(digest, signature as Signature), () => recover(digest, signature));
+  remember(SigningKey, "computePublicKey", (_, ...values) => values.join());
+  remember(TypedDataEncoder, "hash", (_, domain, __, value) => toJson([domain, value]));
+  const abis = new Map<Interface, number>();
+  const callOf = (abi: Interface, name: string, given: unknown) => {
+    if (!abis.has(abi)) abis.set(abi, abis.size);
+    return `${abis.get(abi)!} ${name} ${typeof given === "string" ? given : toJson(given)}`;
+  };
+  remember(Interface.prototype, "encodeFunctionData", callOf);
+  remember(Interface.prototype, "decodeFunctionResult", callOf);
 }

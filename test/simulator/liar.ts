@@ -66,7 +66,13 @@ export class Liar {
 
   submit(call: Call): void {
     const { chain, dice } = this.#world;
-    chain.offer({ ...call, hash: dice.hex(32), member: this.index, nonce: chain.nonceOf(this.index), tip: 1n });
+    chain.offer({
+      ...call,
+      hash: dice.hex(32),
+      member: this.index,
+      nonce: chain.nonceOf(this.index),
+      tip: 1n,
+    });
   }
 
   #tell(lie: (typeof LIES)[number]): void {
@@ -77,42 +83,69 @@ export class Liar {
     switch (lie) {
       case "lies about prices":
         this.#commit(own, peers);
-        this.#onceHeard(() => { this.#reveal(own, peers); });
+        this.#onceHeard(() => {
+          this.#reveal(own, peers);
+        });
         return;
       case "withholds":
         this.#commit(own, dice.some(peers));
-        this.#onceHeard(() => { this.#reveal(own, dice.some(dice.some(peers))); });
+        this.#onceHeard(() => {
+          this.#reveal(own, dice.some(dice.some(peers)));
+        });
         return;
       case "delays":
-        later(4_000, () => { this.#commit(own, peers); });
-        later(12_000, () => { this.#reveal(own, peers); });
+        later(4_000, () => {
+          this.#commit(own, peers);
+        });
+        later(12_000, () => {
+          this.#reveal(own, peers);
+        });
         return;
       case "equivocates":
-        for (const one of [own, this.#sign(), this.#sign()]) later(900, () => { this.#say(one, dice.some(peers)); });
+        for (const one of [own, this.#sign(), this.#sign()])
+          later(900, () => {
+            this.#say(one, dice.some(peers));
+          });
         return;
       case "copies":
-        this.#onceHeard(({ observation }) => { this.#say(this.#sign(observation.scores), peers); });
+        this.#onceHeard(({ observation }) => {
+          this.#say(this.#sign(observation.scores), peers);
+        });
         return;
       case "reveals first": {
         // Models are public, so it can know what an honest member is going to say.
         const known = dice.pick([undefined, ...judge.observationsOf(round - 1n)]);
-        this.#say(known === undefined ? own : this.#sign(known.scores), dice.chance(0.5) ? peers : dice.some(peers));
+        this.#say(
+          known === undefined ? own : this.#sign(known.scores),
+          dice.chance(0.5) ? peers : dice.some(peers),
+        );
         return;
       }
       case "replays":
-        for (const old of dice.some(dice.some(this.#payloads))) later(1_500, () => { this.transport.broadcast(old); });
+        for (const old of dice.some(dice.some(this.#payloads)))
+          later(1_500, () => {
+            this.transport.broadcast(old);
+          });
         return;
       case "forges":
         this.#say({ ...own, vs: this.#sign(undefined, 30).vs }, peers);
-        later(900, () => { this.#reveal(this.#sign(undefined, dice.pick(honest).index), peers); });
+        later(900, () => {
+          this.#reveal(this.#sign(undefined, dice.pick(honest).index), peers);
+        });
         return;
       case "babbles":
-        this.transport.broadcast(encodeMessage({ type: "request", round: round + BigInt(dice.between(-2, 3)) }));
-        this.transport.broadcast((dice.pick(this.#payloads) as string | undefined)?.slice(0, dice.between(0, 400)) ?? "");
+        this.transport.broadcast(
+          encodeMessage({ type: "request", round: round + BigInt(dice.between(-2, 3)) }),
+        );
+        this.transport.broadcast(
+          (dice.pick(this.#payloads) as string | undefined)?.slice(0, dice.between(0, 400)) ?? "",
+        );
         this.#say(this.#sign(dice.hex(2 * dice.between(4, 5))), peers);
         return;
       case "sends its own choice":
-        this.#onHeard = () => { this.#sendChoice(own); };
+        this.#onHeard = () => {
+          this.#sendChoice(own);
+        };
     }
   }
 
@@ -120,13 +153,20 @@ export class Liar {
   #sendChoice(own: SignedObservation): void {
     const { dice, chain, liars } = this.#world;
     const { quorum, markets } = chain.head.state.setup;
-    const allied = liars.map((liar) => (liar === this || liar.#header?.round !== own.observation.round ? own : liar.#sign()));
-    const honest = [...this.#heard.values()].filter(({ member }) => liars.every(({ index }) => index !== member));
+    const allied = liars.map((liar) =>
+      liar === this || liar.#header?.round !== own.observation.round ? own : liar.#sign(),
+    );
+    const honest = [...this.#heard.values()].filter(({ member }) =>
+      liars.every(({ index }) => index !== member),
+    );
     if (allied.length + honest.length < quorum) return;
     this.#onHeard = null;
     const chosen = [...allied, ...honest].slice(0, dice.chance(0.1) ? quorum - 1 : quorum);
     const report = { header: own.observation, observations: chosen.sort((a, b) => a.member - b.member) };
-    this.submit({ to: AT.oracle, data: encodeSubmit(report, BigInt(dice.between(1, 2 ** markets.length - 1))) });
+    this.submit({
+      to: AT.oracle,
+      data: encodeSubmit(report, BigInt(dice.between(1, 2 ** markets.length - 1))),
+    });
   }
 
   #hear(signed: SignedObservation): void {

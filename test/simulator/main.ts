@@ -13,9 +13,13 @@ reorganise and processes that die. It stops at the first violation of a guarante
     seed: { value: whole(0, 2 ** 31), about: "the same seed plays the same rounds; 1 unless given" },
     replay: {
       value: whole(0, 1_000),
-      about: "how many reports and orders, taken and refused, go to the real contracts: 10 of each unless given",
+      about:
+        "how many reports and orders, taken and refused, go to the real contracts: 10 of each unless given",
     },
-    plant: { value: oneOf("FAULT", FAULT_NAMES), about: `put a fault into the node: ${FAULT_NAMES.join(", ")}` },
+    plant: {
+      value: oneOf("FAULT", FAULT_NAMES),
+      about: `put a fault into the node: ${FAULT_NAMES.join(", ")}`,
+    },
     verbose: { about: "every event and every node's log on standard error" },
     json: { about: "one JSON object on standard output" },
   },

@@ -16,7 +16,8 @@ import { AT, CHAIN_ID, modelHashOf, MODELS } from "./state.ts";
 import type { World } from "./world.ts";
 
 /** The least and the most that a member's model says, in bps. */
-export const bandOf = (member: number) => [500 + 100 * (member % MODELS), 590 + 100 * (member % MODELS)] as const;
+export const bandOf = (member: number) =>
+  [500 + 100 * (member % MODELS), 590 + 100 * (member % MODELS)] as const;
 
 /** Its forecast follows the newest return. Members of the same model say the same, as real ones do. */
 function modelOf(member: number): Model {
@@ -101,13 +102,17 @@ export class Member {
       if (this.firstClaim?.round !== entry.round) this.firstClaim = entry.observation as Observation;
       return standing;
     };
+    // Nothing here reads them, and to compress them would take a tenth of the time.
+    const keepGrounds = (round: bigint) => {
+      store.keepGrounds(round, "{}");
+    };
     const parts = {
       clock: world.clock,
       log: this.#logger(isAlive),
       metrics: createMetrics(this.#config.name),
       endpoints: [endpointOf(world, member, () => isAlive() && this.hasEndpoint)],
       transport,
-      store: { ...store, claim },
+      store: { ...store, claim, keepGrounds },
       model: modelOf(member),
       reportKey: reportKeyOf(member),
       gasKey: gasKeyOf(member),
@@ -135,7 +140,8 @@ export class Member {
   /** A node ends if it cannot read the chain when it starts, and its supervisor starts it again. */
   #startAgain(error: unknown): void {
     const { code } = error as { readonly code?: string };
-    if (code !== "NO_ENDPOINT") this.#world.judge.note("crash", `Member ${this.index} does not start: ${String(error)}`);
+    if (code !== "NO_ENDPOINT")
+      this.#world.judge.note("crash", `Member ${this.index} does not start: ${String(error)}`);
     this.kill();
     this.#world.clock.after(5_000, this.start.bind(this));
   }

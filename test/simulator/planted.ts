@@ -17,7 +17,11 @@ export const FAULTS = {
     by: "stages * 1e9",
   },
   /** One odd block freezes a market. */
-  "one-reading": { file: "tripwires/rules.ts", text: "const count = Math.max(2, readings);", by: "const count = 1;" },
+  "one-reading": {
+    file: "tripwires/rules.ts",
+    text: "const count = Math.max(2, readings);",
+    by: "const count = 1;",
+  },
   /** While its own rule trips, a member signs a peer's order without reading the blocks that it cites. */
   "trusts-evidence": { file: "tripwires/evidence.ts", text: "unknown.length === 0", by: "true" },
   /** A peer that comes back is not told what it has missed. */
@@ -34,7 +38,9 @@ export function plant(name: keyof typeof FAULTS): void {
     load(asked, context, next) {
       const loaded = next(asked, context);
       if (asked !== url) return loaded;
-      const parts = Buffer.from(loaded.source as string).toString().split(text);
+      const parts = Buffer.from(loaded.source as string)
+        .toString()
+        .split(text);
       if (parts.length !== 2) throw new Error(`The fault ${name} needs "${text}" once in committee/${file}.`);
       return { ...loaded, source: parts.join(by) };
     },

@@ -14,10 +14,15 @@ async function deploy({ ethers, networkHelpers }: NetworkConnection) {
   await ethers.provider.send("hardhat_setBalance", [DEPLOYER, toBeHex(10n ** 24n)]);
   const registry = await ethers.deployContract("ModelRegistry", [admin, admin], admin);
   const committee = await ethers.deployContract("Committee", [registry, ZeroAddress, admin, admin], admin);
-  const oracle = await ethers.deployContract("RiskOracle", [committee, ROUND_SECONDS, MAX_AGE_SECONDS, admin], admin);
+  const oracle = await ethers.deployContract(
+    "RiskOracle",
+    [committee, ROUND_SECONDS, MAX_AGE_SECONDS, admin],
+    admin,
+  );
   const guardian = await ethers.deployContract("PauseGuardian", [oracle, admin, admin], admin);
   const adapter = await ethers.deployContract("ScriptedPauseAdapter");
-  for (let model = 0; model < MODELS; model++) await activateModel(registry, modelHashOf(model), SCHEMA_HASH, "card");
+  for (let model = 0; model < MODELS; model++)
+    await activateModel(registry, modelHashOf(model), SCHEMA_HASH, "card");
   // Contracts know the hashes of 256 blocks, so the simulated ones must lie further back.
   await networkHelpers.mine(100_000, { interval: 0 });
   return { admin, committee, oracle, guardian, adapter };
@@ -29,7 +34,8 @@ async function bringTo({ setup, ladder }: State, { committee, oracle, guardian, 
   for (const change of setup.changes) {
     if (change.kind === "markets") await oracle.configureMarkets(MARKETS.slice(0, change.count));
     else if (change.kind !== "weights") await committee[change.kind](change.member);
-    else await committee.configure(seatsOf(setup.members.length, change.heaviest), setup.faults, MIN_MODELS, 1);
+    else
+      await committee.configure(seatsOf(setup.members.length, change.heaviest), setup.faults, MIN_MODELS, 1);
   }
   const unused = { enter: 0, exit: 0, dwell: 0, minContributors: 0 };
   await guardian.setPolicy(WATCHED, {
@@ -49,7 +55,9 @@ async function bringTo({ setup, ladder }: State, { committee, oracle, guardian, 
 /** What a transaction came to in the simulation, in the words of `realOutcome`. */
 function simulatedOutcome({ place, result }: Mined): string {
   if (typeof result === "string") return result;
-  const fresh = MARKETS.map(({ id }) => (result.scores[id] === place.state.scores[id] ? 0 : result.scores[id]!.scoreBps));
+  const fresh = MARKETS.map(({ id }) =>
+    result.scores[id] === place.state.scores[id] ? 0 : result.scores[id]!.scoreBps,
+  );
   return `scores ${fresh.join()}, rung ${result.ladder.rung}`;
 }
 
@@ -77,7 +85,9 @@ export async function replay(sample: readonly Mined[]): Promise<readonly (string
     await bringTo(mined.place.state, contracts);
     await connection.networkHelpers.time.setNextBlockTimestamp(mined.place.time);
     const [real, simulated] = [await realOutcome(mined, contracts), simulatedOutcome(mined)];
-    differences.push(real === simulated ? null : `The real contracts give ${real}; the simulated ones ${simulated}.`);
+    differences.push(
+      real === simulated ? null : `The real contracts give ${real}; the simulated ones ${simulated}.`,
+    );
   }
   await connection.close();
   return differences;

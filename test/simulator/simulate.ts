@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { Mined } from "./chain.ts";
 import { createDice } from "./dice.ts";
 import type { Violation } from "./judge.ts";
-import { shareCryptography } from "./keys.ts";
+import { shareEthers } from "./keys.ts";
 import { AT, GENESIS, ROUND_SECONDS } from "./state.ts";
 import { Story } from "./story.ts";
 import { World } from "./world.ts";
@@ -109,7 +109,8 @@ async function replaySamples({ samples, violations }: Run): Promise<number> {
 }
 
 export async function main(options: Options): Promise<void> {
-  shareCryptography();
+  shareEthers();
+  if (!options.verbose) Error.stackTraceLimit = 0;
   const run = new Run(options);
   for (let { seed } = options; !run.isOver; seed++) await run.play(seed);
   const time = { seconds: Math.round(run.seconds), cpuSeconds: cpuSeconds() };
@@ -125,6 +126,8 @@ export async function main(options: Options): Promise<void> {
       ];
   process.stdout.write(`${lines.join("\n")}\n`);
   for (const { kind, seed, rounds: played, sentence } of violations)
-    say(`${kind}: ${sentence}\n  To play it again: npm run simulate -- --seed ${seed} --rounds ${played} --verbose`);
+    say(
+      `${kind}: ${sentence}\n  To play it again: npm run simulate -- --seed ${seed} --rounds ${played} --verbose`,
+    );
   if (violations.length > 0) process.exitCode = 1;
 }

@@ -86,7 +86,8 @@ export function setupAfter(size: number, changes: readonly Change[]) {
     ["uint256", "address", "uint32", "uint32", "bytes32"],
     [CHAIN_ID, AT.committee, changes.length - listings.length, suspended, configured],
   );
-  const market = "uint8 kind,address target,bytes32 subject,uint16 threshold,uint32 horizon,address referenceFeed";
+  const market =
+    "uint8 kind,address target,bytes32 subject,uint16 threshold,uint32 horizon,address referenceFeed";
   const marketsDigest = hashOf(["uint32", `(${market})[]`], [listings.length, markets]);
   return {
     changes,

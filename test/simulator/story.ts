@@ -65,7 +65,9 @@ export class Story {
   #well(): readonly Member[] {
     const { honest, network } = this.#world;
     const up = honest.filter(({ node, hasEndpoint }) => node !== null && hasEndpoint);
-    const groups = up.map((one) => up.filter((other) => other === one || network.areConnected(one.index, other.index)));
+    const groups = up.map((one) =>
+      up.filter((other) => other === one || network.areConnected(one.index, other.index)),
+    );
     return groups.sort((a, b) => b.length - a.length)[0] ?? [];
   }
 
@@ -179,7 +181,9 @@ export class Story {
         { kind: "markets", count: 5 - markets.length },
       ];
       if (suspended !== undefined && dice.chance(0.4)) return;
-      const change = suspended ? ({ kind: "reinstate", member: suspended.index } as const) : dice.pick(changes);
+      const change = suspended
+        ? ({ kind: "reinstate", member: suspended.index } as const)
+        : dice.pick(changes);
       this.#world.count("changes of the roster", change);
       chain.mine(change);
     });

@@ -1,7 +1,17 @@
 // What the simulated contracts answer, through Multicall3 or alone. All else reverts.
 import { id } from "ethers";
+import { wordOf } from "../../committee/lib/abi-words.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { AT, EMERGENCY_SECONDS, GENESIS, MAX_AGE_SECONDS, MIN_MODELS, ROUND_SECONDS, WATCHED } from "./state.ts";
+import { Cache } from "./keys.ts";
+import {
+  AT,
+  EMERGENCY_SECONDS,
+  GENESIS,
+  MAX_AGE_SECONDS,
+  MIN_MODELS,
+  ROUND_SECONDS,
+  WATCHED,
+} from "./state.ts";
 import type { Block, Setup } from "./state.ts";
 
 type Word = bigint | number | boolean | string;
@@ -9,7 +19,9 @@ type Word = bigint | number | boolean | string;
 type View = (block: Block, argument: Hex, target: Hex) => readonly Word[] | null;
 
 const word = (value: Word): string =>
-  (typeof value === "string" ? value.slice(2) : BigInt(value).toString(16)).padStart(64, "0");
+  typeof value === "string"
+    ? value.slice(2).padStart(64, "0")
+    : wordOf(typeof value === "boolean" ? Number(value) : value);
 const zeros = (count: number): number[] => new Array<number>(count).fill(0);
 const ofSetup =
   (view: (setup: Setup, argument: Hex) => readonly Word[] | null): View =>
@@ -17,7 +29,7 @@ const ofSetup =
     view(state.setup, argument);
 
 /** Feeds speak at every full hour, and have done so for this long before the first block. */
-const PAST_HOURS = 1_100;
+const PAST_HOURS = 760;
 const FIRST_HOUR = GENESIS / 3_600 - PAST_HOURS;
 const newestRoundAt = ({ time }: Block) => Math.floor(time / 3_600) - FIRST_HOUR;
 
@@ -77,7 +89,9 @@ const GUARDIAN: Record<string, View> = {
   "committee()": () => [AT.committee],
   "policyOf(bytes32)": ofSetup(({ quorum }, marketId) => {
     const emergency = [4, quorum, 1, 16, EMERGENCY_SECONDS];
-    return marketId === WATCHED ? [AT.pool, AT.pool, AT.asset, 16, 86_400, 86_400, ...emergency, ...zeros(16)] : zeros(27);
+    return marketId === WATCHED
+      ? [AT.pool, AT.pool, AT.asset, 16, 86_400, 86_400, ...emergency, ...zeros(16)]
+      : zeros(27);
   }),
   "stateOf(bytes32)": () => [true, ...zeros(9), 16],
   "preview(bytes32)": ({ state }) => [state.ladder.rung, state.ladder.rung, 0],
@@ -95,19 +109,33 @@ const POOL: Record<string, View> = {
   ],
 };
 
-const CONTRACTS = { oracle: ORACLE, committee: COMMITTEE, guardian: GUARDIAN, pool: POOL, BTC: FEED, ETH: FEED };
+const CONTRACTS = {
+  oracle: ORACLE,
+  committee: COMMITTEE,
+  guardian: GUARDIAN,
+  pool: POOL,
+  BTC: FEED,
+  ETH: FEED,
+};
 
 /** By address and selector. */
 const VIEWS = new Map(
   Object.entries(CONTRACTS).flatMap(([name, views]) =>
-    Object.entries(views).map(([signature, view]) => [AT[name as keyof typeof AT] + id(signature).slice(2, 10), view]),
+    Object.entries(views).map(([signature, view]) => [
+      AT[name as keyof typeof AT] + id(signature).slice(2, 10),
+      view,
+    ]),
   ),
 );
 
 /** Both without 0x. */
 function answerOf(block: Block, target: Hex, data: string): string | null {
   const view = VIEWS.get(target + data.slice(0, 8));
-  return view?.(block, `0x${data.slice(8, 72)}`, target)?.map(word).join("") ?? null;
+  return (
+    view?.(block, `0x${data.slice(8, 72)}`, target)
+      ?.map(word)
+      .join("") ?? null
+  );
 }
 
 function aggregate3(block: Block, data: string): string {
@@ -123,8 +151,12 @@ function aggregate3(block: Block, data: string): string {
   return [32, results.length, ...offsets].map(word).join("") + results.join("");
 }
 
+const answers = new Cache<string>();
+
 /** Null where the call reverts. */
 export function read(block: Block, to: Hex, data: Hex): Hex | null {
-  const answer = to === AT.multicall ? aggregate3(block, data.slice(2)) : answerOf(block, to, data.slice(2));
+  const together = () => aggregate3(block, data.slice(2));
+  const answer =
+    to === AT.multicall ? answers.of(block.hash + data, together) : answerOf(block, to, data.slice(2));
   return answer === null ? null : `0x${answer}`;
 }

@@ -48,6 +48,8 @@ export class World {
   }
 
   tell(what: string, details: object): void {
-    this.#write?.(`${this.round} +${this.clock.now() % (ROUND_SECONDS * 1_000)} ms ${what} ${toJson(details)}`);
+    this.#write?.(
+      `${this.round} +${this.clock.now() % (ROUND_SECONDS * 1_000)} ms ${what} ${toJson(details)}`,
+    );
   }
 }

@@ -123,6 +123,7 @@ describe("collect", () => {
     const known = new Map<number, AcceptedObservation>();
     const shared: SharedRound = {
       accepted: known,
+      copies: () => [],
       revealedAt: () => null,
       expected: () => expected.filter((member) => !known.has(member)),
       changed: (signal) =>

@@ -1,0 +1,50 @@
+// What a round encodes and hashes hundreds of times. The coder of ethers takes twenty times as long; a test holds these to it.
+import { AbiCoder, keccak256 } from "ethers";
+import { isHex } from "./hex.ts";
+import type { Hex } from "./hex.ts";
+
+/** A number from 0 as the 64 digits of a word. */
+export const wordOf = (value: bigint | number): string => value.toString(16).padStart(64, "0");
+
+function integerWord(type: string, value: unknown): string | null {
+  if (typeof value !== "bigint" && !Number.isSafeInteger(value)) return null;
+  const [whole, isSigned] = [BigInt(value as bigint | number), type.startsWith("int")];
+  const bits = Number(type.slice(isSigned ? 3 : 4));
+  const isInRange =
+    bits > 0 && (isSigned ? BigInt.asIntN(bits, whole) : BigInt.asUintN(bits, whole)) === whole;
+  return isInRange ? wordOf(BigInt.asUintN(256, whole)) : null;
+}
+
+/** Null for every type or value that is not of the plainest kind. */
+function plainWord(type: string, value: unknown): string | null {
+  if (type === "bytes32") return isHex(value, 32) ? value.slice(2).toLowerCase() : null;
+  if (type !== "address") return /^u?int/.test(type) ? integerWord(type, value) : null;
+  return isHex(value, 20) && value === value.toLowerCase() ? value.slice(2).padStart(64, "0") : null;
+}
+
+/** Solidity's `abi.encode`. What is no plain word, or a list of them at the end, is left to ethers, errors too. */
+export function abiEncode(types: readonly string[], values: readonly unknown[]): Hex {
+  const words = types.flatMap((type, index) => {
+    const value = values[index];
+    if (!type.endsWith("[]") || index < types.length - 1 || !Array.isArray(value))
+      return plainWord(type, value);
+    return [
+      wordOf(32 * types.length),
+      wordOf(value.length),
+      ...value.map((one) => plainWord(type.slice(0, -2), one)),
+    ];
+  });
+  if (types.length === values.length && !words.includes(null)) return `0x${words.join("")}`;
+  return AbiCoder.defaultAbiCoder().encode(types, values) as Hex;
+}
+
+const digitOf = (code: number): number => (code & 15) + 9 * (code >> 6);
+
+/** keccak256 of bytes in hexadecimal. */
+export function keccakOf(hex: string): Hex {
+  if (hex.length % 2 === 1 || !/^0x[0-9a-fA-F]*$/.test(hex)) return keccak256(hex) as Hex;
+  const bytes = new Uint8Array(hex.length / 2 - 1);
+  for (let i = 0; i < bytes.length; i++)
+    bytes[i] = 16 * digitOf(hex.charCodeAt(2 * i + 2)) + digitOf(hex.charCodeAt(2 * i + 3));
+  return keccak256(bytes) as Hex;
+}
