@@ -56,6 +56,9 @@ const TOO_MANY_REQUESTS = 429;
 /** EIP-1474's "limit exceeded", for whoever says no more. */
 const LIMIT_EXCEEDED = -32005;
 
+/** A daily quota is back by then, whatever an endpoint asks for. */
+const LONGEST_PAUSE_MS = 86_400_000;
+
 /** Enough of a page of HTML to know it again. */
 const EXCERPT = 200;
 
@@ -90,7 +93,8 @@ function refusalOf({ host, method }: Asked, reply: Reply, body: Body | null): Ch
   if (method === "eth_getLogs" && (TOO_MUCH.test(reason) || mayBeTooMuch))
     return refused("RPC_REFUSED", { tooMuch: true });
   const seconds = (said["data"] as Body | null | undefined)?.["backoff_seconds"];
-  const pauseMs = retryAfterMs ?? (typeof seconds === "number" ? seconds * 1_000 : null);
+  const askedMs = retryAfterMs ?? (typeof seconds === "number" ? seconds * 1_000 : null);
+  const pauseMs = askedMs === null ? null : Math.min(askedMs, LONGEST_PAUSE_MS);
   if (isLimited || code === LIMIT_EXCEEDED || pauseMs !== null) return refused("NO_ENDPOINT", { pauseMs });
   if (code === null || !hasAccess || /^internal( json-rpc| server)? error\W*$/i.test(reason))
     return refused("NO_ENDPOINT");

@@ -23,13 +23,13 @@ const POLYGON_CHAINS = new Set([137, 80_002]);
 /** What the next blocks ask for: room for the base fee to double, and the tip that the chain takes at present. */
 export async function readFees(chainId: number, rpc: Pick<Rpc, "send">, signal: AbortSignal): Promise<Fees> {
   const [latest, suggested] = await Promise.all([
-    rpc.send("eth_getBlockByNumber", ["latest", false], signal) as Promise<{ baseFeePerGas?: string }>,
+    rpc.send("eth_getBlockByNumber", ["latest", false], signal) as Promise<{ baseFeePerGas?: string } | null>,
     readTip(rpc, signal),
   ]);
   const { least, most } = POLYGON_CHAINS.has(chainId) ? TIP_BOUNDS_ON_POLYGON : TIP_BOUNDS;
   const wanted = suggested ?? USUAL_TIP;
   const tip = wanted < least ? least : wanted > most ? most : wanted;
-  return { maxFeePerGas: 2n * BigInt(latest.baseFeePerGas ?? "0x0") + tip, maxPriorityFeePerGas: tip };
+  return { maxFeePerGas: 2n * BigInt(latest?.baseFeePerGas ?? "0x0") + tip, maxPriorityFeePerGas: tip };
 }
 
 /** Endpoints replace a waiting transaction only for at least a tenth more of both. */

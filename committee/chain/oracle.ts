@@ -73,6 +73,16 @@ export function reportTuple(
   };
 }
 
+/** Null for an error that is unknown or breaks off. */
+function errorIn(data: unknown) {
+  try {
+    const error = revertsAbi.parseError(data as string);
+    return error && { name: error.name, args: [...error.args] as unknown[] };
+  } catch {
+    return null;
+  }
+}
+
 /** Further behind than any endpoint's pending state; on Arbitrum, 16 seconds. */
 const NEAR_BLOCKS = 64n;
 
@@ -81,16 +91,16 @@ const NEAR_BLOCKS = 64n;
  * state is the newest block, or one a few blocks before it; whatever is mined comes later.
  */
 export function isOnlyEarly(data: unknown): boolean {
-  const error = typeof data === "string" && data.length >= 10 ? revertsAbi.parseError(data) : null;
+  const error = errorIn(data);
   if (error?.name !== "BlockNotPast") return false;
-  const [blockNumber, current] = error.args as unknown as [bigint, bigint];
+  const [blockNumber, current] = error.args as [bigint, bigint];
   return blockNumber - current < NEAR_BLOCKS;
 }
 
 /** A revert by its error's name and arguments. */
 export function describeRevert(data: unknown): string {
   if (typeof data !== "string" || data.length < 10) return "no reason given";
-  const error = revertsAbi.parseError(data);
+  const error = errorIn(data);
   if (error === null) return `unknown error ${data.slice(0, 10)}`;
   return `${error.name}(${error.args.map(String).join(", ")})`;
 }

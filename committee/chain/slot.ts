@@ -3,6 +3,7 @@ import type { Logger } from "../lib/logger.ts";
 import { hostOf } from "../lib/secrets.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
+import { assertShape } from "./shapes.ts";
 
 export interface SlotDeps {
   readonly chainId: number;
@@ -101,6 +102,7 @@ export class Slot {
     if (isTrial) this.#trial = ended.promise;
     try {
       const answer = await this.endpoint.send(method, params, signal);
+      assertShape(this.#host, method, answer);
       this.#rests.paused.times = 0;
       this.#rests.quarantined = { times: 0, until: 0 };
       return answer;

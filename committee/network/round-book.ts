@@ -54,6 +54,7 @@ export class RoundBook {
   readonly refused = new Set<number>();
   /** Commitments that the first to reveal had before it did, though they may reach this node later. */
   readonly #vouched = new Set<string>();
+  readonly #equivocators = new Set<number>();
   #verify: VerifyDeps | null = null;
   /** Whether anybody can have read an observation of this round: a commitment from then on proves nothing. */
   #revealed = false;
@@ -155,9 +156,12 @@ export class RoundBook {
     { domain, members }: VerifyDeps,
   ): Outcome {
     if (before.digest === digest) return { kind: "known" };
+    // One proof is enough: more would let a member fill the store.
+    if (this.#equivocators.has(signed.member)) return { kind: "refused", reason: "equivocation" };
     // Two digests under one signature key are equivocation only if the second signature is the member's, too.
     if (signerOf(signed, domain) !== members[signed.member]?.signer)
       return { kind: "refused", reason: "signature" };
+    this.#equivocators.add(signed.member);
     return { kind: "refused", reason: "equivocation", digest };
   }
 }

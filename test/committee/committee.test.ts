@@ -157,6 +157,26 @@ describe("A committee of seven on the real contracts", function () {
     await eventually("the next round is stored", async () => (await storedRound()) === next);
   });
 
+  it("sends a report again whose block is reorganised away, and does not call it accepted meanwhile", async () => {
+    const { provider } = chain.connection.ethers;
+    committee = await startCommittee(chain, [0, 1, 2, 3, 4]);
+    const nodes = [...committee.nodes.values()];
+    const round = await beginNextHour(chain);
+    const areAll = (outcome: string | undefined) => () =>
+      nodes.map((node) => statusOf(node).lastRound).every((last) => last?.round === round && last.outcome === outcome);
+    const withSnapshotBlock = (await provider.send("evm_snapshot", [])) as string;
+    await eventually("every node saw it accepted", areAll("accepted"));
+    await provider.send("evm_setAutomine", [false]);
+    await provider.send("evm_revert", [withSnapshotBlock]);
+    await eventually("no node calls it accepted", areAll(undefined));
+    expect(await storedRound()).to.not.equal(round);
+    await eventually("it is accepted again", async () => {
+      await provider.send("evm_mine", []);
+      return areAll("accepted")();
+    });
+    expect(await storedRound()).to.equal(round);
+  });
+
   it("does not start a member with another model than the committee expects", async () => {
     committee = await startCommittee(chain, []);
     const model = aModel(modelHashOf(1), 0.02);

@@ -52,6 +52,16 @@ describe("selectReport", () => {
     expect(selection).to.deep.equal({ ok: false, reason: "observations", found: 4, needed: 5 });
   });
 
+  it("takes a late member, and then a copy, for a market whose quorum an abstention spoils", () => {
+    const inTime = [accepted(0, false, null, 9), ...[1, 2, 3, 4].map((member) => accepted(member))];
+    const membersOf = (late: readonly AcceptedObservation[], copies: readonly AcceptedObservation[]) => {
+      const selection = selectReport(HEADER, [...inTime, ...late], ROSTER, copies);
+      return selection.ok && selection.report.observations.map(({ member }) => member);
+    };
+    expect(membersOf([accepted(6, true)], [accepted(5, true)])).to.deep.equal([0, 1, 2, 3, 4, 6]);
+    expect(membersOf([], [accepted(5, true)])).to.deep.equal([0, 1, 2, 3, 4, 5]);
+  });
+
   it("takes everybody who committed in time, ascending", () => {
     const selection = selectReport(
       HEADER,
