@@ -11,7 +11,7 @@ import {
   toBeHex,
   TypedDataEncoder,
 } from "ethers";
-import type { BytesLike } from "ethers";
+import type { BytesLike, FunctionFragment } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { toJson } from "../../committee/lib/json.ts";
 
@@ -62,30 +62,35 @@ const keyOf = (name: string) => keys.of(name, () => new WorthlessKey(id(`breakwa
 export const reportKeyOf = (member: number) => keyOf(`member ${member}`);
 export const gasKeyOf = (member: number) => keyOf(`gas ${member}`);
 
-/** Replaces a pure method by one that remembers. Its answers must be frozen, or never changed. */
-function remember(owner: object, name: string, keyOf: (self: never, ...values: never[]) => string): void {
-  const [method, cache] = [Reflect.get(owner, name) as (...values: never[]) => unknown, new Cache()];
+/** Replaces a pure method by one that remembers; its answers must never be changed. Returns how to undo that. */
+function remember(owner: object, name: string, cache: Cache<unknown>, keyOf: (self: never, ...values: never[]) => string) {
+  const method = Reflect.get(owner, name) as (...values: never[]) => unknown;
   Reflect.set(owner, name, function (this: never, ...values: never[]) {
     return cache.of(keyOf(this, ...values), () => method.apply(this, values));
   });
+  return () => Reflect.set(owner, name, method);
 }
 
-/** From now on all nodes of this process share what ethers hashes, recovers, encodes and decodes for one of them. */
-export function shareEthers(): void {
+const abis = new Map<Interface, number>();
+
+function keyOfCall(abi: Interface, called: string | FunctionFragment, given: unknown): string {
+  if (!abis.has(abi)) abis.set(abi, abis.size);
+  const name = typeof called === "string" ? called : called.format();
+  return `${abis.get(abi)!} ${name} ${typeof given === "string" ? given : toJson(given)}`;
+}
+
+/** Meanwhile all nodes of this process share what ethers hashes, recovers, encodes and decodes for one of them. */
+export async function withSharedEthers(action: () => Promise<void>): Promise<void> {
   const hashes = new Cache<Uint8Array>();
-  keccak256.register((data) =>
-    hashes.of(String.fromCharCode.apply(null, data as never), () => keccak256._(data)),
-  );
-  const recover = SigningKey.recoverPublicKey.bind(SigningKey);
-  SigningKey.recoverPublicKey = (digest, signature) =>
-    recovered.of(keyOfSignature(digest, signature as Signature), () => recover(digest, signature));
-  remember(SigningKey, "computePublicKey", (_, ...values) => values.join());
-  remember(TypedDataEncoder, "hash", (_, domain, __, value) => toJson([domain, value]));
-  const abis = new Map<Interface, number>();
-  const callOf = (abi: Interface, name: string, given: unknown) => {
-    if (!abis.has(abi)) abis.set(abi, abis.size);
-    return `${abis.get(abi)!} ${name} ${typeof given === "string" ? given : toJson(given)}`;
-  };
-  remember(Interface.prototype, "encodeFunctionData", callOf);
-  remember(Interface.prototype, "decodeFunctionResult", callOf);
+  keccak256.register((data) => hashes.of(String.fromCharCode.apply(null, data as never), () => keccak256._(data)));
+  const undo = [
+    remember(SigningKey, "recoverPublicKey", recovered, (_, digest, signature) => keyOfSignature(digest, signature)),
+    remember(SigningKey, "computePublicKey", new Cache(), (_, ...values) => values.join()),
+    remember(TypedDataEncoder, "hash", new Cache(), (_, domain, __, value) => toJson([domain, value])),
+    remember(Interface.prototype, "encodeFunctionData", new Cache(), keyOfCall),
+    remember(Interface.prototype, "decodeFunctionResult", new Cache(), keyOfCall),
+  ];
+  await action();
+  for (const restore of undo) restore();
+  keccak256.register(keccak256._);
 }

@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { Mined } from "./chain.ts";
 import { createDice } from "./dice.ts";
 import type { Violation } from "./judge.ts";
-import { shareEthers } from "./keys.ts";
+import { withSharedEthers } from "./keys.ts";
 import { AT, GENESIS, ROUND_SECONDS } from "./state.ts";
 import { Story } from "./story.ts";
 import { World } from "./world.ts";
@@ -109,10 +109,11 @@ async function replaySamples({ samples, violations }: Run): Promise<number> {
 }
 
 export async function main(options: Options): Promise<void> {
-  shareEthers();
   if (!options.verbose) Error.stackTraceLimit = 0;
   const run = new Run(options);
+  await withSharedEthers(async () => {
   for (let { seed } = options; !run.isOver; seed++) await run.play(seed);
+});
   const time = { seconds: Math.round(run.seconds), cpuSeconds: cpuSeconds() };
   const replayed = await replaySamples(run);
   const { totals, violations, events } = run;
