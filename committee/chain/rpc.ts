@@ -162,7 +162,9 @@ class FailoverRpc implements ChainReader {
 
 function toBlock(raw: unknown): Block | null {
   if (raw === null || raw === undefined) return null;
-  const { number, hash, parentHash, timestamp } = raw as Record<keyof Block, string>;
+  const { number, hash, parentHash, timestamp } = raw as Partial<Record<keyof Block, string>>;
+  if (!number || !hash || !parentHash || !timestamp)
+    throw new ChainError("NO_ENDPOINT", "An endpoint gives a block without its number, hashes or time.");
   return {
     number: BigInt(number),
     hash: lowerHex(hash),

@@ -21,17 +21,25 @@ const listOf =
 function objectOf(fields: Readonly<Record<string, Shape>>): Shape {
   const entries = Object.entries(fields);
   return (value) =>
-    typeof value === "object" && value !== null && entries.every(([name, shape]) => shape(Reflect.get(value, name)));
+    typeof value === "object" &&
+    value !== null &&
+    entries.every(([name, shape]) => shape(Reflect.get(value, name)));
 }
 
 /** What the node relies on in an answer, by method. */
 const SHAPES: Readonly<Partial<Record<string, Shape>>> = {
-  eth_call: bytes,
+  eth_call: digits,
   eth_estimateGas: quantity,
   eth_getBalance: quantity,
   eth_getTransactionCount: quantity,
   eth_getBlockByNumber: optional(
-    objectOf({ number: quantity, hash: digits, parentHash: digits, timestamp: quantity, baseFeePerGas: optional(quantity) }),
+    objectOf({
+      number: optional(quantity),
+      hash: optional(digits),
+      parentHash: optional(digits),
+      timestamp: optional(quantity),
+      baseFeePerGas: optional(quantity),
+    }),
   ),
   eth_getLogs: listOf(objectOf({ topics: listOf(bytes), data: bytes, blockNumber: quantity })),
   eth_getTransactionByHash: optional(objectOf({ input: (input) => input === undefined || bytes(input) })),
@@ -40,5 +48,8 @@ const SHAPES: Readonly<Partial<Record<string, Shape>>> = {
 /** Throws NO_ENDPOINT for an answer that cannot be one to this method, so that the next endpoint is asked. */
 export function assertShape(host: string, method: string, answer: unknown): void {
   if (SHAPES[method]?.(answer) !== false) return;
-  throw new ChainError("NO_ENDPOINT", `${host} answers ${method} with something else than was asked.`, { host, method });
+  throw new ChainError("NO_ENDPOINT", `${host} answers ${method} with something else than was asked.`, {
+    host,
+    method,
+  });
 }

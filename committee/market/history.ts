@@ -96,12 +96,13 @@ export async function extendHistory(
   if (last === undefined || phaseOf(last) !== phaseOf(newest) || isRewritten(last, newest)) {
     return readHistory(history, newest, window, read);
   }
-  if (newest.id === last.id) return history;
+  const isAllInWindow = (history.rounds[1]?.updatedAt ?? NEVER) > window.firstHour;
+  if (newest.id === last.id && isAllInWindow) return history;
   const span: IdSpan = { first: last.id + 1n, end: newest.id + 1n };
   const wanted = wantedIn(window, undefined);
   const added = await searchRounds(
     span,
-    [newest],
+    newest.id === last.id ? [] : [newest],
     (from, before) => wanted(from > last.updatedAt ? from : last.updatedAt, before),
     read,
   );

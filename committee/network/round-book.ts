@@ -156,11 +156,11 @@ export class RoundBook {
     { domain, members }: VerifyDeps,
   ): Outcome {
     if (before.digest === digest) return { kind: "known" };
-    // One proof is enough: more would let a member fill the store.
-    if (this.#equivocators.has(signed.member)) return { kind: "refused", reason: "equivocation" };
     // Two digests under one signature key are equivocation only if the second signature is the member's, too.
     if (signerOf(signed, domain) !== members[signed.member]?.signer)
       return { kind: "refused", reason: "signature" };
+    // One proof is enough: more would let a member fill the store.
+    if (this.#equivocators.has(signed.member)) return { kind: "refused", reason: "equivocation" };
     this.#equivocators.add(signed.member);
     return { kind: "refused", reason: "equivocation", digest };
   }

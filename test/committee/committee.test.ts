@@ -163,7 +163,9 @@ describe("A committee of seven on the real contracts", function () {
     const nodes = [...committee.nodes.values()];
     const round = await beginNextHour(chain);
     const areAll = (outcome: string | undefined) => () =>
-      nodes.map((node) => statusOf(node).lastRound).every((last) => last?.round === round && last.outcome === outcome);
+      nodes
+        .map((node) => statusOf(node).lastRound)
+        .every((last) => last?.round === round && last.outcome === outcome);
     const withSnapshotBlock = (await provider.send("evm_snapshot", [])) as string;
     await eventually("every node saw it accepted", areAll("accepted"));
     await provider.send("evm_setAutomine", [false]);

@@ -28,10 +28,15 @@ function aReport(dice: Dice) {
 function aValue(dice: Dice, type: ParamType, depth: number): unknown {
   if (type.isTuple()) return type.components.map((one) => aValue(dice, one, depth));
   if (type.isArray())
-    return Array.from({ length: type.arrayLength < 0 ? 2 : type.arrayLength }, () => aValue(dice, type.arrayChildren, depth));
+    return Array.from({ length: type.arrayLength < 0 ? 2 : type.arrayLength }, () =>
+      aValue(dice, type.arrayChildren, depth),
+    );
   if (type.type === "bytes") return depth < 2 ? aCall(dice, depth + 1) : dice.hex(5);
   if (type.type.startsWith("bytes")) return dice.hex(Number(type.type.slice(5)));
-  return { address: dice.hex(20), string: "transfer(address,uint256)", bool: true }[type.type] ?? dice.between(0, 100);
+  return (
+    { address: dice.hex(20), string: "transfer(address,uint256)", bool: true }[type.type] ??
+    dice.between(0, 100)
+  );
 }
 
 const FUNCTIONS = [...knownFunctions().values()].map(({ fragment }) => fragment);
@@ -66,7 +71,8 @@ describe("Fuzzing calldata", function () {
       async ({ report, sound, input }) => {
         const rpc = { send: () => Promise.resolve({ input }) };
         const found = await readSubmissions(rpc, HEADER.blockHash, new AbortController().signal);
-        if (input === sound) expect(found.map(({ header }) => header.round)).to.deep.equal([report.header.round]);
+        if (input === sound)
+          expect(found.map(({ header }) => header.round)).to.deep.equal([report.header.round]);
         for (const { r, scores } of found.flatMap(({ observations }) => observations))
           expect(r + scores).to.match(/^0x[0-9a-f]{64}0x([0-9a-f]{2})*$/);
         expect(evidenceIn(reasonIn(input))).to.equal(null);
@@ -102,7 +108,9 @@ describe("Fuzzing calldata", function () {
         return (dice.chance(0.5) ? values : [mutateValue(dice, values)].flat()) as unknown[];
       },
       (values) => {
-        expect(outcomeOf(() => abiEncode(types, values))).to.equal(outcomeOf(() => coder.encode(types, values)));
+        expect(outcomeOf(() => abiEncode(types, values))).to.equal(
+          outcomeOf(() => coder.encode(types, values)),
+        );
         const text = values[0] as string;
         expect(outcomeOf(() => keccakOf(text))).to.equal(outcomeOf(() => keccak256(text)));
       },

@@ -26,7 +26,14 @@ const answerOf = (words: number) => {
 };
 
 const BLOCK = { number: "0x4d", hash, parentHash: hash, timestamp: "0x6b49d200", baseFeePerGas: "0x7" };
-const LOG = { topics: [hash], data: hash, blockNumber: "0x4d", blockHash: hash, logIndex: "0x0", transactionHash: hash };
+const LOG = {
+  topics: [hash],
+  data: hash,
+  blockNumber: "0x4d",
+  blockHash: hash,
+  logIndex: "0x0",
+  transactionHash: hash,
+};
 
 /** Each reader with a sound answer to what it asks. */
 const READERS: Record<string, readonly [unknown, (rpc: Rpc) => Promise<unknown>]> = {
@@ -40,18 +47,26 @@ const READERS: Record<string, readonly [unknown, (rpc: Rpc) => Promise<unknown>]
   logs: [
     [LOG],
     async (rpc) =>
-      (await readAllLogs(rpc, { address, topics: [] }, 1n, 1n, signal)).map(({ topics, data, blockNumber }) => [
-        topics.map((topic) => topic.slice(2)),
-        data.slice(2),
-        BigInt(blockNumber),
-      ]),
+      (await readAllLogs(rpc, { address, topics: [] }, 1n, 1n, signal)).map(
+        ({ topics, data, blockNumber }) => [
+          topics.map((topic) => topic.slice(2)),
+          data.slice(2),
+          BigInt(blockNumber),
+        ],
+      ),
   ],
 };
 
 function rpcOf(...answers: readonly unknown[]): Rpc {
   const nothing = () => undefined;
   const endpoints = answers.map((answer, i): Endpoint => {
-    return { url: `http://endpoint-${i}`, pushes: false, onHead: nothing, close: nothing, send: () => Promise.resolve(answer) };
+    return {
+      url: `http://endpoint-${i}`,
+      pushes: false,
+      onHead: nothing,
+      close: nothing,
+      send: () => Promise.resolve(answer),
+    };
   });
   return createRpc({ endpoints, chainId: 1, clock: systemClock, log: silentLogger, onFailure: nothing });
 }
@@ -61,7 +76,11 @@ describe("Fuzzing what endpoints answer", function () {
 
   it("reads every reply as a result or as an error with a code", async () => {
     const error = { code: 3, message: "execution reverted", data: { data: hash, backoff_seconds: 2 } };
-    const texts = [{ result: BLOCK }, { error }, { error: { ...error, code: 429, message: "too many requests" } }];
+    const texts = [
+      { result: BLOCK },
+      { error },
+      { error: { ...error, code: 429, message: "too many requests" } },
+    ];
     await fuzz(
       (dice) => ({
         method: dice.pick(["eth_call", "eth_getLogs"]),
@@ -73,7 +92,10 @@ describe("Fuzzing what endpoints answer", function () {
           readResult({ host: "endpoint", method }, { ...reply, retryAfterMs: null });
         } catch (thrown) {
           expect(thrown).to.be.instanceOf(ChainError);
-          expect((thrown as ChainError).data["pauseMs"] ?? 0, "no endpoint is left alone for ever").to.be.at.most(86_400_000);
+          expect(
+            (thrown as ChainError).data["pauseMs"] ?? 0,
+            "no endpoint is left alone for ever",
+          ).to.be.at.most(86_400_000);
         }
       },
     );
@@ -84,7 +106,8 @@ describe("Fuzzing what endpoints answer", function () {
       await read(rpcOf(sound));
       await fuzz(
         (dice) => mutateValue(dice, sound),
-        (answer) => read(rpcOf(answer)).catch((error: unknown) => expect(error).to.be.instanceOf(BreakwaterError)),
+        (answer) =>
+          read(rpcOf(answer)).catch((error: unknown) => expect(error).to.be.instanceOf(BreakwaterError)),
       );
     });
 

@@ -7,18 +7,26 @@ import type { Dice } from "../simulator/dice.ts";
 const CASES = Number(process.env["FUZZ_CASES"] ?? 200);
 
 /** Runs a check on many inputs, each from a seed of its own. A failure names the seed and the input. */
-export async function fuzz<Input>(make: (dice: Dice) => Input, check: (input: Input) => unknown): Promise<void> {
+export async function fuzz<Input>(
+  make: (dice: Dice) => Input,
+  check: (input: Input) => unknown,
+): Promise<void> {
   for (let seed = 1; seed <= CASES; seed++) {
     const input = make(createDice(seed));
     try {
       await check(input);
     } catch (cause) {
-      throw new Error(`Seed ${seed}: ${String(cause)}\n${inspect(input, { depth: 5, maxStringLength: 600 })}`, { cause });
+      throw new Error(
+        `Seed ${seed}: ${String(cause)}\n${inspect(input, { depth: 5, maxStringLength: 600 })}`,
+        { cause },
+      );
     }
   }
 }
 
-const ODD_WORDS = [0n, 1n, 31n, 32n, 64n, 2n ** 31n, 2n ** 53n, 2n ** 64n, 2n ** 255n, 2n ** 256n - 1n].map(wordOf);
+const ODD_WORDS = [0n, 1n, 31n, 32n, 64n, 2n ** 31n, 2n ** 53n, 2n ** 64n, 2n ** 255n, 2n ** 256n - 1n].map(
+  wordOf,
+);
 
 const ODD_VALUES: readonly unknown[] = [
   null,
@@ -46,7 +54,10 @@ const ODD_VALUES: readonly unknown[] = [
 export function mutateBytes(dice: Dice, hex: string, skip = 0): `0x${string}` {
   let digits = hex.slice(2);
   for (let left = dice.between(1, 3); left > 0; left--) {
-    const [byte, word] = [2 * dice.between(0, digits.length / 2), 2 * skip + 64 * dice.between(0, digits.length / 64)];
+    const [byte, word] = [
+      2 * dice.between(0, digits.length / 2),
+      2 * skip + 64 * dice.between(0, digits.length / 64),
+    ];
     digits = dice.pick([
       digits.slice(0, byte),
       digits + dice.hex(dice.between(1, 40)).slice(2),
@@ -60,7 +71,8 @@ export function mutateBytes(dice: Dice, hex: string, skip = 0): `0x${string}` {
 
 /** A value of JSON in which one part, at any depth, is missing, odd or changed. */
 export function mutateValue(dice: Dice, value: unknown): unknown {
-  if (typeof value === "string" && /^0x([0-9a-f]{2})+$/.test(value) && dice.chance(0.5)) return mutateBytes(dice, value);
+  if (typeof value === "string" && /^0x([0-9a-f]{2})+$/.test(value) && dice.chance(0.5))
+    return mutateBytes(dice, value);
   const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
   if (entries.length === 0 || dice.chance(0.1)) return dice.pick(ODD_VALUES);
   const chosen = dice.pick(entries);
@@ -75,5 +87,9 @@ export function mutateValue(dice: Dice, value: unknown): unknown {
 export function mutateJson(dice: Dice, text: string): string {
   if (dice.chance(0.8)) return JSON.stringify(mutateValue(dice, JSON.parse(text)));
   const at = dice.between(0, text.length);
-  return text.slice(0, at) + dice.pick(["", '"', "\\", "[".repeat(5_000), "\u0000"]) + dice.pick(["", text.slice(at)]);
+  return (
+    text.slice(0, at) +
+    dice.pick(["", '"', "\\", "[".repeat(5_000), "\u0000"]) +
+    dice.pick(["", text.slice(at)])
+  );
 }

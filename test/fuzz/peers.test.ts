@@ -43,7 +43,8 @@ describe("Fuzzing what peers send", function () {
     expect(createFrames(keys).open(fromHex(frame))).to.equal("a payload");
     await fuzz(
       (dice) => mutateBytes(dice, frame),
-      (changed) => changed === frame || expect(() => createFrames(keys).open(fromHex(changed))).to.throw(NetworkError),
+      (changed) =>
+        changed === frame || expect(() => createFrames(keys).open(fromHex(changed))).to.throw(NetworkError),
     );
   });
 
@@ -83,18 +84,32 @@ describe("Fuzzing what peers send", function () {
 
   it("survives every message about an order, and files it under its sender alone", async () => {
     const domain = { chainId: 31_337, guardian: DOMAIN.oracle };
-    const terms = { nonce: 1n, validUntil: HEADER.observedAt, committeeDigest: marketId, reasonHash: reasonHashOf(reason) };
+    const terms = {
+      nonce: 1n,
+      validUntil: HEADER.observedAt,
+      committeeDigest: marketId,
+      reasonHash: reasonHashOf(reason),
+    };
     const order: Order = { marketId, rung: "freeze", from: "none", ...terms };
     const signature = signOrder(domain, order, 1, memberKey(1).signingKey);
     const text = serialiseOrder({ domain, order, reason, signature });
     const sign = { type: "sign", marketId, proposer: 1, digest: marketId, r: signature.r, vs: signature.vs };
     const { transport: channel, say } = aLine();
     const nothing = () => undefined;
-    const book = new SignatureBook({ member: 0, channel, isListed: (id) => id === marketId, onHeard: nothing, onRefused: nothing });
+    const book = new SignatureBook({
+      member: 0,
+      channel,
+      isListed: (id) => id === marketId,
+      onHeard: nothing,
+      onRefused: nothing,
+    });
     await book.start();
     say(JSON.stringify({ type: "propose", order: text }));
     await fuzz(
-      (dice) => [JSON.stringify({ type: "propose", order: mutateJson(dice, text) }), mutateJson(dice, JSON.stringify(sign))],
+      (dice) => [
+        JSON.stringify({ type: "propose", order: mutateJson(dice, text) }),
+        mutateJson(dice, JSON.stringify(sign)),
+      ],
       (payloads) => {
         payloads.forEach(say);
         const signers = [...book.proposalsOf(marketId).values()].flatMap((one) => book.signaturesOf(one));

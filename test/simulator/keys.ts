@@ -63,7 +63,12 @@ export const reportKeyOf = (member: number) => keyOf(`member ${member}`);
 export const gasKeyOf = (member: number) => keyOf(`gas ${member}`);
 
 /** Replaces a pure method by one that remembers; its answers must never be changed. Returns how to undo that. */
-function remember(owner: object, name: string, cache: Cache<unknown>, keyOf: (self: never, ...values: never[]) => string) {
+function remember(
+  owner: object,
+  name: string,
+  cache: Cache<unknown>,
+  keyOf: (self: never, ...values: never[]) => string,
+) {
   const method = Reflect.get(owner, name) as (...values: never[]) => unknown;
   Reflect.set(owner, name, function (this: never, ...values: never[]) {
     return cache.of(keyOf(this, ...values), () => method.apply(this, values));
@@ -82,9 +87,13 @@ function keyOfCall(abi: Interface, called: string | FunctionFragment, given: unk
 /** Meanwhile all nodes of this process share what ethers hashes, recovers, encodes and decodes for one of them. */
 export async function withSharedEthers(action: () => Promise<void>): Promise<void> {
   const hashes = new Cache<Uint8Array>();
-  keccak256.register((data) => hashes.of(String.fromCharCode.apply(null, data as never), () => keccak256._(data)));
+  keccak256.register((data) =>
+    hashes.of(String.fromCharCode.apply(null, data as never), () => keccak256._(data)),
+  );
   const undo = [
-    remember(SigningKey, "recoverPublicKey", recovered, (_, digest, signature) => keyOfSignature(digest, signature)),
+    remember(SigningKey, "recoverPublicKey", recovered, (_, digest, signature) =>
+      keyOfSignature(digest, signature),
+    ),
     remember(SigningKey, "computePublicKey", new Cache(), (_, ...values) => values.join()),
     remember(TypedDataEncoder, "hash", new Cache(), (_, domain, __, value) => toJson([domain, value])),
     remember(Interface.prototype, "encodeFunctionData", new Cache(), keyOfCall),

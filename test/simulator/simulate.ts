@@ -20,7 +20,7 @@ export interface Options {
 
 /** A committee lives for so many rounds. The next one has the next seed, so that a violation is quick to play again. */
 const ROUNDS_PER_SEED = 250;
-const PROGRESS_MS = 30_000;
+const PROGRESS_MS = 60_000;
 
 const say = (line: string): void => {
   process.stderr.write(`${line}\n`);
@@ -112,8 +112,8 @@ export async function main(options: Options): Promise<void> {
   if (!options.verbose) Error.stackTraceLimit = 0;
   const run = new Run(options);
   await withSharedEthers(async () => {
-  for (let { seed } = options; !run.isOver; seed++) await run.play(seed);
-});
+    for (let { seed } = options; !run.isOver; seed++) await run.play(seed);
+  });
   const time = { seconds: Math.round(run.seconds), cpuSeconds: cpuSeconds() };
   const replayed = await replaySamples(run);
   const { totals, violations, events } = run;
