@@ -2,7 +2,10 @@ import { bondAdvice, isBondSafe } from "./keeping/bonds.ts";
 import { shortId } from "./keeping/types.ts";
 import type { HooksState } from "./keeping/hooks/turns.ts";
 import type { KeepingState } from "./keeping/ledger-keeper.ts";
+import type { GasAccount, VitalsState } from "./keeping/vitals.ts";
+import type { Hex } from "./lib/hex.ts";
 import type { HealthCheck } from "./lib/http-server.ts";
+import type { Metrics } from "./lib/metrics.ts";
 import { trueOf } from "./lib/words.ts";
 import type { ProposalsState } from "./governance/proposal-keeper.ts";
 import type { RoundRecord } from "./round/round.ts";
@@ -12,6 +15,9 @@ export interface HealthInput {
   readonly healthyEndpoints: number;
   readonly endpoints: number;
   readonly connectedPeers: number;
+  /** Peers in whose name another key was shown than the listed one. */
+  readonly strangers?: readonly number[];
+  readonly vitals?: VitalsState;
   readonly quorum: number;
   readonly lastRound: RoundRecord | null;
   /** Milliseconds since the head was last read. */
@@ -34,7 +40,9 @@ type Problems = Readonly<Record<string, string | false>>;
 /** The named checks behind /readyz, each with what to do when it fails. */
 export function healthChecks(input: HealthInput): readonly HealthCheck[] {
   const { lastRound, quorum, connectedPeers, endpoints, healthyEndpoints } = input;
-  const { outcome, reason, scores = [] } = lastRound ?? {};
+  const { strangers = [], vitals } = input;
+  const { signerFailures = [] } = vitals ?? {};
+  const { outcome, reason } = lastRound ?? {};
   const problems: Problems = {
     started: !input.started && "The node is still reading the chain and the price history: wait.",
     membership: input.membership ?? false,
@@ -50,21 +58,71 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
     peers:
       connectedPeers < quorum - 1 &&
       `${connectedPeers} peers are connected, a quorum needs ${quorum - 1}: ask the other operators, check "transport.peers" and the firewall.`,
+    "peer-keys":
+      strangers.length > 0 &&
+      `Another transport key than "transport.peers" lists was shown for member ${strangers.join(", ")}: ask its operator for the present member.json, and whether it runs on this chain and oracle.`,
+    ...(signerFailures.length > 0 && { signer: joined(signerFailures.map((failure) => failure ?? false)) }),
+    gas: joined((vitals?.accounts ?? []).map(problemOfAccount)),
     quorum:
       outcome === "no-quorum" && `${reason ?? "No quorum"}: other members are down or disagree on the block.`,
     round:
       (outcome === "failed" || outcome === "dropped") &&
       `The last round failed: ${ended(reason ?? "see the log")}`,
-    prices:
-      scores.some(({ scoreBps }) => scoreBps === null) &&
-      "A market was not scored: its feed has too many missing or stale hours.",
-    ...problemsAfterRounds(input.keeping),
+    prices: lastRound !== null && problemOfScores(lastRound),
+    ...problemsAfterRounds(input.keeping, vitals?.unkept ?? null),
     ...(input.hooks ? { hooks: problemOfHooks(input.hooks) } : {}),
     ...(input.proposals === null ? {} : { proposals: problemOfProposals(input.proposals) }),
   };
   return Object.entries(problems).map(([name, advice]) =>
     advice === false ? { name, ok: true } : { name, ok: false, advice },
   );
+}
+
+/** What the checks find, as metrics: an alert can then name every cause that /readyz knows. */
+export function showChecks(
+  checks: readonly HealthCheck[],
+  { strangers = [], lastRound }: Pick<HealthInput, "strangers" | "lastRound">,
+  metrics: Metrics,
+): void {
+  for (const { name, ok } of checks) metrics.set("breakwater_check_ok", Number(ok), { check: name });
+  metrics.reset("breakwater_peer_unexpected_key");
+  for (const member of strangers)
+    metrics.set("breakwater_peer_unexpected_key", 1, { member: String(member) });
+  if (lastRound === null || lastRound.aggregate.length === 0) return;
+  metrics.reset("breakwater_market_scored");
+  for (const { marketId: market, scoreBps } of lastRound.aggregate)
+    metrics.set("breakwater_market_scored", Number(scoreBps !== null), { market });
+}
+
+const joined = (problems: readonly (string | false)[]): string | false => trueOf(problems).join(" ") || false;
+
+/** A day of hourly rounds in which no other member sends. */
+const LEAST_ROUNDS_LEFT = 24;
+
+function problemOfAccount(account: GasAccount): string | false {
+  const name = `The gas account ${account.address} on chain ${account.chainId}`;
+  if ("unread" in account) return `${name} cannot be read: ${ended(account.unread)}`;
+  return (
+    account.roundsLeft < LEAST_ROUNDS_LEFT &&
+    `${name} holds ${account.balance}, which pays for ${account.roundsLeft} rounds: send it some of the chain's currency.`
+  );
+}
+
+/** Markets that this node left out, by reason; and those that it scored, and too few others did. */
+function problemOfScores({ scores, aggregate }: RoundRecord): string | false {
+  const idsOf = (markets: readonly { readonly marketId: Hex }[]) =>
+    markets.map(({ marketId }) => shortId(marketId)).join(", ");
+  const unscored = scores.filter(({ scoreBps }) => scoreBps === null);
+  const own = [...Map.groupBy(unscored, ({ explanation }) => explanation.replace(/^abstained: /, ""))].map(
+    ([why, markets]) => `This node gave no score for ${idsOf(markets)}: ${ended(why)}`,
+  );
+  const others = aggregate.filter(
+    ({ marketId, scoreBps }) => scoreBps === null && unscored.every((one) => one.marketId !== marketId),
+  );
+  return joined([
+    ...own,
+    others.length > 0 && `Too few other members gave a score for ${idsOf(others)}: ask their operators.`,
+  ]);
 }
 
 /** Acts that were due, that nobody made, and why: by reason, since one often concerns many markets. */
@@ -93,7 +151,7 @@ function problemOfProposals({ failure, proposals }: ProposalsState): string | fa
 const UNWITNESSED_A_DAY = 3;
 
 /** What follows a round: the seat's bond, the ledger where this node keeps it, its mirrors. */
-function problemsAfterRounds({ bond, lag, mirrors, failure }: KeepingState): Problems {
+function problemsAfterRounds({ bond, lag, mirrors, failure }: KeepingState, unkept: string | null): Problems {
   const { unsettled = 0, unwitnessed = 0, unrecorded = 0 } = lag ?? {};
   const names = mirrors
     .filter(({ outcome }) => ["failed", "refused", "does-not-follow"].includes(outcome))
@@ -106,6 +164,9 @@ function problemsAfterRounds({ bond, lag, mirrors, failure }: KeepingState): Pro
     ledger:
       (unsettled > 0 || unrecorded > 0 || unwitnessed >= UNWITNESSED_A_DAY) &&
       `${unsettled} windows wait to be settled, ${unwitnessed} rounds of a day have no witness, and the losses of ${unrecorded} pools are not recorded: look for keeping.refused and keeping.failed in the log, and at the gas account.`,
+    keeper:
+      unkept !== null &&
+      `Nobody keeps the ledger: ${unkept}. Set "ledger.keep" on one or two nodes, or look at the gas accounts of those that have it.`,
     mirrors:
       names.length > 0 &&
       `Mirrors that took no report: ${names.join(", ")}. Where one does not follow, its timelock must take over the home's configuration (scripts/deploy/mirror.ts).`,

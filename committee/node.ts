@@ -5,10 +5,11 @@ import { redactConfig } from "./config.ts";
 import type { Config } from "./config.ts";
 import { assembleProposals } from "./governance/proposal-keeper.ts";
 import type { ProposalKeeper } from "./governance/proposal-keeper.ts";
-import { healthChecks } from "./health.ts";
+import { healthChecks, showChecks } from "./health.ts";
 import { assembleHooks } from "./keeping/hooks/turns.ts";
 import type { HookTurns } from "./keeping/hooks/turns.ts";
 import { LedgerKeeper } from "./keeping/ledger-keeper.ts";
+import { Vitals } from "./keeping/vitals.ts";
 import { messageOf } from "./lib/errors.ts";
 import { startStatusServer } from "./lib/http-server.ts";
 import type { HealthCheck, StatusServer } from "./lib/http-server.ts";
@@ -20,6 +21,7 @@ import { openPage } from "./page/state.ts";
 import { assemble } from "./parts.ts";
 import type { NodeDeps, NodeParts } from "./parts.ts";
 import { RoundKeeper } from "./round/round-keeper.ts";
+import type { RoundRecord } from "./round/round.ts";
 import { assembleTripwires } from "./tripwires/keeper.ts";
 import type { TripwireKeeper } from "./tripwires/keeper.ts";
 
@@ -48,6 +50,7 @@ export class RunningNode {
   readonly #exchange: Exchange;
   readonly #rounds: RoundKeeper;
   readonly #keeper: LedgerKeeper;
+  readonly #vitals: Vitals;
   readonly #hooks: HookTurns | null;
   readonly #proposals: ProposalKeeper | null;
   readonly #tripwires: TripwireKeeper | null;
@@ -59,6 +62,7 @@ export class RunningNode {
   #head: Block | null = null;
   #headAt: number;
   #started = false;
+  #missed = 0;
   #closing: Promise<void> | null = null;
 
   constructor(config: Config, parts: NodeParts) {
@@ -67,12 +71,14 @@ export class RunningNode {
     this.#deps = deps;
     this.#exchange = exchange;
     this.#keeper = new LedgerKeeper(deps);
+    this.#vitals = new Vitals(deps);
     this.#hooks = assembleHooks(deps);
     this.#proposals = assembleProposals(deps, channels);
     this.#tripwires = assembleTripwires(deps, channels);
     this.#rounds = new RoundKeeper({ ...deps, exchange }, (record) => {
       this.#keeper.onRound(record);
       this.#hooks?.onRound(record);
+      this.#noteRound(record);
     });
     this.#startedAt = parts.clock.now();
     this.#headAt = this.#startedAt;
@@ -89,17 +95,21 @@ export class RunningNode {
 
   async start(): Promise<void> {
     const { signal } = this.#stop;
-    const { config, rpc, contexts, log, model, transport, metrics } = this.#deps;
+    const { config, rpc, contexts, log, model, transport } = this.#deps;
     const { member } = config;
     const checks = () => this.checks();
     this.#server = await startStatusServer(config.http.listen, {
       checks,
       status: () => this.status(),
-      metrics: () => metrics.text(),
+      metrics: () => this.#metrics(),
     });
     this.#page = await openPage({
       ...this.#deps,
-      checks,
+      // The page is public, and where the signer stands is not.
+      checks: () =>
+        checks().map((one) =>
+          one.name === "signer" && !one.ok ? { ...one, advice: "The remote signer does not sign." } : one,
+        ),
       lastRound: () => this.#rounds.last,
       tripwires: () => this.#tripwires?.state,
     });
@@ -114,6 +124,7 @@ export class RunningNode {
     await scorer.score(snapshot, roster.markets, roundAt(head.timestamp, roster.roundLength));
     await this.#exchange.start();
     this.#noteHead(head);
+    this.#vitals.read(head);
     this.#started = true;
     this.#following = this.#follow();
     const addresses = {
@@ -132,6 +143,8 @@ export class RunningNode {
       healthyEndpoints: rpc.healthy,
       endpoints: endpoints.length,
       connectedPeers: transport.connected().length,
+      strangers: transport.strangers?.() ?? [],
+      vitals: this.#vitals.state,
       quorum: contexts.current?.roster.quorum ?? 1,
       lastRound: this.#rounds.last,
       headAgeMs: clock.now() - this.#headAt,
@@ -163,6 +176,7 @@ export class RunningNode {
       head: number === undefined ? null : { number: Number(number), timestamp: Number(timestamp) },
       lastRound: this.#rounds.last,
       keeping: this.#keeper.state,
+      gasAccounts: this.#vitals.state.accounts,
       hooks: this.#hooks?.state,
       proposals: this.#proposals?.state.proposals,
       tripwires: this.#tripwires?.state,
@@ -182,6 +196,7 @@ export class RunningNode {
     await Promise.all([
       this.#rounds.close(),
       this.#keeper.close(),
+      this.#vitals.close(),
       this.#hooks?.close(),
       this.#proposals?.close(),
       this.#tripwires?.close(),
@@ -195,6 +210,29 @@ export class RunningNode {
     await model.close();
     store.close();
     if (this.#started) log.info({ event: "node.stopped" }, "Node stopped.");
+  }
+
+  #metrics(): Promise<string> {
+    const { metrics, transport, contexts } = this.#deps;
+    showChecks(
+      this.checks(),
+      { strangers: transport.strangers?.() ?? [], lastRound: this.#rounds.last },
+      metrics,
+    );
+    metrics.set("breakwater_resident_bytes", process.memoryUsage.rss());
+    const roster = contexts.current?.roster;
+    if (roster !== undefined) {
+      metrics.set("breakwater_quorum", roster.quorum);
+      metrics.set("breakwater_round_length_seconds", Number(roster.roundLength));
+    }
+    return metrics.text();
+  }
+
+  #noteRound({ outcome = "failed" }: RoundRecord): void {
+    if (outcome !== "dropped")
+      this.#missed = outcome === "failed" || outcome === "no-quorum" ? this.#missed + 1 : 0;
+    this.#deps.metrics.set("breakwater_rounds_missed", this.#missed);
+    if (this.#head !== null) this.#vitals.read(this.#head, true);
   }
 
   #noteHead(head: Block): void {
@@ -214,6 +252,7 @@ export class RunningNode {
       try {
         await this.#rounds.onHead(head, signal);
         this.#keeper.onHead(head);
+        this.#vitals.read(head);
         this.#proposals?.onHead(head);
       } catch (error) {
         if (!signal.aborted)

@@ -86,6 +86,7 @@ export function assemble(config: Config, parts: NodeParts) {
     }),
     mirrors: parts.mirrors.map(({ config: mirror, ...away }) => ({
       mirror,
+      gasKey: away.gasKey,
       ...open(mirror.chainId, away, `mirror ${mirror.chainId}`),
     })),
   };

@@ -33,6 +33,7 @@ export function createGasWallet(
   lane = "home",
 ) {
   const address = addressOfKey(key);
+  let largestGas = 0n;
   const nextNonce = async (signal: AbortSignal) =>
     Number(await rpc.send("eth_getTransactionCount", [address, "latest"], signal));
 
@@ -52,6 +53,7 @@ export function createGasWallet(
     signal: AbortSignal,
   ): Promise<SentRecord> => {
     const gasLimit = gas + (await postingGas(chainId, to, data, rpc, signal));
+    if (gasLimit > largestGas) largestGas = gasLimit;
     const market = await readFees(chainId, rpc, signal);
     const first = waiting === null ? market : higher(market, above(waiting));
     let sent: SentRecord = { round, nonce, hash: "0x", ...first };
@@ -89,6 +91,8 @@ export function createGasWallet(
 
   return {
     address,
+    /** The highest gas limit that it has wanted to pay for. */
+    largestGas: (): bigint => largestGas,
     /**
      * Simulates on the pending state. Resolves with gas that is enough: `gas`, or more where the chain's rules ask for more.
      * Rejects with CALL_REVERTED.

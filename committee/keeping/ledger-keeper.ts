@@ -157,7 +157,8 @@ export class LedgerKeeper extends Turns {
   }
 }
 
-function ledgerOf(deps: NodeDeps): Omit<KeepingDeps, "signal"> | null {
+/** Null where the configuration names no ledger. */
+export function ledgerOf(deps: NodeDeps): Omit<KeepingDeps, "signal"> | null {
   const { ledger, chain } = deps.config;
   if (ledger === undefined) return null;
   const { address, history = null, maxGas, maxFeedRounds } = ledger;

@@ -75,20 +75,20 @@ const NEVER = new AbortController().signal;
 export class RemoteKey {
   readonly address: Hex;
   readonly #signer: Pick<Endpoint, "url" | "send">;
-  #failure: string | null = null;
+  readonly #failures = new Map<"listing" | "signing", string>();
 
   constructor(address: Hex, signer: Pick<Endpoint, "url" | "send">) {
     this.address = address;
     this.#signer = signer;
   }
 
-  /** Why the last request failed; null if it did not. */
+  /** Why the signer failed when it was last asked for its accounts, or for a signature; null if it did not. */
   get failure(): string | null {
-    return this.#failure;
+    return this.#failures.get("listing") ?? this.#failures.get("signing") ?? null;
   }
 
   assertHeld(signal = NEVER): Promise<void> {
-    return this.#attempt(signal, async () => {
+    return this.#attempt("listing", signal, async () => {
       const accounts = await this.#signer.send("eth_accounts", [], signal);
       if (Array.isArray(accounts) && accounts.some((one) => String(one).toLowerCase() === this.address))
         return;
@@ -103,7 +103,7 @@ export class RemoteKey {
       this.address,
       JSON.stringify({ ...payload, domain: { ...domain, chainId: Number(domain.chainId) } }),
     ];
-    return this.#attempt(signal, async () => {
+    return this.#attempt("signing", signal, async () => {
       const answer = await this.#signer.send("eth_signTypedData", params, signal).catch((error: unknown) => {
         if (!(error instanceof ChainError) || !NO_SUCH_METHOD.test(error.message)) throw error;
         return this.#signer.send("eth_signTypedData_v4", params, signal);
@@ -125,7 +125,7 @@ export class RemoteKey {
     } = transaction;
     const numbers = Object.entries({ nonce, chainId, gas, value, maxFeePerGas, maxPriorityFeePerGas });
     const quantities = Object.fromEntries(numbers.map(([name, number]) => [name, toQuantity(number ?? 0)]));
-    return this.#attempt(signal, async () => {
+    return this.#attempt("signing", signal, async () => {
       const asked = { from: this.address, to, data, ...quantities };
       const answer = await this.#signer.send("eth_signTransaction", [asked], signal);
       // geth wraps the signed transaction.
@@ -145,16 +145,20 @@ export class RemoteKey {
     throw new Error("Its answer is not this account's signature of what was asked, on this chain.");
   }
 
-  async #attempt<T>(signal: AbortSignal, request: () => Promise<T>): Promise<T> {
+  async #attempt<T>(kind: "listing" | "signing", signal: AbortSignal, request: () => Promise<T>): Promise<T> {
     try {
       const result = await request();
-      this.#failure = null;
+      this.#failures.delete("listing");
+      this.#failures.delete(kind);
       return result;
     } catch (error) {
       signal.throwIfAborted();
       const why = messageOf(error).replace(/\.?$/, ".");
-      this.#failure = `The remote signer ${hostOf(this.#signer.url)} does not sign for ${this.address}: ${why} Check the signer and "keys.signer".`;
-      throw new SignerError("SIGNER_FAILED", this.#failure, {}, error);
+      const failure = `The remote signer ${hostOf(this.#signer.url)} does not sign for ${this.address}: ${why} Check the signer and "keys.signer".`;
+      // A signer that was only out of reach is well again as soon as it answers.
+      const isAway = error instanceof ChainError && error.code !== "RPC_REFUSED";
+      this.#failures.set(isAway ? "listing" : kind, failure);
+      throw new SignerError("SIGNER_FAILED", failure, {}, error);
     }
   }
 }

@@ -48,6 +48,28 @@ export const METRICS = {
   breakwater_ledger_unrecorded: gauge(
     "Pools whose losses nobody recorded for half of the gap limit; where the node keeps the ledger.",
   ),
+  breakwater_ledger_kept: gauge(
+    "0 while the chain shows that nobody keeps the ledger, 1 while it shows that somebody does.",
+  ),
+  breakwater_gas_balance: gauge("What a gas account holds, in the chain's currency.", "account", "chain"),
+  breakwater_gas_rounds_left: gauge(
+    "Rounds that a gas account pays for at the present price, if this node sends every report.",
+    "account",
+    "chain",
+  ),
+  breakwater_check_ok: gauge("1 while a check of /readyz passes.", "check"),
+  breakwater_peer_unexpected_key: gauge(
+    "1 while a member is not connected, and somebody in its name shows another key than the listed one.",
+    "member",
+  ),
+  breakwater_market_scored: gauge(
+    "1 if the last report had a score of the market, 0 if too few members gave one.",
+    "market",
+  ),
+  breakwater_quorum: gauge("Observations that a report needs."),
+  breakwater_round_length_seconds: gauge("Length of a round."),
+  breakwater_rounds_missed: gauge("Rounds in a row that failed or had no quorum."),
+  breakwater_resident_bytes: gauge("Memory that the process holds."),
   breakwater_hook_calls_total: counter(
     "Calls of steward and guardian, by function and by what became of them: mined, refused, stopped.",
     "act",
@@ -119,6 +141,9 @@ export const METRICS = {
   breakwater_step_seconds: histogram("Time that a step of the round took.", "step"),
 } as const;
 
+/** A gauge without labels starts at 0. These have no value until they are measured: 0 would be an answer. */
+const UNKNOWN_AT_FIRST = /^breakwater_(ledger_|bond_|quorum|round_length)/;
+
 const STEP_BUCKETS = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30];
 
 type NamesOf<Kind extends string> = {
@@ -138,6 +163,7 @@ export function createMetrics(node: string) {
   for (const [name, { kind, help, labels }] of Object.entries(METRICS))
     new kinds[kind]({ ...options, name, help, labelNames: [...labels] });
   const find = (name: string): unknown => registry.getSingleMetric(name);
+  for (const name of Object.keys(METRICS)) if (UNKNOWN_AT_FIRST.test(name)) (find(name) as Gauge).remove({});
   return {
     count(name: NamesOf<"counter">, labels: Labels = {}): void {
       (find(name) as Counter).inc(labels);
@@ -151,6 +177,10 @@ export function createMetrics(node: string) {
     /** Forgets a gauge's value for these labels. */
     clear(name: NamesOf<"gauge">, labels: Labels): void {
       (find(name) as Gauge).remove(labels);
+    },
+    /** Forgets all values of a gauge with labels. */
+    reset(name: NamesOf<"gauge">): void {
+      (find(name) as Gauge).reset();
     },
     /** Prometheus text. */
     text: (): Promise<string> => registry.metrics(),

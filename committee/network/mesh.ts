@@ -33,6 +33,7 @@ export class Mesh implements Transport {
   readonly #options: MeshOptions;
   readonly #stop = new AbortController();
   readonly #sessions = new Map<number, MeshSession>();
+  readonly #strangers = new Set<number>();
   readonly #deps: SessionDeps;
   #dialing: readonly Promise<void>[] = [];
   #http: StatusServer | null = null;
@@ -77,6 +78,10 @@ export class Mesh implements Transport {
     return [...this.#sessions.keys()].sort((a, b) => a - b);
   }
 
+  strangers(): readonly number[] {
+    return [...this.#strangers].sort((a, b) => a - b);
+  }
+
   async close(): Promise<void> {
     this.#stop.abort();
     for (const session of this.#sessions.values()) session.close("stopping");
@@ -93,9 +98,11 @@ export class Mesh implements Transport {
     } catch (error) {
       this.#options.onRefused?.(error instanceof NetworkError ? "handshake" : "connection");
       this.#options.log.debug({ event: "peer.refused", reason: messageOf(error) }, "No session with a peer.");
+      if (error instanceof NetworkError) this.#noteStranger(error);
       return false;
     }
     const { peer } = session;
+    this.#strangers.delete(peer);
     const before = this.#sessions.get(peer);
     this.#sessions.set(peer, session);
     before?.close("superseded");
@@ -108,6 +115,16 @@ export class Mesh implements Transport {
       handlers.onDisconnected(peer);
     }
     return true;
+  }
+
+  /** Anybody can call in a member's name, so it counts only while the member itself is away. */
+  #noteStranger({ data: { stranger: member }, message: reason }: NetworkError): void {
+    if (typeof member !== "number" || this.#sessions.has(member) || this.#strangers.has(member)) return;
+    this.#strangers.add(member);
+    this.#options.log.warn(
+      { event: "peer.unexpected-key", member, reason },
+      "A peer shows an unexpected key.",
+    );
   }
 
   async #keepDialing({ member, address }: MeshPeer, handlers: TransportHandlers): Promise<void> {

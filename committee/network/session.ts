@@ -52,7 +52,7 @@ export const dialSession = (socket: WebSocket, peer: number, deps: SessionDeps):
     const identity = deps.peerKeys.get(peer);
     const met = isHex(theirs, 32) ? begun.meet(theirs) : undefined;
     if (identity === undefined || met?.isProvenBy(identity, proof) !== true)
-      throw refused(`Member ${peer} does not hold the key that "transport.peers" lists for it.`);
+      throw refused(`Member ${peer} does not hold the key that "transport.peers" lists for it.`, peer);
     socket.send(JSON.stringify({ proof: met.proof }));
     return { peer, frames: met.openFrames() };
   });
@@ -70,11 +70,13 @@ export const acceptSession = (socket: WebSocket, deps: SessionDeps): Promise<Mes
     const met = begun.meet(theirs);
     socket.send(JSON.stringify({ key: begun.publicKey, proof: met.proof }));
     if (!met.isProvenBy(identity, (await listen())["proof"]))
-      throw refused(`A caller says that it is member ${peer}, but does not hold that member's key.`);
+      throw refused(`A caller says that it is member ${peer}, but does not hold that member's key.`, peer);
     return { peer, frames: met.openFrames() };
   });
 
-const refused = (message: string) => new NetworkError("HANDSHAKE_REFUSED", message);
+/** `stranger` is the member in whose name another key was shown. */
+const refused = (message: string, stranger?: number) =>
+  new NetworkError("HANDSHAKE_REFUSED", message, { stranger });
 
 /** Takes the steps of a handshake; a socket on which they fail, or take too long, is closed. */
 async function authenticate(

@@ -15,6 +15,8 @@ export interface Transport {
   send(to: number, payload: string): void;
   /** Peers with a session now, ascending. */
   connected(): readonly number[];
+  /** Peers without a session in whose name another key was shown than the listed one, ascending. */
+  strangers?(): readonly number[];
   close(): Promise<void>;
 }
 

@@ -130,11 +130,20 @@ writes member.json, which is public, for the DAO and the other operators.`,
     out: { value: FOLDER, required: true, about: "a new folder" },
     address: { value: SOCKET, about: "where the other members reach the node" },
     rotate: { value: FOLDER, about: "make a new report key only, and keep the other keys of this folder" },
+    "password-file": {
+      value: FILE,
+      about: "a password that is kept elsewhere (default a new one, beside the keys)",
+    },
   },
   example: "--out keys --address node.example.org:7101",
-  read: ({ out, address, rotate }) => {
+  read: ({ out, address, rotate, "password-file": passwordFile }) => {
     if (address === undefined && rotate === undefined) throw new UsageError("--address is missing");
-    return { out, address, ...(rotate === undefined ? {} : { rotate }) };
+    return {
+      out,
+      address,
+      ...(rotate === undefined ? {} : { rotate }),
+      ...(passwordFile && { passwordFile }),
+    };
   },
 });
 
@@ -149,6 +158,10 @@ has no seat, it says how to deposit the bond that the DAO asks for.`,
     model: {
       value: FOLDER,
       about: "the folder of the member's model (default the one that the committee lists)",
+    },
+    "password-file": {
+      value: FILE,
+      about: "where the node finds the keystores' password (default beside them)",
     },
     out: { value: FILE, default: "node.json", about: "a new file" },
   },

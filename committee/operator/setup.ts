@@ -13,7 +13,7 @@ import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { readJsonFile } from "../lib/json-file.ts";
-import { publicKeyOf } from "../lib/keystore.ts";
+import { loadSigningKey, publicKeyOf } from "../lib/keystore.ts";
 import { address, faultsOf, hex, integer, socket, splitSocket } from "../lib/schema.ts";
 import { readTextFile } from "../lib/text-file.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
@@ -33,6 +33,7 @@ const refuse = (message: string): never => {
 };
 
 const MEMBER_FILE = "member.json";
+const PASSWORD_FILE = "password.txt";
 /** On every chain that docs/operators.md lists, and on the local chain of `npx breakwater market`. */
 export const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
 
@@ -84,6 +85,9 @@ function readForm<Form>(file: string, schema: z.ZodType<Form>): Form {
   return refuse(`${file}: ${faultsOf(parsed.error.issues, source).join("; ")}.`);
 }
 
+const readPassword = (file: string): string =>
+  readTextFile(file).replace(/\r?\n$/, "") || refuse(`${file} is empty: write a password into it.`);
+
 function openKeyFolder(out: string) {
   mkdirSync(out, { recursive: true, mode: 0o700 });
   if (readdirSync(out).length > 0)
@@ -94,11 +98,17 @@ function openKeyFolder(out: string) {
 }
 
 /** Makes a node's three keys in a new folder, which only its owner can read. Resolves with what to tell him. */
-export async function makeKeys({ out, address: reachedAt, rotate }: InputOf<"keys">): Promise<string> {
-  if (rotate !== undefined) return rotateKey(out, rotate, reachedAt);
+export async function makeKeys({
+  out,
+  address: reachedAt,
+  rotate,
+  passwordFile,
+}: InputOf<"keys">): Promise<string> {
+  if (rotate !== undefined) return rotateKey(out, rotate, reachedAt, passwordFile);
+  const password =
+    passwordFile === undefined ? randomBytes(24).toString("base64url") : readPassword(passwordFile);
   const write = openKeyFolder(out);
-  const password = randomBytes(24).toString("base64url");
-  write("password.txt", `${password}\n`);
+  if (passwordFile === undefined) write(PASSWORD_FILE, `${password}\n`);
   const [report, gas] = [Wallet.createRandom(), Wallet.createRandom()];
   write("report.json", await report.encrypt(password));
   write("gas.json", await gas.encrypt(password));
@@ -107,7 +117,11 @@ export async function makeKeys({ out, address: reachedAt, rotate }: InputOf<"key
   const [signer, publicKey] = [report.address, publicKeyOf(privateKey)];
   const member = { signer, gas: gas.address, publicKey, address: reachedAt };
   write(MEMBER_FILE, `${JSON.stringify(member, null, 2)}\n`, 0o644);
-  return `The keys are in ${out}. Keep a copy of the folder. Whoever reads it can sign as you: password.txt opens both keystores,
+  const opens =
+    passwordFile === undefined
+      ? "Whoever reads it can sign as you: password.txt opens"
+      : `Keep ${passwordFile} apart: it opens`;
+  return `The keys are in ${out}. Keep a copy of the folder. ${opens} both keystores,
 and transport.pem is not encrypted.
 ${join(out, MEMBER_FILE)} is public: give it to the DAO and to the other operators.
 The node signs as ${report.address} and pays gas from ${gas.address}.
@@ -116,15 +130,27 @@ Next, with the DAO's deployment.json: npx breakwater config --help
 }
 
 /** Makes a new report key beside the old gas and transport keys, so that peers and money stay as they are. */
-async function rotateKey(out: string, from: string, reachedAt?: string): Promise<string> {
+async function rotateKey(
+  out: string,
+  from: string,
+  reachedAt?: string,
+  passwordFile?: string,
+): Promise<string> {
   const member = readMember(join(from, MEMBER_FILE));
-  const kept = ["password.txt", "gas.json", "transport.pem"].map(
+  const password = readPassword(passwordFile ?? join(from, PASSWORD_FILE));
+  // Both keystores share one password.
+  await loadSigningKey(
+    "gas key",
+    `keystore://${join(from, "gas.json")}`,
+    passwordFile ?? join(from, PASSWORD_FILE),
+  );
+  const kept = [...(passwordFile === undefined ? [PASSWORD_FILE] : []), "gas.json", "transport.pem"].map(
     (name) => [name, readTextFile(join(from, name))] as const,
   );
   const write = openKeyFolder(out);
   for (const [name, text] of kept) write(name, text);
   const report = Wallet.createRandom();
-  write("report.json", await report.encrypt(kept[0]?.[1].trim() ?? ""));
+  write("report.json", await report.encrypt(password));
   const next = { ...member, signer: report.address, address: reachedAt ?? member.address };
   write(MEMBER_FILE, `${JSON.stringify(next, null, 2)}\n`, 0o644);
   return `The keys are in ${out}. Only the report key is new: the other members need change nothing.
@@ -179,7 +205,10 @@ export async function configure(input: InputOf<"config">): Promise<string> {
       report: `keystore://${here(join(input.keys, "report.json"))}`,
       gas: `keystore://${here(join(input.keys, "gas.json"))}`,
       transport: `file://${here(join(input.keys, "transport.pem"))}`,
-      passwordFile: here(join(input.keys, "password.txt")),
+      passwordFile:
+        input["password-file"] === undefined
+          ? here(join(input.keys, PASSWORD_FILE))
+          : resolve(input["password-file"]),
     },
     transport: {
       listen: `${isLocal ? "127.0.0.1" : "0.0.0.0"}:${port}`,

@@ -19,6 +19,7 @@ const DATA = [
   "LICENSE",
   "committee/node.example.json",
   "committee/**/*.{json,onnx}",
+  "committee/operations/{alerts,prometheus}.yml",
   "scripts/assess/example.csv",
   "scripts/simulation/**/*.{json,csv,gz}",
   "deployments/parameters/*.json",

@@ -2,6 +2,7 @@ import { formatEther, formatUnits } from "ethers";
 import { readFees } from "../../chain/fees.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Config } from "../../config.ts";
+import { gasOfRound } from "../../keeping/vitals.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
 import type { Roster } from "../../market/roster.ts";
@@ -36,10 +37,6 @@ export async function moneyOf(
 
 const DAYS = 30n;
 const DAY = 86_400n;
-
-/** Gas of a round's report and of its record on the ledger, as `npm run bench -- report` and `-- ledger` measure them. */
-export const gasOfRound = (quorum: number, markets: number): bigint =>
-  BigInt(96_500 + 9_000 * quorum + 9_800 * markets);
 
 const short = (amount: string): string =>
   Number(amount).toLocaleString("en", { maximumSignificantDigits: 2, useGrouping: false });

@@ -79,7 +79,13 @@ describe("The mesh transport on loopback", function () {
     const thief = await start(0, 2, { key: 3, addresses: ["", callee.address()] });
     await eventually("it is refused", () => refused.includes("handshake"));
     expect(callee.connected()).to.deep.equal([]);
+    expect(callee.strangers()).to.deep.equal([0]);
     await eventually("it notices", () => thief.connected().length === 0);
+    await start(0, 2, { addresses: ["", callee.address()] });
+    await eventually("the member itself is there", () => callee.connected().length === 1);
+    const before = refused.length;
+    await eventually("the other calls again", () => refused.length > before);
+    expect(callee.strangers()).to.deep.equal([]);
   });
 
   it("does not talk to a member that cannot prove itself", async () => {
@@ -88,6 +94,7 @@ describe("The mesh transport on loopback", function () {
     const caller = await start(0, 2, { addresses: ["", impostor.address()], refused });
     await eventually("it is refused", () => refused.includes("handshake"));
     expect(caller.connected()).to.deep.equal([]);
+    expect(caller.strangers()).to.deep.equal([1]);
   });
 
   it("keeps the members of another oracle out", async () => {

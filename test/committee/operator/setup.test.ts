@@ -51,6 +51,23 @@ describe("A new node", () => {
     expect(statSync(at("keys")).mode & 0o077).to.equal(0);
   });
 
+  it("keeps no password beside keys that are made or rotated with one from elsewhere", async () => {
+    const [passwordFile, address] = [at("secret"), "127.0.0.1:7101"];
+    writeFileSync(passwordFile, " a password with spaces \n");
+    await makeKeys({ out: at("old"), address, passwordFile });
+    await makeKeys({ out: at("new"), address, rotate: at("old"), passwordFile });
+    for (const keys of ["old", "new"]) {
+      expect(existsSync(at(keys, "password.txt"))).to.equal(false);
+      const key = await loadSigningKey("key", `keystore://${at(keys, "report.json")}`, passwordFile);
+      expect(computeAddress(key)).to.equal(read(`${keys}/member.json`).signer);
+    }
+    writeFileSync(passwordFile, "another");
+    const refusal = await makeKeys({ out: at("third"), address, rotate: at("old"), passwordFile }).catch(
+      String,
+    );
+    expect(refusal).to.contain("does not open with the password");
+  });
+
   it("keeps the keys that a folder has", async () => {
     await makeKeys({ out: at("keys"), address: "127.0.0.1:7101" });
     const before = readFileSync(at("keys/report.json"), "utf8");

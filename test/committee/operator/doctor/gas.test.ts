@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
-import { costOfReports, gasOfRound, moneyOf } from "../../../../committee/operator/doctor/check.ts";
+import { gasOfRound } from "../../../../committee/keeping/vitals.ts";
+import { costOfReports, moneyOf } from "../../../../committee/operator/doctor/check.ts";
 import type { Roster } from "../../../../committee/market/roster.ts";
 import { gasKey } from "../../../fixtures/committee/aCommittee.ts";
 

@@ -1,0 +1,157 @@
+import { formatEther } from "ethers";
+import { readFees } from "../chain/fees.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import { messageOf } from "../lib/errors.ts";
+import type { Hex } from "../lib/hex.ts";
+import { addressOfKey, RemoteKey } from "../lib/keys.ts";
+import { Turns } from "../lib/turns.ts";
+import type { Block } from "../market/chain-reader.ts";
+import type { Roster } from "../market/roster.ts";
+import type { NodeDeps } from "../parts.ts";
+import { longestHorizon } from "./cycle.ts";
+import { isOpen, readDueWindows, readLedgerState } from "./ledger.ts";
+import { ledgerOf } from "./ledger-keeper.ts";
+import { pinnedAt } from "./types.ts";
+
+/** An account that pays for the node's transactions. */
+export type GasAccount = { readonly address: Hex; readonly chainId: number } & (
+  { readonly balance: string; readonly roundsLeft: number } | { readonly unread: string }
+);
+
+export interface VitalsState {
+  /** Empty before the first reading, and in a dry run. */
+  readonly accounts: readonly GasAccount[];
+  /** Why the remote signer failed last, for each of its keys; empty where all keys are local. */
+  readonly signerFailures: readonly (string | null)[];
+  /** Why nobody seems to keep the ledger; null if somebody does, or if nothing shows it yet. */
+  readonly unkept: string | null;
+}
+
+/** Gas of a round's report and of its record on the ledger, as `npm run bench -- report` and `-- ledger` measure them. */
+export const gasOfRound = (quorum: number, markets: number): bigint =>
+  BigInt(96_500 + 9_000 * quorum + 9_800 * markets);
+
+const EVERY_MS = 60_000;
+/** A keeper has closed an epoch within so many rounds of its end. */
+const EPOCH_GRACE_ROUNDS = 3n;
+
+interface Payer {
+  readonly address: Hex;
+  readonly chainId: number;
+  readonly rpc: Pick<Rpc, "send">;
+  /** A transaction is refused unless the account could pay for its whole gas limit. */
+  readonly largestGas: bigint;
+}
+
+/** Reads what runs out or stops without a sound: the gas accounts, the remote signer, and whether anybody keeps the ledger. */
+export class Vitals extends Turns {
+  #state: Omit<VitalsState, "signerFailures"> = { accounts: [], unkept: null };
+  readonly #remote: readonly RemoteKey[];
+  readonly #deps: NodeDeps;
+  #readAt = -Infinity;
+
+  constructor(deps: NodeDeps) {
+    super(deps, {
+      counter: "breakwater_keeping_failures_total",
+      event: "vitals.failed",
+      sentence: "Whether anybody keeps the ledger could not be read.",
+      longestMs: EVERY_MS,
+    });
+    this.#deps = deps;
+    const keys = [deps.reportKey, deps.gasKey, deps.hooksKey, ...deps.mirrors.map(({ gasKey }) => gasKey)];
+    this.#remote = keys.filter((key) => key instanceof RemoteKey);
+  }
+
+  get state(): VitalsState {
+    return { ...this.#state, signerFailures: this.#remote.map(({ failure }) => failure) };
+  }
+
+  /** Returns at once. Reads once a minute at most, unless a round has just ended. */
+  read(head: Block, hasRoundEnded = false): void {
+    const { clock, contexts } = this.#deps;
+    const roster = contexts.current?.roster;
+    if (roster === undefined || (!hasRoundEnded && clock.now() - this.#readAt < EVERY_MS)) return;
+    this.#readAt = clock.now();
+    this.replace(head.timestamp / roster.roundLength, async (signal) => {
+      const accounts = await Promise.all(this.#payers().map((one) => this.#readAccount(one, roster, signal)));
+      this.#state = { ...this.#state, accounts };
+      if (hasRoundEnded) await this.#readLedger(head, roster, signal);
+      // Each key keeps why it failed.
+      await Promise.allSettled(this.#remote.map((key) => key.assertHeld(signal)));
+    });
+  }
+
+  #payers(): readonly Payer[] {
+    const { config, rpc, wallet, hooksKey, mirrors } = this.#deps;
+    const { chain, hooks, dryRun } = config;
+    const home = { chainId: chain.chainId, rpc };
+    const forHooks = {
+      address: hooksKey ? addressOfKey(hooksKey) : wallet.address,
+      largestGas: BigInt(hooks?.maxGas ?? 0),
+    };
+    const own = { address: wallet.address, largestGas: wallet.largestGas() };
+    const isOne = forHooks.address === own.address;
+    const atHome = isOne ? [own.largestGas > forHooks.largestGas ? own : forHooks] : [own, forHooks];
+    const away = mirrors.map((one) => ({
+      chainId: one.mirror.chainId,
+      rpc: one.rpc,
+      address: one.wallet.address,
+      largestGas: one.wallet.largestGas(),
+    }));
+    return dryRun ? [] : [...atHome.map((one) => ({ ...home, ...one })), ...away];
+  }
+
+  async #readAccount(
+    { address, chainId, rpc, largestGas }: Payer,
+    { quorum, markets }: Roster,
+    signal: AbortSignal,
+  ): Promise<GasAccount> {
+    const { metrics } = this.#deps;
+    const labels = { account: address, chain: String(chainId) };
+    try {
+      const [answer, fees] = await Promise.all([
+        rpc.send("eth_getBalance", [address, "latest"], signal),
+        readFees(chainId, rpc, signal),
+      ]);
+      const wei = BigInt(answer as string);
+      // The offer has room for twice the base fee, which is not paid.
+      const price = (fees.maxFeePerGas + fees.maxPriorityFeePerGas) / 2n || 1n;
+      const free = wei - largestGas * fees.maxFeePerGas;
+      const roundsLeft = Math.max(0, Number(free / (price * gasOfRound(quorum, markets.length))));
+      const balance = formatEther(wei);
+      metrics.set("breakwater_gas_balance", Number(balance), labels);
+      metrics.set("breakwater_gas_rounds_left", roundsLeft, labels);
+      return { address, chainId, balance, roundsLeft };
+    } catch (error) {
+      signal.throwIfAborted();
+      metrics.clear("breakwater_gas_balance", labels);
+      metrics.clear("breakwater_gas_rounds_left", labels);
+      return { address, chainId, unread: messageOf(error) };
+    }
+  }
+
+  /** Looks at the newest round whose windows a keeper must have settled, whatever their feeds did. */
+  async #readLedger(head: Block, roster: Roster, signal: AbortSignal): Promise<void> {
+    const ledger = ledgerOf(this.#deps);
+    if (ledger === null) return;
+    const deps = { ...ledger, signal };
+    const at = pinnedAt(deps, head);
+    const state = await readLedgerState(deps.contracts, at);
+    const { epoch, epochLength, gapLimit, roundLength } = state;
+    const look = { deps, state, head, at };
+    const kept = deps.store.keptRound(
+      (head.timestamp - longestHorizon(roster) - gapLimit) / roundLength - 2n,
+    );
+    const counts = kept !== null && kept.members.length > 0 && kept.observedAt >= epoch.termStartedAt;
+    const [due] = counts ? await readDueWindows([kept], look) : [];
+    const isEpochOver = head.timestamp > epoch.startedAt + epochLength + EPOCH_GRACE_ROUNDS * roundLength;
+    if (due === undefined && !isEpochOver) return;
+    const windows = due?.windows.filter(({ market }) => market.settles) ?? [];
+    const isUnsettled = windows.length > 0 && windows.every((window) => isOpen(window, look));
+    const sign = isUnsettled
+      ? `no outcome of round ${String(kept?.round)} is settled`
+      : `epoch ${epoch.index} is over and not closed`;
+    this.#state = { ...this.#state, unkept: isUnsettled || isEpochOver ? sign : null };
+    deps.metrics.set("breakwater_ledger_kept", this.#state.unkept === null ? 1 : 0);
+  }
+}
