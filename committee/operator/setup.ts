@@ -5,6 +5,7 @@ import { Wallet } from "ethers";
 import { z } from "zod";
 import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
+import type { Config } from "../config.ts";
 import { readBond, readBondsAddress } from "../keeping/bonds.ts";
 import { modelFolder, modelNames, readManifest } from "../inference/manifest.ts";
 import { readMemberFile } from "../inference/model.ts";
@@ -40,8 +41,8 @@ export const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
 /** The first members keep the ledger: one is enough, and a second stands in for it. */
 const KEEPERS = 2;
 
-/** Hardhat's. */
-const LOCAL_CHAIN = 31_337;
+/** Of Hardhat and Anvil, and of `geth --dev`. */
+const LOCAL_CHAINS = [31_337, 1_337];
 
 /** Blocks to wait before a snapshot, by chain id: docs/operators.md, "Home chains". */
 const CONFIRMATIONS: Readonly<Partial<Record<number, number>>> = { 1: 1, 137: 2 };
@@ -69,6 +70,7 @@ const memberSchema = z.strictObject({
 
 const deploymentSchema = z.object({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
+  multicall: address.default(MULTICALL),
   markets: z.record(z.string(), z.object({ feed: address })),
   contracts: z.record(z.string(), z.object({ address })),
   pools: z.array(z.object({ pool: address, assets: z.record(z.string(), z.unknown()) })).optional(),
@@ -160,7 +162,10 @@ Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it 
 
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
 export async function configure(input: InputOf<"config">): Promise<string> {
-  const { chainId, markets, contracts, pools, secondPrices } = readForm(input.deployment, deploymentSchema);
+  const { chainId, multicall, markets, contracts, pools, secondPrices } = readForm(
+    input.deployment,
+    deploymentSchema,
+  );
   const addressOf = (name: string): Hex =>
     contracts[name]?.address ??
     refuse(`${input.deployment} has no contract ${name}: give the file of a whole deployment.`);
@@ -173,7 +178,11 @@ export async function configure(input: InputOf<"config">): Promise<string> {
   const own = readMember(join(input.keys, MEMBER_FILE));
   const others = input.members.map(readMember).filter(({ signer }) => signer !== own.signer);
   if (existsSync(input.out)) refuse(`${input.out} exists: give --out a new file, or move the old one away.`);
-  const seatOf = await readSeatsOf(chainId, input.rpc, addressOf("Committee"), own.signer);
+  const seatOf = await readSeatsOf(
+    { chainId, rpcUrls: input.rpc, multicall },
+    addressOf("Committee"),
+    own.signer,
+  );
   const folder = dirname(resolve(input.out));
   const here = (path: string): string => relative(folder, resolve(path)) || ".";
   const { host, port } = splitSocket(own.address);
@@ -191,7 +200,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
       rpcUrls: input.rpc,
       oracle: addressOf("RiskOracle"),
       committee: addressOf("Committee"),
-      multicall: MULTICALL,
+      multicall,
       guardian: addressOf("PauseGuardian"),
       confirmations: CONFIRMATIONS[chainId] ?? 0,
     },
@@ -230,7 +239,9 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     },
     // On a public network people watch the alerts for a while before they let a rule freeze.
     tripwires: {
-      rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, chainId === LOCAL_CHAIN ? "act" : "alert"])),
+      rules: Object.fromEntries(
+        RULE_NAMES.map((rule) => [rule, LOCAL_CHAINS.includes(chainId) ? "act" : "alert"]),
+      ),
       assets: secondPrices,
     },
   };
@@ -252,10 +263,14 @@ const modelOf = (hash: Hex): string =>
   );
 
 /** Each signer's seat in the committee. If the own one has none yet, it is told what the DAO asks for first. */
-async function readSeatsOf(chainId: number, rpcUrls: readonly string[], committee: Hex, own: Hex) {
+async function readSeatsOf(
+  chain: Pick<Config["chain"], "chainId" | "multicall"> & { rpcUrls: readonly string[] },
+  committee: Hex,
+  own: Hex,
+) {
   const read = async (rpc: Rpc, signal: AbortSignal) => {
     const { hash, timestamp } = await rpc.head(signal);
-    const at = { signal, reader: rpc, multicall: MULTICALL, blockHash: hash };
+    const at = { signal, reader: rpc, multicall: chain.multicall, blockHash: hash };
     const { members } = await readSeats(committee, at);
     const find = (signer: Hex) => members.find((one) => one.signer === lowerHex(signer));
     const bond = find(own) === undefined ? await missingBond(committee, own, timestamp, at) : "";
@@ -263,7 +278,7 @@ async function readSeatsOf(chainId: number, rpcUrls: readonly string[], committe
       find(signer) ??
       refuse(`${signer} signs for no member of the committee: the DAO must add it first.${bond}`);
   };
-  return withRpc(read, { chainId, rpcUrls }, 10_000);
+  return withRpc(read, chain, 10_000);
 }
 
 /** How to deposit what a signer's bond lacks; empty where it lacks nothing. `now` in unix seconds. */

@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { computeAddress, formatUnits } from "ethers";
 import { DeployError, createSender, isLocal, readKey } from "./chain.ts";
 import type { hoursCommand, InputOf } from "./commands.ts";
+import { mineUntil } from "./local-chain.ts";
 import { openDeployment } from "./open.ts";
 import type { OpenDeployment } from "./open.ts";
 import { addressOf, callOf } from "./plan.ts";
@@ -53,7 +54,7 @@ const passHour = async (
   const { provider } = chain;
   const now = (await provider.getBlock("latest"))?.timestamp ?? 0;
   const full = Math.ceil((now + BEFORE_S + 1) / HOUR_S) * HOUR_S;
-  await provider.send("evm_setNextBlockTimestamp", [full - BEFORE_S]);
+  await mineUntil(provider, full - BEFORE_S);
   for (const [symbol, address] of Object.entries(input.protocol.feeds)) {
     const feed = plan.at("ReplayFeed", address);
     const [, price] = await feed.latestRoundData();
@@ -65,8 +66,7 @@ const passHour = async (
       ...callOf(feed, "push", [[answer], [full - BEFORE_S]]),
     });
   }
-  await provider.send("evm_setNextBlockTimestamp", [full]);
-  await provider.send("evm_mine", []);
+  await mineUntil(provider, full);
   return full;
 };
 

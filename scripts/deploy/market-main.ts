@@ -1,26 +1,22 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { Wallet, getAddress, parseEther, parseUnits, toQuantity } from "ethers";
+import { Wallet, getAddress, parseUnits } from "ethers";
 import { modelNames } from "../../committee/inference/manifest.ts";
 import { readMember } from "../../committee/operator/setup.ts";
 import { claimFile } from "../command-line/claim.ts";
 import { planAaveMarket } from "./aave-market.ts";
 import type { AaveMarket } from "./aave-market.ts";
 import { handOverSteps } from "./aave-roles.ts";
-import { readArtifact } from "./artifacts.ts";
 import { DeployError, createSender, isLocal, openChain, readKey } from "./chain.ts";
 import type { InputOf, marketCommand } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { planDemoAssets } from "./demo-assets.ts";
+import { fund, provideMulticall } from "./local-chain.ts";
 import { readParameters } from "./parameters.ts";
 import type { DeploymentParameters } from "./parameters.ts";
 import { Plan, callOf, carryOut, openSteps, stepOf } from "./plan.ts";
 import { explainWith } from "./record.ts";
 import { planPrices } from "./test-prices.ts";
-
-const MULTICALL = "0xcA11bde05977b3631167028862bE2a173976CA11";
-
-const GAS_MONEY = parseEther("100");
 
 /** Puts the market there, and writes the parameters of a Breakwater for it. */
 export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
@@ -43,12 +39,13 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   }
   const { provider } = chain;
   const wallet = new Wallet(key, provider);
+  await fund(provider, wallet.address);
   await ensureCreate2Factory(wallet);
   const parameters = await readParameters("localhost");
   const plan = new Plan(provider, args.name);
   const sender = createSender(key, chain, explainWith(plan));
   const assets = planDemoAssets(plan, parameters, wallet.address);
-  // The first block of `geth --dev` has the time 0.
+  // The first block of `geth --dev` has the time 0, and another follows only if the account had to be funded.
   const now = (await provider.getBlock("latest"))?.timestamp || Math.floor(Date.now() / 1_000) - 1;
   planPrices(plan, assets.feeds, now);
   planTokens(plan, parameters, assets.tokens, wallet.address);
@@ -57,25 +54,8 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   // The last of these ends rights that the steps before it need: where it is done, all are.
   if ((await openSteps(handOver.slice(-1))).length > 0) await carryOut([...plan.steps, ...handOver], sender);
   const owner = await market.provider.getACLAdmin();
-  // Nodes read many views in one call of this contract, which public chains have at the same address.
-  const isSet = await provider
-    .send("hardhat_setCode", [MULTICALL, readArtifact("Multicall3").deployedBytecode])
-    .then(
-      () => true,
-      () => false,
-    );
-  if (!isSet && (await provider.getCode(MULTICALL)) === "0x") {
-    const own = new Plan(provider, args.name);
-    const { target } = own.create("Multicall3");
-    await carryOut(own.steps, sender);
-    process.stdout.write(
-      `This chain has Multicall3 at ${target as string}: set "chain.multicall" in each node.json to it.\n`,
-    );
-  }
-  for (const { gas } of nodes) {
-    if (isSet) await provider.send("hardhat_setBalance", [gas, toQuantity(GAS_MONEY)]);
-    else await (await wallet.sendTransaction({ to: gas, value: GAS_MONEY })).wait();
-  }
+  await carryOut(await provideMulticall(provider), sender);
+  for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);
   const text = fileFor(parameters, market, { chainId: chain.chainId, owner, members });
   for (const path of [file, copy]) {
     mkdirSync(dirname(path), { recursive: true });

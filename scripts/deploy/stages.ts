@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { formatEther } from "ethers";
+import { findOwnMulticall } from "./local-chain.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
@@ -42,6 +43,7 @@ export const record = async ({
     secondPrices === undefined ? [] : [[input.protocol.tokens[symbol], secondPrices]],
   );
   const since = fromBlock ?? (await chain.provider.getBlockNumber());
+  const multicall = await findOwnMulticall(chain.provider);
   writeRecord(
     folder,
     plan,
@@ -50,6 +52,7 @@ export const record = async ({
       chainId: chain.chainId,
       deployer,
       fromBlock: since,
+      ...(multicall !== undefined && { multicall }),
       ...poolsOf(input, breakwater),
       ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
     },

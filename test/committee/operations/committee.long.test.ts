@@ -16,11 +16,11 @@ import type { RunningNode } from "../../../committee/node.ts";
 import { freePorts } from "../../../scripts/demo/stage/members.ts";
 import { startAnvil } from "../../fixtures/anvil.ts";
 import { eventually, gasKey, startMember, statusOf } from "../../fixtures/committee/aCommittee.ts";
-import { deployKeptChain, HORIZON, letHoursPass, nextHour } from "../../fixtures/committee/aKeptCommittee.ts";
+import { deployKeptChain, letHoursPass, nextHour } from "../../fixtures/committee/aKeptCommittee.ts";
 import type { KeptChain } from "../../fixtures/committee/aKeptCommittee.ts";
 import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
-import { GAP_LIMIT } from "../../fixtures/deployLedger.ts";
+import { DAY, GAP_LIMIT } from "../../fixtures/deployLedger.ts";
 import { memberKey, someMembers } from "../../fixtures/deployOracle.ts";
 
 const FOLDER = join(import.meta.dirname, "../../../committee/operations");
@@ -104,7 +104,7 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
   }
 
   before(async () => {
-    chain = await deployKeptChain();
+    chain = await deployKeptChain(DAY);
     anvil = await startAnvil(chain.connection.networkConfig.chainId ?? 31_337);
     const { bonds, owner, terms } = chain.bonding;
     await bonds.connect(owner).deposit(REPORT, owner, terms.minimumBond);
@@ -163,7 +163,7 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
 
   it("gives no figure of a ledger that it does not keep, and says that nobody does", async () => {
     expect(await query('{__name__=~"breakwater_ledger_.*"}')).to.deep.equal([]);
-    await letHoursPass(chain, (HORIZON + GAP_LIMIT) / 3_600);
+    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600);
     await playRound();
     await shows('ALERTS{alertname="BreakwaterLedgerUnkept"}');
     expect(nodes.map((_, member) => adviceOf(member, "keeper")).join()).to.match(
