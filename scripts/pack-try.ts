@@ -1,4 +1,5 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
+import { FILE } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "./command-line/run.ts";
 
 const command = defineCommand({
@@ -6,9 +7,12 @@ const command = defineCommand({
   about: `Uses both packages as a stranger would, from their tarballs and from the repository's URL, in new projects outside the
 repository: a contract that reads a score compiles with Hardhat and with Foundry, an adapter passes its tests, and breakwater start
 runs two hours of a crisis. Prints sizes and times.`,
-  options: {},
-  example: "",
-  read: () => null,
+  options: {
+    geth: { value: FILE, about: "follow the manual's local trial on this geth, instead of on Anvil" },
+    tarballs: { about: "leave out the installations from the repository, which compile everything again" },
+  },
+  example: "--tarballs",
+  read: (values) => values,
 });
 
 await runCommand(command, () => import("./pack/try.ts"));

@@ -9,7 +9,7 @@ import type { Block } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
 import type { NodeDeps } from "../parts.ts";
 import { longestHorizon } from "./cycle.ts";
-import { isOpen, readDueWindows, readLedgerState } from "./ledger.ts";
+import { OUTCOME, readDueWindows, readLedgerState } from "./ledger.ts";
 import { ledgerOf } from "./ledger-keeper.ts";
 import { pinnedAt } from "./types.ts";
 
@@ -147,7 +147,7 @@ export class Vitals extends Turns {
     const isEpochOver = head.timestamp > epoch.startedAt + epochLength + EPOCH_GRACE_ROUNDS * roundLength;
     if (due === undefined && !isEpochOver) return;
     const windows = due?.windows.filter(({ market }) => market.settles) ?? [];
-    const isUnsettled = windows.length > 0 && windows.every((window) => isOpen(window, look));
+    const isUnsettled = windows.length > 0 && windows.every(({ outcome }) => outcome === OUTCOME.Unsettled);
     const sign = isUnsettled
       ? `no outcome of round ${String(kept?.round)} is settled`
       : `epoch ${epoch.index} is over and not closed`;

@@ -1,7 +1,8 @@
 import { execFileSync, spawn } from "node:child_process";
 import { chmodSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { freePorts } from "../demo/stage/members.ts";
 import { main as pack } from "./main.ts";
@@ -75,7 +76,7 @@ const exampleOf = (manual: string, port: number): string => {
       return `echo "Killed after ${seconds} s."; timeout --signal=KILL ${seconds} ${deploy} || true\n${deploy}`;
     });
   // With job control, as in a terminal.
-  return `set -m; trap 'kill %1 %2 %3 %4 2> /dev/null; wait' EXIT\n${commands}`;
+  return `set -m; trap 'kill $(jobs -p) 2> /dev/null; wait' EXIT\n${commands}`;
 };
 
 const versionOf = (name: string): string =>
@@ -234,23 +235,51 @@ function operate(folder: string, from: string, breakwater: string): Project {
   return operator;
 }
 
-/** A deployment by the package's manual, which ends with a lower LTV. */
-async function followManual(operator: Project): Promise<void> {
-  operator.run("Install a chain", "npm", ...INSTALL, "@foundry-rs/anvil@1.7.1");
+/** A deployment by the package's manual: a lower LTV, then a new key and a new market that the nodes score. */
+async function followManual(operator: Project, geth: string | undefined): Promise<void> {
+  if (geth === undefined) operator.run("Install a chain", "npm", ...INSTALL, "@foundry-rs/anvil@1.7.1");
   const [port = 0] = await freePorts(1);
   const manual = operator.read("node_modules/breakwater/deployments/README.md");
-  const stopChain = operator.start("anvil", "--silent", "--port", String(port));
+  const [, ofGeth = ""] = /`geth (--dev .*?)`/.exec(manual) ?? [];
+  const stopChain =
+    geth === undefined
+      ? operator.start("anvil", "--silent", "--port", String(port))
+      : operator.start(resolve(geth), ...ofGeth.split(" "), "--ipcdisable", "--http.port", String(port));
   let said: string;
   try {
+    await listening(port);
     said = operator.run("Follow the manual", "bash", "-ec", exampleOf(manual, port));
   } finally {
     stopChain();
   }
   const ratios = [...said.matchAll(/^ {2}WETH .* LTV ([\d.]+) %$/gm)].map(([, ltv]) => Number(ltv));
   if (!((ratios.at(-1) ?? 80) < 80)) throw new Error(`The manual leads to no lower LTV:\n${said}`);
+  if (said.match(/^Everything is live as it was reviewed\.$/gm)?.length !== 3)
+    throw new Error(`The manual's three checks do not all pass:\n${said}`);
+  const countsOf = (log: string): readonly number[] =>
+    [...operator.read(log).matchAll(/"round\.signed".*"scores":\[(.*?)\]/g)].map(
+      ([, scores = ""]) => scores.match(/\d+/g)?.length ?? 0,
+    );
+  const [[before = 0], after] = [countsOf("node1.log"), countsOf("node5.log").at(-1)];
+  if (after !== before + 1)
+    throw new Error(`The node with the new key scores ${String(after)} markets, not ${before + 1}.`);
 }
 
-export async function main(): Promise<void> {
+async function listening(port: number): Promise<void> {
+  for (let tries = 0; tries < 120; tries++) {
+    if (await fetch(`http://127.0.0.1:${port}`).then(Boolean, () => false)) return;
+    await delay(500);
+  }
+  throw new Error("The local chain did not start within a minute.");
+}
+
+export async function main({
+  geth,
+  tarballs,
+}: {
+  readonly geth: string | undefined;
+  readonly tarballs: boolean;
+}): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "breakwater-packages-"));
   try {
     await pack({ out: folder });
@@ -258,7 +287,8 @@ export async function main(): Promise<void> {
       (name) => join(folder, globSync(name, { cwd: folder })[0] ?? ""),
     );
     testAdapter(develop(folder, "tarball", contracts));
-    await followManual(operate(folder, "tarball", breakwater));
+    await followManual(operate(folder, "tarball", breakwater), geth);
+    if (tarballs) return;
     // What the last commit has. npm finds no package in a repository's folder by itself.
     const repository = pathToFileURL(ROOT).href;
     develop(folder, "clone", "./breakwater/contracts", repository);

@@ -163,7 +163,7 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
 
   it("gives no figure of a ledger that it does not keep, and says that nobody does", async () => {
     expect(await query('{__name__=~"breakwater_ledger_.*"}')).to.deep.equal([]);
-    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600);
+    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600 + 1);
     await playRound();
     await shows('ALERTS{alertname="BreakwaterLedgerUnkept"}');
     expect(nodes.map((_, member) => adviceOf(member, "keeper")).join()).to.match(
