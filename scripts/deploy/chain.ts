@@ -98,6 +98,13 @@ export function createSender(
         `"${title}" needs ${gas} gas, and a block of this chain holds ${Number(gasLimit)}.`,
       );
     } catch (error) {
+      if (error instanceof ChainError && /exceeds allowance/.test(error.message)) {
+        throw new DeployError(
+          `"${title}" needs more gas than ${wallet.address} can pay for, or than this chain allows: ${error.message}. ` +
+            "On geth --dev use the options in deployments/README.md.",
+          error,
+        );
+      }
       if (!(error instanceof ChainError) || error.code !== "CALL_REVERTED") throw error;
       const { data, reason } = error.data as { readonly data?: string; readonly reason?: string };
       const why = data === undefined || data === "0x" ? (reason ?? "no reason given") : explain(data);
