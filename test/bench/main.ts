@@ -1,5 +1,7 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { FILE } from "../../committee/lib/command-line/values.ts";
+import { FILE, FOLDER, whole } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../../scripts/command-line/run.ts";
 
 /** What can be measured alone: the gas of whole transactions, a large pool, a supply cap, the demo with other borrowers. */
@@ -7,11 +9,13 @@ const PARTS = [
   "caps",
   "draws",
   "governance",
+  "growth",
   "hooks",
   "ledger",
   "liquidity",
   "pool",
   "report",
+  "round",
   "treasury",
   "tripwires",
 ] as const;
@@ -27,16 +31,23 @@ only what that part costs: ${PARTS.join(", ")}.`,
       value: FILE,
       about: "with the part pool: time the forecast on this book's largest pool, not on a made-up one",
     },
+    rounds: { value: whole(1, 100_000), about: "with the part round or growth: how many are timed" },
+    beside: { value: FOLDER, about: "with the part round: also time the nodes of this clone, in turn with ours" },
   },
   words: "[PART]",
   example: "--json",
-  read: ({ json, markdown, book }, [word, another]) => {
+  read: ({ json, markdown, book, rounds, beside }, [word, another]) => {
     const part = PARTS.find((name) => name === word);
     if (word !== undefined && part === undefined) throw new UsageError(`There is no part "${word}"`);
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
     if (markdown !== undefined && part !== "report") throw new UsageError("--markdown needs the part report");
     if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
-    return { json, markdown, book, part };
+    if (beside !== undefined && part !== "round") throw new UsageError("--beside needs the part round");
+    if (beside !== undefined && !existsSync(join(beside, "committee/main.ts")))
+      throw new UsageError(`--beside needs a clone of Breakwater: ${beside} has no committee/main.ts`);
+    if (rounds !== undefined && part !== "round" && part !== "growth")
+      throw new UsageError("--rounds needs the part round or growth");
+    return { json, markdown, book, rounds, beside, part };
   },
 });
 

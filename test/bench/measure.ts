@@ -9,32 +9,36 @@ import { measureLiquidityGas } from "./liquidity.ts";
 import { measureNode } from "./node.ts";
 import { measurePool } from "./pool.ts";
 import { measureReportGas } from "./report.ts";
+import { measureGrowth, measureRounds } from "./round.ts";
 import { measureTreasuryGas } from "./treasury.ts";
 import { measureTripwires } from "./tripwires.ts";
-
-const PARTS = {
-  caps: measureCaps,
-  draws: measureDraws,
-  governance: measureGovernanceGas,
-  hooks: measureHookGas,
-  ledger: measureLedgerGas,
-  liquidity: measureLiquidityGas,
-  pool: measurePool,
-  treasury: measureTreasuryGas,
-  tripwires: measureTripwires,
-};
 
 interface Input {
   readonly json: boolean;
   readonly markdown: string | undefined;
   readonly book: string | undefined;
-  readonly part: keyof typeof PARTS | "report" | undefined;
+  readonly rounds: number | undefined;
+  readonly beside: string | undefined;
 }
 
-export async function main({ json, markdown, book, part }: Input): Promise<void> {
-  const measure =
-    part === undefined ? measureNode : part === "report" ? () => measureReportGas(markdown) : PARTS[part];
-  const figures = await (part === "pool" ? measurePool(book) : measure());
+const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
+  caps: measureCaps,
+  draws: measureDraws,
+  governance: measureGovernanceGas,
+  growth: () => measureGrowth(rounds),
+  hooks: measureHookGas,
+  ledger: measureLedgerGas,
+  liquidity: measureLiquidityGas,
+  pool: () => measurePool(book),
+  report: () => measureReportGas(markdown),
+  round: () => measureRounds(rounds, beside),
+  treasury: measureTreasuryGas,
+  tripwires: measureTripwires,
+});
+
+export async function main(input: Input & { readonly part: keyof ReturnType<typeof partsFor> | undefined }): Promise<void> {
+  const { json, part } = input;
+  const figures = await (part === undefined ? measureNode : partsFor(input)[part])();
   process.stdout.write(json ? `${JSON.stringify(figures)}\n` : tableOf(figures));
   // The chain's threads would keep the process for some seconds more.
   process.exit();

@@ -1,6 +1,6 @@
 import { measureGas } from "./report.ts";
 import { measureModels } from "./models.ts";
-import { MARKETS, measureRounds } from "./round.ts";
+import { measureRounds } from "./round.ts";
 import { measureTripwires } from "./tripwires.ts";
 
 const say = (sentence: string): void => {
@@ -15,18 +15,18 @@ export async function measureNode(): Promise<object> {
   const gas = await measureGas();
   say("Features and inference.");
   const models = await measureModels();
-  say(`Rounds: seven node processes, ${MARKETS} markets.`);
-  const rounds = await measureRounds(say);
+  say("Rounds: seven node processes, twelve markets.");
+  const { roundMs, nodeRssMb, stagesMs } = await measureRounds();
   say("The tripwires' look at a large pool.");
   const tripwires = await measureTripwires();
   return {
     gas,
     tripwires,
-    roundMs: { p50: rounded(rounds.roundMs.p50, 0), p99: rounded(rounds.roundMs.p99, 0) },
-    nodeRssMb: rounded(rounds.nodeRssMb, 0),
+    roundMs,
+    nodeRssMb,
     inferenceMsPerMarket: rounded(models.inferenceMsPerMarket),
     featureUsPerMarketHour: rounded(models.featureUsPerMarketHour, 2),
-    stagesMs: mapValues(rounds.stagesMs, (ms) => rounded(ms, 1)),
+    stagesMs,
     inferenceMsByModel: mapValues(models.inferenceMsByModel, (ms) => rounded(ms)),
     explainMsPerMarket: rounded(models.explainMsPerMarket),
     explainMsByModel: mapValues(models.explainMsByModel, (ms) => rounded(ms)),

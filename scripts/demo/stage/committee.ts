@@ -28,6 +28,8 @@ export interface CommitteeInput {
   /** The section of a member that has tripwires, and the guardian that their orders go to. */
   readonly tripwiresOf?: (isKeeper: boolean) => object | undefined;
   readonly guardian?: string;
+  /** committee/main.ts of another release, for a comparison. */
+  readonly main?: string | undefined;
 }
 
 /** The running nodes. */
@@ -66,7 +68,7 @@ export async function startCommittee(input: CommitteeInput) {
     await chain.connection.provider.request({ method: "hardhat_setBalance", params: [gasPayer, GAS_MONEY] });
   }
   const quorum = Number(await breakwater.committee.quorum());
-  const nodes = members.map((member) => startNode(member, configOf(member, input)));
+  const nodes = members.map((member) => startNode(member, configOf(member, input), input.main));
   const living = () => nodes.filter((node) => node.isAlive());
   const keeper = nodes[KEEPER];
   const { httpPort = 0, pagePort = 0 } = members[KEEPER] ?? {};
@@ -87,6 +89,7 @@ export async function startCommittee(input: CommitteeInput) {
 
   return {
     report,
+    pids: nodes.map(({ pid }) => pid),
     get alive() {
       return living().length;
     },
@@ -112,7 +115,7 @@ export async function startCommittee(input: CommitteeInput) {
     keeperSays: (round: number, ...events: readonly string[]): Promise<void> =>
       until(() => !keeper?.isAlive() || keeper.said(events, round) !== undefined),
     hasSaid: (event: string): boolean => haveSaid(event) > 0,
-    allSay: (event: string): Promise<void> => until(() => haveSaid(event) === living().length),
+    allSay: (event: string, round?: number): Promise<void> => until(() => haveSaid(event, round) === living().length),
     /** What the tripwires of each living node show, the keeper's first. */
     tripwires: () =>
       Promise.all(

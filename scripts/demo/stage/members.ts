@@ -115,10 +115,10 @@ const STOP_MS = 2_000;
  * Starts a node on its node.json. Its standard input is a pipe that only this process holds: if this process dies, however
  * it does, the pipe closes and the node ends itself.
  */
-export function startNode({ folder, name }: Member, config: object) {
+export function startNode({ folder, name }: Member, config: object, main = MAIN) {
   const file = join(folder, "node.json");
   writeFile(file, `${JSON.stringify(config, null, 2)}\n`);
-  const child = spawn(process.execPath, [MAIN, "--config", file, "--exit-when-stdin-closes"]);
+  const child = spawn(process.execPath, [main, "--config", file, "--exit-when-stdin-closes"]);
   const logFile = join(folder, "node.log");
   const log = createWriteStream(logFile);
   const events: NodeEvent[] = [];
@@ -136,6 +136,7 @@ export function startNode({ folder, name }: Member, config: object) {
   return {
     name,
     logFile,
+    pid: child.pid ?? 0,
     isAlive,
     /** What it said last on standard error. */
     lastWords: () => lastWords,
