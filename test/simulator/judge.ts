@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { decodeMessage } from "../../committee/network/messages.ts";
 import { RUNGS } from "../../committee/operator/orders/order.ts";
 import type { Observation, SignedObservation } from "../../committee/report/observation.ts";
 import { unpackScores } from "../../committee/report/scores.ts";
@@ -9,6 +8,7 @@ import type { Mined } from "./chain.ts";
 import { isDeath } from "./disk.ts";
 import { bandOf } from "./member.ts";
 import type { Member } from "./member.ts";
+import { messageIn } from "./network.ts";
 import { AT, GENESIS, MIN_MODELS, modelHashOf, ROUND_SECONDS } from "./state.ts";
 import type { Block, Setup, State } from "./state.ts";
 import type { World } from "./world.ts";
@@ -132,7 +132,7 @@ export class Judge {
       if (this.falseOrders.has(digest)) this.note("false-freeze", `Member ${from} signed a false order.`);
       return;
     }
-    const message = decodeMessage(payload);
+    const message = messageIn(payload);
     if (message?.type === "reveal" && message.signed.member === from) this.#hearReveal(message.signed);
     if (message?.type !== "commit") return;
     const { commitments } = this.#saidOf(message.round);

@@ -1,6 +1,6 @@
 import { encodeSubmit } from "../../committee/chain/oracle.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { decodeMessage, encodeMessage } from "../../committee/network/messages.ts";
+import { encodeMessage } from "../../committee/network/messages.ts";
 import type { Transport } from "../../committee/network/transport.ts";
 import { commitmentOf, observationDigest } from "../../committee/report/observation.ts";
 import type { RoundHeader, SignedObservation } from "../../committee/report/observation.ts";
@@ -8,6 +8,7 @@ import { packScores } from "../../committee/report/scores.ts";
 import type { Call } from "./contracts.ts";
 import { FalseOrders } from "./false-orders.ts";
 import { reportKeyOf } from "./keys.ts";
+import { messageIn } from "./network.ts";
 import { AT, DOMAIN, modelHashOf } from "./state.ts";
 import type { World } from "./world.ts";
 
@@ -46,7 +47,7 @@ export class Liar {
     void this.transport.start({ onMessage: nothing, onConnected: nothing, onDisconnected: nothing });
     world.network.onSent.add((_, payload) => {
       if (this.#payloads.push(payload) > 60) this.#payloads.shift();
-      const message = payload.startsWith('{"type":"reveal"') ? decodeMessage(payload) : null;
+      const message = payload.startsWith('{"type":"reveal"') ? messageIn(payload) : null;
       if (message?.type === "reveal") this.#hear(message.signed);
     });
   }

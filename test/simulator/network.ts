@@ -1,6 +1,13 @@
+import { decodeMessage } from "../../committee/network/messages.ts";
 import type { Transport, TransportHandlers } from "../../committee/network/transport.ts";
 import type { VirtualClock } from "./clock.ts";
 import type { Dice } from "./dice.ts";
+import { Cache } from "./keys.ts";
+
+const messages = new Cache<ReturnType<typeof decodeMessage>>();
+
+/** For those who listen to all lines, and so hear each payload many times. */
+export const messageIn = (payload: string) => messages.of(payload, () => decodeMessage(payload));
 
 /** A session between two members, one way. What is under way when it ends is lost. */
 interface Line {

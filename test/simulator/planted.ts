@@ -24,6 +24,10 @@ export const FAULTS = {
   },
   /** While its own rule trips, a member signs a peer's order without reading the blocks that it cites. */
   "trusts-evidence": { file: "tripwires/evidence.ts", text: "unknown.length === 0", by: "true" },
+  /** A report that was reorganised away is not sent again. */
+  "forgets-report": { file: "round/round-keeper.ts", text: "await this.#watch(notes, signal);", by: "" },
+  /** Nor is an order. */
+  "forgets-order": { file: "tripwires/keeper.ts", text: "await this.#alerts.dropReorganised(now);", by: "" },
   /** A peer that comes back is not told what it has missed. */
   "no-catching-up": { file: "network/exchange.ts", text: "if (!book?.own) return;", by: "return;" },
 } as const;

@@ -54,7 +54,7 @@ class Run {
 
   async play(seed: number): Promise<void> {
     const world = new World(seed, this.#options.verbose ? say : undefined);
-    const [story, { judge, chain }] = [new Story(world), world];
+    const [story, { judge, chain }] = [new Story(world, seed), world];
     const noteThrown = judge.noteThrown.bind(judge);
     process.on("unhandledRejection", noteThrown);
     chain.onBlock.add((_, mined) => {

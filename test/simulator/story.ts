@@ -1,3 +1,5 @@
+import { createDice } from "./dice.ts";
+import type { Dice } from "./dice.ts";
 import type { Member } from "./member.ts";
 import { ROUND_SECONDS } from "./state.ts";
 import type { Change } from "./state.ts";
@@ -15,11 +17,14 @@ const QUIET_ROUNDS = 8;
 /** Decides what befalls a committee, round by round. */
 export class Story {
   readonly #world: World;
+  /** Apart from the world's, so that a seed keeps its troubles when the node comes to ask or say more. */
+  readonly #dice: Dice;
   /** Ends what was left broken for a whole round. */
   #repairs: (() => void)[] = [];
   #roundsSinceMispriced = 0;
 
-  constructor(world: World) {
+  constructor(world: World, seed: number) {
+    this.#dice = createDice(~seed);
     this.#world = world;
   }
 
@@ -73,7 +78,7 @@ export class Story {
 
   /** Troubles come in clusters: most faults need two of them at once. */
   #planTroubles(): boolean {
-    const { dice, chain } = this.#world;
+    const [{ chain }, dice] = [this.#world, this.#dice];
     const isSuspended = chain.head.state.setup.members.some(({ suspended }) => suspended);
     const isMispriced = ++this.#roundsSinceMispriced > QUIET_ROUNDS && dice.chance(0.025);
     if (isMispriced) this.#misprice();
@@ -94,13 +99,13 @@ export class Story {
 
   /** Often in the first seconds, in which members sign, share and send. */
   #within(mostMs: number, action: () => void): void {
-    const { clock, dice } = this.#world;
+    const [{ clock }, dice] = [this.#world, this.#dice];
     clock.after(dice.between(0, dice.pick([Math.min(1_000, mostMs), 4_000, mostMs])), action);
   }
 
   /** Breaks something, and repairs it in this round or the next. */
   #breakFor(what: string, details: object, cut: () => void, repair: () => void): void {
-    const { dice } = this.#world;
+    const dice = this.#dice;
     this.#within(TROUBLE_MS / 2, () => {
       this.#world.count(what, details);
       cut();
@@ -110,17 +115,17 @@ export class Story {
   }
 
   #kill(): void {
-    const member = this.#world.dice.pick(this.#world.honest);
+    const member = this.#dice.pick(this.#world.honest);
     this.#breakFor("kills", { member: member.index }, member.kill.bind(member), member.start.bind(member));
   }
 
   #dieAtWrite(): void {
-    const { dice, honest } = this.#world;
+    const [{ honest }, dice] = [this.#world, this.#dice];
     dice.pick(honest).disk.edgesLeft = dice.between(0, 2 * (honest.length + 5));
   }
 
   #partition(): void {
-    const { dice, network, honest, liars } = this.#world;
+    const [{ network, honest, liars }, dice] = [this.#world, this.#dice];
     const apart = dice.some([...honest, ...liars].map(({ index }) => index));
     const split = (some: readonly number[]) => () => {
       network.partition(some);
@@ -129,7 +134,7 @@ export class Story {
   }
 
   #worsenWeather(): void {
-    const { dice, network } = this.#world;
+    const [{ network }, dice] = [this.#world, this.#dice];
     const weather = (network.weather = dice.pick(["slow", "storm"] as const));
     this.#world.count(weather === "slow" ? "slow networks" : "networks that reorder and lose");
     this.#within(TROUBLE_MS, () => {
@@ -139,14 +144,14 @@ export class Story {
   }
 
   #cutEndpoint(): void {
-    const member = this.#world.dice.pick(this.#world.honest);
+    const member = this.#dice.pick(this.#world.honest);
     const set = (isUp: boolean) => () => (member.hasEndpoint = isUp);
     this.#breakFor("endpoints down", { member: member.index }, set(false), set(true));
   }
 
   /** Mostly it takes what the round has sent and leaves its snapshot's block; else it goes as deep as chance has it. */
   #reorganise(): void {
-    const { dice, chain } = this.#world;
+    const [{ chain }, dice] = [this.#world, this.#dice];
     const snapshot = chain.head.number + 1;
     this.#within(LAST_REORGANISATION_MS, () => {
       const afterSnapshot = dice.between(1, Math.max(1, chain.head.number - snapshot));
@@ -159,7 +164,7 @@ export class Story {
 
   /** For one block, which must freeze nothing, or for the rest of the round. */
   #misprice(): void {
-    const { dice, chain, clock } = this.#world;
+    const [{ chain, clock }, dice] = [this.#world, this.#dice];
     const isSpike = dice.chance(0.3);
     this.#roundsSinceMispriced = 0;
     this.#world.count(isSpike ? "prices wrong for one block" : "prices wrong for a round");
@@ -171,7 +176,7 @@ export class Story {
   }
 
   #changeRoster(): void {
-    const { dice, chain } = this.#world;
+    const [{ chain }, dice] = [this.#world, this.#dice];
     this.#within(TROUBLE_MS, () => {
       const { members, markets } = chain.head.state.setup;
       const [suspended, member] = [members.find((one) => one.suspended), dice.pick(members).index];
