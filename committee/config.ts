@@ -62,8 +62,8 @@ const hooksSchema = z.strictObject({
   caps: address.optional(),
   gas: keyUri.optional(),
   stageMs,
-  // The steward wants 8.2M gas left before it begins with a market.
-  maxGas: integer(8_500_000, 16_000_000, "gas").default(15_000_000),
+  // The steward wants 8.2M gas left before it begins with a market. Only Amsterdam's rules take more than 16.7M.
+  maxGas: integer(8_500_000, 200_000_000, "gas").default(15_000_000),
 });
 
 const ledgerSchema = z.strictObject({

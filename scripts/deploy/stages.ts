@@ -60,6 +60,20 @@ export const record = async ({
   );
 };
 
+/** A step's gas is known for Osaka's rules. The chain can estimate only steps that need no earlier one, so these stand for all. */
+async function timesUsualGas(
+  open: readonly Step[],
+  { provider }: OpenDeployment["chain"],
+  deployer: string,
+): Promise<number> {
+  let [usual, asked] = [0, 0];
+  for (const { by, to, data, gas } of open.slice(0, 5)) {
+    const estimate = await provider.estimateGas({ from: by ?? deployer, to, data }).catch(() => null);
+    if (estimate !== null) [usual, asked] = [usual + gas, asked + Number(estimate)];
+  }
+  return asked > 1.5 * usual ? asked / usual : 1;
+}
+
 export const showPlan = async (
   { plan, chain, name, deployer, input }: OpenDeployment,
   open: readonly Step[],
@@ -71,12 +85,22 @@ export const showPlan = async (
   say(`${name} on chain ${chain.chainId}: ${open.length} of ${plan.steps.length} transactions are open.`);
   say(`The deployer is ${deployer}, ${adminName} ${admin}.`);
   if (open.length === 0) return;
+  const times = await timesUsualGas(open, chain, deployer);
+  if (times !== 1)
+    say(
+      `This chain asks ${times.toFixed(1)} times the usual gas for the first of them. All figures assume that.`,
+    );
   say("  #         gas  who signs     what");
   for (const [index, { title, gas, by }] of open.entries()) {
-    const columns = [String(index + 1).padStart(3), Math.round(gas).toLocaleString("en").padStart(11)];
+    const columns = [
+      String(index + 1).padStart(3),
+      Math.round(times * gas)
+        .toLocaleString("en")
+        .padStart(11),
+    ];
     say(`${columns.join(" ")}  ${nameOf(by).padEnd(12)}  ${title}`);
   }
-  const total = open.reduce((sum, { gas }) => sum + Math.round(gas), 0);
+  const total = open.reduce((sum, { gas }) => sum + Math.round(times * gas), 0);
   const price = BigInt((await chain.provider.send("eth_gasPrice", [])) as string);
   say(
     `${total.toLocaleString("en")} gas, about ${formatEther(BigInt(total) * price)} of the chain's currency.`,

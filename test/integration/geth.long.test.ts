@@ -1,50 +1,146 @@
-import { rmSync } from "node:fs";
+import type { ChildProcess } from "node:child_process";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
-import { SigningKey, computeAddress, id } from "ethers";
-import { createGasWallet } from "../../committee/chain/gas-wallet.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { openRpc } from "../../committee/operator/open-rpc.ts";
+import { computeAddress, Contract, JsonRpcProvider } from "ethers";
+import { freePorts } from "../../scripts/demo/stage/members.ts";
+import { readArtifact } from "../../scripts/deploy/artifacts.ts";
 import type { DeploymentRecord } from "../../scripts/deploy/record.ts";
-import { call } from "../committee/governance/proposals/aProposal.ts";
 import { KEYS, aTrial } from "../fixtures/aTrial.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { OUTCOME } from "../fixtures/deployLedger.ts";
 import { startGeth } from "../fixtures/geth.ts";
 
+const RECORD = "deployments/trial/deployment.json";
+const HOUR = 3_600;
+const MEMBERS = [0, 1, 2, 3];
+
 for (const rules of ["osaka", "amsterdam"] as const) {
+  /** One story on one chain: each test goes on where the one before ended. */
   describe(`Breakwater on geth, under the rules of ${rules}`, function () {
     this.timeout(1_800_000);
     let geth: Awaited<ReturnType<typeof startGeth>>;
+    let provider: JsonRpcProvider;
     let trial: Awaited<ReturnType<typeof aTrial>>;
+    let nodes: readonly ChildProcess[] = [];
+    let firstRound = 0;
+
+    const record = () =>
+      trial.read(RECORD) as DeploymentRecord & { markets: Record<string, { marketId: string }> };
+    const at = (name: string) =>
+      new Contract(record().contracts[name]!.address, readArtifact(name).interface, provider);
+    const logOf = (member: number) => readFileSync(join(trial.folder, `node${member}.log`), "utf8");
+    const hourNow = async () => Math.floor((await provider.getBlock("latest"))!.timestamp / HOUR);
+    /** Plays the last minutes of an hour; what comes before them is left out. */
+    const playHour = async (...moves: readonly string[]) => {
+      const next = ((await hourNow()) + 1) * HOUR - 310;
+      if ((await provider.getBlock("latest"))!.timestamp < next) await geth.jumpTo(next);
+      return trial.run(
+        "hours",
+        "--parameters",
+        "deployments/parameters/trial.json",
+        "--key",
+        "file://deployer.key",
+        ...moves,
+      );
+    };
+
     before(async () => {
       geth = await startGeth(
         rules,
         Object.values(KEYS).map((key) => computeAddress(key)),
       );
-      trial = await aTrial(geth.url);
+      provider = new JsonRpcProvider(geth.url, 1_337, { staticNetwork: true, cacheTimeout: -1 });
+      trial = await aTrial(geth.url, true);
     });
     after(async () => {
+      for (const node of nodes) node.kill("SIGKILL");
+      provider.destroy();
       await geth.close();
-      rmSync(trial.folder, { recursive: true });
+      if (process.env["SHOW"] === undefined) rmSync(trial.folder, { recursive: true });
     });
 
-    it("is deployed, with a proposal whose calls go through", async () => {
-      expect(await trial.deploy("deployer")).to.contain("every call goes through");
+    it("is deployed, with a plan in this chain's gas and a proposal whose calls go through", async () => {
+      const said = await trial.deploy("deployer");
+      expect(said).to.contain("every call goes through");
+      expect(said.includes("times the usual gas")).to.equal(rules === "amsterdam");
       await trial.deploy("dao");
       expect(await trial.check()).to.match(/Everything is live as it was reviewed\.\n$/);
     });
 
-    it("has a node give a call the gas that this chain asks for", async () => {
-      const { contracts } = trial.read("deployments/trial/deployment.json") as DeploymentRecord;
-      const [rpc, { signal }] = [
-        openRpc({ chainId: 1_337, rpcUrls: [geth.url] }, 10_000),
-        new AbortController(),
+    it("takes the reports of four nodes, which tighten an LTV in a crash", async () => {
+      const ports = await freePorts(MEMBERS.length);
+      for (const i of MEMBERS) {
+        const file = `node${i}.json`;
+        await trial.run(
+          "config",
+          "--deployment",
+          RECORD,
+          "--keys",
+          `keys${i}`,
+          "--out",
+          file,
+          ...trial.members,
+        );
+        const http = { listen: `127.0.0.1:${ports[i]!}` };
+        writeFileSync(join(trial.folder, file), JSON.stringify({ ...(trial.read(file) as object), http }));
+      }
+      nodes = MEMBERS.map(trial.startNode);
+      await eventually("the nodes are ready", () => MEMBERS.every((i) => logOf(i).includes('"node.ready"')));
+      await playHour("WETH=-15");
+      firstRound = await hourNow();
+      await playHour("WETH=-15");
+      expect(await playHour("WETH=-15")).to.match(/^ {2}WETH .* LTV [0-7]?\d\.\d\d %$/m);
+      await eventually(
+        "the steward has acted",
+        async () => (await at("CollateralSteward").queryFilter("Tightened")).length > 0,
+      );
+    });
+
+    it("freezes a market by the members' order", async () => {
+      const order = [
+        "--market",
+        record().markets["LINK"]!.marketId,
+        "--rung",
+        "freeze",
+        "--reason",
+        "A rehearsal.",
       ];
-      const store = { recordSent: () => undefined, lastSent: () => null };
-      const wallet = createGasWallet(new SigningKey(KEYS.deployer), 1_337, rpc, store);
-      const data = call("propose(bytes32,bytes32,string)", id("model"), id("schema"), "card");
-      const enough = 120_000n;
-      const gas = await wallet.simulate(contracts["ModelRegistry"]!.address as Hex, data, enough, signal);
-      rpc.close();
-      expect(gas > enough).to.equal(rules === "amsterdam");
+      for (const i of [0, 1, 2])
+        await trial.command(
+          "sign-pause",
+          "--config",
+          `node${i}.json`,
+          "--yes",
+          "--out",
+          `order${i}`,
+          ...(i === 0 ? order : ["--order", "order0"]),
+        );
+      expect(
+        await trial.command("send-pause", "--config", "node3.json", "order0", "order1", "order2"),
+      ).to.contain("the market stands at freeze now");
+    });
+
+    it("has its keepers settle the fall, and count the members' forecasts of it", async () => {
+      await geth.jumpTo((firstRound + 24) * HOUR + 60);
+      await playHour();
+      await geth.jumpTo((await hourNow()) * HOUR + 0.6 * HOUR);
+      const [ledger, digest] = [
+        at("SkillLedger"),
+        (await at("RiskOracle").getFunction("marketsDigest")()) as string,
+      ];
+      await eventually(
+        "a round is counted",
+        async () => (await ledger.queryFilter("RoundAccounted")).length > 0,
+      );
+      const settled = (await ledger.queryFilter("EventSettled")).map((log) =>
+        ledger.interface.parseLog(log)!.args.toObject(),
+      );
+      const weth = settled.filter(
+        (one) => one["marketId"] === record().markets["WETH"]!.marketId && one["marketsDigest"] === digest,
+      );
+      expect(weth.map((one) => Number(one["outcome"]))).to.include(OUTCOME.Yes);
+      expect(MEMBERS.map(logOf).join()).not.to.match(/out of gas|NotEnoughGas/);
     });
   });
 }

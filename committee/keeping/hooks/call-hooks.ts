@@ -93,6 +93,11 @@ const MOST_MARKETS = 16;
 /** What the contracts want left when they begin with a market, and what an ordinary market takes of it at most. */
 const GUARD_GAS = 8_300_000n;
 const MARKET_GAS = 1_000_000n;
+/**
+ * Under Amsterdam's rules a limit above this pays for new state, also within the contracts' bounds for one market. No
+ * simulation shows that it is needed, since a market that runs out of gas reverts nothing. So such a limit is always given.
+ */
+const MOST_EXECUTION_GAS = 1n << 24n;
 
 /** Halves the batch until the call goes through; `refusal` says why the contract takes it not even for one market. */
 async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contracts, signal }: HookDeps) {
@@ -102,7 +107,7 @@ async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contra
     const data = abi.encodeFunctionData(act, [marketIds]) as Hex;
     const usual = GUARD_GAS + MARKET_GAS * BigInt(count);
     let refusal = "";
-    for (const gas of usual < maxGas ? [usual, maxGas] : [maxGas]) {
+    for (const gas of usual < maxGas && maxGas <= MOST_EXECUTION_GAS ? [usual, maxGas] : [maxGas]) {
       try {
         await rpc.callPending({ from: address, to: target, data, gas: quantity(gas) }, signal);
         return { marketIds, data, gas, refusal: null };
