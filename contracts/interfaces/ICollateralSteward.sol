@@ -55,7 +55,7 @@ interface ICollateralSteward {
 
     /// @notice Which of the asset's eMode categories follow the score. Masks hold bit i for category i; together they
     /// name every category in which the asset is collateral.
-    /// @param followed Closed to new loans against the asset from band `fromBand` on (1 is the first); at most four.
+    /// @param followed Closed to new loans against the asset from band `fromBand` on (1 is the first); at most 32.
     /// @param left Left as they are, knowingly.
     struct EModeRule {
         uint8 fromBand;

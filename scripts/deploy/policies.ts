@@ -35,7 +35,7 @@ const bandSchema = z.strictObject({
 });
 
 /** Most eModes that one policy of the steward may follow. */
-export const MOST_FOLLOWED = 4;
+export const MOST_FOLLOWED = 32;
 
 const categories = z.array(whole(1, 255));
 

@@ -231,7 +231,7 @@ describe("CollateralSteward.setPolicy, eModes", () => {
     });
   }
 
-  it("reverts with ValueOutOfRange on a band that is not there, and on more than four", async () => {
+  it("reverts with ValueOutOfRange on a band that is not there, and on more than 32", async () => {
     const { steward, adapter, id, policy } = await networkHelpers.loadFixture(fixture);
     const range = new ethers.Contract(await steward.getAddress(), [
       "error ValueOutOfRange(bytes32 field, uint256 value, uint256 min, uint256 max)",
@@ -241,11 +241,10 @@ describe("CollateralSteward.setPolicy, eModes", () => {
         .to.be.revertedWithCustomError(range, "ValueOutOfRange")
         .withArgs(encodeBytes32String("fromBand"), fromBand, 1, 3);
     }
-    await adapter.setEModes(ASSET, 0b11_1110n, 0n);
-    await expect(
-      steward.setPolicy(id, { ...policy, eModes: { fromBand: 1, followed: 0b11_1110n, left: 0n } }),
-    )
+    const followed = 2n ** 34n - 2n;
+    await adapter.setEModes(ASSET, followed, 0n);
+    await expect(steward.setPolicy(id, { ...policy, eModes: { fromBand: 1, followed, left: 0n } }))
       .to.be.revertedWithCustomError(range, "ValueOutOfRange")
-      .withArgs(encodeBytes32String("followed"), 5, 0, 4);
+      .withArgs(encodeBytes32String("followed"), 33, 0, 32);
   });
 });

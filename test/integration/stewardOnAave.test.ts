@@ -274,11 +274,11 @@ describe("CollateralSteward on the real Aave", () => {
     );
   });
 
-  it("H8 costs less than a market's bound, with four eModes and both caps, and a step less than the ramp's", async () => {
+  it("H8 costs less than a market's bound, with 32 eModes and both caps, and a step less than the ramp's", async () => {
     const { aave, weth, steward, id, policy, rounds, score, time } =
       await networkHelpers.loadFixture(fixture);
     let followed = 0n;
-    for (const category of [1, 2, 3, 254]) {
+    for (const category of [...Array.from({ length: 31 }, (_, i) => i + 1), 254]) {
       await aave.configurator.setEModeCategory(category, 90_00, 93_00, 103_00, "");
       await aave.configurator.setAssetCollateralInEMode(weth, category, true);
       followed |= 1n << BigInt(category);
@@ -293,7 +293,7 @@ describe("CollateralSteward on the real Aave", () => {
     expect(tightening!.gasUsed).to.be.lessThan(await steward.MARKET_GAS());
     expect(step!.gasUsed).to.be.lessThan(await steward.RAMP_GAS());
     process.stdout.write(
-      `      tighten, LTV, both caps, four eModes, a ramp announced: ${tightening!.gasUsed}; ` +
+      `      tighten, LTV, both caps, 32 eModes, a ramp announced: ${tightening!.gasUsed}; ` +
         `a step with a grace period for six reserves: ${step!.gasUsed}\n`,
     );
   });

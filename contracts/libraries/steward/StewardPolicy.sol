@@ -27,6 +27,8 @@ library StewardPolicy {
     /// @notice Steps lie at least so many grace periods apart: while a ramp runs, whoever steps it as often as it allows
     /// keeps a pool from liquidating for a tenth of the time.
     uint256 internal constant GRACES_PER_STEP = 10;
+    /// @notice Categories that one policy follows: all are closed within the gas of one market (H8).
+    uint256 internal constant MAX_FOLLOWED = 32;
 
     /// @notice Over the wait of a loosening the budget regains less than the loosening gives back, so it could not be
     /// taken back at once (H2).
@@ -109,7 +111,7 @@ library StewardPolicy {
         requireInRange("fromBand", rule.fromBand, 1, policy.bands.length);
         uint256 count = 0;
         for (uint256 left = rule.followed; left != 0; left &= left - 1) ++count;
-        requireInRange("followed", count, 0, 4);
+        requireInRange("followed", count, 0, MAX_FOLLOWED);
     }
 
     function _validateBands(ICollateralSteward.Policy calldata policy) private view {
