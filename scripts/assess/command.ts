@@ -118,6 +118,7 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     dao: { value: ADDRESS, about: "in a draft, who decides afterwards (default Aave's admin)" },
     brake: { value: ADDRESS, about: "in a draft, who may suspend and disable at once" },
     bond: { value: text("ASSET", "a reserve"), about: "in a draft, the token of the bonds (default USDC)" },
+    caps: { about: "in a draft, let the market's supply and borrow caps trail their usage" },
   },
   words: "[MEMBER...]",
   example: "--example --shock wstETH=-20 --html report.html",
@@ -142,7 +143,7 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
   },
 });
 
-const OF_DRAFT = ["dao", "brake", "bond"];
+const OF_DRAFT = ["dao", "brake", "bond", "caps"];
 const OF_REPORT = "at shock oracle follows html json save-book save-data from-block".split(" ");
 
 /** A draft reads no loans and writes no report: an option of the one is refused with the other. */

@@ -1,5 +1,6 @@
 import { Wallet, computeAddress } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { checkBounds } from "./bounds.ts";
 import { DeployError, createSender, readKey, waitForFinality } from "./chain.ts";
 import type { deployCommand, InputOf } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
@@ -29,6 +30,9 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   }
   const open = await openSteps(plan.steps);
   const { protocol } = deployment.input;
+  const { markets, pools, forecasts } = deployment.breakwater;
+  const { parameters, members } = deployment.input;
+  checkBounds(parameters, members, markets.length + pools.length + forecasts.length);
   await protocol.checkMarkets(
     open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.guarded : [],
   );

@@ -34,6 +34,8 @@ const reserveSchema = z.strictObject({
   ltvBps: bps.default(0),
   liquidationThresholdBps: bps.default(0),
   ...depthKeys,
+  /** Of an asset that shares its feed, for the score of the pool's losses: as `pools.assets` in node.json has it. */
+  pricedBy: z.enum(["market", "rate"]).optional(),
   /** What the tripwires hold the pool's price against; `config` copies it into node.json. */
   secondPrices: sourcesSchema.pick({ feeds: true, exchanges: true }).optional(),
 });
@@ -82,21 +84,30 @@ export const readNetworkParameters = (file: string) => {
     if (feed !== undefined && ltvBps !== 0) continue;
     throw new ParametersError(`${file}: reserves.${symbol} is scored: add its feed, ltvBps and threshold.`);
   }
+  // Release 0.2.0 took such a policy, and never set it.
+  const unfed = Object.keys(parameters.guardian).filter(
+    (symbol) => parameters.guardian[symbol]?.market === undefined && !parameters.reserves[symbol]?.feed,
+  );
+  const guardian = Object.entries(parameters.guardian).filter(([symbol]) => !unfed.includes(symbol));
   const reserves = Object.entries(parameters.reserves);
   return {
     /** The file's name without its ending: the deployment's name. */
     name: basename(file, ".json"),
     chainId,
     addressesProvider,
-    parameters,
+    parameters: { ...parameters, guardian: Object.fromEntries(guardian) },
     brake,
-    notices: noticesOf(read),
+    notices: [...noticesOf(read), ...unfed.map(noticeOfUnfed)],
     proposers: parameters.timelock.proposers,
     tokens: Object.fromEntries(reserves.map(([symbol, { token }]) => [symbol, token])),
     feeds: Object.fromEntries(reserves.flatMap(([symbol, { feed }]) => (feed ? [[symbol, feed]] : []))),
     ...committeeOf(members, Object.keys({ ...parameters.pegs, ...parameters.liquidity }).length > 0),
   };
 };
+
+const noticeOfUnfed = (symbol: string): string =>
+  `guardian.${symbol} is left out, since reserves.${symbol} has no feed: add one, or list liquidity.${symbol} and give the ` +
+  'policy "market": "liquidity".';
 
 const isForTestMarket = (json: unknown): boolean =>
   typeof json === "object" && json !== null && "reserves" in json && !("addressesProvider" in json);

@@ -164,7 +164,9 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
       yield `guardian.${symbol} has rungs on a score of liquidity, which any large borrower can raise: set them to null.`;
   }
   const scoreNames = [
-    ...Object.keys(parameters.steward),
+    ...Object.keys({ ...parameters.steward, ...parameters.guardian }).filter(
+      (symbol) => parameters.guardian[symbol]?.market === undefined,
+    ),
     ...(parameters.pool?.allCollateral ? ["pool"] : []),
     ...Object.keys(pegs).map((symbol) => `pegs.${symbol}`),
   ];

@@ -17,9 +17,9 @@ function poolsOf(
   { protocol: { tokens, feeds }, parameters }: OpenDeployment["input"],
   { pools }: OpenDeployment["breakwater"],
 ) {
-  const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0 }]) => [
+  const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0, pricedBy }]) => [
     tokens[symbol],
-    { feed: feeds[symbol], depthUsd },
+    { feed: feeds[symbol], depthUsd, pricedBy },
   ]);
   const scored = [...Map.groupBy(pools, ({ pool }) => pool)].map(([pool, own]) => ({
     pool,

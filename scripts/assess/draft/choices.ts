@@ -78,7 +78,7 @@ function chooseFor(
     why: `Only orders and tripwires act: ${why}.${standIn(reserve, price)}`,
   });
   if (price.kind === "none") return byOrders(`${price.why}. Its market scores its liquidity`);
-  if (price.kind === "peg") return byOrders("it follows the dollar. Its market scores the peg");
+  if (price.kind === "peg") return byOrders("it follows a stablecoin. Its market scores the peg");
   if (reserve.isFrozen) return byOrders("it is frozen, so only a pause is left");
   const exposed = exposedEModes(reserve, prices);
   const { ltvBps, thresholdBps: liquidationThresholdBps } = reserve;

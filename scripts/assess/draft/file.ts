@@ -2,9 +2,11 @@ import { getAddress } from "ethers";
 import { z } from "zod";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
+import type { CapsParameters } from "../../deploy/caps-policy.ts";
 import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";
 import { guardianSchema, stewardSchema } from "../../deploy/policies.ts";
 import type { GuardianParameters, StewardParameters } from "../../deploy/policies.ts";
+import { linkBehind } from "../chain/oracles.ts";
 import type { Choice } from "./choices.ts";
 import { BANDS } from "./levels.ts";
 import type { Levels } from "./levels.ts";
@@ -21,6 +23,7 @@ export interface Decided {
   readonly depthOf: (reserve: Reserve) => number | undefined;
   readonly seconds: TripwireSettings["assets"];
   readonly withPool: boolean;
+  readonly withCaps: boolean;
 }
 
 const { models, bonds, ledger, oracle, timelock } = parametersSchema.shape;
@@ -80,6 +83,7 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
       const market = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
       return isIn(one) && { market, ...guardian(one.levels?.enterBps.slice(BANDS) ?? []) };
     }),
+    ...(decided.withCaps && { caps: section((one) => isIn(one) && capsOf(one)) }),
     ...(Object.keys(pegs).length > 0 && { pegs }),
     ...(Object.keys(liquidity).length > 0 && { liquidity }),
     ...(decided.withPool && {
@@ -98,7 +102,7 @@ function bondsIn({ name, priceUsd }: Reserve, example: z.infer<typeof bonds>) {
   };
 }
 
-function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds }: Decided): object {
+function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds, withPool }: Decided): object {
   const { token, decimals, ltvBps, thresholdBps } = reserve;
   const [depthUsd, second] = [depthOf(reserve), seconds[token]];
   return {
@@ -107,6 +111,7 @@ function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds }: Decid
     decimals,
     ...(role === "steered" && { ltvBps, liquidationThresholdBps: thresholdBps }),
     ...(depthUsd !== undefined && depthUsd >= 1 && { depthUsd: Math.round(depthUsd) }),
+    pricedBy: withPool ? linkBehind(reserve.oracle, reserve.symbol, reserve.priceUsd).pricedBy : undefined,
     secondPrices: second && { feeds: second.feeds, exchanges: second.exchanges },
   };
 }
@@ -135,6 +140,23 @@ function stewardOf(example: StewardParameters, choice: Choice, quorum: number): 
       ltvBps: ltvBps - scaled(CUTS_BPS[band] ?? 0),
     })),
   };
+}
+
+/** A trailing cap leaves a tenth of the usage free, and this much at least. */
+const LEAST_ROOM_USD = 1_000_000;
+
+function capsOf({ reserve, levels }: Choice): CapsParameters | false {
+  const ruleOf = (ceilingTokens: number) => {
+    // A cap of 0 is none, and a cap of 1 is how Aave closes a reserve.
+    if (ceilingTokens <= 1 || reserve.isFrozen || !(reserve.priceUsd > 0)) return null;
+    const minRoomTokens = Math.min(ceilingTokens, Math.max(2, Math.round(LEAST_ROOM_USD / reserve.priceUsd)));
+    return { ceilingTokens, minRoomTokens, roomBps: 10_00, refillBps: 50_00, refillPeriod: 3_600 };
+  };
+  const [supply, borrow] = [ruleOf(reserve.supplyCap), ruleOf(reserve.borrowCap)];
+  const [calmBps, alarmBps] = [levels?.enterBps[0], levels?.enterBps[BANDS]];
+  const shares = { leastShareBps: 25_00, silentShareBps: 50_00 };
+  const score = calmBps && alarmBps ? { market: reserve.name, calmBps, alarmBps, ...shares } : null;
+  return (supply ?? borrow) !== null && { supply, borrow, score };
 }
 
 /** @param rungs the scores of LTV 0 and of a freeze; none for orders alone */

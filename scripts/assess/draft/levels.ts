@@ -65,10 +65,10 @@ async function forecast(samples: readonly Float32Array[][], models: readonly Mod
  * With a short history a level is the asset's median score to the `power`.
  */
 export const LEVELS = [
-  { share: 0.08, power: 0.6 },
-  { share: 0.04, power: 0.45 },
-  { share: 0.02, power: 0.34 },
-  { share: 0.01, power: 0.25 },
+  { share: 0.08, power: 0.62 },
+  { share: 0.03, power: 0.5 },
+  { share: 0.01, power: 0.4 },
+  { share: 0.003, power: 0.3 },
   { share: 0.001, power: 0.16 },
   { share: 0, power: 0.09 },
 ] as const;

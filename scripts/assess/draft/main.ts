@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { getAddress } from "ethers";
 import { modelFolder, modelNames } from "../../../committee/inference/manifest.ts";
@@ -6,7 +6,6 @@ import { loadModel } from "../../../committee/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
 import { readMember } from "../../../committee/operator/setup.ts";
-import { claimFile } from "../../command-line/claim.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
 import { hasCode, openChain } from "../chain/open.ts";
@@ -30,16 +29,17 @@ const [LEAST_MEMBERS, MOST_MEMBERS] = [4, 31];
 /** Writes the parameters of a deployment on a live market. Resolves with what it chose, and with that in words. */
 export async function draft(file: string, options: AssessOptions) {
   // A draft becomes the reviewed file, so not even an earlier draft is replaced.
-  const claim = () => claimFile(file, () => false, "name another file for --parameters, or delete it");
-  claim();
+  if (existsSync(file))
+    throw new AssessError(
+      `${file} exists and is not overwritten: name another file for --parameters, or delete it.`,
+    );
   const members = membersOf(options.members);
   const chain = await openChain(options.rpc ?? "", options.multicall);
   try {
     const { choices, decided } = await decide(chain, members, options);
     const json = await fileOf(choices, decided);
-    claim();
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, `${JSON.stringify(json, null, 2)}\n`);
+    writeFileSync(file, `${JSON.stringify(json, null, 2)}\n`, { flag: "wx" });
     return { choices, text: inWords(file, choices, decided, options) };
   } finally {
     chain.rpc.close();
@@ -81,6 +81,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     depthOf: (reserve) =>
       (depths.findLast((one) => one.reserve === reserve) ?? depths.findLast((one) => !one.reserve))?.value,
     seconds: await sourcesOf(reserves, chain, options),
+    withCaps: options.caps,
     withPool: depths.length > 0,
   };
   const names = members.length === 0 ? modelNames() : [...new Set(members.map(({ model }) => model))];
@@ -134,6 +135,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
       brake === undefined &&
         "It has no brake, so stopping anything takes the timelock's delay; --brake names one.",
       options.bond === undefined && `Bonds are held in ${bond.name}; --bond names another reserve.`,
+      options.caps && "Only caps that the market has set trail their usage: each is its own ceiling.",
       !withPool && "The pool's own losses are not scored; --depth adds that.",
     ]),
     `Review it, then show the plan: npx breakwater deploy --parameters ${file} --rpc URL --from ADDRESS`,

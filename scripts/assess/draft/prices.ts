@@ -14,7 +14,7 @@ import type { AssessOptions } from "../command.ts";
 import { startProgress } from "../progress.ts";
 import { AssessError } from "../subject.ts";
 import { seriesOf } from "../symbols.ts";
-import { forecastHistory } from "./levels.ts";
+import { forecastHistory, risksOf } from "./levels.ts";
 import type { Forecasts, History } from "./levels.ts";
 import type { Reserve } from "./reserves.ts";
 
@@ -68,18 +68,24 @@ export async function readPrices(
   const priceOf = (leg: Leg | string): Price => {
     if (typeof leg === "string") return { kind: "none", why: leg };
     const feed = `its feed ${leg.base}/USD at ${leg.feed}`;
-    if (isDollar(leg)) {
+    const [own, other] = [ofFeeds.get(leg.feed), ofData?.get(columnOf(leg))];
+    if (isDollar(leg) || (own !== undefined && isStill(own, models))) {
       const sight = seePeg(history.closes.get(leg.feed) ?? []);
       return typeof sight === "string"
         ? { kind: "none", why: `${feed} gets no score, since ${sight}` }
         : { kind: "peg", leg };
     }
-    const [own, other] = [ofFeeds.get(leg.feed), ofData?.get(columnOf(leg))];
     if (own === undefined || own.days === 0 || history.closes.get(leg.feed)?.at(-1) === null)
       return { kind: "none", why: `${feed} lacks the rounds of the last 40 days` };
     return { kind: "fall", leg, forecasts: other !== undefined && other.days > own.days ? other : own };
   };
   return new Map([...legs].map(([reserve, leg]) => [reserve, priceOf(leg)]));
+}
+
+/** Whether a fall of 5 % usually scores under 0.1 %, as for a coin of another currency: the networks know no such asset. */
+function isStill(forecasts: Forecasts, models: readonly Model[]): boolean {
+  const risks = risksOf(forecasts, models, 5_00);
+  return (risks[risks.length >> 1] ?? Infinity) < 10;
 }
 
 const only = (closes: History["closes"], wanted: ReadonlySet<string>): History["closes"] =>

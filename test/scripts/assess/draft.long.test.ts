@@ -1,0 +1,139 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { network } from "hardhat";
+import { draft } from "../../../scripts/assess/draft/main.ts";
+import { LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
+import { checkAaveMarkets } from "../../../scripts/deploy/aave-checks.ts";
+import { checkBounds } from "../../../scripts/deploy/bounds.ts";
+import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
+import { openDeployment } from "../../../scripts/deploy/open.ts";
+import { Plan } from "../../../scripts/deploy/plan.ts";
+import { deployCore } from "../../fixtures/deployCore.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
+import { anEndpoint } from "./anEndpoint.ts";
+import type { Endpoint } from "./anEndpoint.ts";
+import { aFolder, listenToErrors, optionsOf } from "./assessing.ts";
+
+describe("The levels of a draft", () => {
+  /** Scores from 0.01 to 50 %, each as often as the others. */
+  const even = Array.from({ length: 5_000 }, (_, i) => i + 1);
+
+  it("are reached by the stated share of a long history, and no rung is below the fallback", () => {
+    const { enterBps } = levelsOf(even, 365);
+    for (const [i, { share }] of LEVELS.slice(0, 2).entries())
+      expectNearly(even.filter((risk) => risk >= enterBps[i]!).length / even.length, share, 0.003);
+    expect(enterBps.slice(4)).to.deep.equal(levelsOf(even, 10).enterBps.slice(4));
+  });
+
+  it("follow from the median alone where the history is short", () => {
+    expect(levelsOf([1, 25_00, 99_00], 179).enterBps).to.deep.equal(levelsOf([25_00], 1).enterBps);
+  });
+
+  it("rise within the scale, whatever the scores", () => {
+    for (const days of [1, 365]) {
+      for (const risk of [0, 10_000, 15_000]) {
+        const levels = [0, ...levelsOf([risk], days).enterBps, 10_000];
+        expect(
+          levels.slice(1).every((level, i) => level >= levels[i]! + 100),
+          String(levels),
+        ).to.equal(true);
+      }
+    }
+  });
+});
+
+describe("npx breakwater assess --parameters on an Aave with the reserves of Ethereum Core", function () {
+  this.timeout(600_000);
+  const folder = aFolder();
+  listenToErrors();
+  let core: Awaited<ReturnType<typeof deployCore>>;
+  let endpoint: Endpoint;
+  let text: string;
+  let members: string[];
+  const drafted = (name: string, ...args: string[]) =>
+    draft(
+      folder.path(name),
+      optionsOf("--rpc", endpoint.url, "--pool", core.aave.providerAddress, "--parameters", name, ...args),
+    );
+  const refusalOf = (name: string, ...args: string[]) => drafted(name, ...args).then(() => "drafted", String);
+
+  before(async () => {
+    const connection = await network.create();
+    core = await deployCore(connection, { loans: 4, idleUsd: 1_000 });
+    endpoint = await anEndpoint(connection.provider);
+    members = ["1", "2", "3", "4"].map((digit) => {
+      const [signer, publicKey] = [`0x${digit.repeat(40)}`, `0x${digit.repeat(64)}`];
+      return folder.write(
+        `${digit}.json`,
+        JSON.stringify({ signer, gas: signer, publicKey, address: "a:1" }),
+      );
+    });
+    ({ text } = await drafted("core.json", "--depth", "WETH=50m", "--bond", "WETH", ...members));
+  });
+  after(() => endpoint.close());
+
+  it("says what it does with each reserve, and why", () => {
+    for (const line of [
+      /^weETH +steered .*the levels are the fallback\. Its feed is ETH\/USD, which shows no loss against ETH\.$/m,
+      /^LINK +guarded +It is collateral only in eModes, so only the guardian acts\./m,
+      /^osETH +guarded +Only orders and tripwires act: no new loan can rest on it/m,
+      /^sUSDe +guarded +Only orders and tripwires act: it follows a stablecoin\./m,
+      /^EURC +guarded .*Its market scores the peg\.$/m,
+      /^LDO +guarded .*no feed of LDO in USD \(--feed LDO=ADDRESS names one\)/m,
+      /^GHO +guarded .*no feed that keeps rounds/m,
+      /^RPL +left out +It is no collateral, and nothing of it is lent\.$/m,
+      /^\S+ +left out +The oracle takes 64 markets/m,
+    ])
+      expect(text).to.match(line);
+  });
+
+  it("writes a file that passes every check of deploy, with the pool's losses where a depth is given", async () => {
+    const { input, breakwater, chain, notices } = await openDeployment(
+      folder.path("core.json"),
+      endpoint.url,
+      core.pool,
+    );
+    const { markets, pools, forecasts, guarded } = breakwater;
+    expect([markets.length + pools.length + forecasts.length, pools.length, notices]).to.deep.equal([
+      64,
+      14,
+      [],
+    ]);
+    checkBounds(input.parameters, input.members, 64);
+    await input.protocol.checkMarkets(guarded);
+    expect(input.parameters.reserves["weETH"]).to.include({ pricedBy: "rate" });
+    expect(input.parameters.bonds).to.include({ token: "WETH", minimumBond: 1 });
+
+    const weETH = markets.find(({ symbol }) => symbol === "weETH")!;
+    const refusalWith = (change: object) =>
+      checkAaveMarkets(new Plan(chain.provider, ""), { ...input, aave: core.aave }, [
+        { ...weETH, ...change },
+      ]).catch(String);
+    expect(await refusalWith({ feed: core.feeds["BTC/USD"] })).to.contain("which reads no such price");
+    expect(await refusalWith({ feed: core.sources["weETH"] })).to.contain("keeps no rounds");
+    expect(await refusalWith({ asset: core.pool })).to.contain("is no active reserve");
+    expect(await refusalWith({ asset: core.tokens["USDC"] })).to.contain("has 6 decimals");
+  });
+
+  it("loads with a notice where a guardian's policy has no market, as release 0.2.0 allowed", () => {
+    const json = JSON.parse(readFileSync(folder.path("core.json"), "utf8")) as {
+      guardian: { GHO: { market?: string } };
+    };
+    delete json.guardian.GHO.market;
+    const { notices, parameters } = readNetworkParameters(folder.write("old.json", JSON.stringify(json)));
+    expect(notices.join()).to.contain("guardian.GHO is left out, since reserves.GHO has no feed");
+    expect(parameters.guardian).not.to.have.property("GHO");
+  });
+
+  it("overwrites nothing, and refuses what it cannot use", async () => {
+    const before = readFileSync(folder.path("core.json"), "utf8");
+    expect(await refusalOf("core.json")).to.contain("core.json exists");
+    expect(readFileSync(folder.path("core.json"), "utf8")).to.equal(before);
+    expect(await refusalOf("new.json", ...members.slice(1))).to.contain("4 to 31 members, not 3");
+    expect(await refusalOf("new.json", ...members, members[0]!)).to.contain("names a member twice");
+    expect(await refusalOf("new.json", "--depth", "DOGE=1m")).to.contain(
+      "--depth names DOGE, which is no reserve",
+    );
+    expect(() => drafted("new.json", "--json")).to.throw("--json does not go with --parameters");
+  });
+});
