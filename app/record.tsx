@@ -2,8 +2,9 @@ import type { CommitteeState, OutcomesState, SkillState } from "../committee/pag
 import { Table } from "./chart.tsx";
 import type { Shown } from "./feeds.ts";
 import { exactly, percent } from "./format.ts";
+import { Candidate } from "./shadow.tsx";
 
-export function TrackRecord({ state: { outcomes, committee }, player }: Shown) {
+export function TrackRecord({ state: { outcomes, committee, shadow }, player }: Shown) {
   const models = player?.run.head?.members.map(({ model }) => model) ?? [];
   return (
     <>
@@ -16,6 +17,7 @@ export function TrackRecord({ state: { outcomes, committee }, player }: Shown) {
           <Forecasts {...outcomes} models={models} />
         )}
       </section>
+      {shadow !== undefined && <Candidate {...shadow} />}
       <Health {...committee} models={models} />
     </>
   );

@@ -73,6 +73,7 @@ const ledgerSchema = z.strictObject({
   stageMs,
   maxGas: integer(500_000, 16_000_000, "gas").default(3_000_000),
   maxFeedRounds: integer(1, 1_000, "rounds").default(100),
+  shadow: z.strictObject({ address, model: text("the folder of a candidate model") }).optional(),
 });
 
 const SIGNATURE = "a function signature such as setFee(uint256)";
@@ -218,11 +219,14 @@ export function parseConfig(json: unknown, file: string, source?: JsonFile): Con
 function withAbsolutePaths(config: Config, folder: string): Config {
   const path = (file: string) => resolve(folder, file);
   const uri = (key: string) => (key.startsWith(SIGNER_SCHEME) ? key : key.replace(/(?<=:\/\/).*/s, path));
-  const { keys, hooks } = config;
+  const { keys, hooks, ledger } = config;
   return {
     ...config,
     model: path(config.model),
     store: path(config.store),
+    ...(ledger?.shadow && {
+      ledger: { ...ledger, shadow: { ...ledger.shadow, model: path(ledger.shadow.model) } },
+    }),
     mirrors: config.mirrors.map((mirror) => ({ ...mirror, gas: uri(mirror.gas) })),
     hooks: hooks && { ...hooks, gas: hooks.gas && uri(hooks.gas) },
     keys: {

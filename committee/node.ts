@@ -31,7 +31,7 @@ export async function startNode(config: Config, parts: NodeParts): Promise<Runni
   try {
     node = new RunningNode(config, parts);
   } catch (error) {
-    await parts.model.close();
+    await Promise.all([parts.model.close(), parts.shadowModel?.close()]);
     parts.store.close();
     throw error;
   }
@@ -207,7 +207,7 @@ export class RunningNode {
       ...contexts.pools.map(async (pool) => pool.close?.()),
     ]);
     for (const chain of [{ rpc }, ...mirrors]) chain.rpc.close();
-    await model.close();
+    await Promise.all([model.close(), this.#deps.shadowModel?.close()]);
     store.close();
     if (this.#started) log.info({ event: "node.stopped" }, "Node stopped.");
   }

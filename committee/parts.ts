@@ -40,6 +40,8 @@ export interface NodeParts {
   readonly transport: Transport & { address?(): string };
   readonly store: Store;
   readonly model: Model;
+  /** The candidate of `ledger.shadow`. */
+  readonly shadowModel?: Model | undefined;
   readonly reportKey: Key;
   readonly gasKey: Key;
   /** Pays for the hooks; null where `gasKey` does. */
@@ -111,11 +113,14 @@ export async function openParts(config: Config): Promise<NodeParts> {
     })),
   );
   const model = await loadModel(config.model, config);
+  const candidate = config.ledger?.shadow?.model;
+  let shadowModel: Model | undefined;
   let store: Store;
   try {
+    shadowModel = candidate === undefined ? undefined : await loadModel(candidate, config);
     store = openSqliteStore(config.store);
   } catch (error) {
-    await model.close();
+    await Promise.all([model.close(), shadowModel?.close()]);
     throw error;
   }
   const transport = new Mesh({
@@ -137,6 +142,7 @@ export async function openParts(config: Config): Promise<NodeParts> {
     transport,
     store,
     model,
+    shadowModel,
     reportKey,
     gasKey,
     hooksKey,

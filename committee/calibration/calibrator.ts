@@ -159,3 +159,8 @@ function logChange(log: Logger, { marketId: market, drifting, horizons }: Market
     log.info({ event: "market.steady", market, missRates }, "The model's quantiles hold again.");
   }
 }
+
+/** For scores that are not the node's own: it keeps no record of the model's quantiles. */
+export const noCalibration: Calibrator = {
+  advance: (markets) => markets.map(({ marketId }) => ({ marketId, drifting: false, horizons: [] })),
+};

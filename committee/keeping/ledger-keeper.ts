@@ -3,6 +3,7 @@ import { sleepUnlessAborted } from "../lib/clock.ts";
 import { Turns } from "../lib/turns.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
+import type { Snapshot } from "../market/snapshot.ts";
 import type { NodeDeps } from "../parts.ts";
 import type { RoundRecord } from "../round/round.ts";
 import { bondAdvice, readBond } from "./bonds.ts";
@@ -13,6 +14,7 @@ import { readDigests } from "./ledger.ts";
 import { relayReport } from "./mirror.ts";
 import type { MirrorState } from "./mirror.ts";
 import { isSameRound } from "./missed.ts";
+import { createShadow } from "./shadow.ts";
 import { pinnedAt } from "./types.ts";
 import type { KeepingDeps } from "./types.ts";
 import { witnessRound, witnessWaitMs } from "./witness.ts";
@@ -41,6 +43,8 @@ export class LedgerKeeper extends Turns {
   readonly #deps: NodeDeps;
   /** Null where the configuration names no ledger. */
   readonly #ledger: Omit<KeepingDeps, "signal"> | null;
+  /** Null where no candidate model runs. */
+  readonly #shadow: ReturnType<typeof createShadow> | null;
   #state: Omit<KeepingState, "failure"> = { bond: null, lag: null, mirrors: [], round: null, keptIn: null };
   /** The round in whose second half the ledger was kept last. */
   #keptIn = -1n;
@@ -54,6 +58,8 @@ export class LedgerKeeper extends Turns {
     });
     this.#deps = deps;
     this.#ledger = ledgerOf(deps);
+    const [shadow, model] = [deps.config.ledger?.shadow, deps.shadowModel];
+    this.#shadow = shadow && model ? createShadow(shadow.address, model, deps) : null;
   }
 
   get state(): KeepingState {
@@ -62,9 +68,12 @@ export class LedgerKeeper extends Turns {
 
   /** A round has ended, however it ended. Returns at once. */
   onRound(record: RoundRecord): void {
-    const roster = this.#deps.contexts.current?.roster;
-    if (roster === undefined) return;
-    this.queue(record.round, (signal) => this.#follow(record, roster, signal));
+    const context = this.#deps.contexts.current;
+    if (context === null) return;
+    const { roster, taker, problem } = context;
+    const isOfRound = record.outcome !== "dropped" && taker.last?.block.hash === record.blockHash;
+    const snapshot = isOfRound && problem === null ? taker.last : null;
+    this.queue(record.round, (signal) => this.#follow(record, snapshot, roster, signal));
   }
 
   /** A new block: the first one in the second half of a round is when the ledger is kept. */
@@ -80,7 +89,12 @@ export class LedgerKeeper extends Turns {
     this.queue(round, (signal) => this.#keep(round, waitMs, { ...ledger, signal }));
   }
 
-  async #follow(record: RoundRecord, roster: Roster, signal: AbortSignal): Promise<void> {
+  async #follow(
+    record: RoundRecord,
+    snapshot: Snapshot | null,
+    roster: Roster,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { round } = record;
     const { rank } = turnOf(roster, round, this.#deps.config.member);
     const results = await Promise.allSettled([
@@ -88,6 +102,11 @@ export class LedgerKeeper extends Turns {
       this.#relay(record, roster, rank, signal),
       this.#readBond(signal),
     ]);
+    // After the witness, which pays from the same account and matters more.
+    if (this.#shadow !== null && this.#ledger !== null)
+      results.push(
+        ...(await Promise.allSettled([this.#shadow(round, snapshot, roster, { ...this.#ledger, signal })])),
+      );
     signal.throwIfAborted();
     const [failed, ...others] = results.filter((result) => result.status === "rejected");
     for (const { reason } of others) this.noteFailure(round, reason);

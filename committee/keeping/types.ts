@@ -34,7 +34,8 @@ export interface KeepingDeps extends Pick<NodeDeps, Shared | Waiting> {
 /** One permissionless call that should be made, and the most gas that it takes. */
 export interface KeepingCall {
   /** What it is for; a label of the metrics. */
-  readonly job: "witness" | "suspend" | "settle" | "account" | "close-epoch" | "record" | "record-losses";
+  readonly job:
+    "witness" | "suspend" | "settle" | "account" | "close-epoch" | "record" | "record-losses" | "shadow";
   readonly target: Hex;
   readonly data: Hex;
   readonly gas: bigint;

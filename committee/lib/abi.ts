@@ -67,6 +67,14 @@ export const historyAbi = new Interface([
   "function record(bytes32[] marketIds) returns (uint256 recorded)",
 ]);
 
+export const shadowAbi = new Interface([
+  "function account((bytes32 marketsDigest, uint64 round, uint64 observedAt, bytes32 snapshotRoot, bytes32 modelHash, bytes scores) observation, uint256 market, bytes32 r, bytes32 vs)",
+  "function recordOf(bytes32 modelHash, address signer) view returns ((uint32 events, uint64 loss, uint64 committeeLoss))",
+  "function registry() view returns (address)",
+]);
+
+export const registryAbi = new Interface(["function isShadow(bytes32 modelHash) view returns (bool)"]);
+
 export const stewardAbi = new Interface([
   "event EModesClosed(bytes32 indexed marketId, uint64 indexed round, uint256 categories)",
   "event EModesOpened(bytes32 indexed marketId, uint64 indexed round, uint256 categories)",

@@ -16,6 +16,7 @@ import { readMarkets } from "./markets.ts";
 import { outcomesOf } from "./outcomes.ts";
 import { createHistoryReader, createPastReader } from "./past.ts";
 import type { PastReader } from "./past.ts";
+import { readShadow } from "./shadow.ts";
 import { attendanceOf } from "./types.ts";
 import type { CommitteeState, PageState } from "./types.ts";
 import { createVotesReader } from "./votes.ts";
@@ -74,9 +75,14 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     if (last?.key === key)
       return { ...last.state, tripwires, ...(await readActs(block, last.state.markets, roster.roundLength)) };
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
-    const [markets, committee] = await Promise.all([
+    const [markets, committee, shadow] = await Promise.all([
       readMarkets(roster, scored, deps, at),
       readCommittee(roster, round, deps, at),
+      readShadow(roster, deps, at).catch((error: unknown) => {
+        const fields = { event: "page.unread", reason: messageOf(error) };
+        deps.log.warn(fields, "The page leaves out the model in shadow.");
+        return undefined;
+      }),
     ]);
     const state: PageState = {
       chainId,
@@ -87,6 +93,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       ...(await readActs(block, markets, roster.roundLength)),
       outcomes: past && outcomesOf([...past.values()]),
       tripwires,
+      shadow,
     };
     last = { key, state };
     return state;

@@ -3,6 +3,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { PoolReport } from "../scores/pool/report.ts";
 import type { TripwiresState } from "../tripwires/types.ts";
+import type { ShadowState } from "./shadow-types.ts";
 
 /**
  * What GET /api/state answers: all that the page shows, read at one block. Others build on it: fields are added, and none
@@ -24,6 +25,8 @@ export interface PageState {
   readonly outcomes: OutcomesState | null;
   /** Left out where the node has none. */
   readonly tripwires?: TripwiresState | undefined;
+  /** Left out where the node runs no candidate model. */
+  readonly shadow?: ShadowState | undefined;
 }
 
 /** Forecasts of price falls whose time is over, of all markets together. */

@@ -65,6 +65,8 @@ const MIGRATIONS = [
      market TEXT NOT NULL, round INTEGER NOT NULL, snapshot TEXT NOT NULL, PRIMARY KEY (market, round)
    ) STRICT;
    INSERT INTO proposal_snapshots SELECT market, round, snapshot FROM proposal_scores;`,
+  // Signed forecasts of a candidate model, until ShadowLedger has counted them.
+  `CREATE TABLE shadow_forecasts (round INTEGER PRIMARY KEY, json TEXT NOT NULL) STRICT;`,
 ];
 
 /**

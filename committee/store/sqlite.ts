@@ -167,6 +167,13 @@ export function openSqliteStore(file: string) {
       const [kept] = rows("SELECT json FROM past WHERE oracle = ?", oracle);
       return kept === undefined ? null : inflateRawSync(kept["json"] as Uint8Array).toString();
     },
+    /** Keeps a candidate model's forecast of a round, as JSON; null forgets it. */
+    keepShadowForecast(round: number, json: string | null): void {
+      if (json === null) rows("DELETE FROM shadow_forecasts WHERE round = ?", BigInt(round));
+      else insert("OR REPLACE INTO shadow_forecasts", BigInt(round), json);
+    },
+    shadowForecasts: (): string[] =>
+      rows("SELECT json FROM shadow_forecasts ORDER BY round").map(({ json }) => String(json)),
     /** Markets of the proposals that were scored last, the newest first. */
     scoredProposals: (limit: number): Hex[] =>
       rows("SELECT market FROM proposal_scores ORDER BY round DESC, market LIMIT ?", limit).map(

@@ -25,6 +25,8 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   ],
   ["bondsAbi", "MemberBonds", "bondOf isBonded liableOf minimumBond nextMinimumBond token"],
   ["historyAbi", "IScoreHistory", "latestRound record"],
+  ["shadowAbi", "ShadowLedger", "account recordOf registry"],
+  ["registryAbi", "IModelRegistry", "isShadow"],
   [
     "stewardAbi",
     "CollateralSteward",

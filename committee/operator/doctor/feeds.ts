@@ -1,4 +1,4 @@
-import type { Calibrator } from "../../calibration/calibrator.ts";
+import { noCalibration } from "../../calibration/calibrator.ts";
 import type { Model } from "../../inference/model.ts";
 import { systemClock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -12,12 +12,7 @@ import { NO_FORECASTERS } from "../../scores/forecast.ts";
 import { whyUnsupported } from "../../scores/table.ts";
 import type { Doctor } from "./check.ts";
 
-/** The record of the model's quantiles is the store's, which the doctor leaves alone. */
-const noRecord: Calibrator = {
-  advance: (markets) => markets.map(({ marketId }) => ({ marketId, drifting: false, horizons: [] })),
-};
-
-/** Nor does it keep a pool's borrowers: it looks for them anew. */
+/** The doctor leaves the store alone, so it looks for a pool's borrowers anew. */
 const noBorrowers: BorrowerStore = {
   borrowersOf: () => null,
   saveBorrowers: () => undefined,
@@ -32,7 +27,7 @@ export async function diagnoseFeeds(
   const { check, rpc, config } = doctor;
   const contexts = createContextKeeper({
     ...doctor,
-    calibrator: noRecord,
+    calibrator: noCalibration,
     clock: systemClock,
     store: noBorrowers,
     log: silentLogger,
@@ -55,13 +50,19 @@ export async function diagnoseFeeds(
       ),
     );
     if (hopeless.length > 0) throw new Error(hopeless.join("; "));
+    const unread = feeds.flatMap(({ feed, latest, closes }) => {
+      if (latest === null)
+        return `${feed} gives no round: name a feed that keeps its rounds, as Chainlink's do`;
+      return closes.at(-1) === null ? `${feed} has no fresh price` : [];
+    });
+    const silent = markets.flatMap(({ marketId, scoreBps, explanation }) =>
+      scoreBps === null ? `market ${marketId} gets no score: ${explanation}` : [],
+    );
+    if (unread.length + silent.length > 0) throw new Error([...unread, ...silent].join("; "));
     const lacking = feeds.flatMap(({ feed, closes }) => {
       const missing = closes.filter((close) => close === null).length;
       return missing === 0 ? [] : `${feed} lacks ${missing} of ${closes.length} hours`;
     });
-    const silent = markets.flatMap(({ marketId, scoreBps, explanation }) =>
-      scoreBps === null ? `market ${marketId} has no score yet: ${explanation}` : [],
-    );
     // Where the configuration alone says what can be sold, there is nothing to tell.
     const depths = (snapshot.pools ?? []).flatMap(({ config: { assets }, book, depthsUsd }) =>
       (book?.assets ?? []).flatMap(({ asset }, i) =>
@@ -77,7 +78,7 @@ export async function diagnoseFeeds(
     const advice =
       uptime === undefined ? [] : [`name the sequencer's uptime feed ${uptime} in "feeds.sequencer.feed"`];
     const found = `${feeds.length} feeds, ${markets.length} markets`;
-    return [found, ...lacking, ...silent, ...flags, ...depths, ...outage, ...advice].join("; ");
+    return [found, ...lacking, ...flags, ...depths, ...outage, ...advice].join("; ");
   };
   await check("feeds", score);
 }

@@ -3,11 +3,13 @@ import { readAllLogs } from "../../chain/logs.ts";
 import { newestRound, readScores } from "../../chain/oracle.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Config, MirrorConfig } from "../../config.ts";
+import { readMemberFile } from "../../inference/model.ts";
 import { findAccepted } from "../../keeping/accepted.ts";
 import { bondAdvice, isBondSafe, readBond } from "../../keeping/bonds.ts";
 import { longestHorizon } from "../../keeping/cycle.ts";
 import { OUTCOME, readDigests, readLedgerState, readMarketSet } from "../../keeping/ledger.ts";
 import { readMirror } from "../../keeping/mirror.ts";
+import { isInShadow } from "../../keeping/shadow.ts";
 import { pinnedAt } from "../../keeping/types.ts";
 import type { KeepingContracts } from "../../keeping/types.ts";
 import { committeeAbi, ledgerAbi } from "../../lib/abi.ts";
@@ -40,6 +42,16 @@ export async function diagnoseKeeping(doctor: KeepingDoctor, signal: AbortSignal
   if (ledger !== undefined) {
     const contracts = { ...chain, ledger: ledger.address, history: null };
     await check("ledger", () => assertKept(contracts, roster, rpc, head, at));
+  }
+  const shadow = ledger?.shadow;
+  if (shadow !== undefined) {
+    await check("model in shadow", async () => {
+      const { sha256 } = readMemberFile(shadow.model, config);
+      if (await isInShadow(shadow.address, sha256, at)) return sha256;
+      throw new Error(
+        `the registry does not have ${sha256} in shadow: ask the DAO for that, or take "ledger.shadow" out`,
+      );
+    });
   }
   const ids = roster.markets.map(({ id: marketId }) => marketId);
   const newest = newestRound(await readScores(chain.oracle, ids, at));

@@ -8,7 +8,7 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { StoreError, toStoreError } from "../../../committee/store/database.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 
-const WITHOUT_SNAPSHOTS = "DROP TABLE proposal_snapshots;";
+const WITHOUT_SNAPSHOTS = "DROP TABLE shadow_forecasts; DROP TABLE proposal_snapshots;";
 const WITHOUT_PAST = `${WITHOUT_SNAPSHOTS} DROP TABLE past;`;
 const WITHOUT_GROUNDS = `${WITHOUT_PAST} DROP TABLE grounds;`;
 const WITHOUT_POOLS = `${WITHOUT_GROUNDS} DROP TABLE borrowers; DROP TABLE searched_pools;`;

@@ -5,6 +5,7 @@ import { diagnoseFeeds } from "../../../../committee/operator/doctor/feeds.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { MARKET_KIND } from "../../../../committee/market/roster.ts";
 import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { deployCommitteeChain, memberConfig, startMember } from "../../../fixtures/committee/aCommittee.ts";
@@ -59,6 +60,21 @@ describe("The doctor of feeds", function () {
     }
     expect(refusal).to.include("does not answer decimals() like an AggregatorV3 feed");
     expect(await examine({ feeds })).to.deep.equal([`FAIL feeds: ${refusal}`]);
+  });
+
+  it("fails on an adapter that keeps no rounds, as the feed of a market or of a pool's asset", async () => {
+    const adapter = await chain.connection.ethers.deployContract("CoreFixedAdapter", ["Fixed", 1]);
+    const feed = lowerHex(await adapter.getAddress());
+    await chain.oracle.configureMarkets([aMarket(0, { referenceFeed: feed })]);
+    const [ofMarket] = await examine();
+    expect(ofMarket).to.match(new RegExp(`^FAIL feeds: ${feed} gives no round.*gets no score`));
+
+    const market = aMarket(0, { referenceFeed: feed, kind: MARKET_KIND.Pool });
+    await chain.oracle.configureMarkets([market]);
+    const [ofPool] = await examine({
+      pools: [{ pool: market.target, assets: { [feed]: { feed, depthUsd: 0 } } }],
+    });
+    expect(ofPool).to.contain(`FAIL feeds: ${feed} gives no round`);
   });
 
   it("refuses a market whose event no module scores", async () => {
