@@ -1,3 +1,4 @@
+import { setFlagsFromString } from "node:v8";
 import type { Config } from "./config.ts";
 import { asksForHelp, endWithReader } from "./lib/command-line/command.ts";
 import { messageOf } from "./lib/errors.ts";
@@ -11,6 +12,9 @@ const EXIT_REFUSED = 2;
 
 /** Longest time that a stop may take; whatever hangs then is cut off. */
 const STOP_MS = 900;
+
+/** Left alone, V8 lets a node's heap grow to several times what is alive in it. Neither flag limits the heap. */
+const SMALL_HEAP = ["--semi-space-growth-factor=1", "--heap-growing-percent=50"];
 
 async function main(argv: readonly string[]): Promise<number> {
   if (asksForHelp(argv)) {
@@ -65,6 +69,7 @@ function print(text: string): void {
 }
 
 async function run(config: Config, exitWhenStdinCloses: boolean): Promise<void> {
+  for (const flag of SMALL_HEAP) setFlagsFromString(flag);
   const { startNode } = await import("./node.ts");
   const { openParts } = await import("./parts.ts");
   const stopped = askedToStop(exitWhenStdinCloses);

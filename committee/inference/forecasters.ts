@@ -1,4 +1,4 @@
-import { concat, getBytes, toUtf8Bytes } from "ethers";
+// The thread of inference loads this file, so it imports no package: ethers would cost that thread 20 MB.
 
 /**
  * Two small models that a member's file may carry beside its network: of a peg, and of a lending reserve. Each is an ONNX
@@ -15,12 +15,15 @@ export const FAR_OUTPUT = "probability72";
 /** How far each input lies above, then below, all that the forecaster was fitted on. */
 export const EXCESS_OUTPUT = "excess";
 
+const joined = (...parts: readonly Uint8Array[]): Uint8Array =>
+  Uint8Array.from(parts.flatMap((part) => [...part]));
+
 /** A length-delimited field of a protobuf message; field numbers up to 15. */
 function field(number: number, bytes: Uint8Array): Uint8Array {
   const length: number[] = [];
   for (let rest = bytes.length; rest > 0 || length.length === 0; rest >>= 7)
     length.push((rest & 0x7f) | (rest > 0x7f ? 0x80 : 0));
-  return getBytes(concat([Uint8Array.of((number << 3) | 2, ...length), bytes]));
+  return joined(Uint8Array.of((number << 3) | 2, ...length), bytes);
 }
 
 /** ModelProto.metadata_props in onnx.proto, whose entries have a key (1) and a value (2). */
@@ -34,10 +37,10 @@ const keyOf = (name: ForecasterName): string => `breakwater.${name}`;
 export function withForecasters(onnx: Uint8Array, fileOf: (name: ForecasterName) => Uint8Array): Uint8Array {
   const entries = FORECASTERS.map((name) => {
     const value = btoa(String.fromCharCode(...fileOf(name)));
-    const entry = concat([field(1, toUtf8Bytes(keyOf(name))), field(2, toUtf8Bytes(value))]);
-    return field(METADATA, getBytes(entry));
+    const text = new TextEncoder();
+    return field(METADATA, joined(field(1, text.encode(keyOf(name))), field(2, text.encode(value))));
   });
-  return getBytes(concat([onnx, ...entries]));
+  return joined(onnx, ...entries);
 }
 
 /** The fields of a protobuf message that have bytes. ONNX has no other kinds than these and varints at this level. */

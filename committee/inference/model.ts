@@ -69,7 +69,7 @@ export async function loadModel(directory: string, options: ModelOptions = {}): 
   const forecast: NonNullable<Model["forecast"]> = async (name, inputs) => {
     const row = Float32Array.from(inputs);
     const [near = row, far = row, excess = row] = await session.run(
-      row,
+      row.slice(),
       1,
       [NEAR_OUTPUT, FAR_OUTPUT, EXCESS_OUTPUT],
       name,
@@ -132,8 +132,9 @@ export function batchOf({ id, steps }: ModelManifest, windows: readonly Float32A
     }
     batch.set(window, at * size);
   }
-  const index = batch.findIndex((value) => !Number.isFinite(value));
-  if (index < 0) return batch;
+  let index = 0;
+  while (index < batch.length && Number.isFinite(batch[index])) index++;
+  if (index === batch.length) return batch;
   const message = `Model ${id} was given ${batch[index] ?? ""} as value ${index}: mark missing inputs instead.`;
   throw new ModelError("MODEL_INPUT_INVALID", message, { index });
 }
@@ -193,7 +194,11 @@ async function startSession(
   bytes: Uint8Array,
 ): Promise<Runtime & Pick<Model, "close">> {
   const { id } = manifest;
-  const options = { workerData: { manifest, bytes }, name: `onnx ${id}` };
+  const options = {
+    workerData: { manifest, bytes },
+    name: `onnx ${id}`,
+    resourceLimits: { maxYoungGenerationSizeMb: 3 },
+  };
   const worker = new Worker(new URL("./worker.ts", import.meta.url), options);
   const ended = new AbortController();
   worker.on("error", (error: Error) => {
@@ -226,8 +231,9 @@ async function startSession(
     hasForecasters,
     run: async (windows, count, names, forecaster) => {
       const { port1, port2 } = new MessageChannel();
+      // The windows are a copy that nobody else holds, so they move to the thread.
       const question: Question = { windows, count, outputs: names, forecaster, port: port2 };
-      worker.postMessage(question, [port2]);
+      worker.postMessage(question, [port2, windows.buffer as ArrayBuffer]);
       return (await answerIn(once(port1, "message", { signal: ended.signal }))) as readonly Float32Array[];
     },
     close: async () => {

@@ -47,6 +47,12 @@ const OPTIONS: Onnx.SessionOptions = {
   extra: { session: { intra_op: { allow_spinning: "0" }, inter_op: { allow_spinning: "0" } } },
 };
 
+/**
+ * ONNX Runtime keeps the memory of its largest batch. A multiple of 64, so that each value meets the same vector instructions
+ * as in one large batch, and comes out the same to the bit.
+ */
+const WINDOWS_AT_ONCE = 128;
+
 /** A loaded model that blocks its thread while it runs. */
 export interface Runtime {
   /** Names of the outputs that the file has. */
@@ -83,15 +89,47 @@ export async function openRuntime(manifest: ModelTensors, bytes: Uint8Array): Pr
     hasForecasters: forecasters.size === FORECASTERS.length,
     run: async (windows, count, outputs, forecaster) => {
       const own = forecaster && forecasters.get(forecaster);
+      if (own) return runOn(own, FORECASTER_INPUT, windows, [count, 1, windows.length / count], outputs);
       // A challenger with a further free dimension takes the windows as one group.
-      const dims = [...input.dims.slice(0, -3).map(() => 1), count, steps, FEATURE_COUNT];
-      const feeds = own
-        ? { [FORECASTER_INPUT]: new Tensor("float32", windows, [count, 1, windows.length / count]) }
-        : { [input.name]: new Tensor("float32", windows, dims) };
-      const results = await (own ?? session).run(feeds, [...outputs]);
-      return outputs.map((name) => results[name]?.data as Float32Array);
+      const group = input.dims.slice(0, -3).map(() => 1);
+      const [size, most] = [steps * FEATURE_COUNT, group.length > 0 ? count : WINDOWS_AT_ONCE];
+      const parts: (readonly Float32Array[])[] = [];
+      for (let first = 0; first < count; first += most) {
+        const some = windows.subarray(first * size, (first + most) * size);
+        parts.push(
+          await runOn(
+            session,
+            input.name,
+            some,
+            [...group, some.length / size, steps, FEATURE_COUNT],
+            outputs,
+          ),
+        );
+      }
+      return outputs.map((_, index) => joined(parts.flatMap((part) => part[index] ?? [])));
     },
   };
+}
+
+async function runOn(
+  session: Onnx,
+  input: string,
+  values: Float32Array,
+  dims: readonly number[],
+  outputs: readonly string[],
+) {
+  const results = await session.run({ [input]: new Tensor("float32", values, dims) }, [...outputs]);
+  return outputs.map((name) => results[name]?.data as Float32Array);
+}
+
+function joined(parts: readonly Float32Array[]): Float32Array {
+  const all = new Float32Array(parts.reduce((length, part) => length + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
+  return all;
 }
 
 /** A tensor must bear the manifest's name, be float32, have its free dimensions and then exactly these. */

@@ -94,14 +94,13 @@ export async function runRound(
 
   const said = { snapshotRoot: snapshot.root, modelHash, explanationRoot, scores: packScores(markets) };
   const own = await sign({ ...header, ...said }, problem, record, deps, signal);
-  if (own !== null) {
-    deps.store.keepGrounds(record.round, groundsToJson(grounds));
-    steps.sign = lap();
-  }
+  if (own !== null) steps.sign = lap();
 
   const { round } = record;
   const verify = { domain: deps.domain, header, members: roster.members, markets: roster.markets.length };
   const shared = deps.exchange.share({ round, quorum: roster.quorum, verify, own }, signal);
+  // While the commitment travels.
+  if (own !== null) deps.store.keepGrounds(round, groundsToJson(grounds));
   const gathered = { block, header, roster, shared };
   const report = await agree(gathered, notes, deps, signal);
   notes.delivery = new Delivery(gathered, record, deps);

@@ -68,7 +68,7 @@ const NEWEST_SNAPSHOTS = 3;
 /** What a node must not forget. */
 export type Store = ReturnType<typeof openSqliteStore>;
 
-/** The embedded store, held by one process. Every write is on the disk before the call returns. Throws StoreError. */
+/** The embedded store, held by one process. A write outlives the process; all but the `unsynced` ones are on the disk before the call returns. Throws StoreError. */
 export function openSqliteStore(file: string) {
   const guarded = <T>(action: () => T): T => {
     try {
@@ -93,6 +93,19 @@ export function openSqliteStore(file: string) {
     ...values: SQLInputValue[]
   ) => {
     rows(`INSERT ${where} VALUES (${values.map(() => "?").join(", ")})`, ...values);
+  };
+  /** For what a round writes many times, and a loss of power may take: it reaches the disk with the next other write. */
+  const unsynced = (write: () => void) => {
+    guarded(() => {
+      db.exec("PRAGMA synchronous = NORMAL");
+    });
+    try {
+      write();
+    } finally {
+      guarded(() => {
+        db.exec("PRAGMA synchronous = FULL");
+      });
+    }
   };
   const keptRounds = (which: string, ...values: SQLInputValue[]): KeptRound[] =>
     rows(
@@ -152,8 +165,10 @@ export function openSqliteStore(file: string) {
     },
     /** Keeps what the own scores of a round rest on, as JSON, and drops what is too old. */
     keepGrounds(round: bigint, json: string): void {
-      insert("OR REPLACE INTO grounds", round, deflateRawSync(json, { level: 1 }));
-      rows("DELETE FROM grounds WHERE round <= ?", round - ROUNDS_WITH_GROUNDS);
+      unsynced(() => {
+        insert("OR REPLACE INTO grounds", round, deflateRawSync(json, { level: 1 }));
+        rows("DELETE FROM grounds WHERE round <= ?", round - ROUNDS_WITH_GROUNDS);
+      });
     },
     groundsOf(round: bigint): string | null {
       const [kept] = rows("SELECT json FROM grounds WHERE round = ?", round);
@@ -209,7 +224,9 @@ export function openSqliteStore(file: string) {
      * the first, as evidence of equivocation.
      */
     recordObservation({ round, member, digest, payload }: StoredObservation): void {
-      insert("OR IGNORE INTO observations", round, member, digest, payload);
+      unsynced(() => {
+        insert("OR IGNORE INTO observations", round, member, digest, payload);
+      });
     },
     observationsOf: (round: bigint): StoredObservation[] =>
       rows("SELECT * FROM observations WHERE round = ? ORDER BY member", round).map((row) => ({

@@ -36,7 +36,9 @@ const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
   tripwires: measureTripwires,
 });
 
-export async function main(input: Input & { readonly part: keyof ReturnType<typeof partsFor> | undefined }): Promise<void> {
+export async function main(
+  input: Input & { readonly part: keyof ReturnType<typeof partsFor> | undefined },
+): Promise<void> {
   const { json, part } = input;
   const figures = await (part === undefined ? measureNode : partsFor(input)[part])();
   process.stdout.write(json ? `${JSON.stringify(figures)}\n` : tableOf(figures));

@@ -37,7 +37,10 @@ async function startTiming(stage: Stage) {
       const steps = Object.keys(timings[0] ?? {}).filter((name) => name.endsWith("Ms") && name !== "totalMs");
       const medianOf = (step: string) => Number(median(timings.map((timing) => timing[step]!)).toFixed(1));
       return {
-        roundMs: { p50: Math.round(percentile(durations, 0.5)), p99: Math.round(percentile(durations, 0.99)) },
+        roundMs: {
+          p50: Math.round(percentile(durations, 0.5)),
+          p99: Math.round(percentile(durations, 0.99)),
+        },
         nodeCpuMsPerRound,
         /** Of the median node at the end, and of the largest on the way. */
         nodeRssMb: median(await rssMb()),
@@ -65,7 +68,10 @@ export async function measureRounds(rounds = 40, beside?: string, size = USUAL) 
       const [own, other] = [await ours.play(readsMemory), await theirs?.play(readsMemory)];
       if (isDeepStrictEqual(own.report, other?.report)) equalReports += 1;
     }
-    return { ...(await ours.figures()), ...(theirs && { beside: { ...(await theirs.figures()), equalReports } }) };
+    return {
+      ...(await ours.figures()),
+      ...(theirs && { beside: { ...(await theirs.figures()), equalReports } }),
+    };
   } finally {
     for (const stage of stages) await stage.close();
   }

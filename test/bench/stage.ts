@@ -39,8 +39,10 @@ export async function openStage(size: Size, clone?: string) {
   const breakwater = await deployOracle(chain, members, feeds.markets);
   const multicall = await (await chain.connection.ethers.deployContract("Multicall3")).getAddress();
   const main = clone === undefined ? undefined : resolve(clone, "committee/main.ts");
+  const stopSharing = shareReads(chain);
   const committee = await startCommittee({ chain, panel: feeds.panel, multicall, breakwater, members, main });
   await committee.ready();
+  stopSharing();
   let hour = FIRST_HOUR - HOUR_S;
   return {
     /** One hour: prices in a new block, then the report. `ms` is the time from that block to the report's acceptance. */
@@ -70,6 +72,18 @@ export async function openStage(size: Size, clone?: string) {
       rmSync(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** All nodes read the same history when they start. Until the returned function is called, the chain computes it once. */
+function shareReads({ connection: { provider } }: LocalChain): () => void {
+  const [request, answers] = [provider.request.bind(provider), new Map<string, Promise<unknown>>()];
+  provider.request = (call) => {
+    if (call.method !== "eth_call") return request(call);
+    const key = JSON.stringify(call.params);
+    if (!answers.has(key)) answers.set(key, request(call));
+    return answers.get(key)!;
+  };
+  return () => (provider.request = request);
 }
 
 /** User and system time of a process, from Linux's /proc in its ticks of 10 ms; NaN on other systems. */
@@ -113,4 +127,3 @@ async function deployOracle(
   );
   return { committee, oracle };
 }
-

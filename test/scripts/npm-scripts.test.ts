@@ -60,7 +60,7 @@ describe("Every npm script", () => {
   before(() => {
     bare = mkdtempSync(join(tmpdir(), "breakwater-bare-"));
     const isSource = (path: string): boolean => !/\/(?:node_modules|training|\.\w+)$|\.onnx$/.test(path);
-    for (const name of ["scripts", "committee", "test/bench", "package.json"]) {
+    for (const name of ["scripts", "committee", "test/bench", "test/simulator", "package.json"]) {
       cpSync(join(ROOT, name), join(bare, name), { recursive: true, filter: isSource });
     }
     const programs = Object.values(scripts).map((script) =>

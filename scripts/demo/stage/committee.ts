@@ -115,7 +115,8 @@ export async function startCommittee(input: CommitteeInput) {
     keeperSays: (round: number, ...events: readonly string[]): Promise<void> =>
       until(() => !keeper?.isAlive() || keeper.said(events, round) !== undefined),
     hasSaid: (event: string): boolean => haveSaid(event) > 0,
-    allSay: (event: string, round?: number): Promise<void> => until(() => haveSaid(event, round) === living().length),
+    allSay: (event: string, round?: number): Promise<void> =>
+      until(() => haveSaid(event, round) === living().length),
     /** What the tripwires of each living node show, the keeper's first. */
     tripwires: () =>
       Promise.all(
