@@ -63,7 +63,8 @@ export class Alerts {
     const { rpc, signal } = this.#deps;
     for (const [key, block] of this.#frozenAt.all) {
       if (block === null || !this.#isAnswered(key, now)) continue;
-      if ((await rpc.block(block.number, signal))?.hash === block.hash) continue;
+      // An endpoint that does not know the block may only be behind.
+      if (((await rpc.block(block.number, signal)) ?? block).hash === block.hash) continue;
       this.#frozenAt.put(new Map([[key, null]]));
       const episode = this.#active.get(key);
       if (episode === undefined) continue;

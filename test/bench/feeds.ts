@@ -2,8 +2,8 @@ import type { LocalChain } from "../../scripts/demo/stage/chain.ts";
 import { createSyntheticPrices } from "./synthetic-prices.ts";
 
 const HOUR_S = 3_600;
-/** Rounds that one transaction writes into one feed. */
-const HOURS_PER_BATCH = 150;
+/** Rounds that one transaction writes into all feeds together. */
+const ROUNDS_PER_BATCH = 1_800;
 const ANSWER_DECIMALS = 8;
 
 /** Feeds of seeded random walks, one for each market; the first two stand for BTC and ETH. */
@@ -25,14 +25,15 @@ export async function createBenchFeeds(chain: LocalChain, count: number) {
       updatedAts: hours.map(BigInt),
     }));
   };
+  const hoursPerBatch = Math.ceil(ROUNDS_PER_BATCH / count);
   const [btc = "", eth = ""] = addresses;
   return {
     markets: addresses.map((feed, i) => ({ feed, thresholdBps: 300 + 50 * i })),
     panel: { BTC: btc, ETH: eth },
     /** Writes the hours from `from` to `to`, unix seconds, both included. */
     push: async (from: number, to: number): Promise<void> => {
-      for (let start = from; start <= to; start += HOURS_PER_BATCH * HOUR_S) {
-        const end = Math.min(to, start + (HOURS_PER_BATCH - 1) * HOUR_S);
+      for (let start = from; start <= to; start += hoursPerBatch * HOUR_S) {
+        const end = Math.min(to, start + (hoursPerBatch - 1) * HOUR_S);
         await (await writer.push(batch(start, end))).wait();
       }
     },

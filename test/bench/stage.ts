@@ -41,7 +41,15 @@ export async function openStage(size: Size, clone?: string) {
   const main = clone === undefined ? undefined : resolve(clone, "committee/main.ts");
   const stopSharing = shareReads(chain);
   const committee = await startCommittee({ chain, panel: feeds.panel, multicall, breakwater, members, main });
-  await committee.ready();
+  const close = async (): Promise<void> => {
+    await committee.stop();
+    await chain.close();
+    rmSync(folder, { recursive: true, force: true });
+  };
+  await committee.ready().catch(async (error: unknown) => {
+    await close();
+    throw error;
+  });
   stopSharing();
   let hour = FIRST_HOUR - HOUR_S;
   return {
@@ -66,11 +74,7 @@ export async function openStage(size: Size, clone?: string) {
         }),
       ),
     cpuMs: () => committee.pids.reduce((sum, pid) => sum + cpuMsOf(pid), 0) / size.members,
-    async close(): Promise<void> {
-      await committee.stop();
-      await chain.close();
-      rmSync(folder, { recursive: true, force: true });
-    },
+    close,
   };
 }
 

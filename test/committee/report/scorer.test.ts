@@ -4,10 +4,11 @@ import { createCalibrator } from "../../../committee/calibration/calibrator.ts";
 import type { CalibrationInput, Calibrator } from "../../../committee/calibration/calibrator.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { toJson } from "../../../committee/lib/json.ts";
 import type { Model } from "../../../committee/inference/model.ts";
 import type { Market } from "../../../committee/market/roster.ts";
 import type { Snapshot } from "../../../committee/market/snapshot.ts";
-import { createScorer } from "../../../committee/report/scorer.ts";
+import { createScorer, groundsToJson } from "../../../committee/report/scorer.ts";
 import { packScores } from "../../../committee/report/scores.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { aModel } from "../../fixtures/committee/aModel.ts";
@@ -67,6 +68,13 @@ describe("A scorer", () => {
     });
   const says = (drifting: boolean): Calibrator => ({
     advance: (markets) => markets.map(({ marketId }) => ({ marketId, drifting, horizons: [] })),
+  });
+
+  it("writes its grounds as any other value is written, missing hours too", async () => {
+    const calibrator = { advance: () => [{ marketId: MARKET.id, drifting: false, horizons: [] }] };
+    const snapshot = aSnapshot(HISTORY, Infinity, [1, 500, 501, 502, HISTORY]);
+    const { grounds } = await scorerWith(calibrator).score(snapshot, [MARKET], 1n);
+    expect(groundsToJson(grounds)).to.equal(toJson(grounds));
   });
 
   it("signs the model's probability for the whole window at each market's own threshold", async () => {
