@@ -1,8 +1,9 @@
 import { Interface } from "ethers";
-import { NOBODY, topicOf } from "../chain/logs.ts";
+import { topicOf } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { MarketError } from "../market/chain-reader.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
 import type { PriceOf } from "./last-prices.ts";
@@ -13,10 +14,12 @@ import { usdOf } from "./reader.ts";
 import type { Book, OpenPool, PoolBook, PoolDeps, Priced, Survey } from "./reader.ts";
 import { followSource } from "./source.ts";
 import type { SourceReader, ValuedBook } from "./source.ts";
+import { readVault } from "./vault-markets.ts";
+import type { Vault } from "./vault-markets.ts";
 import { readShares } from "./vault-share.ts";
 
 /**
- * A MetaMorpho vault's loans: everybody who owes one of the Morpho Blue markets that it may lend to. Each market has a book of
+ * A Morpho vault's loans: everybody who owes one of the Morpho Blue markets that it may lend to. Each market has a book of
  * its own, so that one that the vault takes on is searched when it does.
  */
 const ABI = new Interface([
@@ -25,19 +28,14 @@ const ABI = new Interface([
   "event Repay(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets, uint256 shares)",
   "event SupplyCollateral(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets)",
   "event WithdrawCollateral(bytes32 indexed id, address caller, address indexed onBehalf, address indexed receiver, uint256 assets)",
-  "function MORPHO() view returns (address)",
   "function accrueInterest((address loanToken, address collateralToken, address oracle, address irm, uint256 lltv) params)",
-  "function asset() view returns (address)",
   "function decimals() view returns (uint8)",
   "function idToMarketParams(bytes32 id) view returns (address loanToken, address collateralToken, address oracle, address irm, uint256 lltv)",
   "function market(bytes32 id) view returns (uint128, uint128, uint128 owedAssets, uint128 owedShares, uint128, uint128)",
   "function position(bytes32 id, address user) view returns (uint256 supplyShares, uint128 borrowShares, uint128 collateral)",
   "function price() view returns (uint256)",
-  "function withdrawQueue(uint256 place) view returns (bytes32)",
 ]);
 
-/** Most markets that a vault may have (MetaMorpho's ConstantsLib). */
-const MOST_MARKETS = 30;
 const WAD = 10n ** 18n;
 /** Morpho's prices are loan tokens for collateral tokens, both in their smallest units, scaled by this. */
 const PRICE_SCALE = 10n ** 36n;
@@ -72,24 +70,26 @@ export const openVault: OpenPool = (deps) => {
   };
   return {
     async readBorrower(borrower, at) {
-      const { morpho, token, ids } = await readVault(config.pool, at);
+      const { morpho, token, markets } = await requireVault(config.pool, at);
+      const ids = markets.map(({ id }) => id);
       for (const id of ids) if (!readers.has(id)) readers.set(id, follow(morpho, token, id));
       const books = ids.map(async (id) => (await readers.get(id)?.readBorrower(borrower, at)) ?? []);
       return (await Promise.all(books)).flat();
     },
     async read(block, at) {
-      const { morpho, token, ids } = await readVault(config.pool, at);
-      const shares = await readShares({ vault: config.pool, morpho, ids }, block, rpc, at);
+      const vault = await requireVault(config.pool, at);
+      const { morpho, token } = vault;
+      const shares = await readShares(vault, block, rpc, at);
       const past = new Past(rpc, block, at);
       const markets: SharedBook[] = [];
       // A market in which the vault has nothing is followed too, so that no search holds up the round in which it lends there.
-      for (const [i, id] of ids.entries()) {
+      for (const [i, { id }] of vault.markets.entries()) {
         const reader = readers.get(id) ?? follow(morpho, token, id);
         readers.set(id, reader);
         markets.push({ ...(await reader.read(block, at, past)), share: shares[i] ?? 0 });
       }
       const [first] = markets.toSorted((a, b) => b.share - a.share);
-      return joinMarkets(first?.assets[0] ?? (await readLent(token, config, at)), markets);
+      return joinMarkets(first?.assets[0] ?? (await readLent(token, config, at)), markets, vault);
     },
   };
 };
@@ -97,7 +97,7 @@ export const openVault: OpenPool = (deps) => {
 type SharedBook = ValuedBook & { readonly share: number };
 
 /** The vault's book: of each market its share. A market in which it has none gives only the name of its collateral. */
-function joinMarkets(lent: Priced, markets: readonly SharedBook[]): PoolBook {
+function joinMarkets(lent: Priced, markets: readonly SharedBook[], { unread }: Vault): PoolBook {
   const own = markets.filter(({ share }) => share > 0);
   const collateralOf = ({ assets }: SharedBook) => assets[1] as Priced;
   // Markets of one collateral have oracles of their own. One that fails gets a place apart, so that its loans show as unpriced.
@@ -124,33 +124,21 @@ function joinMarkets(lent: Priced, markets: readonly SharedBook[]): PoolBook {
     assets,
     loans,
     totalDebtUsd: own.reduce((sum, { share, totalDebtUsd }) => sum + share * totalDebtUsd, 0),
-    doubts: [...new Set(own.flatMap(({ doubts = [] }) => doubts))],
+    doubts: [
+      ...new Set(own.flatMap(({ doubts = [] }) => doubts)),
+      ...unread.map((adapter) => `The vault also lends through ${adapter}, whose loans cannot be read.`),
+    ],
     calls: FREE_CALLS,
     disagreeing: own.flatMap(({ disagreeing }) => disagreeing),
     sources: new Map(own.flatMap(({ sources }) => [...sources])),
   };
 }
 
-/** The markets that a vault may lend to, and the token that it lends. */
-async function readVault(
-  vault: Hex,
-  at: PinnedReader,
-): Promise<{ readonly morpho: Hex; readonly token: Hex; readonly ids: readonly Hex[] }> {
-  const [morpho, token] = (await readViews([view(ABI, vault, "MORPHO"), view(ABI, vault, "asset")], at)) as [
-    Hex,
-    Hex,
-  ];
-  const places = Array.from({ length: MOST_MARKETS }, (_, place) =>
-    view(ABI, vault, "withdrawQueue", [place]),
-  );
-  const queue = (await readOptionalViews(places, at)).filter((id) => id !== null) as Hex[];
-  const params = await readViews(
-    queue.map((id) => view(ABI, morpho, "idToMarketParams", [id])),
-    at,
-  );
-  // What a vault keeps idle lies in a market without collateral.
-  const ids = queue.filter((_, i) => (params[i] as { collateralToken: string }).collateralToken !== NOBODY);
-  return { morpho, ids, token: lowerHex(token) };
+async function requireVault(pool: Hex, at: PinnedReader): Promise<Vault> {
+  const vault = await readVault(pool, at);
+  if (vault !== null) return vault;
+  const message = `${pool} does not answer as a Morpho vault: check the addresses in the configuration.`;
+  throw new MarketError("CALL_FAILED", message, { target: pool });
 }
 
 /** What the token that is lent is worth: a dollar where the configuration names no feed. */

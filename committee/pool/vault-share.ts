@@ -5,6 +5,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { readViews, view, wordsOf } from "../market/views.ts";
 import { medianOf, recentBlocks } from "./past.ts";
+import type { Lender, Vault, VaultMarket } from "./vault-markets.ts";
 
 const ABI = new Interface([
   "event Supply(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets, uint256 shares)",
@@ -21,22 +22,27 @@ const DUST = 1e-6;
 interface Move {
   readonly id: string;
   readonly block: bigint;
-  readonly isOwn: boolean;
+  readonly lender: bigint;
   readonly shares: bigint;
 }
+
+/** A lender of the vault, with its shares of a market now. */
+type Holding = Lender & { readonly shares: bigint };
 
 type Totals = Readonly<Record<"lentAssets" | "lentShares" | "owedAssets", bigint>>;
 
 /**
  * The vault's part of what is lent in each market, 0 to 1, which is its part of a loss there. The median of the recent blocks
  * counts, so a lender who comes or goes for the round's block changes nothing, whether he uses the vault or not.
+ * The part that a Vault V2 has of a MetaMorpho vault is that of the block alone.
  */
 export async function readShares(
-  { vault, morpho, ids }: { readonly vault: Hex; readonly morpho: Hex; readonly ids: readonly Hex[] },
+  { morpho, markets: listed }: Vault,
   block: Block,
   rpc: Pick<Rpc, "send">,
   at: PinnedReader,
 ): Promise<readonly number[]> {
+  const ids = listed.map(({ id }) => id);
   if (ids.length === 0) return [];
   const blocks = recentBlocks(block);
   const query = { address: morpho, topics: [[SUPPLY, WITHDRAW], ids] };
@@ -44,34 +50,36 @@ export async function readShares(
   const moves = logs.map(({ topics: [event, id = "", second, third], data, blockNumber }): Move => {
     const shares = wordsOf(data as Hex).at(-1) ?? 0n;
     const [lender = "0x0", added] = event === SUPPLY ? [third, shares] : [second, -shares];
-    return { id, block: BigInt(blockNumber), isOwn: BigInt(lender) === BigInt(vault), shares: added };
+    return { id, block: BigInt(blockNumber), lender: BigInt(lender), shares: added };
   });
-  const readMarket = async (id: Hex) => {
-    const views = [view(ABI, morpho, "market", [id]), view(ABI, morpho, "position", [id, vault])];
-    const [totals, own] = (await readViews(views, at)) as [Totals, Pick<Totals, "lentShares">];
-    const share = shareIn(
-      totals,
-      own.lentShares,
-      moves.filter((move) => move.id === id),
-      blocks,
-    );
+  const readMarket = async ({ id, lenders }: VaultMarket) => {
+    const positions = lenders.map(({ address }) => view(ABI, morpho, "position", [id, address]));
+    const views = [view(ABI, morpho, "market", [id]), ...positions];
+    const [totals, ...own] = (await readViews(views, at)) as [Totals, ...Pick<Totals, "lentShares">[]];
+    const holdings = lenders.map((lender, i) => ({ ...lender, shares: own[i]?.lentShares ?? 0n }));
+    const inMarket = moves.filter((move) => move.id === id);
+    const share = shareIn(totals, holdings, inMarket, blocks);
     return { share, owed: share * Number(totals.owedAssets) };
   };
-  const markets = await Promise.all(ids.map(readMarket));
+  const markets = await Promise.all(listed.map(readMarket));
   const all = markets.reduce((sum, { owed }) => sum + owed, 0);
   return markets.map(({ share, owed }) => (owed > DUST * all ? share : 0));
 }
 
 function shareIn(
   totals: Totals,
-  ownShares: bigint,
+  lenders: readonly Holding[],
   moves: readonly Move[],
   blocks: readonly bigint[],
 ): number {
   const heldAt = (block: bigint, now: bigint, changes: readonly Move[]): number =>
     Number(changes.reduce((held, move) => (move.block > block ? held - move.shares : held), now));
-  const ownMoves = moves.filter(({ isOwn }) => isOwn);
-  const own = medianOf(blocks.map((block) => heldAt(block, ownShares, ownMoves)));
+  const ownAt = (block: bigint): number =>
+    lenders.reduce((sum, { address, part, shares }) => {
+      const own = moves.filter(({ lender }) => lender === BigInt(address));
+      return sum + part * heldAt(block, shares, own);
+    }, 0);
+  const own = medianOf(blocks.map(ownAt));
   if (own <= 0 || totals.lentAssets === 0n) return 0;
   const all = medianOf(blocks.map((block) => heldAt(block, totals.lentShares, moves)));
   // What has just been lent and borrowed is in the debt already: the vault is never owed more than it has lent.

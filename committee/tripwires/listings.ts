@@ -1,6 +1,8 @@
 import { BreakwaterError } from "../lib/errors.ts";
+import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
+import { readVault } from "../pool/vault-markets.ts";
 import { addressAt, callOf, gaugeOf, toAddress, unitOf, wordsAt } from "./gauge.ts";
 import type { Gauge } from "./gauge.ts";
 
@@ -74,31 +76,20 @@ async function asComet(pool: Hex, at: PinnedReader): Promise<Listings | null> {
   };
 }
 
-/** Most markets that a vault may have (MetaMorpho's ConstantsLib). */
-const MOST_MARKETS = 30;
 /** Morpho's prices are loan tokens for collateral tokens, both in their smallest units, scaled by this. */
 const MORPHO_SCALE = 1e36;
 
 async function asVault(vault: Hex, at: PinnedReader): Promise<Listings | null> {
-  const [morpho, lent] = await Promise.all([
-    addressAt(callOf(vault, "MORPHO()"), at),
-    addressAt(callOf(vault, "asset()"), at),
-  ]);
-  if (morpho === null || lent === null) return null;
+  const found = await readVault(vault, at);
+  if (found === null) return null;
+  const lent = found.token;
   const lentUnit = await unitOf(lent, at);
-  const queue = Array.from({ length: MOST_MARKETS }, async (_, place) => {
-    const [id = 0n] = await wordsAt(callOf(vault, "withdrawQueue(uint256)", BigInt(place)), at);
-    const [, collateral = 0n, oracle = 0n] = await wordsAt(
-      callOf(morpho, "idToMarketParams(bytes32)", id),
-      at,
-    );
-    if (collateral === 0n) return [];
-    const asset = toAddress(collateral);
+  const queue = found.markets.map(async ({ collateral: asset, oracle }) => {
     const unit = (MORPHO_SCALE * lentUnit) / (await unitOf(asset, at));
-    return { asset, price: gaugeOf(callOf(toAddress(oracle), "price()"), unit) };
+    return { asset, price: gaugeOf(callOf(lowerHex(oracle), "price()"), unit) };
   });
   // Markets of one collateral have oracles of their own. The highest price lends the most.
-  const collaterals = [...Map.groupBy((await Promise.all(queue)).flat(), ({ asset }) => asset)].map(
+  const collaterals = [...Map.groupBy(await Promise.all(queue), ({ asset }) => asset)].map(
     ([asset, markets]): Listing => ({
       asset,
       feed: null,
@@ -111,11 +102,17 @@ async function asVault(vault: Hex, at: PinnedReader): Promise<Listings | null> {
   return {
     lent,
     assets: [{ asset: lent, feed: null, price: { calls: [], read: () => 1 } }, ...collaterals],
-    liftOf: (asset) => [
-      `submitCap for each market of ${asset} on the vault ${vault}`,
-      "acceptCap after the vault's timelock",
-      "setSupplyQueue with these markets",
-    ],
+    liftOf: (asset) =>
+      found.version === 2
+        ? [
+            `submit of increaseAbsoluteCap for the collateral ${asset} on the vault ${vault}`,
+            "that call after the vault's timelock",
+          ]
+        : [
+            `submitCap for each market of ${asset} on the vault ${vault}`,
+            "acceptCap after the vault's timelock",
+            "setSupplyQueue with these markets",
+          ],
   };
 }
 
@@ -123,6 +120,6 @@ async function asVault(vault: Hex, at: PinnedReader): Promise<Listings | null> {
 export async function readListings(pool: Hex, at: PinnedReader): Promise<Listings> {
   const found = (await Promise.all([asAave, asComet, asVault].map((as) => as(pool, at)))).find(Boolean);
   if (found != null) return found;
-  const message = `${pool} is no Aave v3 pool, Compound v3 market or MetaMorpho vault, so its prices cannot be watched.`;
+  const message = `${pool} is no Aave v3 pool, Compound v3 market or Morpho vault, so its prices cannot be watched.`;
   throw new UnknownPoolError("POOL_UNKNOWN", message, { pool });
 }

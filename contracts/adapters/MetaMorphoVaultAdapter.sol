@@ -23,7 +23,8 @@ import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 ///
 /// The one rung: Freeze is cap 0. The vault supplies no more to the market, by deposit or by reallocation. Everybody withdraws,
 /// repays and liquidates as before; what the vault has lent stays lent, and borrowers may draw what others supply, since
-/// Morpho Blue has nothing that stops borrowing or pauses: the other rungs do not exist.
+/// Morpho Blue has nothing that stops borrowing or pauses: the other rungs do not exist. Cap 0 does not protect against an
+/// overpriced oracle: anyone may supply to the market in the vault's name, which raises what the vault's shares seem worth.
 ///
 /// Trusts: the vault to hold its caps. A curator could also raise them past the timelock and move funds between markets;
 /// this code lowers caps and revokes raises.

@@ -30,30 +30,38 @@ contract MetaMorphoLossFeed is LossFeed {
     uint256 private constant VIRTUAL_ASSETS = 1;
 
     mapping(bytes32 marketId => Market) private _markets;
-    /// @dev The vault's withdraw queue at the last recording.
+    /// @dev The vault's markets at the last recording.
     bytes32[] private _queue;
 
     constructor(address newPool) LossFeed(newPool) {}
 
     /// @inheritdoc LossFeed
     function parts() external view override returns (uint256) {
-        return IMetaMorphoQueue(pool).withdrawQueueLength();
+        (, bytes32[] memory ids) = _lentTo();
+        return ids.length;
     }
 
-    function _takeStock() internal override returns (uint256 lost, uint256 debt) {
-        IMorphoDebt morpho = IMetaMorphoQueue(pool).MORPHO();
+    function _takeStock() internal virtual override returns (uint256 lost, uint256 debt) {
+        (IMorphoDebt morpho, bytes32[] memory queue) = _lentTo();
         bytes32[] memory known = _queue;
         for (uint256 i = 0; i < known.length; ++i) {
             lost += _lossOf(morpho, known[i]);
             debt += _markets[known[i]].debt;
         }
-        bytes32[] memory queue = new bytes32[](IMetaMorphoQueue(pool).withdrawQueueLength());
-        for (uint256 i = 0; i < queue.length; ++i) {
-            queue[i] = IMetaMorphoQueue(pool).withdrawQueue(i);
-            // What a market lost before the vault took it on is not the vault's.
-            _lossOf(morpho, queue[i]);
-        }
+        // What a market lost before the vault took it on is not the vault's.
+        for (uint256 i = 0; i < queue.length; ++i) _lossOf(morpho, queue[i]);
         _queue = queue;
+    }
+
+    /// @dev The markets that count now, each once.
+    function _lentTo() internal view virtual returns (IMorphoDebt morpho, bytes32[] memory ids) {
+        return _queueOf(IMetaMorphoQueue(pool));
+    }
+
+    function _queueOf(IMetaMorphoQueue vault) internal view returns (IMorphoDebt morpho, bytes32[] memory ids) {
+        ids = new bytes32[](vault.withdrawQueueLength());
+        for (uint256 i = 0; i < ids.length; ++i) ids[i] = vault.withdrawQueue(i);
+        return (vault.MORPHO(), ids);
     }
 
     /// @dev What the market's lenders lost since this was last asked, in the vault's asset.

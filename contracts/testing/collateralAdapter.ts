@@ -198,7 +198,9 @@ export const testCollateralAdapter = (
       const before = await configuration();
       const free = await adjustableOf(world);
       for (const parameter of PARAMETERS.filter((candidate) => !free.includes(candidate))) {
-        await expect(adapter.write(target, asset, { ...now, [parameter]: now[parameter] - 1n }, GRACE))
+        // A ratio that the protocol lacks reads as 0.
+        const other = now[parameter] === 0n ? 1n : now[parameter] - 1n;
+        await expect(adapter.write(target, asset, { ...now, [parameter]: other }, GRACE))
           .to.be.revertedWithCustomError(adapter, "NotAdjustable")
           .withArgs(asset, PARAMETERS.indexOf(parameter));
       }

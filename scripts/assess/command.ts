@@ -85,7 +85,7 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     example: { about: "take a made-up book, in a reconstructed crash" },
     pool: {
       value: text("POOL", "an address or a name"),
-      about: "an Aave v3 pool, a Compound v3 market or a MetaMorpho vault; in a book, its name (default all)",
+      about: "an Aave v3 pool, a Compound v3 market or a Morpho vault; in a book, its name (default all)",
     },
     data: { value: FOLDER, about: "hourly prices; with --rpc they replace the chain's feeds" },
     at: { value: TIME, about: "the hour whose forecast is used, UTC (default the newest)" },

@@ -21,14 +21,14 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
     "governance",
     "scores of proposals, the gated governor",
     "{ProposalOracle,governance/*,simulation/*}",
-    "`deployGovernance`",
+    "with `governance`",
   ],
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],
   [
     "other protocols",
-    "steward, guardian and losses on Compound v3 and MetaMorpho; Safes and pausable contracts",
+    "steward, guardian and losses on Compound v3 and Morpho's vaults; Safes and pausable contracts",
     "{adapters,feeds}/*",
-    "no",
+    "on their protocol",
   ],
   ["liquidity", "fees, deposits, rewards, a treasury and cover that follow scores", "liquidity/*", "no"],
 ];

@@ -5,15 +5,13 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
 import { contractAt, readOptionalViews, view } from "../../../committee/market/views.ts";
+import { readVault } from "../../../committee/pool/vault-markets.ts";
 import { AssessError } from "../subject.ts";
 
 const ABI = new Interface([
   "function ADDRESSES_PROVIDER() view returns (address)",
-  "function MORPHO() view returns (address)",
   "function POOL() view returns (address)",
   "function QUOTE_FEED_1() view returns (address)",
-  "function adaptersLength() view returns (uint256)",
-  "function asset() view returns (address)",
   "function baseToken() view returns (address)",
   "function baseTokenPriceFeed() view returns (address)",
   "function getAssetInfo(uint8 i) view returns (uint8, address asset, address priceFeed, uint64, uint64 borrowFactor, uint64 liquidateFactor, uint64, uint128)",
@@ -23,9 +21,7 @@ const ABI = new Interface([
   "function getPriceOracle() view returns (address)",
   "function getReservesList() view returns (address[])",
   "function getSourceOfAsset(address asset) view returns (address)",
-  "function idToMarketParams(bytes32 id) view returns (address, address collateralToken, address oracle, address, uint256)",
   "function numAssets() view returns (uint8)",
-  "function withdrawQueue(uint256 place) view returns (bytes32)",
 ]);
 
 /** An asset that a pool lists. */
@@ -111,33 +107,23 @@ async function asComet(pool: Hex, at: PinnedReader): Promise<Protocol | null> {
   };
 }
 
-/** Most markets that a vault may have (MetaMorpho's ConstantsLib). */
-const MOST_MARKETS = 30;
-
-async function asVault(vault: Hex, at: PinnedReader): Promise<Protocol | null> {
-  const [morpho, token] = await Promise.all([maybe(vault, "MORPHO", at), maybe(vault, "asset", at)]);
-  if (morpho === null || token === null) return null;
-  const queue = Array.from({ length: MOST_MARKETS }, async (_, place) => {
-    const id = await maybe(vault, "withdrawQueue", at, place);
-    if (id === null) return [];
-    const { collateralToken, oracle } = await contractAt(
-      ABI,
-      morpho,
-      at,
-    )<Record<"collateralToken" | "oracle", Hex>>("idToMarketParams", id);
-    if (collateralToken === NOBODY) return [];
-    return {
-      token: lowerHex(collateralToken),
+async function asVault(pool: Hex, at: PinnedReader): Promise<Protocol | null> {
+  const vault = await readVault(pool, at);
+  if (vault === null) return null;
+  const { morpho, token: lent, version } = vault;
+  const markets = await Promise.all(
+    vault.markets.map(async ({ collateral, oracle }) => ({
+      token: collateral,
       source: oracle,
       quote: await maybe(oracle, "QUOTE_FEED_1", at),
-    };
-  });
-  const [markets, lent] = [(await Promise.all(queue)).flat(), lowerHex(token)];
+    })),
+  );
   const source = markets.find(({ quote }) => quote !== null)?.quote ?? null;
-  const about = { name: "morpho", title: "MetaMorpho vault", notBefore: Date.UTC(2023, 10) / 1_000 } as const;
+  const title = version === 1 ? "MetaMorpho vault" : "Morpho Vault V2";
+  const about = { name: "morpho", title, notBefore: Date.UTC(2023, 10) / 1_000 } as const;
   return {
     ...about,
-    root: morpho,
+    root: morpho === NOBODY ? pool : morpho,
     searches: markets.length,
     lent,
     listings: [{ token: lent, source }, ...markets],
@@ -150,17 +136,15 @@ export async function findProtocol(pool: Hex, at: PinnedReader): Promise<Protoco
     (one) => one !== null,
   );
   if (found !== undefined) return found;
-  const [ofProvider, ofToken, ofV2, adapters] = await Promise.all(
-    ["getPool", "POOL", "getAddressesProvider", "adaptersLength"].map((name) => maybe(pool, name, at)),
+  const [ofProvider, ofToken, ofV2] = await Promise.all(
+    ["getPool", "POOL", "getAddressesProvider"].map((name) => maybe(pool, name, at)),
   );
   const meant = ofProvider ?? ofToken;
   const hint =
     (meant && `It belongs to the pool at ${meant}: name that with --pool.`) ??
     (ofV2 && "It looks like a pool of Aave v2: write its loans into a book for --book.") ??
-    (adapters === null
-      ? "Check --pool."
-      : "It looks like a Morpho vault V2: write its loans into a book for --book.");
+    "Check --pool.";
   throw new AssessError(
-    `The contract at ${pool} is no Aave v3 pool, Compound v3 market or MetaMorpho vault. ${hint}`,
+    `The contract at ${pool} is no Aave v3 pool, Compound v3 market or Morpho vault. ${hint}`,
   );
 }

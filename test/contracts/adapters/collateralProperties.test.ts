@@ -2,6 +2,7 @@ import { network } from "hardhat";
 import { aaveCollateralWorld } from "../../fixtures/adapters/aaveWorld.ts";
 import { cometCollateralWorld } from "../../fixtures/adapters/cometWorld.ts";
 import { metaMorphoCollateralWorld } from "../../fixtures/adapters/metaMorphoWorld.ts";
+import { vaultV2CollateralWorld } from "../../fixtures/adapters/vaultV2World.ts";
 import type { Build, CollateralWorld } from "../../../contracts/testing/worlds.ts";
 import { testCollateralAdapter } from "../../../contracts/testing/collateralAdapter.ts";
 
@@ -10,6 +11,7 @@ const WORLDS: Readonly<Record<string, Build<CollateralWorld>>> = {
   "CometV3CollateralAdapter on a Compound v3 double": cometCollateralWorld,
   "MetaMorphoVaultAdapter on Morpho Blue": (on) => metaMorphoCollateralWorld(on),
   "MetaMorphoAdapter on Morpho Blue": (on) => metaMorphoCollateralWorld(on, "market"),
+  "MorphoVaultV2Adapter on Morpho Blue": vaultV2CollateralWorld,
 };
 
 const connection = await network.create();

@@ -3,6 +3,7 @@ import { aavePauseWorld } from "../../fixtures/adapters/aaveWorld.ts";
 import { cometPauseWorld, cometSharedPauseWorld } from "../../fixtures/adapters/cometWorld.ts";
 import { metaMorphoPauseWorld } from "../../fixtures/adapters/metaMorphoWorld.ts";
 import { pausableWorld, safeWorld, timedWorld } from "../../fixtures/adapters/pausableWorlds.ts";
+import { vaultV2PauseWorld } from "../../fixtures/adapters/vaultV2World.ts";
 import type { Build, PauseWorld } from "../../../contracts/testing/worlds.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
 import { testPauseAdapter } from "../../../contracts/testing/pauseAdapter.ts";
@@ -20,6 +21,7 @@ const LENDING: readonly (readonly [string, Build<PauseWorld>, readonly bigint[]]
   ],
   ["MetaMorphoVaultAdapter on Morpho Blue", (on) => metaMorphoPauseWorld(on), [freeze]],
   ["MetaMorphoAdapter on Morpho Blue", (on) => metaMorphoPauseWorld(on, "market"), [freeze]],
+  ["MorphoVaultV2Adapter on Morpho Blue", vaultV2PauseWorld, [freeze]],
 ];
 
 const connection = await network.create();

@@ -58,6 +58,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
     error NotCuratorNorGuardianRole();
     error NotCuratorRole();
     error NotEnoughLiquidity();
+    error PendingCap(Id id);
     error PendingRemoval();
     error SupplyCapExceeded(Id id);
     error TimelockNotElapsed();
@@ -89,6 +90,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
     }
 
     function setCurator(address newCurator) external onlyOwner {
+        if (newCurator == curator) revert AlreadySet();
         curator = newCurator;
     }
 
@@ -157,6 +159,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
             Id id = withdrawQueue[i];
             if (_isIn(queue, id, queue.length)) continue;
             if (config[id].cap != 0) revert InvalidMarketRemovalNonZeroCap(id);
+            if (pendingCap[id].validAt != 0) revert PendingCap(id);
             if (MORPHO.supplyShares(id, address(this)) != 0) {
                 if (config[id].removableAt == 0) revert InvalidMarketRemovalNonZeroSupply(id);
                 if (block.timestamp < config[id].removableAt) revert InvalidMarketRemovalTimelockNotElapsed(id);

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.37;
+
+import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollateralAdapter.sol";
+import {Rung} from "../interfaces/IPauseAdapter.sol";
+import {IMorphoVaultV2} from "../interfaces/morpho/IMorphoVaultV2.sol";
+import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
+
+/// @title MorphoVaultV2Adapter
+/// @notice Lowers what a Morpho Vault V2 may lend against a collateral. Is one of the vault's sentinels, so its curator stays.
+/// Obeys one steward and one guardian.
+///
+/// Morpho's meanings
+/// - The target is the vault. The supply cap is its absolute cap on the collateral, in base units of the vault's asset. It
+///   covers every Morpho Blue market of that collateral, but not what the vault lends through a MetaMorpho vault.
+/// - Those markets have LLTVs of their own, all immutable: the ratios read as 0.
+/// - H5: a cap of 0 allows nothing, and none is unlimited. The steward never writes 0: that is the guardian's rung.
+/// - H2: lowering is at once. Raising is the vault's own: its curator submits, its timelock waits, anyone executes. The vault
+///   keeps no list of raises that wait, so a lowering cannot revoke them. Anyone who names one to `revokeRaise` can.
+/// - H6: a collateral with cap 0 is held. One that the vault never took looks the same.
+///
+/// The one rung: Freeze is cap 0. The vault lends no more against the collateral; if it sends deposits to such a market, they
+/// revert. Everybody withdraws, repays and liquidates as before, and borrowers may draw what the vault has supplied.
+///
+/// Trusts: the vault to hold its caps. A sentinel could also lower any other cap, revoke any call that waits and take funds
+/// back into the vault; this code lowers the caps of collaterals and revokes their earlier raises.
+contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
+    /// @notice The policy names another vault than the adapter's.
+    error AnotherVault(address target, address vault);
+    /// @notice A cap is raised in the vault, not here.
+    error RaiseRefused(uint256 supplyCap, uint256 wanted);
+    /// @notice The call raises no cap that was lowered here after the call was submitted.
+    error NotRevocable(bytes data);
+
+    IMorphoVaultV2 public immutable vault;
+    address public immutable steward;
+    /// @notice When a cap was last lowered here, by its id in the vault; 0 for never.
+    mapping(bytes32 id => uint256) public loweredAt;
+
+    constructor(IMorphoVaultV2 newVault, address newSteward, address newGuardian) GuardedPause(newGuardian) {
+        vault = newVault;
+        steward = newSteward;
+    }
+
+    function write(address target, address asset, Parameters calldata next, uint32) external override {
+        // Check:
+        if (msg.sender != steward) revert OnlySteward(msg.sender, steward);
+        CollateralState memory state = collateralState(target, asset);
+        if (state.held) revert MarketHeld(asset);
+        if (next.ltvBps != 0) revert NotAdjustable(asset, Parameter.Ltv);
+        if (next.liquidationThresholdBps != 0) revert NotAdjustable(asset, Parameter.LiquidationThreshold);
+        if (next.borrowCap != UNLIMITED) revert NotAdjustable(asset, Parameter.BorrowCap);
+        if (next.supplyCap == 0) revert ZeroRefused(asset, Parameter.SupplyCap);
+        uint128 cap = state.parameters.supplyCap;
+        if (next.supplyCap > cap) revert RaiseRefused(cap, next.supplyCap);
+
+        // Interaction:
+        if (next.supplyCap < cap) _lower(asset, next.supplyCap);
+    }
+
+    /// @notice Revokes a raise that the curator submitted before the cap was lowered here: anyone could execute it and undo
+    /// the lowering. A later raise is the curator's answer, and stays. Anyone may call.
+    /// @param data The submitted call, as the vault's `Submit` event has it.
+    /// @dev The time of a submission follows from the present timelock. After a change of that, it is off by the change.
+    function revokeRaise(bytes calldata data) external {
+        // Check:
+        bytes4 selector = IMorphoVaultV2.increaseAbsoluteCap.selector;
+        if (bytes4(data) != selector) revert NotRevocable(data);
+        uint256 lowered = loweredAt[keccak256(abi.decode(data[4:], (bytes)))];
+        if (lowered == 0 || vault.executableAt(data) > lowered + vault.timelock(selector)) revert NotRevocable(data);
+
+        // Interaction:
+        vault.revoke(data);
+    }
+
+    function adjustable(address target, address) external view override returns (uint8) {
+        _requireVault(target);
+        return vault.isSentinel(address(this)) ? uint8(1 << uint8(Parameter.SupplyCap)) : 0;
+    }
+
+    function eModesOf(address, address) external pure override returns (uint256) {
+        return 0;
+    }
+
+    /// @dev The vault holds every cap up to the one that stands, to the last wei.
+    function quantise(
+        address target,
+        address asset,
+        Parameters calldata wanted,
+        bool
+    ) external view override returns (Parameters memory quantised) {
+        quantised = collateralState(target, asset).parameters;
+        if (wanted.supplyCap < quantised.supplyCap) quantised.supplyCap = wanted.supplyCap;
+    }
+
+    function collateralState(
+        address target,
+        address asset
+    ) public view override returns (CollateralState memory state) {
+        _requireVault(target);
+        uint256 cap = vault.absoluteCap(keccak256(_idDataOf(asset)));
+        // Safe cast: a cap that fills 128 bits reads as one below UNLIMITED, which it is not.
+        state.parameters.supplyCap = cap < UNLIMITED ? uint128(cap) : UNLIMITED - 1;
+        state.parameters.borrowCap = UNLIMITED;
+        state.held = cap == 0;
+    }
+
+    function rungOf(address target, address asset) public view override returns (Rung) {
+        return collateralState(target, asset).held ? Rung.Freeze : Rung.None;
+    }
+
+    function _raise(address, address asset, Rung) internal override {
+        _lower(asset, 0);
+    }
+
+    function _supported() internal pure override returns (uint8) {
+        return uint8(1 << uint8(Rung.Freeze));
+    }
+
+    function _lower(address asset, uint256 supplyCap) private {
+        bytes memory idData = _idDataOf(asset);
+        loweredAt[keccak256(idData)] = block.timestamp;
+        vault.decreaseAbsoluteCap(idData, supplyCap);
+    }
+
+    function _requireVault(address target) private view {
+        if (target != address(vault)) revert AnotherVault(target, address(vault));
+    }
+
+    /// @dev What the vault's routes to Morpho Blue name a collateral by.
+    function _idDataOf(address asset) private pure returns (bytes memory) {
+        return abi.encode("collateralToken", asset);
+    }
+}

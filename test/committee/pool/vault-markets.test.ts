@@ -1,0 +1,85 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import { createPoolReaders } from "../../../committee/pool/pools.ts";
+import { readListings } from "../../../committee/tripwires/listings.ts";
+import { findProtocol } from "../../../scripts/assess/chain/protocol.ts";
+import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
+
+const USDC = 10n ** 6n;
+const connection = await network.create();
+const { ethers, provider, networkHelpers } = connection;
+const rpc = hardhatRpc(provider);
+
+/** The vault has lent 100,000 against wstETH and 50,000 against LINK. A MetaMorpho vault has 300,000 in the first market. */
+async function aVault() {
+  const world = await deployVaultV2(connection);
+  const { steth, link, address, borrow, lend, v1 } = world;
+  await lend(steth, 100_000n * USDC);
+  await lend(link, 50_000n * USDC);
+  await v1.deposit(300_000n * USDC);
+  const [, , , , first, second] = await ethers.getSigners();
+  await borrow(first!, { market: steth, held: 100n, owed: 17_000n });
+  await borrow(second!, { market: link, held: 5_000n, owed: 14_000n });
+  const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
+  const config = aConfig({
+    chain: { multicall },
+    pools: [{ pool: address, protocol: "morpho", assets: {} }],
+  });
+  const read = async () => {
+    // Shares are the median of recent blocks.
+    await networkHelpers.mine(600);
+    const [reader] = createPoolReaders({ config, rpc, store: aBorrowerStore(), log: silentLogger });
+    const { loans, doubts } = (await reader!.read(await rpc.head(NEVER), NEVER)).book!;
+    return { doubts, loans: loans.map(({ debt, share }) => [Math.round(debt[0]!.usd), share?.toFixed(3)]) };
+  };
+  const pinned = async () => ({
+    reader: rpc,
+    multicall,
+    blockHash: (await rpc.head(NEVER)).hash,
+    signal: NEVER,
+  });
+  return { ...world, read, pinned };
+}
+
+describe("A Morpho Vault V2", () => {
+  it("has of each loan its share of the market", async () => {
+    const { read } = await networkHelpers.loadFixture(aVault);
+    const loans = [
+      [17_000, "0.250"],
+      [14_000, "1.000"],
+    ];
+    expect(await read()).to.deep.equal({ doubts: [], loans });
+  });
+
+  it("has its part of what a MetaMorpho vault lends for it, too", async () => {
+    const { read, addRoute, toV1, lend } = await networkHelpers.loadFixture(aVault);
+    await addRoute(toV1);
+    await lend("v1", 100_000n * USDC);
+    expect((await read()).loans[0]).to.deep.equal([17_000, "0.400"]);
+  });
+
+  it("is in doubt where it lends in a way that cannot be read", async () => {
+    const { read, addRoute } = await networkHelpers.loadFixture(aVault);
+    const unknown = await (await ethers.deployContract("UnknownRouteDouble")).getAddress();
+    await addRoute(unknown);
+    expect((await read()).doubts).to.deep.equal([
+      `The vault also lends through ${lowerHex(unknown)}, whose loans cannot be read.`,
+    ]);
+  });
+
+  it("is known to assess and to the tripwires, with its collaterals", async () => {
+    const { address, steth, link, pinned } = await networkHelpers.loadFixture(aVault);
+    const { loanToken, collateralToken } = steth.params;
+    const tokens = [loanToken, collateralToken, link.params.collateralToken].map(lowerHex);
+    const { title, listings } = await findProtocol(lowerHex(address), await pinned());
+    expect([title, listings.map(({ token }) => token)]).to.deep.equal(["Morpho Vault V2", tokens]);
+    const { assets, liftOf } = await readListings(lowerHex(address), await pinned());
+    expect(assets.map(({ asset }) => asset)).to.deep.equal(tokens);
+    expect(liftOf(tokens[1]!)[0]).to.contain("increaseAbsoluteCap");
+  });
+});

@@ -1,0 +1,108 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { RUNG, UNLIMITED } from "../../../contracts/testing/worlds.ts";
+import { VAULT_TIMELOCK } from "../../fixtures/adapters/deployMetaMorpho.ts";
+import { marketData } from "../../fixtures/adapters/deployVaultV2.ts";
+import { deployHooksOn, freezeOnly, policyOn } from "../../fixtures/adapters/hooks.ts";
+import { guardedVaultV2 } from "../../fixtures/adapters/vaultV2World.ts";
+
+const connection = await network.create();
+const { networkHelpers } = connection;
+const USDC = 10n ** 6n;
+
+const fixture = async () => {
+  const { world, deployed, target, asset, steward, guardian, stranger } = await guardedVaultV2(connection);
+  const parameters = { ltvBps: 0, liquidationThresholdBps: 0, borrowCap: UNLIMITED };
+  return {
+    ...world,
+    adapter: deployed.connect(stranger),
+    freeze: () => deployed.connect(guardian).raise(target, asset, RUNG.freeze),
+    write: (supplyCap: bigint) =>
+      deployed.connect(steward).write(target, asset, { ...parameters, supplyCap }, 0),
+    execute: async (data: string) => {
+      await networkHelpers.time.increase(VAULT_TIMELOCK);
+      return stranger.sendTransaction({ to: target, data });
+    },
+  };
+};
+
+describe("MorphoVaultV2Adapter", () => {
+  it("lets the steward lower a collateral's cap on a warning, and the guardian close it on an alarm", async () => {
+    const { vault, address, dao, steth, link, capOf } = await networkHelpers.loadFixture(fixture);
+    const subject = { target: address, asset: steth.params.collateralToken, admin: dao.address };
+    const { steward, guardian, id, rounds } = await deployHooksOn(connection, subject);
+    const sentinel = await connection.ethers.deployContract("MorphoVaultV2Adapter", [
+      vault,
+      steward,
+      guardian,
+    ]);
+    const adapter = await sentinel.getAddress();
+    await vault.setIsSentinel(adapter, true);
+    const supply = {
+      anchor: 1_000_000n * USDC,
+      targets: [800_000n * USDC, 600_000n * USDC, 500_000n * USDC],
+    };
+    await steward.connect(dao).setPolicy(id, policyOn(subject, adapter, { supply }));
+    await guardian.connect(dao).setPolicy(id, freezeOnly(subject, adapter));
+    await rounds(30_00, 8);
+    expect(await capOf(steth)).to.be.oneOf(supply.targets);
+    await rounds(70_00, 2);
+    expect([await capOf(steth), await capOf(link)]).to.deep.equal([0n, 400_000n * USDC]);
+  });
+
+  it("G1 a freeze closes one collateral to the allocator and to deposits, and lets money come back", async () => {
+    const { vault, allocator, route, steth, link, lend, deposit, freeze } =
+      await networkHelpers.loadFixture(fixture);
+    await lend(steth, 100n * USDC);
+    await vault.connect(allocator).setLiquidityAdapterAndData(route, marketData(steth));
+    await freeze();
+    await expect(deposit(USDC)).to.be.revertedWithCustomError(vault, "ZeroAbsoluteCap");
+    await vault.connect(allocator).setLiquidityAdapterAndData(connection.ethers.ZeroAddress, "0x");
+    await expect(lend(steth, USDC)).to.be.revertedWithCustomError(vault, "ZeroAbsoluteCap");
+    await lend(link, USDC);
+    await vault.connect(allocator).deallocate(route, marketData(steth), 100n * USDC);
+  });
+
+  it("does not close what the vault lends through a MetaMorpho vault", async () => {
+    const { morpho, steth, toV1, addRoute, lend, freeze } = await networkHelpers.loadFixture(fixture);
+    await addRoute(toV1);
+    await freeze();
+    await lend("v1", 5n * USDC);
+    expect((await morpho.market(steth.id)).totalSupplyAssets).to.equal(5n * USDC);
+  });
+
+  it("H2 reverts with RaiseRefused: raising is the vault's own", async () => {
+    const { adapter, write } = await networkHelpers.loadFixture(fixture);
+    await expect(write(1_000_000n * USDC + 1n))
+      .to.be.revertedWithCustomError(adapter, "RaiseRefused")
+      .withArgs(1_000_000n * USDC, 1_000_000n * USDC + 1n);
+  });
+
+  it("H2 a raise that waited undoes a freeze, unless somebody has revoked it", async () => {
+    const { adapter, vault, steth, raiseOf, capOf, freeze, execute } =
+      await networkHelpers.loadFixture(fixture);
+    const [revoked, overlooked] = [raiseOf(steth, 3_000_000n * USDC), raiseOf(steth, 2_000_000n * USDC)];
+    for (const data of [revoked, overlooked]) await vault.submit(data);
+    await freeze();
+    await adapter.revokeRaise(revoked);
+    await expect(execute(revoked)).to.be.revertedWithCustomError(vault, "DataNotTimelocked");
+    await execute(overlooked);
+    expect(await capOf(steth)).to.equal(2_000_000n * USDC);
+  });
+
+  it("H2 reverts with NotRevocable for a later raise, another collateral's, and any other call", async () => {
+    const { adapter, vault, steth, link, route, raiseOf, capOf, write, execute } =
+      await networkHelpers.loadFixture(fixture);
+    const [later, ofLink] = [raiseOf(steth, 1_000_000n * USDC), raiseOf(link, 500_000n * USDC)];
+    const other = vault.interface.encodeFunctionData("removeAdapter", [route]);
+    for (const data of [ofLink, other]) await vault.submit(data);
+    await write(700_000n * USDC);
+    await vault.submit(later);
+    for (const data of [later, ofLink, other])
+      await expect(adapter.revokeRaise(data))
+        .to.be.revertedWithCustomError(adapter, "NotRevocable")
+        .withArgs(data);
+    await execute(later);
+    expect(await capOf(steth)).to.equal(1_000_000n * USDC);
+  });
+});
