@@ -72,8 +72,14 @@ const deploymentSchema = z.object({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   multicall: address.default(MULTICALL),
   markets: z.record(z.string(), z.object({ feed: address })),
+  feeds: z.record(z.string(), address).optional(),
+  proposals: z.unknown().optional(),
   contracts: z.record(z.string(), z.object({ address })),
-  pools: z.array(z.object({ pool: address, assets: z.record(z.string(), z.unknown()) })).optional(),
+  pools: z
+    .array(
+      z.object({ pool: address, protocol: z.string().optional(), assets: z.record(z.string(), z.unknown()) }),
+    )
+    .optional(),
   secondPrices: z.record(z.string(), z.unknown()).optional(),
 });
 
@@ -162,7 +168,7 @@ Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it 
 
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
 export async function configure(input: InputOf<"config">): Promise<string> {
-  const { chainId, multicall, markets, contracts, pools, secondPrices } = readForm(
+  const { chainId, multicall, markets, contracts, feeds, proposals, pools, secondPrices } = readForm(
     input.deployment,
     deploymentSchema,
   );
@@ -171,6 +177,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     refuse(`${input.deployment} has no contract ${name}: give the file of a whole deployment.`);
   const feedOf = (asset: "BTC" | "ETH"): Hex =>
     markets[`W${asset}`]?.feed ??
+    feeds?.[`W${asset}`] ??
     PANEL_FEEDS[chainId]?.[asset === "BTC" ? 0 : 1] ??
     refuse(
       `${input.deployment} has no market W${asset}, whose feed every model reads: write node.json by hand, with the feed of ${asset} in "feeds.panel".`,
@@ -232,6 +239,7 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     store: `breakwater-${member}.sqlite`,
     ledger: { address: addressOf("SkillLedger"), history: addressOf("ScoreHistory"), keep: member < KEEPERS },
     ...(pools && { pools }),
+    proposals,
     hooks: {
       steward: addressOf("CollateralSteward"),
       guardian: addressOf("PauseGuardian"),

@@ -1,4 +1,4 @@
-import { Contract, ZeroAddress, formatUnits, isError } from "ethers";
+import { Contract, ZeroAddress, formatUnits } from "ethers";
 import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { mapInChunks } from "../../committee/governance/votes.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
@@ -6,6 +6,7 @@ import { DEEPEST, FEED_GETTERS } from "../assess/chain/oracles.ts";
 import { AAVE } from "./aave-roles.ts";
 import { DeployError } from "./chain.ts";
 import type { BreakwaterInput } from "./core.ts";
+import { isRefusal, newestAnswer } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
 import type { Plan } from "./plan.ts";
 import type { StewardPolicy } from "./policies.ts";
@@ -48,7 +49,7 @@ export async function checkAaveMarkets(
 
 /** A feed must give the price of the asset, or of what Aave's adapter reads for it: ether's, for staked ether. */
 async function checkFeed(plan: Plan, oracle: AaveOracle, { symbol, asset, feed, event }: CollateralMarket) {
-  const answer = await newestAnswer(plan, feed, symbol);
+  const answer = await newestAnswer(plan, feed, `reserves.${symbol}.feed`);
   // A peg's feed may count in what the asset is pegged to.
   if (event.kind === MARKET_KIND.Peg) return;
   const isNear = (price: number): boolean => Math.abs(price - answer) <= price / 10;
@@ -71,8 +72,6 @@ const ask = <Answer>(plan: Plan, address: string, name: string, type: string): P
     throw error;
   });
 
-const isRefusal = (error: unknown): boolean => isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION");
-
 /** The prices of the feeds and adapters that an adapter reads. */
 async function pricesBehind(plan: Plan, source: string, depth = 0): Promise<number[]> {
   const named = await Promise.all(FEED_GETTERS.map((name) => ask<string>(plan, source, name, "address")));
@@ -87,25 +86,6 @@ async function pricesBehind(plan: Plan, source: string, depth = 0): Promise<numb
     prices.push(...(await pricesBehind(plan, inner, depth + 1)));
   }
   return prices;
-}
-
-/** Nodes and ledger read a price's history from its feed's rounds. Aave's capped adapters have none. */
-async function newestAnswer(plan: Plan, feed: string, symbol: string): Promise<number> {
-  const contract = plan.at("AggregatorV3Interface", feed);
-  const refusal = `The feed of ${symbol}, ${feed}, keeps no rounds: name a Chainlink feed of its price in reserves.${symbol}.feed.`;
-  try {
-    const [round, answer, , updatedAt] = await contract.latestRoundData();
-    await contract.getRoundData(round);
-    // Some adapters answer every round, also the next, with their present price.
-    const next = await contract.getRoundData(round + 1n).catch((error: unknown) => {
-      if (isRefusal(error)) return null;
-      throw error;
-    });
-    if (updatedAt === 0n || next?.[3] === updatedAt) throw new DeployError(refusal);
-    return Number(formatUnits(answer, await contract.decimals()));
-  } catch (error) {
-    throw isRefusal(error) ? new DeployError(refusal, error) : error;
-  }
 }
 
 const EMODES = Array.from({ length: 255 }, (_, i) => i + 1);

@@ -68,9 +68,15 @@ export const readBuildInfo = ({ buildInfoId }: Artifact): BuildInfo =>
   JSON.parse(readFileSync(join(FOLDER, "build-info", `${buildInfoId}.json`), "utf8")) as BuildInfo;
 
 /** Creation code with its libraries and arguments in it. `libraries` has their addresses by name. */
-export function creationCode(
-  { contractName, interface: abi, bytecode, linkReferences }: Artifact,
+export const creationCode = (
+  artifact: Artifact,
   args: readonly unknown[],
+  libraries: ReadonlyMap<string, string>,
+): string => linked(artifact, libraries) + artifact.interface.encodeDeploy(args).slice(2);
+
+/** The same without arguments. */
+export function linked(
+  { contractName, bytecode, linkReferences }: Artifact,
   libraries: ReadonlyMap<string, string>,
 ): string {
   let code = bytecode;
@@ -82,7 +88,7 @@ export function creationCode(
       code = `${code.slice(0, at)}${address.slice(2).toLowerCase()}${code.slice(at + 2 * length)}`;
     }
   }
-  return code + abi.encodeDeploy(args).slice(2);
+  return code;
 }
 
 /**

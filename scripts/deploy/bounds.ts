@@ -1,7 +1,7 @@
 import type { MemberInput } from "./core.ts";
 import { MOST_MARKETS, ParametersError } from "./parameters.ts";
 import type { MarketParameters } from "./parameters.ts";
-import { MOST_FOLLOWED } from "./policies.ts";
+import { MOST_FOLLOWED, NO_RULE } from "./policies.ts";
 import type { GuardianParameters, ReserveTerms, RuleParameters, StewardParameters } from "./policies.ts";
 
 // What the contracts refuse, said before the first transaction. Policies are set only after the DAO's vote, where a refusal
@@ -82,9 +82,16 @@ function* committeeBounds(
 export function* stewardBounds(policy: StewardParameters, reserve: ReserveTerms): Problems {
   const { ltv, liquidationThreshold: ramp, supplyCap, borrowCap, eModes, bands, minGapBps } = policy;
   yield* within("loosenExpiry", policy.loosenExpiry, HOUR, 30 * DAY);
-  yield* within("minGapBps", minGapBps, 1, Math.min(50_00, reserve.liquidationThresholdBps - reserve.ltvBps));
+  const movesLtv = ltv !== NO_RULE;
+  if (movesLtv)
+    yield* within(
+      "minGapBps",
+      minGapBps,
+      1,
+      Math.min(50_00, reserve.liquidationThresholdBps - reserve.ltvBps),
+    );
   const tracks = [
-    ["ltv", "ltvBps", ltv, reserve.ltvBps],
+    ["ltv", "ltvBps", movesLtv ? ltv : null, movesLtv ? reserve.ltvBps : 0],
     ["liquidationThreshold", "liquidationThresholdBps", ramp, reserve.liquidationThresholdBps],
     ["supplyCap", "supplyCapTokens", supplyCap, supplyCap?.anchorTokens ?? 0],
     ["borrowCap", "borrowCapTokens", borrowCap, borrowCap?.anchorTokens ?? 0],

@@ -40,6 +40,7 @@ export const planOnMarket = async <A extends Adapters>(
     chainId,
     scoreIds: scoreIdsOf(markets, pools, forecasts),
   });
+  const governance = input.planGovernor?.(plan, core) ?? null;
   const { timelock, oracle, history, bonds } = core;
 
   plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));
@@ -54,6 +55,7 @@ export const planOnMarket = async <A extends Adapters>(
   const policies = [...policyBatches(core, guarded, pools), ...(caps?.batches ?? [])];
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
+  if (governance !== null) plan.steps.push(...batchSteps(timelock, governance.setup, deployer));
   plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
 
   plan.steps.push(...grants, ...(caps?.grants ?? []), ...policySteps.map(([, execute]) => execute));
@@ -69,6 +71,8 @@ export const planOnMarket = async <A extends Adapters>(
     forecasts,
     /** Null where no cap trails usage. */
     caps,
+    /** Null without a governor. */
+    governance,
     scoreFeeds: Object.fromEntries(feeds),
     /** Operations of the timelock that wait for the adapters' roles. */
     policyOperations: policies.map(({ calls }) => operationOf(calls)),

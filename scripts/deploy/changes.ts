@@ -13,6 +13,8 @@ import type { Batch } from "./timelock.ts";
 export interface Changes {
   /** In the order in which they can be executed. */
   readonly batches: readonly Batch[];
+  /** Settings of the governor, which only a proposal of its own changes. */
+  readonly voted: readonly Batch[];
   /** What cannot be asked for yet, a sentence each. */
   readonly later: readonly string[];
 }
@@ -30,8 +32,14 @@ const differs = async (compare: () => Promise<readonly string[]>): Promise<boole
 /** Each batch keeps its calls until it is executed itself, whichever others were before it. */
 export async function readChanges(input: CheckInput): Promise<Changes> {
   const { batches, later } = await committeeChanges(input);
-  const rest = [await marketChanges(input), await policyChanges(input), await settingChanges(input)];
-  return { batches: [...batches, ...rest.flat()], later };
+  const { scheduled = [], voted = [] } = (await input.breakwater.governance?.changes()) ?? {};
+  const scoring = batchOf("Have the governor's proposals scored", scheduled);
+  const rest = [await marketChanges(input), await policyChanges(input), scoring, await settingChanges(input)];
+  return {
+    batches: [...batches, ...rest.flat()],
+    voted: batchOf("Change the governor's settings", voted),
+    later,
+  };
 }
 
 /** IModelRegistry.Stage. */
@@ -44,7 +52,7 @@ async function committeeChanges({
   members,
   parameters,
   plan,
-}: CheckInput): Promise<Changes> {
+}: CheckInput): Promise<Omit<Changes, "voted">> {
   const { registry, committee, timelock } = breakwater;
   const [shadowTime, delay, block] = await Promise.all([
     registry.shadowTime(),

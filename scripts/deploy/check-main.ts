@@ -7,6 +7,9 @@ import { openDeployment } from "./open.ts";
 
 const WATCH_MS = 60_000;
 
+const ofRelease = (release: string): string =>
+  `, as release ${release} has it: CHANGELOG.md says what is mended since`;
+
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main({ parameters, rpc, from, watch }: InputOf<typeof checkCommand>): Promise<void> {
   const { input, chain, fromBlock = 0, ...deployment } = await openDeployment(parameters, rpc, from);
@@ -38,11 +41,17 @@ export function tellChanges(check: () => AsyncIterable<Finding>, write: (line: s
   };
   const compare = async (mark = "") => {
     let [differing, parts] = [0, 0];
-    for await (const { what, differences } of check()) {
+    for await (const { what, differences, release } of check()) {
       const isSame = differences.length === 0;
       parts += 1;
       if (!isSame) differing += 1;
-      say(what, isSame ? `ok    ${what}` : `DIFF  ${what}: ${differences.join("; ")}`, mark);
+      say(
+        what,
+        isSame
+          ? `ok    ${what}${release === undefined ? "" : ofRelease(release)}`
+          : `DIFF  ${what}: ${differences.join("; ")}`,
+        mark,
+      );
     }
     return { differing, parts };
   };

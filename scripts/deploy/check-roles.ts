@@ -20,10 +20,11 @@ type Holders = Readonly<Record<string, readonly string[]>>;
 
 /** Who should hold which role of which contract; nobody holds any other. */
 export const reviewedRoles = ({
-  breakwater: { timelock, court, ledger },
-  proposers,
+  breakwater: { timelock, court, ledger, governance },
+  proposers: listed,
   brake = ZeroAddress,
 }: CheckInput): Readonly<Record<string, Holders>> => {
+  const proposers = governance === null ? listed : [...listed, governance.governor];
   const dao = [addressOf(timelock)];
   const daoAndBrake = brake === ZeroAddress ? dao : [...dao, brake];
   const courts = [addressOf(court)];
@@ -42,6 +43,7 @@ export const reviewedRoles = ({
     CollateralSteward: { ...governed, DISABLER_ROLE: daoAndBrake, CANCELLER_ROLE: daoAndBrake },
     PauseGuardian: { ...governed, DISABLER_ROLE: daoAndBrake },
     TrailingCaps: { ...governed, DISABLER_ROLE: daoAndBrake },
+    ProposalOracle: { ...governed, REVOKER_ROLE: daoAndBrake },
     RiskParameterFeed: { ...governed, REVOKER_ROLE: daoAndBrake },
   };
 };

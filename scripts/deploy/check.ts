@@ -1,5 +1,4 @@
 import { ZeroAddress, isError } from "ethers";
-import type { Rpc } from "../../committee/chain/rpc.ts";
 import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
 import type {
   CollateralSteward,
@@ -7,22 +6,21 @@ import type {
   PauseGuardian,
   TrailingCaps,
 } from "../../types/ethers-contracts/index.ts";
-import { namesOfImmutables, withoutMetadata } from "./artifacts.ts";
 import { bondSpec } from "./bonds.ts";
 import type { AnyBreakwater } from "./breakwater.ts";
+import { checkCode } from "./check-code.ts";
 import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { addressOf } from "./plan.ts";
-import type { PlannedContract } from "./plan.ts";
 
 /** One thing that was compared. */
 export interface Finding {
   readonly what: string;
   /** How the chain differs from what was reviewed; none where it does not. */
   readonly differences: readonly string[];
+  /** Of code that is not today's: the earlier release that has it. */
+  readonly release?: string;
 }
-
-const SIGNAL = new AbortController().signal;
 
 /** Field by field, what `live` has otherwise; what only `live` has is not reviewed. */
 export const differencesOf = (reviewed: unknown, live: unknown, path: string): readonly string[] => {
@@ -37,38 +35,6 @@ export const differencesOf = (reviewed: unknown, live: unknown, path: string): r
   return Object.entries(reviewed).flatMap(([key, value]) =>
     differencesOf(value, fields[key], path === "" ? key : `${path}.${key}`),
   );
-};
-
-const OTHER_CODE = "the code is not the reviewed source's";
-
-/**
- * A contract's code beside what its creation code, run at its address on the present state, would leave there. That compares
- * the immutables too; what the compiler appends about sources does not count.
- */
-const checkCode = async (rpc: Pick<Rpc, "send">, contract: PlannedContract): Promise<readonly string[]> => {
-  const { address, code, artifact } = contract;
-  const live = (await rpc.send("eth_getCode", [address, "latest"], SIGNAL)) as string;
-  if (live === "0x") return ["there is no code at the address"];
-  const call = { to: address, data: "0x" };
-  const overrides = { [address]: { code } };
-  const reviewed = (await rpc.send("eth_call", [call, "latest", overrides], SIGNAL)) as string;
-  const [own, expected] = [withoutMetadata(live), withoutMetadata(reviewed)];
-  if (own === expected) return [];
-  if (own.length !== expected.length) return [OTHER_CODE];
-  const names = namesOfImmutables(artifact);
-  const [liveBytes, reviewedBytes] = [live, reviewed].map((text) => Buffer.from(text.slice(2), "hex"));
-  if (liveBytes === undefined || reviewedBytes === undefined) return [];
-  const changed: string[] = [];
-  for (const [id, places] of Object.entries(artifact.immutableReferences)) {
-    const [is, was] = [liveBytes, reviewedBytes].map((bytes) => {
-      const [value] = places.map(({ start, length }) => bytes.toString("hex", start, start + length));
-      for (const { start, length } of places) bytes.fill(0, start, start + length);
-      return `0x${value ?? ""}`;
-    });
-    if (is !== was) changed.push(`immutable ${names.get(id) ?? id} is ${is}, reviewed ${was}`);
-  }
-  const [a, b] = [liveBytes, reviewedBytes].map((bytes) => withoutMetadata(`0x${bytes.toString("hex")}`));
-  return a === b ? changed : [...changed, OTHER_CODE];
 };
 
 /** Nothing waits in the timelock but policies that were reviewed, until the adapters have their roles. */
@@ -188,21 +154,20 @@ const OWNED_BY_STEWARD = 3n;
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
-  const { markets, pools, forecasts, oracle, protocol } = breakwater;
+  const { markets, pools, forecasts, oracle, protocol, governance } = breakwater;
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
   const parts: readonly Part[] = [
-    ...plan.contracts.map(
-      (contract) =>
-        [`code of ${contract.id} at ${contract.address}`, () => checkCode(rpc, contract)] as const,
-    ),
     ...plan.contracts.flatMap(({ id, address, artifact }) => {
       const holders = roles[id];
       if (holders === undefined) return [];
       const contract = plan.connect<Committee>(address, artifact.interface);
       return [[`roles of ${id}`, () => checkRoles(input, contract, holders)] as const];
     }),
-    [`roles on ${protocol.name}`, () => protocol.checkRoles(breakwater)],
+    [
+      `roles on ${protocol.name}`,
+      () => protocol.checkRoles(breakwater, (...query) => eventsOf(input, ...query)),
+    ],
     ["delays, bonds and the ledger's rule", () => checkSettings(input)],
     ["waiting operations of the timelock", () => checkWaiting(input)],
     ["models", () => checkModels(input)],
@@ -223,7 +188,13 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       () => checkMarket(breakwater, market),
     ]),
     ...partsOfCaps(breakwater),
+    ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
   ];
+  for (const contract of plan.contracts)
+    yield {
+      what: `code of ${contract.id} at ${contract.address}`,
+      ...(await checkCode(rpc, contract, plan)),
+    };
   for (const [what, compare] of parts) yield { what, differences: await answered(compare) };
 }
 

@@ -3,9 +3,9 @@ import type { BaseContract } from "ethers";
 import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { bondSpec } from "./bonds.ts";
 import type { AddressBySymbol, MarketParameters } from "./parameters.ts";
-import type { Plan, Step } from "./plan.ts";
+import type { Call, Plan, Step } from "./plan.ts";
 import { openingArguments } from "./timelock.ts";
-import type { TimelockTerms } from "./timelock.ts";
+import type { Batch, TimelockTerms } from "./timelock.ts";
 
 /** ICommittee.MemberConfig. */
 export interface MemberInput {
@@ -42,6 +42,8 @@ export interface LendingMarket<A extends Adapters = Adapters> {
   readonly pools?: readonly string[];
   /** The contract that counts these losses, by its name: a `LossFeed`, made with the pool's address. Default Aave's. */
   readonly lossFeed?: string;
+  /** Of a vault: the decimals of what it lends. Its caps count in that token, and no steward moves its ratios. */
+  readonly capDecimals?: number;
   /** Plans to create the adapters. */
   readonly createAdapters: (plan: Plan, masters: Pick<CoreContracts, "steward" | "guardian">) => A;
   /** Plans to create the `ICapAdapter` that obeys `caps`, and to give it its role; needed where caps trail usage. */
@@ -62,6 +64,20 @@ export interface GuardedMarket {
   readonly feeds: AddressBySymbol;
 }
 
+/** A gated governor before the timelock. */
+export interface Governed {
+  readonly governor: string;
+  /** Has the scores of its proposals. */
+  readonly oracle: string;
+  readonly name: string;
+  /** What the timelock does for it in a first deployment. */
+  readonly setup: Batch;
+  /** How its settings differ from those that were reviewed. */
+  readonly differences: () => Promise<readonly string[]>;
+  /** What mends them: calls that anybody may schedule in the timelock, and calls that take a vote. */
+  readonly changes: () => Promise<Readonly<Record<"scheduled" | "voted", readonly Call[]>>>;
+}
+
 export interface MarketInput<A extends Adapters = Adapters> {
   readonly market: LendingMarket<A>;
   readonly parameters: MarketParameters;
@@ -71,6 +87,8 @@ export interface MarketInput<A extends Adapters = Adapters> {
   readonly proposers?: readonly string[];
   /** May suspend, retire, disable and cancel at once, besides the timelock; default nobody. */
   readonly brake?: string | undefined;
+  /** Plans a governor that proposes besides them; default none. */
+  readonly planGovernor?: ((plan: Plan, core: CoreContracts) => Governed) | undefined;
   /** Deployments of the same contracts on one chain differ in it. */
   readonly deploymentId?: string;
 }

@@ -1,67 +1,14 @@
-import { ZeroAddress, id, parseEther } from "ethers";
+import { ZeroAddress, id, parseUnits } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { z } from "zod";
-import type { JsonFile } from "../../committee/lib/json-file.ts";
 import type { CoreContracts } from "./core.ts";
-import { ParametersError, parseWith, readParameterFile } from "./parameters.ts";
+import type { GovernanceParameters } from "./governance-parameters.ts";
+import { ParametersError } from "./parameters.ts";
 import { addressOf, callOf, carryOutWithHardhat, deployerOf } from "./plan.ts";
-import { whole } from "./policies.ts";
+import type { Plan } from "./plan.ts";
 import { throughTimelock } from "./timelock.ts";
 
-const bps = whole(1, 10_000);
-const quorumBps = whole(10_000, 40_000);
-
-/** Bounds of single keys; the contracts check what hangs together again, and refuse the deployment. */
-const schema = z.strictObject({
-  name: z.string().min(1),
-  votes: z.strictObject({
-    votingDelay: whole(0),
-    votingPeriod: whole(1),
-    /** In whole tokens of 18 decimals. */
-    proposalThreshold: whole(0),
-    quorumPercent: whole(1, 100),
-    voteExtension: whole(0),
-  }),
-  risk: z.strictObject({
-    elevatedFromBps: bps,
-    strictFromBps: bps,
-    elevatedQuorumBps: quorumBps,
-    strictQuorumBps: quorumBps,
-    elevatedDelay: whole(0),
-    strictDelay: whole(0),
-    scoreWindow: whole(1),
-  }),
-  limits: z.strictObject({ quorumBps, quorumShareBps: whole(1, 5_000), extraDelay: whole(0, 2_592_000) }),
-  /** What a proposal's score forecasts: a fall of the treasury's feed by this much within this time of its execution. */
-  event: z.strictObject({ thresholdBps: whole(1, 9_999), horizon: whole(1) }),
-});
-
-export type GovernanceParameters = Readonly<z.infer<typeof schema>>;
-
-/** What no single key can say. */
-function* problemsIn({ votes, risk, limits }: GovernanceParameters): Generator<string> {
-  const orders = [
-    ["risk.elevatedFromBps", risk.elevatedFromBps, "risk.strictFromBps", risk.strictFromBps],
-    ["risk.elevatedQuorumBps", risk.elevatedQuorumBps, "risk.strictQuorumBps", risk.strictQuorumBps],
-    ["risk.elevatedDelay", risk.elevatedDelay, "risk.strictDelay", risk.strictDelay],
-    ["risk.strictQuorumBps", risk.strictQuorumBps, "limits.quorumBps", limits.quorumBps],
-    ["risk.strictDelay", risk.strictDelay, "limits.extraDelay", limits.extraDelay],
-  ] as const;
-  for (const [low, lower, high, upper] of orders)
-    if (lower > upper) yield `${low} is above ${high}: mend one of the two.`;
-  if (2 * risk.scoreWindow > votes.votingPeriod)
-    yield "risk.scoreWindow is more than half of votes.votingPeriod, to which the governor cuts it: mend one of the two.";
-}
-
-export const parseGovernanceParameters = (
-  file: string,
-  json: unknown,
-  source?: JsonFile,
-): GovernanceParameters => parseWith(schema, problemsIn, file, json, source);
-
-/** Reads deployments/parameters/<network>.governance.json. */
-export const readGovernanceParameters = (networkName: string): Promise<GovernanceParameters> =>
-  readParameterFile(`${networkName}.governance`, "localhost.governance", parseGovernanceParameters);
+export { parseGovernanceParameters, readGovernanceParameters } from "./governance-parameters.ts";
+export type { GovernanceParameters };
 
 interface GovernanceInput {
   /** Whose timelock the governor proposes to, and whose removal is exempt; the deployer must propose to it. */
@@ -80,29 +27,37 @@ interface GovernanceInput {
   readonly fromBlock?: number;
 }
 
-/** A gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
-const deployContracts = async (connection: NetworkConnection, input: GovernanceInput) => {
-  const { token, parameters, brake = ZeroAddress } = input;
-  const { timelock, committee, registry, oracle, guardian, steward } = input.breakwater;
-  const [roundLength, maxAge] = await Promise.all([oracle.roundLength(), oracle.maxAge()]);
-  const { name, votes, risk, limits } = parameters;
-  const voteTerms = { ...votes, proposalThreshold: parseEther(votes.proposalThreshold.toString()) };
+/** The parameters in the contracts' words; `decimals` are the token's. */
+export const termsOf = ({ votes, risk, limits }: GovernanceParameters, decimals: number) => {
   const { elevatedFromBps: elevatedFrom, strictFromBps: strictFrom, ...asked } = risk;
   const { quorumShareBps: quorumShare, ...capped } = limits;
-  return carryOutWithHardhat(connection, "governance", (plan) => {
-    const proposalOracle = plan.create("ProposalOracle", [committee, roundLength, maxAge, timelock, brake]);
-    const gate = {
-      oracle: proposalOracle.target,
-      settings: { elevatedFrom, strictFrom, ...asked },
-      limits: { quorumShare, ...capped },
-      // Whose calls are exempt, as far as they can be (`ExemptCalls`).
-      exemptTargets: [committee, registry, guardian, steward, proposalOracle].flatMap(
-        (one) => one?.target ?? [],
-      ),
-    };
-    const governor = plan.create("RiskGatedGovernor", [name, token, timelock, voteTerms, gate]);
-    return { proposalOracle, governor, condition: plan.create("ScoreCondition", [oracle]) };
-  });
+  return {
+    votes: { ...votes, proposalThreshold: parseUnits(String(votes.proposalThreshold), decimals) },
+    settings: { elevatedFrom, strictFrom, ...asked },
+    limits: { quorumShare, ...capped },
+  };
+};
+
+type GovernorInput = Pick<GovernanceInput, "breakwater" | "token" | "parameters"> & {
+  readonly brake?: string | undefined;
+  readonly decimals: number;
+  readonly roundLength: number | bigint;
+  readonly maxAge: number | bigint;
+};
+
+/** Plans a gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
+export const createGovernor = (plan: Plan, input: GovernorInput) => {
+  const { token, parameters, roundLength, maxAge, brake = ZeroAddress } = input;
+  const { timelock, committee, registry, oracle, guardian, steward } = input.breakwater;
+  const { votes, settings, limits } = termsOf(parameters, input.decimals);
+  const proposalOracle = plan.create("ProposalOracle", [committee, roundLength, maxAge, timelock, brake]);
+  // Whose calls are exempt, as far as they can be (`ExemptCalls`).
+  const exemptTargets = [committee, registry, guardian, steward, proposalOracle].flatMap((one) =>
+    one === undefined ? [] : addressOf(one),
+  );
+  const gate = { oracle: proposalOracle.target, settings, limits, exemptTargets };
+  const governor = plan.create("RiskGatedGovernor", [parameters.name, token, timelock, votes, gate]);
+  return { proposalOracle, governor, condition: plan.create("ScoreCondition", [oracle]), exemptTargets };
 };
 
 /** Who may propose now. The timelock keeps no list of them, so its events are read. */
@@ -130,7 +85,11 @@ export const deployGovernance = async (connection: NetworkConnection, input: Gov
         "deploy with a proposer's key, and give no fromBlock after the timelock's deployment.",
     );
   }
-  const deployed = await deployContracts(connection, input);
+  const { oracle } = input.breakwater;
+  const [roundLength, maxAge] = await Promise.all([oracle.roundLength(), oracle.maxAge()]);
+  const deployed = await carryOutWithHardhat(connection, "governance", (plan) =>
+    createGovernor(plan, { ...input, roundLength, maxAge, decimals: 18 }),
+  );
   const { breakwater, treasuryFeed, parameters, wait } = input;
   const { timelock } = breakwater;
   const { thresholdBps, horizon } = parameters.event;

@@ -1,4 +1,3 @@
-import { ZeroAddress } from "ethers";
 import type { SigningKey } from "ethers";
 import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import type { CheckInput } from "./check-roles.ts";
@@ -45,6 +44,7 @@ export async function change(
     await deployment.input.protocol.checkMarkets(await withoutPolicy(deployment));
     await rehearseChanges(deployment, live);
     if (sent === 0) await showPlan(deployment, steps);
+    if (sent === 0 && steps.length > 0) for (const sentence of await deployment.advice()) say(sentence);
     const sender = key && createSender(key, deployment.chain, explainWith(deployment.plan));
     const before = sent;
     const onSent = ({ title }: Step) => {
@@ -59,7 +59,7 @@ export async function change(
     }
     const asked = left.filter(({ by }) => by !== null);
     if (asked.length > 0 && (sender !== undefined || left[0]?.by !== null))
-      await askOthers(deployment, left, sender?.address ?? "", live.proposer);
+      await askOthers(deployment, left, sender?.address ?? "", live);
     if (sender === undefined && left.length > 0)
       say(`Nothing was sent. Add --send and --key to carry out what that key may.`);
     for (const sentence of waiting) say(sentence);
@@ -79,10 +79,9 @@ const CANNOT_MEND =
 /** The timelock's part is tried before anybody is asked for it, once the contracts, roles and bonds that it needs are there. */
 async function rehearseChanges(
   { breakwater, chain, plan }: OpenDeployment,
-  { steps, batches }: LivePlan,
+  { canBeTried, batches }: LivePlan,
 ): Promise<void> {
-  const isPrepared = steps.every(({ to }) => to === addressOf(breakwater.timelock));
-  if (!isPrepared || !steps.some(({ title }) => title.startsWith("Schedule"))) return;
+  if (!canBeTried) return;
   const isPolicy = ({ title }: Batch): boolean => /^(Set the policies|Let the caps)/.test(title);
   const setup = batches.filter((batch) => !isPolicy(batch)).flatMap(({ calls }) => calls);
   // One transaction does not take all policies.
@@ -99,11 +98,12 @@ async function rehearseChanges(
   }
 }
 
+/** Markets that have no policy yet, or one through another adapter. */
 const withoutPolicy = async ({
   breakwater: { guarded: markets, steward, guardian },
 }: OpenDeployment): Promise<OpenDeployment["breakwater"]["markets"]> => {
   const policies = await Promise.all(
     markets.map((market) => (market.steward === null ? guardian : steward).policyOf(market.marketId)),
   );
-  return markets.filter((_, i) => policies[i]?.adapter === ZeroAddress);
+  return markets.filter((market, i) => policies[i]?.adapter !== (market.steward ?? market.guardian)?.adapter);
 };

@@ -1,9 +1,10 @@
-import { concat, id as hashOfText, toBeHex } from "ethers";
+import { Interface, concat, id as hashOfText, toBeHex } from "ethers";
 import { LIST_MARKETS, readChanges } from "./changes.ts";
 import { eventsOf } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
+import { answerOf } from "./listings.ts";
 import { addressOf, callOf, openSteps, stepOf } from "./plan.ts";
-import type { Step } from "./plan.ts";
+import type { Call, Step } from "./plan.ts";
 import { argumentsOf, operationOf } from "./timelock.ts";
 import type { Batch } from "./timelock.ts";
 
@@ -17,6 +18,10 @@ export interface LivePlan {
   readonly waiting: readonly string[];
   /** Who schedules. */
   readonly proposer: string;
+  /** The governor that takes the steps which are the timelock's own; undefined where there is none. */
+  readonly governor: string | undefined;
+  /** Whether changes are asked for now, and the contracts, roles and bonds that they need are there. */
+  readonly canBeTried: boolean;
 }
 
 /** The salts of the operations that are scheduled here begin with this. */
@@ -60,6 +65,67 @@ async function proposerOf(input: CheckInput, preferred: readonly (string | undef
   return addressOf(timelock);
 }
 
+const GOVERNOR = new Interface([
+  "function timelock() view returns (address)",
+  "function relay(address target, uint256 value, bytes data)",
+]);
+
+/** A governor schedules nothing by itself: its proposals hold the calls that the timelock then makes. */
+const isGovernor = async ({ plan, breakwater }: CheckInput, account: string): Promise<boolean> =>
+  (await answerOf(plan.connect(account, GOVERNOR), "timelock")) === addressOf(breakwater.timelock);
+
+type Timed = Batch & Awaited<ReturnType<typeof operationFor>>;
+
+/** What the proposer has to schedule, what anybody may execute, and what waits. */
+async function timelockSteps(
+  { breakwater: { timelock }, plan }: CheckInput,
+  timed: readonly Timed[],
+  proposer: string,
+) {
+  const delay = await timelock.getMinDelay();
+  const now = BigInt((await plan.provider.getBlock("latest"))?.timestamp ?? 0);
+  const notYet = timed.findIndex(({ readyAt }) => readyAt === 0n || readyAt > now);
+  const moment = (time: bigint): string => new Date(Number(time) * 1_000).toISOString().slice(0, 16);
+  return {
+    schedules: timed
+      .filter(({ readyAt }) => readyAt === 0n)
+      .map(({ title, calls, salt }) => {
+        const call = callOf(timelock, "scheduleBatch", [...argumentsOf(calls, salt), delay]);
+        return stepOf(`Schedule: ${title}`, proposer, call, SCHEDULE_GAS, never);
+      }),
+    executes: timed
+      .slice(0, notYet === -1 ? undefined : notYet)
+      .map(({ title, calls, salt, gas }) =>
+        stepOf(title, null, callOf(timelock, "executeBatch", argumentsOf(calls, salt)), gas, never),
+      ),
+    waits: timed
+      .filter(({ readyAt }) => readyAt > now)
+      .map(
+        ({ title, readyAt }) =>
+          `"${title}" waits in the timelock until ${moment(readyAt)} UTC: run this again then.`,
+      ),
+  };
+}
+
+/** A batch's calls as those of a governor's proposal. The first stands for the gas of all, so that no proposal ends within them. */
+const voteSteps = (timelock: string, { title, calls, gas }: Batch): Step[] =>
+  calls.map((call, i) => ({ title, by: timelock, ...call, gas: i === 0 ? gas : 0, isDone: never }));
+
+function cancelStep(
+  { breakwater: { timelock } }: CheckInput,
+  operation: string,
+  proposer: string,
+  byVote: boolean,
+): Step {
+  const cancel = callOf(timelock, "cancel", [operation]);
+  const relayed: Call = {
+    to: proposer,
+    data: GOVERNOR.encodeFunctionData("relay", [cancel.to, 0, cancel.data]),
+  };
+  const title = "Cancel an operation that the file no longer has";
+  return stepOf(title, byVote ? cancel.to : proposer, byVote ? relayed : cancel, SCHEDULE_GAS, never);
+}
+
 /**
  * Policies that the first deployment scheduled are executed if the file still has them. All that `deploy` scheduled and the file
  * no longer has is cancelled first, since anybody could execute it.
@@ -69,13 +135,14 @@ export async function planLive(
   preferred: readonly (string | undefined)[],
 ): Promise<LivePlan> {
   const { plan, breakwater } = input;
-  const { timelock } = breakwater;
+  const timelock = addressOf(breakwater.timelock);
   const [proposer, pending, changes, open] = await Promise.all([
     proposerOf(input, preferred),
     ownPending(input),
     readChanges(input),
     openSteps(plan.steps),
   ]);
+  const byVote = await isGovernor(input, proposer);
   const listsMarkets = changes.batches.some(({ title }) => title === LIST_MARKETS);
   const first = open.filter(
     ({ by, operation = "" }) => by === null && pending.includes(operation) && !listsMarkets,
@@ -83,54 +150,33 @@ export async function planLive(
   const isCovered = ({ calls }: Batch) =>
     calls.every(({ data }) => first.some((step) => step.data.includes(data.slice(2))));
   const batches = changes.batches.filter((batch) => !isCovered(batch));
-  const timed = await Promise.all(
+  const all = await Promise.all(
     batches.map(async (batch) => ({ ...batch, ...(await operationFor(input, batch)) })),
+  );
+  const timed = all.filter(({ readyAt }) => !byVote || readyAt !== 0n);
+  const votes = [...all.filter((one) => !timed.includes(one)), ...changes.voted].flatMap((one) =>
+    voteSteps(timelock, one),
   );
   const wanted = [...first, ...timed].map(({ operation }) => operation);
   const cancels = pending
-    .filter((operation) => !wanted.includes(operation))
-    .map((operation) =>
-      stepOf(
-        "Cancel an operation that the file no longer has",
-        proposer,
-        callOf(timelock, "cancel", [operation]),
-        SCHEDULE_GAS,
-        never,
-      ),
-    );
-  const [delay, now] = [
-    await timelock.getMinDelay(),
-    BigInt((await plan.provider.getBlock("latest"))?.timestamp ?? 0),
-  ];
-  const schedules = timed
-    .filter(({ readyAt }) => readyAt === 0n)
-    .map(({ title, calls, salt }) =>
-      stepOf(
-        `Schedule: ${title}`,
-        proposer,
-        callOf(timelock, "scheduleBatch", [...argumentsOf(calls, salt), delay]),
-        SCHEDULE_GAS,
-        never,
-      ),
-    );
-  const notYet = timed.findIndex(({ readyAt }) => readyAt === 0n || readyAt > now);
-  const executes = timed
-    .slice(0, notYet === -1 ? undefined : notYet)
-    .map(({ title, calls, salt, gas }) =>
-      stepOf(title, null, callOf(timelock, "executeBatch", argumentsOf(calls, salt)), gas, never),
-    );
+    .filter((one) => !wanted.includes(one))
+    .map((one) => cancelStep(input, one, proposer, byVote));
+  const { schedules, executes, waits } = await timelockSteps(input, timed, proposer);
   // A score feed copies its market's event when it is created.
-  const kept = open.filter((step) =>
+  const needed = open.filter((step) =>
     step.operation === undefined ? !(listsMarkets && step.title.endsWith("ScoreFeed")) : first.includes(step),
   );
+  // An adapter keeps its role until the policies that name its successor are due.
+  const kept = needed.filter(({ replaces }) => replaces !== true || executes.length === timed.length);
   // An outdated policy has to go before the adapters get the roles that it waits for.
   const granting = kept.findIndex(({ reason, operation }) => (reason ?? operation) !== undefined);
   const asked = kept.toSpliced(granting === -1 ? kept.length : granting, 0, ...cancels, ...schedules);
-  const waits = timed
-    .filter(({ readyAt }) => readyAt > now)
-    .map(
-      ({ title, readyAt }) =>
-        `"${title}" waits in the timelock until ${new Date(Number(readyAt) * 1_000).toISOString().slice(0, 16)} UTC: run this again then.`,
-    );
-  return { steps: [...asked, ...executes], batches, waiting: [...waits, ...changes.later], proposer };
+  return {
+    steps: [...asked, ...executes, ...votes],
+    batches,
+    waiting: [...waits, ...changes.later],
+    proposer,
+    governor: byVote ? proposer : breakwater.governance?.governor,
+    canBeTried: needed.every(({ to }) => to === timelock) && schedules.length + votes.length > 0,
+  };
 }

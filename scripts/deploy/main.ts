@@ -37,7 +37,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.guarded : [],
   );
   await showPlan(deployment, open);
-  for (const sentence of await protocol.advice()) say(sentence);
+  for (const sentence of await deployment.advice()) say(sentence);
   if (open.length === 0) {
     await record(deployment);
     say(`Everything stands as planned. ${folder}/ has the addresses.`);

@@ -83,6 +83,10 @@ const scored = (
 /** The event of a reserve that only the guardian has a policy for. Its scores keep the guardian's authority alive. */
 export const GUARDED_FALL_BPS = 500;
 
+/** A vault's caps count in what it lends, and an anchor of 0 leaves a ratio alone. */
+const steered = ({ capDecimals }: Scored["market"], reserve: ReserveTerms): ReserveTerms =>
+  capDecimals === undefined ? reserve : { decimals: capDecimals, ltvBps: 0, liquidationThresholdBps: 0 };
+
 /** Every reserve that has a steward's policy, in the order of the parameters, then those with a guardian's alone. */
 export const collateralMarkets = (
   input: Scored,
@@ -110,7 +114,11 @@ export const collateralMarkets = (
       steward:
         ratios === undefined
           ? null
-          : stewardPolicy({ adapter: addressOf(collateralAdapter), target, asset }, reserve, ratios),
+          : stewardPolicy(
+              { adapter: addressOf(collateralAdapter), target, asset },
+              steered(market, reserve),
+              ratios,
+            ),
       guardian:
         ladder === undefined
           ? null

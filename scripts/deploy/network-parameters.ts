@@ -1,11 +1,12 @@
 import { basename } from "node:path";
-import { getAddress } from "ethers";
+import { ZeroAddress, getAddress } from "ethers";
 import { z } from "zod";
 import { modelFolder, readManifest } from "../../committee/inference/manifest.ts";
 import { readMemberFile } from "../../committee/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
-import { address as anyAddress, integer } from "../../committee/lib/schema.ts";
+import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
 import { sourcesSchema } from "../../committee/tripwires/settings.ts";
+import { governanceProblems, governanceSchema } from "./governance-parameters.ts";
 import {
   depthKeys,
   noticesOf,
@@ -13,6 +14,7 @@ import {
   parametersSchema,
   parseMarketParameters,
 } from "./parameters.ts";
+import { vaultStewardSchema } from "./policies.ts";
 
 const address = anyAddress.transform(getAddress);
 const bps = integer(0, 10_000, "basis points");
@@ -42,21 +44,55 @@ const reserveSchema = z.strictObject({
 
 const { committee, timelock } = parametersSchema.shape;
 
-/** Parameters of a deployment on an Aave market that stands already. */
+/** A file names its market by one of these. */
+const markets = {
+  /** Aave's PoolAddressesProvider. */
+  addressesProvider: address.optional(),
+  comet: z
+    .strictObject({ market: address, configurator: address, proxyAdmin: address, pauseGuardian: address })
+    .optional(),
+  metaMorpho: z
+    .strictObject({
+      vault: address,
+      markets: z.record(z.string(), hex(32, "the id of a market on Morpho Blue")),
+    })
+    .optional(),
+  morphoVaultV2: z.strictObject({ vault: address }).optional(),
+};
+
+/** Parameters of a deployment on a market that stands already. */
 const schema = z.strictObject({
   ...parametersSchema.shape,
   /** For the reviewers; no command reads them. */
   notes: z.record(z.string(), z.string()).optional(),
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
-  /** Aave's PoolAddressesProvider. */
-  addressesProvider: address,
+  ...markets,
   reserves: z.record(z.string(), reserveSchema),
   committee: z.strictObject({ ...committee.shape, members: z.array(memberSchema) }),
   /** `proposers` decide afterwards: the DAO's executor. */
-  timelock: z.strictObject({ ...timelock.shape, proposers: z.array(address).min(1) }),
+  timelock: z.strictObject({ ...timelock.shape, proposers: z.array(address) }),
   /** May suspend, retire, disable and cancel at once, besides the timelock. */
   brake: address.optional(),
+  /** A gated governor, which proposes to the timelock: `token` votes, and `treasuryFeed` values what the timelock holds. */
+  governance: governanceSchema.extend({ token: address, treasuryFeed: address }).optional(),
 });
+
+const vaultSchema = schema.extend({ steward: z.record(z.string(), vaultStewardSchema) });
+
+/** The schema for the market that the file names. */
+function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>> {
+  if (typeof json !== "object" || json === null || !("reserves" in json)) return schema;
+  const [market, other] = Object.keys(markets).filter((key) => key in json);
+  if (market === undefined) {
+    throw new ParametersError(
+      `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
+        'or "comet", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market.',
+    );
+  }
+  if (other !== undefined)
+    throw new ParametersError(`${file} has both "${market}" and "${other}": a deployment guards one market.`);
+  return market === "metaMorpho" || market === "morphoVaultV2" ? vaultSchema : schema;
+}
 
 /** What a reviewed file decides. */
 export type NetworkParameters = ReturnType<typeof readNetworkParameters>;
@@ -64,14 +100,16 @@ export type NetworkParameters = ReturnType<typeof readNetworkParameters>;
 /** Reads the file; throws ParametersError or FileError with a sentence for a person. */
 export const readNetworkParameters = (file: string) => {
   const source = readJsonFile(file);
-  if (isForTestMarket(source.json)) {
+  const read = parseMarketParameters(schemaOf(file, source.json), file, source.json, source);
+  const { chainId, addressesProvider, comet, metaMorpho, morphoVaultV2, brake, governance, ...parameters } =
+    read;
+  const [problem] = governance === undefined ? [] : governanceProblems(governance);
+  if (problem !== undefined) throw new ParametersError(`${file}: in "governance", ${problem}`);
+  const { proposers } = parameters.timelock;
+  if (governance === undefined && proposers.length === 0)
     throw new ParametersError(
-      `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
-        "or put a test market on a local chain with npx breakwater market.",
+      `${file}: timelock.proposers is empty, so nobody could decide: name the DAO, or add "governance".`,
     );
-  }
-  const read = parseMarketParameters(schema, file, source.json, source);
-  const { chainId, addressesProvider, brake, ...parameters } = read;
   const { members, faults } = parameters.committee;
   if (members.length < 3 * faults + 1) {
     throw new ParametersError(
@@ -89,16 +127,24 @@ export const readNetworkParameters = (file: string) => {
     (symbol) => parameters.guardian[symbol]?.market === undefined && !parameters.reserves[symbol]?.feed,
   );
   const guardian = Object.entries(parameters.guardian).filter(([symbol]) => !unfed.includes(symbol));
+  if (proposers.includes(ZeroAddress))
+    throw new ParametersError(
+      `${file}: timelock.proposers has the zero address: name who decides in its place.`,
+    );
   const reserves = Object.entries(parameters.reserves);
   return {
     /** The file's name without its ending: the deployment's name. */
     name: basename(file, ".json"),
     chainId,
     addressesProvider,
+    comet,
+    metaMorpho,
+    morphoVaultV2,
+    governance,
     parameters: { ...parameters, guardian: Object.fromEntries(guardian) },
     brake,
     notices: [...noticesOf(read), ...unfed.map(noticeOfUnfed)],
-    proposers: parameters.timelock.proposers,
+    proposers,
     tokens: Object.fromEntries(reserves.map(([symbol, { token }]) => [symbol, token])),
     feeds: Object.fromEntries(reserves.flatMap(([symbol, { feed }]) => (feed ? [[symbol, feed]] : []))),
     ...committeeOf(members, Object.keys({ ...parameters.pegs, ...parameters.liquidity }).length > 0),
@@ -108,9 +154,6 @@ export const readNetworkParameters = (file: string) => {
 const noticeOfUnfed = (symbol: string): string =>
   `guardian.${symbol} is left out, since reserves.${symbol} has no feed: add one, or list liquidity.${symbol} and give the ` +
   'policy "market": "liquidity".';
-
-const isForTestMarket = (json: unknown): boolean =>
-  typeof json === "object" && json !== null && "reserves" in json && !("addressesProvider" in json);
 
 /** Members as the contracts take them, with equal weights where none is given, and their models. */
 const committeeOf = (members: readonly z.infer<typeof memberSchema>[], withForecasters: boolean) => {

@@ -3,6 +3,7 @@ import { getAddress } from "ethers";
 import { planOnProtocol } from "./breakwater.ts";
 import type { AnyBreakwater } from "./breakwater.ts";
 import { openChain } from "./chain.ts";
+import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
@@ -36,8 +37,11 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     );
   }
   const deployer = getAddress(given);
-  const protocol = await openProtocol(new Plan(chain.provider, name), reviewed, deployer);
-  const input = { protocol, parameters, members, models, proposers, brake, deploymentId: name };
+  const reader = new Plan(chain.provider, name);
+  const protocol = await openProtocol(reader, reviewed, deployer);
+  const governed = reviewed.governance && (await openGovernance(reader, reviewed.governance, reviewed));
+  const planGovernor = governed?.planGovernor;
+  const input = { protocol, parameters, members, models, proposers, brake, planGovernor, deploymentId: name };
   const standing = await Promise.all(
     Object.entries(record?.contracts ?? {}).map(async ([id, contract]) =>
       (await chain.provider.getCode(contract.address)) === "0x" ? [] : [[id, contract] as const],
@@ -47,14 +51,15 @@ export const openDeployment = async (file: string, url: string, payer: string | 
   const timelock = known["TimelockController"]?.address;
   /** Whether the timelock is closed: from then on the contracts stay, and only the DAO changes them. */
   const isLive =
-    timelock !== undefined &&
-    (await new Plan(chain.provider, name).at("TimelockController", timelock).getMinDelay()) > 0n;
+    timelock !== undefined && (await reader.at("TimelockController", timelock).getMinDelay()) > 0n;
   const pinned = standing
     .flat()
     .map(([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const);
+  const revised = await protocol.revise?.(known);
   const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
     const plan = new Plan(chain.provider, `${name} ${protocol.address}`, {
       ...Object.fromEntries(pinned),
+      ...revised,
       ...renewed,
     });
     return { plan, breakwater: await planOnProtocol(plan, input, deployer) };
@@ -74,6 +79,8 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     breakwater,
     isLive,
     notices,
+    /** What the reviewers should know before they send. */
+    advice: async () => [...(await protocol.advice()), ...(governed?.notices ?? [])],
   };
 };
 

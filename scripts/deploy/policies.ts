@@ -55,6 +55,37 @@ export const stewardSchema = z.strictObject({
   bands: z.array(bandSchema).min(1).max(8),
 });
 
+/** Stands for the LTV's rule where the LTV cannot move. */
+export const NO_RULE = {
+  driftBps: 0,
+  tightenStepBps: 0,
+  tightenDelay: 0,
+  tightenBudgetBps: 0,
+  budgetPeriod: 0,
+  loosenStepBps: 0,
+  loosenDelay: 0,
+};
+
+/** On a vault of Morpho's the steward moves the supply cap alone. */
+export const vaultStewardSchema = stewardSchema
+  .pick({ maxSpreadToLoosenBps: true, minContributorsToLoosen: true, dwell: true, loosenExpiry: true })
+  .extend({
+    supplyCap: capSchema,
+    bands: z
+      .array(z.strictObject({ enterBps: bps, exitBps: bps, supplyCapTokens: tokens }))
+      .min(1)
+      .max(8),
+  })
+  .transform(({ bands, ...policy }): z.infer<typeof stewardSchema> => ({
+    ...policy,
+    minGapBps: 0,
+    ltv: NO_RULE,
+    liquidationThreshold: null,
+    borrowCap: null,
+    eModes: null,
+    bands: bands.map((band) => ({ ...band, ltvBps: 0 })),
+  }));
+
 const rungSchema = z
   .strictObject({ enterBps: bps, exitBps: bps, dwell: whole(0, 255), minContributors: whole(0, 31) })
   .nullable();

@@ -95,6 +95,7 @@ export const rehearse = async (
   executor: string,
   { rpc }: Pick<Chain, "rpc">,
   explain: (data: string) => string,
+  governor = executor,
 ): Promise<string> => {
   const signal = new AbortController().signal;
   const from = lowerHex(executor);
@@ -111,17 +112,20 @@ export const rehearse = async (
     ((await rpc.send("eth_getBlockByHash", [blockHash, false], signal)) as { gasLimit: string }).gasLimit,
   );
   const tryWith = (most: bigint) =>
-    openRun({ actions, timelock: from, governor: from, gas: most }, { reader: rpc, blockHash, signal }).catch(
-      (error: unknown) => {
-        if (error instanceof NoSimulation) return null;
-        throw error;
-      },
-    );
+    openRun(
+      { actions, timelock: from, governor: lowerHex(governor), gas: most },
+      { reader: rpc, blockHash, signal },
+    ).catch((error: unknown) => {
+      if (error instanceof NoSimulation) return null;
+      throw error;
+    });
   // From Amsterdam on, new state is paid for above the cap of EIP-7825.
   const capped = await tryWith(GAS);
   const result = capped?.reverts && gas > GAS ? ((await tryWith(gas)) ?? capped) : capped;
   if (result === null)
     return "This endpoint cannot try the calls: it takes no eth_call with state overrides.";
+  if (result.reverts === null && result.skipped.length > 0)
+    return "Tried on a copy of the chain's state, except the calls of the governor itself: no call fails.";
   if (result.reverts === null) return "Tried on a copy of the chain's state: every call goes through.";
   const { action, reason } = result.reverts;
   return `Tried on a copy of the chain's state: call ${action} FAILS with ${explain(reason)}.`;
@@ -134,6 +138,8 @@ interface ProposalInput {
   readonly plan: Plan;
   readonly others: Others;
   readonly now: number;
+  /** Where the executor is its timelock. */
+  readonly governor?: string;
 }
 
 /** Writes the proposal for people, governors, timelocks and Safes; resolves with what came of trying it. */
@@ -149,7 +155,10 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     executor,
     description: DESCRIPTION,
     calls: steps.map(({ to, data, title, reason }) => ({ to, value: "0", data, title, reason })),
-    governor: { propose: GOVERNOR.encodeFunctionData("propose", [targets, values, payloads, DESCRIPTION]) },
+    governor: {
+      address: input.governor,
+      propose: GOVERNOR.encodeFunctionData("propose", [targets, values, payloads, DESCRIPTION]),
+    },
     aave: {
       createPayload: PAYLOADS_CONTROLLER.encodeFunctionData("createPayload", [
         steps.map(({ to, data }) => [to, false, 1, 0, "", data]),
@@ -165,7 +174,7 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
       ...describeCall(to, data, names, "       "),
     ].join("\n"),
   );
-  const tried = await rehearse(steps, executor, chain, explainWith(plan));
+  const tried = await rehearse(steps, executor, chain, explainWith(plan), input.governor);
   const text = `# ${DESCRIPTION}\n\n${steps.length} calls by ${executor} on chain ${chain.chainId}. ${tried}\n\n${lines.join("\n\n")}\n`;
   mkdirSync(folder, { recursive: true });
   const write = (file: string, json: object) => {

@@ -1,6 +1,11 @@
 import type { BaseContract } from "ethers";
+import type { RawLog } from "../../committee/chain/logs.ts";
 import type { Adapters, LendingMarket } from "./core.ts";
 import type { CollateralMarket } from "./markets.ts";
+import type { KnownContract, RenewedContract } from "./plan.ts";
+
+/** A contract's events of a signature, since the deployment. */
+export type EventsOf = (address: string, event: string) => Promise<readonly RawLog[]>;
 
 /** The adapters of a deployment; `caps` is null where no cap trails usage. */
 export type Deployed<A extends Adapters> = Omit<A, "grants"> & {
@@ -17,10 +22,16 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   readonly admin: string;
   /** Its contracts that a proposal may call, by the names under which people read of them. */
   readonly contracts: Readonly<Record<string, BaseContract>>;
+  /** `protocol` of its pool in node.json, where that is not Aave's. */
+  readonly reader?: "comet" | "morpho";
+  /** Contracts that stand otherwise than the record says: one that is shared with others, or an adapter that must be replaced. */
+  revise?(
+    recorded: Readonly<Record<string, KnownContract>>,
+  ): Promise<Readonly<Record<string, KnownContract | RenewedContract>>>;
   /** Rejects with a `DeployError` unless these markets, which have no policy yet, are as they were when they were reviewed. */
   checkMarkets(markets: readonly CollateralMarket[]): Promise<void>;
   /** How the adapters' roles differ from those that the policies use. */
-  checkRoles(deployed: Deployed<A>): Promise<readonly string[]>;
+  checkRoles(deployed: Deployed<A>, eventsOf: EventsOf): Promise<readonly string[]>;
   /** What the reviewers should know, a sentence each. None stops a deployment. */
   advice(): Promise<readonly string[]>;
 }

@@ -1,4 +1,6 @@
 import { aaveMarketAt, onAave } from "./aave.ts";
+import { onComet } from "./comet.ts";
+import { onMetaMorpho, onVaultV2 } from "./morpho.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import type { Plan } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
@@ -9,7 +11,10 @@ export async function openProtocol(
   reviewed: NetworkParameters,
   deployer: string,
 ): Promise<Protocol> {
-  const { addressesProvider, parameters } = reviewed;
+  const { comet, metaMorpho, morphoVaultV2, addressesProvider = "", parameters } = reviewed;
+  if (comet !== undefined) return onComet(reader, comet, reviewed);
+  if (metaMorpho !== undefined) return onMetaMorpho(reader, metaMorpho, reviewed);
+  if (morphoVaultV2 !== undefined) return onVaultV2(reader, morphoVaultV2.vault, reviewed);
   const aave = await aaveMarketAt(reader, addressesProvider, reviewed);
   return onAave(reader, { aave, parameters }, deployer);
 }

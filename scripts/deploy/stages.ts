@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { formatEther } from "ethers";
 import { findOwnMulticall } from "./local-chain.ts";
+import type { LivePlan } from "./live.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
@@ -14,7 +15,7 @@ export const say = (line: string): void => {
 
 /** What a node has to know of a pool whose losses are scored, in the form of `pools` in node.json. Without a stated depth nobody buys. */
 function poolsOf(
-  { protocol: { tokens, feeds }, parameters }: OpenDeployment["input"],
+  { protocol: { tokens, feeds, reader }, parameters }: OpenDeployment["input"],
   { pools }: OpenDeployment["breakwater"],
 ) {
   const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0, pricedBy }]) => [
@@ -23,10 +24,26 @@ function poolsOf(
   ]);
   const scored = [...Map.groupBy(pools, ({ pool }) => pool)].map(([pool, own]) => ({
     pool,
+    protocol: reader,
     assets: Object.fromEntries(assets) as object,
     markets: Object.fromEntries(own.map(({ asset, marketId }) => [asset, marketId])),
   }));
   return scored.length === 0 ? {} : { pools: scored };
+}
+
+/** What a node has to know of the governor, in the form of `proposals` in node.json. */
+function proposalsOf(
+  { protocol }: OpenDeployment["input"],
+  { governance }: OpenDeployment["breakwater"],
+  fromBlock: number,
+) {
+  if (governance === null) return {};
+  const { oracle, governor, name } = governance;
+  const tokens = Object.entries(protocol.feeds).map(([symbol, feed]) => ({
+    address: protocol.tokens[symbol],
+    feed,
+  }));
+  return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens }] } };
 }
 
 export const record = async ({
@@ -53,7 +70,9 @@ export const record = async ({
       deployer,
       fromBlock: since,
       ...(multicall !== undefined && { multicall }),
+      feeds: input.protocol.feeds,
       ...poolsOf(input, breakwater),
+      ...proposalsOf(input, breakwater, since),
       ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
     },
     isLive,
@@ -75,13 +94,21 @@ async function timesUsualGas(
 }
 
 export const showPlan = async (
-  { plan, chain, name, deployer, input }: OpenDeployment,
+  { plan, chain, name, deployer, input, breakwater }: OpenDeployment,
   open: readonly Step[],
 ) => {
   const { admin } = input.protocol;
   const adminName = `${input.protocol.name}'s admin`;
   const nameOf = (by: string | null) =>
-    by === null ? "anyone" : by === deployer ? "deployer" : by === admin ? adminName : by;
+    by === null
+      ? "anyone"
+      : by === deployer
+        ? "deployer"
+        : by === admin
+          ? adminName
+          : by === breakwater.timelock.target
+            ? "a vote"
+            : by;
   say(`${name} on chain ${chain.chainId}: ${open.length} of ${plan.steps.length} transactions are open.`);
   say(`The deployer is ${deployer}, ${adminName} ${admin}.`);
   if (open.length === 0) return;
@@ -90,7 +117,8 @@ export const showPlan = async (
     say(
       `This chain asks ${times.toFixed(1)} times the usual gas for the first of them. All figures assume that.`,
     );
-  say("  #         gas  who signs     what");
+  const width = Math.max(12, adminName.length);
+  say(`  #         gas  ${"who signs".padEnd(width)}  what`);
   for (const [index, { title, gas, by }] of open.entries()) {
     const columns = [
       String(index + 1).padStart(3),
@@ -98,7 +126,7 @@ export const showPlan = async (
         .toLocaleString("en")
         .padStart(11),
     ];
-    say(`${columns.join(" ")}  ${nameOf(by).padEnd(12)}  ${title}`);
+    say(`${columns.join(" ")}  ${nameOf(by).padEnd(width)}  ${title}`);
   }
   const total = open.reduce((sum, { gas }) => sum + Math.round(times * gas), 0);
   const price = BigInt((await chain.provider.send("eth_gasPrice", [])) as string);
@@ -112,13 +140,14 @@ export const askOthers = async (
   deployment: OpenDeployment,
   left: readonly Step[],
   account: string,
-  proposer?: string,
+  { proposer, governor }: Partial<Pick<LivePlan, "proposer" | "governor">> = {},
 ): Promise<void> => {
   const { plan, chain, folder, input, deployer } = deployment;
   const [next] = left;
   const executor = next?.by;
   if (typeof executor !== "string") return;
-  if (executor !== proposer && executor !== input.protocol.admin) {
+  const isVote = governor !== undefined && executor === deployment.breakwater.timelock.target;
+  if (!isVote && executor !== proposer && executor !== input.protocol.admin) {
     const end = left.findIndex(({ by }) => by === null || by === account);
     say("These have to be sent by others first. Then run this again:");
     for (const { by, title, to, data } of left.slice(0, end === -1 ? left.length : end)) {
@@ -128,10 +157,10 @@ export const askOthers = async (
   }
   const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
-  const about = { steps, executor, chain, plan, others, now: Date.now() };
+  const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
   const tried = await writeProposal(join(folder, "proposal"), about);
   say(
-    `\nThe deployer's part is over. The rest takes rights of ${executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,
+    `\nThe deployer's part is over. The rest takes rights of ${isVote || executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,
   );
   for (const { title, reason } of steps) say(`  ${title}${reason === undefined ? "" : `: ${reason}`}`);
   say(
@@ -142,5 +171,9 @@ export const askOthers = async (
       "Afterwards run this again: what is left anybody may send, and one transaction does not take it all.",
     );
   }
-  say("An admin with a key of its own runs this command with that --key instead.");
+  say(
+    isVote
+      ? `Only a vote decides this: send governor.propose of calls.json to the governor ${governor}. Run this again afterwards.`
+      : "An admin with a key of its own runs this command with that --key instead.",
+  );
 };

@@ -21,6 +21,7 @@ const DATA = [
   "committee/**/*.{json,onnx}",
   "committee/operations/{alerts,prometheus}.yml",
   "scripts/assess/example.csv",
+  "scripts/deploy/released.json",
   "scripts/simulation/**/*.{json,csv,gz}",
   "deployments/parameters/*.json",
 ];

@@ -46,7 +46,7 @@ const CAPPED = {
 const MODEL_SCALE = 700;
 
 describe("Supply caps in deployments/parameters", () => {
-  const files = globSync("deployments/parameters/*.json").filter((file) => !file.includes("governance"));
+  const files = globSync("deployments/parameters/*.json").filter((file) => !/governance|morpho/.test(file));
   const capped = files.flatMap((file) => {
     const parameters = readJsonFile(file).json as DeploymentParameters;
     return Object.entries(parameters.steward)

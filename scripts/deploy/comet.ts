@@ -1,0 +1,273 @@
+import { Interface, ZeroAddress, keccak256 } from "ethers";
+import { DeployError } from "./chain.ts";
+import { differencesOf } from "./check.ts";
+import type { CoreContracts } from "./core.ts";
+import {
+  answerOf,
+  checkDecimals,
+  checkPrice,
+  grantOf,
+  lentReserve,
+  named,
+  requireOffered,
+} from "./listings.ts";
+import type { Reviewed } from "./listings.ts";
+import type { CollateralMarket } from "./markets.ts";
+import { ParametersError, guardiansIn } from "./parameters.ts";
+import { addressOf } from "./plan.ts";
+import type { Plan, Step } from "./plan.ts";
+import type { Protocol } from "./protocol.ts";
+
+/** What is asked of Compound's contracts: no build of them is needed for it. */
+const ABI = new Interface([
+  "function baseToken() view returns (address)",
+  "function baseTokenPriceFeed() view returns (address)",
+  "function checker() view returns (address)",
+  "function deployAndUpgradeTo(address configurator, address comet)",
+  "function factory(address comet) view returns (address)",
+  "function getAssetInfoByAddress(address asset) view returns (uint8, address, address priceFeed, uint64, uint64 borrowFactor, uint64 liquidateFactor, uint64, uint128)",
+  // The first words of a long answer.
+  "function getConfiguration(address comet) view returns (uint256 offset, address governor, address pauseGuardian)",
+  "function getPrice(address priceFeed) view returns (uint256)",
+  "function governor() view returns (address)",
+  "function isBorrowersWithdrawPaused() view returns (bool)",
+  "function marketAdminPermissionChecker() view returns (address)",
+  "function owner() view returns (address)",
+  "function pauseGuardian() view returns (address)",
+  "function setMarketAdminPermissionChecker(address checker)",
+  "function setPauseGuardian(address comet, address pauseGuardian)",
+]);
+
+/** `comet` in the parameters. */
+export interface CometAddresses {
+  readonly market: string;
+  readonly configurator: string;
+  readonly proxyAdmin: string;
+  /** The market's own pause guardian, which keeps its role through the guardian's adapter. */
+  readonly pauseGuardian: string;
+}
+
+const NAME = "Compound v3";
+const [ADMINS, WRITER, PAUSER] = [
+  "CometMarketAdmins",
+  "CometV3CollateralAdapter",
+  "CometV3SharedPauseAdapter",
+] as const;
+/** Compound builds the market's implementation anew. */
+const UPGRADE_GAS = 5_000_000;
+const FACTOR_PER_BPS = 10n ** 14n;
+
+async function openMarket(reader: Plan, addresses: CometAddresses, reviewed: Reviewed) {
+  const comet = named(reader, addresses.market, ABI, "comet.market", "market of Compound v3");
+  const configurator = named(reader, addresses.configurator, ABI, "comet.configurator", "Configurator");
+  const proxyAdmin = named(reader, addresses.proxyAdmin, ABI, "comet.proxyAdmin", "proxy admin");
+  const lent = lentReserve(reviewed, await comet.ask("baseToken"));
+  const factory = await configurator.ask("factory", addresses.market);
+  if (factory === ZeroAddress)
+    throw new ParametersError(
+      `comet.configurator does not know the market ${addresses.market}: correct one of the two.`,
+    );
+  const permits =
+    (await answerOf<string>(configurator.contract, "marketAdminPermissionChecker")) ?? ZeroAddress;
+  if (permits === ZeroAddress && Object.keys(reviewed.parameters.steward).length > 0)
+    throw new ParametersError(
+      'This Configurator knows no market admin, the role that the steward needs: leave "steward" empty.',
+    );
+  const [admin, owner] = [await configurator.ask("governor"), await proxyAdmin.ask("owner")];
+  if (admin !== owner)
+    throw new ParametersError(
+      `comet.proxyAdmin belongs to ${owner}, the Configurator to ${admin}: correct one of the two.`,
+    );
+  /** Compound's own permission contract, where a `CometMarketAdmins` stands before it already. */
+  const behind = await answerOf<string>(reader.connect(permits, ABI), "checker");
+  return {
+    reader,
+    addresses,
+    reviewed,
+    comet,
+    configurator,
+    proxyAdmin,
+    lent,
+    factory,
+    admin,
+    permits,
+    behind,
+  };
+}
+
+type Market = Awaited<ReturnType<typeof openMarket>>;
+
+/** A market of Compound v3. */
+export async function onComet(
+  reader: Plan,
+  addresses: CometAddresses,
+  reviewed: Reviewed,
+): Promise<Protocol> {
+  const market = await openMarket(reader, addresses, reviewed);
+  const { comet, configurator, proxyAdmin, admin } = market;
+  const stopsBorrowers = (await answerOf(comet.contract, "isBorrowersWithdrawPaused")) !== null;
+  requireOffered(reviewed, NAME, stopsBorrowers ? ["borrowOff", "freeze", "pause"] : ["freeze", "pause"]);
+  const pauser = await comet.ask("pauseGuardian");
+  const standing = reader.at(PAUSER, pauser);
+  const [multisig, obeys] = [
+    await answerOf<string>(standing, "multisig"),
+    await answerOf<string>(standing, "guardian"),
+  ];
+  if (multisig === null && pauser !== addresses.pauseGuardian)
+    throw new ParametersError(
+      `The market's pause guardian is ${pauser}: review that, then correct comet.pauseGuardian.`,
+    );
+  return {
+    name: NAME,
+    address: addresses.market,
+    admin,
+    contracts: {
+      Comet: comet.contract,
+      Configurator: configurator.contract,
+      ProxyAdmin: proxyAdmin.contract,
+    },
+    target: addresses.market,
+    tokens: reviewed.tokens,
+    feeds: reviewed.feeds,
+    pools: [addresses.market],
+    lossFeed: "CometLossFeed",
+    reader: "comet",
+    revise: (recorded) => revise(market, recorded),
+    createAdapters: (plan, masters) => createAdapters(plan, market, masters, obeys),
+    checkMarkets: (markets) => checkMarkets(market, markets),
+    checkRoles: async ({ collateralAdapter, pauseAdapter }) => {
+      const [writes, pauses] = usesOf(reviewed);
+      const [first = ZeroAddress] = Object.values(reviewed.tokens);
+      const bits = await reader.at(WRITER, addressOf(collateralAdapter)).adjustable(addresses.market, first);
+      const isPauser = (await comet.ask("pauseGuardian")) === addressOf(pauseAdapter);
+      return [
+        ...differencesOf(writes, bits !== 0n, "collateral adapter.market admin"),
+        ...differencesOf(pauses, isPauser, "pause adapter.pause guardian"),
+      ];
+    },
+    advice: () =>
+      Promise.resolve(
+        usesOf(reviewed)[1]
+          ? ["A rung closes the whole market, and from a freeze on lenders cannot withdraw."]
+          : [],
+      ),
+  };
+}
+
+const usesOf = ({ parameters }: Reviewed) =>
+  [Object.keys(parameters.steward).length > 0, guardiansIn(parameters).length > 0] as const;
+
+/** All markets of a chain share one `CometMarketAdmins`. An adapter knows its market's factory and pause guardian for good. */
+const revise = async (
+  { reader, permits, behind, factory }: Market,
+  recorded: Parameters<NonNullable<Protocol["revise"]>>[0],
+) => {
+  const [writer, pauser] = [recorded[WRITER], recorded[PAUSER]];
+  const isOutdated = writer !== undefined && (await reader.at(WRITER, writer.address).factory()) !== factory;
+  return {
+    ...(behind !== null && { [ADMINS]: { address: permits, constructorArguments: "", isPinned: true } }),
+    ...(isOutdated && { [WRITER]: { salt: keccak256(factory) } }),
+    ...(pauser && { [PAUSER]: { ...pauser, isPinned: false } }),
+  };
+};
+
+/** @param obeys The guardian of the adapter that is the market's pause guardian now; null if that is no adapter. */
+function createAdapters(
+  plan: Plan,
+  market: Market,
+  { steward, guardian }: Pick<CoreContracts, "steward" | "guardian">,
+  obeys: string | null,
+) {
+  const { market: comet, configurator, proxyAdmin, pauseGuardian } = market.addresses;
+  const [writes, pauses] = usesOf(market.reviewed);
+  const collateralAdapter = plan.create(WRITER, [comet, configurator, proxyAdmin, steward]);
+  const pauseAdapter = plan.create(PAUSER, [comet, guardian, pauseGuardian]);
+  const replaces = obeys === addressOf(guardian);
+  const grants = [
+    ...(writes ? admissionSteps(plan, market, addressOf(collateralAdapter)) : []),
+    ...(pauses ? pauserSteps(market, addressOf(pauseAdapter)).map((step) => ({ ...step, replaces })) : []),
+  ];
+  return { collateralAdapter, pauseAdapter, grants };
+}
+
+function admissionSteps(plan: Plan, market: Market, adapter: string): readonly Step[] {
+  const { admin, configurator, proxyAdmin, permits, behind } = market;
+  const admins = plan.create(ADMINS, [behind ?? permits]);
+  const why = "Compound's own permission contract admits one market admin, who stays";
+  return [
+    ...Object.entries({ Configurator: configurator, "proxy admin": proxyAdmin }).map(([name, { contract }]) =>
+      grantOf(
+        [`Let the ${name} admit several market admins`, why],
+        admin,
+        [contract, "setMarketAdminPermissionChecker", addressOf(admins)],
+        async () => (await answerOf(contract, "marketAdminPermissionChecker")) === addressOf(admins),
+      ),
+    ),
+    grantOf(
+      [
+        "Admit the collateral adapter as market admin",
+        "the steward changes borrow factors and supply caps within its policies",
+      ],
+      admin,
+      [admins, "setAdmission", adapter, true],
+      () => admins.isAdmitted(adapter),
+    ),
+  ];
+}
+
+function pauserSteps(
+  { admin, addresses, comet, configurator, proxyAdmin }: Market,
+  adapter: string,
+): readonly Step[] {
+  const staged = async () =>
+    (await configurator.ask<{ readonly pauseGuardian: string }>("getConfiguration", addresses.market))
+      .pauseGuardian;
+  return [
+    grantOf(
+      [
+        "Stage the pause adapter as pause guardian",
+        `the guardian closes the market when its policy asks for it, and ${addresses.pauseGuardian} goes on through the adapter`,
+      ],
+      admin,
+      [configurator.contract, "setPauseGuardian", addresses.market, adapter],
+      async () => (await staged()) === adapter,
+    ),
+    grantOf(
+      [
+        "Upgrade the market",
+        "that brings the pause guardian into force, with all else that is staged in the Configurator",
+      ],
+      admin,
+      [proxyAdmin.contract, "deployAndUpgradeTo", addresses.configurator, addresses.market],
+      async () => (await comet.ask("pauseGuardian")) === adapter,
+      UPGRADE_GAS,
+    ),
+  ];
+}
+
+async function checkMarkets({ reader, reviewed, comet, lent }: Market, markets: readonly CollateralMarket[]) {
+  await checkDecimals(reader, reviewed);
+  for (const market of markets) {
+    const { symbol, asset, steward } = market;
+    type Info = { readonly priceFeed: string } & Readonly<Record<"borrowFactor" | "liquidateFactor", bigint>>;
+    const info = await answerOf<Info>(comet.contract, "getAssetInfoByAddress", asset);
+    if (info === null)
+      throw new DeployError(
+        `${symbol} is no collateral of this market: correct reserves.${symbol}.token, or remove its policies.`,
+      );
+    const [own, base] = [info.priceFeed, await comet.ask("baseTokenPriceFeed")];
+    const inLent =
+      Number(await comet.ask<bigint>("getPrice", own)) / Number(await comet.ask<bigint>("getPrice", base));
+    await checkPrice(reader, market, lent, inLent);
+    const [ltv, threshold] = [
+      Number(info.borrowFactor / FACTOR_PER_BPS),
+      Number(info.liquidateFactor / FACTOR_PER_BPS),
+    ];
+    const { ltvBps, liquidationThresholdBps } = reviewed.parameters.reserves[symbol] ?? {};
+    if (steward === null || (ltv === ltvBps && threshold === liquidationThresholdBps)) continue;
+    throw new DeployError(
+      `${symbol} has a borrow factor of ${ltv} and a liquidate factor of ${threshold} bps on this market, the parameters say ` +
+        `${String(ltvBps)} and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
+    );
+  }
+}

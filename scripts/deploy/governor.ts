@@ -1,0 +1,132 @@
+import { Interface, id as hashOfText } from "ethers";
+import type { BaseContract } from "ethers";
+import { differencesOf } from "./check.ts";
+import type { CoreContracts, Governed } from "./core.ts";
+import type { GovernanceParameters } from "./governance-parameters.ts";
+import { createGovernor, termsOf } from "./governance.ts";
+import { answerOf, named, newestAnswer } from "./listings.ts";
+import type { NetworkParameters } from "./network-parameters.ts";
+import { ParametersError } from "./parameters.ts";
+import { addressOf, callOf } from "./plan.ts";
+import type { Call, Plan } from "./plan.ts";
+
+const TOKEN = new Interface([
+  "function CLOCK_MODE() view returns (string)",
+  "function decimals() view returns (uint8)",
+  "function getVotes(address account) view returns (uint256)",
+  "function totalSupply() view returns (uint256)",
+]);
+
+type Governance = GovernanceParameters & Readonly<Record<"token" | "treasuryFeed", string>>;
+
+/** Checks `governance` of the parameters against the chain; resolves with what plans the governor, and with notices. */
+export async function openGovernance(reader: Plan, governance: Governance, reviewed: NetworkParameters) {
+  const { token, treasuryFeed, votes } = governance;
+  const { contract, ask } = named(reader, token, TOKEN, "governance.token", "token that counts votes");
+  await ask("getVotes", token);
+  const [decimals, supply] = [Number(await ask<bigint>("decimals")), await ask<bigint>("totalSupply")];
+  if (supply === 0n || supply < termsOf(governance, decimals).votes.proposalThreshold) {
+    throw new ParametersError(
+      "governance.token has too few tokens for anybody to propose: mint them, or lower governance.votes.proposalThreshold.",
+    );
+  }
+  await newestAnswer(reader, treasuryFeed, "governance.treasuryFeed");
+  const countsBlocks = (await answerOf(contract, "CLOCK_MODE")) !== "mode=timestamp";
+  const notices = [
+    ...(countsBlocks
+      ? [`governance.token counts blocks, so a vote lasts ${votes.votingPeriod} blocks, not seconds.`]
+      : []),
+    ...reviewed.proposers.map(
+      (one) => `${one} in timelock.proposers decides without a vote and without the gate.`,
+    ),
+  ];
+  const { brake, parameters } = reviewed;
+  const planGovernor = (plan: Plan, breakwater: CoreContracts): Governed => {
+    const input = { breakwater, token, parameters: governance, brake, decimals, ...parameters.oracle };
+    return governedBy(createGovernor(plan, input), breakwater, governance, decimals);
+  };
+  return { planGovernor, notices };
+}
+
+type Contracts = ReturnType<typeof createGovernor>;
+
+function governedBy(
+  contracts: Contracts,
+  { timelock }: CoreContracts,
+  governance: Governance,
+  decimals: number,
+): Governed {
+  const { governor, proposalOracle } = contracts;
+  const { thresholdBps: threshold, horizon } = governance.event;
+  const [address, referenceFeed] = [addressOf(governor), governance.treasuryFeed];
+  const register = callOf(proposalOracle, "register", [address, threshold, horizon, referenceFeed]);
+  const roles = ["PROPOSER_ROLE", "CANCELLER_ROLE"].map((role) =>
+    callOf(timelock, "grantRole", [hashOfText(role), address]),
+  );
+  const settings = settingsOf(contracts, termsOf(governance, decimals));
+  return {
+    governor: address,
+    oracle: addressOf(proposalOracle),
+    name: governance.name,
+    setup: { title: "Let the governor propose", calls: [register, ...roles], gas: 200_000 },
+    differences: async () => [
+      ...differencesOf(addressOf(timelock), await governor.timelock(), "timelock"),
+      ...(await Promise.all(settings.map(({ differences }) => differences()))).flat(),
+      ...((await proposalOracle.registrationOf(address)).registered
+        ? differencesOf(
+            { threshold, horizon, referenceFeed },
+            (await proposalOracle.proposalMarketOf(address, 0)).market,
+            "event",
+          )
+        : ["its proposals are not scored"]),
+    ],
+    changes: async () => {
+      const [version = 0n] =
+        (await answerOf<readonly bigint[]>(proposalOracle, "registrationOf", address)) ?? [];
+      const stands = (await answerOf(governor, "timelock")) !== null;
+      const found = await Promise.all(
+        settings.map(async (one) => (stands && (await one.differences()).length > 0 ? one.call : [])),
+      );
+      // A governor that was retired was somebody's decision in an emergency: no file ends it in passing.
+      return { scheduled: version === 0n ? [register] : [], voted: found.flat() };
+    },
+  };
+}
+
+interface Setting {
+  readonly differences: () => Promise<readonly string[]>;
+  /** Sets it as reviewed; the governor takes that only from a proposal of its own. */
+  readonly call: Call;
+}
+
+function settingsOf(
+  { governor, proposalOracle, exemptTargets }: Contracts,
+  { votes, settings }: ReturnType<typeof termsOf>,
+): readonly Setting[] {
+  const contract: BaseContract = governor;
+  const setting = (
+    key: string,
+    reviewed: unknown,
+    getter: string,
+    setter: string,
+    ...first: unknown[]
+  ): Setting => ({
+    differences: async () => differencesOf(reviewed, await contract.getFunction(getter)(...first), key),
+    call: {
+      to: addressOf(governor),
+      data: contract.interface.encodeFunctionData(setter, [...first, reviewed]),
+    },
+  });
+  return [
+    setting("votingDelay", votes.votingDelay, "votingDelay", "setVotingDelay"),
+    setting("votingPeriod", votes.votingPeriod, "votingPeriod", "setVotingPeriod"),
+    setting("proposalThreshold", votes.proposalThreshold, "proposalThreshold", "setProposalThreshold"),
+    setting("quorumPercent", votes.quorumPercent, "quorumNumerator()", "updateQuorumNumerator"),
+    setting("voteExtension", votes.voteExtension, "lateQuorumVoteExtension", "setLateQuorumVoteExtension"),
+    setting("risk", settings, "riskSettings", "setRiskSettings"),
+    setting("oracle", addressOf(proposalOracle), "riskOracle", "setRiskOracle"),
+    ...exemptTargets.map((target) =>
+      setting(`exempt ${target}`, true, "isExemptTarget", "setExemptTarget", target),
+    ),
+  ];
+}

@@ -1,0 +1,216 @@
+import { AbiCoder, Interface, keccak256 } from "ethers";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import { VAULT_ABI, askVault } from "../../committee/pool/vault-markets.ts";
+import type { VaultMarket } from "../../committee/pool/vault-markets.ts";
+import { DeployError } from "./chain.ts";
+import { differencesOf } from "./check.ts";
+import {
+  answerOf,
+  checkDecimals,
+  checkPrice,
+  grantOf,
+  lentReserve,
+  named,
+  requireOffered,
+} from "./listings.ts";
+import type { Reviewed } from "./listings.ts";
+import type { CollateralMarket } from "./markets.ts";
+import { ParametersError } from "./parameters.ts";
+import type { AddressBySymbol } from "./parameters.ts";
+import { addressOf, callOf } from "./plan.ts";
+import type { Plan } from "./plan.ts";
+import type { EventsOf, Protocol } from "./protocol.ts";
+
+/** What is asked of Morpho's vaults and oracles: no build of them is needed for it. */
+const ABI = new Interface([
+  "event Submit(bytes4 indexed selector, bytes data, uint256 executableAt)",
+  "function absoluteCap(bytes32 id) view returns (uint256)",
+  "function config(bytes32 id) view returns (uint184 cap, bool, uint64)",
+  "function curator() view returns (address)",
+  "function isSentinel(address account) view returns (bool)",
+  "function owner() view returns (address)",
+  "function price() view returns (uint256)",
+  "function setCurator(address curator)",
+  "function setIsSentinel(address account, bool isSentinel)",
+]);
+
+const [V1_ADAPTER, V2_ADAPTER] = ["MetaMorphoVaultAdapter", "MorphoVaultV2Adapter"] as const;
+const WHY = "steward and guardian lower the vault's caps within their policies";
+const WAD_PER_BPS = 10n ** 14n;
+/** Morpho's prices are loan tokens for collateral tokens, both in their smallest units, scaled by 10 to this power. */
+const PRICE_DECIMALS = 36;
+
+/** What both versions have in common. */
+async function openVault(reader: Plan, address: string, version: 1 | 2, reviewed: Reviewed) {
+  const [key, what] =
+    version === 1 ? ["metaMorpho", "MetaMorpho vault"] : ["morphoVaultV2", "Morpho Vault V2"];
+  const state = await askVault(lowerHex(address), (target, name, ...args) =>
+    answerOf(reader.connect(target, VAULT_ABI), name, ...args),
+  );
+  if (state?.version !== version)
+    throw new ParametersError(`${key}.vault (${address}) is no ${what} on this chain: correct it.`);
+  requireOffered(reviewed, `a ${what}`, ["freeze"]);
+  const { contract, ask } = named(reader, address, ABI, `${key}.vault`, what);
+  const lent = lentReserve(reviewed, state.token);
+  const common = {
+    name: "the vault",
+    address,
+    admin: await ask("owner"),
+    contracts: { Vault: contract },
+    target: address,
+    tokens: reviewed.tokens,
+    feeds: reviewed.feeds,
+    pools: [address],
+    reader: "morpho",
+    capDecimals: lent.decimals,
+  } as const;
+  return { reader, reviewed, state, contract, ask, lent, common };
+}
+
+type Vault = Awaited<ReturnType<typeof openVault>>;
+
+/** @param own The collateral's markets on Morpho Blue, as far as they are known. */
+async function checkCollateral(
+  { reader, reviewed, lent }: Vault,
+  market: CollateralMarket,
+  own: readonly VaultMarket[],
+  cap: bigint,
+): Promise<void> {
+  const { symbol, steward } = market;
+  const { decimals = 0, liquidationThresholdBps } = reviewed.parameters.reserves[symbol] ?? {};
+  const price = own[0] && (await answerOf<bigint>(reader.connect(own[0].oracle, ABI), "price"));
+  const unit = 10 ** (PRICE_DECIMALS + lent.decimals - decimals);
+  await checkPrice(reader, market, lent, typeof price === "bigint" ? Number(price) / unit : null);
+  if (steward === null) return;
+  const lltvs = own.map(({ lltv }) => Number(lltv / WAD_PER_BPS));
+  if (lltvs.length > 0 && !lltvs.includes(liquidationThresholdBps ?? 0))
+    throw new DeployError(
+      `The LLTV of ${symbol} is ${lltvs.join(" or ")} bps: correct reserves.${symbol}.liquidationThresholdBps.`,
+    );
+  const tokens = cap / 10n ** BigInt(lent.decimals);
+  if (tokens >= (reviewed.parameters.steward[symbol]?.supplyCap?.anchorTokens ?? 0)) return;
+  throw new DeployError(
+    `The vault's cap on ${symbol} is ${tokens} ${lent.symbol}, and no steward raises it: lower steward.${symbol}.supplyCap.anchorTokens to that.`,
+  );
+}
+
+/** A MetaMorpho vault. `markets` has the id of each collateral's market on Morpho Blue. */
+export async function onMetaMorpho(
+  reader: Plan,
+  { vault: address, markets: ids }: { readonly vault: string; readonly markets: AddressBySymbol },
+  reviewed: Reviewed,
+): Promise<Protocol> {
+  const vault = await openVault(reader, address, 1, reviewed);
+  const { state, contract, ask, common } = vault;
+  const curator = await ask("curator");
+  const obeys = await answerOf<string>(reader.at(V1_ADAPTER, curator), "steward");
+  const listedOf = (symbol: string): VaultMarket => {
+    const collateral = reviewed.tokens[symbol]?.toLowerCase();
+    const listed = state.markets.find((one) => one.id === ids[symbol] && one.collateral === collateral);
+    if (listed !== undefined) return listed;
+    const own = state.markets.filter((one) => one.collateral === collateral).map(({ id }) => id);
+    const remedy =
+      own.length === 0 ? `it lends against no reserves.${symbol}.token` : `name ${own.join(" or ")}`;
+    throw new DeployError(
+      `metaMorpho.markets.${symbol} must be the vault's market of that collateral: ${remedy}.`,
+    );
+  };
+  return {
+    ...common,
+    lossFeed: "MetaMorphoLossFeed",
+    // An adapter knows its markets for good.
+    revise: ({ [V1_ADAPTER]: adapter }) =>
+      Promise.resolve(adapter ? { [V1_ADAPTER]: { ...adapter, isPinned: false } } : {}),
+    createAdapters: (plan, { steward, guardian }) => {
+      const adapter = plan.create(V1_ADAPTER, [address, Object.values(ids).sort(), steward, guardian]);
+      const grant = grantOf(
+        ["Make the adapter the vault's curator", `${WHY}. It takes the place of ${curator}`],
+        common.admin,
+        [contract, "setCurator", addressOf(adapter)],
+        async () => (await ask("curator")) === addressOf(adapter),
+      );
+      const replaces = obeys === addressOf(steward);
+      return { collateralAdapter: adapter, pauseAdapter: adapter, grants: [{ ...grant, replaces }] };
+    },
+    checkMarkets: async (markets) => {
+      await checkDecimals(reader, reviewed);
+      Object.keys(ids).forEach(listedOf);
+      for (const market of markets) {
+        const listed = listedOf(market.symbol);
+        const { cap } = await ask<{ readonly cap: bigint }>("config", listed.id);
+        await checkCollateral(vault, market, [listed], cap);
+      }
+    },
+    checkRoles: async ({ pauseAdapter }) =>
+      differencesOf(addressOf(pauseAdapter), await ask("curator"), "the curator"),
+    advice: () =>
+      Promise.resolve([
+        "On a MetaMorpho vault a cap of 0 does not protect against an overpriced feed: docs/hooks.md says what else to do.",
+        ...state.markets
+          .filter(({ id }) => !Object.values(ids).includes(id))
+          .map(({ id }) => `The vault may also lend to the market ${id}, which no policy reaches.`),
+      ]),
+  };
+}
+
+/** What a Vault V2 knows the cap of a collateral by. */
+const capIdOf = (asset: string): string =>
+  keccak256(AbiCoder.defaultAbiCoder().encode(["string", "address"], ["collateralToken", asset]));
+
+/** A Morpho Vault V2. */
+export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewed): Promise<Protocol> {
+  const vault = await openVault(reader, address, 2, reviewed);
+  const { state, contract, ask, common } = vault;
+  return {
+    ...common,
+    lossFeed: "MorphoVaultV2LossFeed",
+    createAdapters: (plan, { steward, guardian }) => {
+      const adapter = plan.create(V2_ADAPTER, [address, steward, guardian]);
+      const grant = grantOf(
+        ["Make the adapter a sentinel of the vault", WHY],
+        common.admin,
+        [contract, "setIsSentinel", addressOf(adapter), true],
+        () => ask<boolean>("isSentinel", addressOf(adapter)),
+      );
+      return { collateralAdapter: adapter, pauseAdapter: adapter, grants: [grant] };
+    },
+    checkMarkets: async (markets) => {
+      await checkDecimals(reader, reviewed);
+      for (const market of markets) {
+        const { symbol, asset } = market;
+        const cap = await ask<bigint>("absoluteCap", capIdOf(asset));
+        if (cap === 0n)
+          throw new DeployError(
+            `The vault may not lend against ${symbol}: correct reserves.${symbol}.token, or remove its policies.`,
+          );
+        const own = state.markets.filter(({ collateral }) => collateral === lowerHex(asset));
+        await checkCollateral(vault, market, own, cap);
+      }
+    },
+    checkRoles: async ({ pauseAdapter }, eventsOf) => [
+      ...differencesOf(true, await ask("isSentinel", addressOf(pauseAdapter)), "adapter.sentinel"),
+      ...(await revocableRaises(vault, addressOf(pauseAdapter), eventsOf)),
+    ],
+    advice: () => {
+      const others = new Set([...state.inner, ...state.unread]);
+      return Promise.resolve(
+        [...others].map((one) => `The vault also lends through ${one}, where no cap of a collateral counts.`),
+      );
+    },
+  };
+}
+
+/** Raises that the curator submitted before Breakwater lowered the cap: anybody could execute them. */
+async function revocableRaises({ reader, common }: Vault, address: string, eventsOf: EventsOf) {
+  const adapter = reader.at(V2_ADAPTER, address);
+  const logs = await eventsOf(common.address, "Submit(bytes4,bytes,uint256)");
+  const found: string[] = [];
+  for (const data of new Set(logs.map((log) => String(ABI.parseLog(log)?.args["data"])))) {
+    if ((await answerOf(adapter, "revokeRaise", data)) === null) continue;
+    const call = callOf(adapter, "revokeRaise", [data]);
+    found.push(
+      `an earlier raise would undo a lowered cap, and anybody revokes it by sending ${call.data} to ${call.to}`,
+    );
+  }
+  return found;
+}

@@ -1,0 +1,107 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { deployComet } from "../fixtures/adapters/deployComet.ts";
+import type { CometMarketDouble } from "../fixtures/adapters/deployComet.ts";
+import { DAO, GREEN, anExample } from "../fixtures/anExample.ts";
+import type { Example } from "../fixtures/anExample.ts";
+
+const connection = await network.create();
+const { ethers, networkHelpers } = connection;
+
+describe("npx breakwater deploy on Compound v3", function () {
+  this.timeout(1_800_000);
+  let market: CometMarketDouble;
+  let example: Example;
+  const exampleOn = async ({
+    address,
+    configurator,
+    proxyAdmin,
+    base,
+    weth,
+    wbtc,
+    deployer,
+  }: CometMarketDouble) => {
+    await base.token.mint(deployer, 10_000n * 10n ** 6n);
+    const reserve = ({ address: token, feedAddress: feed }: typeof weth, decimals: number) => ({
+      token,
+      feed,
+      decimals,
+    });
+    return anExample(connection, "compound", {
+      comet: {
+        market: address,
+        configurator: configurator.target,
+        proxyAdmin: proxyAdmin.target,
+        pauseGuardian: DAO,
+      },
+      reserves: {
+        WETH: { ...reserve(weth, 18), ltvBps: 80_00, liquidationThresholdBps: 85_00 },
+        WBTC: reserve(wbtc, 8),
+        USDC: reserve(base, 6),
+      },
+    });
+  };
+  before(async () => {
+    market = await deployComet(connection);
+    example = await exampleOn(market);
+  });
+  after(() => example.close());
+
+  it("refuses a rung that Compound lacks, and a policy for the lent token, before it sends anything", async () => {
+    const sent = await market.deployer.getNonce();
+    example.edit(({ guardian }) => (guardian["WETH"]!.rungs["ltvZero"] = guardian["WETH"]!.rungs["freeze"]));
+    expect(await example.deploy("deployer").catch(String)).to.contain(
+      "guardian.WETH.rungs.ltvZero is not possible on Compound v3",
+    );
+    example.edit(({ guardian }) => {
+      guardian["WETH"]!.rungs["ltvZero"] = null;
+      guardian["USDC"] = guardian["WETH"];
+    });
+    expect(await example.deploy("deployer").catch(String)).to.contain("USDC is no collateral of this market");
+    example.edit(({ guardian }) => delete guardian["USDC"]);
+    expect(await market.deployer.getNonce()).to.equal(sent);
+  });
+
+  it("writes the DAO a proposal that goes through, and is then live as reviewed", async () => {
+    expect(await example.deploy("deployer")).to.contain("every call goes through");
+    expect(await example.check().catch(String)).to.contain(
+      "pause adapter.pause guardian is false, reviewed true",
+    );
+    await example.sign();
+    expect(await example.check()).to.match(GREEN);
+    expect(await market.comet.pauseGuardian()).to.equal(example.addressOf("CometV3SharedPauseAdapter"));
+  });
+
+  it("tells the nodes to read the market's loans as Compound's", async () => {
+    const { pools } = await example.configure();
+    expect(pools.map(({ pool, protocol }) => [pool, protocol])).to.deep.equal([
+      [market.address.toLowerCase(), "comet"],
+    ]);
+  });
+
+  it("adds a collateral, and replaces the steward's adapter after the DAO has changed the market's factory", async () => {
+    const before = example.addressOf("CometV3CollateralAdapter");
+    await market.configurator.setFactory(market.address, await ethers.deployContract("CometFactoryDouble"));
+    example.edit(({ guardian }) => (guardian["WBTC"] = guardian["WETH"]));
+    await example.deploy("deployer");
+    expect(await example.sign()).to.include("Admit the collateral adapter as market admin");
+    await networkHelpers.time.increase(3 * 86_400);
+    await example.deploy("deployer");
+    expect(await example.check())
+      .to.match(GREEN)
+      .and.contain("ok    market and policies of WBTC");
+    expect(example.addressOf("CometV3CollateralAdapter")).not.to.equal(before);
+  });
+
+  it("shares the market admins' contract with a second market of the chain", async () => {
+    const second = await exampleOn(await deployComet(connection, { beside: market }));
+    try {
+      await second.deploy("deployer");
+      expect((await second.sign()).join()).not.to.contain("several market admins");
+      expect(second.addressOf("CometMarketAdmins")).to.equal(example.addressOf("CometMarketAdmins"));
+      for (const one of [second, example]) expect(await one.check()).to.match(GREEN);
+    } finally {
+      await second.close();
+    }
+  });
+});
