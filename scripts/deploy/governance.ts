@@ -101,5 +101,9 @@ export const deployGovernance = async (connection: NetworkConnection, input: Gov
     ...earlier.flatMap((account) => roles.map((role) => callOf(timelock, "revokeRole", [role, account]))),
   ];
   await throughTimelock(timelock, calls, id("governance"), wait);
-  return deployed;
+  return {
+    governor: deployed.governor,
+    proposalOracle: deployed.proposalOracle,
+    condition: deployed.condition,
+  };
 };

@@ -46,7 +46,7 @@ export const writeRecord = (
     scoreFeeds,
     forecasts = [],
   }: Pick<Breakwater, "markets" | "scoreFeeds"> & Partial<Pick<Breakwater, "forecasts">>,
-  about: Omit<DeploymentRecord, "contracts">,
+  about: Omit<DeploymentRecord, "contracts"> & Readonly<Record<string, unknown>>,
   /** What is written of a contract that stands stays as it is: this build may be a later one. */
   keeps = false,
 ): void => {
