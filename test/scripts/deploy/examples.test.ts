@@ -1,0 +1,55 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { modelNames } from "../../../committee/inference/manifest.ts";
+import { checkBounds } from "../../../scripts/deploy/bounds.ts";
+import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
+
+const [DAO, ZERO] = [`0x${"9".repeat(40)}`, `0x${"0".repeat(40)}`];
+
+describe("The examples for Compound v3 and Morpho's vaults", () => {
+  const folder = mkdtempSync(join(tmpdir(), "examples-"));
+  after(() => {
+    rmSync(folder, { recursive: true });
+  });
+  /** The example with seven members, and with `own` in the place of its keys. */
+  const read = (name: string, own: object = {}, proposers = [DAO]) => {
+    const json = JSON.parse(readFileSync(`deployments/parameters/${name}.json`, "utf8")) as Record<
+      string,
+      object
+    >;
+    const members = [1, 2, 3, 4, 5, 6, 7].map((i) => ({
+      signer: `0x${String(i).repeat(40)}`,
+      model: modelNames()[i % 3],
+    }));
+    const [committee, timelock] = [
+      { ...json["committee"], members },
+      { ...json["timelock"], proposers },
+    ];
+    const file = join(folder, `${name}.json`);
+    writeFileSync(file, JSON.stringify({ ...json, committee, timelock, ...own }));
+    return readNetworkParameters(file);
+  };
+
+  for (const name of ["compound", "metamorpho", "morpho-vault-v2"]) {
+    it(`${name}.json is within the contracts' bounds`, () => {
+      const { parameters, members, notices } = read(name);
+      checkBounds(parameters, members, 1);
+      expect([Object.keys(parameters.steward), notices]).to.deep.equal([["WETH"], []]);
+    });
+  }
+
+  it("refuses a file with two markets, and one in which nobody decides", () => {
+    expect(() => read("compound", { addressesProvider: DAO })).to.throw(
+      'both "addressesProvider" and "comet"',
+    );
+    expect(() => read("compound", {}, [])).to.throw("timelock.proposers is empty");
+    expect(() => read("metamorpho", {}, [ZERO])).to.throw("timelock.proposers has the zero address");
+  });
+
+  it("refuses a rule for the LTV of a vault", () => {
+    const { steward } = read("compound").parameters;
+    expect(() => read("morpho-vault-v2", { steward })).to.throw("steward.WETH.supplyCap is not usable");
+  });
+});
