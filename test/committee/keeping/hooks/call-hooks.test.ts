@@ -214,6 +214,19 @@ describe("A pass over the hooks", function () {
     }
   });
 
+  it("gives the whole of a limit that only Amsterdam's rules take, since no simulation shows the need", async () => {
+    const { scores, pass, deps } = await networkHelpers.loadFixture(fixture);
+    await scores([90_00, 90_00, 90_00]);
+    const limits: bigint[] = [];
+    const send: typeof deps.send = (_round, _to, _data, gas) => {
+      limits.push(gas);
+      return Promise.resolve(null);
+    };
+    await pass({ send });
+    await pass({ send, maxGas: 60_000_000n });
+    expect(limits).to.deep.equal([11_300_000n, 60_000_000n]);
+  });
+
   it("says what is due where it may send nothing, or cannot pay", async () => {
     const { scores, pass, deps, sent } = await networkHelpers.loadFixture(fixture);
     await scores([30_00, 1_00, 1_00]);
