@@ -199,6 +199,8 @@ async function startSession(
     name: `onnx ${id}`,
     resourceLimits: { maxYoungGenerationSizeMb: 3 },
   };
+  // The native ONNX Runtime collects usage data unless the process, not the thread, says otherwise.
+  process.env["ORT_DISABLE_TELEMETRY"] ??= "1";
   const worker = new Worker(new URL("./worker.ts", import.meta.url), options);
   const ended = new AbortController();
   worker.on("error", (error: Error) => {

@@ -105,7 +105,7 @@ describe("Fuzzing calldata", function () {
       (dice) => {
         const numbers = [BigInt(dice.hex(8)), dice.hex(20), -BigInt(dice.hex(31)), dice.between(0, 70_000)];
         const values = [dice.hex(32), ...numbers, dice.some([-(2 ** 31), -1, 0, 2 ** 31])];
-        return (dice.chance(0.5) ? values : [mutateValue(dice, values)].flat()) as unknown[];
+        return dice.chance(0.5) ? values : [mutateValue(dice, values)].flat();
       },
       (values) => {
         expect(outcomeOf(() => abiEncode(types, values))).to.equal(

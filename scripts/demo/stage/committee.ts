@@ -30,6 +30,7 @@ export interface CommitteeInput {
   readonly guardian?: string;
   /** committee/main.ts of another release, for a comparison. */
   readonly main?: string | undefined;
+  readonly timing?: Partial<typeof TIMING>;
 }
 
 /** The running nodes. */
@@ -160,7 +161,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
     member: index,
     model: model.folder,
     store: "store.sqlite",
-    timing: { ...TIMING, ...(pools && PATIENCE) },
+    timing: { ...TIMING, ...(pools && PATIENCE), ...input.timing },
     chain: {
       chainId: chain.chainId,
       rpcUrls: [chain.wsUrl],
