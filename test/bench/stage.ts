@@ -39,8 +39,6 @@ export async function openStage(size: Size, clone?: string) {
   const breakwater = await deployOracle(chain, members, feeds.markets);
   const multicall = await (await chain.connection.ethers.deployContract("Multicall3")).getAddress();
   const main = clone === undefined ? undefined : resolve(clone, "committee/main.ts");
-  // Blocks are pushed, and what an idle node spends on asking for them is no cost of a round.
-  const timing = { pollMs: 10_000, revealDelayMs: 20_000, graceMs: 15_000, stageMs: 10_000 };
   const stopSharing = shareReads(chain);
   const committee = await startCommittee({
     chain,
@@ -49,7 +47,6 @@ export async function openStage(size: Size, clone?: string) {
     breakwater,
     members,
     main,
-    timing,
   });
   const close = async (): Promise<void> => {
     await committee.stop();

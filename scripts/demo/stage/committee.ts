@@ -30,7 +30,6 @@ export interface CommitteeInput {
   readonly guardian?: string;
   /** committee/main.ts of another release, for a comparison. */
   readonly main?: string | undefined;
-  readonly timing?: Partial<typeof TIMING>;
 }
 
 /** The running nodes. */
@@ -161,7 +160,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
     member: index,
     model: model.folder,
     store: "store.sqlite",
-    timing: { ...TIMING, ...(pools && PATIENCE), ...input.timing },
+    timing: { ...TIMING, ...(pools && PATIENCE) },
     chain: {
       chainId: chain.chainId,
       rpcUrls: [chain.wsUrl],
