@@ -1,5 +1,5 @@
-import { Contract, formatUnits, isError } from "ethers";
-import type { BaseContract, Interface } from "ethers";
+import { Interface, formatUnits, isError } from "ethers";
+import type { BaseContract } from "ethers";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { DeployError } from "./chain.ts";
 import type { CollateralMarket } from "./markets.ts";
@@ -30,7 +30,7 @@ export const answerOf = <Answer>(contract: BaseContract, name: string, ...args: 
 
 /** A contract that the parameters name under `key`. `ask` refuses the file where it does not answer as `what`. */
 export function named(reader: Plan, address: string, abi: Interface, key: string, what: string) {
-  const contract = new Contract(address, abi, reader.provider);
+  const contract = reader.connect(address, abi);
   const ask = async <Answer = string>(name: string, ...args: unknown[]): Promise<Answer> => {
     const answer = await answerOf<Answer>(contract, name, ...args);
     if (answer !== null) return answer;
@@ -92,14 +92,12 @@ export function lentReserve({ parameters, tokens, feeds }: Reviewed, token: stri
 
 type Lent = ReturnType<typeof lentReserve>;
 
+const TOKEN = new Interface(["function decimals() view returns (uint8)"]);
+
 /** Refuses a reserve whose token has other decimals than the parameters say: caps and bonds are in whole tokens. */
 export async function checkDecimals(reader: Plan, { parameters, tokens }: Reviewed): Promise<void> {
   for (const [symbol, { decimals }] of Object.entries(parameters.reserves)) {
-    const token = new Contract(
-      tokens[symbol] ?? "",
-      ["function decimals() view returns (uint8)"],
-      reader.provider,
-    );
+    const token = reader.connect(tokens[symbol] ?? "", TOKEN);
     const live = await answerOf<bigint>(token, "decimals");
     if (live === null)
       throw new DeployError(`reserves.${symbol}.token is no token on this chain: correct it.`);
