@@ -8,7 +8,7 @@ import { loadModel } from "./inference/model.ts";
 import type { Model } from "./inference/model.ts";
 import { createPulse, systemClock } from "./lib/clock.ts";
 import type { Clock } from "./lib/clock.ts";
-import { openKey } from "./lib/keys.ts";
+import { openKey } from "./chain/open-key.ts";
 import type { Key } from "./lib/keys.ts";
 import { loadTransportKey } from "./lib/keystore.ts";
 import { createLogger } from "./lib/logger.ts";

@@ -1,14 +1,8 @@
 import { computeAddress, recoverAddress, Signature, toQuantity, Transaction, TypedDataEncoder } from "ethers";
 import type { SigningKey, TypedDataDomain, TypedDataField } from "ethers";
-import { openEndpoint } from "../chain/endpoint.ts";
-import type { Endpoint } from "../chain/endpoint.ts";
-import { ChainError } from "../chain/errors.ts";
-import type { Config } from "../config.ts";
 import { BreakwaterError, messageOf } from "./errors.ts";
 import { lowerHex } from "./hex.ts";
 import type { Hex } from "./hex.ts";
-import { loadSigningKey } from "./keystore.ts";
-import { SIGNER_SCHEME } from "./schema.ts";
 import { hostOf } from "./secrets.ts";
 
 /** A remote signer gave no signature, or a wrong one. */
@@ -26,24 +20,6 @@ export interface TypedData {
   readonly types: Record<string, TypedDataField[]>;
   readonly value: object;
   readonly digest: Hex;
-}
-
-/** Opens the key that a URI of node.json names. `what` names it in errors. A remote signer is not asked yet. */
-export async function openKey(
-  what: string,
-  uri: string,
-  { keys, timing }: Pick<Config, "keys" | "timing">,
-): Promise<Key> {
-  if (!uri.startsWith(SIGNER_SCHEME)) return loadSigningKey(what, uri, keys.passwordFile);
-  const address = lowerHex(uri.slice(SIGNER_SCHEME.length));
-  return new RemoteKey(address, openEndpoint(keys.signer ?? "", timing.rpcTimeoutMs));
-}
-
-/** The same, and rejects unless a remote signer says now that it holds the key. */
-export async function openCheckedKey(...given: Parameters<typeof openKey>): Promise<Key> {
-  const key = await openKey(...given);
-  if (key instanceof RemoteKey) await key.assertHeld();
-  return key;
 }
 
 export const addressOfKey = (key: Key): Hex =>
@@ -69,15 +45,21 @@ export const signTransaction = async (
 ): Promise<Signature> =>
   key instanceof RemoteKey ? key.signTransaction(transaction, signal) : key.sign(transaction.unsignedHash);
 
+/** Where JSON-RPC is answered. */
+interface Signer {
+  readonly url: string;
+  send(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown>;
+}
+
 const NEVER = new AbortController().signal;
 
 /** A key behind Web3Signer's JSON-RPC. No signature is used before it has been checked against what was asked. */
 export class RemoteKey {
   readonly address: Hex;
-  readonly #signer: Pick<Endpoint, "url" | "send">;
+  readonly #signer: Signer;
   readonly #failures = new Map<"listing" | "signing", string>();
 
-  constructor(address: Hex, signer: Pick<Endpoint, "url" | "send">) {
+  constructor(address: Hex, signer: Signer) {
     this.address = address;
     this.#signer = signer;
   }
@@ -105,7 +87,7 @@ export class RemoteKey {
     ];
     return this.#attempt("signing", signal, async () => {
       const answer = await this.#signer.send("eth_signTypedData", params, signal).catch((error: unknown) => {
-        if (!(error instanceof ChainError) || !NO_SUCH_METHOD.test(error.message)) throw error;
+        if (!(error instanceof BreakwaterError) || !NO_SUCH_METHOD.test(error.message)) throw error;
         return this.#signer.send("eth_signTypedData_v4", params, signal);
       });
       return this.#checked(digest, () => Signature.from(answer as string));
@@ -156,7 +138,7 @@ export class RemoteKey {
       const why = messageOf(error).replace(/\.?$/, ".");
       const failure = `The remote signer ${hostOf(this.#signer.url)} does not sign for ${this.address}: ${why} Check the signer and "keys.signer".`;
       // A signer that was only out of reach is well again as soon as it answers.
-      const isAway = error instanceof ChainError && error.code !== "RPC_REFUSED";
+      const isAway = error instanceof BreakwaterError && error.code !== "RPC_REFUSED";
       this.#failures.set(isAway ? "listing" : kind, failure);
       throw new SignerError("SIGNER_FAILED", failure, {}, error);
     }

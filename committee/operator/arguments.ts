@@ -168,7 +168,11 @@ has no seat, it says how to deposit the bond that the DAO asks for.`,
   words: "MEMBER...",
   example:
     "--deployment deployments/ethereum/deployment.json --keys keys --rpc https://one.example,https://two.example members/*.json",
-  read: (values, members) => ({ ...values, members }),
+  read: ({ "password-file": passwordFile, ...values }, members) => ({
+    ...values,
+    members,
+    ...(passwordFile && { passwordFile }),
+  }),
 });
 
 const JSON_SWITCH = { about: "the same as JSON" } as const;

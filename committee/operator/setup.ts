@@ -222,9 +222,9 @@ export async function configure(input: InputOf<"config">): Promise<string> {
       gas: `keystore://${here(join(input.keys, "gas.json"))}`,
       transport: `file://${here(join(input.keys, "transport.pem"))}`,
       passwordFile:
-        input["password-file"] === undefined
+        input.passwordFile === undefined
           ? here(join(input.keys, PASSWORD_FILE))
-          : resolve(input["password-file"]),
+          : resolve(input.passwordFile),
     },
     transport: {
       listen: `${isLocal ? "127.0.0.1" : "0.0.0.0"}:${port}`,

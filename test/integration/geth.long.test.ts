@@ -139,7 +139,7 @@ for (const rules of ["osaka", "amsterdam"] as const) {
       const weth = settled.filter(
         (one) => one["marketId"] === record().markets["WETH"]!.marketId && one["marketsDigest"] === digest,
       );
-      expect(weth.map((one) => Number(one["outcome"]))).to.include(OUTCOME.Yes);
+      expect(weth.map((one) => one["outcome"] as bigint)).to.include(OUTCOME.Yes);
       expect(MEMBERS.map(logOf).join()).not.to.match(/out of gas|NotEnoughGas/);
     });
   });

@@ -5,7 +5,7 @@ import type { DueAct, HookContracts } from "../../keeping/hooks/due.ts";
 import { pinnedAt, shortId } from "../../keeping/types.ts";
 import { stewardAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
-import { openCheckedKey } from "../../lib/keys.ts";
+import { openCheckedKey } from "../../chain/open-key.ts";
 import type { Roster } from "../../market/roster.ts";
 import { contractAt } from "../../market/views.ts";
 import { moneyOf } from "./check.ts";

@@ -14,7 +14,7 @@ import { pinnedAt } from "../../keeping/types.ts";
 import type { KeepingContracts } from "../../keeping/types.ts";
 import { committeeAbi, ledgerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { openCheckedKey } from "../../lib/keys.ts";
+import { openCheckedKey } from "../../chain/open-key.ts";
 import { trueOf } from "../../lib/words.ts";
 import type { Block, PinnedReader } from "../../market/chain-reader.ts";
 import type { Roster } from "../../market/roster.ts";

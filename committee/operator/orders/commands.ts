@@ -4,7 +4,7 @@ import { ConfigError } from "../../config.ts";
 import type { Config } from "../../config.ts";
 import { systemClock } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
-import { openKey } from "../../lib/keys.ts";
+import { openKey } from "../../chain/open-key.ts";
 import type { InputOf } from "../arguments.ts";
 import { withRpc } from "../open-rpc.ts";
 import type { OrderDeps } from "./guardian.ts";

@@ -19,6 +19,7 @@ describe("A wallet that waits for its turn", () => {
     let asked = 0;
     const wallet: GasWallet = {
       address: TO,
+      largestGas: () => 0n,
       simulate: () => Promise.resolve(0n),
       send: () => Promise.reject(new Error("a report's way of sending would replace what waits")),
       sendWhenIdle: () => Promise.resolve(++asked > blocks ? SENT : null),

@@ -215,10 +215,10 @@ describe("A pass over the hooks", function () {
   });
 
   it("gives the whole of a limit that only Amsterdam's rules take, since no simulation shows the need", async () => {
-    const { scores, pass, deps } = await networkHelpers.loadFixture(fixture);
+    const { scores, pass } = await networkHelpers.loadFixture(fixture);
     await scores([90_00, 90_00, 90_00]);
     const limits: bigint[] = [];
-    const send: typeof deps.send = (_round, _to, _data, gas) => {
+    const send: HookDeps["send"] = (_round, _to, _data, gas) => {
       limits.push(gas);
       return Promise.resolve(null);
     };
