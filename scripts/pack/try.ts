@@ -235,7 +235,7 @@ function operate(folder: string, from: string, breakwater: string): Project {
   return operator;
 }
 
-/** A deployment by the package's manual: a lower LTV, then a new key and a new market that the nodes score. */
+/** A deployment by the package's manual: a lower LTV, then a new key and a new market that the nodes take up. */
 async function followManual(operator: Project, geth: string | undefined): Promise<void> {
   if (geth === undefined) operator.run("Install a chain", "npm", ...INSTALL, "@foundry-rs/anvil@1.7.1");
   const [port = 0] = await freePorts(1);
@@ -258,11 +258,11 @@ async function followManual(operator: Project, geth: string | undefined): Promis
     throw new Error(`The manual's three checks do not all pass:\n${said}`);
   const countsOf = (log: string): readonly number[] =>
     [...operator.read(log).matchAll(/"round\.signed".*"scores":\[(.*?)\]/g)].map(
-      ([, scores = ""]) => scores.match(/\d+/g)?.length ?? 0,
+      ([, scores = ""]) => scores.split(",").length,
     );
   const [[before = 0], after] = [countsOf("node1.log"), countsOf("node5.log").at(-1)];
   if (after !== before + 1)
-    throw new Error(`The node with the new key scores ${String(after)} markets, not ${before + 1}.`);
+    throw new Error(`The node with the new key signs for ${String(after)} markets, not ${before + 1}.`);
 }
 
 async function listening(port: number): Promise<void> {
