@@ -109,7 +109,8 @@ async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contra
     let refusal = "";
     for (const gas of usual < maxGas && maxGas <= MOST_EXECUTION_GAS ? [usual, maxGas] : [maxGas]) {
       try {
-        await rpc.callPending({ from: address, to: target, data, gas: quantity(gas) }, signal);
+        const executed = quantity(gas < MOST_EXECUTION_GAS ? gas : MOST_EXECUTION_GAS);
+        await rpc.callPending({ from: address, to: target, data, gas: executed }, signal);
         return { marketIds, data, gas, refusal: null };
       } catch (error) {
         const revert = revertIn(error);
