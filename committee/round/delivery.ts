@@ -7,9 +7,24 @@ import { assertCanonical } from "../market/rounds.ts";
 import type { SharedRound } from "../network/exchange.ts";
 import type { NodeDeps } from "../parts.ts";
 import { selectReport } from "../quorum/select.ts";
-import type { QuorumReport } from "../quorum/select.ts";
+import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
 import type { RoundHeader } from "../report/observation.ts";
-import type { RoundRecord } from "./round.ts";
+import type { ScoredMarket } from "../report/scorer.ts";
+
+/** What is known of one round so far; /status shows the newest. */
+export interface RoundRecord {
+  round: bigint;
+  observedAt?: bigint;
+  blockNumber?: bigint;
+  blockHash?: Hex;
+  outcome?: "accepted" | "no-quorum" | "nothing-due" | "dropped" | "dry-run" | "failed";
+  reason?: string;
+  observations: number;
+  members: readonly number[];
+  scores: readonly ScoredMarket[];
+  aggregate: readonly MarketPreview[];
+  txHash?: Hex;
+}
 
 /** What a report is made of. Observations may still come after it was sent. */
 export interface Gathered {

@@ -1,5 +1,4 @@
 import { stopwatch } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
 import { SignerError } from "../lib/keys.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { findSnapshotBlock, waitForConfirmations } from "../market/rounds.ts";
@@ -7,30 +6,16 @@ import type { Snapshot } from "../market/snapshot.ts";
 import type { Exchange } from "../network/exchange.ts";
 import type { NodeDeps } from "../parts.ts";
 import { collect, selectReport } from "../quorum/select.ts";
-import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
+import type { QuorumReport } from "../quorum/select.ts";
 import { ReportError } from "../report/observation.ts";
 import type { Observation, SignedObservation } from "../report/observation.ts";
 import { groundsToJson } from "../report/scorer.ts";
-import type { ScoredMarket } from "../report/scorer.ts";
 import { packScores } from "../report/scores.ts";
 import type { RoundContext } from "./context.ts";
 import { Delivery } from "./delivery.ts";
-import type { Gathered } from "./delivery.ts";
+import type { Gathered, RoundRecord } from "./delivery.ts";
 
-/** What is known of one round so far; /status shows the newest. */
-export interface RoundRecord {
-  round: bigint;
-  observedAt?: bigint;
-  blockNumber?: bigint;
-  blockHash?: Hex;
-  outcome?: "accepted" | "no-quorum" | "nothing-due" | "dropped" | "dry-run" | "failed";
-  reason?: string;
-  observations: number;
-  members: readonly number[];
-  scores: readonly ScoredMarket[];
-  aggregate: readonly MarketPreview[];
-  txHash?: Hex;
-}
+export type { RoundRecord };
 
 export interface RoundNotes {
   readonly record: RoundRecord;

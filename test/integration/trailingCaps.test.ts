@@ -91,8 +91,8 @@ describe("Trailing caps in a deployment", () => {
     expect(parse({ WETH: { ...policy, supply: null } })).to.throw(
       "caps.WETH.supply and borrow are both null",
     );
-    expect(parse({ WETH: { ...policy, score: { ...policy.score, market: "USDC" } } })).to.throw(
-      "caps.WETH.score.market (USDC) gets no score: name one of WETH,",
+    expect(parse({ WETH: { ...policy, score: { ...policy.score, market: "CRV" } } })).to.throw(
+      "caps.WETH.score.market (CRV) gets no score: name one of WETH,",
     );
     expect(
       parse({ WETH: { ...policy, supply: { ...policy.supply, minRoomTokens: 1, refillBps: 99 } } }),
