@@ -3,7 +3,7 @@ import type { BaseContract } from "ethers";
 import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { checkAaveMarkets } from "./aave-checks.ts";
 import { AAVE, ROLE_METHODS, adminOf, grantSteps, handOverSteps, rightsFor } from "./aave-roles.ts";
-import { differencesOf } from "./check.ts";
+import { differencesOf } from "./differences.ts";
 import type { Adapters, BreakwaterInput, CoreContracts, GuardedMarket } from "./core.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";

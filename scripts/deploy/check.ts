@@ -11,6 +11,7 @@ import type { AnyBreakwater } from "./breakwater.ts";
 import { checkCode } from "./check-code.ts";
 import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
+import { differencesOf } from "./differences.ts";
 import { addressOf } from "./plan.ts";
 
 /** One thing that was compared. */
@@ -21,21 +22,6 @@ export interface Finding {
   /** Of code that is not today's: the earlier release that has it. */
   readonly release?: string;
 }
-
-/** Field by field, what `live` has otherwise; what only `live` has is not reviewed. */
-export const differencesOf = (reviewed: unknown, live: unknown, path: string): readonly string[] => {
-  if (typeof reviewed !== "object" || reviewed === null) {
-    const same = String(reviewed).toLowerCase() === String(live).toLowerCase();
-    return same ? [] : [`${path} is ${String(live)}, reviewed ${String(reviewed)}`];
-  }
-  if (Array.isArray(reviewed) && reviewed.length !== (live as readonly unknown[]).length) {
-    return [`${path} has ${(live as readonly unknown[]).length} entries, reviewed ${reviewed.length}`];
-  }
-  const fields = live as Readonly<Record<string, unknown>>;
-  return Object.entries(reviewed).flatMap(([key, value]) =>
-    differencesOf(value, fields[key], path === "" ? key : `${path}.${key}`),
-  );
-};
 
 /** Nothing waits in the timelock but policies that were reviewed, until the adapters have their roles. */
 const checkWaiting = async (input: CheckInput): Promise<readonly string[]> => {

@@ -1,6 +1,6 @@
 import { Interface, ZeroAddress, keccak256 } from "ethers";
 import { DeployError } from "./chain.ts";
-import { differencesOf } from "./check.ts";
+import { differencesOf } from "./differences.ts";
 import type { CoreContracts } from "./core.ts";
 import {
   answerOf,

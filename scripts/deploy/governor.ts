@@ -1,6 +1,6 @@
 import { Interface, id as hashOfText } from "ethers";
 import type { BaseContract } from "ethers";
-import { differencesOf } from "./check.ts";
+import { differencesOf } from "./differences.ts";
 import type { CoreContracts, Governed } from "./core.ts";
 import type { GovernanceParameters } from "./governance-parameters.ts";
 import { createGovernor, termsOf } from "./governance.ts";

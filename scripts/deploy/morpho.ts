@@ -3,7 +3,7 @@ import { lowerHex } from "../../committee/lib/hex.ts";
 import { VAULT_ABI, askVault } from "../../committee/pool/vault-markets.ts";
 import type { VaultMarket } from "../../committee/pool/vault-markets.ts";
 import { DeployError } from "./chain.ts";
-import { differencesOf } from "./check.ts";
+import { differencesOf } from "./differences.ts";
 import {
   answerOf,
   checkDecimals,
