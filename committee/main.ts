@@ -70,6 +70,7 @@ function print(text: string): void {
 
 async function run(config: Config, exitWhenStdinCloses: boolean): Promise<void> {
   for (const flag of SMALL_HEAP) setFlagsFromString(flag);
+  (await import("./lib/curve.ts")).useFastRecovery();
   const { startNode } = await import("./node.ts");
   const { openParts } = await import("./parts.ts");
   const stopped = askedToStop(exitWhenStdinCloses);

@@ -1,0 +1,31 @@
+import { expect } from "chai";
+import { concat, SigningKey } from "ethers";
+import { recoverPublicKey } from "../../committee/lib/curve.ts";
+import { fuzz, mutateBytes } from "./mutations.ts";
+
+describe("Fuzzing signatures", function () {
+  this.timeout(600_000);
+
+  it("recovers the key that ethers does, and refuses what it refuses", async () => {
+    await fuzz(
+      (dice) => {
+        const digest = dice.hex(32);
+        const { r, yParityAndS } = new SigningKey(dice.hex(32)).sign(digest);
+        const sound = concat([r, yParityAndS]);
+        return [
+          digest,
+          dice.chance(0.2) ? sound : mutateBytes(dice, sound).padEnd(130, "0").slice(0, 130),
+        ] as const;
+      },
+      async (given) => {
+        const by = (recover: typeof recoverPublicKey) =>
+          Promise.resolve()
+            .then(() => recover(...given))
+            .catch(() => null);
+        expect(await by(recoverPublicKey)).to.equal(
+          await by((...all) => SigningKey.recoverPublicKey(...all)),
+        );
+      },
+    );
+  });
+});
