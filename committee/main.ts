@@ -14,7 +14,7 @@ const EXIT_REFUSED = 2;
 const STOP_MS = 900;
 
 /** Left alone, V8 lets a node's heap grow to several times what is alive in it. Neither flag limits the heap. */
-const SMALL_HEAP = ["--semi-space-growth-factor=1", "--heap-growing-percent=50"];
+const SMALL_HEAP = ["--semi-space-growth-factor=1", "--heap-growing-percent=35"];
 
 async function main(argv: readonly string[]): Promise<number> {
   if (asksForHelp(argv)) {
@@ -47,6 +47,8 @@ async function execute(args: Arguments): Promise<boolean> {
     case "explain":
       return (await import("./operator/explain.ts")).explain(args, print);
   }
+  // Before the packages are loaded: the heap would grow while they are, and never shrink.
+  if (args.command === "run") for (const flag of SMALL_HEAP) setFlagsFromString(flag);
   const config = (await import("./config.ts")).loadConfig(args.config);
   switch (args.command) {
     case "doctor":
@@ -69,8 +71,7 @@ function print(text: string): void {
 }
 
 async function run(config: Config, exitWhenStdinCloses: boolean): Promise<void> {
-  for (const flag of SMALL_HEAP) setFlagsFromString(flag);
-  (await import("./lib/curve.ts")).useFastRecovery();
+  (await import("./lib/fast-crypto.ts")).useFastCrypto();
   const { startNode } = await import("./node.ts");
   const { openParts } = await import("./parts.ts");
   const stopped = askedToStop(exitWhenStdinCloses);

@@ -2,8 +2,9 @@ import { z } from "zod";
 import { HORIZONS } from "./horizons.ts";
 import type { ByHorizon, WatchedHorizon } from "./horizons.ts";
 import { startMarket } from "./market.ts";
-import type { MarketCalibration } from "./market.ts";
+import type { MarketCalibration, PendingForecast } from "./market.ts";
 import { BreakwaterError } from "../lib/errors.ts";
+import { memoised } from "../lib/memo.ts";
 
 const share = z.number().min(0).max(1);
 
@@ -36,9 +37,15 @@ const recordSchema = z.strictObject({
   far: horizonSchema(HORIZONS.far).nullable(),
 });
 
+/** A forecast waits for up to 72 rounds, and writing doubles is slow. */
+const textOfPending = memoised((forecast: PendingForecast) => JSON.stringify(forecast));
+
+const textOf = ({ pending, ...others }: MarketCalibration): string =>
+  `${JSON.stringify(others).slice(0, -1)},"pending":[${pending.map((one) => textOfPending(one)).join()}]}`;
+
 /** The state as the store keeps it: JSON writes doubles so that they read back to the same bits. */
 export function toRecord({ near, far }: ByHorizon<MarketCalibration>): string {
-  return JSON.stringify({ near, far });
+  return `{"near":${textOf(near)},"far":${textOf(far)}}`;
 }
 
 /** Reads a stored state. Throws CalibrationError: a node that has lost its doubts must not sign without them. */

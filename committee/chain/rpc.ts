@@ -16,6 +16,7 @@ interface RpcDeps extends SlotDeps {
 /** Longest that a request waits for endpoints that ask to be left alone. */
 const PATIENCE_MS = 10_000;
 
+const ALL_RESTING = new ChainError("NO_ENDPOINT", "Every endpoint asks to be left alone for a while.");
 const NEVER_GIVEN = Symbol("no answer equals this");
 
 export type Rpc = Pick<FailoverRpc, keyof FailoverRpc>;
@@ -132,7 +133,7 @@ class FailoverRpc implements ChainReader {
   ): Promise<{ readonly answer: unknown } | { readonly error: unknown; readonly isFinal: boolean }> {
     let empty: { readonly answer: unknown } | null = null;
     let refusal: ChainError | null = null;
-    let last: unknown = new ChainError("NO_ENDPOINT", `Every endpoint asks to be left alone for a while.`);
+    let last: unknown = ALL_RESTING;
     for (const slot of this.#inOrder(blocksOf(method, params))) {
       if (empty !== null && !slot.isWell) break;
       try {

@@ -73,17 +73,19 @@ const PAIRS = 5;
 const PLAN = planCoalitions(balancedPermutations(GROUPS.length, PAIRS));
 
 /** The sets of groups, as bit masks, that an explanation needs a forecast of. One is all groups: the market's own window. */
-export const COALITIONS: readonly number[] = PLAN.coalitions;
-export const OWN_WINDOW = COALITIONS.indexOf((1 << GROUPS.length) - 1);
+const COALITIONS: readonly number[] = PLAN.coalitions;
+const OWN_WINDOW = COALITIONS.indexOf((1 << GROUPS.length) - 1);
 
 /** A window for each coalition. A group that is out of it takes the columns of the model's calm baseline in every step. */
-export const maskedWindows = (
-  { baselineRow }: ExplainedModel["manifest"],
+function maskedWindows(
+  baselineRow: readonly number[],
   window: Float32Array,
   coalitions: readonly number[],
-): Float32Array[] =>
-  coalitions.map((coalition) => {
-    const masked = window.slice();
+): Float32Array[] {
+  const all = new Float32Array(coalitions.length * window.length);
+  return coalitions.map((coalition, index) => {
+    const masked = all.subarray(index * window.length, (index + 1) * window.length);
+    masked.set(window);
     for (let column = 0; column < FEATURE_COUNT; column++) {
       if ((coalition >> (GROUP_OF_COLUMN[column] ?? 0)) & 1) continue;
       const calm = baselineRow[column] ?? NaN;
@@ -91,9 +93,20 @@ export const maskedWindows = (
     }
     return masked;
   });
+}
+
+/** The groups in which a window differs from the calm baseline, as a bit mask. The others change no forecast. */
+function unusualGroups(baselineRow: readonly number[], window: Float32Array): number {
+  let groups = 0;
+  for (let at = 0; at < window.length; at++) {
+    const column = at % FEATURE_COUNT;
+    if (window[at] !== Math.fround(baselineRow[column] ?? NaN)) groups |= 1 << (GROUP_OF_COLUMN[column] ?? 0);
+  }
+  return groups;
+}
 
 /** Divides a score among the groups, by the chance of its event for each of `COALITIONS`. */
-export function attribute(scoreBps: number, chances: readonly number[]): Explanation {
+function attribute(scoreBps: number, chances: readonly number[]): Explanation {
   const baselineBps = toScoreBps(chances[COALITIONS.indexOf(0)] ?? NaN);
   const bps = shapleyValues(PLAN, chances).map((value) => value * 10_000);
   const whole = roundToSum(bps, scoreBps - baselineBps);
@@ -101,7 +114,7 @@ export function attribute(scoreBps: number, chances: readonly number[]): Explana
   return { scoreBps, baselineBps, attributions };
 }
 
-/** Explains a model's forecasts of a day outside a node, in one batch. What a node signs comes from scores/collateral.ts. */
+/** Scores each market's event and says why. */
 export async function scoreAndExplain(
   model: ExplainedModel,
   inputs: readonly ExplainInput[],
@@ -110,21 +123,22 @@ export async function scoreAndExplain(
   return all.map((chances) => attribute(toScoreBps(chances[OWN_WINDOW] ?? NaN), chances));
 }
 
-/** The chance of each market's event by the model, for each coalition of groups, in one batch. */
+/** The chance of each market's event by the model, for each coalition of groups. No market's depends on another's. */
 export async function coalitionChances(
   model: ExplainedModel,
   inputs: readonly ExplainInput[],
   coalitions: readonly number[],
 ): Promise<readonly (readonly number[])[]> {
-  const { manifest } = model;
-  const rows = await model.probabilities(
-    inputs.flatMap(({ window }) => maskedWindows(manifest, window, coalitions)),
-  );
-  return inputs.map(({ thresholdBps }, market) =>
-    rows
-      .slice(market * coalitions.length, (market + 1) * coalitions.length)
-      .map((row) => probabilityAt(row, manifest.gridBps, thresholdBps)),
-  );
+  const { baselineRow, gridBps } = model.manifest;
+  const all: number[][] = [];
+  for (const { window, thresholdBps } of inputs) {
+    const unusual = unusualGroups(baselineRow, window);
+    const distinct = [...new Set(coalitions.map((coalition) => coalition & unusual))];
+    const rows = await model.probabilities(maskedWindows(baselineRow, window, distinct));
+    const chanceOf = new Map(rows.map((row, i) => [distinct[i], probabilityAt(row, gridBps, thresholdBps)]));
+    all.push(coalitions.map((coalition) => chanceOf.get(coalition & unusual) ?? NaN));
+  }
+  return all;
 }
 
 /** What an explanation is bound to when it is hashed. */

@@ -44,7 +44,8 @@ export function strongestMove({ name, closes }: NamedCloses): Move | null {
 function volatility(closes: readonly (number | null)[]): number | null {
   let [sum, count] = [0, 0];
   for (let i = 1; i < closes.length; i++) {
-    const [before = null, close = null] = [closes[i - 1], closes[i]];
+    const before = closes[i - 1] ?? null;
+    const close = closes[i] ?? null;
     if (before === null || close === null) continue;
     sum += Math.log(close / before) ** 2;
     count += 1;

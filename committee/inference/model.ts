@@ -1,9 +1,6 @@
 import { createHash } from "node:crypto";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { MessageChannel, Worker } from "node:worker_threads";
-import type { MessagePort } from "node:worker_threads";
 import { FEATURE_COUNT } from "../features/schema.ts";
 import { ModelError } from "./errors.ts";
 import { EXCESS_OUTPUT, FAR_OUTPUT, NEAR_OUTPUT, withForecasters } from "./forecasters.ts";
@@ -58,7 +55,7 @@ export function readMemberFile(
 }
 
 /**
- * Loads a model folder into a worker thread of its own. Before the first inference it verifies the manifest, the
+ * Loads a model folder. Before the first inference it verifies the manifest, the
  * feature schema, the file's sha256, and the names and shapes of its tensors. Throws ModelError.
  */
 export async function loadModel(directory: string, options: ModelOptions = {}): Promise<Model> {
@@ -69,7 +66,7 @@ export async function loadModel(directory: string, options: ModelOptions = {}): 
   const forecast: NonNullable<Model["forecast"]> = async (name, inputs) => {
     const row = Float32Array.from(inputs);
     const [near = row, far = row, excess = row] = await session.run(
-      row.slice(),
+      row,
       1,
       [NEAR_OUTPUT, FAR_OUTPUT, EXCESS_OUTPUT],
       name,
@@ -157,89 +154,20 @@ export function checkProbabilities({ id, gridBps }: Grid, output: Float32Array, 
 
 /** The probabilities of each window, each at most the one before it. */
 export function rowsOf({ gridBps }: Grid, output: Float32Array, count: number): readonly Float64Array[] {
-  const width = gridBps.length;
+  const [width, all] = [gridBps.length, new Float64Array(output)];
   return Array.from({ length: count }, (_, row) => {
-    let least = 1;
-    const own = output.subarray(row * width, (row + 1) * width);
-    return Float64Array.from(own, (p) => (least = Math.min(least, p)));
+    const own = all.subarray(row * width, (row + 1) * width);
+    for (let at = 0, least = 1; at < width; at++) own[at] = least = Math.min(least, own[at] ?? NaN);
+    return own;
   });
-}
-
-/** The worker's first message. */
-export interface Opened extends Pick<Runtime, "outputs" | "hasForecasters"> {
-  /** What the operator should know of the runtime. */
-  readonly notice: string | null;
-}
-
-/** What the worker says where it cannot do what it was asked. */
-export type Failure = Pick<ModelError, "code" | "message">;
-
-/** One run, answered on a port of its own. */
-export interface Question {
-  readonly windows: Float32Array;
-  readonly count: number;
-  readonly outputs: readonly string[];
-  readonly forecaster: ForecasterName | undefined;
-  readonly port: MessagePort;
 }
 
 let noticed = false;
 
-/**
- * Starts the thread that holds the ONNX session: `run` of onnxruntime-node blocks its event loop, and a node's must
- * keep answering. The verified bytes travel, not the path, so that what was hashed is what runs.
- */
-async function startSession(
-  manifest: ModelManifest,
-  bytes: Uint8Array,
-): Promise<Runtime & Pick<Model, "close">> {
-  const { id } = manifest;
-  const options = {
-    workerData: { manifest, bytes },
-    name: `onnx ${id}`,
-    resourceLimits: { maxYoungGenerationSizeMb: 3 },
-  };
-  // The native ONNX Runtime collects usage data unless the process, not the thread, says otherwise.
-  process.env["ORT_DISABLE_TELEMETRY"] ??= "1";
-  const worker = new Worker(new URL("./worker.ts", import.meta.url), options);
-  const ended = new AbortController();
-  worker.on("error", (error: Error) => {
-    const message = `The inference thread of model ${id} failed: ${error.message}`;
-    ended.abort(new ModelError("MODEL_RUNTIME_FAILED", message));
-  });
-  worker.on("exit", () => {
-    ended.abort(
-      new ModelError("MODEL_CLOSED", `Model ${id} is closed: load it again to ask it for forecasts.`),
-    );
-  });
-  const answerIn = async (message: Promise<unknown[]>): Promise<unknown> => {
-    const [answer] = (await message.catch(() => {
-      throw ended.signal.reason as ModelError;
-    })) as [object];
-    if ("code" in answer) {
-      const { code, message } = answer as Failure;
-      throw new ModelError(code, message);
-    }
-    return answer;
-  };
-  const { outputs, hasForecasters, notice } = (await answerIn(
-    once(worker, "message", { signal: ended.signal }),
-  )) as Opened;
+/** ONNX Runtime is loaded only now: most commands that read models never run one. */
+async function startSession(manifest: ModelManifest, bytes: Uint8Array): Promise<Runtime> {
+  const { notice, openRuntime } = await import("./runtime.ts");
   if (notice !== null && !noticed) process.stderr.write(`${notice}\n`);
   noticed ||= notice !== null;
-  worker.unref();
-  return {
-    outputs,
-    hasForecasters,
-    run: async (windows, count, names, forecaster) => {
-      const { port1, port2 } = new MessageChannel();
-      // The windows are a copy that nobody else holds, so they move to the thread.
-      const question: Question = { windows, count, outputs: names, forecaster, port: port2 };
-      worker.postMessage(question, [port2, windows.buffer as ArrayBuffer]);
-      return (await answerIn(once(port1, "message", { signal: ended.signal }))) as readonly Float32Array[];
-    },
-    close: async () => {
-      await worker.terminate();
-    },
-  };
+  return openRuntime(manifest, bytes);
 }

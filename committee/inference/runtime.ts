@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type { InferenceSession as Onnx } from "onnxruntime-node";
 import { FEATURE_COUNT } from "../features/schema.ts";
 import { messageOf } from "../lib/errors.ts";
@@ -11,6 +12,8 @@ import type { ModelManifest } from "./manifest.ts";
  * the same scores there.
  */
 async function load() {
+  // The native ONNX Runtime collects usage data unless the process says otherwise.
+  process.env["ORT_DISABLE_TELEMETRY"] ??= "1";
   try {
     const { InferenceSession, Tensor } = await import("onnxruntime-node");
     return { InferenceSession, Tensor, provider: "cpu", notice: null };
@@ -48,12 +51,12 @@ const OPTIONS: Onnx.SessionOptions = {
 };
 
 /**
- * ONNX Runtime keeps the memory of its largest batch. A multiple of 64, so that each value meets the same vector instructions
- * as in one large batch, and comes out the same to the bit.
+ * ONNX Runtime blocks the thread for a batch, and keeps the memory of the largest. A multiple of 64, so that each value meets
+ * the same vector instructions as in one large batch, and comes out the same to the bit.
  */
 const WINDOWS_AT_ONCE = 128;
 
-/** A loaded model that blocks its thread while it runs. */
+/** A loaded model. Timers and sockets are served between two of its batches, which take some milliseconds each. */
 export interface Runtime {
   /** Names of the outputs that the file has. */
   readonly outputs: readonly string[];
@@ -66,6 +69,8 @@ export interface Runtime {
     outputs: readonly string[],
     forecaster?: ForecasterName,
   ): Promise<readonly Float32Array[]>;
+  /** What runs or is asked later is refused. */
+  close(): Promise<void>;
 }
 
 /** Loads a model's verified bytes and checks its tensors against its manifest. Throws ModelError. */
@@ -82,6 +87,29 @@ export async function openRuntime(manifest: ModelTensors, bytes: Uint8Array): Pr
     const file = forecasterIn(bytes, name);
     if (file !== null) forecasters.set(name, await open(file));
   }
+  let closing: Promise<unknown> | null = null;
+  const runOn = async (
+    on: Onnx,
+    name: string,
+    values: Float32Array,
+    dims: number[],
+    outputs: readonly string[],
+  ) => {
+    const refuseIfClosed = () => {
+      if (closing === null) return;
+      throw new ModelError("MODEL_CLOSED", `Model ${id} is closed: load it again to ask it for forecasts.`);
+    };
+    // The WebAssembly build would run batch after batch without a pause.
+    await setImmediate();
+    refuseIfClosed();
+    const results = await on
+      .run({ [name]: new Tensor("float32", values, dims) }, [...outputs])
+      .catch((error: unknown) => {
+        refuseIfClosed();
+        throw new ModelError("MODEL_RUNTIME_FAILED", `Model ${id} failed: ${messageOf(error)}`, {}, error);
+      });
+    return outputs.map((output) => results[output]?.data as Float32Array);
+  };
   checkTensor(manifest, "input", [steps, FEATURE_COUNT], session.inputMetadata);
   checkTensor(manifest, "output", [gridBps.length], session.outputMetadata);
   return {
@@ -108,18 +136,10 @@ export async function openRuntime(manifest: ModelTensors, bytes: Uint8Array): Pr
       }
       return outputs.map((_, index) => joined(parts.flatMap((part) => part[index] ?? [])));
     },
+    close: async () => {
+      await (closing ??= Promise.all([session, ...forecasters.values()].map((one) => one.release())));
+    },
   };
-}
-
-async function runOn(
-  session: Onnx,
-  input: string,
-  values: Float32Array,
-  dims: readonly number[],
-  outputs: readonly string[],
-) {
-  const results = await session.run({ [input]: new Tensor("float32", values, dims) }, [...outputs]);
-  return outputs.map((name) => results[name]?.data as Float32Array);
 }
 
 function joined(parts: readonly Float32Array[]): Float32Array {

@@ -1,4 +1,5 @@
-import { pino, stdTimeFunctions } from "pino";
+import { writeSync } from "node:fs";
+import { destination, pino, stdTimeFunctions } from "pino";
 import type { DestinationStream } from "pino";
 import { redact } from "./secrets.ts";
 
@@ -15,18 +16,39 @@ export interface Logger {
   readonly error: Write;
 }
 
+/** At exit pino writes the lines that still wait. If the reader has gone by then, it would try for ever. */
+function openStandardOutput(): DestinationStream {
+  const output = destination({ sync: false });
+  let isWaiting = false;
+  output.on("drain", () => (isWaiting = false));
+  process.prependOnceListener("exit", () => {
+    try {
+      // JSON allows a space before the next line.
+      if (isWaiting) writeSync(1, " ");
+    } catch {
+      output.flushSync = nothing;
+    }
+  });
+  return {
+    write(line) {
+      isWaiting = true;
+      output.write(line);
+    },
+  };
+}
+
 /** JSON lines, one event each, on standard output unless a stream is given. No line holds a key of an endpoint. */
 export function createLogger(
   level: LogLevel,
   base: Readonly<Record<string, unknown>>,
-  stream?: DestinationStream,
+  stream: DestinationStream = openStandardOutput(),
 ): Logger {
   const hooks = { streamWrite: redact };
   const options = { level, base: { ...base }, timestamp: stdTimeFunctions.isoTime, hooks };
   return pino(options, stream);
 }
 
-const nothing: Write = () => undefined;
+const nothing = (): void => undefined;
 
 /** Says nothing. */
 export const silentLogger: Logger = { debug: nothing, info: nothing, warn: nothing, error: nothing };

@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import type { Hex } from "../lib/hex.ts";
-import { memoised } from "../lib/memo.ts";
 import type { FeedRound } from "./feed.ts";
 
 export const HOUR = 3_600n;
@@ -53,21 +52,68 @@ const USUAL = 3;
  */
 export function learnStaleAfter(rounds: readonly FeedRound[], lastHour: bigint, least: bigint): bigint {
   const since = lastHour - LEARNED_HOURS * HOUR;
-  const silences = rounds.flatMap(({ updatedAt }, index) => {
+  // A shorter silence cannot raise the result above `least`.
+  const shortest = (least * 2n) / 3n;
+  const silences: bigint[] = [];
+  for (const [index, { updatedAt }] of rounds.entries()) {
     const next = rounds[index + 1]?.updatedAt;
-    if (next === undefined || next > lastHour || next <= since) return [];
+    if (next === undefined || next - updatedAt <= shortest || next > lastHour || next <= since) continue;
     const last = hourOf(next - 1n);
-    return last >= hourFrom(updatedAt) ? last - updatedAt : [];
-  });
+    if (last >= hourFrom(updatedAt)) silences.push(last - updatedAt);
+  }
   const usual = silences.sort((a, b) => (a > b ? -1 : 1))[USUAL - 1] ?? 0n;
   const learned = (usual * 3n) / 2n;
   return learned > least ? learned : least;
 }
 
-/** Decimal texts joined by commas, nothing between two commas for a missing one. */
-export const textOfCloses = memoised((closes: readonly (bigint | null)[]) => closes.join(","));
+type Closes = readonly (bigint | null)[];
 
-/** sha256 of that text. */
+/** The window of the hour before, where a window is that one moved on by an hour. */
+const earlier = new WeakMap<Closes, Closes>();
+
+/** Lets `rolling` go on from the window `before`, if the two agree. */
+export function noteSuccession(before: Closes, closes: Closes): void {
+  earlier.delete(before);
+  if (closes.length > 1 && continues(before, closes, 1)) earlier.set(closes, before);
+}
+
+/** Computes something of a window once. Where it is known of the hour before, `next` drops the oldest close and adds the newest. */
+function rolling<Value>(whole: (closes: Closes) => Value, next: (before: Value, newest: Value) => Value) {
+  const known = new WeakMap<Closes, Value>();
+  return (closes: Closes): Value => {
+    const before = known.get(earlier.get(closes) ?? []);
+    const value =
+      known.get(closes) ?? (before === undefined ? whole(closes) : next(before, whole(closes.slice(-1))));
+    known.set(closes, value);
+    return value;
+  };
+}
+
+const nextText = (before: string, newest: string): string =>
+  `${before.slice(before.indexOf(",") + 1)},${newest}`;
+
+/** Decimal texts joined by commas, nothing between two commas for a missing one. */
+const textOfCloses = rolling((closes) => closes.join(), nextText);
+
+/** What stands between the brackets of their JSON: decimal strings and nulls. */
+export const jsonOfCloses = rolling(
+  (closes) => closes.map((close) => (close === null ? "null" : `"${close}"`)).join(),
+  nextText,
+);
+
+export const numbersOfCloses = rolling(
+  (closes) => closes.map((close) => (close === null ? null : Number(close))),
+  (before, newest) => before.slice(1).concat(newest),
+);
+
+/** Whether two windows of one length, so many hours apart, have the same prices in the hours that they share. */
+export function continues(before: Closes, after: Closes, hours: number): boolean {
+  if (before.length !== after.length) return false;
+  for (let at = hours; at < before.length; at++) if (before[at] !== after[at - hours]) return false;
+  return true;
+}
+
+/** sha256 of their text. */
 export function hashCloses(closes: readonly (bigint | null)[]): Hex {
   return `0x${createHash("sha256").update(textOfCloses(closes)).digest("hex")}`;
 }

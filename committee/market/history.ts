@@ -1,6 +1,6 @@
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
-import { hourFrom } from "./closes.ts";
+import { HOUR, hourFrom } from "./closes.ts";
 import type { FeedRound, ReadRounds } from "./feed.ts";
 
 /** What is kept of a feed: the round in force at each full hour, and the newest one. */
@@ -148,7 +148,7 @@ function keepHourly(rounds: readonly FeedRound[], { firstHour, now }: HistoryWin
   return ascending.filter(({ updatedAt }, index) => {
     const next = ascending[index + 1]?.updatedAt;
     if (next === undefined) return true;
-    return next > firstHour && hourFrom(updatedAt) < next;
+    return next > firstHour && (next - updatedAt >= HOUR || hourFrom(updatedAt) < next);
   });
 }
 

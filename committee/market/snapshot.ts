@@ -4,7 +4,7 @@ import { memoised } from "../lib/memo.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
 import { MarketError } from "./chain-reader.ts";
 import type { Block, ChainReader, PinnedReader } from "./chain-reader.ts";
-import { LEARNED_HOURS, hashCloses, hourlyCloses, HOUR, hourOf } from "./closes.ts";
+import { LEARNED_HOURS, hashCloses, hourlyCloses, HOUR, hourOf, noteSuccession } from "./closes.ts";
 import { decodeRound, latestRoundCall, readDecimals, roundsOf } from "./feed.ts";
 import type { FeedRound } from "./feed.ts";
 import { extendHistory, readHistory } from "./history.ts";
@@ -140,7 +140,7 @@ export function createSnapshotTaker(deps: SnapshotDeps): SnapshotTaker {
       const rounds = feeds.map((_, index) => decodeRound(latest[index] ?? null));
       const histories = await readHistories(base?.histories ?? null, rounds, block, at, deps);
       if (base?.block.hash !== block.hash) known = [{ block, histories }, ...(base === null ? [] : [base])];
-      last = assemble(block, lowerHex(digest), histories, sequencer, deps);
+      last = assemble(block, lowerHex(digest), histories, sequencer, last, deps);
       return last;
     },
   };
@@ -195,16 +195,18 @@ function assemble(
   configDigest: Hex,
   histories: readonly FeedHistory[],
   sequencer: SequencerState | undefined,
+  last: Snapshot | null,
   { historyHours, staleAfterSeconds, staleAfterSecondsOf }: SnapshotDeps,
 ): Snapshot {
   const hour = hourOf(block.timestamp);
-  const feeds = histories.map((history) => {
+  const feeds = histories.map((history, index) => {
     const { feed, decimals, rounds } = history;
     const before = readings.get(history);
     if (before?.hour === hour) return before.reading;
     const own = staleAfterSecondsOf?.[feed];
     const ownLimit = own === undefined ? undefined : BigInt(own);
     const closes = hourlyCloses(rounds, hour, historyHours, BigInt(staleAfterSeconds), ownLimit);
+    noteSuccession(last?.feeds[index]?.closes ?? [], closes);
     const reading = { feed, decimals, latest: rounds.at(-1) ?? null, closes };
     readings.set(history, { hour, reading });
     return reading;

@@ -62,16 +62,17 @@ export interface Frames {
 
 /** AES-256-GCM with the frame's number as the nonce. */
 export function createFrames(keys: { readonly send: Buffer; readonly receive: Buffer }): Frames {
+  const [sendKey, receiveKey] = [crypto.createSecretKey(keys.send), crypto.createSecretKey(keys.receive)];
   let [sent, received] = [0n, 0n];
   return {
     seal(payload) {
-      const cipher = crypto.createCipheriv("aes-256-gcm", keys.send, nonce(sent++));
+      const cipher = crypto.createCipheriv("aes-256-gcm", sendKey, nonce(sent++));
       return Buffer.concat([cipher.update(payload, "utf8"), cipher.final(), cipher.getAuthTag()]);
     },
     open(frame) {
       try {
         const authTagLength = TAG_BYTES;
-        const cipher = crypto.createDecipheriv("aes-256-gcm", keys.receive, nonce(received++), {
+        const cipher = crypto.createDecipheriv("aes-256-gcm", receiveKey, nonce(received++), {
           authTagLength,
         });
         cipher.setAuthTag(frame.subarray(-TAG_BYTES));

@@ -2,7 +2,7 @@ import { createFeatureEngine } from "../features/engine.ts";
 import type { FeatureEngine } from "../features/engine.ts";
 import type { Hex } from "../lib/hex.ts";
 import { memoised } from "../lib/memo.ts";
-import { toPrice, HOUR } from "../market/closes.ts";
+import { continues, numbersOfCloses, toPrice, HOUR } from "../market/closes.ts";
 import type { Snapshot } from "../market/snapshot.ts";
 import type { Forecaster } from "../scores/kind.ts";
 
@@ -51,7 +51,7 @@ export const forecasterOf = <Used extends { readonly manifest: Parameters<Featur
 
 const pricesOf = memoised(({ closes, decimals }: Snapshot["feeds"][number]) => {
   const unit = 10 ** decimals;
-  return closes.map((close) => (close === null ? null : Number(close) / unit));
+  return numbersOfCloses(closes).map((close) => (close === null ? null : close / unit));
 });
 
 /** Whether the hours that two snapshots share have the same prices. */
@@ -60,7 +60,7 @@ function agrees(before: Snapshot, after: Snapshot, shift: number): boolean {
     const old = before.feeds[index];
     if (old?.feed !== feed) return false;
     if (shift === 0 && closes === old.closes) return true;
-    return closes.slice(0, closes.length - shift).every((close, at) => close === old.closes[at + shift]);
+    return continues(old.closes, closes, shift);
   });
 }
 

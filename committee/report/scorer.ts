@@ -4,9 +4,8 @@ import { stopwatch } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
-import { memoised } from "../lib/memo.ts";
 import { merkleRoot } from "../lib/merkle.ts";
-import { textOfCloses } from "../market/closes.ts";
+import { jsonOfCloses } from "../market/closes.ts";
 import type { Market } from "../market/roster.ts";
 import type { SequencerState, Snapshot } from "../market/snapshot.ts";
 import { abstain } from "../scores/kind.ts";
@@ -97,15 +96,12 @@ export function createScorer({ model, calibrator, clock, panel, feedOf }: Scorer
   };
 }
 
-const feedToJson = memoised(({ closes, ...others }: Snapshot["feeds"][number]) => {
-  const list =
-    closes.length === 0 ? "" : `"${textOfCloses(closes).replaceAll(",", '","')}"`.replaceAll('""', "null");
-  return `${toJson(others).slice(0, -1)},"closes":[${list}]}`;
-});
+const feedToJson = ({ closes, ...others }: Snapshot["feeds"][number]): string =>
+  `${toJson(others).slice(0, -1)},"closes":[${jsonOfCloses(closes)}]}`;
 
 /** As `toJson` gives them, in a tenth of the time: most of them are closes, whose text is known. */
 export function groundsToJson({ hour, feeds, ...others }: Grounds): string {
-  return `{"hour":"${hour}","feeds":[${feeds.map((feed) => feedToJson(feed)).join()}],${toJson(others).slice(1)}`;
+  return `{"hour":"${hour}","feeds":[${feeds.map(feedToJson).join()}],${toJson(others).slice(1)}`;
 }
 
 /** Only the markets of prices have a record of the model's quantiles. */

@@ -1,5 +1,5 @@
-import { Signature, recoverAddress } from "ethers";
-import { lowerHex } from "../lib/hex.ts";
+import { Signature, SigningKey } from "ethers";
+import { keccakOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Member } from "../market/roster.ts";
 import { observationDigest } from "./observation.ts";
@@ -50,7 +50,8 @@ export function recoverSigner(
   { r, vs: yParityAndS }: Pick<SignedObservation, "r" | "vs">,
 ): Hex | null {
   try {
-    return lowerHex(recoverAddress(digest, Signature.from({ r, yParityAndS })));
+    const key = SigningKey.recoverPublicKey(digest, Signature.from({ r, yParityAndS }));
+    return `0x${keccakOf(`0x${key.slice(4)}`).slice(-40)}`;
   } catch {
     return null;
   }

@@ -1,5 +1,5 @@
 import type { MarketCoverage } from "../calibration/calibrator.ts";
-import { attribute, COALITIONS, explanationLeaf, maskedWindows, OWN_WINDOW } from "../explain/explain.ts";
+import { explanationLeaf, scoreAndExplain } from "../explain/explain.ts";
 import type { Explanation } from "../explain/explain.ts";
 import { describeExplanation, describeWindow } from "../explain/sentence.ts";
 import type { FeatureWindow } from "../features/engine.ts";
@@ -67,9 +67,10 @@ async function score(markets: readonly Market[], round: ScoringRound): Promise<r
   const over = (seconds: number) => complete.filter(({ market }) => market.horizonSeconds === seconds);
   const later: Model["probabilities"] = async (windows) =>
     (await model.horizons(windows)).flatMap(({ far }) => (far === null ? [] : [far]));
+  const hasFar = forecasts.every(({ far }) => far !== null);
   const explanations = new Map([
     ...(await scoreBy((windows) => model.probabilities(windows), model, over(DAY))),
-    ...(await scoreBy(later, model, over(THREE_DAYS))),
+    ...(await scoreBy(later, model, hasFar ? over(THREE_DAYS) : [])),
   ]);
   return inputs.map((input, i): Scored => {
     const [explanation, coverage] = [explanations.get(input), coverages[i] as MarketCoverage];
@@ -81,24 +82,17 @@ async function score(markets: readonly Market[], round: ScoringRound): Promise<r
   });
 }
 
-/** Runs each market's window, and beside it the windows that explain it, in one batch. Empty where the model lacks the output. */
 async function scoreBy(
-  forecast: Model["probabilities"],
+  probabilities: Model["probabilities"],
   { manifest }: Model,
   inputs: readonly Input[],
-): Promise<readonly (readonly [Input, Explanation])[]> {
-  if (inputs.length === 0) return [];
-  const rows = await forecast(
-    inputs.flatMap(({ window }) => maskedWindows(manifest, window.values, COALITIONS)),
-  );
-  if (rows.length === 0) return [];
-  return inputs.map((input, i) => {
-    const chances = rows
-      .slice(i * COALITIONS.length, (i + 1) * COALITIONS.length)
-      .map((row) => probabilityAt(row, manifest.gridBps, input.market.thresholdBps));
-    const scoreBps = toScoreBps(chances[OWN_WINDOW] ?? NaN);
-    return [input, attribute(scoreBps, chances)];
-  });
+): Promise<readonly (readonly [Input, Explanation | undefined])[]> {
+  const events = inputs.map(({ window, market }) => ({
+    window: window.values,
+    thresholdBps: market.thresholdBps,
+  }));
+  const explanations = await scoreAndExplain({ manifest, probabilities }, events);
+  return inputs.map((input, i) => [input, explanations[i]]);
 }
 
 /**

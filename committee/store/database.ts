@@ -1,5 +1,6 @@
 import { copyFileSync, existsSync, rmSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
+import { constants, inflateRawSync, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 
 /** The store cannot be used; without it the node signs nothing. */
@@ -141,4 +142,14 @@ function assertFree(file: string): void {
   } finally {
     db.close();
   }
+}
+
+/** Long texts are kept compressed by Zstandard. */
+export const pack = (text: string): Uint8Array =>
+  zstdCompressSync(text, { params: { [constants.ZSTD_c_compressionLevel]: 1 } });
+
+/** Older stores hold deflated texts. None of these can begin as a Zstandard frame does. */
+export function unpack(bytes: Uint8Array): string {
+  const isZstandard = Buffer.from(bytes.subarray(0, 4)).toString("hex") === "28b52ffd";
+  return (isZstandard ? zstdDecompressSync(bytes) : inflateRawSync(bytes)).toString();
 }

@@ -1,8 +1,7 @@
 import type { SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
-import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
-import { openDatabase, toStoreError } from "./database.ts";
+import { openDatabase, pack, toStoreError, unpack } from "./database.ts";
 
 /** One line of the record of what was signed. `observation` is kept as it was signed, for audits. */
 interface SigningClaim {
@@ -166,21 +165,21 @@ export function openSqliteStore(file: string) {
     /** Keeps what the own scores of a round rest on, as JSON, and drops what is too old. */
     keepGrounds(round: bigint, json: string): void {
       unsynced(() => {
-        insert("OR REPLACE INTO grounds", round, deflateRawSync(json, { level: 1 }));
+        insert("OR REPLACE INTO grounds", round, pack(json));
         rows("DELETE FROM grounds WHERE round <= ?", round - ROUNDS_WITH_GROUNDS);
       });
     },
     groundsOf(round: bigint): string | null {
       const [kept] = rows("SELECT json FROM grounds WHERE round = ?", round);
-      return kept === undefined ? null : inflateRawSync(kept["json"] as Uint8Array).toString();
+      return kept === undefined ? null : unpack(kept["json"] as Uint8Array);
     },
     /** Keeps what was read of an oracle's events, as JSON. */
     keepPast(oracle: Hex, json: string): void {
-      insert("OR REPLACE INTO past", oracle, deflateRawSync(json));
+      insert("OR REPLACE INTO past", oracle, pack(json));
     },
     pastOf(oracle: Hex): string | null {
       const [kept] = rows("SELECT json FROM past WHERE oracle = ?", oracle);
-      return kept === undefined ? null : inflateRawSync(kept["json"] as Uint8Array).toString();
+      return kept === undefined ? null : unpack(kept["json"] as Uint8Array);
     },
     /** Keeps a candidate model's forecast of a round, as JSON; null forgets it. */
     keepShadowForecast(round: number, json: string | null): void {
@@ -235,12 +234,11 @@ export function openSqliteStore(file: string) {
       })),
     /** Keeps the newest state of each market under a model (its sha256): all of them or, when that fails, none. */
     saveCalibration(model: Hex, states: readonly StoredCalibration[]): void {
-      rows(
-        `INSERT OR REPLACE INTO calibration
-         SELECT ?, value ->> 'market', value ->> 'state' FROM json_each(?)`,
-        model,
-        JSON.stringify(states),
-      );
+      if (states.length === 0) return;
+      const values = states.flatMap(({ market, state }) => [model, market, state]);
+      unsynced(() => {
+        rows(`INSERT OR REPLACE INTO calibration VALUES ${states.map(() => "(?, ?, ?)").join()}`, ...values);
+      });
     },
     /** Every market's state under a model. */
     calibrationOf: (model: Hex) =>

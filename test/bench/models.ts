@@ -23,7 +23,7 @@ export interface ModelFigures {
   readonly explainMsByModel: Readonly<Record<string, number>>;
 }
 
-/** Features in this process; inference in the worker thread that a node uses, message passing included. */
+/** Features and inference, as a node runs them. */
 export async function measureModels(): Promise<ModelFigures> {
   const engine = createFeatureEngine({ assets: ASSETS, marketAssets: ASSETS.slice(0, 2) });
   const prices = createSyntheticPrices(ASSETS.length);

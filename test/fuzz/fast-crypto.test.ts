@@ -1,10 +1,17 @@
 import { expect } from "chai";
-import { concat, SigningKey } from "ethers";
-import { recoverPublicKey } from "../../committee/lib/curve.ts";
+import { concat, getBytes, hexlify, keccak256, SigningKey } from "ethers";
+import { keccak, recoverPublicKey } from "../../committee/lib/fast-crypto.ts";
 import { fuzz, mutateBytes } from "./mutations.ts";
 
-describe("Fuzzing signatures", function () {
+describe("Fuzzing hashes and signatures", function () {
   this.timeout(600_000);
+
+  it("hashes as ethers does", async () => {
+    await fuzz(
+      (dice) => getBytes(dice.hex(dice.between(0, 700))),
+      (bytes) => expect(hexlify(keccak(bytes))).to.equal(keccak256(bytes)),
+    );
+  });
 
   it("recovers the key that ethers does, and refuses what it refuses", async () => {
     await fuzz(
