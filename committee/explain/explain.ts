@@ -123,7 +123,10 @@ export async function scoreAndExplain(
   return all.map((chances) => attribute(toScoreBps(chances[OWN_WINDOW] ?? NaN), chances));
 }
 
-/** The chance of each market's event by the model, for each coalition of groups. No market's depends on another's. */
+/** More at once would run a little faster, and take more memory. */
+const MARKETS_AT_ONCE = 3;
+
+/** The chance of each market's event by the model, for each coalition of groups. */
 export async function coalitionChances(
   model: ExplainedModel,
   inputs: readonly ExplainInput[],
@@ -131,12 +134,17 @@ export async function coalitionChances(
 ): Promise<readonly (readonly number[])[]> {
   const { baselineRow, gridBps } = model.manifest;
   const all: number[][] = [];
-  for (const { window, thresholdBps } of inputs) {
-    const unusual = unusualGroups(baselineRow, window);
-    const distinct = [...new Set(coalitions.map((coalition) => coalition & unusual))];
-    const rows = await model.probabilities(maskedWindows(baselineRow, window, distinct));
-    const chanceOf = new Map(rows.map((row, i) => [distinct[i], probabilityAt(row, gridBps, thresholdBps)]));
-    all.push(coalitions.map((coalition) => chanceOf.get(coalition & unusual) ?? NaN));
+  for (let first = 0; first < inputs.length; first += MARKETS_AT_ONCE) {
+    const some = inputs.slice(first, first + MARKETS_AT_ONCE).map((input) => {
+      const unusual = unusualGroups(baselineRow, input.window);
+      return { ...input, unusual, distinct: [...new Set(coalitions.map((mask) => mask & unusual))] };
+    });
+    const windows = some.flatMap(({ window, distinct }) => maskedWindows(baselineRow, window, distinct));
+    const rows = [...(await model.probabilities(windows))];
+    for (const { thresholdBps, unusual, distinct } of some) {
+      const chances = rows.splice(0, distinct.length).map((row) => probabilityAt(row, gridBps, thresholdBps));
+      all.push(coalitions.map((mask) => chances[distinct.indexOf(mask & unusual)] ?? NaN));
+    }
   }
   return all;
 }

@@ -54,7 +54,7 @@ const OPTIONS: Onnx.SessionOptions = {
  * ONNX Runtime blocks the thread for a batch, and keeps the memory of the largest. A multiple of 64, so that each value meets
  * the same vector instructions as in one large batch, and comes out the same to the bit.
  */
-const WINDOWS_AT_ONCE = 128;
+const WINDOWS_AT_ONCE = 256;
 
 /** A loaded model. Timers and sockets are served between two of its batches, which take some milliseconds each. */
 export interface Runtime {

@@ -1,6 +1,6 @@
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
-import { HOUR, hourFrom } from "./closes.ts";
+import { hourFrom } from "./closes.ts";
 import type { FeedRound, ReadRounds } from "./feed.ts";
 
 /** What is kept of a feed: the round in force at each full hour, and the newest one. */
@@ -106,7 +106,10 @@ export async function extendHistory(
     (from, before) => wanted(from > last.updatedAt ? from : last.updatedAt, before),
     read,
   );
-  return { ...history, rounds: keepHourly([...history.rounds, ...added], window) };
+  const first = history.rounds.findIndex(
+    (_, at, all) => (all[at + 1]?.updatedAt ?? NEVER) > window.firstHour,
+  );
+  return { ...history, rounds: history.rounds.slice(first, -1).concat(keepHourly([last, ...added], window)) };
 }
 
 /** A round that changed, or went back, was not written by an aggregator that keeps its rounds. */
@@ -148,7 +151,7 @@ function keepHourly(rounds: readonly FeedRound[], { firstHour, now }: HistoryWin
   return ascending.filter(({ updatedAt }, index) => {
     const next = ascending[index + 1]?.updatedAt;
     if (next === undefined) return true;
-    return next > firstHour && (next - updatedAt >= HOUR || hourFrom(updatedAt) < next);
+    return next > firstHour && hourFrom(updatedAt) < next;
   });
 }
 
