@@ -69,7 +69,7 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
       (outcome === "failed" || outcome === "dropped") &&
       `The last round failed: ${ended(reason ?? "see the log")}`,
     prices: lastRound !== null && problemOfScores(lastRound),
-    ...problemsAfterRounds(input.keeping, vitals?.unkept ?? null),
+    ...problemsAfterRounds(input.keeping, vitals?.unkept),
     ...(input.hooks ? { hooks: problemOfHooks(input.hooks) } : {}),
     ...(input.proposals === null ? {} : { proposals: problemOfProposals(input.proposals) }),
   };
@@ -151,7 +151,10 @@ function problemOfProposals({ failure, proposals }: ProposalsState): string | fa
 const UNWITNESSED_A_DAY = 3;
 
 /** What follows a round: the seat's bond, the ledger where this node keeps it, its mirrors. */
-function problemsAfterRounds({ bond, lag, mirrors, failure }: KeepingState, unkept: string | null): Problems {
+function problemsAfterRounds(
+  { bond, lag, mirrors, failure }: KeepingState,
+  unkept: VitalsState["unkept"],
+): Problems {
   const { unsettled = 0, unwitnessed = 0, unrecorded = 0 } = lag ?? {};
   const names = mirrors
     .filter(({ outcome }) => ["failed", "refused", "does-not-follow"].includes(outcome))
@@ -164,9 +167,11 @@ function problemsAfterRounds({ bond, lag, mirrors, failure }: KeepingState, unke
     ledger:
       (unsettled > 0 || unrecorded > 0 || unwitnessed >= UNWITNESSED_A_DAY) &&
       `${unsettled} windows wait to be settled, ${unwitnessed} rounds of a day have no witness, and the losses of ${unrecorded} pools are not recorded: look for keeping.refused and keeping.failed in the log, and at the gas account.`,
-    keeper:
-      unkept !== null &&
-      `Nobody keeps the ledger: ${unkept}. Set "ledger.keep" on one or two nodes, or look at the gas accounts of those that have it.`,
+    ...(unkept !== undefined && {
+      keeper:
+        unkept !== null &&
+        `Nobody keeps the ledger: ${unkept}. Set "ledger.keep" on one or two nodes, or look at the gas accounts of those that have it.`,
+    }),
     mirrors:
       names.length > 0 &&
       `Mirrors that took no report: ${names.join(", ")}. Where one does not follow, its timelock must take over the home's configuration (scripts/deploy/mirror.ts).`,

@@ -37,7 +37,7 @@ async function main(argv: readonly string[]): Promise<number> {
 async function execute(args: Arguments): Promise<boolean> {
   switch (args.command) {
     case "keys":
-      process.stdout.write(await (await import("./operator/setup.ts")).makeKeys(args));
+      process.stdout.write(await (await import("./operator/keys.ts")).makeKeys(args));
       return true;
     case "config":
       process.stdout.write(await (await import("./operator/setup.ts")).configure(args));

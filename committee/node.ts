@@ -122,6 +122,7 @@ export class RunningNode {
     // Reads the history, and lets the model prove itself on it, before a round depends on either. A slow pool is read on.
     const snapshot = await taker.take(head, signal);
     await scorer.score(snapshot, roster.markets, roundAt(head.timestamp, roster.roundLength));
+    await this.#vitals.readAccounts(roster, signal);
     await this.#exchange.start();
     this.#noteHead(head);
     this.#vitals.read(head);
@@ -228,9 +229,10 @@ export class RunningNode {
     return metrics.text();
   }
 
-  #noteRound({ outcome = "failed" }: RoundRecord): void {
+  #noteRound({ outcome = "failed", aggregate }: RoundRecord): void {
+    const hasNoScore = aggregate.length > 0 && aggregate.every(({ scoreBps }) => scoreBps === null);
     if (outcome !== "dropped")
-      this.#missed = outcome === "failed" || outcome === "no-quorum" ? this.#missed + 1 : 0;
+      this.#missed = outcome === "failed" || outcome === "no-quorum" || hasNoScore ? this.#missed + 1 : 0;
     this.#deps.metrics.set("breakwater_rounds_missed", this.#missed);
     if (this.#head !== null) this.#vitals.read(this.#head, true);
   }

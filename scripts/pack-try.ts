@@ -10,6 +10,7 @@ runs two hours of a crisis. Prints sizes and times.`,
   options: {
     geth: { value: FILE, about: "follow the manual's local trial on this geth, instead of on Anvil" },
     tarballs: { about: "leave out the installations from the repository, which compile everything again" },
+    manual: { about: "only install breakwater from its tarball, and follow the manual's local trial" },
   },
   example: "--tarballs",
   read: (values) => values,

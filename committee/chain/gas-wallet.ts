@@ -1,6 +1,7 @@
 import { formatEther, Transaction } from "ethers";
 import { withDeadline } from "../lib/clock.ts";
 import type { Clock, Pulse } from "../lib/clock.ts";
+import { keccakOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
 import { addressOfKey, signTransaction } from "../lib/keys.ts";
 import type { Key } from "../lib/keys.ts";
@@ -61,10 +62,11 @@ export function createGasWallet(
     const offer = async (fees: Fees): Promise<Refusal | null> => {
       const transaction = Transaction.from({ type: 2, chainId, nonce, to, data, gasLimit, ...fees });
       transaction.signature = await signTransaction(key, transaction, signal);
-      sent = { round, nonce, hash: transaction.hash as Hex, ...fees };
+      const { serialized } = transaction;
+      sent = { round, nonce, hash: keccakOf(serialized), ...fees };
       store.recordSent(sent, lane);
       try {
-        await rpc.send("eth_sendRawTransaction", [transaction.serialized], signal);
+        await rpc.send("eth_sendRawTransaction", [serialized], signal);
       } catch (error) {
         refused = error;
         const refusal = refusalOf(error);

@@ -19,12 +19,12 @@ export type GasAccount = { readonly address: Hex; readonly chainId: number } & (
 );
 
 export interface VitalsState {
-  /** Empty before the first reading, and in a dry run. */
+  /** Empty in a dry run. */
   readonly accounts: readonly GasAccount[];
   /** Why the remote signer failed last, for each of its keys; empty where all keys are local. */
   readonly signerFailures: readonly (string | null)[];
-  /** Why nobody seems to keep the ledger; null if somebody does, or if nothing shows it yet. */
-  readonly unkept: string | null;
+  /** Why nobody seems to keep the ledger; null if somebody does; absent while nothing shows it. */
+  readonly unkept?: string | null;
 }
 
 /** Gas of a round's report and of its record on the ledger, as `npm run bench -- report` and `-- ledger` measure them. */
@@ -45,7 +45,7 @@ interface Payer {
 
 /** Reads what runs out or stops without a sound: the gas accounts, the remote signer, and whether anybody keeps the ledger. */
 export class Vitals extends Turns {
-  #state: Omit<VitalsState, "signerFailures"> = { accounts: [], unkept: null };
+  #state: Omit<VitalsState, "signerFailures"> = { accounts: [] };
   readonly #remote: readonly RemoteKey[];
   readonly #deps: NodeDeps;
   #readAt = -Infinity;
@@ -73,12 +73,16 @@ export class Vitals extends Turns {
     if (roster === undefined || (!hasRoundEnded && clock.now() - this.#readAt < EVERY_MS)) return;
     this.#readAt = clock.now();
     this.replace(head.timestamp / roster.roundLength, async (signal) => {
-      const accounts = await Promise.all(this.#payers().map((one) => this.#readAccount(one, roster, signal)));
-      this.#state = { ...this.#state, accounts };
+      await this.readAccounts(roster, signal);
       if (hasRoundEnded) await this.#readLedger(head, roster, signal);
       // Each key keeps why it failed.
       await Promise.allSettled(this.#remote.map((key) => key.assertHeld(signal)));
     });
+  }
+
+  async readAccounts(roster: Roster, signal: AbortSignal): Promise<void> {
+    const accounts = await Promise.all(this.#payers().map((one) => this.#readAccount(one, roster, signal)));
+    this.#state = { ...this.#state, accounts };
   }
 
   #payers(): readonly Payer[] {

@@ -38,13 +38,13 @@ export function abiEncode(types: readonly string[], values: readonly unknown[]):
   return AbiCoder.defaultAbiCoder().encode(types, values) as Hex;
 }
 
-const digitOf = (code: number): number => (code & 15) + 9 * (code >> 6);
+let hashDigits = (hex: string): Hex => keccak256(hex) as Hex;
+
+/** Has `keccakOf` use another implementation. It is given well-formed hexadecimal only. */
+export function useKeccak(hash: (hex: string) => Hex): void {
+  hashDigits = hash;
+}
 
 /** keccak256 of bytes in hexadecimal. */
-export function keccakOf(hex: string): Hex {
-  if (hex.length % 2 === 1 || !/^0x[0-9a-fA-F]*$/.test(hex)) return keccak256(hex) as Hex;
-  const bytes = new Uint8Array(hex.length / 2 - 1);
-  for (let i = 0; i < bytes.length; i++)
-    bytes[i] = 16 * digitOf(hex.charCodeAt(2 * i + 2)) + digitOf(hex.charCodeAt(2 * i + 3));
-  return keccak256(bytes) as Hex;
-}
+export const keccakOf = (hex: string): Hex =>
+  hex.length % 2 === 0 && /^0x[0-9a-fA-F]*$/.test(hex) ? hashDigits(hex) : (keccak256(hex) as Hex);

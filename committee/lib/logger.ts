@@ -8,7 +8,7 @@ type LogLevel = (typeof LOG_LEVELS)[number];
 
 type Write = (fields: Readonly<Record<string, unknown>>, sentence: string) => void;
 
-/** A sentence and an object. `fields.event` is the stable name of the line, listed in docs/operators.md. */
+/** A sentence and an object. `fields.event` is the stable name of the line. */
 export interface Logger {
   readonly debug: Write;
   readonly info: Write;

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { lowerHex } from "../lib/hex.ts";
+import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
 
-const hex = (pattern: RegExp) => z.string().regex(pattern).transform(lowerHex);
+const hex = (pattern: RegExp) => z.string().regex(pattern) as unknown as z.ZodType<Hex>;
 const word = hex(/^0x[0-9a-f]{64}$/);
 /** Two bytes for each of at most 64 markets. */
 const scores = hex(/^0x([0-9a-f]{4}){0,64}$/);

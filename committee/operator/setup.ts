@@ -1,7 +1,5 @@
-import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { Wallet } from "ethers";
 import { z } from "zod";
 import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
@@ -10,13 +8,9 @@ import { readBond, readBondsAddress } from "../keeping/bonds.ts";
 import { modelFolder, modelNames, readManifest } from "../inference/manifest.ts";
 import { readMemberFile } from "../inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
-import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { readJsonFile } from "../lib/json-file.ts";
-import { loadSigningKey, publicKeyOf } from "../lib/keystore.ts";
 import { address, faultsOf, hex, integer, socket, splitSocket } from "../lib/schema.ts";
-import { readTextFile } from "../lib/text-file.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readSeats } from "../market/roster.ts";
 import type { Member } from "../market/roster.ts";
@@ -24,17 +18,9 @@ import { UPTIME_FEEDS } from "../market/snapshot.ts";
 import { contractAt } from "../market/views.ts";
 import { RULE_NAMES } from "../tripwires/rules.ts";
 import type { InputOf } from "./arguments.ts";
+import { MEMBER_FILE, PASSWORD_FILE, readForm, readMember, refuse } from "./keys.ts";
 import { withRpc } from "./open-rpc.ts";
 
-/** What a new node lacks; the message says what to do. */
-export class SetupError extends BreakwaterError<"SETUP_REFUSED"> {}
-
-const refuse = (message: string): never => {
-  throw new SetupError("SETUP_REFUSED", message);
-};
-
-const MEMBER_FILE = "member.json";
-const PASSWORD_FILE = "password.txt";
 /** On every chain that docs/operators.md lists, and on the local chain of `npx breakwater market`. */
 export const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
 
@@ -60,14 +46,6 @@ export const PANEL_FEEDS: Readonly<Partial<Record<number, readonly [BTC: Hex, ET
   43114: ["0x2779d32d5166baaa2b2b658333ba7e6ec0c65743", "0x976b3d034e162d8bd72d6b9c989d545b839003b0"],
 };
 
-/** What the other members and the DAO need to know of a member. Nothing in it is secret. */
-const memberSchema = z.strictObject({
-  signer: address,
-  gas: address,
-  publicKey: hex(32, "an ed25519 public key"),
-  address: socket,
-});
-
 const deploymentSchema = z.object({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   multicall: address.default(MULTICALL),
@@ -82,89 +60,6 @@ const deploymentSchema = z.object({
     .optional(),
   secondPrices: z.record(z.string(), z.unknown()).optional(),
 });
-
-export const readMember = (file: string) => readForm(file, memberSchema);
-
-/** Reads a file of a known form; the message names the file, the place and the fault. */
-function readForm<Form>(file: string, schema: z.ZodType<Form>): Form {
-  const source = readJsonFile(file);
-  const parsed = schema.safeParse(source.json);
-  if (parsed.success) return parsed.data;
-  return refuse(`${file}: ${faultsOf(parsed.error.issues, source).join("; ")}.`);
-}
-
-const readPassword = (file: string): string =>
-  readTextFile(file).replace(/\r?\n$/, "") || refuse(`${file} is empty: write a password into it.`);
-
-function openKeyFolder(out: string) {
-  mkdirSync(out, { recursive: true, mode: 0o700 });
-  if (readdirSync(out).length > 0)
-    refuse(`${out} is not empty: give --out a new folder, so that no key is lost.`);
-  return (name: string, text: string, mode = 0o600): void => {
-    writeFileSync(join(out, name), text, { flag: "wx", mode });
-  };
-}
-
-/** Makes a node's three keys in a new folder, which only its owner can read. Resolves with what to tell him. */
-export async function makeKeys({
-  out,
-  address: reachedAt,
-  rotate,
-  passwordFile,
-}: InputOf<"keys">): Promise<string> {
-  if (rotate !== undefined) return rotateKey(out, rotate, reachedAt, passwordFile);
-  const password =
-    passwordFile === undefined ? randomBytes(24).toString("base64url") : readPassword(passwordFile);
-  const write = openKeyFolder(out);
-  if (passwordFile === undefined) write(PASSWORD_FILE, `${password}\n`);
-  const [report, gas] = [Wallet.createRandom(), Wallet.createRandom()];
-  write("report.json", await report.encrypt(password));
-  write("gas.json", await gas.encrypt(password));
-  const { privateKey } = generateKeyPairSync("ed25519");
-  write("transport.pem", privateKey.export({ type: "pkcs8", format: "pem" }) as string);
-  const [signer, publicKey] = [report.address, publicKeyOf(privateKey)];
-  const member = { signer, gas: gas.address, publicKey, address: reachedAt };
-  write(MEMBER_FILE, `${JSON.stringify(member, null, 2)}\n`, 0o644);
-  const opens =
-    passwordFile === undefined
-      ? "Whoever reads it can sign as you: password.txt opens"
-      : `Keep ${passwordFile} apart: it opens`;
-  return `The keys are in ${out}. Keep a copy of the folder. ${opens} both keystores,
-and transport.pem is not encrypted.
-${join(out, MEMBER_FILE)} is public: give it to the DAO and to the other operators.
-The node signs as ${report.address} and pays gas from ${gas.address}.
-Next, with the DAO's deployment.json: npx breakwater config --help
-`;
-}
-
-/** Makes a new report key beside the old gas and transport keys, so that peers and money stay as they are. */
-async function rotateKey(
-  out: string,
-  from: string,
-  reachedAt?: string,
-  passwordFile?: string,
-): Promise<string> {
-  const member = readMember(join(from, MEMBER_FILE));
-  const password = readPassword(passwordFile ?? join(from, PASSWORD_FILE));
-  // Both keystores share one password.
-  await loadSigningKey(
-    "gas key",
-    `keystore://${join(from, "gas.json")}`,
-    passwordFile ?? join(from, PASSWORD_FILE),
-  );
-  const kept = [...(passwordFile === undefined ? [PASSWORD_FILE] : []), "gas.json", "transport.pem"].map(
-    (name) => [name, readTextFile(join(from, name))] as const,
-  );
-  const write = openKeyFolder(out);
-  for (const [name, text] of kept) write(name, text);
-  const report = Wallet.createRandom();
-  write("report.json", await report.encrypt(password));
-  const next = { ...member, signer: report.address, address: reachedAt ?? member.address };
-  write(MEMBER_FILE, `${JSON.stringify(next, null, 2)}\n`, 0o644);
-  return `The keys are in ${out}. Only the report key is new: the other members need change nothing.
-Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it has, point "keys" in node.json to ${out} and restart.
-`;
-}
 
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
 export async function configure(input: InputOf<"config">): Promise<string> {

@@ -29,7 +29,7 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
         for (uint256 i = 0; i < count; ++i) {
             (IMorphoDebt its, bytes32[] memory more) = _behind(IMorphoVaultV2(pool).adapters(i));
             if (address(morpho) == address(0)) morpho = its;
-            if (its == morpho) ids = _joined(ids, more);
+            if (address(its) == address(morpho)) ids = _joined(ids, more);
         }
     }
 

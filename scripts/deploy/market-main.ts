@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Wallet, getAddress, parseUnits } from "ethers";
 import { modelNames } from "../../committee/inference/manifest.ts";
-import { readMember } from "../../committee/operator/setup.ts";
+import { readMember } from "../../committee/operator/keys.ts";
 import { claimFile } from "../command-line/claim.ts";
 import { planAaveMarket } from "./aave-market.ts";
 import type { AaveMarket } from "./aave-market.ts";

@@ -212,7 +212,7 @@ function testAdapter(developer: Project): void {
   developer.run("Test a broken adapter", "bash", "-c", findsFault);
 }
 
-/** Somebody who runs Breakwater: a pool is assessed, and the demo accepts reports. */
+/** Somebody who runs Breakwater: it is installed, and a pool is assessed. */
 function operate(folder: string, from: string, breakwater: string): Project {
   const operator = new Project(folder, `operator-${from}`, {});
   operator.run(`Install breakwater from its ${from}`, "npm", ...INSTALL, ...FROM_GIT, breakwater);
@@ -228,11 +228,14 @@ function operate(folder: string, from: string, breakwater: string): Project {
   );
   if ((JSON.parse(assessed) as { readonly scoreBps: number }).scoreBps < 9_000)
     throw new Error("breakwater assess gives a low score to loans under water.");
+  return operator;
+}
+
+function playDemo(operator: Project): void {
   const result = JSON.parse(
     operator.run("breakwater start", "breakwater", "start", "--hours", "2", "--json"),
   ) as Result;
   if (result.committee.reportsAccepted === 0) throw new Error("breakwater start accepted no report.");
-  return operator;
 }
 
 /** A deployment by the package's manual: a lower LTV, then a new key and a new market that the nodes take up. */
@@ -276,9 +279,11 @@ async function listening(port: number): Promise<void> {
 export async function main({
   geth,
   tarballs,
+  manual,
 }: {
   readonly geth: string | undefined;
   readonly tarballs: boolean;
+  readonly manual: boolean;
 }): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "breakwater-packages-"));
   try {
@@ -286,13 +291,16 @@ export async function main({
     const [contracts = "", breakwater = ""] = ["breakwater-contracts-*.tgz", "breakwater-[0-9]*.tgz"].map(
       (name) => join(folder, globSync(name, { cwd: folder })[0] ?? ""),
     );
+    const operator = operate(folder, "tarball", breakwater);
+    await followManual(operator, geth);
+    if (manual) return;
+    playDemo(operator);
     testAdapter(develop(folder, "tarball", contracts));
-    await followManual(operate(folder, "tarball", breakwater), geth);
     if (tarballs) return;
     // What the last commit has. npm finds no package in a repository's folder by itself.
     const repository = pathToFileURL(ROOT).href;
     develop(folder, "clone", "./breakwater/contracts", repository);
-    operate(folder, "URL", `git+${repository}`);
+    playDemo(operate(folder, "URL", `git+${repository}`));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

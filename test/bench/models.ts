@@ -48,15 +48,40 @@ export async function measureModels(): Promise<ModelFigures> {
   };
 }
 
+/** What a node takes to score and explain so many markets, without a chain: the median over the models and some hours. */
+export async function measureScoring(markets: number): Promise<number> {
+  const assets = Array.from({ length: markets }, (_, i) => `asset-${i}`);
+  const engine = createFeatureEngine({ assets, marketAssets: assets.slice(0, 2) });
+  const prices = createSyntheticPrices(markets);
+  pushHours(engine, prices, 0, HISTORY_HOURS, assets);
+  const times: number[] = [];
+  for (const { folder } of readModels()) {
+    const model = await loadModel(folder);
+    for (let run = 0; run < 3; run++) {
+      const start = performance.now();
+      pushHours(engine, prices, HISTORY_HOURS + times.length, 1, assets);
+      const windows = assets.map((asset) => engine.window(asset, model.manifest).values);
+      await scoreAndExplain(
+        model,
+        windows.map((window) => ({ window, thresholdBps: THRESHOLD_BPS })),
+      );
+      times.push(performance.now() - start);
+    }
+    await model.close();
+  }
+  return median(times);
+}
+
 function pushHours(
   engine: FeatureEngine,
   prices: ReturnType<typeof createSyntheticPrices>,
   from: number,
   count: number,
+  assets = ASSETS,
 ): void {
   for (let i = 0; i < count; i++) {
     const row = prices.next();
-    const closes = Object.fromEntries(ASSETS.map((asset, index) => [asset, row[index] ?? null]));
+    const closes = Object.fromEntries(assets.map((asset, index) => [asset, row[index] ?? null]));
     engine.push({ hour: (from + i) * HOUR_S, closes });
   }
 }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { measureScoring } from "./models.ts";
 import { openStage } from "./stage.ts";
 import type { Size, Stage } from "./stage.ts";
 import { median, percentile } from "./statistics.ts";
@@ -86,5 +87,10 @@ export async function measureGrowth(rounds = 10): Promise<object> {
     const { roundMs, nodeCpuMsPerRound, nodeRssMb } = await measureRounds(rounds, undefined, size);
     figures[name] = { roundMs: roundMs.p50, nodeCpuMsPerRound, nodeRssMb };
   }
+  // No oracle takes ten times the usual markets, so only the node's own work is timed there.
+  for (const markets of [USUAL.markets, 10 * USUAL.markets])
+    figures[`one node without a chain, ${markets} markets`] = {
+      scoringMs: Math.round(await measureScoring(markets)),
+    };
   return figures;
 }

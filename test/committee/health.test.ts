@@ -46,6 +46,18 @@ describe("The checks of /readyz", () => {
     expect(of({ unread: "no endpoint answers" })["gas"]).to.contain("cannot be read: no endpoint answers.");
   });
 
+  it("say nothing of a keeper while nothing shows whether there is one", () => {
+    const keeperOf = (known: object) =>
+      checksOf({ vitals: { accounts: [], signerFailures: [], ...known } }).find(
+        ({ name }) => name === "keeper",
+      )?.ok;
+    expect([{}, { unkept: null }, { unkept: "epoch 1 is over" }].map(keeperOf)).to.deep.equal([
+      undefined,
+      true,
+      false,
+    ]);
+  });
+
   it("name a peer with an unexpected key, although a quorum is connected", () => {
     expect(failing({ strangers: [3] })).to.have.all.keys("peer-keys");
   });

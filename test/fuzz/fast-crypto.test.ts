@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { concat, getBytes, hexlify, keccak256, SigningKey } from "ethers";
-import { keccak, recoverPublicKey } from "../../committee/lib/fast-crypto.ts";
+import { keccak, keccakOfHex, recoverPublicKey } from "../../committee/lib/fast-crypto.ts";
 import { fuzz, mutateBytes } from "./mutations.ts";
 
 describe("Fuzzing hashes and signatures", function () {
@@ -9,7 +9,11 @@ describe("Fuzzing hashes and signatures", function () {
   it("hashes as ethers does", async () => {
     await fuzz(
       (dice) => getBytes(dice.hex(dice.between(0, 700))),
-      (bytes) => expect(hexlify(keccak(bytes))).to.equal(keccak256(bytes)),
+      (bytes) =>
+        expect([hexlify(keccak(bytes)), keccakOfHex(hexlify(bytes))]).to.deep.equal([
+          keccak256(bytes),
+          keccak256(bytes),
+        ]),
     );
   });
 

@@ -1,7 +1,8 @@
-import { decodeRlp, keccak256 } from "ethers";
+import { decodeRlp } from "ethers";
 import type { Endpoint } from "../../committee/chain/endpoint.ts";
 import { ChainError } from "../../committee/chain/errors.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
+import { keccakOf } from "../../committee/lib/abi-words.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { Chain } from "./chain.ts";
 import { execute, isTransaction, revertData } from "./contracts.ts";
@@ -38,7 +39,7 @@ function call(chain: Chain, asked: Call, tag: Tag): Hex {
 
 function sendRaw(chain: Chain, member: number, raw: Hex): Hex {
   const [, nonce, tip, , , to, , data] = decodeRlp(`0x${raw.slice(4)}`) as Hex[];
-  const hash = keccak256(raw) as Hex;
+  const hash = keccakOf(raw);
   const amounts = { nonce: nonce === "0x" ? 0 : Number(nonce), tip: BigInt(tip!) };
   const why = chain.offer({ hash, member, to: to!, data: data!, ...amounts });
   if (why !== null) throw refusal(why);

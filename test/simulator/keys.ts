@@ -12,7 +12,10 @@ import {
   TypedDataEncoder,
 } from "ethers";
 import type { BytesLike, FunctionFragment } from "ethers";
+import { useKeccak } from "../../committee/lib/abi-words.ts";
+import { keccak, keccakOfHex } from "../../committee/lib/fast-crypto.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
 import { toJson } from "../../committee/lib/json.ts";
 
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
@@ -86,14 +89,14 @@ function keyOfCall(abi: Interface, called: string | FunctionFragment, given: unk
 
 /** Meanwhile all nodes of this process share what ethers hashes, recovers, encodes and decodes for one of them. */
 export async function withSharedEthers(action: () => Promise<void>): Promise<void> {
-  const hashes = new Cache<Uint8Array>();
-  keccak256.register((data) =>
-    hashes.of(String.fromCharCode.apply(null, data as never), () => keccak256._(data)),
-  );
+  const hashes = new Cache<Hex>();
+  keccak256.register(keccak);
+  useKeccak((hex) => hashes.of(hex, () => keccakOfHex(hex)));
   const undo = [
     remember(SigningKey, "recoverPublicKey", recovered, (_, digest, signature) =>
       keyOfSignature(digest, signature),
     ),
+    remember(Signature, "from", new Cache(), (_, parts: object) => JSON.stringify(parts)),
     remember(SigningKey, "computePublicKey", new Cache(), (_, ...values) => values.join()),
     remember(TypedDataEncoder, "hash", new Cache(), (_, domain, __, value) => toJson([domain, value])),
     remember(Interface.prototype, "encodeFunctionData", new Cache(), keyOfCall),
@@ -102,4 +105,5 @@ export async function withSharedEthers(action: () => Promise<void>): Promise<voi
   await action();
   for (const restore of undo) restore();
   keccak256.register(keccak256._);
+  useKeccak(keccakOfHex);
 }

@@ -5,7 +5,7 @@ import { modelFolder, modelNames } from "../../../committee/inference/manifest.t
 import { loadModel } from "../../../committee/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
-import { readMember } from "../../../committee/operator/setup.ts";
+import { readMember } from "../../../committee/operator/keys.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
 import { hasCode, openChain } from "../chain/open.ts";

@@ -1,0 +1,112 @@
+import { generateKeyPairSync, randomBytes } from "node:crypto";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Wallet } from "ethers";
+import { z } from "zod";
+import { BreakwaterError } from "../lib/errors.ts";
+import { readJsonFile } from "../lib/json-file.ts";
+import { loadSigningKey, publicKeyOf } from "../lib/keystore.ts";
+import { address, faultsOf, hex, socket } from "../lib/schema.ts";
+import { readTextFile } from "../lib/text-file.ts";
+import type { InputOf } from "./arguments.ts";
+
+/** What a new node lacks; the message says what to do. */
+export class SetupError extends BreakwaterError<"SETUP_REFUSED"> {}
+
+export const refuse = (message: string): never => {
+  throw new SetupError("SETUP_REFUSED", message);
+};
+
+export const MEMBER_FILE = "member.json";
+export const PASSWORD_FILE = "password.txt";
+
+/** What the other members and the DAO need to know of a member. Nothing in it is secret. */
+const memberSchema = z.strictObject({
+  signer: address,
+  gas: address,
+  publicKey: hex(32, "an ed25519 public key"),
+  address: socket,
+});
+
+export const readMember = (file: string) => readForm(file, memberSchema);
+
+/** Reads a file of a known form; the message names the file, the place and the fault. */
+export function readForm<Form>(file: string, schema: z.ZodType<Form>): Form {
+  const source = readJsonFile(file);
+  const parsed = schema.safeParse(source.json);
+  if (parsed.success) return parsed.data;
+  return refuse(`${file}: ${faultsOf(parsed.error.issues, source).join("; ")}.`);
+}
+
+const readPassword = (file: string): string =>
+  readTextFile(file).replace(/\r?\n$/, "") || refuse(`${file} is empty: write a password into it.`);
+
+function openKeyFolder(out: string) {
+  mkdirSync(out, { recursive: true, mode: 0o700 });
+  if (readdirSync(out).length > 0)
+    refuse(`${out} is not empty: give --out a new folder, so that no key is lost.`);
+  return (name: string, text: string, mode = 0o600): void => {
+    writeFileSync(join(out, name), text, { flag: "wx", mode });
+  };
+}
+
+/** Makes a node's three keys in a new folder, which only its owner can read. Resolves with what to tell him. */
+export async function makeKeys({
+  out,
+  address: reachedAt,
+  rotate,
+  passwordFile,
+}: InputOf<"keys">): Promise<string> {
+  if (rotate !== undefined) return rotateKey(out, rotate, reachedAt, passwordFile);
+  const password =
+    passwordFile === undefined ? randomBytes(24).toString("base64url") : readPassword(passwordFile);
+  const write = openKeyFolder(out);
+  if (passwordFile === undefined) write(PASSWORD_FILE, `${password}\n`);
+  const [report, gas] = [Wallet.createRandom(), Wallet.createRandom()];
+  write("report.json", await report.encrypt(password));
+  write("gas.json", await gas.encrypt(password));
+  const { privateKey } = generateKeyPairSync("ed25519");
+  write("transport.pem", privateKey.export({ type: "pkcs8", format: "pem" }) as string);
+  const [signer, publicKey] = [report.address, publicKeyOf(privateKey)];
+  const member = { signer, gas: gas.address, publicKey, address: reachedAt };
+  write(MEMBER_FILE, `${JSON.stringify(member, null, 2)}\n`, 0o644);
+  const opens =
+    passwordFile === undefined
+      ? "Whoever reads it can sign as you: password.txt opens"
+      : `Keep ${passwordFile} apart: it opens`;
+  return `The keys are in ${out}. Keep a copy of the folder. ${opens} both keystores,
+and transport.pem is not encrypted.
+${join(out, MEMBER_FILE)} is public: give it to the DAO and to the other operators.
+The node signs as ${report.address} and pays gas from ${gas.address}.
+Next, with the DAO's deployment.json: npx breakwater config --help
+`;
+}
+
+/** Makes a new report key beside the old gas and transport keys, so that peers and money stay as they are. */
+async function rotateKey(
+  out: string,
+  from: string,
+  reachedAt?: string,
+  passwordFile?: string,
+): Promise<string> {
+  const member = readMember(join(from, MEMBER_FILE));
+  const password = readPassword(passwordFile ?? join(from, PASSWORD_FILE));
+  // Both keystores share one password.
+  await loadSigningKey(
+    "gas key",
+    `keystore://${join(from, "gas.json")}`,
+    passwordFile ?? join(from, PASSWORD_FILE),
+  );
+  const kept = [...(passwordFile === undefined ? [PASSWORD_FILE] : []), "gas.json", "transport.pem"].map(
+    (name) => [name, readTextFile(join(from, name))] as const,
+  );
+  const write = openKeyFolder(out);
+  for (const [name, text] of kept) write(name, text);
+  const report = Wallet.createRandom();
+  write("report.json", await report.encrypt(password));
+  const next = { ...member, signer: report.address, address: reachedAt ?? member.address };
+  write(MEMBER_FILE, `${JSON.stringify(next, null, 2)}\n`, 0o644);
+  return `The keys are in ${out}. Only the report key is new: the other members need change nothing.
+Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it has, point "keys" in node.json to ${out} and restart.
+`;
+}
