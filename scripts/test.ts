@@ -11,6 +11,9 @@ import { mochaFiles } from "./hardhat/test-files.ts";
 const ROOT = join(import.meta.dirname, "..");
 const TEST = /\.(?:test\.ts|t\.sol)$/;
 
+/** Each named file takes a run of the compiler: for more files, one run for all is quicker. */
+const MOST_COMPILED_APART = 10;
+
 const isLong = process.argv[2] === "--long";
 
 const command = defineCommand({
@@ -47,7 +50,8 @@ async function main({ long, data, args }: ReturnType<typeof command.read>): Prom
   const files = named.length === 0 && long ? mochaFiles("long") : named;
   // Contracts that report their lines are built apart, by Hardhat itself.
   const isCoverage = options.includes("--coverage");
-  if (!isCoverage) compileFor(...(named.length === 0 ? ["all"] : named));
+  if (!isCoverage)
+    compileFor(...(named.length === 0 || named.length > MOST_COMPILED_APART ? ["all"] : named));
   process.exitCode = runTask("test", [...options, ...(isCoverage ? [] : ["--no-compile"]), ...files]);
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { z } from "zod";
 import type { Rpc } from "../chain/rpc.ts";
@@ -10,7 +10,7 @@ import { readMemberFile } from "../inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { address, faultsOf, hex, integer, socket, splitSocket } from "../lib/schema.ts";
+import { address, integer, splitSocket } from "../lib/schema.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readSeats } from "../market/roster.ts";
 import type { Member } from "../market/roster.ts";
