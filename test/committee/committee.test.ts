@@ -61,6 +61,20 @@ describe("A committee of seven on the real contracts", function () {
     }
   });
 
+  it("has read its gas account when it is ready, and counts a round as missed in which all abstain", async () => {
+    committee = await startCommittee(chain, [0, 1, 2, 3, 4]);
+    const node = committee.nodes.get(0)!;
+    expect(node.status()).to.have.property("gasAccounts").with.length(1);
+    await chain.connection.ethers.provider.send("evm_increaseTime", [6 * 3_600]);
+    await chain.connection.ethers.provider.send("evm_mine", []);
+    await eventually("nothing is due", () => {
+      const { outcome, aggregate = [] } = statusOf(node).lastRound ?? {};
+      return outcome === "nothing-due" && aggregate.every(({ scoreBps }) => scoreBps === null);
+    });
+    const metrics = await (await fetch(`http://${node.httpAddress}/metrics`)).text();
+    expect(metrics).to.match(/^breakwater_rounds_missed\S* [1-9]/m);
+  });
+
   it("keeps the record of the model's quantiles, and shows it at /status and /metrics", async () => {
     committee = await startCommittee(chain, [0, 1, 2, 3, 4]);
     const round = await beginNextHour(chain);

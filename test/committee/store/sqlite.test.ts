@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { deflateRawSync } from "node:zlib";
 import { id } from "ethers";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { StoreError, toStoreError } from "../../../committee/store/database.ts";
@@ -130,6 +131,18 @@ describe("The SQLite store", () => {
     ]);
     store.keepGrounds(1_005n, "{}");
     expect(store.groundsOf(5n)).to.equal(null);
+    store.close();
+  });
+
+  it("reads the deflated texts of a store of version 8", () => {
+    openSqliteStore(file).close();
+    const old = new DatabaseSync(file);
+    old.exec(`${WITHOUT_SNAPSHOTS} PRAGMA user_version = 8;`);
+    old.prepare("INSERT INTO grounds VALUES (5, ?)").run(deflateRawSync('{"a":"é"}', { level: 1 }));
+    old.prepare("INSERT INTO past VALUES ('0x0a', ?)").run(deflateRawSync("[1]"));
+    old.close();
+    const store = openSqliteStore(file);
+    expect([store.groundsOf(5n), store.pastOf("0x0a")]).to.deep.equal(['{"a":"é"}', "[1]"]);
     store.close();
   });
 
