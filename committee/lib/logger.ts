@@ -1,5 +1,4 @@
-import { writeSync } from "node:fs";
-import { destination, pino, stdTimeFunctions } from "pino";
+import { pino, stdTimeFunctions } from "pino";
 import type { DestinationStream } from "pino";
 import { redact } from "./secrets.ts";
 
@@ -16,32 +15,15 @@ export interface Logger {
   readonly error: Write;
 }
 
-/** At exit pino writes the lines that still wait. If the reader has gone by then, it would try for ever. */
-function openStandardOutput(): DestinationStream {
-  const output = destination({ sync: false });
-  let isWaiting = false;
-  output.on("drain", () => (isWaiting = false));
-  process.prependOnceListener("exit", () => {
-    try {
-      // JSON allows a space before the next line.
-      if (isWaiting) writeSync(1, " ");
-    } catch {
-      output.flushSync = nothing;
-    }
-  });
-  return {
-    write(line) {
-      isWaiting = true;
-      output.write(line);
-    },
-  };
-}
+/** A node outlives the reader of its log. pino's own destination would hold the process at exit once that has gone. */
+const standardOutput = (): DestinationStream =>
+  process.stdout.removeAllListeners("error").on("error", nothing);
 
 /** JSON lines, one event each, on standard output unless a stream is given. No line holds a key of an endpoint. */
 export function createLogger(
   level: LogLevel,
   base: Readonly<Record<string, unknown>>,
-  stream: DestinationStream = openStandardOutput(),
+  stream: DestinationStream = standardOutput(),
 ): Logger {
   const hooks = { streamWrite: redact };
   const options = { level, base: { ...base }, timestamp: stdTimeFunctions.isoTime, hooks };

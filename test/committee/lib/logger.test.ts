@@ -24,11 +24,7 @@ describe("The log of a process that exits", () => {
     const child = aLoggingProcess();
     child.stdin.end();
     const lines = (await text(child.stdout)).trim().split("\n");
-    expect(lines.map((line) => (JSON.parse(line) as { event: string }).event)).to.have.members([
-      "a",
-      "b",
-      "c",
-    ]);
+    expect(lines.map((line) => (JSON.parse(line) as { event: string }).event)).to.deep.equal(["a", "b", "c"]);
   });
 
   it("does not hold the process when its reader has gone", async () => {
