@@ -26,10 +26,9 @@ export function Candidate({ model, modelHash, inShadow, records }: ShadowState) 
         <>
           <div class="scrolls" tabIndex={0} role="region" aria-label="The model on trial">
             <Table
-              head={["Run by", "Forecasts", "Its error", "Committee's error", "It did"]}
+              head={["Judged", "Its error", "Committee's error", "It did"]}
               rows={records.map((one) => [
-                `Node ${one.member}`,
-                String(one.forecasts),
+                `${one.forecasts} of node ${one.member}`,
                 one.brierLoss.toFixed(4),
                 one.committeeLoss.toFixed(4),
                 compared(one),

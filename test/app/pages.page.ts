@@ -120,8 +120,8 @@ describe("The pages", () => {
         .locator("tbody tr")
         .allInnerTexts();
       expect(rows).to.deep.equal([
-        "Node 0\t480\t0.1010\t0.1200\tbetter",
-        "Node 3\t12\t0.2000\t0.1200\tworse",
+        "480 of node 0\t0.1010\t0.1200\tbetter",
+        "12 of node 3\t0.2000\t0.1200\tworse",
       ]);
       await expectUsable(page);
     });
