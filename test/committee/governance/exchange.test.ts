@@ -82,8 +82,8 @@ describe("The exchange about proposals", () => {
   it("takes a member that begins late and says the same, as honest members do", async () => {
     const [one, two, three] = [await join(0), await join(1), await join(2)];
     const early = share(one, P, signed(0, P));
-    share(two, P, signed(1, P));
-    await eventually("two know each other", () => early.accepted.size === 2);
+    const other = share(two, P, signed(1, P));
+    await eventually("two know each other", () => early.accepted.size === 2 && other.accepted.size === 2);
     const late = share(three, P, signed(2, P));
     await eventually("the late one knows all", () => late.accepted.size === 3);
     await eventually("and is known", () => early.accepted.size === 3);
