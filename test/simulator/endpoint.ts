@@ -71,6 +71,8 @@ function answer(chain: Chain, member: number, method: string, [first, second]: r
       return quantity(200_000);
     case "eth_maxPriorityFeePerGas":
       return GWEI;
+    case "eth_feeHistory":
+      return { reward: [[GWEI]] };
     case "eth_getBalance":
       return quantity(10n ** 20n);
     case "eth_getTransactionCount":
