@@ -22,6 +22,8 @@ Object.assign(StatementSync.prototype, {
 export class Disk {
   /** The process dies after so many more edges of writes: each SQL statement has one before it and one after. */
   edgesLeft = Infinity;
+  /** How many writes have been made, also by a process that died right after one. */
+  writes = 0;
   readonly #store = openSqliteStore(":memory:");
 
   /** The store as one process has it. Once that has died, nothing is read or written. */
@@ -33,6 +35,7 @@ export class Disk {
     const watch = <T>(write: () => T): T => {
       edge();
       const result = write();
+      this.writes += 1;
       edge();
       return result;
     };

@@ -98,9 +98,13 @@ export class Member {
       world.clock.after(world.dice.between(100, 8_000), this.start.bind(this));
     });
     const claim: typeof store.claim = (entry) => {
-      const standing = store.claim(entry);
-      if (this.firstClaim?.round !== entry.round) this.firstClaim = entry.observation as Observation;
-      return standing;
+      const { writes } = this.disk;
+      try {
+        return store.claim(entry);
+      } finally {
+        if (this.disk.writes > writes && this.firstClaim?.round !== entry.round)
+          this.firstClaim = entry.observation as Observation;
+      }
     };
     // Nothing here reads them, and to compress them would take a tenth of the time.
     const keepGrounds = (round: bigint) => {
