@@ -1,11 +1,12 @@
-import { execFileSync, spawn } from "node:child_process";
-import { chmodSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { freePorts } from "../demo/stage/members.ts";
 import { main as pack } from "./main.ts";
+import { Project } from "./project.ts";
+import type { Files } from "./project.ts";
 import { read, ROOT } from "./sources.ts";
 
 const READER = `// SPDX-License-Identifier: MIT
@@ -81,68 +82,6 @@ const exampleOf = (manual: string, port: number): string => {
 
 const versionOf = (name: string): string =>
   `${name}@${(JSON.parse(read(`node_modules/${name}/package.json`)) as { version: string }).version}`;
-
-/** Texts by their paths. */
-type Files = Readonly<Record<string, string>>;
-
-/** A new project in a folder of its own, and what is done in it, each step with its seconds. */
-class Project {
-  readonly #folder: string;
-
-  constructor(parent: string, name: string, files: Files) {
-    this.#folder = join(parent, name);
-    this.write({ "package.json": '{ "type": "module" }', ...files });
-  }
-
-  write(files: Files): void {
-    for (const [path, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(this.#folder, path)), { recursive: true });
-      writeFileSync(join(this.#folder, path), text);
-      if (text.startsWith("#!")) chmodSync(join(this.#folder, path), 0o755);
-    }
-  }
-
-  /** The project sees neither this repository's tools nor its settings. */
-  #place() {
-    const path = (process.env["PATH"] ?? "")
-      .split(":")
-      .filter((one) => !one.startsWith(join(ROOT, "node_modules")));
-    const own = [join(this.#folder, "node_modules/.bin"), dirname(process.execPath)];
-    // `npm run` hands on what this repository's .npmrc says.
-    const settings = { npm_config_ignore_scripts: undefined, PATH: [...own, ...path].join(":") };
-    return { cwd: this.#folder, env: { ...process.env, ...settings } };
-  }
-
-  /** Starts a program with whatever it starts itself; resolves with what ends them. */
-  start(program: string, ...args: readonly string[]): () => void {
-    const { pid = 0 } = spawn(program, args, { ...this.#place(), detached: true, stdio: "ignore" });
-    return () => process.kill(-pid);
-  }
-
-  run(what: string, program: string, ...args: readonly string[]): string {
-    const start = performance.now();
-    const stdout = execFileSync(program, args, {
-      ...this.#place(),
-      encoding: "utf8",
-      maxBuffer: 2 ** 28,
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    process.stdout.write(`${what}: ${Math.round((performance.now() - start) / 1_000)} s\n`);
-    return stdout;
-  }
-
-  read(path: string): string {
-    return readFileSync(join(this.#folder, path), "utf8");
-  }
-
-  sizeInMb(): number {
-    const [kilobytes = "0"] = execFileSync("du", ["-sk", "node_modules"], {
-      cwd: this.#folder,
-      encoding: "utf8",
-    }).split("\t");
-    return Math.round(Number(kilobytes) / 1_000);
-  }
-}
 
 interface Result {
   readonly committee: { readonly reportsAccepted: number };
