@@ -120,6 +120,20 @@ export const capsAbi = new Interface([
   "function update(bytes32[] ids)",
 ]);
 
+export const deleveragerAbi = new Interface([
+  "event Deleveraged(address indexed borrower, address indexed collateral, address indexed debt, address keeper, uint256 repaid, uint256 taken, uint16 fee, uint256 healthBefore, uint256 healthAfter)",
+  "function borrowerCount() view returns (uint256)",
+  "function borrowers(uint256 start, uint256 end) view returns (address[])",
+  "function deleverage((address borrower, address collateral, address debt, uint256 maxRepay, uint256 minTaken) request) returns (uint256, uint256)",
+  "function policyOf(address asset) view returns ((bytes32 marketId, uint16 calm, uint16 alarm))",
+  "function pool() view returns (address)",
+  "function protect((address[] collaterals, address[] debts, uint16 lowTrigger, uint16 highTrigger, uint16 maxFee, uint40 expiry) terms, (address asset, uint256 value, uint256 deadline, uint8 v, bytes32 r, bytes32 s)[] permits)",
+  "function quote(address borrower, address collateral, address debt, uint256 maxRepay) view returns ((uint8 reason, uint256 health, uint16 trigger, uint16 target, uint16 fee, uint256 repaid, uint256 taken) offer)",
+  "function revoke()",
+  "function termsOf(address borrower) view returns ((address[] collaterals, address[] debts, uint16 lowTrigger, uint16 highTrigger, uint16 maxFee, uint40 expiry))",
+  "function triggerOf(address collateral, uint16 low, uint16 high) view returns (uint16)",
+]);
+
 export const proposalOracleAbi = new Interface([
   "function configDigest(address governor, uint256 proposalId) view returns (bytes32)",
   "function proposalMarketOf(address governor, uint256 proposalId) view returns (bytes32 marketId, (uint8 kind, address target, bytes32 subject, uint16 threshold, uint32 horizon, address referenceFeed) market)",

@@ -39,6 +39,11 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   ],
   ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen marketIds oracle policyOf preview update"],
   [
+    "deleveragerAbi",
+    "Deleverager",
+    "Deleveraged borrowerCount borrowers deleverage policyOf pool protect quote revoke termsOf triggerOf",
+  ],
+  [
     "proposalOracleAbi",
     "IProposalOracle",
     "configDigest proposalMarketOf registrationOf roundLength score submit",

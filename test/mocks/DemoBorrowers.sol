@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {IPool} from "@aave-dao/aave-v3-origin/src/contracts/interfaces/IPool.sol";
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {IDeleverager} from "../../contracts/interfaces/IDeleverager.sol";
 import {DemoAccount} from "./DemoAccount.sol";
 import {DemoToken} from "./DemoToken.sol";
 
@@ -34,6 +35,11 @@ contract DemoBorrowers {
         uint256 collateral;
         uint256 second;
         uint256 debt;
+    }
+
+    struct Protection {
+        uint256 id;
+        IDeleverager.Terms terms;
     }
 
     event Changed(uint256 indexed id, address account);
@@ -82,6 +88,19 @@ contract DemoBorrowers {
         if (c.borrowAmount > 0) _borrow(account, loan.debt, c.borrowAmount);
         if (c.repayAmount == type(uint256).max) _close(account, loan);
         else if (c.repayAmount > 0) _repay(account, loan.debt, c.repayAmount);
+    }
+
+    /// @notice Each borrower approves the aTokens of its collaterals, and sets its terms.
+    function protect(IDeleverager deleverager, Protection[] calldata protections) external {
+        bytes memory approval = abi.encodeCall(IERC20.approve, (address(deleverager), type(uint256).max));
+        for (uint256 i = 0; i < protections.length; ++i) {
+            (address account, IDeleverager.Terms calldata terms) = (_accounts[protections[i].id], protections[i].terms);
+            for (uint256 j = 0; j < terms.collaterals.length; ++j) {
+                _do(account, pool.getReserveAToken(terms.collaterals[j]), approval);
+            }
+            bytes memory call = abi.encodeCall(IDeleverager.protect, (terms, new IDeleverager.Permit[](0)));
+            _do(account, address(deleverager), call);
+        }
     }
 
     /// @notice What each loan has and owes now.

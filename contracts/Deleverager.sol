@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.37;
+
+import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {IERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Permit.sol";
+import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
+import {IDeleverageKeeper, IDeleverager} from "./interfaces/IDeleverager.sol";
+import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
+import {IAaveLoans} from "./interfaces/aave/IAaveLoans.sol";
+import {IAavePoolAddressesProvider} from "./interfaces/aave/IAavePoolAddressesProvider.sol";
+import {AaveLoan} from "./libraries/deleverager/AaveLoan.sol";
+import {Repayment} from "./libraries/deleverager/Repayment.sol";
+import {ScoreReader} from "./libraries/liquidity/ScoreReader.sol";
+import {requireInRange} from "./libraries/shared/InRange.sol";
+import {Bps, ONE_BPS} from "./types/Bps.sol";
+import {MarketId} from "./types/MarketId.sol";
+
+/// @title Deleverager
+/// @notice A collateral ratio for loans that stand. A borrower on Aave v3 sets terms. Below their trigger anybody may repay
+/// a part of the loan, and gets collateral worth that plus a fee, which is less than a liquidation would cost.
+///
+/// Time model: block timestamps for the expiry of terms; the oracle's `maxAge` for scores.
+///
+/// Guarantees
+/// - D1 Collateral moves only under its owner's terms: of an asset that they name, against a debt that they name, within
+///   the allowance, until they expire or are revoked. Nobody else can set or change them.
+/// - D2 A keeper acts only while the health factor is at least 1 and below the trigger. The trigger lies between the
+///   borrower's bounds, never falls as the score rises, and is the lower bound while the score is unknown or stale or the
+///   oracle fails.
+/// - D3 The collateral taken is worth at most what is repaid plus the fee, at the pool's prices and apart from the pool's
+///   rounding. The fee rises as health falls, and is at most the borrower's largest fee and below the liquidation bonus.
+/// - D4 Each call leaves the loan healthier, and no sequence of calls takes it past the target.
+/// - D5 The contract needs no role in the pool, never swaps, and keeps no token and no allowance that a call brings.
+/// - D6 Nothing is repaid while an asset of the loan is frozen, paused or disabled, or while the pool gives borrowers a
+///   grace period, as it does after a sequencer's outage.
+///
+/// Reads the score alone, not score + spread: doubt must not cost a borrower a fee. Degraded scores count, since a crisis
+/// looks unlike the training data.
+///
+/// Trusts: the pool and its price oracle. Whoever sets the score at will, and the holder of CONFIGURATOR_ROLE, can choose
+/// the trigger between a borrower's bounds and nothing else.
+contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
+    using EnumerableSet for EnumerableSet.AddressSet;
+    using SafeERC20 for IERC20;
+
+    /// @notice Held by a TimelockController: sets policies.
+    bytes32 public constant CONFIGURATOR_ROLE = keccak256("CONFIGURATOR_ROLE");
+    /// @notice Stops repaying on the loans with an asset at once, and nothing else.
+    bytes32 public constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
+    uint256 public constant MAX_ASSETS = 8;
+    uint256 public constant MAX_TRIGGER = 200_00;
+    uint256 public constant MAX_FEE = 10_00;
+    uint256 private constant VARIABLE_RATE = 2;
+
+    IAavePoolAddressesProvider public immutable provider;
+    IAaveLoans public immutable pool;
+    IRiskOracle public immutable oracle;
+
+    EnumerableSet.AddressSet private _borrowers;
+    mapping(address borrower => Terms) private _terms;
+    mapping(address asset => Policy) private _policies;
+    mapping(address asset => bool) public override isDisabled;
+
+    /// @param admin The DAO's timelock: holds every role, and alone grants them.
+    /// @param brake May disable besides the admin; zero for none.
+    constructor(IAavePoolAddressesProvider newProvider, IRiskOracle newOracle, address admin, address brake) {
+        if (admin == address(0)) revert ZeroAdmin();
+        provider = newProvider;
+        pool = IAaveLoans(newProvider.getPool());
+        oracle = newOracle;
+        _grantRole(DEFAULT_ADMIN_ROLE, admin);
+        _grantRole(CONFIGURATOR_ROLE, admin);
+        _grantRole(DISABLER_ROLE, admin);
+        if (brake != address(0)) _grantRole(DISABLER_ROLE, brake);
+    }
+
+    function protect(Terms calldata terms, Permit[] calldata permits) external override nonReentrant {
+        // Check:
+        requireInRange("lowTrigger", terms.lowTrigger, ONE_BPS + 1, MAX_TRIGGER);
+        requireInRange("highTrigger", terms.highTrigger, terms.lowTrigger, MAX_TRIGGER);
+        requireInRange("maxFee", terms.maxFee.toUint(), 1, MAX_FEE);
+        requireInRange("expiry", terms.expiry, block.timestamp, type(uint40).max);
+        _checkAssets("collaterals", terms.collaterals);
+        _checkAssets("debts", terms.debts);
+
+        // Effect:
+        _borrowers.add(msg.sender);
+        _terms[msg.sender] = terms;
+        emit Protected(msg.sender, terms);
+
+        // Interaction:
+        for (uint256 i = 0; i < permits.length; ++i) _permit(permits[i]);
+    }
+
+    function revoke() external override {
+        if (!_borrowers.remove(msg.sender)) return;
+        delete _terms[msg.sender];
+        emit Revoked(msg.sender);
+    }
+
+    function deleverage(Request calldata request) external override nonReentrant returns (uint256, uint256) {
+        Quote memory offer = _accept(request);
+
+        // Interaction:
+        IERC20(request.debt).safeTransferFrom(msg.sender, address(this), offer.repaid);
+        _exchange(request, offer, msg.sender);
+        return (offer.repaid, offer.taken);
+    }
+
+    function flashDeleverage(
+        Request calldata request,
+        bytes calldata data
+    ) external override nonReentrant returns (uint256, uint256) {
+        Quote memory offer = _accept(request);
+
+        // Interaction: Aave lets collateral leave only after the repayment, so somebody has to advance it.
+        pool.flashLoanSimple(
+            address(this),
+            request.debt,
+            offer.repaid,
+            abi.encode(request, offer, msg.sender, data),
+            0
+        );
+        return (offer.repaid, offer.taken);
+    }
+
+    /// @notice The pool's call within `flashDeleverage`.
+    function executeOperation(
+        address asset,
+        uint256 amount,
+        uint256 premium,
+        address initiator,
+        bytes calldata params
+    ) external returns (bool) {
+        // Check:
+        if (msg.sender != address(pool) || initiator != address(this)) revert ForeignFlashLoan(msg.sender, initiator);
+        (Request memory request, Quote memory offer, address keeper, bytes memory data) = abi.decode(
+            params,
+            (Request, Quote, address, bytes)
+        );
+
+        // Interaction: the loan is settled and checked before the keeper's code runs.
+        _exchange(request, offer, keeper);
+        uint256 owed = amount + premium;
+        IDeleverageKeeper(keeper).onDeleverage(request.collateral, offer.taken, asset, owed, data);
+        IERC20(asset).safeTransferFrom(keeper, address(this), owed);
+        IERC20(asset).forceApprove(address(pool), owed);
+        return true;
+    }
+
+    function setPolicy(address asset, Policy calldata policy) external override onlyRole(CONFIGURATOR_ROLE) {
+        // Check: `marketOf` reverts for a market that is not listed.
+        _aTokenOf(asset);
+        bool hasScore = MarketId.unwrap(policy.marketId) != 0;
+        if (hasScore) oracle.marketOf(policy.marketId);
+        uint256 alarm = policy.alarm.toUint();
+        requireInRange("alarm", alarm, hasScore ? 1 : 0, hasScore ? ONE_BPS : 0);
+        requireInRange("calm", policy.calm.toUint(), 0, Math.saturatingSub(alarm, 1));
+
+        // Effect:
+        _policies[asset] = policy;
+        isDisabled[asset] = false;
+        emit PolicySet(asset, policy);
+    }
+
+    function disable(address asset) external override onlyRole(DISABLER_ROLE) {
+        _aTokenOf(asset);
+        isDisabled[asset] = true;
+        emit AssetDisabled(asset);
+    }
+
+    function termsOf(address borrower) external view override returns (Terms memory) {
+        return _terms[borrower];
+    }
+
+    function borrowerCount() external view override returns (uint256) {
+        return _borrowers.length();
+    }
+
+    function borrowers(uint256 start, uint256 end) external view override returns (address[] memory) {
+        return _borrowers.values(start, end);
+    }
+
+    function policyOf(address asset) external view override returns (Policy memory) {
+        return _policies[asset];
+    }
+
+    function quote(
+        address borrower,
+        address collateral,
+        address debt,
+        uint256 maxRepay
+    ) public view override returns (Quote memory offer) {
+        Terms storage terms = _terms[borrower];
+        if (terms.expiry == 0) return _refused(offer, Reason.NoTerms);
+        Repayment.Loan memory loan;
+        (, loan.debtValue, , , , loan.health) = pool.getUserAccountData(borrower);
+        offer.health = loan.health;
+        offer.trigger = triggerOf(collateral, terms.lowTrigger, terms.highTrigger);
+        // Safe cast: at most 240_00.
+        offer.target = uint16(Repayment.targetOf(offer.trigger));
+
+        if (block.timestamp > terms.expiry) return _refused(offer, Reason.Expired);
+        if (!_has(terms.collaterals, collateral) || !_has(terms.debts, debt)) return _refused(offer, Reason.NotCovered);
+        offer.reason = AaveLoan.read(
+            AaveLoan.Pair(pool, address(provider), borrower, collateral, debt),
+            loan,
+            isDisabled
+        );
+        if (offer.reason != Reason.None) return offer;
+        if (loan.health < Repayment.WAD) return _refused(offer, Reason.Liquidatable);
+        if (loan.health >= offer.trigger * Repayment.WAD_PER_BPS) return _refused(offer, Reason.Healthy);
+
+        loan.debt.most = Math.min(loan.debt.most, maxRepay);
+        uint256 fee = Repayment.feeOf(loan, offer.trigger, terms.maxFee.toUint());
+        (uint256 repaid, uint256 taken) = Repayment.amountsOf(loan, offer.target, fee);
+        if (taken == 0) return _refused(offer, Reason.Dust);
+        // Safe cast: at most `maxFee`.
+        (offer.fee, offer.repaid, offer.taken) = (Bps.wrap(uint16(fee)), repaid, taken);
+    }
+
+    function triggerOf(address collateral, uint16 low, uint16 high) public view override returns (uint16) {
+        Policy memory policy = _policies[collateral];
+        if (high <= low || MarketId.unwrap(policy.marketId) == 0) return low;
+        (, IRiskOracle.ScoreRecord memory record, IRiskOracle.Status status) = ScoreReader.read(
+            oracle,
+            policy.marketId
+        );
+        if (status < IRiskOracle.Status.Degraded) return low;
+        // Safe cast: at most `high`.
+        return
+            uint16(Repayment.triggerAt(record.score.toUint(), policy.calm.toUint(), policy.alarm.toUint(), low, high));
+    }
+
+    /// @dev The contract holds `offer.repaid` of the debt asset.
+    function _exchange(Request memory request, Quote memory offer, address keeper) private {
+        // Interaction:
+        IERC20(request.debt).forceApprove(address(pool), offer.repaid);
+        pool.repay(request.debt, offer.repaid, VARIABLE_RATE, request.borrower);
+        IERC20(_aTokenOf(request.collateral)).safeTransferFrom(request.borrower, keeper, offer.taken);
+
+        // Check:
+        (, , , , , uint256 health) = pool.getUserAccountData(request.borrower);
+        if (health <= offer.health) revert NotHealthier(health, offer.health);
+        emit Deleveraged({
+            borrower: request.borrower,
+            collateral: request.collateral,
+            debt: request.debt,
+            keeper: keeper,
+            repaid: offer.repaid,
+            taken: offer.taken,
+            fee: offer.fee,
+            healthBefore: offer.health,
+            healthAfter: health
+        });
+    }
+
+    function _permit(Permit calldata permit) private {
+        address aToken = _aTokenOf(permit.asset);
+        if (IERC20(aToken).allowance(msg.sender, address(this)) == permit.value) return;
+        IERC20Permit(aToken).permit(
+            msg.sender,
+            address(this),
+            permit.value,
+            permit.deadline,
+            permit.v,
+            permit.r,
+            permit.s
+        );
+    }
+
+    function _accept(Request calldata request) private view returns (Quote memory offer) {
+        offer = quote(request.borrower, request.collateral, request.debt, request.maxRepay);
+        if (offer.reason != Reason.None) revert NothingToRepay(offer.reason);
+        if (offer.taken < request.minTaken) revert TooLittleTaken(offer.taken, request.minTaken);
+    }
+
+    function _checkAssets(bytes32 field, address[] calldata assets) private view {
+        requireInRange(field, assets.length, 1, MAX_ASSETS);
+        for (uint256 i = 0; i < assets.length; ++i) _aTokenOf(assets[i]);
+    }
+
+    /// @dev Reverts for an asset that the pool does not list.
+    function _aTokenOf(address asset) private view returns (address aToken) {
+        aToken = pool.getReserveAToken(asset);
+        if (aToken == address(0)) revert ReserveUnknown(asset);
+    }
+
+    function _has(address[] storage assets, address asset) private view returns (bool) {
+        for (uint256 i = 0; i < assets.length; ++i) if (assets[i] == asset) return true;
+        return false;
+    }
+
+    function _refused(Quote memory offer, Reason reason) private pure returns (Quote memory) {
+        offer.reason = reason;
+        return offer;
+    }
+}
