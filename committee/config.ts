@@ -19,6 +19,7 @@ import {
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { fragmentOf } from "./governance/proposals/decode/calls.ts";
+import { deleveragerSchema } from "./protection/settings.ts";
 import { tripwiresSchema } from "./tripwires/settings.ts";
 
 /** The configuration cannot be used; the message names the file, the key and the remedy. */
@@ -171,6 +172,7 @@ const keysSchema = z.strictObject({
   ledger: ledgerSchema.optional(),
   hooks: hooksSchema.optional(),
   tripwires: tripwiresSchema.optional(),
+  deleverager: deleveragerSchema.optional(),
   proposals: proposalsSchema.optional(),
   pools: listOf(poolSchema, "lending pools").default([]),
   mirrors: listOf(z.strictObject({ ...endpoints, gas: keyUri, stageMs }), "mirrors").default([]),

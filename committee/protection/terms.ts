@@ -1,8 +1,18 @@
+import type { Hex } from "../lib/hex.ts";
+
 /** A borrower's bounds, as `IDeleverager.Terms` has them. Health factors are in bps: 115_00 is 1.15. */
 export interface Bounds {
   readonly lowTriggerBps: number;
   readonly highTriggerBps: number;
   readonly maxFeeBps: number;
+}
+
+/** `IDeleverager.Terms`. */
+export interface Terms extends Bounds {
+  readonly collaterals: readonly Hex[];
+  readonly debts: readonly Hex[];
+  /** Their last second. */
+  readonly expiry: number;
 }
 
 /** What the suggestion goes by. */

@@ -1,3 +1,4 @@
+import type { BorrowerState } from "../../committee/page/borrower/types.ts";
 import type { MarketScore } from "../../committee/report/scores.ts";
 import type { Collateral, Prices } from "../simulation/price-path.ts";
 
@@ -8,6 +9,9 @@ import type { Collateral, Prices } from "../simulation/price-path.ts";
  */
 export type Line<H extends Hour = Hour, R extends Common = Common> =
   RunLine | StepLine | NamesLine | HourLine<H> | EndLine<R>;
+
+/** What a recording holds: the same, and lines that only the page shows. */
+export type Recorded<H extends Hour = Hour, R extends Common = Common> = Line<H, R> | LoansLine;
 
 /** Comes first, before anything is deployed. */
 export interface RunLine {
@@ -63,6 +67,14 @@ export interface NamesLine {
 
 /** One round, after everybody acted. */
 export type HourLine<H extends Hour = Hour> = { readonly kind: "hour" } & H;
+
+/** Some borrowers' loans on the guarded market after a round, for "My loan". A run need have none. */
+export interface LoansLine {
+  readonly kind: "loans";
+  readonly hour: number;
+  /** A name stands for the same borrower in every line. `view` is what /api/loan answers. */
+  readonly loans: readonly { readonly name: string; readonly view: BorrowerState }[];
+}
 
 /** The last line: what `--json` prints. */
 export interface EndLine<R extends Common = Common> {

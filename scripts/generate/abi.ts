@@ -41,7 +41,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "deleveragerAbi",
     "Deleverager",
-    "Deleveraged borrowerCount borrowers deleverage policyOf pool protect quote revoke termsOf triggerOf",
+    "Deleveraged borrowerCount borrowers deleverage isDisabled oracle policyOf pool protect provider quote revoke termsOf triggerOf",
   ],
   [
     "proposalOracleAbi",
@@ -74,6 +74,7 @@ const ERRORS: readonly (readonly [contract: string, names?: string])[] = [
     "PauseGuardian",
     "AuthorityEnded BatchTooLong EmergencyBudgetSpent LadderMoved MarketDisabled MarketUnknown NotEnoughGas OrderExpired OrderValidTooLong RungAboveCeiling RungNotReached TooFewOperators TooFewSigners WrongCommittee WrongNonce",
   ],
+  ["Deleverager", "NotHealthier NothingToRepay TooLittleTaken"],
   [
     "RiskGatedGovernor",
     "OutsideScoreWindow RiskFixedAlready ScoreBeforeVote ScoreNotFresh ScoreOfAnotherClock",

@@ -1,21 +1,19 @@
-import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { PoolConfig } from "../../config.ts";
 import { messageOf } from "../../lib/errors.ts";
 import { isHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { MARKET_KIND, feedOf } from "../../market/roster.ts";
 import type { NodeDeps } from "../../parts.ts";
-import { PROTOCOLS } from "../../pool/pools.ts";
 import { refuse } from "../report.ts";
 import type { PageState, VoteState } from "../types.ts";
 import { chanceOfLoan } from "./chance.ts";
 import type { SourceOf } from "./chance.ts";
 import { forecastsOf } from "./forecasts.ts";
 import type { Forecasts } from "./forecasts.ts";
-import { positionOf } from "./position.ts";
+import { createPoolReader } from "./loans.ts";
+import type { AtBlock, Judge } from "./loans.ts";
 import type { Position } from "./position.ts";
-import { QUESTIONS } from "./protocols.ts";
-import type { BorrowerState, LoanState, PoolOfBorrower } from "./types.ts";
+import type { BorrowerState } from "./types.ts";
 import { votesOnLoan } from "./votes.ts";
 
 /** All answers within this time are read at one block, and each address once. */
@@ -25,9 +23,8 @@ const MOST_ADDRESSES = 10;
 const LONGEST_MS = 45_000;
 
 /** The block that answers are read at for a while. */
-interface Moment {
-  readonly time: number;
-  readonly at: PinnedRpc;
+interface Moment extends AtBlock {
+  readonly block: number;
   readonly votes: readonly VoteState[];
 }
 
@@ -43,12 +40,18 @@ export function createBorrowerReader(
 ) {
   const { config, rpc, clock } = deps;
   const readForecasts = createForecastReader(deps);
-  const pools = config.pools.map((entry) => createPoolReader(entry, deps, readForecasts));
+  const source = { ...deps, deleverager: config.deleverager?.address };
+  const pools = config.pools.map((entry) =>
+    createPoolReader(entry, source, judgeOf(entry, deps, readForecasts)),
+  );
   const readMoment = async (): Promise<Moment | null> => {
     const signal = AbortSignal.timeout(LONGEST_MS);
-    const [state, { hash: blockHash, timestamp }] = await Promise.all([readState(), rpc.head(signal)]);
+    const [state, { hash: blockHash, number, timestamp }] = await Promise.all([
+      readState(),
+      rpc.head(signal),
+    ]);
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash, signal };
-    return state && { time: Number(timestamp), at, votes: state.votes };
+    return state && { time: Number(timestamp), block: Number(number), at, votes: state.votes };
   };
   const begin = () => ({
     endsAt: clock.now() + SPELL_MS,
@@ -72,6 +75,7 @@ export function createBorrowerReader(
           now && {
             address,
             time: now.time,
+            block: now.block,
             pools: await Promise.all(pools.map((read) => read(address, now))),
           },
       );
@@ -108,6 +112,27 @@ function createForecastReader({ contexts, config, model, log }: BorrowerDeps): F
   };
 }
 
+/** What a node adds to the loans of one pool: its members' forecasts, and what open proposals would do. */
+function judgeOf(entry: PoolConfig, deps: BorrowerDeps, readForecasts: ForecastReader): Judge<Moment> {
+  const sourceOf: SourceOf = (asset) => {
+    const { feed, pricedBy } = entry.assets[asset] ?? {};
+    const markets = deps.contexts.current?.roster.markets ?? [];
+    const market = markets.find(({ kind, subject }) => kind === MARKET_KIND.Collateral && subject === asset);
+    if (market !== undefined) return { feed: feedOf(market, deps.config.feeds), isLinked: false };
+    return feed && { feed, isLinked: pricedBy !== undefined };
+  };
+  return async (user, { time, at, votes }) => {
+    const [forecasts, effects] = await Promise.all([
+      readForecasts(time),
+      votesOnLoan(votes, entry, user, deps, at),
+    ]);
+    return (position) => {
+      const { chance, doubts } = chanceOfLoan(position, forecasts, sourceOf);
+      return { chance, doubts: [...doubts, ...doubtOfUnit(position, entry)], votes: effects };
+    };
+  };
+}
+
 /** Compound and Morpho count in the asset that they lend. */
 const doubtOfUnit = ({ assets }: Position, { protocol, assets: named }: PoolConfig): string[] =>
   assets
@@ -119,45 +144,3 @@ const doubtOfUnit = ({ assets }: Position, { protocol, assets: named }: PoolConf
       ({ name }) =>
         `This node has no price feed for ${name}, so amounts may be in ${name} where they say USD.`,
     );
-
-/** Reads one address in one pool. It leaves the pool's book alone, which the rounds keep. */
-function createPoolReader(entry: PoolConfig, deps: BorrowerDeps, readForecasts: ForecastReader) {
-  const { pool, protocol } = entry;
-  const reader = PROTOCOLS[protocol]({ ...deps, config: entry, onProgress: () => undefined });
-  const sourceOf: SourceOf = (asset) => {
-    const { feed, pricedBy } = entry.assets[asset] ?? {};
-    const markets = deps.contexts.current?.roster.markets ?? [];
-    const market = markets.find(({ kind, subject }) => kind === MARKET_KIND.Collateral && subject === asset);
-    if (market !== undefined) return { feed: feedOf(market, deps.config.feeds), isLinked: false };
-    return feed && { feed, isLinked: pricedBy !== undefined };
-  };
-  const readLoans = async (user: Hex, { time, at, votes }: Moment): Promise<readonly LoanState[]> => {
-    const books = await reader.readBorrower(user, at);
-    const positions = books.flatMap(({ loans, assets }) => loans.map((loan) => positionOf(loan, assets)));
-    if (positions.length === 0) return [];
-    const [forecasts, effects] = await Promise.all([
-      readForecasts(time),
-      votesOnLoan(votes, entry, user, deps, at),
-    ]);
-    const loans = positions.map(async (position) => {
-      const assets = position.assets.map(async (one) => ({
-        ...one,
-        stopped: await QUESTIONS[protocol].stopOf(pool, one.asset, at),
-      }));
-      const { chance, doubts } = chanceOfLoan(position, forecasts, sourceOf);
-      const told = { chance, doubts: [...doubts, ...doubtOfUnit(position, entry)], votes: effects };
-      return { ...position, ...told, assets: await Promise.all(assets) };
-    });
-    return Promise.all(loans);
-  };
-  return async (user: Hex, moment: Moment): Promise<PoolOfBorrower> => {
-    const loans = await readLoans(user, moment).catch((error: unknown) => {
-      deps.log.warn(
-        { event: "page.unread", pool, reason: messageOf(error) },
-        "The page could not read a loan.",
-      );
-      return null;
-    });
-    return { pool, protocol, loans };
-  };
-}

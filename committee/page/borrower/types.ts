@@ -1,10 +1,14 @@
 import type { PoolConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
+import type { Reason } from "../../protection/reasons.ts";
+import type { Bounds, ScoreRange, Terms } from "../../protection/terms.ts";
 
 /** What GET /api/loan?address=ADDRESS answers: the loans of one address, read at a block of the last seconds. */
 export interface BorrowerState {
   readonly address: Hex;
   readonly time: number;
+  /** The number of that block. */
+  readonly block?: number;
   /** Every lending pool that this node knows. */
   readonly pools: readonly PoolOfBorrower[];
 }
@@ -12,6 +16,8 @@ export interface BorrowerState {
 export interface PoolOfBorrower extends Pick<PoolConfig, "pool" | "protocol"> {
   /** Null where the pool could not be read. A vault may hold several loans of one address. */
   readonly loans: readonly LoanState[] | null;
+  /** Absent where the pool has no deleverager that this node knows; null where it could not be read. */
+  readonly protection?: ProtectionState | null;
 }
 
 export interface LoanState {
@@ -58,4 +64,59 @@ export interface VoteOnLoan {
   readonly marketId: Hex;
   /** Null where it was not simulated. A figure is null where the pool does not give it. */
   readonly after: { readonly isDue: boolean; readonly health: number | null } | null;
+}
+
+/** What the deleverager does, or could do, for an address's loan. */
+export interface ProtectionState {
+  readonly deleverager: Hex;
+  /** Null where the address has set none. Expired ones are given too. */
+  readonly terms: Terms | null;
+  /** What keeps keepers from all or a part of the loan now. Without terms: what would. */
+  readonly obstacles: readonly Obstacle[];
+  /** Under `terms`; null where they cover nothing of the loan, or it has no health of 1 or more. */
+  readonly outlook: Outlook | null;
+  /** Null where no terms would leave the loan alone at today's prices. */
+  readonly offer: Offer | null;
+}
+
+export interface Obstacle {
+  /** The contract's reasons; `LowAllowance`: less may be taken than the loan holds; `Unread`: the contract did not say. */
+  readonly reason: Exclude<Reason, "None" | "NoTerms" | "Healthy"> | "LowAllowance" | "Unread";
+  /** The assets that it concerns; empty where it is the whole loan. */
+  readonly names: readonly string[];
+}
+
+/** Suggested terms for all assets of the loan. */
+export interface Offer extends Bounds {
+  readonly collaterals: readonly { readonly asset: Hex; readonly aToken: Hex }[];
+  readonly debts: readonly Hex[];
+  readonly outlook: Outlook;
+}
+
+/** One figure at today's trigger, and at the lowest and the highest that a score can give. */
+export type ByScore<Value> = Readonly<Record<"now" | "low" | "high", Value>>;
+
+/** When repaying would begin, and what its first step would cost. */
+export interface Outlook {
+  /** A health factor; of several collaterals the highest counts. */
+  readonly triggerBps: ByScore<number>;
+  /** The price at which the loan reaches the trigger while all others stay; null where it is past it, or none does. */
+  readonly starts: readonly {
+    readonly name: string;
+    readonly priceUsd: number;
+    readonly startUsd: ByScore<number | null>;
+  }[];
+  /** The score that moves the trigger, null in `scoreBps` if unknown or stale; null where none does. */
+  readonly score: (ScoreRange & { readonly name: string; readonly scoreBps: number | null }) | null;
+  /** For a keeper who comes at the trigger, and for one who comes at a health of 1. */
+  readonly early: Step;
+  readonly late: Step;
+  /** The most that one liquidation at a health of 1 takes. */
+  readonly liquidation: Step;
+}
+
+export interface Step {
+  readonly repaidUsd: number;
+  /** Collateral that is taken beyond what is repaid. */
+  readonly costUsd: number;
 }

@@ -1,0 +1,106 @@
+import type { PinnedRpc, Rpc } from "../../chain/rpc.ts";
+import type { PoolConfig } from "../../config.ts";
+import { messageOf } from "../../lib/errors.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
+import { PROTOCOLS } from "../../pool/pools.ts";
+import type { BorrowerStore } from "../../pool/store.ts";
+import { positionOf } from "./position.ts";
+import type { Position } from "./position.ts";
+import { readProtection } from "./protection.ts";
+import { QUESTIONS } from "./protocols.ts";
+import type { BorrowerState, LoanState, PoolOfBorrower } from "./types.ts";
+
+/** The block that an answer is read at. */
+export interface AtBlock {
+  readonly time: number;
+  readonly at: PinnedRpc;
+}
+
+/** Says of an address's loans what the pool does not. */
+export type Judge<Moment> = (
+  user: Hex,
+  moment: Moment,
+) => Promise<(position: Position) => Pick<LoanState, "chance" | "doubts" | "votes">>;
+
+interface ReaderDeps {
+  readonly rpc: Rpc;
+  readonly deleverager: Hex | undefined;
+  readonly log?: Logger;
+}
+
+/** Reading one borrower stores nothing. */
+const NO_STORE: BorrowerStore = {
+  borrowersOf: () => null,
+  saveBorrowers: () => undefined,
+  forgetAccounts: () => undefined,
+};
+
+/** Reads one address in one pool. It leaves the pool's book alone, which the rounds keep. */
+export function createPoolReader<Moment extends AtBlock>(
+  config: PoolConfig,
+  { rpc, deleverager, log }: ReaderDeps,
+  judge: Judge<Moment>,
+) {
+  const { pool, protocol } = config;
+  const reader = PROTOCOLS[protocol]({ rpc, config, store: NO_STORE, onProgress: () => undefined });
+  const unread = (error: unknown): null => {
+    log?.warn({ event: "page.unread", pool, reason: messageOf(error) }, "The page could not read a loan.");
+    return null;
+  };
+  const readLoans = async (user: Hex, moment: Moment) => {
+    const books = await reader.readBorrower(user, moment.at);
+    const found = books.flatMap(({ loans, assets }) => loans.map((loan) => ({ loan, priced: assets })));
+    if (found.length === 0) return [];
+    const tell = await judge(user, moment);
+    const loans = found.map(async ({ loan, priced }) => {
+      const position = positionOf(loan, priced);
+      const assets = position.assets.map(async (one) => ({
+        ...one,
+        stopped: await QUESTIONS[protocol].stopOf(pool, one.asset, moment.at),
+      }));
+      return { loan, priced, state: { ...position, ...tell(position), assets: await Promise.all(assets) } };
+    });
+    return Promise.all(loans);
+  };
+  return async (user: Hex, moment: Moment): Promise<PoolOfBorrower> => {
+    const found = await readLoans(user, moment).catch(unread);
+    const answer = { pool, protocol, loans: found && found.map(({ state }) => state) };
+    if (deleverager === undefined || protocol !== "aave" || found === null) return answer;
+    const protection = await readProtection({ deleverager, pool, user, ...moment }, found[0]).catch(unread);
+    return protection === undefined ? answer : { ...answer, protection };
+  };
+}
+
+/** An Aave pool and its deleverager. Addresses may have any letter case. */
+export interface LoanSource {
+  readonly rpc: Rpc;
+  readonly multicall: string;
+  readonly pool: string;
+  readonly deleverager?: string | undefined;
+}
+
+const UNJUDGED: Judge<AtBlock> = () => Promise.resolve(() => ({ chance: null, doubts: [], votes: [] }));
+
+/** What /api/loan answers for each address at the newest block, without a node: so without chances and votes. */
+export async function readLoanViews(
+  { rpc, multicall, pool, deleverager }: LoanSource,
+  addresses: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly BorrowerState[]> {
+  const { hash: blockHash, number, timestamp } = await rpc.head(signal);
+  const [time, at] = [Number(timestamp), { reader: rpc, multicall: lowerHex(multicall), blockHash, signal }];
+  const read = createPoolReader(
+    { pool: lowerHex(pool), protocol: "aave", fromBlock: 0, assets: {}, gasUsd: 0 },
+    { rpc, deleverager: deleverager === undefined ? undefined : lowerHex(deleverager) },
+    UNJUDGED,
+  );
+  const views = addresses.map(lowerHex).map(async (address) => ({
+    address,
+    time,
+    block: Number(number),
+    pools: [await read(address, { time, at })],
+  }));
+  return Promise.all(views);
+}
