@@ -40,7 +40,7 @@ export function Freeze({ assets, protocol }: Pick<LoanState, "assets"> & Pick<Po
       )}
       {isUnknown && <p class="doubt">The pool does not say what is stopped now.</p>}
       {stops.length > 0 && !isUnknown && stops.every(({ names }) => names.length === 0) && (
-        <p>Nothing in this loan is stopped now.</p>
+        <p>Nothing stops you from repaying or adding collateral now.</p>
       )}
       {stops.map(({ stop, leaves, names }) => (
         <p key={stop} class={names.length > 0 ? "problem" : ""}>

@@ -1,19 +1,45 @@
 import { useEffect, useState } from "preact/hooks";
-import type {
-  BorrowerState,
-  FallChance,
-  LoanState,
-  PoolOfBorrower,
-} from "../committee/page/borrower/types.ts";
-import type { PageState } from "../committee/page/types.ts";
+import type { BorrowerState } from "../committee/page/borrower/types.ts";
+import { Borrower } from "./borrower.tsx";
 import { ask, wordsOf } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
-import { exactly, healthInWords, isAddress, price, usd, utc, withNames } from "./format.ts";
-import { Freeze } from "./freeze.tsx";
-import { LoanVotes, isHarmless } from "./loan-votes.tsx";
+import { isAddress } from "./format.ts";
 import { useWallet } from "./wallets.ts";
 
 const LONGEST_MS = 60_000;
+const AGAIN_MS = 2_000;
+
+const readLoans = (address: string, signal: AbortSignal): Promise<BorrowerState> =>
+  ask(`/api/loan?address=${address}`, AbortSignal.any([signal, AbortSignal.timeout(LONGEST_MS)]));
+
+/** After a transaction, asks again until the node has read its block: a node keeps an answer for some seconds. */
+function useCatchingUp(address: string, onRead: (answer: BorrowerState) => void) {
+  const [awaited, setAwaited] = useState<{ readonly address: string; readonly block: number } | null>(null);
+  const isBehind = awaited?.address === address;
+  useEffect(() => {
+    if (!isBehind) return undefined;
+    const stop = new AbortController();
+    const readOn = async () => {
+      const answer = await readLoans(address, stop.signal).catch(() => null);
+      if (stop.signal.aborted) return;
+      if (answer === null || (answer.block ?? Infinity) < awaited.block)
+        timer = setTimeout(() => void readOn(), AGAIN_MS);
+      else {
+        onRead(answer);
+        setAwaited(null);
+      }
+    };
+    let timer = setTimeout(() => void readOn());
+    return () => {
+      stop.abort();
+      clearTimeout(timer);
+    };
+  }, [address, awaited]);
+  const onChanged = (block: number) => {
+    setAwaited({ address, block });
+  };
+  return { isBehind, onChanged };
+}
 
 /** "Is my loan safe?" The address stands in the link. */
 export function Loans({ address, state }: Shown & { readonly address: string }) {
@@ -29,8 +55,7 @@ export function Loans({ address, state }: Shown & { readonly address: string }) 
           : "That is no address. An address is 0x and 40 hexadecimal digits.",
     );
     if (isAddress(address)) {
-      const signal = AbortSignal.any([stop.signal, AbortSignal.timeout(LONGEST_MS)]);
-      ask<BorrowerState>(`/api/loan?address=${address}`, signal).then(setAnswer, (error: unknown) => {
+      readLoans(address, stop.signal).then(setAnswer, (error: unknown) => {
         if (!stop.signal.aborted) setAnswer(wordsOf(error));
       });
     }
@@ -38,6 +63,7 @@ export function Loans({ address, state }: Shown & { readonly address: string }) 
       stop.abort();
     };
   }, [address, turn]);
+  const { isBehind, onChanged } = useCatchingUp(address, setAnswer);
   const look = (at: string) => {
     if (at === address) setTurn(turn + 1);
     else location.hash = `#/loan/${encodeURIComponent(at)}`;
@@ -49,7 +75,14 @@ export function Loans({ address, state }: Shown & { readonly address: string }) 
         <AddressForm key={address} address={address} look={look} />
         <p role="status">{typeof answer === "string" && answer}</p>
       </section>
-      {answer !== null && typeof answer !== "string" && <Borrower {...answer} state={state} />}
+      {answer !== null && typeof answer !== "string" && (
+        <Borrower
+          {...answer}
+          state={state}
+          isBehind={isBehind}
+          changing={{ chainId: state.chainId, onChanged }}
+        />
+      )}
     </>
   );
 }
@@ -89,153 +122,5 @@ function AddressForm({ address, look }: { readonly address: string; readonly loo
         </button>
       )}
     </form>
-  );
-}
-
-const PROTOCOLS = { aave: "Aave pool", comet: "Compound market", morpho: "Morpho vault" } as const;
-
-function Borrower({ pools, time, state }: BorrowerState & { readonly state: PageState }) {
-  if (pools.length === 0) return <p>This node knows no lending pool, so it can say nothing about a loan.</p>;
-  return (
-    <>
-      {pools.map(({ pool, protocol, loans }) => {
-        const name = withNames(`${PROTOCOLS[protocol]} ${pool}`, {});
-        if (loans === null)
-          return (
-            <p key={pool} class="problem">
-              The {name} could not be read. A loan there may be in danger.
-            </p>
-          );
-        if (loans.length === 0) return <p key={pool}>This address owes nothing in the {name}.</p>;
-        return loans.map((loan, i) => (
-          <Loan key={`${pool} ${i}`} loan={loan} name={name} protocol={protocol} state={state} />
-        ));
-      })}
-      <p class="soft">As of {utc(time)}. This node sees no loans in other pools.</p>
-    </>
-  );
-}
-
-/** Chances within three days from which the page warns. */
-const [ELEVATED_BPS, HIGH_BPS] = [1_00, 10_00];
-
-function verdictOf(
-  { health, chance, votes, doubts, assets }: LoanState,
-  state: PageState,
-): readonly [tone: string, words: string] {
-  if (health === null) return ["none", "Its health is unknown."];
-  if (health < 1) return ["Strict", "It can be liquidated now."];
-  if (votes.some(({ after }) => after?.isDue)) return ["Strict", "A proposal would let it be liquidated."];
-  if (chance === null) return ["none", "It stands now. Its chance of liquidation is unknown."];
-  const worst = chance.threeDaysBps ?? chance.dayBps;
-  if (worst >= HIGH_BPS || chance.bound === "at least") return ["Strict", "It is in danger."];
-  if (worst >= ELEVATED_BPS) return ["Elevated", "It is at some risk."];
-  const isKnown =
-    doubts.length === 0 &&
-    chance.threeDaysBps !== null &&
-    chance.models === chance.members &&
-    votes.every((effect) => isHarmless(effect, health, state.votes)) &&
-    assets.every(({ stopped }) => stopped !== null && stopped !== "paused");
-  return isKnown
-    ? ["Low", "A liquidation is unlikely in the next three days."]
-    : ["none", "It stands now. Mind the points that are marked below."];
-}
-
-interface LoanProps extends Pick<PoolOfBorrower, "protocol"> {
-  readonly loan: LoanState;
-  readonly name: string;
-  readonly state: PageState;
-}
-
-function Loan({ loan, name, protocol, state }: LoanProps) {
-  const { health, chance, fallBps, doubts } = loan;
-  const assets = loan.assets.map((one) => ({ ...one, name: withNames(one.name, {}) }));
-  const [tone, words] = verdictOf(loan, state);
-  const amounts = (side: "debtUsd" | "collateralUsd") =>
-    assets.flatMap((one) => (one[side] > 0 ? `${usd(one[side])} in ${one.name}` : [])).join(" and ") ||
-    "nothing";
-  return (
-    <article class="vote">
-      <section class={`verdict ${tone}`}>
-        <h2>{words}</h2>
-        {health !== null && (
-          <>
-            <p>
-              <span class="big">Health {healthInWords(health)}</span>{" "}
-              <span class="soft">Below 1 anybody may liquidate it.</span>
-            </p>
-            <p>
-              It owes {amounts("debtUsd")} against {amounts("collateralUsd")}.
-            </p>
-          </>
-        )}
-        <p class="soft">In the {name}.</p>
-      </section>
-      <div class="columns">
-        <div>
-          <section>
-            <h3>Liquidation</h3>
-            {health !== null && health >= 1 && <Prices assets={assets} />}
-            {health !== null && health < 1 && <p>Repay some of the debt or add collateral to end this.</p>}
-            {chance !== null && fallBps !== null && <Chance {...chance} fallBps={fallBps} />}
-            {doubts.map((doubt) => (
-              <p key={doubt} class="doubt">
-                {withNames(doubt, {})}
-              </p>
-            ))}
-          </section>
-          <LoanVotes loan={loan} known={state.votes} />
-        </div>
-        <div>
-          <Freeze assets={assets} protocol={protocol} />
-        </div>
-      </div>
-    </article>
-  );
-}
-
-function Prices({ assets }: Pick<LoanState, "assets">) {
-  const moves = assets.flatMap(({ name, priceUsd: now, liquidationPriceUsd: due }) =>
-    now === null || due === null ? [] : { name, now, due, share: Math.abs(due / now - 1) },
-  );
-  return (
-    <>
-      <p>It can be liquidated if, with all other prices as they are:</p>
-      <ul>
-        {moves
-          .sort((a, b) => a.share - b.share)
-          .map(({ name, now, due, share }) => (
-            <li key={name}>
-              {name} {due < now ? "falls" : "rises"} by {exactly(share * 10_000)}, from {price(now)} to{" "}
-              <b>{price(due)}</b>
-            </li>
-          ))}
-      </ul>
-    </>
-  );
-}
-
-function Chance({
-  dayBps,
-  threeDaysBps,
-  bound,
-  models,
-  members,
-  hour,
-  fallBps,
-}: FallChance & { readonly fallBps: number }) {
-  const say = (bps: number | null) =>
-    bps === null ? "unknown" : bps < 10 ? "below 0.1\u00a0%" : `${bound ?? ""} ${exactly(bps)}`.trim();
-  return (
-    <>
-      <p>
-        The chance that its collateral falls by {exactly(fallBps)} is <b>{say(dayBps)}</b> within one day, and{" "}
-        <b>{say(threeDaysBps)}</b> within three days.
-      </p>
-      <p class={models < members ? "doubt" : "soft"}>
-        This is the median of the models of {models === members ? "all" : `only ${models} of`} {members}{" "}
-        members, which this node ran on the prices up to {utc(hour)}. It is not signed.
-      </p>
-    </>
   );
 }

@@ -7,6 +7,7 @@ import { span, utc } from "./format.ts";
 import { Loans } from "./loan.tsx";
 import { Markets } from "./markets.tsx";
 import { TrackRecord } from "./record.tsx";
+import { RunLoans } from "./replay-loans.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
 import { Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
@@ -45,9 +46,9 @@ function Page(feed: Feed) {
   const [page = "", id = ""] = usePath();
   const { player } = feed;
   const isCrisis = player?.run.hours.some((one) => (one.guarded ?? one.incident) !== undefined) === true;
-  // A review has no committee, and a run no chain to ask.
+  // A review has no committee, and a run only the loans that it has recorded.
   const isReview = feed.state?.committee.members === 0;
-  const pages = isReview ? [] : PAGES.filter(([path]) => path !== "loan" || player === null);
+  const pages = isReview ? [] : PAGES.filter(([path]) => path !== "loan" || player?.run.loans.length !== 0);
   const shownPage = page === "vote" || pages.some(([path]) => path === page) ? page : "";
   const place = shownPage === "vote" ? "" : shownPage;
   return (
@@ -109,6 +110,7 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "markets":
       return <Markets {...shown} />;
     case "loan":
+      if (feed.player !== null) return <RunLoans state={state} player={feed.player} id={id} />;
       return <Loans {...shown} address={id} />;
     case "record":
       return <TrackRecord {...shown} />;

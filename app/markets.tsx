@@ -11,7 +11,8 @@ import { chanceOf, compact, exactly, percent, price, span, titleOf, usd, utc, wi
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
-  "borrowing-off": "It cannot be borrowed. Repaying and withdrawing go on.",
+  "borrowing-off":
+    "New loans of it are stopped, and of any stablecoin that the DAO has tied to it; an eMode may still lend. Adding collateral, repaying and withdrawing go on.",
   "ltv-zero": "New loans against it are stopped. Repaying and liquidations go on.",
   frozen: "It is frozen: no new loans. Repaying and liquidations go on.",
   paused: "It is paused: nobody can repay or withdraw.",

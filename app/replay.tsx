@@ -41,7 +41,6 @@ export function Story({ state, player }: Shown) {
   if (head === null || now?.guarded === undefined || now.control === undefined) return null;
   const { focus, levels } = head;
   const calm = levels[focus]?.anchorLtvBps ?? 0;
-  const { warnings } = result;
   const marks = state.acts.filter(({ marketId }) => marketId === focus).map(markOf);
   return (
     <>
@@ -62,19 +61,7 @@ export function Story({ state, player }: Shown) {
         />
       </div>
       {isOver && at === hours.length - 1 && (
-        <section>
-          <h2>What it saved and cost</h2>
-          <p>{result.worth?.summary ?? savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)}</p>
-          {result.worth?.byTurnover.map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-          {warnings !== undefined && (
-            <p>
-              {warnings.falseAlarms} of {warnings.alarms.length} alarms were false: no such fall came within a
-              day.
-            </p>
-          )}
-        </section>
+        <Worth {...result} otherwise={savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)} />
       )}
       {head.notes.map((note) => (
         <p key={note} class="soft">
@@ -84,6 +71,35 @@ export function Story({ state, player }: Shown) {
       <Charts run={run} head={head} at={at} marks={marks} />
       <Acts {...state} />
     </>
+  );
+}
+
+/** The plain lines first, and the rest on request; a recording without them shows the rest. */
+function Worth({ worth, warnings, otherwise }: Run["result"] & { readonly otherwise: string }) {
+  const paragraphs = (texts: readonly string[]) => texts.map((text) => <p key={text}>{text}</p>);
+  const alarms =
+    warnings &&
+    `${warnings.falseAlarms} of ${warnings.alarms.length} alarms were false: no such fall came within a day.`;
+  const rest = paragraphs([
+    worth?.summary ?? otherwise,
+    ...(worth?.byTurnover ?? []),
+    ...(alarms ? [alarms] : []),
+  ]);
+  return (
+    <section>
+      <h2>What it saved and cost</h2>
+      {worth?.lines === undefined ? (
+        rest
+      ) : (
+        <>
+          {paragraphs(worth.lines)}
+          <details>
+            <summary>Details</summary>
+            <section>{rest}</section>
+          </details>
+        </>
+      )}
+    </section>
   );
 }
 

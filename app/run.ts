@@ -9,7 +9,7 @@ import type { IncidentBlock } from "../scripts/demo/incident/result.ts";
 import type * as recording from "../scripts/demo/recording.ts";
 
 /** What the page reads of a run's record, whatever the scenario; all else that a line holds is left alone. */
-export type Line = RunLine | recording.StepLine | HourLine | EndLine;
+export type Line = RunLine | recording.StepLine | HourLine | recording.LoansLine | EndLine;
 
 type Named<Value> = Readonly<Record<string, Value>>;
 
@@ -51,8 +51,10 @@ interface EndLine {
     readonly proposals?: readonly Ending[];
     /** What an incident comes to, in words. */
     readonly summary?: readonly string[];
-    /** What guarding saved and cost; older recordings lack it. */
-    readonly worth?: Pick<CrisisSum["worth"], "summary" | "byTurnover">;
+    /** What guarding saved and cost; older recordings lack it, or its plain `lines`. */
+    readonly worth?: Pick<CrisisSum["worth"], "summary" | "byTurnover"> & {
+      readonly lines?: readonly string[];
+    };
     readonly warnings?: Pick<CrisisSum["warnings"], "falseAlarms" | "alarms">;
     /** What the skill ledger says of each member. */
     readonly ledger?: { readonly members: readonly Pick<SeatState, "member" | "weightBps" | "brierLoss">[] };
@@ -65,11 +67,12 @@ export interface Run {
   /** What is being done before the first hour. */
   readonly step: string | null;
   readonly hours: readonly HourLine[];
+  readonly loans: readonly recording.LoansLine[];
   readonly result: EndLine["result"];
   readonly isOver: boolean;
 }
 
-export const NO_RUN: Run = { head: null, step: null, hours: [], result: {}, isOver: false };
+export const NO_RUN: Run = { head: null, step: null, hours: [], loans: [], result: {}, isOver: false };
 
 export function withLines(run: Run, lines: readonly Line[], isOver = false): Run {
   const last = <K extends Line["kind"]>(kind: K) =>
@@ -79,6 +82,7 @@ export function withLines(run: Run, lines: readonly Line[], isOver = false): Run
     head: last("run") ?? run.head,
     step: last("step")?.text ?? run.step,
     hours: [...run.hours, ...lines.filter((line) => line.kind === "hour")],
+    loans: [...run.loans, ...lines.filter((line) => line.kind === "loans")],
     result: end?.result ?? run.result,
     isOver: run.isOver || isOver || end !== undefined,
   };

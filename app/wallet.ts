@@ -5,9 +5,11 @@ import type { VoteState } from "../committee/page/types.ts";
 /** A wallet's connection to its chain (EIP-1193). */
 export interface Provider {
   request(call: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
+  on?(event: string, listener: () => void): void;
+  removeListener?(event: string, listener: () => void): void;
 }
 
-const word = (value: string | bigint | number): string => BigInt(value).toString(16).padStart(64, "0");
+export const word = (value: string | bigint | number): string => BigInt(value).toString(16).padStart(64, "0");
 
 /** What is asked of a governor and its token. Functions that take words alone need no library for the ABI. */
 export const SELECTORS = {
@@ -127,12 +129,12 @@ export interface Sending {
   readonly signal?: AbortSignal;
 }
 
-async function connect({ wallet, chainId }: Sending): Promise<string> {
+export async function connect({ wallet, chainId }: Sending, subject = "vote"): Promise<string> {
   const [account] = (await wallet.request({ method: "eth_requestAccounts" })) as readonly string[];
   if (account === undefined) throw new BallotError("Your wallet shows no account. Unlock it and try again.");
   const own = await chainOf(wallet);
   if (own !== chainId)
-    throw new WrongChain(`Your wallet is on ${chainName(own)}, this vote on ${chainName(chainId)}.`);
+    throw new WrongChain(`Your wallet is on ${chainName(own)}, this ${subject} on ${chainName(chainId)}.`);
   return account;
 }
 
@@ -143,7 +145,7 @@ type Progress = "done" | "too late" | "open";
  * Sends a transaction and waits for its end. One that is sped up, or sent by a Safe, is mined under another hash than the
  * wallet gave, so the contract is asked too.
  */
-async function send(
+export async function send(
   transaction: Transaction & { readonly from: string },
   { wallet, onSent, signal }: Sending,
   look: () => Promise<Progress>,
