@@ -221,7 +221,7 @@ export function parseConfig(json: unknown, file: string, source?: JsonFile): Con
 function withAbsolutePaths(config: Config, folder: string): Config {
   const path = (file: string) => resolve(folder, file);
   const uri = (key: string) => (key.startsWith(SIGNER_SCHEME) ? key : key.replace(/(?<=:\/\/).*/s, path));
-  const { keys, hooks, ledger } = config;
+  const { keys, hooks, ledger, deleverager } = config;
   return {
     ...config,
     model: path(config.model),
@@ -231,6 +231,7 @@ function withAbsolutePaths(config: Config, folder: string): Config {
     }),
     mirrors: config.mirrors.map((mirror) => ({ ...mirror, gas: uri(mirror.gas) })),
     hooks: hooks && { ...hooks, gas: hooks.gas && uri(hooks.gas) },
+    ...(deleverager?.keeper && { deleverager: { ...deleverager, keeper: uri(deleverager.keeper) } }),
     keys: {
       ...keys,
       report: uri(keys.report),
@@ -243,13 +244,13 @@ function withAbsolutePaths(config: Config, folder: string): Config {
 
 /** What no key of node.json can say alone. */
 function checkTogether(
-  { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires, keys }: Config,
+  { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires, keys, deleverager }: Config,
   context: z.core.$RefinementCtx<Config>,
 ): void {
   const report = (path: string[], message: string): void => {
     context.addIssue({ code: "custom", path, message });
   };
-  const uris = [keys.report, keys.gas, hooks?.gas, ...mirrors.map(({ gas }) => gas)];
+  const uris = [keys.report, keys.gas, hooks?.gas, deleverager?.keeper, ...mirrors.map(({ gas }) => gas)];
   if (keys.signer === undefined && uris.some((uri) => uri?.startsWith(SIGNER_SCHEME)))
     report(["keys"], 'names a key of a remote signer: give the URL of the signer in "keys.signer"');
   // A model that reads one price twice gives a forecast all the same.

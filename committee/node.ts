@@ -20,6 +20,8 @@ import type { Exchange } from "./network/exchange.ts";
 import { openPage } from "./page/state.ts";
 import { assemble } from "./parts.ts";
 import type { NodeDeps, NodeParts } from "./parts.ts";
+import { assembleKeeper } from "./protection/assemble.ts";
+import type { ProtectionKeeper } from "./protection/keeper.ts";
 import { RoundKeeper } from "./round/round-keeper.ts";
 import type { RoundRecord } from "./round/round.ts";
 import { assembleTripwires } from "./tripwires/keeper.ts";
@@ -44,6 +46,11 @@ export async function startNode(config: Config, parts: NodeParts): Promise<Runni
   }
 }
 
+const IN_PUBLIC: Readonly<Record<string, { readonly advice: string }>> = {
+  signer: { advice: "The remote signer does not sign." },
+  deleverager: { advice: "This node's keeper may not repay every loan that is due." },
+};
+
 /** A node that runs until it is closed. */
 export class RunningNode {
   readonly #deps: NodeDeps;
@@ -54,6 +61,7 @@ export class RunningNode {
   readonly #hooks: HookTurns | null;
   readonly #proposals: ProposalKeeper | null;
   readonly #tripwires: TripwireKeeper | null;
+  readonly #protection: ProtectionKeeper | null;
   readonly #stop = new AbortController();
   readonly #startedAt: number;
   #server: StatusServer | null = null;
@@ -75,6 +83,7 @@ export class RunningNode {
     this.#hooks = assembleHooks(deps);
     this.#proposals = assembleProposals(deps, channels);
     this.#tripwires = assembleTripwires(deps, channels);
+    this.#protection = assembleKeeper(deps, () => this.#tripwires?.state.alerts ?? []);
     this.#rounds = new RoundKeeper({ ...deps, exchange }, (record) => {
       this.#keeper.onRound(record);
       this.#hooks?.onRound(record);
@@ -105,11 +114,8 @@ export class RunningNode {
     });
     this.#page = await openPage({
       ...this.#deps,
-      // The page is public, and where the signer stands is not.
-      checks: () =>
-        checks().map((one) =>
-          one.name === "signer" && !one.ok ? { ...one, advice: "The remote signer does not sign." } : one,
-        ),
+      // The page is public, and where the signer stands or what the keeper holds is not.
+      checks: () => checks().map((one) => (one.ok ? one : { ...one, ...IN_PUBLIC[one.name] })),
       lastRound: () => this.#rounds.last,
       tripwires: () => this.#tripwires?.state,
     });
@@ -155,7 +161,7 @@ export class RunningNode {
       hooks: this.#hooks?.state ?? null,
       proposals: this.#proposals?.state ?? null,
     });
-    return this.#tripwires === null ? checks : [...checks, this.#tripwires.check];
+    return [...checks, ...[this.#tripwires, this.#protection].flatMap((part) => part?.check ?? [])];
   }
 
   status(): object {
@@ -181,6 +187,7 @@ export class RunningNode {
       hooks: this.#hooks?.state,
       proposals: this.#proposals?.state.proposals,
       tripwires: this.#tripwires?.state,
+      deleverager: this.#protection?.state,
       timings: this.#rounds.timings,
     };
   }
@@ -201,6 +208,7 @@ export class RunningNode {
       this.#hooks?.close(),
       this.#proposals?.close(),
       this.#tripwires?.close(),
+      this.#protection?.close(),
       this.#following,
       this.#exchange.close(),
       this.#server?.close(),
@@ -251,6 +259,7 @@ export class RunningNode {
     for await (const head of followHeads({ ...this.#deps, onPoll }, signal)) {
       this.#noteHead(head);
       this.#tripwires?.onHead(head);
+      this.#protection?.onHead();
       try {
         await this.#rounds.onHead(head, signal);
         this.#keeper.onHead(head);

@@ -46,6 +46,8 @@ export interface NodeParts {
   readonly gasKey: Key;
   /** Pays for the hooks; null where `gasKey` does. */
   readonly hooksKey: Key | null;
+  /** Of `deleverager.keeper`. */
+  readonly keeperKey?: Key | undefined;
   readonly mirrors: readonly MirrorParts[];
 }
 
@@ -105,6 +107,8 @@ export async function openParts(config: Config): Promise<NodeParts> {
   const reportKey = await loadKey("report key", keys.report);
   const gasKey = await loadKey("gas key", keys.gas);
   const hooksKey = hooks?.gas === undefined ? null : await loadKey("hooks' gas key", hooks.gas);
+  const keeper = config.deleverager?.keeper;
+  const keeperKey = keeper === undefined ? undefined : await loadKey("keeper's key", keeper);
   const mirrors = await Promise.all(
     config.mirrors.map(async (mirror) => ({
       config: mirror,
@@ -146,6 +150,7 @@ export async function openParts(config: Config): Promise<NodeParts> {
     reportKey,
     gasKey,
     hooksKey,
+    keeperKey,
     mirrors,
     endpoints: open(chain.rpcUrls),
   };

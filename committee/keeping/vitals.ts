@@ -58,7 +58,13 @@ export class Vitals extends Turns {
       longestMs: EVERY_MS,
     });
     this.#deps = deps;
-    const keys = [deps.reportKey, deps.gasKey, deps.hooksKey, ...deps.mirrors.map(({ gasKey }) => gasKey)];
+    const keys = [
+      deps.reportKey,
+      deps.gasKey,
+      deps.hooksKey,
+      deps.keeperKey,
+      ...deps.mirrors.map(({ gasKey }) => gasKey),
+    ];
     this.#remote = keys.filter((key) => key instanceof RemoteKey);
   }
 

@@ -99,6 +99,13 @@ export const METRICS = {
     "step",
   ),
   breakwater_tripwire_webhook_failures_total: counter("Requests that the webhook did not take."),
+  breakwater_deleverager_total: counter(
+    "What came of the keeper's work: repaid, refused (a call about one loan or asset), look-failed.",
+    "outcome",
+  ),
+  breakwater_deleverager_due: gauge(
+    "Loans that a keeper may repay and this one has not: for the fee, its capital, a tripwire or a failure.",
+  ),
   breakwater_proposal_rounds_total: counter("Rounds of single proposals, by how they ended.", "outcome"),
   breakwater_proposal_failures_total: counter(
     "Turns about proposals that ended in an error, by reason code.",
@@ -142,7 +149,7 @@ export const METRICS = {
 } as const;
 
 /** A gauge without labels starts at 0. These have no value until they are measured: 0 would be an answer. */
-const UNKNOWN_AT_FIRST = /^breakwater_(ledger_|bond_|quorum|round_length)/;
+const UNKNOWN_AT_FIRST = /^breakwater_(ledger_|bond_|deleverager_due|quorum|round_length)/;
 
 const STEP_BUCKETS = [0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30];
 

@@ -140,6 +140,8 @@ export async function configure(input: InputOf<"config">): Promise<string> {
       guardian: addressOf("PauseGuardian"),
       caps: contracts["TrailingCaps"]?.address,
     },
+    // No keeper: a node spends money only if its operator names a key for it.
+    deleverager: contracts["Deleverager"] && { address: contracts["Deleverager"].address },
     // On a public network people watch the alerts for a while before they let a rule freeze.
     tripwires: {
       rules: Object.fromEntries(

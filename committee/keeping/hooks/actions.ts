@@ -92,7 +92,9 @@ const STOPS = [
 ] as const;
 
 const parameter = (args: Arguments): string => PARAMETERS[Number(args["parameter"])] ?? "setting";
-const stop = (args: Arguments, asset: string): string => `${STOPS[Number(args["to"])] ?? "stopped"} ${asset}`;
+/** AaveV3LendingPauseAdapter closes the pool's stablecoins with the first rung, and the event does not name the adapter. */
+const stop = (args: Arguments, asset: string): string =>
+  `${STOPS[Number(args["to"])] ?? "stopped"} ${asset}${args["to"] === 1n ? " and of any stablecoin that the DAO has tied to it" : ""}`;
 const bps = (args: Arguments, key: string): string => percent(Number(args[key]));
 const score = (args: Arguments): string =>
   `${bps(args, "score")} ±${(Number(args["spread"]) / 100).toFixed(1)}`;

@@ -22,8 +22,8 @@ import { probeStore } from "../../store/database.ts";
 import { openRpc } from "../open-rpc.ts";
 import { costOfReports, moneyOf } from "./check.ts";
 import type { Check } from "./check.ts";
+import { diagnoseDeleverager } from "./deleverager.ts";
 import { diagnoseFeeds } from "./feeds.ts";
-
 import { diagnoseHooks } from "./hooks.ts";
 import { diagnoseKeeping } from "./keeping.ts";
 import { diagnoseProposals } from "./proposals.ts";
@@ -98,6 +98,7 @@ export async function diagnose(config: Config): Promise<boolean> {
     await diagnoseKeeping({ config, rpc, roster, signer, check }, signal);
     await diagnoseHooks({ config, rpc, roster, check }, signal);
     await diagnoseTripwires({ config, rpc, roster, check }, signal);
+    await diagnoseDeleverager({ config, rpc, check, keys: [report, gas] }, signal);
     await diagnoseProposals({ config, rpc, check }, signal);
   }
   for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));

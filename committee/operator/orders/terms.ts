@@ -58,7 +58,7 @@ const hours = (seconds: bigint): string => `${seconds / 3_600n} h`;
 /** What each rung adds to the ones below it; a protocol may lack some. */
 const EFFECTS = {
   none: "nothing",
-  "borrow-off": "no new borrowing of the asset",
+  "borrow-off": "no new borrowing of the asset, nor of any that the pause adapter ties to it",
   "ltv-zero": "no new borrowing against it either",
   freeze: "no new supply either",
   pause: "nothing moves, on most protocols not even a repayment or a liquidation",

@@ -1,0 +1,91 @@
+import { deleveragerAbi } from "../lib/abi.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { PinnedReader } from "../market/chain-reader.ts";
+import { contractAt, readWords, selectorOf } from "../market/views.ts";
+import { aaveAbi, addressIn, callsOf, readApart, termsIn } from "./contract.ts";
+import type { Terms } from "./terms.ts";
+
+/** A loan whose health is below its highest trigger. */
+export interface NearLoan {
+  readonly borrower: Hex;
+  readonly terms: Terms;
+  /** Aave's two bits for each reserve id: the lower one if it is owed, the higher one if it is collateral. */
+  readonly flags: bigint;
+}
+
+export interface Contracts {
+  readonly deleverager: Hex;
+  readonly pool: Hex;
+}
+
+/** Of one request, which an endpoint gives some 30M gas. */
+const [BORROWERS_AT_ONCE, ACCOUNTS_AT_ONCE, TERMS_AT_ONCE] = [2_000n, 100, 200];
+/** Idle borrowers that one look reads again, those that have waited longest. */
+const IDLE_IN_A_LOOK = 200;
+/** USD with eight decimals. The fee on less pays for no transaction. */
+const LEAST_DEBT = 10n * 10n ** 8n;
+const WAD = 10n ** 18n;
+const WAD_PER_BPS = 10n ** 14n;
+/** The contract's `MAX_TRIGGER`. */
+const MAX_TRIGGER = 2n * WAD;
+
+/**
+ * Who has opted in. Anybody can, for the price of a transaction, so those with no debt worth repaying, with expired terms
+ * or whom the pool cannot value are idle: they are read in turn, and all others at every look.
+ */
+export class Watchlist {
+  /** Of the last look. */
+  count = 0;
+  /** In the order in which they are read again. */
+  #idle = new Set<Hex>();
+
+  async readNear(
+    { deleverager, pool }: Contracts,
+    now: number,
+    at: PinnedReader,
+  ): Promise<readonly NearLoan[]> {
+    const all = await readBorrowers(deleverager, at);
+    this.count = all.size;
+    const resting = [...this.#idle].filter((one) => all.has(one)).slice(IDLE_IN_A_LOOK);
+    const idle = new Set(resting);
+    const asked = [...all].filter((one) => !idle.has(one));
+    const ask = async (borrowers: readonly Hex[], call: ReturnType<typeof callsOf>, size: number) =>
+      readApart(
+        borrowers.map((one) => call(one)),
+        size,
+        at,
+      );
+
+    const accounts = await ask(asked, callsOf(aaveAbi, pool, "getUserAccountData"), ACCOUNTS_AT_ONCE);
+    const weak = asked.flatMap((borrower, i) => {
+      const [, debt = 0n, , , , health = 0n] = accounts[i] ?? [];
+      if (debt < LEAST_DEBT) idle.add(borrower);
+      return debt >= LEAST_DEBT && health >= WAD && health < MAX_TRIGGER ? { borrower, health } : [];
+    });
+    const owners = weak.map(({ borrower }) => borrower);
+    const words = await ask(owners, callsOf(deleveragerAbi, deleverager, "termsOf"), TERMS_AT_ONCE);
+    const near = weak.flatMap(({ borrower, health }, i) => {
+      const terms = termsIn(words[i] ?? []);
+      if (terms !== null && terms.expiry >= now)
+        return health < BigInt(terms.highTriggerBps) * WAD_PER_BPS ? { borrower, terms } : [];
+      idle.add(borrower);
+      return [];
+    });
+    const nearOwners = near.map(({ borrower }) => borrower);
+    const flags = await ask(nearOwners, callsOf(aaveAbi, pool, "getUserConfiguration"), TERMS_AT_ONCE);
+    this.#idle = idle;
+    return near.map((loan, i) => ({ ...loan, flags: flags[i]?.[0] ?? 0n }));
+  }
+}
+
+async function readBorrowers(deleverager: Hex, at: PinnedReader): Promise<ReadonlySet<Hex>> {
+  const count = await contractAt(deleveragerAbi, deleverager, at)<bigint>("borrowerCount");
+  const selector = selectorOf(deleveragerAbi, "borrowers");
+  const all = new Set<Hex>();
+  for (let start = 0n; start < count; start += BORROWERS_AT_ONCE) {
+    const range = [start, start + BORROWERS_AT_ONCE].map((index): Hex => `0x${index.toString(16)}`);
+    // Offset and length come first.
+    for (const word of (await readWords(deleverager, selector, range, at)).slice(2)) all.add(addressIn(word));
+  }
+  return all;
+}
