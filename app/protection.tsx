@@ -49,7 +49,7 @@ function headlineOf({ terms, obstacles }: ProtectionState, hasLoan: boolean): st
   if (!hasLoan) return "Terms are set, and would hold for a new loan too.";
   if (obstacles.length === 0) return "This loan is protected.";
   return obstacles.every(({ reason }) => PARTIAL.includes(reason))
-    ? "Terms are set, but keepers cannot reach all of this loan, or any of it."
+    ? "Terms are set, but at best they protect a part of this loan."
     : "Terms are set, but they do not protect this loan now.";
 }
 

@@ -35,6 +35,8 @@ export interface KeeperDeps extends Pick<
 const [LONGEST_MS, ACTING_MS] = [600_000, 120_000];
 /** While no loan is near its trigger, the keeper's own tokens are read so often. */
 const PURSE_MS = 60_000;
+/** A loan is idle if its fee cannot pay for this gas, a quarter of a repayment's: gas may soon be cheaper. */
+const IDLE_BELOW_GAS = 150_000n;
 /** One look may fail. So many in a row are told. */
 const BLIND_AFTER = 3;
 
@@ -42,12 +44,12 @@ const BLIND_AFTER = 3;
  * Repays loans through the deleverager with the tokens of an account of its own.
  *
  * Guarantees
- * - P1 It sends only what it has simulated, and nothing in a dry run. A repayment names the least collateral that covers it,
+ * - K1 It sends only what it has simulated, and nothing in a dry run. A repayment names the least collateral that covers it,
  *   its gas and the selling cost at the pool's prices. While one of these is unknown, nothing is repaid.
- * - P2 At most one of its transactions waits at a time, across restarts too, and one that waits too long is called off.
- * - P3 It shares no account with reports, orders and hooks, and nothing of the node waits for it.
- * - P4 A loan that cannot be read or repaid holds up no other. Requests grow no faster than the loans.
- * - P5 It repays no loan with an asset on which a tripwire of this node has tripped.
+ * - K2 At most one of its transactions waits at a time, across restarts too, and one that waits too long is called off.
+ * - K3 It shares no account with reports, orders and hooks, and nothing of the node waits for it.
+ * - K4 A loan that cannot be read or repaid holds up no other. Requests grow no faster than the loans.
+ * - K5 It repays no loan with an asset on which a tripwire of this node has tripped.
  */
 export class ProtectionKeeper {
   readonly #deps: KeeperDeps;
@@ -145,6 +147,7 @@ export class ProtectionKeeper {
     const { clock, config, rpc } = this.#deps;
     this.#purseAt = -Infinity;
     let desk = await this.#openDesk(head, at);
+    this.#watchlist.leastFee = desk.costOf(IDLE_BELOW_GAS, 0);
     const chances = await readChances(near, desk);
     const paying = worthwhile(chances, desk);
     const funded = paying.filter(({ debt }) => debt.balance > 0n);

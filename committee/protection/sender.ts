@@ -30,8 +30,8 @@ export class Sender {
   readonly #deps: SenderDeps;
   /** Since when a transaction is known to wait, and its nonce. */
   #waiting: { readonly nonce: number; readonly since: number } | null = null;
-  /** An endpoint has refused a transaction for one that it does not show. */
-  #isBlocked = false;
+  /** Since when an endpoint refuses the keeper's transactions for one that it does not show. */
+  #blockedAt: number | null = null;
 
   constructor(deps: SenderDeps) {
     this.#deps = deps;
@@ -50,7 +50,7 @@ export class Sender {
       .sendWhenIdle(0n, target, data, (gas * 5n) / 4n, signal)
       .catch((error: unknown) => {
         if (refusalOf(error) !== "too low") throw error;
-        this.#isBlocked = true;
+        this.#blockedAt = this.#deps.clock.now();
         return null;
       });
     if (sent === null) throw new Waiting();
@@ -78,10 +78,10 @@ export class Sender {
     const isOwn =
       last?.nonce === nonce && (await rpc.send("eth_getTransactionByHash", [last.hash], signal)) !== null;
     if (this.#waiting !== null && this.#waiting.nonce !== nonce) this.#waiting = null;
-    const isBlocked = this.#isBlocked;
-    this.#isBlocked = false;
-    if (pending <= nonce && !isOwn && !isBlocked) return;
-    this.#waiting ??= { nonce, since: clock.now() };
+    const blockedAt = this.#blockedAt;
+    this.#blockedAt = null;
+    if (pending <= nonce && !isOwn && blockedAt === null) return;
+    this.#waiting ??= { nonce, since: blockedAt ?? clock.now() };
     if (clock.now() - this.#waiting.since >= PATIENCE_STAGES * stageMs)
       await this.#callOff(nonce, isOwn ? last.maxFeePerGas : 0n, signal);
     throw new Waiting();

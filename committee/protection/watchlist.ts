@@ -25,7 +25,8 @@ const IDLE_IN_A_LOOK = 200;
 /** USD with eight decimals. The fee on less pays for no transaction. */
 const LEAST_DEBT = 10n * 10n ** 8n;
 const WAD = 10n ** 18n;
-const WAD_PER_BPS = 10n ** 14n;
+const ONE_BPS = 10_000n;
+const WAD_PER_BPS = WAD / ONE_BPS;
 /** The contract's `MAX_TRIGGER`. */
 const MAX_TRIGGER = 2n * WAD;
 
@@ -36,6 +37,8 @@ const MAX_TRIGGER = 2n * WAD;
 export class Watchlist {
   /** Of the last look. */
   count = 0;
+  /** USD with eight decimals: a loan whose whole debt cannot pay this fee is not worth repaying. */
+  leastFee = 0n;
   /** In the order in which they are read again. */
   #idle = new Set<Hex>();
 
@@ -60,13 +63,13 @@ export class Watchlist {
     const weak = asked.flatMap((borrower, i) => {
       const [, debt = 0n, , , , health = 0n] = accounts[i] ?? [];
       if (debt < LEAST_DEBT) idle.add(borrower);
-      return debt >= LEAST_DEBT && health >= WAD && health < MAX_TRIGGER ? { borrower, health } : [];
+      return debt >= LEAST_DEBT && health >= WAD && health < MAX_TRIGGER ? { borrower, health, debt } : [];
     });
     const owners = weak.map(({ borrower }) => borrower);
     const words = await ask(owners, callsOf(deleveragerAbi, deleverager, "termsOf"), TERMS_AT_ONCE);
-    const near = weak.flatMap(({ borrower, health }, i) => {
+    const near = weak.flatMap(({ borrower, health, debt }, i) => {
       const terms = termsIn(words[i] ?? []);
-      if (terms !== null && terms.expiry >= now)
+      if (terms !== null && terms.expiry >= now && debt * BigInt(terms.maxFeeBps) >= this.leastFee * ONE_BPS)
         return health < BigInt(terms.highTriggerBps) * WAD_PER_BPS ? { borrower, terms } : [];
       idle.add(borrower);
       return [];

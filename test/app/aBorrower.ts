@@ -1,4 +1,4 @@
-import type { BorrowerState, LoanState } from "../../committee/page/borrower/types.ts";
+import type { BorrowerState, LoanState, ProtectionState } from "../../committee/page/borrower/types.ts";
 import { aVote } from "./aState.ts";
 import { BEGUN, WETH } from "./sixProposals.ts";
 
@@ -33,8 +33,42 @@ export const aLoan = (more: Partial<LoanState> = {}): LoanState => ({
   ...more,
 });
 
-export const aBorrower = (loans: readonly LoanState[] | null = [aLoan()]): BorrowerState => ({
+export const aBorrower = (
+  loans: readonly LoanState[] | null = [aLoan()],
+  protection?: ProtectionState | null,
+): BorrowerState => ({
   address: BORROWER,
   time: BEGUN,
-  pools: [{ pool: `0x${"0a".repeat(20)}`, protocol: "aave", loans }],
+  pools: [
+    {
+      pool: `0x${"0a".repeat(20)}`,
+      protocol: "aave",
+      loans,
+      ...(protection !== undefined && { protection }),
+    },
+  ],
+});
+
+/** Standing terms on that loan, with nothing in a keeper's way. */
+export const aProtection = (more: Partial<ProtectionState> = {}): ProtectionState => ({
+  deleverager: `0x${"0d".repeat(20)}`,
+  terms: {
+    collaterals: [WETH],
+    debts: ["0x02"],
+    lowTriggerBps: 104_25,
+    highTriggerBps: 104_25,
+    maxFeeBps: 2_50,
+    expiry: BEGUN + 365 * 86_400,
+  },
+  obstacles: [],
+  outlook: {
+    triggerBps: { now: 104_25, low: 104_25, high: 104_25 },
+    starts: [{ name: "WETH", priceUsd: 200, startUsd: { now: 194.7, low: 194.7, high: 194.7 } }],
+    score: null,
+    early: { repaidUsd: 1_165, costUsd: 4.78 },
+    late: { repaidUsd: 4_418, costUsd: 110 },
+    liquidation: { repaidUsd: 7_750, costUsd: 388 },
+  },
+  offer: null,
+  ...more,
 });

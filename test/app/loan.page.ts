@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import type { BorrowerState } from "../../committee/page/borrower/types.ts";
-import { BORROWER, aBorrower, aLoan } from "./aBorrower.ts";
+import type { BorrowerState, Obstacle } from "../../committee/page/borrower/types.ts";
+import { BORROWER, aBorrower, aLoan, aProtection } from "./aBorrower.ts";
 import { aState, aVote } from "./aState.ts";
 import { expectUsable, says, stateOf, visit } from "./browser.ts";
 
@@ -56,6 +56,29 @@ describe("Is my loan safe?", () => {
         await page.getByRole("button", { name: "Look" }).click();
         await says(page, text);
         expect(await page.locator(".Low").count(), text).to.equal(green);
+      }
+    });
+  });
+
+  it("calls a loan protected only where nothing keeps keepers out", () => {
+    const because = (reason: Obstacle["reason"], ...names: string[]) =>
+      aProtection({ obstacles: [{ reason, names }] });
+    const cases = [
+      [because("NoAllowance", "WETH"), "There is no allowance on WETH"],
+      [because("Expired"), "The terms have expired."],
+      [because("NotCovered", "WBTC", "DAI"), "The terms leave out WBTC and DAI"],
+      [because("AssetStopped", "WETH"), "WETH is frozen, paused or switched off."],
+      [because("Unread"), "so a keeper may not be able to act"],
+      [null, "The protection could not be read."],
+    ] as const;
+    let answer = aBorrower([aLoan()], aProtection());
+    return visit({ path: `loan/${BORROWER}`, routes: routesOf(() => answer) }, async (page) => {
+      await says(page, "This loan is protected.");
+      for (const [protection, text] of cases) {
+        answer = aBorrower([aLoan()], protection);
+        await page.getByRole("button", { name: "Look" }).click();
+        await says(page, text);
+        expect(await page.getByText("is protected").count(), text).to.equal(0);
       }
     });
   });

@@ -1,7 +1,9 @@
 import { expect } from "chai";
 import type { Line } from "../../app/run.ts";
+import { aBorrower, aLoan, aProtection } from "./aBorrower.ts";
 import { aCrisis, aGovernanceRun } from "./aRun.ts";
 import { expectUsable, says, visit } from "./browser.ts";
+import { BEGUN } from "./sixProposals.ts";
 
 const routesOf = (lines: () => readonly Line[]) => ({
   "/api/run": (query: URLSearchParams) =>
@@ -34,6 +36,43 @@ describe("The page of a run", () => {
     return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
       for (const text of [worth.summary, ...worth.byTurnover, "The pool's loss risk"]) await says(page, text);
       expect(await page.getByText("less bad debt").count()).to.equal(0);
+      expect(await page.getByRole("link", { name: "My loan" }).count()).to.equal(0);
+    });
+  });
+
+  it("puts plain lines before the details, and shows a borrower's loan at the hour that is played", () => {
+    const worth = { lines: ["Borrowers paid less."], summary: "The long sum.", byTurnover: [] };
+    const loansAt = (hours: number, health: number): Line => ({
+      kind: "loans",
+      hour: BEGUN + hours * 3_600,
+      loans: [
+        { name: "Alice", view: aBorrower([aLoan({ health })], aProtection()) },
+        {
+          name: "Bob",
+          view: aBorrower([aLoan({ health: health + 1 })], aProtection({ terms: null, outlook: null })),
+        },
+      ],
+    });
+    const lines = [
+      ...aCrisis(60),
+      loansAt(1, 1.5),
+      loansAt(30, 1.25),
+      { kind: "end", result: { worth } } as const,
+    ];
+    return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
+      await says(page, "Borrowers paid less.");
+      expect(await page.getByText(worth.summary).isVisible()).to.equal(false);
+      await page.getByText("Details", { exact: true }).click();
+      await says(page, worth.summary);
+      await page.getByRole("link", { name: "My loan" }).click();
+      for (const text of ["Health 1.25", "This loan is protected."]) await says(page, text);
+      expect(await page.locator("main button").count()).to.equal(0);
+      await expectUsable(page);
+      await page.getByRole("slider").fill("29");
+      await page.getByRole("combobox").selectOption("Bob");
+      for (const text of ["Health 2.50", "This loan is not protected."]) await says(page, text);
+      await page.getByRole("slider").fill("0");
+      await says(page, "The run has not read this loan at this hour.");
     });
   });
 

@@ -159,6 +159,7 @@ describe("Seven node processes over the mesh", function () {
         page: member === 0 ? { listen: "127.0.0.1:0" } : undefined,
         ledger: undefined,
         hooks: undefined,
+        deleverager: undefined,
         proposals: undefined,
         pools: [],
         mirrors: [],

@@ -177,7 +177,7 @@ describe("A new node", () => {
       expect(readFileSync(at("node.json"), "utf8")).to.equal("mine");
     });
 
-    it("gets the forecasters where the committee lists its model with them, and the trailing caps", async () => {
+    it("gets the forecasters where the committee lists its model with them, the trailing caps, and the deleverager without a keeper", async () => {
       const folder = modelFolder("har-lstm-12h-20");
       const { sha256: modelHash } = readMemberFile(folder, { withForecasters: true });
       await activateModel(suite.registry, modelHash, SCHEMA_HASH, "file://README.md");
@@ -188,10 +188,12 @@ describe("A new node", () => {
         2,
       );
       const { contracts } = deployment as { contracts: object };
-      deployment = { ...deployment, contracts: { ...contracts, TrailingCaps: { address: OTHER } } };
+      const more = { TrailingCaps: { address: OTHER }, Deleverager: { address: ETH } };
+      deployment = { ...deployment, contracts: { ...contracts, ...more } };
       await configureAs(signers[4]!);
-      const { model, withForecasters, hooks } = loadConfig(at("node.json"));
+      const { model, withForecasters, hooks, deleverager } = loadConfig(at("node.json"));
       expect([model, withForecasters, hooks?.caps]).to.deep.equal([folder, true, OTHER]);
+      expect(deleverager).to.deep.equal({ address: ETH, sellingCostBps: 30 });
     });
 
     it("gets none before the DAO has added it, but the commands that deposit its bond", async () => {

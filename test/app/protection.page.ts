@@ -1,0 +1,147 @@
+import { expect } from "chai";
+import { MaxUint256, id, zeroPadValue } from "ethers";
+import { network } from "hardhat";
+import type { Page } from "playwright-core";
+import { SELECTORS } from "../../app/protect.ts";
+import { systemClock } from "../../committee/lib/clock.ts";
+import type { RunningNode } from "../../committee/node.ts";
+import type { KeeperState } from "../../committee/protection/state.ts";
+import { compileFor } from "../../scripts/hardhat/compile-for.ts";
+import { KEEPER, KEEPER_KEY, deployKept } from "../committee/protection/aKeeper.ts";
+import type { Kept } from "../committee/protection/aKeeper.ts";
+import { deployCommitteeChain, eventually, startMember } from "../fixtures/committee/aCommittee.ts";
+import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
+import { aMarket } from "../fixtures/deployOracle.ts";
+import { expectUsable, says, visit } from "./browser.ts";
+
+interface Call {
+  readonly method: string;
+  readonly params?: unknown[];
+}
+
+describe("Protecting a loan, on the real Aave with one node and no quorum", function () {
+  this.timeout(300_000);
+  let kept: Kept;
+  let running: RunningNode | undefined;
+  /** A node keeps a loan's answer for 15 seconds. */
+  let aheadMs = 0;
+  const age = () => (aheadMs += 15_000);
+  before(async () => {
+    compileFor("test/app/protection.page.ts");
+    const connection = await network.create();
+    kept = await deployKept(connection);
+    const chain = await deployCommitteeChain(connection);
+    const subject = zeroPadValue(kept.tokens.WETH, 32);
+    await chain.oracle.configureMarkets([
+      aMarket(0, { target: kept.pool, subject, referenceFeed: chain.feedAddresses[1]! }),
+    ]);
+    const config = {
+      // The example's guardian is a precompile, which burns all gas that it is given.
+      chain: { ...chain.addresses, guardian: undefined },
+      pools: [{ pool: kept.pool, assets: {} }],
+      page: { listen: "127.0.0.1:0" },
+      // The fixture mints its tokens within a second.
+      tripwires: { rules: { "supply-jump": "off" } },
+      deleverager: { address: kept.address, keeper: "file://keeper.key" },
+    };
+    const clock = { ...systemClock, now: () => systemClock.now() + aheadMs };
+    const parts = { clock, keeperKey: KEEPER_KEY };
+    running = await startMember(chain, 0, { hub: createMemoryHub({ clock }), config, parts });
+  });
+  after(() => running?.close());
+
+  const repayments = () => kept.deleverager.queryFilter(kept.deleverager.filters.Deleveraged());
+  const hasTerms = async (who: string) => (await kept.deleverager.termsOf(who)).expiry > 0n;
+  const keeperHasLooked = async () => {
+    const block = await kept.connection.ethers.provider.getBlockNumber();
+    const state = () => (running!.status() as { deleverager: KeeperState }).deleverager;
+    await eventually("the keeper has looked", () => (state().block ?? 0) >= block);
+  };
+
+  /** Opens a loan with the wallet of an account. `before` runs ahead of each request, and may refuse it. */
+  const open = (
+    loan: string,
+    wallet: { readonly account: () => string; readonly before?: (call: Call) => unknown },
+    test: (page: Page, sent: readonly unknown[]) => Promise<void>,
+  ) => {
+    const sent: unknown[] = [];
+    const prepare = async (page: Page) => {
+      await page.exposeFunction("askWallet", async (call: Call) => {
+        await wallet.before?.(call);
+        if (/^eth_(requestA|a)ccounts$/.test(call.method)) return [wallet.account()];
+        const answer: unknown = await kept.connection.provider.request(call);
+        if (call.method === "eth_sendTransaction") sent.push(answer);
+        if (call.method === "eth_getTransactionReceipt") age();
+        return answer;
+      });
+      await page.addInitScript("window.ethereum = { request: (call) => window.askWallet(call) }");
+    };
+    age();
+    return visit({ node: `http://${running!.pageAddress!}`, path: `loan/${loan}`, prepare }, (page) =>
+      test(page, sent),
+    );
+  };
+  const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+  const lookAgain = (page: Page) => (age(), click(page, "Look"));
+
+  it("asks the contracts by their selectors", () => {
+    for (const [name, selector] of Object.entries(SELECTORS))
+      expect(id(name).slice(0, 10), name).to.equal(selector);
+  });
+
+  it("goes from the button through a fall to a partly repaid loan, and on to the end of the protection", async () => {
+    const { address: owner } = kept.borrower;
+    let account = kept.stranger.address;
+    await kept.setScore(40_00);
+    await open(owner, { account: () => account }, async (page, sent) => {
+      await says(page, "Only the loan's owner can change this.");
+      expect(await page.getByRole("button", { name: "Protect this loan" }).count()).to.equal(0);
+      account = owner;
+      await click(page, "Use my wallet's address");
+      await says(page, "WETH falls from USD 200.00 to USD 147.59");
+      await says(page, /from 1\.15 \(WETH at USD.138\.55\) at a score of 20.% or less, to 1\.30/);
+      await expectUsable(page);
+      await click(page, "Protect this loan");
+      await says(page, "This loan is protected.");
+      expect(sent, "one transaction").to.have.length(1);
+
+      await kept.setPrice("WETH", 148);
+      await keeperHasLooked();
+      expect(await repayments(), "above the price that the page gave").to.have.length(0);
+      await kept.setPrice("WETH", 140);
+      await eventually("the keeper repays", async () => (await repayments()).length === 1);
+      expect((await repayments())[0]!.args.keeper).to.equal(KEEPER);
+      await lookAgain(page);
+      await says(page, "Health 1.31");
+      await says(page, /It owes USD 6,\d{3} in USDC/);
+
+      await click(page, "End the protection");
+      await says(page, "This loan is not protected.");
+      await kept.setPrice("WETH", 115);
+      await keeperHasLooked();
+      expect([await hasTerms(owner), (await repayments()).length]).to.deep.equal([false, 1]);
+    });
+  });
+
+  it("sends nothing if the price falls while the owner signs, and approves where the wallet cannot sign", async () => {
+    const { stranger: owner, address } = kept;
+    await kept.setPrice("WETH", 200);
+    await kept.supply(owner, "WETH", 50);
+    await kept.supply(owner, "WBTC", 0.25);
+    await kept.borrow(owner, "USDC", 7_000);
+    let whileSigning: () => unknown = () => kept.setPrice("WETH", 170);
+    const before = ({ method }: Call) => method === "eth_signTypedData_v4" && whileSigning();
+    await open(owner.address, { account: () => owner.address, before }, async (page, sent) => {
+      await click(page, "Protect this loan");
+      await says(page, "these terms could sell collateral at once. They were not sent");
+      expect(sent).to.have.length(0);
+      whileSigning = () => Promise.reject(new Error("Not supported."));
+      await lookAgain(page);
+      await says(page, "WETH falls from USD 170.00");
+      await click(page, "Protect this loan");
+      await says(page, "This loan is protected.");
+      expect(sent, "the terms and two approvals").to.have.length(3);
+      expect(await (await kept.aToken("WBTC")).allowance(owner, address)).to.equal(MaxUint256);
+    });
+  });
+});

@@ -1,0 +1,75 @@
+import { SigningKey, computeAddress, id, parseEther } from "ethers";
+import type { NetworkConnection } from "hardhat/types/network";
+import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../committee/lib/metrics.ts";
+import type { Block } from "../../../committee/market/chain-reader.ts";
+import { ProtectionKeeper } from "../../../committee/protection/keeper.ts";
+import type { KeeperDeps } from "../../../committee/protection/keeper.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { USDC, deployDeleverager } from "../../fixtures/deployDeleverager.ts";
+
+export const KEEPER_KEY = new SigningKey(id("breakwater test keeper"));
+export const KEEPER = computeAddress(KEEPER_KEY);
+
+/** The deleverager on the real Aave, and a keeper's account with gas money and 100,000 USDC. */
+export async function deployKept(connection: NetworkConnection) {
+  const suite = await deployDeleverager(connection);
+  const multicall = await (await connection.ethers.deployContract("Multicall3")).getAddress();
+  await connection.networkHelpers.setBalance(KEEPER, parseEther("10"));
+  await (await suite.token("USDC")).mint(KEEPER, 100_000n * USDC);
+  const [address, pool] = await Promise.all([suite.deleverager.getAddress(), suite.aave.pool.getAddress()]);
+  return { ...suite, connection, multicall, address, pool };
+}
+
+export type Kept = Awaited<ReturnType<typeof deployKept>>;
+
+interface KeeperOptions extends Partial<Pick<KeeperDeps, "store" | "alerts" | "key">> {
+  readonly settings?: object;
+  readonly dryRun?: boolean;
+  readonly tamper?: Tamper;
+}
+
+/** A keeper without a node. Its clock stands still, except while it sleeps and where a test moves it. */
+export function aKeeper(kept: Kept, { settings, dryRun = false, tamper, ...more }: KeeperOptions = {}) {
+  const { connection, multicall, address, aave } = kept;
+  const deleverager = { address, gasFeed: aave.feeds.WETH, ...settings };
+  const config = aConfig({ chain: { multicall }, timing: { stageMs: 12_000 }, deleverager, dryRun });
+  let [now, requests] = [0, 0];
+  const sleep = async (ms: number, signal: AbortSignal) => {
+    if (ms > config.timing.pollMs) return systemClock.sleep(ms, signal);
+    now += ms;
+  };
+  const rpc = hardhatRpc(connection.provider, undefined, (method, params) => {
+    requests += 1;
+    return tamper?.(method, params);
+  });
+  const deps = {
+    config,
+    rpc,
+    store: openSqliteStore(":memory:"),
+    clock: { now: () => now, sleep },
+    heads: createPulse<Block>(),
+    log: silentLogger,
+    metrics: createMetrics("keeper"),
+    key: KEEPER_KEY,
+    alerts: () => [],
+    ...more,
+  };
+  const keeper = new ProtectionKeeper(deps, config.deleverager!);
+  return {
+    ...deps,
+    keeper,
+    advice: () => keeper.check.advice ?? "",
+    /** One look, so many milliseconds later. Resolves with its requests. */
+    look: async (afterMs = 0): Promise<number> => {
+      [now, requests] = [now + afterMs, 0];
+      keeper.onHead();
+      await keeper.idle;
+      return requests;
+    },
+  };
+}
