@@ -117,8 +117,9 @@ function Standing({ protection, now, isOffered, time }: StandingProps) {
       ))}
       <p>
         Protection sells collateral. Before the loan can be liquidated, a keeper may repay a part of it and
-        take collateral for that, plus a fee. What is sold is gone if the price comes back. No keeper has to
-        come: in a sudden fall, or for a small fee, none may.
+        take collateral for that, plus a fee. What is sold is gone if the price comes back. This needs a
+        keeper to come, and none has to: in a sudden fall, or where the fee is too small for the gas, the loan
+        can still be liquidated.
       </p>
       {terms !== null && (
         <p>

@@ -144,4 +144,24 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       expect(await (await kept.aToken("WBTC")).allowance(owner, address)).to.equal(MaxUint256);
     });
   });
+
+  it("asks a contract for no signature, and does not call its loan protected while the approval is missing", async () => {
+    const { brake: owner } = kept;
+    await kept.supply(owner, "WETH", 10);
+    await kept.borrow(owner, "USDC", 500);
+    await kept.connection.networkHelpers.setCode(owner.address, "0x00");
+    const asked: string[] = [];
+    const before = ({ method }: Call) => {
+      if (method.startsWith("eth_s") && asked.push(method) === 2) throw new Error("Declined.");
+    };
+    await open(owner.address, { account: () => owner.address, before }, async (page) => {
+      await click(page, "Protect this loan");
+      await says(page, "The terms are set, but an allowance is missing");
+      await says(page, "There is no allowance on WETH");
+      expect(asked).to.deep.equal(["eth_sendTransaction", "eth_sendTransaction"]);
+      expect(await page.getByText("is protected").count()).to.equal(0);
+      await click(page, "Set these new terms");
+      await says(page, "This loan is protected.");
+    });
+  });
 });

@@ -71,7 +71,7 @@ export interface ProtectionState {
   readonly deleverager: Hex;
   /** Null where the address has set none. Expired ones are given too. */
   readonly terms: Terms | null;
-  /** What keeps keepers from all or a part of the loan now. Without terms: what would. */
+  /** What keeps keepers from all or a part of the loan now. Without terms only stops of its assets and its health. */
   readonly obstacles: readonly Obstacle[];
   /** Under `terms`; null where they cover nothing of the loan, or it has no health of 1 or more. */
   readonly outlook: Outlook | null;
