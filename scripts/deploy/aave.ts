@@ -13,6 +13,11 @@ import { excessiveCaps } from "./supply-caps.ts";
 
 type Input = Pick<BreakwaterInput, "aave" | "parameters" | "otherPools">;
 
+/** The pause adapter's name in a deployment, with or without `lent`. */
+const PAUSER = "AaveV3PauseAdapter";
+/** Hex digits of its arguments without `lent`. */
+const TWO_WORDS = 128;
+
 /** The market that a `PoolAddressesProvider` names. */
 export const aaveMarketAt = async (
   plan: Plan,
@@ -42,7 +47,11 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
   const admin = await adminOf(aave, deployer);
   const createAdapters = (plan: Plan, { steward, guardian }: Pick<CoreContracts, "steward" | "guardian">) => {
     const collateralAdapter = plan.create("AaveV3CollateralAdapter", [provider, steward]);
-    const pauseAdapter = plan.create("AaveV3PauseAdapter", [provider, guardian]);
+    const lent = parameters.lent?.map((symbol) => tokens[symbol]).sort();
+    const pauseAdapter =
+      lent === undefined
+        ? plan.create(PAUSER, [provider, guardian])
+        : plan.create("AaveV3LendingPauseAdapter", [provider, guardian, lent], PAUSER);
     const adapters = { collateral: addressOf(collateralAdapter), pause: addressOf(pauseAdapter) };
     return { collateralAdapter, pauseAdapter, grants: grantSteps(acl, admin, adapters, parameters) };
   };
@@ -55,6 +64,12 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
     tokens,
     feeds,
     pools: [addressOf(pool), ...otherPools],
+    addressesProvider: addressOf(provider),
+    // Another list of lent assets takes another adapter.
+    revise: ({ [PAUSER]: pauser }) => {
+      const hasLent = parameters.lent !== undefined || (pauser?.constructorArguments.length ?? 0) > TWO_WORDS;
+      return Promise.resolve(pauser && hasLent ? { [PAUSER]: { ...pauser, isPinned: false } } : {});
+    },
     createAdapters,
     createCapAdapter: (plan: Plan, caps: BaseContract) => {
       const adapter = plan.create("AaveV3CapAdapter", [provider, caps]);

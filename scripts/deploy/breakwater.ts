@@ -5,6 +5,7 @@ import { policyBatches, setupBatches } from "./configuration.ts";
 import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
 import { createCore } from "./core.ts";
 import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
+import { planDeleverager } from "./deleverager.ts";
 import { addressOf, carryOutWithHardhat } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
@@ -35,11 +36,9 @@ export const planOnMarket = async <A extends Adapters>(
   const markets = collateralMarkets(scored, adapters);
   const pools = losses.flatMap((pool, i) => poolMarkets(scored, pool, i === 0 ? markets : [], adapters));
   const forecasts = forecastMarkets(scored, adapters);
-  const caps = planTrailingCaps(plan, core, {
-    ...input,
-    chainId,
-    scoreIds: scoreIdsOf(markets, pools, forecasts),
-  });
+  const scoreIds = scoreIdsOf(markets, pools, forecasts);
+  const caps = planTrailingCaps(plan, core, { ...input, chainId, scoreIds });
+  const deleverager = planDeleverager(plan, core, { ...input, scoreIds });
   const governance = input.planGovernor?.(plan, core) ?? null;
   const { timelock, oracle, history, bonds } = core;
 
@@ -52,7 +51,11 @@ export const planOnMarket = async <A extends Adapters>(
     return [symbol, addressOf(feed)] as const;
   });
   const guarded = [...markets, ...forecasts.filter(({ guardian }) => guardian !== null)];
-  const policies = [...policyBatches(core, guarded, pools), ...(caps?.batches ?? [])];
+  const policies = [
+    ...policyBatches(core, guarded, pools),
+    ...(caps?.batches ?? []),
+    ...(deleverager?.batches ?? []),
+  ];
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
   if (governance !== null) plan.steps.push(...batchSteps(timelock, governance.setup, deployer));
@@ -71,6 +74,8 @@ export const planOnMarket = async <A extends Adapters>(
     forecasts,
     /** Null where no cap trails usage. */
     caps,
+    /** Null where the parameters have none. */
+    deleverager,
     /** Null without a governor. */
     governance,
     scoreFeeds: Object.fromEntries(feeds),

@@ -168,8 +168,9 @@ async function bindingsOf(input: CheckInput): Promise<ReadonlyMap<string, string
 export const LIST_MARKETS = "Change the list of markets";
 
 /** One batch for each market, as in a first deployment. */
-async function policyChanges({ breakwater }: CheckInput): Promise<Batch[]> {
-  const { steward, guardian, pools, forecasts, caps } = breakwater;
+async function policyChanges(input: CheckInput): Promise<Batch[]> {
+  const { breakwater } = input;
+  const { steward, guardian, pools, forecasts, caps, deleverager } = breakwater;
   const markets = [...breakwater.markets, ...forecasts];
   const batches: Batch[] = [];
   for (const { marketId: id, symbol, steward: ratios, guardian: ladder } of [...markets, ...pools]) {
@@ -190,6 +191,7 @@ async function policyChanges({ breakwater }: CheckInput): Promise<Batch[]> {
       ),
     );
   }
+  batches.push(...((await deleverager?.changes((...query) => eventsOf(input, ...query))) ?? []));
   if (caps === null) return batches;
   for (const [i, { marketId, policy }] of caps.assets.entries())
     if (await differs(() => checkPolicy("caps contract", caps.contract, marketId, policy)))

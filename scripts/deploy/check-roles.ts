@@ -43,6 +43,7 @@ export const reviewedRoles = ({
     CollateralSteward: { ...governed, DISABLER_ROLE: daoAndBrake, CANCELLER_ROLE: daoAndBrake },
     PauseGuardian: { ...governed, DISABLER_ROLE: daoAndBrake },
     TrailingCaps: { ...governed, DISABLER_ROLE: daoAndBrake },
+    Deleverager: { ...governed, DISABLER_ROLE: daoAndBrake },
     ProposalOracle: { ...governed, REVOKER_ROLE: daoAndBrake },
     RiskParameterFeed: { ...governed, REVOKER_ROLE: daoAndBrake },
   };

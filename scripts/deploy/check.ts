@@ -13,6 +13,7 @@ import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
 import { addressOf } from "./plan.ts";
+import type { EventsOf } from "./protocol.ts";
 
 /** One thing that was compared. */
 export interface Finding {
@@ -140,7 +141,8 @@ const OWNED_BY_STEWARD = 3n;
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
-  const { markets, pools, forecasts, oracle, protocol, governance } = breakwater;
+  const { markets, pools, forecasts, oracle, protocol, governance, deleverager } = breakwater;
+  const events: EventsOf = (...query) => eventsOf(input, ...query);
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
   const parts: readonly Part[] = [
@@ -150,10 +152,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       const contract = plan.connect<Committee>(address, artifact.interface);
       return [[`roles of ${id}`, () => checkRoles(input, contract, holders)] as const];
     }),
-    [
-      `roles on ${protocol.name}`,
-      () => protocol.checkRoles(breakwater, (...query) => eventsOf(input, ...query)),
-    ],
+    [`roles on ${protocol.name}`, () => protocol.checkRoles(breakwater, events)],
     ["delays, bonds and the ledger's rule", () => checkSettings(input)],
     ["waiting operations of the timelock", () => checkWaiting(input)],
     ["models", () => checkModels(input)],
@@ -174,6 +173,9 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       () => checkMarket(breakwater, market),
     ]),
     ...partsOfCaps(breakwater),
+    ...(deleverager === null
+      ? []
+      : [["policies of the deleverager", () => deleverager.differences(events)] as const]),
     ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
   ];
   for (const contract of plan.contracts)

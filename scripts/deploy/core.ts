@@ -51,6 +51,8 @@ export interface LendingMarket<A extends Adapters = Adapters> {
     plan: Plan,
     caps: BaseContract,
   ) => { readonly adapter: BaseContract; readonly grants: readonly Step[] };
+  /** Of an Aave v3 market, on which a deleverager can stand: its `PoolAddressesProvider`. */
+  readonly addressesProvider?: string;
   /** Gives the market to the DAO in the end, where the deployer owns it. */
   readonly handOver?: (timelock: string) => readonly Step[];
 }

@@ -91,6 +91,9 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
   }
   if (other !== undefined)
     throw new ParametersError(`${file} has both "${market}" and "${other}": a deployment guards one market.`);
+  const ofAave = ["deleverager", "lent"].find((key) => key in json);
+  if (ofAave !== undefined && market !== "addressesProvider")
+    throw new ParametersError(`${file} has "${ofAave}", which works on Aave v3 only: remove it.`);
   return market === "metaMorpho" || market === "morphoVaultV2" ? vaultSchema : schema;
 }
 

@@ -88,6 +88,10 @@ export const parametersSchema = z.strictObject({
   guardian: z.record(z.string(), reserveGuardianSchema),
   /** Caps that trail usage, by reserve. */
   caps: z.record(z.string(), capsSchema).optional(),
+  /** Of Aave: the reserves whose borrowing the guardian's two lower rungs stop, whichever market's score raises them. */
+  lent: z.array(z.string()).min(1).optional(),
+  /** Deploys the deleverager. By scored reserve, the scores between which the trigger for taking it rises. */
+  deleverager: z.record(z.string(), z.strictObject({ calmBps: bps, alarmBps: bps })).optional(),
   /** Markets of the kind Peg, by reserve. `feed` prices it in what it is pegged to; default the reserve's own. */
   pegs: z.record(z.string(), z.strictObject({ fallBps: bps, feed: address.optional() })).optional(),
   /** Markets of the kind Liquidity, by reserve: it is dry where less than `freeBps` of it is not lent out. */
@@ -173,6 +177,15 @@ function* problemsIn(parameters: MarketParameters): Generator<string> {
   for (const [symbol, policy] of Object.entries(parameters.caps ?? {}))
     for (const problem of capsProblems(policy, parameters.steward[symbol], scoreNames))
       yield `caps.${symbol}.${problem}`;
+  for (const [symbol, { calmBps, alarmBps }] of Object.entries(parameters.deleverager ?? {})) {
+    if (reserves[symbol] === undefined || !scoreNames.includes(symbol))
+      yield `deleverager.${symbol} names no scored reserve: give it a steward's or guardian's policy, or remove it.`;
+    if (calmBps >= alarmBps)
+      yield `deleverager.${symbol}.calmBps (${calmBps}) is not below alarmBps (${alarmBps}): lower it.`;
+  }
+  for (const symbol of parameters.lent ?? [])
+    if (reserves[symbol] === undefined)
+      yield `lent names ${symbol}, which is no reserve: add it or remove it.`;
   for (const section of ["steward", "guardian", "caps", "pegs", "liquidity"] as const)
     for (const symbol of Object.keys(parameters[section] ?? {}))
       if (reserves[symbol] === undefined)

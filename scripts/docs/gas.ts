@@ -11,7 +11,8 @@ type Report = Figures<"oneMarket5of7" | "perMarketAt10" | "perMarketAt50" | "one
 interface Gas {
   readonly report: Report & { readonly naive: Report };
   readonly ledger: Record<"oneMarket" | "tenMarkets", Figures<"witness" | "perMemberEvent" | "closeEpoch">>;
-  readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise" | "updateCap">;
+  readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise" | "updateCap"> &
+    Figures<"protect" | "deleverage" | "flashDeleverage" | "liquidation">;
   readonly governance: { readonly added: Figures<"low" | "unscored" | "elevated"> };
   readonly liquidity: Record<"swap" | "warmSwap", Figures<"more">>;
 }
@@ -24,6 +25,11 @@ const hooks = ({ hooks: gas }: Gas): string =>
   `${figure(gas.tightenFurther)} for each further one. \`trigger\` costs ${figure(gas.triggerCalm)} for a calm ` +
   `market and ${figure(gas.triggerRaise)} for a raise to LTV 0. \`update\` costs ${figure(gas.updateCap)} for a ` +
   `cap that rises ${sourceOf("hooks")}.`;
+
+const deleverager = ({ hooks: gas }: Gas): string =>
+  `On Aave v3.6 a borrower's first \`protect\` costs ${figure(gas.protect)} gas. \`deleverage\` costs ` +
+  `${figure(gas.deleverage)}, and ${figure(gas.flashDeleverage)} with a flash loan and a withdrawal. Liquidating the same ` +
+  `loan costs ${figure(gas.liquidation)} ${sourceOf("hooks")}.`;
 
 const governance = ({ governance: { added } }: Gas): string =>
   `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low one, ${figure(added.unscored)} to an ` +
@@ -59,6 +65,7 @@ export function gasBlocks(): Readonly<Record<string, string>> {
   const gas = JSON.parse(readFileSync(SNAPSHOT, "utf8")) as Gas;
   return {
     "docs/hooks.md": hooks(gas),
+    "docs/deleverager.md": deleverager(gas),
     "docs/governance.md": governance(gas),
     "docs/liquidity.md": liquidity(gas),
     "contracts/README.md": contracts(gas),

@@ -139,6 +139,30 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "An asset whose caps cannot be written blocks no other; its failure is an event.",
     "`BoundedCall`; event `MarketSkipped`",
   ],
+  D1: [
+    "A keeper takes collateral only under its owner's terms: of the assets that they name, within the allowance, until they expire or are revoked.",
+    "`Deleverager.quote`: reasons `NoTerms`, `Expired`, `NotCovered`, `NoAllowance`; `ForeignFlashLoan`",
+  ],
+  D2: [
+    "A keeper acts only between a health factor of 1 and the trigger. The trigger stays within the borrower's bounds, and is the lower one while the score is stale or unknown.",
+    "`Deleverager.triggerOf`; reasons `Healthy`, `Liquidatable`",
+  ],
+  D3: [
+    "A keeper gets collateral worth what it repays plus the fee. The fee rises as health falls, and stays within the borrower's limit and below the liquidation bonus.",
+    "`Repayment.feeOf`, `Repayment.amountsOf`",
+  ],
+  D4: [
+    "Each repayment leaves the loan healthier, and no number of them takes it past the target.",
+    "`Repayment.amountsOf`; `Deleverager`: `NotHealthier`",
+  ],
+  D5: [
+    "The deleverager needs no role in the pool, never swaps and keeps no funds.",
+    "`Deleverager._exchange`",
+  ],
+  D6: [
+    "Nothing is repaid while an asset of the loan is frozen, paused or disabled, or during a grace period after a pause or a sequencer's outage.",
+    "`AaveLoan.read`: reasons `AssetStopped`, `GracePeriod`",
+  ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",
     "`GovernorRiskGate.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`",

@@ -1,6 +1,7 @@
-// Gas of the steward, the guardian and trailing caps on the real Aave v3.6, a whole transaction each.
+// Gas of the steward, the guardian, trailing caps and the deleverager on the real Aave v3.6, a whole transaction each.
 import { network } from "hardhat";
 import { WETH, deployCaps } from "../fixtures/deployCaps.ts";
+import { USDC, deployDeleverager } from "../fixtures/deployDeleverager.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";
 import { gasOf } from "./gas-of.ts";
 
@@ -17,6 +18,14 @@ interface HookGasFigures {
   readonly triggerRaise: number;
   /** `update`, one asset with a score whose supply cap rises. */
   readonly updateCap: number;
+  /** `protect`, a borrower's first terms for one collateral and one debt, without the allowance. */
+  readonly protect: number;
+  /** `deleverage` of such a loan, by a keeper that has done it before. */
+  readonly deleverage: number;
+  /** The same with a flash loan, and the withdrawal of the collateral in the callback. */
+  readonly flashDeleverage: number;
+  /** Aave's `liquidationCall` of the same loan, for comparison. */
+  readonly liquidation: number;
 }
 
 async function deploy() {
@@ -69,6 +78,28 @@ async function updateCap(): Promise<number> {
   return gasOf(caps.update([id]));
 }
 
+async function deleveraging() {
+  const connection = await network.create();
+  const { aave, deleverager, keeper, tokens, request, ...loan } = await deployDeleverager(connection);
+  const flash = await connection.ethers.deployContract("FlashKeeper", [deleverager, aave.pool]);
+  const slice = { ...request, maxRepay: 500n * USDC };
+  const protect = await gasOf(loan.protect());
+  await loan.setScore(30_00);
+  await loan.setPrice("WETH", 125);
+  await loan.deleverage(slice);
+  const deleverage = await gasOf(loan.deleverage(slice));
+  await flash.keep(slice, 510n * USDC, false);
+  const flashDeleverage = await gasOf(flash.keep(slice, 510n * USDC, false));
+  await loan.setPrice("WETH", 105);
+  await (await loan.token("USDC")).connect(keeper).approve(aave.pool, 2_000n * USDC);
+  const liquidation = await gasOf(
+    aave.pool
+      .connect(keeper)
+      .liquidationCall(tokens.WETH, tokens.USDC, request.borrower, 1_000n * USDC, false),
+  );
+  return { protect, deleverage, flashDeleverage, liquidation };
+}
+
 export async function measureHookGas(): Promise<HookGasFigures> {
   const moving = await tightenAll(60_00);
   const staying = await tightenAll(10);
@@ -80,5 +111,6 @@ export async function measureHookGas(): Promise<HookGasFigures> {
     triggerCalm: calm,
     triggerRaise: raise,
     updateCap: await updateCap(),
+    ...(await deleveraging()),
   };
 }

@@ -3,6 +3,7 @@ import { ZeroHash } from "ethers";
 import { network } from "hardhat";
 import { STATUS } from "../fixtures/aScore.ts";
 import { LOOP_MODE, REASON, USDC, WETH, deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { expectNearly } from "../fixtures/nearly.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -28,9 +29,9 @@ describe("Deleverager.deleverage", () => {
     const [event] = await deleverager.queryFilter(deleverager.filters.Deleveraged(borrower));
     const { repaid, taken, fee, healthBefore, healthAfter } = event!.args;
     expect([event!.args.keeper, fee]).to.deep.equal([keeper.address, 1_34n]);
-    expect(Number(repaid) / 1e6).to.be.approximately(3_551.3, 0.1);
-    expect((Number(taken) / 1e18) * 130).to.be.approximately((Number(repaid) / 1e6) * 1.0134, 1e-6);
-    expect(Number(healthBefore) / 1e18).to.be.approximately(1.079, 1e-6);
+    expectNearly(Number(repaid) / 1e6, 3_551.3, 0.1);
+    expectNearly((Number(taken) / 1e18) * 130, (Number(repaid) / 1e6) * 1.0134, 1e-6);
+    expectNearly(Number(healthBefore) / 1e18, 1.079, 1e-6);
     expect(Number(healthAfter) / 1e18).to.equal(await healthOf());
     expect(await healthOf()).to.be.within(1.21 - 1e-8, 1.21);
     expect(await usdc.balanceOf(keeper)).to.equal(1_000_000n * USDC - repaid);
@@ -186,7 +187,7 @@ describe("Deleverager.deleverage", () => {
     await setPrice("wstETH", 65 * 0.98);
     expect((await quote(loop)).fee).to.equal(60);
     await deleverage(loop);
-    expect(await healthOf(stranger)).to.be.approximately(1.028, 1e-8);
+    expectNearly(await healthOf(stranger), 1.028, 1e-8);
   });
 });
 
@@ -236,7 +237,7 @@ describe("Deleverager.triggerOf", () => {
       await setScore(100_00);
       await networkHelpers.setCode(await oracle.getAddress(), code);
       await deleverage();
-      expect(await healthOf()).to.be.approximately(1.21, 1e-8);
+      expectNearly(await healthOf(), 1.21, 1e-8);
     });
   }
 
@@ -245,8 +246,8 @@ describe("Deleverager.triggerOf", () => {
     await setPrice("WETH", priceFor(1.1501));
     await setScore(100_00);
     const { repaid, fee } = await quote();
-    expect(Number(repaid) / 1e6 / 10_000).to.be.approximately(0.47, 0.005);
-    expect((Number(repaid) / 1e6 / 10_000) * Number(fee)).to.be.approximately(65, 0.5);
+    expectNearly(Number(repaid) / 1e6 / 10_000, 0.47, 0.005);
+    expectNearly((Number(repaid) / 1e6 / 10_000) * Number(fee), 65, 0.5);
     await deleverage();
     for (const score of [0, 100_00]) {
       await setScore(score);

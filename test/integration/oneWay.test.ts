@@ -74,6 +74,7 @@ describe("The guardian and its adapters, whatever roles they hold", () => {
 
   const adapters = {
     AaveV3PauseAdapter: "setReserveFreeze(address,bool)",
+    AaveV3LendingPauseAdapter: "setReserveBorrowing(address,bool)",
     PausablePauseAdapter: "pause()",
     TimedPauseAdapter: "pauseFor(uint256)",
     SafePauseAdapter: "execTransactionFromModuleReturnData(address,uint256,bytes,uint8)",

@@ -1,0 +1,98 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { network } from "hardhat";
+import { mintDemoBonds } from "../../scripts/deploy/bonds.ts";
+import { planBreakwater } from "../../scripts/deploy/breakwater.ts";
+import { eventsOf } from "../../scripts/deploy/check-roles.ts";
+import { checkDeployment } from "../../scripts/deploy/check.ts";
+import { parseParameters } from "../../scripts/deploy/parameters.ts";
+import { Plan, callOf, carryOut, senderOf } from "../../scripts/deploy/plan.ts";
+import type { Call } from "../../scripts/deploy/plan.ts";
+import { throughTimelock } from "../../scripts/deploy/timelock.ts";
+import { deployAave } from "../fixtures/deployAave.ts";
+import { SCHEMA_HASH, modelHashOf, someMembers } from "../fixtures/deployOracle.ts";
+import { testParameters } from "../fixtures/testParameters.ts";
+
+const connection = await network.create();
+const { ethers, provider, networkHelpers } = connection;
+
+/** The manual's example. */
+const [, example = ""] =
+  /```json\n("deleverager": [^`]+)```/.exec(readFileSync("docs/deleverager.md", "utf8")) ?? [];
+const EXAMPLE = JSON.parse(`{${example}}`) as {
+  deleverager: { WETH: { calmBps: number; alarmBps: number } };
+};
+
+describe("The deleverager in a deployment", () => {
+  const fixture = async () => {
+    const [deployer] = await ethers.getSigners();
+    const parameters = parseParameters("example", { ...(await testParameters()), ...EXAMPLE });
+    const { aave } = await deployAave(connection, parameters);
+    const models = [0, 1, 2].map((i) => ({
+      modelHash: modelHashOf(i),
+      schemaHash: SCHEMA_HASH,
+      cardUri: "",
+    }));
+    const input = { aave, parameters, members: someMembers(7, 3), proposers: [deployer!.address], models };
+    await mintDemoBonds(connection, input);
+    const plan = new Plan(deployer!, "deleverager");
+    const breakwater = await planBreakwater(plan, input, deployer!.address);
+    expect(await carryOut(plan.steps, await senderOf(deployer!))).to.deep.equal([]);
+    const send = (method: string, params: readonly unknown[]) => provider.request({ method, params });
+    const subject = { ...input, plan, breakwater, deployer: deployer!.address, fromBlock: 0, rpc: { send } };
+    const differences = async () => {
+      const found: Record<string, readonly string[]> = {};
+      for await (const { what, differences: all } of checkDeployment(subject)) found[what] = all;
+      return found;
+    };
+    const wait = async (seconds: bigint) => {
+      await networkHelpers.time.increase(seconds);
+    };
+    const decide = (...calls: Call[]) => throughTimelock(breakwater.timelock, calls, undefined, wait);
+    const { contract, changes } = breakwater.deleverager!;
+    const mending = () => changes((...query) => eventsOf(subject, ...query));
+    return { aave, breakwater, contract, differences, decide, mending };
+  };
+
+  it("D5 stands as reviewed, follows each collateral's own score, and has no role on Aave", async () => {
+    const { aave, breakwater, contract, differences, mending } = await networkHelpers.loadFixture(fixture);
+    const found = await differences();
+    expect(found).to.include.keys("roles of Deleverager", "policies of the deleverager");
+    expect(Object.values(found).flat()).to.deep.equal([]);
+    expect(await mending()).to.deep.equal([]);
+    const weth = breakwater.markets.find(({ symbol }) => symbol === "WETH")!;
+    const { calmBps, alarmBps } = EXAMPLE.deleverager.WETH;
+    expect(await contract.policyOf(weth.asset)).to.deep.equal([weth.marketId, calmBps, alarmBps]);
+    expect(await aave.acl.queryFilter(aave.acl.filters.RoleGranted(undefined, contract))).to.deep.equal([]);
+  });
+
+  it("is found by check when a policy has changed, was added or is disabled, and deploy mends each", async () => {
+    const { aave, contract, differences, decide, mending } = await networkHelpers.loadFixture(fixture);
+    const { WETH = "", DAI = "", USDC = "" } = aave.tokens;
+    const { marketId, calm, alarm } = await contract.policyOf(WETH);
+    await decide(
+      callOf(contract, "setPolicy", [WETH, { marketId, calm: 1, alarm }]),
+      callOf(contract, "setPolicy", [DAI, { marketId, calm: 0, alarm: 1 }]),
+      callOf(contract, "disable", [USDC]),
+    );
+    expect(Object.values(await differences()).flat()).to.deep.equal([
+      `WETH.calm is 1, reviewed ${calm}`,
+      `DAI.marketId is ${marketId}, reviewed ${ethers.ZeroHash}`,
+      "DAI.alarm is 1, reviewed 0",
+      "USDC is disabled",
+    ]);
+    await decide(...(await mending()).flatMap(({ calls }) => calls));
+    expect(Object.values(await differences()).flat()).to.deep.equal([]);
+  });
+
+  it("is refused in the parameters for a reserve without a score, and for scores in the wrong order", async () => {
+    const file = await testParameters();
+    const parse = (more: object) => () => parseParameters("file", { ...file, ...more });
+    const range = { calmBps: 10_00, alarmBps: 20_00 };
+    expect(parse({ deleverager: { DAI: range } })).to.throw("deleverager.DAI names no scored reserve");
+    expect(parse({ deleverager: { WETH: { ...range, calmBps: 20_00 } } })).to.throw(
+      "deleverager.WETH.calmBps (2000) is not below alarmBps (2000)",
+    );
+    expect(parse({ lent: ["USDT"] })).to.throw("lent names USDT, which is no reserve");
+  });
+});
