@@ -1,13 +1,13 @@
-import { join } from "node:path";
 import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
 import type { PoolState } from "../../committee/page/types.ts";
 import { deployAaveMarket } from "../deploy/aave-market.ts";
-import type { Breakwater } from "../deploy/breakwater.ts";
+import type { DeploymentParameters } from "../deploy/parameters.ts";
 import { addressOf } from "../deploy/plan.ts";
 import { HOUR_S, formatHour } from "../market-data/hours.ts";
 import { LOOP_MODE } from "../simulation/book.ts";
 import { dataPath } from "../simulation/data-path.ts";
-import { Market } from "../simulation/market.ts";
+import { Market, UNPROTECTED } from "../simulation/market.ts";
+import type { Protection } from "../simulation/market.ts";
 import { openingOf } from "../simulation/paper-market.ts";
 import { ASSETS, COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
 import type { Prices } from "../simulation/price-path.ts";
@@ -19,15 +19,15 @@ import type { Stage as People } from "../simulation/stage.ts";
 import { DemoError, GOVERNANCE } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { AavePool } from "./crisis/aave-pool.ts";
+import { writeAddresses } from "./crisis/addresses.ts";
 import { createHookCaller } from "./crisis/hooks.ts";
 import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
-import { drawCrisis, tellCrisis } from "./crisis/show.ts";
-import { worthOf } from "./crisis/worth.ts";
+import { detailsOf, drawCrisis, tellCrisis } from "./crisis/show.ts";
+import { scoresOf, worthOf } from "./crisis/worth.ts";
 import { STORIES } from "./incident/stories.ts";
 import type { RunLine } from "./recording.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
-import { writeFile } from "./run-folder.ts";
 import { guardMarket } from "./stage/assets.ts";
 import type { AssetSite } from "./stage/assets.ts";
 import { readMarkets } from "./stage/committee.ts";
@@ -65,6 +65,12 @@ export function roundsOf({ path, head }: CrisisPlot): number[] {
 /** Who comes and goes in the scored hours. */
 export const peopleOf = (plot: CrisisPlot): People =>
   createStage(plot.economy, plot.seed, plot.path, roundsOf(plot));
+
+/** Every borrower of the guarded pool opts in. */
+export const protectionOf = ({ deleverager = {} }: DeploymentParameters): Protection => ({
+  quarters: 4,
+  ranges: deleverager,
+});
 
 function embedded(name: string): Embedded {
   const names = scenarioNames();
@@ -104,14 +110,15 @@ const LATE_IN_THE_HOUR_S = 2_700;
 
 /**
  * What `npm start` shows: two identical Aave v3.6 markets live through the same crash. Breakwater guards one of them: each
- * hour seven nodes score its collaterals, the steward moves LTVs by the scores, and the guardian stops new loans. The other
- * market is left alone, and the result says what became of both.
+ * hour seven nodes score its collaterals. By the scores the steward moves LTVs, the guardian stops new loans, and keepers
+ * repay a part of the loans that near liquidation. The other market is left alone, and the result says what became of both.
  */
 export const crisis = (plot: CrisisPlot): Scenario<CrisisHour, CrisisSum> => ({
   plot,
   play: (stage) => play(plot, stage),
   tell: tellCrisis,
   draw: drawCrisis,
+  details: detailsOf,
 });
 
 async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisSum> {
@@ -120,12 +127,15 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const people = peopleOf(plot);
 
   await mintCirculating(stage, pricesAt(path, path.from));
-  const markets = await deployMarkets(stage, plot);
+  const protection = protectionOf(stage.parameters);
+  const markets = await deployMarkets(stage, plot, protection);
   const [guarded, control] = markets;
   const { aave } = guarded.pool;
   say("Deploying Breakwater onto the guarded market.");
   const breakwater = await guardMarket(leavingLoops(stage), aave, [addressOf(control.pool.aave.pool)]);
-  writeAddresses(breakwater, markets, stage);
+  if (breakwater.deleverager === null) throw new Error("The demo's parameters have no deleverager.");
+  await guarded.pool.attach(breakwater.deleverager.contract);
+  writeAddresses(breakwater, control.pool.aave, stage);
   const { ledger, oracle } = breakwater;
   const pools = breakwater.pools.filter(({ asset }) => asset === ALL_COLLATERAL);
   const committee = await stage.startNodes(
@@ -163,8 +173,9 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     for (const part of breakwater.pools)
       if (part.symbol !== null) assetLossBps[part.symbol] = await lossOf(part);
 
-    // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due.
-    for (const market of markets) await market.live(now);
+    // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due. In
+    // the guarded one keepers follow.
+    for (const market of markets) await market.live(now, scoresOf(scored));
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);
@@ -177,7 +188,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
 
   const standing = await readLedger(breakwater, seats, firstEpoch);
   const falls = bySymbol(await committee.fallsOf(pools[0]?.marketId ?? ""), stage);
-  const worth = await worthOf({ ...plot, hours, opening: openingOf(stage.parameters, path) });
+  const worth = await worthOf({ ...plot, hours, protection, opening: openingOf(stage.parameters, path) });
   const [watched] = await committee.tripwires();
   const alerts = watched?.alerts.map(({ rule, sentence }) => `${rule}: ${sentence}`) ?? null;
   const tripwire = { rule: watched?.alerts[0]?.rule ?? null, blocksToFreeze: null, alerts };
@@ -211,16 +222,20 @@ const bySymbol = (falls: PoolState["falls"], { assets }: AssetSite): PoolState["
 type Markets = readonly [guarded: Market<AavePool>, control: Market<AavePool>];
 
 /** Deploys both markets on the same tokens and feeds, without Breakwater. */
-export async function deployMarkets(site: AssetSite, { path, economy }: CrisisPlot): Promise<Markets> {
+export async function deployMarkets(
+  site: AssetSite,
+  { path, economy }: CrisisPlot,
+  ofGuarded: Protection,
+): Promise<Markets> {
   const { chain, parameters, tokens, feeds, say } = site;
   say("Deploying Aave v3.6 twice: one market to be guarded, one left alone.");
-  const deploy = async (id: string) => {
+  const deploy = async (id: string, protection: Protection) => {
     const aave = await deployAaveMarket(chain.connection, { id, tokens, feeds, parameters });
     const prices = pricesAt(path, path.from - 1);
     const pool = await AavePool.open(site, aave, economy.book.liquidityUsd, prices);
-    return new Market(pool, await pool.terms(), prices);
+    return new Market(pool, await pool.terms(), prices, protection);
   };
-  return [await deploy("Guarded"), await deploy("Control")];
+  return [await deploy("Guarded", ofGuarded), await deploy("Control", UNPROTECTED)];
 }
 
 /** Opens the same loans in both markets, at the prices in force. */
@@ -260,40 +275,4 @@ function poolSection(
   });
   const gasUsd = Math.round(gasPerLiquidation * gasGwei.stressed * 1e-9 * pricesAt(path, path.from).WETH);
   return { pool, assets: Object.fromEntries(sold), gasUsd };
-}
-
-const ADDRESSES = join(import.meta.dirname, "../../deployments/demo/deployed_addresses.json");
-
-/** Writes the addresses of this run's contracts, by their names, for whoever wants to call them while it lasts. */
-function writeAddresses(
-  breakwater: Breakwater,
-  [guarded, control]: Markets,
-  { assets }: Pick<AssetSite, "assets">,
-): void {
-  const contracts = {
-    "Guarded#Pool": guarded.pool.aave.pool,
-    "Control#Pool": control.pool.aave.pool,
-    "Breakwater#Committee": breakwater.committee,
-    "Breakwater#ModelRegistry": breakwater.registry,
-    "Breakwater#RiskOracle": breakwater.oracle,
-    "Breakwater#MemberBonds": breakwater.bonds,
-    "Breakwater#EquivocationCourt": breakwater.court,
-    "Breakwater#SkillLedger": breakwater.ledger,
-    "Breakwater#ShadowLedger": breakwater.shadowLedger,
-    "Breakwater#CollateralSteward": breakwater.steward,
-    "Breakwater#PauseGuardian": breakwater.guardian,
-    "Breakwater#TimelockController": breakwater.timelock,
-    "Breakwater#AaveV3CollateralAdapter": breakwater.collateralAdapter,
-    "Breakwater#AaveV3PauseAdapter": breakwater.pauseAdapter,
-    "Readers#ScoreHistory": breakwater.history,
-    "Readers#ScoreValues": breakwater.values,
-    "Readers#RiskParameterFeed": breakwater.parameterFeed,
-  };
-  const addresses = [
-    ...Object.entries(contracts).map(([name, contract]) => [name, addressOf(contract)]),
-    ...Object.entries(breakwater.scoreFeeds).map(([symbol, feed]) => [`ScoreFeeds#${symbol}`, feed]),
-    ...Object.entries(assets).map(([symbol, { token }]) => [`DemoAssets#${symbol}Token`, token]),
-    ...Object.entries(assets).map(([symbol, { feed }]) => [`DemoAssets#${symbol}Feed`, feed]),
-  ];
-  writeFile(ADDRESSES, `${JSON.stringify(Object.fromEntries(addresses), null, 2)}\n`);
 }

@@ -12,8 +12,8 @@ import type { DemoOptions } from "./arguments.ts";
 import { drawPicture } from "./picture.ts";
 import type { Picture } from "./picture.ts";
 import type { Common, Hour, HourLine, Line, NamesLine, RunLine } from "./recording.ts";
-import { makeRunFolder } from "./run-folder.ts";
-import { createScreen } from "./screen.ts";
+import { makeRunFolder, writeFile } from "./run-folder.ts";
+import { DETAILS_FILE, createScreen, wrapped } from "./screen.ts";
 import type { Teller } from "./screen.ts";
 import { deployAssets } from "./stage/assets.ts";
 import type { AssetSite } from "./stage/assets.ts";
@@ -41,6 +41,8 @@ export interface Scenario<H extends Hour, Own> {
   readonly play: (stage: Stage<H>) => Promise<Own>;
   readonly tell: (run: RunLine) => Teller<H, Common & Own>;
   readonly draw: (run: RunLine, hours: readonly H[], result: Own) => Picture;
+  /** Rows for the run's folder that the screen leaves out. */
+  readonly details?: (result: Common & Own) => readonly string[];
 }
 
 /** What every scenario is played on: a chain with tokens and feeds, a committee, and whoever is told what happens. */
@@ -84,7 +86,7 @@ export async function run<H extends Hour, Own>(
 }
 
 async function perform<H extends Hour, Own>(
-  { plot, play, tell, draw }: Scenario<H, Own>,
+  { plot, play, tell, draw, details }: Scenario<H, Own>,
   options: RunOptions,
   { say: print, watch, runName }: RunDeps,
   cleanups: Cleanups,
@@ -128,6 +130,7 @@ async function perform<H extends Hour, Own>(
     reportsMissed: hours.length - reportsAccepted,
   };
   const result = { scenario, source, notes, committee, files, ...own };
+  if (details) writeFile(join(folder, DETAILS_FILE), `${details(result).flatMap(wrapped).join("\n")}\n`);
   record({ kind: "end", result });
   return result;
 }
@@ -198,12 +201,12 @@ function describe(
       model: modelOf(models, member).manifest.id,
     })),
     quorum: 2 * committee.faults + 1,
-    // The alarm is the steward's first band, the fall the market's liquidation buffer: both stand before the run.
+    // The alarm is the steward's last band, the fall the market's liquidation buffer: both stand before the run.
     levels: byCollateral((asset) => {
       const reserve = reserves[asset];
       if (reserve === undefined) throw new Error(`The demo's parameters have no ${asset}.`);
       return {
-        riskBps: steward[asset]?.bands[0]?.enterBps ?? 10_000,
+        riskBps: steward[asset]?.bands.at(-1)?.enterBps ?? 10_000,
         thresholdBps: liquidationBufferBps(reserve),
         anchorLtvBps: reserve.ltvBps,
       };

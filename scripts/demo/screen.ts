@@ -7,6 +7,8 @@ export type Teller<H extends Hour, R extends Common> = (
 ) => readonly string[];
 
 const COLUMNS = 100;
+/** In a run's folder: what its last lines leave out. */
+export const DETAILS_FILE = "details.txt";
 
 /** Tells a run on a terminal of 100 columns. */
 export function createScreen<H extends Hour, R extends Common>(
@@ -41,7 +43,7 @@ function silenceOf({ accepted, alive }: HourLine, quorum: number): string {
 }
 
 /** Breaks a row between words; what follows stands under the row's last column. */
-function wrapped(row: string): readonly string[] {
+export function wrapped(row: string): readonly string[] {
   const indent = /^.* {2}/.exec(row)?.[0].length ?? 0;
   const parts: string[] = [];
   let rest = row;

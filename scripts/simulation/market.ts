@@ -1,10 +1,13 @@
+import { suggestBounds } from "../../committee/protection/terms.ts";
+import type { Bounds } from "../../committee/protection/terms.ts";
 import { decide, isLoop, looksAfterLoan, sizeLoan } from "./borrowers.ts";
 import type { Borrower } from "./borrowers.ts";
-import { planLiquidations } from "./liquidation-plan.ts";
-import { ALL, partOf, termsFor, valueOf } from "./pool.ts";
-import type { Balance, Change, LiquidationCall, Pool, Terms, Valued } from "./pool.ts";
-import { COLLATERALS } from "./price-path.ts";
+import { ALL, collateralsOf, termsFor, valueOf } from "./pool.ts";
+import type { Balance, Change, Pool, Terms, Valued } from "./pool.ts";
+import { ASSETS, byCollateral, recordOf } from "./price-path.ts";
 import type { Collateral, Prices } from "./price-path.ts";
+import { Sellers, actedOnBelow } from "./sellers.ts";
+import type { ScoreRanges, Scores, SeenLoan } from "./sellers.ts";
 import type { Comer, HourConditions, StageHour } from "./stage.ts";
 
 /** What became of a market since its start. */
@@ -13,6 +16,16 @@ export interface Side {
   readonly badDebtUsd: number;
   readonly liquidatedUsd: number;
   readonly usersLiquidated: number;
+  /** Collateral that keepers took, and from how many. */
+  readonly deleveragedUsd: number;
+  readonly usersDeleveraged: number;
+  /** Keepers' fees and liquidators' bonuses, each at its hour's prices. */
+  readonly borrowersPaidUsd: number;
+  /**
+   * At today's prices: each loan's collateral less its debt, if that is above zero, plus what borrowers have taken out since
+   * the start, less what they have put in. A loan that the pool refused or cut therefore makes nobody richer.
+   */
+  readonly borrowersOwnUsd: number;
   /** Borrow capacity that was missing against the anchor LTVs: in hours of all capacity, and in USD times hours. */
   readonly capacityHoursLost: number;
   readonly capacityUsdHoursLost: number;
@@ -20,16 +33,25 @@ export interface Side {
   readonly borrowedUsd: number;
   /** Without them. */
   readonly newLoansUsd: number;
-  /** By borrowers, not by liquidators. */
+  /** By borrowers, not by liquidators or keepers. */
   readonly repaidUsd: number;
   /** What is owed now, of stablecoins and of ether. */
   readonly stableDebtUsd: number;
   readonly loopDebtUsd: number;
 }
 
+/** A pool's deleverager: who opts in, on the terms that the page suggests, and how scores move their triggers. */
+export interface Protection {
+  /** Of every four borrowers, in the order of their numbers. */
+  readonly quarters: 0 | 1 | 2 | 3 | 4;
+  readonly ranges: ScoreRanges;
+}
+
+export const UNPROTECTED: Protection = { quarters: 0, ranges: {} };
+export const NO_SCORES: Scores = byCollateral(() => null);
+
 /** One loan, with its balance as last read; interest makes that a little better than the pool's own. */
-interface Position {
-  readonly borrower: Borrower;
+interface Position extends SeenLoan {
   readonly leavesAt: number;
   balance: Balance;
   value: Valued;
@@ -43,68 +65,87 @@ interface Wish extends Change {
   readonly walletUsd: number;
 }
 
-/** Positions whose health factor by the last reading is below this are read again before anybody acts. */
-const REREAD_BELOW = 1.02;
+const SUMS = [
+  "liquidatedUsd",
+  "deleveragedUsd",
+  "borrowersPaidUsd",
+  "capacityHoursLost",
+  "capacityUsdHoursLost",
+  "borrowedUsd",
+  "newLoansUsd",
+  "repaidUsd",
+] as const;
+
+/** Positions whose health factor by the last reading is so close to where anybody may act are read again first. */
+const REREAD_WITHIN = 1.002;
 /** All positions are read again after so many hours, so that interest does not go unseen. */
 const REREAD_ALL_HOURS = 24;
 
-/** The borrowers and liquidators of one pool, and what became of them. They act alike on a chain and in memory. */
+/** The borrowers, liquidators and keepers of one pool, and what became of them. They act alike on a chain and in memory. */
 export class Market<P extends Pool = Pool> {
   readonly pool: P;
   readonly #anchor: Terms;
+  readonly #protection: Protection;
   readonly #positions = new Map<number, Position>();
   readonly #liquidated = new Set<number>();
-  readonly #sums = {
-    liquidatedUsd: 0,
-    capacityHoursLost: 0,
-    capacityUsdHoursLost: 0,
-    borrowedUsd: 0,
-    newLoansUsd: 0,
-    repaidUsd: 0,
-  };
+  readonly #deleveraged = new Set<number>();
+  readonly #sums = recordOf(SUMS, () => 0);
+  /** What borrowers have taken out of the pool since the start, less what they have put in: in tokens, and in cash. */
+  readonly #takenOut = recordOf([...ASSETS, "usd"], () => 0);
   #prices: Prices;
   #terms: Terms;
   #deficitUsd = 0;
   #hoursSinceReread = 0;
 
   /** @param anchor the DAO's own ratios */
-  constructor(pool: P, anchor: Terms, prices: Prices) {
+  constructor(pool: P, anchor: Terms, prices: Prices, protection = UNPROTECTED) {
     this.pool = pool;
     this.#anchor = anchor;
     this.#terms = anchor;
     this.#prices = prices;
+    this.#protection = protection;
   }
 
   get side(): Side {
-    const now = { badDebtUsd: this.#deficitUsd, stableDebtUsd: 0, loopDebtUsd: 0 };
+    const outUsd = ASSETS.reduce(
+      (sum, asset) => sum + this.#takenOut[asset] * this.#prices[asset],
+      this.#takenOut.usd,
+    );
+    const now = { badDebtUsd: this.#deficitUsd, borrowersOwnUsd: outUsd, stableDebtUsd: 0, loopDebtUsd: 0 };
     for (const { borrower, value } of this.#positions.values()) {
       now.badDebtUsd += Math.max(0, value.debtUsd - value.collateralUsd);
+      now.borrowersOwnUsd += Math.max(0, value.collateralUsd - value.debtUsd);
       now[isLoop(borrower) ? "loopDebtUsd" : "stableDebtUsd"] += value.debtUsd;
     }
-    return { ...this.#sums, ...now, usersLiquidated: this.#liquidated.size };
+    const users = { usersLiquidated: this.#liquidated.size, usersDeleveraged: this.#deleveraged.size };
+    return { ...this.#sums, ...now, ...users };
   }
 
-  /** Opens loans; one that the pool refuses is left out. */
-  async borrow(comers: readonly Comer[]): Promise<void> {
-    const openings = comers.flatMap((comer) => this.#openingOf(comer) ?? []);
-    const opened = await this.#change(openings);
-    for (const { borrower, collateralUsd, leavesAt, ...balance } of opened) {
-      const walletUsd = collateralUsd * borrower.traits.walletShare;
+  /** Opens loans, and resolves to them; one that the pool refuses is left out. */
+  async borrow(comers: readonly Comer[]): Promise<readonly SeenLoan[]> {
+    const opened = await this.#change(comers.flatMap((comer) => this.#openingOf(comer) ?? []));
+    const loans = opened.map(({ borrower, collateralUsd, leavesAt, collateral, second, debt }) => {
+      const balance = { collateral, second, debt };
       const value = valueOf(borrower, balance, this.#prices, this.#terms);
-      this.#positions.set(borrower.id, { borrower, leavesAt, balance, value, walletUsd, hoursBelowAlarm: 0 });
-    }
+      const walletUsd = collateralUsd * borrower.traits.walletShare;
+      const bounds = this.#boundsOf(borrower, value);
+      return { borrower, leavesAt, balance, value, bounds, walletUsd, hoursBelowAlarm: 0 };
+    });
+    for (const loan of loans) this.#positions.set(loan.borrower.id, loan);
+    await this.pool.protect(loans.flatMap(({ borrower, bounds }) => (bounds ? { borrower, bounds } : [])));
+    return loans;
   }
 
-  /** One round: borrowers by their rules, those who come, then liquidators within the round's depth. */
-  async live({ hour, conditions, comers }: StageHour): Promise<void> {
+  /** One round: borrowers by their rules, those who come, then liquidators and keepers within the round's depth. */
+  async live({ hour, conditions, comers }: StageHour, scores = NO_SCORES): Promise<void> {
     const { borrowedUsd } = this.#sums;
     this.#prices = conditions.prices;
     this.#terms = await this.pool.terms();
-    await this.#revalue(conditions.step);
+    await this.#revalue(conditions.step, scores);
     this.#countCapacity(conditions.step);
     await this.#borrowersAct(hour, conditions);
-    await this.borrow(comers);
-    await this.#liquidatorsAct(conditions);
+    for (const { borrower, balance } of await this.borrow(comers)) this.#takeOut(borrower, balance, -1);
+    await this.#sellersAct(conditions, scores);
     this.#sums.newLoansUsd += this.#sums.borrowedUsd - borrowedUsd;
     this.#deficitUsd = await this.pool.deficitUsd(this.#prices);
   }
@@ -121,22 +162,34 @@ export class Market<P extends Pool = Pool> {
     return loan && { ...comer, ...brought, debt: loan.debtUsd / this.#prices[borrower.debt] };
   }
 
-  /** Values all loans at the new prices. Reads again what they brought near liquidation, and at times everything. */
-  async #revalue(step: number): Promise<void> {
+  #boundsOf(borrower: Borrower, { health }: Valued): Bounds | null {
+    if (borrower.id % 4 >= this.#protection.quarters) return null;
+    const bonus = Math.min(
+      ...collateralsOf(borrower).map((one) => termsFor(borrower, one, this.#terms).bonus),
+    );
+    return suggestBounds({ health, bonus, followsScore: !isLoop(borrower) });
+  }
+
+  /** Values all loans at the new prices. Reads again those on which somebody may act, and at times everything. */
+  async #revalue(step: number, scores: Scores): Promise<void> {
     this.#hoursSinceReread += step;
-    const below = this.#hoursSinceReread >= REREAD_ALL_HOURS ? Infinity : REREAD_BELOW;
-    if (below === Infinity) this.#hoursSinceReread = 0;
+    const within = this.#hoursSinceReread >= REREAD_ALL_HOURS ? Infinity : REREAD_WITHIN;
+    if (within === Infinity) this.#hoursSinceReread = 0;
     const positions = [...this.#positions.values()];
     for (const one of positions) one.value = valueOf(one.borrower, one.balance, this.#prices, this.#terms);
-    await this.#read(positions.filter(({ value }) => value.health < below));
+    const { ranges } = this.#protection;
+    await this.#read(
+      positions.filter((one) => one.value.health < within * actedOnBelow(one, ranges, scores)),
+    );
   }
 
   #countCapacity(step: number): void {
     let [full, lost] = [0, 0];
     for (const { borrower, balance, value } of this.#positions.values()) {
       const anchor = valueOf(borrower, balance, this.#prices, this.#anchor).ltv;
+      const ltv = isLoop(borrower) || this.#terms.lendsStables ? value.ltv : 0;
       full += anchor * value.collateralUsd;
-      lost += Math.max(0, anchor - value.ltv) * value.collateralUsd;
+      lost += Math.max(0, anchor - ltv) * value.collateralUsd;
     }
     this.#sums.capacityHoursLost += full === 0 ? 0 : (lost / full) * step;
     this.#sums.capacityUsdHoursLost += lost * step;
@@ -145,9 +198,12 @@ export class Market<P extends Pool = Pool> {
   async #borrowersAct(hour: number, conditions: HourConditions): Promise<void> {
     const wishes = [...this.#positions.values()].map((one) => this.#wishOf(one, hour, conditions));
     const made = await this.#change(wishes.filter((wish) => wish !== undefined));
-    for (const { borrower, walletUsd } of made) {
+    for (const { borrower, debt, walletUsd } of made) {
       const position = this.#positions.get(borrower.id);
-      if (position !== undefined) position.walletUsd -= walletUsd;
+      if (position === undefined) continue;
+      position.walletUsd -= walletUsd;
+      this.#takenOut.usd -= walletUsd;
+      if (debt === ALL) this.#takeOut(borrower, position.balance);
     }
     await this.#read(made);
   }
@@ -185,59 +241,43 @@ export class Market<P extends Pool = Pool> {
     return made;
   }
 
-  /**
-   * Loans below a health factor of one are due; each gets at most one call a round. Should the pool's own rounding differ in
-   * the last digit, it refuses and the loan waits.
-   */
-  async #liquidatorsAct(conditions: HourConditions): Promise<void> {
-    const due = [...this.#positions.values()].filter(({ value }) => value.health < 1);
-    const calls = new Map<number, LiquidationCall>();
-    for (const asset of COLLATERALS) {
-      const left = due.filter(({ borrower }) => !calls.has(borrower.id));
-      for (const call of this.#callsFor(asset, left, conditions)) calls.set(call.borrower.id, call);
+  /** Should the pool's own rounding differ in the last digit, it refuses a call and the loan waits. */
+  async #sellersAct(conditions: HourConditions, scores: Scores): Promise<void> {
+    const [loans, sellers] = [[...this.#positions.values()], new Sellers(conditions, this.#terms)];
+    const liquidations = sellers.liquidations(loans);
+    const repayments = sellers.repayments(loans, this.#protection.ranges, scores);
+    for (const [sales, sum, users] of [
+      [await this.pool.liquidate(liquidations, this.#prices), "liquidatedUsd", this.#liquidated],
+      [await this.pool.deleverage(repayments, this.#prices), "deleveragedUsd", this.#deleveraged],
+    ] as const) {
+      for (const { borrower, asset, seized, repaid } of sales) {
+        const seizedUsd = seized * this.#prices[asset];
+        this.#sums[sum] += seizedUsd;
+        this.#sums.borrowersPaidUsd += seizedUsd - repaid * this.#prices[borrower.debt];
+        users.add(borrower.id);
+      }
     }
-    for (const { id, seized } of await this.pool.liquidate([...calls.values()], this.#prices)) {
-      const asset = calls.get(id)?.asset;
-      if (asset !== undefined) this.#sums.liquidatedUsd += seized * this.#prices[asset];
-      this.#liquidated.add(id);
-    }
-    await this.#read([...calls.values()]);
+    await this.#read([...liquidations, ...repayments]);
   }
 
-  /** What one collateral's order book bears of the loans that are due. */
-  #callsFor(asset: Collateral, due: readonly Position[], conditions: HourConditions): LiquidationCall[] {
-    const { prices, depthUsd, gasUsd } = conditions;
-    const candidates = due.flatMap(({ borrower, balance, value: { debtUsd, health } }) => {
-      const part = partOf(borrower, asset);
-      if (part === undefined) return [];
-      const { bonus } = termsFor(borrower, asset, this.#terms);
-      return {
-        id: borrower.id,
-        borrower,
-        collateralUsd: balance[part] * prices[asset],
-        debtUsd,
-        health,
-        bonus,
-      };
-    });
-    return planLiquidations(candidates, { depthUsd: depthUsd[asset], gasUsd }).map(
-      ({ borrower, whole, repayUsd }) => ({
-        borrower,
-        asset,
-        repay: whole ? Infinity : repayUsd / prices[borrower.debt],
-      }),
-    );
-  }
-
-  /** Reads some loans again; one without debt is over. */
+  /** Reads some loans again; one without debt is over, and what is left of its collateral is the borrower's. */
   async #read(loans: readonly { readonly borrower: Borrower }[]): Promise<void> {
     const balances = await this.pool.balances(loans.map(({ borrower }) => borrower));
     loans.forEach(({ borrower }, i) => {
       const [position, balance] = [this.#positions.get(borrower.id), balances[i]];
       if (position === undefined || balance === undefined) return;
-      if (balance.debt === 0) this.#positions.delete(borrower.id);
       position.balance = balance;
       position.value = valueOf(borrower, balance, this.#prices, this.#terms);
+      if (balance.debt > 0) return;
+      this.#positions.delete(borrower.id);
+      this.#takeOut(borrower, balance);
     });
+  }
+
+  /** Books a loan that ends, or with a `sign` of -1 one that begins. */
+  #takeOut(borrower: Borrower, { collateral, second, debt }: Balance, sign = 1): void {
+    this.#takenOut[borrower.collateral] += sign * collateral;
+    this.#takenOut[borrower.second?.asset ?? borrower.collateral] += sign * second;
+    this.#takenOut[borrower.debt] -= sign * debt;
   }
 }

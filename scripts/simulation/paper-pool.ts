@@ -1,9 +1,10 @@
 import { seizableUsd } from "../../committee/pool/liquidators.ts";
+import { isLoop } from "./borrowers.ts";
 import type { Borrower } from "./borrowers.ts";
-import { ALL, partOf, termsFor, valueOf } from "./pool.ts";
-import type { Balance, Change, LiquidationCall, Pool, Seizure, Terms } from "./pool.ts";
+import { ALL, collateralsOf, partOf, termsFor, valueOf } from "./pool.ts";
+import type { Balance, Change, KeeperCall, LiquidationCall, Pool, Seizure, Terms } from "./pool.ts";
 import { DEBTS, recordOf } from "./price-path.ts";
-import type { Asset, Prices } from "./price-path.ts";
+import type { Asset, Collateral, Prices } from "./price-path.ts";
 
 /** What a pool offers in one round. */
 export interface Offer {
@@ -14,11 +15,12 @@ export interface Offer {
 
 /** Aave refuses a liquidation that leaves less than this of the debt or of the collateral, but more than nothing. */
 const LEAST_LEFT_USD = 1_000;
+const ROUNDING = 1e-9;
 const NOTHING: Balance = { collateral: 0, second: 0, debt: 0 };
 
 /**
- * What Aave v3.6 does with the demo's loans, in memory; a test holds it against the real pool. Left out: interest, caps, and
- * that a reserve can run out.
+ * What Aave v3.6 and the deleverager do with the demo's loans, in memory; a test holds it against the real contracts. Left
+ * out: interest, caps, and that a reserve can run out.
  */
 export class PaperPool implements Pool {
   offer: Offer;
@@ -42,6 +44,15 @@ export class PaperPool implements Pool {
     return Promise.resolve(calls.flatMap((call) => this.#liquidate(call, prices) ?? []));
   }
 
+  /** The market plans no call that a borrower's terms do not allow. */
+  protect(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  deleverage(calls: readonly KeeperCall[], prices: Prices): Promise<readonly Seizure[]> {
+    return Promise.resolve(calls.flatMap((call) => this.#deleverage(call, prices) ?? []));
+  }
+
   balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]> {
     return Promise.resolve(borrowers.map((borrower) => this.#balanceOf(borrower)));
   }
@@ -57,6 +68,7 @@ export class PaperPool implements Pool {
   #change(change: Change, prices: Prices): boolean {
     if (this.#isFrozenFor(change)) return false;
     const { borrower } = change;
+    if (change.debt > 0 && !isLoop(borrower) && !this.offer.terms.lendsStables) return false;
     const { collateral, second, debt } = this.#balanceOf(borrower);
     const next = {
       collateral: collateral + change.collateral,
@@ -95,6 +107,24 @@ export class PaperPool implements Pool {
     const isEmpty = next.collateral + next.second === 0;
     if (isEmpty) this.#deficits[borrower.debt] += debt;
     this.#balances.set(borrower.id, isEmpty ? NOTHING : next);
-    return { id: borrower.id, seized };
+    return { borrower, asset, seized, repaid: balance.debt - debt };
+  }
+
+  /** A frozen asset stops the deleverager, and a collateral with an LTV of 0 holds back the other one. */
+  #deleverage({ borrower, asset, repay, gain }: KeeperCall, prices: Prices): Seizure | undefined {
+    const { terms, frozen } = this.offer;
+    const [balance, part] = [this.#balanceOf(borrower), partOf(borrower, asset)];
+    const held = collateralsOf(borrower).filter((one) => balance[partOf(borrower, one) ?? "collateral"] > 0);
+    const isZero = (one: Collateral): boolean => termsFor(borrower, one, terms).ltv === 0;
+    if (part === undefined || [...held, borrower.debt].some((one) => frozen.includes(one))) return undefined;
+    if (!isZero(asset) && held.some(isZero)) return undefined;
+    const wanted = (repay * prices[borrower.debt] * gain) / prices[asset];
+    const seized = wanted > balance[part] * (1 - ROUNDING) ? balance[part] : wanted;
+    this.#balances.set(borrower.id, {
+      ...balance,
+      [part]: balance[part] - seized,
+      debt: balance.debt - repay,
+    });
+    return { borrower, asset, seized, repaid: repay };
   }
 }

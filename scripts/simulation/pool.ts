@@ -1,3 +1,4 @@
+import type { Bounds } from "../../committee/protection/terms.ts";
 import { LOOP_MODE } from "./book.ts";
 import { healthOf, isLoop } from "./borrowers.ts";
 import type { Borrower, CollateralTerms } from "./borrowers.ts";
@@ -8,15 +9,21 @@ export interface Pool {
   terms(): Promise<Terms>;
   /** Makes each change as a whole or not at all; resolves to the borrowers whose change was made. */
   change(changes: readonly Change[], prices: Prices): Promise<readonly number[]>;
-  /** Resolves to the calls that the pool took. */
+  /** Sets these borrowers' terms in the pool's deleverager. */
+  protect(optIns: readonly OptIn[]): Promise<void>;
+  /** Each resolves to the calls that were taken. */
   liquidate(calls: readonly LiquidationCall[], prices: Prices): Promise<readonly Seizure[]>;
+  deleverage(calls: readonly KeeperCall[], prices: Prices): Promise<readonly Seizure[]>;
   balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]>;
   /** The debt that the pool has written off. */
   deficitUsd(prices: Prices): Promise<number>;
 }
 
 /** The ratios of each collateral, and those of the loops' eMode. */
-export type Terms = Readonly<Record<Collateral | "loop", CollateralTerms & { readonly bonus: number }>>;
+export type Terms = Readonly<Record<Collateral | "loop", CollateralTerms & { readonly bonus: number }>> & {
+  /** False once the guardian has switched the borrowing of stablecoins off. */
+  readonly lendsStables: boolean;
+};
 
 /** The eMode's ratios while it is open. */
 export const LOOP_TERMS: Terms["loop"] = {
@@ -46,10 +53,24 @@ export interface LiquidationCall {
   readonly repay: number;
 }
 
-export interface Seizure {
-  readonly id: number;
-  readonly seized: number;
+export interface KeeperCall extends LiquidationCall {
+  /** The collateral that the keeper expects for a dollar of debt: 1.01 at a fee of one per cent. */
+  readonly gain: number;
 }
+
+export interface OptIn {
+  readonly borrower: Borrower;
+  readonly bounds: Bounds;
+}
+
+/** Collateral that was taken, and the debt that was repaid for it. */
+export interface Seizure extends Pick<LiquidationCall, "borrower" | "asset"> {
+  readonly seized: number;
+  readonly repaid: number;
+}
+
+export const collateralsOf = ({ collateral, second }: Borrower): readonly Collateral[] =>
+  second === undefined ? [collateral] : [collateral, second.asset];
 
 /** The ratios that hold for one of a borrower's collaterals. */
 export const termsFor = (borrower: Borrower, asset: Collateral, terms: Terms): Terms[Collateral] =>

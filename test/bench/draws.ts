@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { plotOf } from "../../scripts/demo/crisis.ts";
+import { plotOf, protectionOf } from "../../scripts/demo/crisis.ts";
 import type { CrisisHour, CrisisResult } from "../../scripts/demo/crisis/result.ts";
 import { redraw } from "../../scripts/demo/crisis/worth.ts";
 import type { Line } from "../../scripts/demo/recording.ts";
@@ -17,10 +17,17 @@ export async function readRecordedRun() {
   const text = gunzipSync(readFileSync(RECORDING)).toString().trim();
   const lines = text.split("\n").map((line) => JSON.parse(line) as Line<CrisisHour, CrisisResult>);
   const plot = plotOf(loadScenario("black-thursday"));
-  const opening = openingOf(await readParameters("demo"), plot.path);
+  const parameters = await readParameters("demo");
+  const [opening, protection] = [openingOf(parameters, plot.path), protectionOf(parameters)];
   const end = lines.at(-1);
   if (end?.kind !== "end") throw new Error("The recording has no end: run npm run results.");
-  return { ...plot, opening, hours: lines.filter((line) => line.kind === "hour"), result: end.result };
+  return {
+    ...plot,
+    opening,
+    protection,
+    hours: lines.filter((line) => line.kind === "hour"),
+    result: end.result,
+  };
 }
 
 const LTV_ZERO = 2;

@@ -78,7 +78,7 @@ describe("Deleverager.protect", () => {
     await protect({ maxFee: 10_00 }, stranger);
     expect((await quote()).reason).to.equal(REASON.noTerms);
     await expect(protect()).to.emit(deleverager, "Protected").withArgs(borrower, Object.values(terms));
-    expect((await deleverager.termsOf(borrower)).toArray(true)).to.deep.equal(Object.values(terms));
+    expect([...(await deleverager.termsOf(borrower))]).to.deep.equal(Object.values(terms));
   });
 
   it("D1: new terms replace the earlier ones whole, and list the borrower once", async () => {

@@ -39,6 +39,7 @@ contract DemoBorrowers {
 
     struct Protection {
         uint256 id;
+        address deleverager;
         IDeleverager.Terms terms;
     }
 
@@ -91,15 +92,15 @@ contract DemoBorrowers {
     }
 
     /// @notice Each borrower approves the aTokens of its collaterals, and sets its terms.
-    function protect(IDeleverager deleverager, Protection[] calldata protections) external {
-        bytes memory approval = abi.encodeCall(IERC20.approve, (address(deleverager), type(uint256).max));
+    function protect(Protection[] calldata protections) external {
         for (uint256 i = 0; i < protections.length; ++i) {
-            (address account, IDeleverager.Terms calldata terms) = (_accounts[protections[i].id], protections[i].terms);
-            for (uint256 j = 0; j < terms.collaterals.length; ++j) {
-                _do(account, pool.getReserveAToken(terms.collaterals[j]), approval);
+            Protection calldata p = protections[i];
+            bytes memory call = abi.encodeCall(IERC20.approve, (p.deleverager, type(uint256).max));
+            for (uint256 j = 0; j < p.terms.collaterals.length; ++j) {
+                _do(_accounts[p.id], pool.getReserveAToken(p.terms.collaterals[j]), call);
             }
-            bytes memory call = abi.encodeCall(IDeleverager.protect, (terms, new IDeleverager.Permit[](0)));
-            _do(account, address(deleverager), call);
+            call = abi.encodeCall(IDeleverager.protect, (p.terms, new IDeleverager.Permit[](0)));
+            _do(_accounts[p.id], p.deleverager, call);
         }
     }
 

@@ -6,9 +6,14 @@ import {DemoToken} from "./DemoToken.sol";
 
 /// @notice The keepers of one deleverager: real calls, as many as the demo's market can bear in an hour.
 contract DemoKeepers {
-    /// @param index Of the request in its batch.
-    event Deleveraged(uint256 indexed index, uint256 repaid, uint256 taken);
-    event Refused(uint256 indexed index, bytes cause);
+    /// @param id The borrower's number in the scenario.
+    struct Call {
+        uint256 id;
+        IDeleverager.Request request;
+    }
+
+    event Deleveraged(uint256 indexed id, uint256 repaid, uint256 seized);
+    event Refused(uint256 indexed id, bytes cause);
 
     IDeleverager public immutable deleverager;
 
@@ -22,12 +27,12 @@ contract DemoKeepers {
         token.approve(address(deleverager), type(uint256).max);
     }
 
-    function deleverage(IDeleverager.Request[] calldata requests) external {
-        for (uint256 i = 0; i < requests.length; ++i) {
-            try deleverager.deleverage(requests[i]) returns (uint256 repaid, uint256 taken) {
-                emit Deleveraged(i, repaid, taken);
+    function deleverage(Call[] calldata calls) external {
+        for (uint256 i = 0; i < calls.length; ++i) {
+            try deleverager.deleverage(calls[i].request) returns (uint256 repaid, uint256 taken) {
+                emit Deleveraged(calls[i].id, repaid, taken);
             } catch (bytes memory cause) {
-                emit Refused(i, cause);
+                emit Refused(calls[i].id, cause);
             }
         }
     }

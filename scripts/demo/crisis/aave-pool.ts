@@ -1,13 +1,18 @@
 import { MaxUint256 } from "ethers";
 import type { BaseContract, LogDescription, Signer } from "ethers";
-import type { DemoBorrowers, DemoLiquidators } from "../../../types/ethers-contracts/index.ts";
+import type {
+  Deleverager,
+  DemoBorrowers,
+  DemoKeepers,
+  DemoLiquidators,
+} from "../../../types/ethers-contracts/index.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
 import { LOOP_MODE } from "../../simulation/book.ts";
 import { isLoop } from "../../simulation/borrowers.ts";
 import type { Borrower } from "../../simulation/borrowers.ts";
-import { LOOP_TERMS } from "../../simulation/pool.ts";
-import type { Balance, Change, LiquidationCall, Pool, Seizure, Terms } from "../../simulation/pool.ts";
-import { COLLATERALS, DEBTS } from "../../simulation/price-path.ts";
+import { LOOP_TERMS, collateralsOf } from "../../simulation/pool.ts";
+import type { Balance, Change, LiquidationCall, OptIn, Pool, Seizure, Terms } from "../../simulation/pool.ts";
+import { COLLATERALS, DEBTS, STABLES } from "../../simulation/price-path.ts";
 import type { Asset, Collateral, Debt, Prices } from "../../simulation/price-path.ts";
 import type { AssetSite } from "../stage/assets.ts";
 
@@ -19,16 +24,19 @@ interface Parts extends Pick<AssetSite, "chain" | "assets"> {
   readonly sender: Signer;
 }
 
-/** What liquidators own of each debt, in tokens: more than any scenario needs; depth and gas bound them, not capital. */
+/** What liquidators and keepers own of each debt, in tokens: more than any scenario needs; depth and gas bound them, not capital. */
 const LIQUIDATOR_CAPITAL = 1e9;
 /** Calls in one transaction. */
 const BATCH = 100;
+/** The last second that terms can name. */
+const NEVER = 2 ** 40 - 1;
 
 /** A real Aave v3.6 pool as a simulated market uses it. */
 export class AavePool implements Pool {
   readonly aave: AaveMarket;
   readonly #parts: Parts;
   readonly #accounts = new Map<number, string>();
+  #protection: { readonly deleverager: Deleverager; readonly keepers: DemoKeepers } | undefined;
 
   private constructor(parts: Parts) {
     this.aave = parts.aave;
@@ -62,16 +70,33 @@ export class AavePool implements Pool {
     return pool;
   }
 
+  /** Gives the pool its deleverager, and that its keepers. */
+  async attach(deleverager: Deleverager): Promise<void> {
+    const keepers = await this.#parts.chain.connection.ethers.deployContract("DemoKeepers", [deleverager]);
+    for (const asset of DEBTS)
+      await (await keepers.fund(this.#tokenOf(asset), this.#units(asset, LIQUIDATOR_CAPITAL))).wait();
+    this.#protection = { deleverager, keepers };
+  }
+
+  /** Undefined for a borrower who has had no loan. */
+  accountOf({ id }: Borrower): string | undefined {
+    return this.#accounts.get(id);
+  }
+
   async terms(): Promise<Terms> {
     const share = (bps: bigint): number => Number(bps) / 10_000;
+    const configurationOf = (asset: Asset) =>
+      this.aave.dataProvider.getReserveConfigurationData(this.#tokenOf(asset));
     const read = async (asset: Collateral) => {
-      const terms = await this.aave.dataProvider.getReserveConfigurationData(this.#tokenOf(asset));
-      const { ltv, liquidationThreshold: threshold, liquidationBonus: bonus } = terms;
+      const { ltv, liquidationThreshold: threshold, liquidationBonus: bonus } = await configurationOf(asset);
       return [asset, { ltv: share(ltv), liquidationThreshold: share(threshold), bonus: share(bonus) }];
     };
     const isShut = (await this.aave.pool.getEModeCategoryLtvzeroBitmap(LOOP_MODE.id)) !== 0n;
     const loop = isShut ? { ...LOOP_TERMS, ltv: 0 } : LOOP_TERMS;
-    return { ...Object.fromEntries(await Promise.all(COLLATERALS.map(read))), loop } as Terms;
+    const lendsStables = (await Promise.all(STABLES.map(configurationOf))).every(
+      (one) => one.borrowingEnabled,
+    );
+    return { ...Object.fromEntries(await Promise.all(COLLATERALS.map(read))), loop, lendsStables } as Terms;
   }
 
   async change(changes: readonly Change[]): Promise<readonly number[]> {
@@ -96,10 +121,41 @@ export class AavePool implements Pool {
       debtToCover: this.#units(borrower.debt, repay),
     }));
     const made = await this.#send(this.#parts.liquidators, "liquidate", calls, "Liquidated");
-    return wanted.flatMap(({ borrower: { id }, asset }) => {
-      const event = made.find(({ args }) => Number(args["id"]) === id);
-      return event === undefined ? [] : { id, seized: this.#tokens(asset, event.args["seized"] as bigint) };
-    });
+    return this.#seizuresOf(wanted, made);
+  }
+
+  async protect(optIns: readonly OptIn[]): Promise<void> {
+    const calls = optIns.map(({ borrower, bounds }) => ({
+      id: borrower.id,
+      deleverager: this.#attached().deleverager.target,
+      terms: {
+        collaterals: collateralsOf(borrower).map((asset) => this.#tokenOf(asset)),
+        debts: [this.#tokenOf(borrower.debt)],
+        lowTrigger: bounds.lowTriggerBps,
+        highTrigger: bounds.highTriggerBps,
+        maxFee: bounds.maxFeeBps,
+        expiry: NEVER,
+      },
+    }));
+    await this.#send(this.#parts.borrowers, "protect", calls, "");
+  }
+
+  async deleverage(wanted: readonly LiquidationCall[]): Promise<readonly Seizure[]> {
+    if (wanted.length === 0) return [];
+    const calls = wanted.map(({ borrower, asset, repay }) => ({
+      id: borrower.id,
+      request: {
+        borrower: this.accountOf(borrower),
+        collateral: this.#tokenOf(asset),
+        debt: this.#tokenOf(borrower.debt),
+        maxRepay: this.#units(borrower.debt, repay),
+        minTaken: 0,
+      },
+    }));
+    return this.#seizuresOf(
+      wanted,
+      await this.#send(this.#attached().keepers, "deleverage", calls, "Deleveraged"),
+    );
   }
 
   async balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]> {
@@ -118,6 +174,20 @@ export class AavePool implements Pool {
       usd +=
         this.#tokens(asset, await this.aave.pool.getReserveDeficit(this.#tokenOf(asset))) * prices[asset];
     return usd;
+  }
+
+  #attached() {
+    if (this.#protection === undefined) throw new Error("The pool has no deleverager.");
+    return this.#protection;
+  }
+
+  #seizuresOf(wanted: readonly LiquidationCall[], events: readonly LogDescription[]): Seizure[] {
+    return wanted.flatMap(({ borrower, asset }) => {
+      const { args } = events.find((event) => Number(event.args["id"]) === borrower.id) ?? {};
+      if (args === undefined) return [];
+      const repaid = this.#tokens(borrower.debt, args["repaid"] as bigint);
+      return { borrower, asset, repaid, seized: this.#tokens(asset, args["seized"] as bigint) };
+    });
   }
 
   #loanOf(borrower: Borrower): DemoBorrowers.LoanStruct {

@@ -82,6 +82,10 @@ function sideOf(hours: readonly CrisisHour[], name: "guarded" | "control") {
     borrowedUsd: Math.round(last.borrowedUsd),
     newLoansUsd: Math.round(last.newLoansUsd),
     repaidUsd: Math.round(last.repaidUsd),
+    borrowersPaidUsd: Math.round(last.borrowersPaidUsd),
+    borrowersOwnUsd: Math.round(last.borrowersOwnUsd),
+    deleveragedUsd: Math.round(last.deleveragedUsd),
+    usersDeleveraged: last.usersDeleveraged,
   };
 }
 

@@ -1,3 +1,4 @@
+import { dirname, join } from "node:path";
 import { actInWords, percent } from "../../../committee/lib/words.ts";
 import { speakTime } from "../../market-data/hours.ts";
 import { COLLATERALS } from "../../simulation/price-path.ts";
@@ -5,19 +6,21 @@ import { IN_PERCENT } from "../picture.ts";
 import type { Curve, Picture } from "../picture.ts";
 import { isHeard } from "../recording.ts";
 import type { MarketHour, RunLine } from "../recording.ts";
-import { committeeRow, count, rowOf, short, usd } from "../screen.ts";
+import { DETAILS_FILE, committeeRow, count, rowOf, short, usd } from "../screen.ts";
 import type { Teller } from "../screen.ts";
 import type { CrisisHour, CrisisResult } from "./result.ts";
+import { isLendingOff } from "./worth.ts";
 
 /** What the guardian left of new loans. */
-const RUNGS = ["", "no borrow", "LTV 0", "frozen", "paused"] as const;
+const RUNGS = ["", "stopped", "LTV 0", "frozen", "paused"] as const;
 const HEADER_EVERY = 24;
 const MARKS = [
   "Marks: . a member's score is not in the report; abs it abstained; o its inputs are unlike those in training.",
   "Degraded: members say that inputs have gaps, or that falls come oftener than their forecasts allow.",
   "Each asset has two scores. Fall risk, in the table: the chance that its price falls far in a day.",
   "Loss risk: the chance that loans against it cost the pool more than 0.1 % of all loans within a day.",
-  "The steward lowers limits by the fall risk. The guardian stops new loans by either.",
+  "By the fall risk the steward lowers limits and keepers repay earlier. Either risk can stop new loans.",
+  "Paid: the fees and liquidation penalties of all borrowers so far.",
 ];
 
 /** One row an hour for the market in focus, a sentence for everything that was done, and both markets at the end. */
@@ -25,7 +28,7 @@ export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
   let rows = 0;
   const poolRows = tellPools();
   return (line) => {
-    if (line.kind === "end") return summaryOf(line.result);
+    if (line.kind === "end") return endOf(line.result);
     if (line.kind !== "hour") return [];
     const head = rows++ % HEADER_EVERY === 0 ? headerOf(run) : [];
     return [
@@ -59,21 +62,22 @@ const headerOf = ({ focus, members }: RunLine): readonly string[] => {
   const numbers = members.map(({ member }) => `${String(member).padStart(3)} `).join("");
   return [
     "",
-    rowOf(HOUR_WIDTHS, ["", focus, "scores of the members, %", "", "new loans", "bad debt", "USD"]),
+    rowOf(HOUR_WIDTHS, ["", focus, "scores of the members, %", "", "new loans", "paid,", "USD"]),
     rowOf(HOUR_WIDTHS, ["hour (UTC)  ", "USD", numbers, "fall risk", "up to", "guarded", "alone"]),
   ];
 };
 
 function hourRow({ hour, prices, markets, guarded, control }: CrisisHour, { focus, members }: RunLine) {
   const [price, market] = [prices[focus], markets[focus]];
+  const rung = Math.max(market.rung, isLendingOff(markets) ? 1 : 0);
   return rowOf(HOUR_WIDTHS, [
     speakTime(hour),
     price >= 1000 ? price.toFixed(0) : price.toFixed(2),
     members.map(({ member }) => voteOf(market, member)).join(""),
     scoreOf(market),
-    market.rung === 0 ? percent(market.ltvBps) : (RUNGS[market.rung] ?? "?"),
-    short(guarded.badDebtUsd),
-    short(control.badDebtUsd),
+    rung === 0 ? percent(market.ltvBps) : (RUNGS[rung] ?? "?"),
+    short(guarded.borrowersPaidUsd),
+    short(control.borrowersPaidUsd),
   ]);
 }
 
@@ -90,8 +94,15 @@ function scoreOf({ status, scoreBps, spreadBps }: MarketHour): string {
   return status === "fresh" ? score : `${score} ${status}`;
 }
 
-/** Both sides side by side, warnings, and what nothing could save. */
-function summaryOf(result: CrisisResult): readonly string[] {
+/** Where the details are, then the five lines. */
+function endOf(result: CrisisResult): readonly string[] {
+  const [picture = ""] = result.files;
+  const where = `Details are in ${join(dirname(picture), DETAILS_FILE)}.`;
+  return ["", committeeRow(result, result.hours), where, "", ...result.worth.lines];
+}
+
+/** Both sides side by side, the members, the warnings, and other borrowers. */
+export function detailsOf(result: CrisisResult): readonly string[] {
   const { guarded, control, hours, ledger, warnings, pool, worth } = result;
   const widths = [-32, 16, 14];
   const row = (name: string, of: (side: CrisisResult["guarded"]) => string): string =>
@@ -99,12 +110,15 @@ function summaryOf(result: CrisisResult): readonly string[] {
   const { firstHoursBeforeTrough: first, trough, falseAlarms, alarms } = warnings;
   const lowest = `(${trough.market}, ${trough.hour.replace("T", " ")}:00)`;
   return [
-    "",
     rowOf(widths, ["", "guarded", "left alone"]),
+    row("fees and penalties", ({ borrowersPaidUsd }) => usd(borrowersPaidUsd)),
+    row("borrowers own at the end", ({ borrowersOwnUsd }) => usd(borrowersOwnUsd)),
     row("bad debt at the end", ({ badDebtUsd }) => usd(badDebtUsd)),
     row("bad debt at its worst", ({ peakBadDebtUsd }) => usd(peakBadDebtUsd)),
     row("collateral liquidated", ({ liquidatedUsd }) => usd(liquidatedUsd)),
     row("users liquidated", ({ usersLiquidated }) => count(usersLiquidated)),
+    row("collateral sold by keepers", ({ deleveragedUsd }) => usd(deleveragedUsd)),
+    row("users whom keepers repaid", ({ usersDeleveraged }) => count(usersDeleveraged)),
     row("new loans", ({ newLoansUsd }) => usd(newLoansUsd)),
     row("repaid by borrowers", ({ repaidUsd }) => usd(repaidUsd)),
     row("borrow capacity lost, hours", ({ capacityHoursLost }) => capacityHoursLost.toFixed(1)),
@@ -119,7 +133,6 @@ function summaryOf(result: CrisisResult): readonly string[] {
     "",
     worth.summary,
     ...worth.byTurnover.map((sentence) => `  ${sentence}`),
-    "A lower LTV binds new borrowing only: loans that stood before the alarm fall like those next door.",
   ];
 }
 
@@ -220,9 +233,9 @@ export function drawCrisis(run: RunLine, hours: readonly CrisisHour[]): Picture 
         ),
       },
       {
-        title: "Chance of new bad debt above 0.1 % of loans in a day",
-        ...IN_PERCENT,
-        lines: both(({ lossBps }, side) => inHundredths(lossBps[side])),
+        title: "Fees and penalties that borrowers paid, USD",
+        format: short,
+        lines: both((hour, side) => hour[side].borrowersPaidUsd),
       },
       {
         title: "Bad debt, USD",

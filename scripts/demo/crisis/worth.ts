@@ -1,30 +1,31 @@
-import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
 import { LOOP_MODE } from "../../simulation/book.ts";
-import type { Side } from "../../simulation/market.ts";
+import type { Protection, Side } from "../../simulation/market.ts";
 import { livePaper } from "../../simulation/paper-market.ts";
-import type { Opening } from "../../simulation/paper-market.ts";
-import type { Offer } from "../../simulation/paper-pool.ts";
+import type { GuardedRound, Opening } from "../../simulation/paper-market.ts";
 import { COLLATERALS, byCollateral } from "../../simulation/price-path.ts";
 import type { PricePath } from "../../simulation/price-path.ts";
 import type { Economy } from "../../simulation/scenario.ts";
+import type { Scores } from "../../simulation/sellers.ts";
 import { createStage } from "../../simulation/stage.ts";
+import { isHeard } from "../recording.ts";
 import type { Hour } from "../recording.ts";
-import { usd } from "../screen.ts";
+import { linesOf, rangeInWords, summaryOf } from "./words.ts";
 
 /** Shares of the loans that are repaid and taken anew a day; real turnover is only known from below. */
 const TURNOVERS = [0.01, 0.025, 0.1, 0.3];
 const DRAWS = 40;
 /** The guardian's rungs, as a recording counts them. */
-const [LTV_ZERO, FREEZE] = [2, 3];
-/** Less bad debt than this is too little to take a share of. */
+const [BORROW_OFF, LTV_ZERO, FREEZE] = [1, 2, 3];
+/** Less than this is too little to take a share of. */
 const LEAST_USD = 1_000;
-const GROWTH_DAYS = 6;
 
 /** A run as far as other borrowers can be put into it. */
 export interface Played {
   readonly economy: Economy;
   readonly path: PricePath;
+  readonly seed: number;
   readonly opening: Opening;
+  readonly protection: Protection;
   readonly hours: readonly (Pick<Hour, "hour" | "markets"> & Both<Side>)[];
 }
 
@@ -33,22 +34,39 @@ interface Both<T> {
   readonly control: T;
 }
 
+/** Of single draws, without the lowest and the highest twentieth. */
+type Bracket = readonly [low: number, high: number];
+
 /** What guarding saved and cost with other borrowers at one turnover. Shares are of the market left alone. */
 export interface Range {
   readonly turnoverPerDay: number;
   /** The bad debt that the guarded market keeps, over all draws together; null where the other has next to none. */
   readonly keptShare: number | null;
-  /** Of single draws, without the lowest and the highest twentieth. */
-  readonly keptShares: readonly [low: number, high: number] | null;
+  readonly keptShares: Bracket | null;
+  /** The same of what borrowers paid in fees and penalties. */
+  readonly paidShare: number | null;
+  readonly paidShares: Bracket | null;
   /** New borrowing that did not take place. */
   readonly withheldShare: number;
 }
 
-/** What a run saved and cost, and how much of that hangs on who borrowed. */
+/** The end of the run's own borrowers under another policy, played in memory. */
+export type Outcome = Pick<Side, "borrowersPaidUsd" | "borrowersOwnUsd" | "badDebtUsd">;
+
+/** What a run saved and cost, and how much of that hangs on the score, on who opts in and on who borrows. */
 export interface Worth {
+  /** The five sentences with which terminal and page end. */
+  readonly lines: readonly string[];
+  /** Every borrower at the lower trigger, with no score, steward or guardian. */
+  readonly fixedTrigger: Outcome & {
+    /** Its part of what the guarded pool's borrowers saved; null where they saved next to nothing. */
+    readonly shareOfSaving: number | null;
+  };
+  /** The guarded pool if only some borrowers opt in. */
+  readonly byOptIn: readonly (Outcome & { readonly share: number })[];
   readonly draws: number;
   readonly ranges: readonly Range[];
-  /** Terminal, page and README say this, and then one sentence for each turnover at which the twin has bad debt. */
+  /** The details: the run and its economy, then one sentence for each turnover at which the twin loses anything. */
   readonly summary: string;
   readonly byTurnover: readonly string[];
 }
@@ -57,12 +75,35 @@ export async function worthOf(played: Played): Promise<Worth> {
   const ranges: Range[] = [];
   for (const turnover of TURNOVERS) ranges.push(rangeOf(turnover, await redraw(played, turnover)));
   const byTurnover = ranges.flatMap(rangeInWords);
-  const lead = `With ${DRAWS} other sets of borrowers under the same LTVs and freezes (brackets hold nine sets of ten):`;
-  const summary = [...runInWords(played), ...(byTurnover.length === 0 ? [] : [lead])].join(" ");
-  return { draws: DRAWS, ranges, summary, byTurnover };
+  const { fixedTrigger, byOptIn } = await otherPolicies(played);
+  const summary = summaryOf(played, byOptIn, byTurnover.length === 0 ? null : DRAWS);
+  const lines = linesOf(lastOf(played.hours), fixedTrigger);
+  return { lines, fixedTrigger, byOptIn, draws: DRAWS, ranges, summary, byTurnover };
 }
 
-/** Both markets round by round with other borrowers, in memory. Steward and guardian do what they did in the run. */
+/** The share compares memory with memory, so that the chain's interest does not count as a saving. */
+async function otherPolicies(played: Played): Promise<Pick<Worth, "fixedTrigger" | "byOptIn">> {
+  const { opening, protection, seed } = played;
+  const [stage, rounds] = [stageOf(played, seed), roundsOf(played)];
+  const endOf = async (own: readonly GuardedRound[], quarters: Protection["quarters"]): Promise<Outcome> => {
+    const end = lastOf(await livePaper(stage, opening, own, { ...protection, quarters }));
+    return {
+      borrowersPaidUsd: Math.round(end.borrowersPaidUsd),
+      borrowersOwnUsd: Math.round(end.borrowersOwnUsd),
+      badDebtUsd: Math.round(end.badDebtUsd),
+    };
+  };
+  const [alone, fixed] = [await endOf([], 0), await endOf([], protection.quarters)];
+  const savedBy = ({ borrowersPaidUsd }: Outcome): number => alone.borrowersPaidUsd - borrowersPaidUsd;
+  const shareOfSaving = shareOf(savedBy(fixed), savedBy(await endOf(rounds, protection.quarters)));
+  const byOptIn = [
+    { share: 0.25, ...(await endOf(rounds, 1)) },
+    { share: 0.5, ...(await endOf(rounds, 2)) },
+  ];
+  return { fixedTrigger: { ...fixed, shareOfSaving }, byOptIn };
+}
+
+/** Both markets round by round with other borrowers, in memory. Scores, steward and guardian are those of the run. */
 export async function redraw(played: Played, turnoverPerDay: number): Promise<Both<Side[]>[]> {
   const economy = { ...played.economy, book: { ...played.economy.book, turnoverPerDay } };
   const draws: Both<Side[]>[] = [];
@@ -71,70 +112,69 @@ export async function redraw(played: Played, turnoverPerDay: number): Promise<Bo
 }
 
 /** The same for the borrowers of one seed. */
-export async function replay({ economy, path, opening, hours }: Played, seed: number): Promise<Both<Side[]>> {
-  const rounds = hours.map(({ hour }) => path.hours.indexOf(hour));
-  const stage = createStage(economy, seed, path, rounds);
-  const offers = hours.map(({ markets }) => offerOf(markets, opening));
-  return { guarded: await livePaper(stage, opening, offers), control: await livePaper(stage, opening) };
-}
-
-function offerOf(markets: Hour["markets"], { anchor }: Opening): Offer {
-  const ratios = byCollateral((asset) => ({ ...anchor[asset], ltv: markets[asset].ltvBps / 10_000 }));
-  const loop = markets[LOOP_MODE.collateral].rung >= LTV_ZERO ? { ...anchor.loop, ltv: 0 } : anchor.loop;
-  return { terms: { ...ratios, loop }, frozen: COLLATERALS.filter((asset) => markets[asset].rung >= FREEZE) };
-}
-
-function rangeOf(turnoverPerDay: number, draws: readonly Both<Side[]>[]): Range {
-  const ends = (side: keyof Both<Side>, key: keyof Side): number[] =>
-    draws.map((draw) => draw[side].at(-1)?.[key] ?? NaN);
-  const total = (side: keyof Both<Side>, key: keyof Side): number => ends(side, key).reduce((a, b) => a + b);
-  const alone = ends("control", "badDebtUsd");
-  const shares = ends("guarded", "badDebtUsd")
-    .flatMap((guarded, draw) => keptOf(guarded, alone[draw] ?? NaN) ?? [])
-    .sort((a, b) => a - b);
-  const tail = Math.floor(shares.length / 20);
-  const [low, high] = [shares.at(tail), shares.at(-1 - tail)];
-  const lent = total("control", "newLoansUsd");
+export async function replay(played: Played, seed: number): Promise<Both<Side[]>> {
+  const { opening, protection } = played;
+  const stage = stageOf(played, seed);
   return {
-    turnoverPerDay,
-    keptShare: keptOf(total("guarded", "badDebtUsd") / DRAWS, total("control", "badDebtUsd") / DRAWS),
-    keptShares: low === undefined || high === undefined ? null : [low, high],
-    withheldShare: lent === 0 ? 0 : 1 - total("guarded", "newLoansUsd") / lent,
+    guarded: await livePaper(stage, opening, roundsOf(played), protection),
+    control: await livePaper(stage, opening),
   };
 }
 
-const keptOf = (guardedUsd: number, aloneUsd: number): number | null =>
-  aloneUsd < LEAST_USD ? null : guardedUsd / aloneUsd;
+const stageOf = ({ economy, path, hours }: Played, seed: number) =>
+  createStage(
+    economy,
+    seed,
+    path,
+    hours.map(({ hour }) => path.hours.indexOf(hour)),
+  );
 
-const whole = (share: number): string => `${Math.round(share * 100)} %`;
-const exact = (share: number): string => `${Number((share * 100).toFixed(1))} %`;
+/** The scores that the deleverager goes by. */
+export const scoresOf = (markets: Hour["markets"]): Scores =>
+  byCollateral((asset) => (isHeard(markets[asset]) ? markets[asset].scoreBps : null));
 
-function runInWords({ hours, economy }: Played): string[] {
-  const [first, last] = [hours[0], hours.at(-1)];
-  if (first === undefined || last === undefined) throw new RangeError("A run without hours has no worth.");
-  const { guarded, control } = last;
-  const kept = keptOf(guarded.badDebtUsd, control.badDebtUsd);
-  const withheldUsd = control.newLoansUsd - guarded.newLoansUsd;
-  const later = hours.find(({ hour }) => hour >= first.hour + GROWTH_DAYS * DAY_HOURS * HOUR_S);
-  const growth = later && later.control.stableDebtUsd / first.control.stableDebtUsd - 1;
-  return [
-    `The guarded pool ends with ${usd(guarded.badDebtUsd)} of bad debt, its twin with ${usd(control.badDebtUsd)}${kept === null ? "" : `: it keeps ${whole(kept)}`}.`,
-    Math.round(withheldUsd) > 0
-      ? `The cost is ${usd(withheldUsd)} of borrowing withheld, ${whole(withheldUsd / control.newLoansUsd)} of the twin's new loans.`
-      : "No borrowing was withheld on balance.",
-    `Borrowers repay ${exact(economy.book.turnoverPerDay)} of the loans a day, and others take as many anew.`,
-    ...(growth === undefined
-      ? []
-      : [
-          `The twin's stablecoin debt ${growth < 0 ? "falls" : "grows"} by ${whole(Math.abs(growth))} in the first six days.`,
-        ]),
+/** Whether the guardian has switched the borrowing of stablecoins off: any collateral's two lower rungs do that. */
+export const isLendingOff = (markets: Hour["markets"]): boolean =>
+  COLLATERALS.some((asset) => [BORROW_OFF, LTV_ZERO].includes(markets[asset].rung));
+
+const roundsOf = ({ hours, opening: { anchor } }: Played): GuardedRound[] =>
+  hours.map(({ markets }) => {
+    const ratios = byCollateral((asset) => ({ ...anchor[asset], ltv: markets[asset].ltvBps / 10_000 }));
+    const loop = markets[LOOP_MODE.collateral].rung >= LTV_ZERO ? { ...anchor.loop, ltv: 0 } : anchor.loop;
+    return {
+      terms: { ...ratios, loop, lendsStables: !isLendingOff(markets) },
+      frozen: COLLATERALS.filter((asset) => markets[asset].rung >= FREEZE),
+      scores: scoresOf(markets),
+    };
+  });
+
+function rangeOf(turnoverPerDay: number, draws: readonly Both<Side[]>[]): Range {
+  const ends = draws.map(({ guarded, control }) => ({ guarded: lastOf(guarded), control: lastOf(control) }));
+  const mean = (side: keyof Both<Side>, key: keyof Side): number =>
+    ends.reduce((sum, end) => sum + end[side][key], 0) / ends.length;
+  const compare = (key: keyof Side): readonly [share: number | null, bracket: Bracket | null] => {
+    const shares = ends
+      .flatMap(({ guarded, control }) => shareOf(guarded[key], control[key]) ?? [])
+      .sort((a, b) => a - b);
+    const tail = Math.floor(shares.length / 20);
+    const [low, high] = [shares.at(tail), shares.at(-1 - tail)];
+    const bracket = low === undefined || high === undefined ? null : ([low, high] as const);
+    return [shareOf(mean("guarded", key), mean("control", key)), bracket];
+  };
+  const [[keptShare, keptShares], [paidShare, paidShares]] = [
+    compare("badDebtUsd"),
+    compare("borrowersPaidUsd"),
   ];
+  const lent = mean("control", "newLoansUsd");
+  const withheldShare = lent === 0 ? 0 : 1 - mean("guarded", "newLoansUsd") / lent;
+  return { turnoverPerDay, keptShare, keptShares, paidShare, paidShares, withheldShare };
 }
 
-function rangeInWords({ turnoverPerDay, keptShare, keptShares, withheldShare }: Range): string[] {
-  if (keptShare === null || keptShares === null) return [];
-  const kept = `${whole(keptShare)} (${Math.round(keptShares[0] * 100)} to ${whole(keptShares[1])})`;
-  return [
-    `At ${exact(turnoverPerDay)} a day it keeps ${kept} of the bad debt and withholds ${whole(withheldShare)} of new loans.`,
-  ];
+const shareOf = (partUsd: number, wholeUsd: number): number | null =>
+  wholeUsd < LEAST_USD ? null : partUsd / wholeUsd;
+
+function lastOf<T>(rounds: readonly T[]): T {
+  const last = rounds.at(-1);
+  if (last === undefined) throw new RangeError("A run without hours has no worth.");
+  return last;
 }

@@ -1,6 +1,6 @@
 import type { ContractTransactionResponse, TransactionReceipt, TransactionResponse } from "ethers";
 import { network } from "hardhat";
-import { serveRpc } from "./rpc.ts";
+import { serveRpc, sharingCalls } from "./rpc.ts";
 
 /** Seconds between the last block before a phase and the phase. */
 const PHASE_GAP_S = 15;
@@ -21,7 +21,7 @@ export async function startChain(time: number, port: number) {
   // By default a contract is read in a pending block, whose time would follow the wall clock.
   const call = ethers.provider.call.bind(ethers.provider);
   ethers.provider.call = (tx) => call({ ...tx, blockTag: tx.blockTag ?? "latest" });
-  const server = await serveRpc(provider, port);
+  const server = await serveRpc(sharingCalls(provider), port);
   let phase = 0;
   /** Time of the newest block. */
   const now = async (): Promise<number> => (await ethers.provider.getBlock("latest"))?.timestamp ?? 0;

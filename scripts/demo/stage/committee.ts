@@ -53,6 +53,11 @@ const TIMING = {
  * These waits end as soon as every living node has spoken.
  */
 const PATIENCE = { revealDelayMs: 20_000, graceMs: 15_000 };
+/**
+ * A node keeps its heap small, which suits a round an hour. Scoring pools round after round on shared cores, it would spend a
+ * third of its time collecting garbage.
+ */
+const SHARING_CORES = ["--min-semi-space-size=32", "--single-threaded-gc"];
 /** Nodes say when they are done, and when they give up: only stuck ones take so long, on whatever machine. */
 const STUCK_MS = 600_000;
 /** An hour without a quorum: for the nodes that are left to see it. */
@@ -68,7 +73,9 @@ export async function startCommittee(input: CommitteeInput) {
     await chain.connection.provider.request({ method: "hardhat_setBalance", params: [gasPayer, GAS_MONEY] });
   }
   const quorum = Number(await breakwater.committee.quorum());
-  const nodes = members.map((member) => startNode(member, configOf(member, input), input.main));
+  const nodes = members.map((member) =>
+    startNode(member, configOf(member, input), input.main, input.pools && SHARING_CORES),
+  );
   const living = () => nodes.filter((node) => node.isAlive());
   const keeper = nodes[KEEPER];
   const { httpPort = 0, pagePort = 0 } = members[KEEPER] ?? {};

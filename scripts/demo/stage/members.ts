@@ -115,10 +115,15 @@ const STOP_MS = 2_000;
  * Starts a node on its node.json. Its standard input is a pipe that only this process holds: if this process dies, however
  * it does, the pipe closes and the node ends itself.
  */
-export function startNode({ folder, name }: Member, config: object, main = MAIN) {
+export function startNode(
+  { folder, name }: Member,
+  config: object,
+  main = MAIN,
+  v8Flags: readonly string[] = [],
+) {
   const file = join(folder, "node.json");
   writeFile(file, `${JSON.stringify(config, null, 2)}\n`);
-  const child = spawn(process.execPath, [main, "--config", file, "--exit-when-stdin-closes"]);
+  const child = spawn(process.execPath, [...v8Flags, main, "--config", file, "--exit-when-stdin-closes"]);
   const logFile = join(folder, "node.log");
   const log = createWriteStream(logFile);
   const events: NodeEvent[] = [];

@@ -70,6 +70,36 @@ export async function serveRpc(source: RpcSource, port: number) {
   };
 }
 
+/** Answers that are kept: those of a few rounds. */
+const MOST_KEPT = 400;
+
+/**
+ * Seven nodes ask the same of the same block, and the chain has one thread. This runs each call that is pinned to a block's
+ * hash once. A call that fails is run again, since the block may not have been there yet.
+ */
+export function sharingCalls(source: RpcSource): RpcSource {
+  const kept = new Map<string, Promise<unknown>>();
+  return {
+    on: (event, listener) => source.on(event, listener),
+    request: (call) => {
+      const block = call.params[1];
+      if (
+        call.method !== "eth_call" ||
+        typeof block !== "object" ||
+        block === null ||
+        !("blockHash" in block)
+      )
+        return source.request(call);
+      const key = JSON.stringify(call.params);
+      const answer = kept.get(key) ?? source.request(call);
+      kept.set(key, answer);
+      answer.catch(() => kept.delete(key));
+      if (kept.size > MOST_KEPT) kept.delete(kept.keys().next().value ?? "");
+      return answer;
+    },
+  };
+}
+
 /** Who has gone needs no answer. */
 const ignoreClosed = (): void => undefined;
 

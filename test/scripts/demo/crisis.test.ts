@@ -3,11 +3,13 @@ import { FileError } from "../../../committee/lib/text-file.ts";
 import { DemoError, EXIT } from "../../../scripts/demo/arguments.ts";
 import { reconstruct } from "../../../scripts/simulation/reconstruct.ts";
 import { choosePlot, roundsOf } from "../../../scripts/demo/crisis.ts";
+import { readModels, trainingNote } from "../../../scripts/demo/stage/members.ts";
 import { checkScenario, loadScenario, scenarioNames } from "../../../scripts/simulation/scenario.ts";
 
 describe("embedded scenarios", () => {
-  it("are the five that the README names", () => {
+  it("are the six that the README names", () => {
     expect(scenarioNames()).to.deep.equal([
+      "august-2024",
       "black-thursday",
       "calm",
       "false-alarm",
@@ -46,9 +48,19 @@ describe("embedded scenarios", () => {
     expect(roundsOf(short)).to.deep.equal(roundsOf(plot).slice(0, crash + 1));
   });
 
+  it("august-2024 is new to every model", () => {
+    const { from, to } = loadScenario("august-2024");
+    expect(trainingNote(readModels(), from, to)).to.equal(
+      "No model of this committee was trained on these dates.",
+    );
+  });
+
   it("an unknown name is answered with the names there are", () => {
     expect(() => choosePlot({ scenario: "tulips", data: undefined }))
-      .to.throw(DemoError, 'There is no scenario named "tulips"; choose one of: black-thursday, calm')
+      .to.throw(
+        DemoError,
+        'There is no scenario named "tulips"; choose one of: august-2024, black-thursday, calm',
+      )
       .with.property("exitCode", EXIT.badInput);
   });
 

@@ -1,6 +1,8 @@
+import { join } from "node:path";
 import { expect } from "chai";
 import type { CrisisHour, CrisisResult } from "../../../scripts/demo/crisis/result.ts";
-import { tellCrisis } from "../../../scripts/demo/crisis/show.ts";
+import { linesOf } from "../../../scripts/demo/crisis/words.ts";
+import { detailsOf, tellCrisis } from "../../../scripts/demo/crisis/show.ts";
 import type { HourLine, Line, MarketHour, RunLine } from "../../../scripts/demo/recording.ts";
 import { createScreen } from "../../../scripts/demo/screen.ts";
 import type { Side } from "../../../scripts/simulation/market.ts";
@@ -44,6 +46,10 @@ const aMarket = (overrides: Partial<MarketHour> = {}): MarketHour => ({
 
 const aSide: Side = {
   badDebtUsd: 12_345_678,
+  borrowersPaidUsd: 23_456_789,
+  borrowersOwnUsd: 34_567_890,
+  deleveragedUsd: 6,
+  usersDeleveraged: 7,
   liquidatedUsd: 1,
   usersLiquidated: 2,
   capacityHoursLost: 3,
@@ -85,10 +91,12 @@ describe("createScreen", () => {
     expect(rows.at(-1)).to.match(/^ {4}risk/);
   });
 
-  it("gives every hour a row: members, score, what new loans get, and both markets' bad debt", () => {
+  it("gives every hour a row: members, score, what new loans get, and what both markets' borrowers paid", () => {
     const [row = ""] = told(anHour()).slice(-2);
-    expect(row).to.match(/^12 Mar 11:00 +134\.40 +(100o ?){7} +100 ±20 degraded +75\.0 % +12\.35m +12\.35m$/);
+    expect(row).to.match(/^12 Mar 11:00 +134\.40 +(100o ?){7} +100 ±20 degraded +75\.0 % +23\.46m +23\.46m$/);
     expect(told(anHour({}, { rung: 3, votes: [] })).at(-2)).to.match(/134\.40 +(\. +){7}.*frozen/);
+    const markets = byCollateral((asset) => aMarket({ rung: asset === "LINK" ? 1 : 0 }));
+    expect(told(anHour({ markets })).at(-2), "on another collateral's score").to.include("stopped");
   });
 
   it("says the pools' scores again only when one has moved by ten points", () => {
@@ -117,14 +125,22 @@ describe("createScreen", () => {
     ]);
   });
 
-  it("ends with both markets side by side, and each member's skill where a day has judged it", () => {
+  it("ends in five lines, and keeps both markets' figures and each member's skill for the details", () => {
     const side = { ...aSide, peakBadDebtUsd: 9 };
     const skill = { member: 0, model: "attention-6h-40", events: 240, brierLoss: 0.31234, missed: 4 };
+    const fixedTrigger = {
+      borrowersPaidUsd: 1_234_567,
+      borrowersOwnUsd: 1,
+      badDebtUsd: 123_456,
+      shareOfSaving: 1.01,
+    };
+    const control = { ...aSide, newLoansUsd: 12_345_678, liquidatedUsd: 12_345_678 };
+    const lines = linesOf({ guarded: aSide, control }, fixedTrigger);
     const result: CrisisResult = {
       scenario: "black-thursday",
       source: "reconstructed",
       notes: [],
-      files: [],
+      files: ["runs/first/run.svg"],
       hours: 85,
       actions: [],
       committee: { members: 7, killed: 0, reportsAccepted: 85, reportsMissed: 0 },
@@ -137,7 +153,15 @@ describe("createScreen", () => {
         alarms: [],
         trough: { hour: "2020-03-13T02", market: "WETH" },
       },
-      worth: { draws: 40, ranges: [], summary: "It keeps 97 %. ".repeat(9), byTurnover: ["At 1 % a day."] },
+      worth: {
+        lines,
+        fixedTrigger,
+        byOptIn: [],
+        draws: 40,
+        ranges: [],
+        summary: "Half opt in.",
+        byTurnover: ["At 1 % a day."],
+      },
       pool: {
         scores: [],
         falls: [
@@ -147,17 +171,21 @@ describe("createScreen", () => {
       },
     };
     const rows = told({ kind: "end", result });
-    expect(rows.filter(({ length }) => length > WIDEST)).to.deep.equal([]);
-    expect(rows.join("\n"))
-      .to.match(/bad debt at the end +USD 12,345,678 +USD 12,345,678/)
+    expect(rows.slice(-7)).to.deep.equal([
+      `Details are in ${join("runs", "first", "details.txt")}.`,
+      "",
+      ...lines,
+    ]);
+    expect(lines).to.have.length(5);
+    expect(detailsOf(result).join("\n"))
+      .to.match(/fees and penalties +USD 23,456,789 +USD 23,456,789/)
+      .and.to.match(/bad debt at the end +USD 12,345,678 +USD 12,345,678/)
       .and.to.match(/every collateral by 30 % +USD 23,456,789 +USD 1,234,567/)
       .and.to.match(/wstETH alone by 5 % +USD 7 +USD 8/)
       .and.to.match(/0 attention-6h-40 +0\.3123 +240 +4 +14\.29 % -> 16\.22 %/)
-      .and.to.match(/It keeps 97 %\..*\n +At 1 % a day\./)
+      .and.to.match(/Half opt in\.\n +At 1 % a day\./)
       .and.to.include("had begun 23 hours before it (WETH, 2020-03-13 02:00)");
     const unjudged = { epochsClosed: 0, members: [{ ...result.ledger.members[0]!, events: 0 }] };
-    expect(told({ kind: "end", result: { ...result, ledger: unjudged } }).join("\n")).to.not.include(
-      "epochs",
-    );
+    expect(detailsOf({ ...result, ledger: unjudged }).join("\n")).to.not.include("epochs");
   });
 });
