@@ -21,6 +21,7 @@ import type { DemoOptions } from "./arguments.ts";
 import { AavePool } from "./crisis/aave-pool.ts";
 import { writeAddresses } from "./crisis/addresses.ts";
 import { createHookCaller } from "./crisis/hooks.ts";
+import { createLoanReader } from "./crisis/loans.ts";
 import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
 import { detailsOf, drawCrisis, tellCrisis } from "./crisis/show.ts";
@@ -133,10 +134,10 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const { aave } = guarded.pool;
   say("Deploying Breakwater onto the guarded market.");
   const breakwater = await guardMarket(leavingLoops(stage), aave, [addressOf(control.pool.aave.pool)]);
-  if (breakwater.deleverager === null) throw new Error("The demo's parameters have no deleverager.");
-  await guarded.pool.attach(breakwater.deleverager.contract);
+  const { ledger, oracle, deleverager } = breakwater;
+  if (deleverager === null) throw new Error("The demo's parameters have no deleverager.");
+  await guarded.pool.attach(deleverager.contract);
   writeAddresses(breakwater, control.pool.aave, stage);
-  const { ledger, oracle } = breakwater;
   const pools = breakwater.pools.filter(({ asset }) => asset === ALL_COLLATERAL);
   const committee = await stage.startNodes(
     {
@@ -153,6 +154,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   );
   const firstEpoch = (await ledger.epoch()).index;
   const callHooks = await createHookCaller(breakwater, chain, multicall);
+  const readLoans = createLoanReader(stage, guarded.pool, addressOf(deleverager.contract), people);
   const lossOf = async ({ marketId }: { readonly marketId: string }): Promise<number | null> => {
     const [{ score, round }] = await oracle.score(marketId);
     return round === 0n ? null : Number(score);
@@ -184,6 +186,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     const lossBps = { guarded: guardedBps, control: controlBps };
     const sides = { guarded: guarded.side, control: control.side };
     stage.record({ kind: "hour", ...begun, markets: scored, actions, ...sides, lossBps, assetLossBps });
+    stage.record({ kind: "loans", hour, loans: await readLoans() });
   }
 
   const standing = await readLedger(breakwater, seats, firstEpoch);

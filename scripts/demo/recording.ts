@@ -8,10 +8,7 @@ import type { Collateral, Prices } from "../simulation/price-path.ts";
  * governance/result.ts.
  */
 export type Line<H extends Hour = Hour, R extends Common = Common> =
-  RunLine | StepLine | NamesLine | HourLine<H> | EndLine<R>;
-
-/** What a recording holds: the same, and lines that only the page shows. */
-export type Recorded<H extends Hour = Hour, R extends Common = Common> = Line<H, R> | LoansLine;
+  RunLine | StepLine | NamesLine | HourLine<H> | LoansLine | EndLine<R>;
 
 /** Comes first, before anything is deployed. */
 export interface RunLine {

@@ -11,7 +11,7 @@ import { DemoError, MEMBERS } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { drawPicture } from "./picture.ts";
 import type { Picture } from "./picture.ts";
-import type { Common, Hour, HourLine, Line, NamesLine, RunLine } from "./recording.ts";
+import type { Common, Hour, HourLine, Line, LoansLine, NamesLine, RunLine } from "./recording.ts";
 import { makeRunFolder, writeFile } from "./run-folder.ts";
 import { DETAILS_FILE, createScreen, wrapped } from "./screen.ts";
 import type { Teller } from "./screen.ts";
@@ -48,7 +48,7 @@ export interface Scenario<H extends Hour, Own> {
 /** What every scenario is played on: a chain with tokens and feeds, a committee, and whoever is told what happens. */
 export interface Stage<H extends Hour = Hour> extends AssetSite, ReturnType<typeof createRounds> {
   readonly about: RunLine;
-  readonly record: (line: HourLine<H> | NamesLine) => void;
+  readonly record: (line: HourLine<H> | NamesLine | LoansLine) => void;
   /** Those recorded so far. */
   readonly hours: readonly H[];
 }

@@ -19,6 +19,7 @@ export function createScreen<H extends Hour, R extends Common>(
   let isSilent = false;
   const rowsOf = (line: Line<H, R>): readonly string[] => {
     if (line.kind === "run") return headOf(line);
+    if (line.kind === "loans") return [];
     if (line.kind === "step") return [line.text];
     if (line.kind !== "hour" || line.accepted !== isSilent) return tell(line);
     isSilent = !isSilent;
