@@ -6,7 +6,9 @@ import { MOST_FOLLOWED } from "../../deploy/policies.ts";
 import { seriesBehind } from "../chain/history.ts";
 import { familyOf, seriesOf } from "../symbols.ts";
 import { count, listed } from "../words.ts";
-import { ENOUGH_DAYS, levelsOf, risksOf } from "./levels.ts";
+import { ENOUGH_DAYS } from "./bands.ts";
+import type { ScoreHistory } from "./bands.ts";
+import { levelsOf, risksOf, scoresOf } from "./levels.ts";
 import type { Levels } from "./levels.ts";
 import type { Price } from "./prices.ts";
 import type { Reserve } from "./reserves.ts";
@@ -18,6 +20,8 @@ export interface Choice {
   readonly role: "steered" | "guarded" | "left out";
   /** Absent where only members' orders and tripwires raise the guardian's ladder. */
   readonly levels?: Levels;
+  /** What the bands of a steered reserve follow from. */
+  readonly scores?: ScoreHistory;
   /** The eModes that the steward closes in its last band. */
   readonly followed?: readonly number[];
   readonly why: string;
@@ -87,7 +91,8 @@ function chooseFor(
   const hasBuffer = ltvBps * 10_000 <= liquidationThresholdBps * (10_000 - LEAST_BUFFER_BPS);
   const isSteered = ltvBps >= LEAST_LTV_BPS && hasBuffer;
   const fallBps = isSteered ? liquidationBufferBps({ ltvBps, liquidationThresholdBps }) : GUARDED_FALL_BPS;
-  const levels = levelsOf(risksOf(price.forecasts, models, fallBps), price.forecasts.days);
+  const scores = scoresOf(price.forecasts, models, fallBps);
+  const levels = levelsOf(risksOf(scores), scores.days);
   const basis = `${basisOf(levels, fallBps)}${standIn(reserve, price)}`;
   if (!isSteered) {
     const why = ltvBps === 0 ? "It is collateral only in eModes" : "Its LTV leaves the steward no room";
@@ -95,7 +100,7 @@ function chooseFor(
   }
   const [followed, more] = [exposed.slice(0, MOST_FOLLOWED), exposed.slice(MOST_FOLLOWED).map(String)];
   const rest = more.length === 0 ? "" : ` The steward cannot also follow the eModes ${listed(more)}.`;
-  return { reserve, price, role: "steered", levels, followed, why: `${basis}${rest}` };
+  return { reserve, price, role: "steered", levels, scores, followed, why: `${basis}${rest}` };
 }
 
 const seriesOfPrice = (price: Price | undefined): string | null =>

@@ -7,9 +7,9 @@ import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts"
 import { guardianSchema, stewardSchema } from "../../deploy/policies.ts";
 import type { GuardianParameters, StewardParameters } from "../../deploy/policies.ts";
 import { linkBehind } from "../chain/oracles.ts";
+import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Choice } from "./choices.ts";
-import { BANDS } from "./levels.ts";
-import type { Levels } from "./levels.ts";
+import { FIRST_RUNG } from "./levels.ts";
 import type { Reserve } from "./reserves.ts";
 
 /** What only people know, or what the options say. */
@@ -44,8 +44,6 @@ const LEAST_MEMBERS = 4;
 const [PEG_FALL_BPS, DRY_BPS, POOL_LOSS_BPS] = [1_00, 5_00, 10];
 /** Where the guardian acts on the chance that a collateral costs the pool that much: LTV 0, and a freeze. */
 const POOL_RUNGS_BPS = [5_00, 25_00];
-/** Points of LTV that the bands take away. An LTV under 60 % loses less, in proportion. */
-const [CUTS_BPS, FULL_CUTS_FROM_BPS] = [[3_00, 7_00, 12_00, 20_00], 60_00];
 
 const exitOf = (enterBps: number): number => Math.floor(0.75 * enterBps);
 
@@ -78,10 +76,10 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     ledger: example.ledger,
     oracle: example.oracle,
     reserves: section((one) => (isIn(one) || one.reserve === bond) && reserveOf(one, decided)),
-    steward: section((one) => one.role === "steered" && stewardOf(example.steward.WETH, one, quorum)),
+    steward: section((one) => stewardOf(example.steward.WETH, one, quorum)),
     guardian: section((one) => {
       const market = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
-      return isIn(one) && { market, ...guardian(one.levels?.enterBps.slice(BANDS) ?? []) };
+      return isIn(one) && { market, ...guardian(one.levels?.enterBps.slice(FIRST_RUNG) ?? []) };
     }),
     ...(decided.withCaps && { caps: section((one) => isIn(one) && capsOf(one)) }),
     ...(Object.keys(pegs).length > 0 && { pegs }),
@@ -116,30 +114,18 @@ function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds, withPoo
   };
 }
 
-function stewardOf(example: StewardParameters, choice: Choice, quorum: number): StewardParameters {
-  const { reserve, followed = [] } = choice;
+function stewardOf(example: StewardParameters, choice: Choice, quorum: number): StewardParameters | false {
+  const { reserve, scores, followed = [] } = choice;
+  if (scores === undefined) return false;
   const { ltvBps, thresholdBps } = reserve;
-  const scaled = (bps: number): number => Math.round(bps * Math.min(1, ltvBps / FULL_CUTS_FROM_BPS));
-  const { driftBps, tightenStepBps, tightenBudgetBps, loosenStepBps } = example.ltv;
   const left = reserve.eModes.map(({ id }) => id).filter((id) => !followed.includes(id));
-  return {
+  const policy = {
     ...example,
     minGapBps: Math.min(example.minGapBps, thresholdBps - ltvBps),
     minContributorsToLoosen: quorum,
-    ltv: {
-      ...example.ltv,
-      driftBps: scaled(driftBps),
-      tightenStepBps: scaled(tightenStepBps),
-      tightenBudgetBps: scaled(tightenBudgetBps),
-      loosenStepBps: scaled(loosenStepBps),
-    },
     eModes: reserve.eModes.length === 0 ? null : { fromBand: BANDS, followed: [...followed], left },
-    bands: (choice.levels as Levels).enterBps.slice(0, BANDS).map((enterBps, band) => ({
-      enterBps,
-      exitBps: exitOf(enterBps),
-      ltvBps: ltvBps - scaled(CUTS_BPS[band] ?? 0),
-    })),
   };
+  return gradedPolicy(policy, scores, { ltvBps, liquidationThresholdBps: thresholdBps });
 }
 
 /** A trailing cap leaves a tenth of the usage free, and this much at least. */
@@ -153,7 +139,7 @@ function capsOf({ reserve, levels }: Choice): CapsParameters | false {
     return { ceilingTokens, minRoomTokens, roomBps: 10_00, refillBps: 50_00, refillPeriod: 3_600 };
   };
   const [supply, borrow] = [ruleOf(reserve.supplyCap), ruleOf(reserve.borrowCap)];
-  const [calmBps, alarmBps] = [levels?.enterBps[0], levels?.enterBps[BANDS]];
+  const [calmBps, alarmBps] = [levels?.enterBps[0], levels?.enterBps[FIRST_RUNG]];
   const shares = { leastShareBps: 25_00, silentShareBps: 50_00 };
   const score = calmBps && alarmBps ? { market: reserve.name, calmBps, alarmBps, ...shares } : null;
   return (supply ?? borrow) !== null && { supply, borrow, score };

@@ -3,6 +3,8 @@ import type { Model } from "../../../committee/inference/model.ts";
 import { probabilityAt, toScoreBps } from "../../../committee/inference/score.ts";
 import { aggregate } from "../../../committee/quorum/aggregate.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
+import { ENOUGH_DAYS } from "./bands.ts";
+import type { ScoreHistory } from "./bands.ts";
 
 /** Hourly closes up to `hour`, oldest first and all of one length. */
 export interface History {
@@ -61,43 +63,46 @@ async function forecast(samples: readonly Float32Array[][], models: readonly Mod
 }
 
 /**
- * The steward's four bands, then the guardian's LTV 0 and freeze. `share` is the part of all hours that reach a level.
- * With a short history a level is the asset's median score to the `power`.
+ * Where trailing caps begin to shrink, then the guardian's LTV 0 and freeze. `share` is the part of all hours that reach a
+ * level. With a short history a level is the asset's median score to the `power`.
  */
 export const LEVELS = [
   { share: 0.08, power: 0.62 },
-  { share: 0.03, power: 0.5 },
-  { share: 0.01, power: 0.4 },
-  { share: 0.003, power: 0.3 },
   { share: 0.001, power: 0.16 },
   { share: 0, power: 0.09 },
 ] as const;
-export const BANDS = 4;
+export const FIRST_RUNG = 1;
 
-/** Fewer days of scores say too little of what is rare. */
-export const ENOUGH_DAYS = 180;
 /** The least distance between two levels, and from either end of the scale. */
 const APART_BPS = 100;
 
-/** The scores at which an asset's policies act, by `LEVELS`. */
+/** The scores at which an asset's caps and guardian act, by `LEVELS`. */
 export interface Levels {
   readonly enterBps: readonly number[];
   readonly medianBps: number;
   readonly days: number;
 }
 
-/** Score plus spread of each hour, as the steward reads it, lowest first. */
-export const risksOf = ({ hours }: Forecasts, models: readonly Model[], fallBps: number): number[] =>
-  hours
-    .map((rows) => {
-      const votes = models.map(({ manifest }, m) => ({
+/** What the committee of these models would have said of a fall. */
+export const scoresOf = (
+  { hours, days }: Forecasts,
+  models: readonly Model[],
+  fallBps: number,
+): ScoreHistory => ({
+  days,
+  hours: hours.map((rows) =>
+    aggregate(
+      models.map(({ manifest }, m) => ({
         value: toScoreBps(probabilityAt(rows[m] ?? [], manifest.gridBps, fallBps)),
         weight: 1,
-      }));
-      const { scoreBps, spreadBps } = aggregate(votes);
-      return scoreBps + spreadBps;
-    })
-    .sort((a, b) => a - b);
+      })),
+    ),
+  ),
+});
+
+/** Score plus spread of each hour, lowest first. */
+export const risksOf = ({ hours }: ScoreHistory): number[] =>
+  hours.map(({ scoreBps, spreadBps }) => scoreBps + spreadBps).sort((a, b) => a - b);
 
 /** @param risks lowest first, at least one */
 export function levelsOf(risks: readonly number[], days: number): Levels {
@@ -108,7 +113,7 @@ export function levelsOf(risks: readonly number[], days: number): Levels {
   const enterBps = LEVELS.map(({ share, power }, i) => {
     const fallback = 10_000 * (Math.max(medianBps, 1) / 10_000) ** power;
     // Only the DAO lowers a rung, so a year without a crash must not make one easy to reach.
-    const seen = i < BANDS ? reachedIn(share) : Math.max(reachedIn(share), fallback);
+    const seen = i < FIRST_RUNG ? reachedIn(share) : Math.max(reachedIn(share), fallback);
     const wanted = 10 * Math.ceil((days < ENOUGH_DAYS ? fallback : seen) / 10);
     before = Math.min(Math.max(wanted, before + APART_BPS), 10_000 - APART_BPS * (LEVELS.length - i));
     return before;

@@ -14,7 +14,7 @@ import type { AssessOptions } from "../command.ts";
 import { startProgress } from "../progress.ts";
 import { AssessError } from "../subject.ts";
 import { seriesOf } from "../symbols.ts";
-import { forecastHistory, risksOf } from "./levels.ts";
+import { forecastHistory, risksOf, scoresOf } from "./levels.ts";
 import type { Forecasts, History } from "./levels.ts";
 import type { Reserve } from "./reserves.ts";
 
@@ -84,7 +84,7 @@ export async function readPrices(
 
 /** Whether a fall of 5 % usually scores under 0.1 %, as for a coin of another currency: the networks know no such asset. */
 function isStill(forecasts: Forecasts, models: readonly Model[]): boolean {
-  const risks = risksOf(forecasts, models, 5_00);
+  const risks = risksOf(scoresOf(forecasts, models, 5_00));
   return (risks[risks.length >> 1] ?? Infinity) < 10;
 }
 

@@ -6,6 +6,8 @@ import type { Crisis } from "./crises.ts";
 import { debtReport, readDebts, studyDebt } from "./debt.ts";
 import { ResearchError } from "../errors.ts";
 import { groupsOf } from "./judge/compare.ts";
+import { loansReport } from "./loans/report.ts";
+import { studyLoans } from "./loans/study.ts";
 import { PLAYED_BASELINES } from "./policies.ts";
 import { judge, poolReport } from "./pool-score/report.ts";
 import { studyWindow } from "./pool-score/study.ts";
@@ -18,16 +20,21 @@ import { jsonOf, replayJsonOf } from "./report/json.ts";
 import { reportOf, writePage } from "./report/page.ts";
 import { replayReport, writeReplayPage } from "./report/replay-page.ts";
 import { judgeWaits, waitsOf, waitsReport } from "./waits.ts";
+import { HISTORY_SYMBOL } from "./window.ts";
 import { writeReport } from "../../command-line/report.ts";
 import { readParameters } from "../../deploy/parameters.ts";
+import { distinct, readExamples } from "../bands/examples.ts";
 import { readForecasters } from "../forecast/manifest.ts";
 import type { Forecaster } from "../forecast/manifest.ts";
 import { openHistory } from "../forecast/history.ts";
+import type { History } from "../forecast/history.ts";
 
 const NETWORK = "demo";
+const SERIES = Object.values(HISTORY_SYMBOL);
 
 /** What a market would have lost in every crisis of a data folder, had each forecaster steered its borrowing. */
 export async function main(options: BacktestOptions): Promise<void> {
+  if (options.loans) return judgeLoans(options);
   const [models, parameters] = [readForecasters(), await readParameters(NETWORK)];
   const fittedUntil = fitEnd(models);
   const history = openHistory(options.data);
@@ -45,30 +52,77 @@ export async function main(options: BacktestOptions): Promise<void> {
     console.log(options.json ? JSON.stringify(study) : debtReport(study));
     return;
   }
-  const events = options.events
-    ? eventsOf(history, parameters, replayed)
-    : options.waits
-      ? waitsOf(parameters)
-      : undefined;
+  if (options.waits) return compareWaits(crises, options, deps, notices);
+  const later = openLater(options, history);
+  const events = options.events ? await eventsOf(deps, replayed) : undefined;
+  const results = await playCrises(crises, options, { ...deps, events }, notices);
+  const loans = options.events ? undefined : await countLoans(options, history, later, models);
+  const groups = groupsOf(results, fittedUntil);
+  const ofCrises = reportOf(results, groups, notices, options.draws);
+  const report = loans === undefined ? ofCrises : `${ofCrises}\n\n${loansReport(loans)}`;
+  if (options.markdown) writePage(report, results);
+  console.log(
+    options.json ? JSON.stringify({ ...jsonOf(results, groups, options.draws), newLoans: loans }) : report,
+  );
+}
+
+async function playCrises(
+  crises: readonly Crisis[],
+  { data }: BacktestOptions,
+  deps: BacktestDeps,
+  notices: string[],
+): Promise<CrisisResult[]> {
   const results: CrisisResult[] = [];
   for (const [i, crisis] of crises.entries()) {
     console.error(`${crisis.name} (${i + 1} of ${crises.length})`);
-    const result = await backtestCrisis(crisis, { ...deps, events }).catch(skipped(crisis, notices));
+    const result = await backtestCrisis(crisis, deps).catch(skipped(crisis, notices));
     if (result !== undefined) results.push(result);
   }
-  if (results.length === 0) throw noCrises(options.data, notices);
+  if (results.length === 0) throw noCrises(data, notices);
   notices.push(...results.flatMap(({ notes }) => notes));
-  if (options.waits) {
-    const study = judgeWaits(results);
-    console.log(
-      options.json ? JSON.stringify({ ...study, notices }) : [waitsReport(study), ...notices].join("\n"),
-    );
-    return;
+  return results;
+}
+
+/** The crises with each wait before a loosening. */
+async function compareWaits(
+  crises: readonly Crisis[],
+  options: BacktestOptions,
+  deps: BacktestDeps,
+  notices: string[],
+): Promise<void> {
+  const events = waitsOf(deps.parameters);
+  const study = judgeWaits(await playCrises(crises, options, { ...deps, events }, notices));
+  console.log(
+    options.json ? JSON.stringify({ ...study, notices }) : [waitsReport(study), ...notices].join("\n"),
+  );
+}
+
+const openLater = ({ later }: BacktestOptions, history: History): History =>
+  later === undefined ? history : openHistory(later, SERIES);
+
+function countLoans(
+  { from, to }: BacktestOptions,
+  history: History,
+  later: History,
+  models: readonly Forecaster[],
+) {
+  console.error("New loans, hour by hour");
+  return studyLoans({ history, later, models, examples: distinct(readExamples()) }, from, to);
+}
+
+/** The new loans alone; printed, and with --markdown written into reports/loans.md. */
+async function judgeLoans(options: BacktestOptions): Promise<void> {
+  const history = openHistory(options.data, SERIES);
+  const later = openLater(options, history);
+  const newLoans = await countLoans(options, history, later, readForecasters());
+  if (newLoans.earlier === null && newLoans.later === null) {
+    const message = `${options.data} has no hour between --from and --to with six weeks of prices before it and a day after it: widen the dates or name another folder.`;
+    throw new ResearchError("BACKTEST_NO_PRICES", message);
   }
-  const groups = groupsOf(results, fittedUntil);
-  const report = reportOf(results, groups, notices, options.draws);
-  if (options.markdown) writePage(report, results);
-  console.log(options.json ? JSON.stringify(jsonOf(results, groups, options.draws)) : report);
+  const notices = [...new Set([...history.notices, ...later.notices])];
+  const report = [loansReport(newLoans), ...notices].join("\n\n");
+  if (options.markdown) writeReport("loans.md", `# Backtest\n\n${report}\n`);
+  console.log(options.json ? JSON.stringify({ newLoans, notices }) : report);
 }
 
 /** How well the pool's score foretold losses; printed, and with --markdown written into reports/pool-score.md. */

@@ -28,18 +28,25 @@ export function steer(
 ): Steering {
   const changes: LtvChange[] = [];
   const paths = ratioPaths(anchors, (asset, anchor) => {
-    const path = new Float64Array(hours).fill(anchor.ltvBps);
     const [parameters, own] = [policies[asset], scores[asset]];
-    if (parameters === undefined || own === undefined) return path;
-    const steward = new Steward(scaledPolicy(parameters, anchor, scale), from - HOUR_S);
-    for (let hour = 0; hour < hours; hour++) {
-      const score = own[hour];
-      if (score !== null && score !== undefined) changes.push(...steward.act(score, from + hour * HOUR_S));
-      path[hour] = steward.ltvBps;
-    }
-    return path;
+    if (parameters === undefined || own === undefined) return new Float64Array(hours).fill(anchor.ltvBps);
+    const steered = steerOne(own, scaledPolicy(parameters, anchor, scale), hours, from);
+    changes.push(...steered.changes);
+    return steered.ltvBps;
   });
   return { paths, changes };
+}
+
+/** One market's LTV after each hour, from its anchor on. */
+export function steerOne(scores: ScorePath, policy: StewardPolicy, hours: number, from: number) {
+  const steward = new Steward(policy, from - HOUR_S);
+  const changes: LtvChange[] = [];
+  const ltvBps = Float64Array.from({ length: hours }, (_, hour) => {
+    const score = scores[hour];
+    if (score !== null && score !== undefined) changes.push(...steward.act(score, from + hour * HOUR_S));
+    return steward.ltvBps;
+  });
+  return { ltvBps, changes };
 }
 
 /** A market's score in one hour, and how far the members disagree about it. */
@@ -184,7 +191,7 @@ export class Steward {
 
 /** What a steward's policy says of one collateral's LTV, around its anchor. Ratios in bps, times in seconds. */
 export interface StewardPolicy extends RuleParameters {
-  readonly anchor: Anchor;
+  readonly anchor: Omit<Anchor, "bonusBps">;
   readonly minGapBps: number;
   readonly maxSpreadToLoosenBps: number;
   readonly loosenExpiry: number;
@@ -197,7 +204,11 @@ const FULL_BPS = 10_000;
  * The same policy for a forecaster that speaks louder or softer: every band is entered and left at `scale` times the
  * score. The LTVs, steps, waits and budgets stay the DAO's. A band beyond 100 % is never entered.
  */
-export function scaledPolicy(parameters: StewardParameters, anchor: Anchor, scale: number): StewardPolicy {
+export function scaledPolicy(
+  parameters: StewardParameters,
+  anchor: StewardPolicy["anchor"],
+  scale: number,
+): StewardPolicy {
   const scaled = (bps: number): number => Math.max(1, Math.round(bps * scale));
   const bands = parameters.bands.map(({ enterBps, exitBps, ltvBps }) => {
     const enter = scaled(enterBps);

@@ -19,6 +19,12 @@ export const HISTORY_SYMBOL = { WETH: "ETH", WBTC: "BTC", LINK: "LINK" } as cons
 export type PricedCollateral = keyof typeof HISTORY_SYMBOL;
 export const PRICED: readonly PricedCollateral[] = ["WETH", "WBTC", "LINK"];
 
+/** Hours of a history: the index of the first, and how many. */
+export interface Span {
+  readonly firstIndex: number;
+  readonly hours: number;
+}
+
 /** A crisis and the ninety days before it, ready to be lived through. */
 export type Window = ReturnType<typeof windowOf>;
 

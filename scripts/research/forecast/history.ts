@@ -37,9 +37,9 @@ export interface History {
 }
 
 /** Reads the closes of the panel's assets that a folder has; one that it lacks is a notice. Throws MarketDataError. */
-export function readPanelCloses(folder: string): MarketCloses {
-  const found = readCloses(folder, PANEL);
-  const absent = PANEL.filter((symbol) => !found.closes.has(symbol));
+export function readPanelCloses(folder: string, panel = PANEL): MarketCloses {
+  const found = readCloses(folder, panel);
+  const absent = panel.filter((symbol) => !found.closes.has(symbol));
   const notices = absent.map(
     (symbol) => `There is no column ${symbol}, nor a file of its market: it is left out.`,
   );
@@ -47,8 +47,8 @@ export function readPanelCloses(folder: string): MarketCloses {
 }
 
 /** Reads a data folder and runs the node's own feature engine over its closes. Throws MarketDataError and ResearchError. */
-export function openHistory(folder: string): History {
-  const prices = readPanelCloses(folder);
+export function openHistory(folder: string, panel = PANEL): History {
+  const prices = readPanelCloses(folder, panel);
   const history = historyOf(prices);
   return { ...history, notices: [...prices.notices, ...history.notices] };
 }

@@ -9,7 +9,7 @@ import { feeAt } from "./pool.ts";
 import type { Step } from "./replay.ts";
 import { knownHours } from "./window.ts";
 import type { Hour, Window } from "./window.ts";
-import { normalCdf } from "../metrics/probability.ts";
+import { normalCdf } from "../../market-data/normal.ts";
 
 /** Fixed beforehand, in round figures: 0.01 % as the real pool has it, 1 % from a score of one half on. */
 export const POLICY: FeePolicy = { minFee: 100, maxFee: 10_000, blindFee: 500, low: 5_00, high: 50_00 };

@@ -106,7 +106,8 @@ export function prAucDifference(
   return interval(difference(new Float64Array(blocks.count).fill(1)), blocks, draws, difference);
 }
 
-function interval(
+/** A figure with the bounds that its statistic has over draws of the blocks. */
+export function interval(
   mean: number,
   blocks: Blocks,
   draws: number,

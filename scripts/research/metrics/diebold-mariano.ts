@@ -1,4 +1,5 @@
-import { mean, normalCdf } from "./probability.ts";
+import { normalCdf } from "../../market-data/normal.ts";
+import { mean } from "./probability.ts";
 
 /**
  * Diebold and Mariano (1995) test of equal accuracy. Losses are first averaged over assets to one series in time, because

@@ -1,10 +1,10 @@
 import { toScoreBps } from "../../../../committee/inference/score.ts";
 import type { History } from "../../forecast/history.ts";
-import type { HourScore } from "../steward.ts";
+import type { ScorePath } from "../steward.ts";
 import { HISTORY_SYMBOL } from "../window.ts";
-import type { Window } from "../window.ts";
+import type { PricedCollateral, Span, Window } from "../window.ts";
 import type { Thresholds, WindowScores } from "./models.ts";
-import { normalCdf } from "../../metrics/probability.ts";
+import { normalCdf } from "../../../market-data/normal.ts";
 
 type Arithmetic = (closes: Closes, fall: number, from: number, to: number) => (number | null)[];
 
@@ -22,14 +22,24 @@ export function arithmeticScores(
   thresholds: Thresholds,
 ): WindowScores {
   return Object.fromEntries(
-    window.assets.map((asset) => {
-      const closes = history.assets.find(({ symbol }) => symbol === HISTORY_SYMBOL[asset])?.closes ?? [];
-      const [from, to] = [window.firstIndex, window.firstIndex + window.hours];
-      const scores = forecast(closes, thresholds[asset] / 10_000, from, to).map((p): HourScore | null =>
-        p === null ? null : { scoreBps: toScoreBps(p), spreadBps: 0 },
-      );
-      return [asset, scores];
-    }),
+    window.assets.map((asset) => [
+      asset,
+      arithmeticPath(history, window, forecast, asset, thresholds[asset]),
+    ]),
+  );
+}
+
+/** The same of one collateral, over any hours. */
+export function arithmeticPath(
+  history: History,
+  { firstIndex, hours }: Span,
+  forecast: Arithmetic,
+  asset: PricedCollateral,
+  fallBps: number,
+): ScorePath {
+  const closes = history.assets.find(({ symbol }) => symbol === HISTORY_SYMBOL[asset])?.closes ?? [];
+  return forecast(closes, fallBps / 10_000, firstIndex, firstIndex + hours).map((p) =>
+    p === null ? null : { scoreBps: toScoreBps(p), spreadBps: 0 },
   );
 }
 

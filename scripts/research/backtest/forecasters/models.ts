@@ -10,8 +10,8 @@ import type { Rows } from "../../forecast/rows.ts";
 import { HOUR_S } from "../../../market-data/hours.ts";
 import type { ScorePath, HourScore } from "../steward.ts";
 import { COMMITTEE } from "../policies.ts";
-import { HISTORY_SYMBOL } from "../window.ts";
-import type { PricedCollateral, Window } from "../window.ts";
+import { HISTORY_SYMBOL, PRICED } from "../window.ts";
+import type { PricedCollateral, Span, Window } from "../window.ts";
 
 /** Scores of one forecaster for every priced collateral of a window. */
 export type WindowScores = Partial<Record<PricedCollateral, ScorePath>>;
@@ -47,10 +47,21 @@ export async function modelScores(
   return scores;
 }
 
+/** Runs the members among some models over a span. Resolves with the committee's scores of any collateral and fall. */
+export async function committeeScores(
+  history: History,
+  span: Span,
+  models: readonly Forecaster[],
+): Promise<(asset: PricedCollateral, fallBps: number) => ScorePath> {
+  const members = models.filter(({ kind }) => kind === "member");
+  const { rows, forecasts } = await forecastWindow(history, { ...span, assets: [...PRICED] }, members);
+  return (asset, fallBps) => scoresOf(history, span, rows, forecasts, asset, fallBps);
+}
+
 /** What models say of a window's assets, every hour or one in so many. */
 export async function forecastWindow(
   history: History,
-  window: Window,
+  window: Span & Pick<Window, "assets">,
   models: readonly Forecaster[],
   every = 1,
 ): Promise<{ rows: Rows; forecasts: Forecast[] }> {
@@ -64,7 +75,7 @@ export async function forecastWindow(
 
 function scoresOf(
   history: History,
-  window: Window,
+  window: Span,
   rows: Rows,
   forecasts: readonly Forecast[],
   asset: PricedCollateral,

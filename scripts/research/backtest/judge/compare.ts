@@ -107,7 +107,7 @@ export type Group = ReturnType<typeof groupOf>;
 
 /**
  * All crises; all but the one in which the control lost most, since one crisis must not carry the verdict; and apart from
- * each other those before and after the date up to which models were fitted and the deployed bands were set from history;
+ * each other those before and after the date up to which models were fitted;
  * and the same for the windows of --replays and all that lies outside them.
  */
 export function groupsOf(crises: readonly CrisisResult[], fittedUntil: number): Group[] {

@@ -21,7 +21,6 @@ import type { Crisis } from "../crises.ts";
 import { guard, guardedPaths } from "../guardian.ts";
 import { playDraw, stageOf } from "../replay.ts";
 import type { HourScore } from "../steward.ts";
-import { meanSquare } from "../replays/rule.ts";
 import { forecastWindow } from "../forecasters/models.ts";
 import { HISTORY_SYMBOL, PRICED, windowOf } from "../window.ts";
 import type { PricedCollateral, Window } from "../window.ts";
@@ -54,6 +53,8 @@ const DAY_HOURS = 24;
 /** A fall of ten per cent, after which a loan near liquidation is due. */
 const NEAR = 0.9;
 const VOLATILITY_HOURS = 72;
+/** With fewer of these hours known there is no volatility. */
+const KNOWN_SHARE = 0.75;
 /** What a node holds of the past. */
 const HELD_HOURS = 1_100;
 
@@ -226,7 +227,9 @@ function nearShare(loans: readonly Loan[]): number {
 function volatilityAt({ assets }: History, index: number): number {
   const ether = assets.find(({ symbol }) => symbol === "ETH");
   const returns = ether?.logReturn1.subarray(index - VOLATILITY_HOURS + 1, index + 1);
-  return Math.sqrt(DAY_HOURS * (meanSquare(returns ?? new Float64Array()) ?? NaN));
+  const known = (returns ?? new Float64Array()).filter((value) => !Number.isNaN(value));
+  if (known.length < KNOWN_SHARE * VOLATILITY_HOURS) return NaN;
+  return Math.sqrt(DAY_HOURS * (known.reduce((sum, value) => sum + value * value, 0) / known.length));
 }
 
 function halfLost(badDebtUsd: Float64Array, debtUsd: Float64Array, crisisHour: number): number | null {

@@ -9,7 +9,7 @@ import type { Bracket } from "./capacity.ts";
 import { RIVALS, matchPolicies } from "./match.ts";
 import { mixed, partAtEqualLoss } from "./drawings.ts";
 import type { Pair } from "./drawings.ts";
-import { heldOutParameters, ruleShares } from "./rule.ts";
+import { heldOutParameters, ruleScores, ruleShares } from "./rule.ts";
 import { trialsOf } from "./trials.ts";
 import type { Setting, Trial } from "./trials.ts";
 import type { ReplayWindow } from "./windows.ts";
@@ -30,7 +30,7 @@ export interface ReplayedPolicy extends Bracket {
 export type Replay = ReturnType<typeof replayOf>;
 export type Replays = Awaited<ReturnType<typeof replay>>;
 
-export interface ReplayDeps extends Pick<BacktestDeps, "history" | "parameters" | "draws"> {
+export interface ReplayDeps extends Omit<BacktestDeps, "events"> {
   /** Crises that the bands must not know, with their lead-ins. */
   readonly leftOut: readonly Crisis[];
 }
@@ -47,9 +47,9 @@ interface Played {
  * leaves the crises out.
  */
 export async function replay(windows: readonly ReplayWindow[], deps: ReplayDeps) {
-  const { history, parameters: deployed, draws, leftOut } = deps;
-  const rule = ruleShares(history, leftOut, thresholdsOf(deployed));
-  const policies = { heldOut: heldOutParameters(deployed, rule), deployed };
+  const { parameters: deployed, draws, leftOut } = deps;
+  const scores = (await ruleScores(deps, leftOut))(thresholdsOf(deployed));
+  const policies = { heldOut: heldOutParameters(deployed, scores), deployed };
   const matched = matchPolicies(windows, policies.heldOut);
   const played: Played[] = [];
   for (const [w, one] of windows.entries()) {
@@ -58,8 +58,8 @@ export async function replay(windows: readonly ReplayWindow[], deps: ReplayDeps)
   const parts = new Map([STATIC, ...RIVALS].map((id) => [id, partOver(played, id, "one")]));
   return {
     draws,
-    /** What the bands are multiples of, with and without these windows. */
-    rule,
+    /** The chance of each market's event in a stormy hour, with and without these windows. */
+    rule: ruleShares(scores),
     windows: played.map((one) => replayOf(one, parts)),
   };
 }

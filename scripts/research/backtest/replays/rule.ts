@@ -1,140 +1,97 @@
+import { ENOUGH_DAYS, gradedPolicy, scoreReachedIn } from "../../../assess/draft/bands.ts";
+import type { ScoreHistory } from "../../../assess/draft/bands.ts";
 import type { DeploymentParameters } from "../../../deploy/parameters.ts";
 import { DAY_HOURS, HOUR_S } from "../../../market-data/hours.ts";
-import { hourIndex } from "../../forecast/history.ts";
-import type { AssetHistory, History } from "../../forecast/history.ts";
-import { thresholdsOf } from "../anchors.ts";
-import type { PriceEvent } from "../backtest.ts";
+import { RULE_FROM, RULE_UNTIL, scoredHours, spanOf } from "../../bands/years.ts";
+import { anchorsOf, thresholdsOf } from "../anchors.ts";
+import type { BacktestDeps, PriceEvent } from "../backtest.ts";
 import type { Crisis } from "../crises.ts";
+import { committeeScores } from "../forecasters/models.ts";
 import type { Thresholds } from "../forecasters/models.ts";
 import { withRungs } from "../guardian.ts";
 import { COMMITTEE, FALLS_BPS } from "../policies.ts";
-import { HISTORY_SYMBOL, LEAD_IN_DAYS, PRICED } from "../window.ts";
+import { LEAD_IN_DAYS, PRICED } from "../window.ts";
 import type { PricedCollateral } from "../window.ts";
 
-/** Hours of a history, from the first index up to the other. */
-export interface Span {
-  readonly first: number;
-  readonly end: number;
-}
+type ByAsset<T> = Readonly<Record<PricedCollateral, T>>;
+type WithAndWithout<T> = Readonly<Record<"all" | "heldOut", T>>;
 
-/** The bands of deployments/parameters/demo.json were set on hours before this date. */
-export const RULE_UNTIL: number = Date.UTC(2023, 6, 1) / 1_000;
-const VOLATILITY_HOURS = 72;
-const KNOWN_SHARE = 0.75;
-const LOUDEST = 10;
-/** An hour's event looks a day ahead. */
-const EVENT_HOURS = 24;
+/** The committee's scores in the years that the examples were set on: of all hours, and without some windows. */
+export type RuleScores = ByAsset<WithAndWithout<ScoreHistory>>;
 
-/**
- * The figure that the deployed bands are multiples of: among the tenth of hours with the highest 72-hour volatility, the
- * share in which the market's event followed within a day. No forecast and no loss is part of it. The steward's bands
- * begin at 0.9, 1.1, 1.3 and 1.5 of it and end at 0.85 of that; the guardian sets LTV 0 at 1.7, and freezes at 1.85 of it.
- * @param fall the event's, as a share
- * @param leftOut hours that count for nothing
- */
-export function stormyShare(
-  { logReturn1, min24 }: Pick<AssetHistory, "logReturn1" | "min24">,
-  fall: number,
-  until: number,
-  leftOut: readonly Span[] = [],
-): number {
-  const depth = Math.log1p(-fall);
-  const hours: { readonly volatility: number; readonly fell: boolean }[] = [];
-  for (let hour = VOLATILITY_HOURS; hour < until; hour++) {
-    const lowest = min24[hour] ?? NaN;
-    if (Number.isNaN(lowest) || leftOut.some(({ first, end }) => hour >= first && hour < end)) continue;
-    const volatility = meanSquare(logReturn1.subarray(hour - VOLATILITY_HOURS + 1, hour + 1));
-    if (volatility !== undefined) hours.push({ volatility, fell: lowest <= depth });
-  }
-  hours.sort((a, b) => b.volatility - a.volatility);
-  const loudest = hours.slice(0, Math.floor(hours.length / LOUDEST));
-  return loudest.filter(({ fell }) => fell).length / loudest.length;
-}
+/** The middle of the stormiest tenth of hours. */
+const STORMY_SHARE = 0.05;
 
-/** Undefined where too few are known. */
-export function meanSquare(returns: Float64Array): number | undefined {
-  let [sum, known] = [0, 0];
-  for (const value of returns) {
-    if (Number.isNaN(value)) continue;
-    sum += value * value;
-    known += 1;
-  }
-  return known < KNOWN_SHARE * returns.length ? undefined : sum / known;
-}
+const byAsset = <T>(of: (asset: PricedCollateral) => T): ByAsset<T> => ({
+  WETH: of("WETH"),
+  WBTC: of("WBTC"),
+  LINK: of("LINK"),
+});
 
-/** A collateral's share by the rule with all hours, and without those of the replayed windows. */
-export interface RuleShares {
-  readonly all: number;
-  readonly heldOut: number;
-}
-
-/** The rule's shares of every priced collateral; an hour whose event looks into a window is left out with it. */
-export function ruleShares(
-  history: History,
-  crises: readonly Pick<Crisis, "from" | "to">[],
-  thresholds: Thresholds,
-): Readonly<Record<PricedCollateral, RuleShares>> {
-  const until = hourIndex(history, RULE_UNTIL);
-  const leftOut = crises.map(({ from, to }) => ({
-    first: hourIndex(history, from - (LEAD_IN_DAYS * DAY_HOURS + EVENT_HOURS) * HOUR_S),
-    end: hourIndex(history, to),
-  }));
-  const of = (asset: PricedCollateral): RuleShares => {
-    const own = history.assets.find(({ symbol }) => symbol === HISTORY_SYMBOL[asset]);
-    if (own === undefined) return { all: NaN, heldOut: NaN };
-    const fall = thresholds[asset] / 10_000;
-    return { all: stormyShare(own, fall, until), heldOut: stormyShare(own, fall, until, leftOut) };
+/** Forecasts those years once, for any falls. A crisis is left out with its lead-in. */
+export async function ruleScores(
+  { history, models }: Pick<BacktestDeps, "history" | "models">,
+  leftOut: readonly Pick<Crisis, "from" | "to">[],
+): Promise<(falls: Thresholds) => RuleScores> {
+  const span = spanOf(history, RULE_FROM, RULE_UNTIL);
+  const scoresOf = await committeeScores(history, span, models);
+  const isKept = (hour: number): boolean => {
+    const at = history.firstHour + (span.firstIndex + hour) * HOUR_S;
+    return leftOut.every(({ from, to }) => at < from - LEAD_IN_DAYS * DAY_HOURS * HOUR_S || at >= to);
   };
-  const [weth, wbtc, link] = PRICED.map(of) as [RuleShares, RuleShares, RuleShares];
-  return { WETH: weth, WBTC: wbtc, LINK: link };
+  return (falls) =>
+    byAsset((asset) => {
+      const path = scoresOf(asset, falls[asset]);
+      return { all: scoredHours(path), heldOut: scoredHours(path.filter((_, hour) => isKept(hour))) };
+    });
+}
+
+/** The chance of each market's event in a stormy hour; NaN where the history is too short to say. */
+export function ruleShares(scores: RuleScores): ByAsset<WithAndWithout<number>> {
+  const stormy = (some: ScoreHistory): number =>
+    some.days < ENOUGH_DAYS ? NaN : scoreReachedIn(some, STORMY_SHARE) / 10_000;
+  return byAsset((asset) => ({ all: stormy(scores[asset].all), heldOut: stormy(scores[asset].heldOut) }));
 }
 
 /**
- * The deployed thresholds as the rule would have set them without the windows: those of bands and rungs moved by what
- * leaving the windows out moves the rule's share. A collateral without a share keeps its own.
+ * The deployed policies as they would have been set without the windows: the bands by their rule, the rungs moved as the
+ * stormy hours' score moves. A collateral with too short a history keeps its own.
  */
 export function heldOutParameters(
   parameters: DeploymentParameters,
-  shares: Readonly<Partial<Record<string, RuleShares>>>,
+  scores: RuleScores,
 ): DeploymentParameters {
-  const moved = (asset: string): (<T extends Threshold>(one: T) => T) => {
-    const { all, heldOut } = shares[asset] ?? { all: 1, heldOut: 1 };
-    const ratio = heldOut / all > 0 ? heldOut / all : 1;
-    return (one) => ({
-      ...one,
-      enterBps: Math.round(one.enterBps * ratio),
-      exitBps: Math.round(one.exitBps * ratio),
-    });
-  };
-  const steward = Object.entries(parameters.steward).map(([asset, policy]) => {
-    return [asset, { ...policy, bands: policy.bands.map(moved(asset)) }] as const;
-  });
-  const guardian = Object.entries(parameters.guardian).map(
-    ([asset, policy]) => [asset, withRungs(policy, moved(asset))] as const,
-  );
-  return { ...parameters, steward: Object.fromEntries(steward), guardian: Object.fromEntries(guardian) };
+  const [steward, guardian] = [{ ...parameters.steward }, { ...parameters.guardian }];
+  const [anchors, shares] = [anchorsOf(parameters), ruleShares(scores)];
+  for (const asset of PRICED) {
+    const [policy, ladder, ratio] = [
+      steward[asset],
+      guardian[asset],
+      shares[asset].heldOut / shares[asset].all,
+    ];
+    if (!(ratio > 0)) continue;
+    const moved = (bps: number): number => Math.round(bps * ratio);
+    if (policy) steward[asset] = gradedPolicy(policy, scores[asset].heldOut, anchors[asset]);
+    if (ladder)
+      guardian[asset] = withRungs(ladder, (rung) => ({
+        ...rung,
+        enterBps: moved(rung.enterBps),
+        exitBps: moved(rung.exitBps),
+      }));
+  }
+  return { ...parameters, steward, guardian };
 }
 
 /** The deployed event and others, each with the bands that the rule gives it without some windows. */
-export function eventsOf(
-  history: History,
-  parameters: DeploymentParameters,
+export async function eventsOf(
+  deps: Omit<BacktestDeps, "draws">,
   leftOut: readonly Crisis[],
-): Record<string, PriceEvent> {
-  const own = thresholdsOf(parameters);
-  const deployed = ruleShares(history, leftOut, own);
-  const event = (thresholds: Thresholds): PriceEvent => {
-    const shares = ruleShares(history, leftOut, thresholds);
-    const moved = PRICED.map((asset) => [asset, { ...shares[asset], all: deployed[asset].all }] as const);
-    return { thresholds, steward: heldOutParameters(parameters, Object.fromEntries(moved)).steward };
-  };
-  const others = FALLS_BPS.map(
-    (bps) => [`${bps / 100} %`, event({ WETH: bps, WBTC: bps, LINK: bps })] as const,
-  );
-  return { [COMMITTEE]: event(own), ...Object.fromEntries(others) };
-}
-
-interface Threshold {
-  readonly enterBps: number;
-  readonly exitBps: number;
+): Promise<Record<string, PriceEvent>> {
+  const scoresAt = await ruleScores(deps, leftOut);
+  const event = (thresholds: Thresholds): PriceEvent => ({
+    thresholds,
+    steward: heldOutParameters(deps.parameters, scoresAt(thresholds)).steward,
+  });
+  const others = FALLS_BPS.map((bps) => [`${bps / 100} %`, event(byAsset(() => bps))] as const);
+  return { [COMMITTEE]: event(thresholdsOf(deps.parameters)), ...Object.fromEntries(others) };
 }

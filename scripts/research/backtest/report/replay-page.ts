@@ -150,7 +150,7 @@ function worseLine(
 
 function ruleTable(rule: Replays["rule"]): string {
   return table(
-    ["collateral", "q, all hours before 2023-07", "q without these windows"],
+    ["collateral", "score that 5 % of hours reach, 2022-07 to 2024-06", "without these windows"],
     PRICED.map((asset) => [asset, percent(rule[asset].all), percent(rule[asset].heldOut)]),
   );
 }

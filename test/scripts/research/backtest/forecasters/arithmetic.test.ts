@@ -6,7 +6,7 @@ import {
   historicalVar,
   shifted,
 } from "../../../../../scripts/research/backtest/forecasters/arithmetic.ts";
-import { normalCdf } from "../../../../../scripts/research/metrics/probability.ts";
+import { normalCdf } from "../../../../../scripts/market-data/normal.ts";
 import { expectNearly } from "../../../../fixtures/nearly.ts";
 
 /** A seeded walk with hourly volatility `sigma`. */

@@ -1,0 +1,14 @@
+import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { FOLDER } from "../../committee/lib/command-line/values.ts";
+import { runCommand } from "../command-line/run.ts";
+
+const command = defineCommand({
+  call: "npm run bands --",
+  about: `Sets the steward's bands and steps in every example of deployments/parameters/ that moves an LTV, from the committee's
+scores of the two years before 2024-07, and prints how rare a score was on each market.`,
+  options: { data: { value: FOLDER, required: true, about: "must hold the hourly prices" } },
+  example: "--data data",
+  read: (options) => options,
+});
+
+await runCommand(command, () => import("./bands/main.ts"));

@@ -1,0 +1,74 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { z } from "zod";
+import { familyOf } from "../../assess/symbols.ts";
+import { liquidationBufferBps } from "../../deploy/markets.ts";
+import { bps, stewardSchema } from "../../deploy/policies.ts";
+import type { ReserveTerms, StewardParameters } from "../../deploy/policies.ts";
+import { HISTORY_SYMBOL, PRICED } from "../backtest/window.ts";
+import type { PricedCollateral } from "../backtest/window.ts";
+import { ResearchError } from "../errors.ts";
+
+/** The examples whose steward moves an LTV. On Morpho's vaults it moves a cap alone, and only downwards. */
+const EXAMPLES: readonly string[] = [
+  "demo",
+  "localhost",
+  "ethereum",
+  "arbitrum",
+  "avalanche",
+  "base",
+  "optimism",
+  "polygon",
+  "compound",
+];
+
+/** A collateral that an example steers. */
+export interface Example {
+  readonly name: string;
+  readonly symbol: string;
+  /** Whose price it follows. */
+  readonly asset: PricedCollateral;
+  readonly ratios: Omit<ReserveTerms, "decimals">;
+  /** Of its market's event. */
+  readonly fallBps: number;
+  readonly policy: StewardParameters;
+}
+
+const fileSchema = z.object({
+  reserves: z.record(z.string(), z.unknown()),
+  steward: z.record(z.string(), stewardSchema),
+});
+const ratiosSchema = z.object({ ltvBps: bps, liquidationThresholdBps: bps });
+
+export const pathOf = (name: string): string =>
+  join(import.meta.dirname, "..", "..", "..", "deployments", "parameters", `${name}.json`);
+
+/** Every steered collateral of the examples. Throws ResearchError for one whose price no study reads. */
+export const readExamples = (): Example[] =>
+  EXAMPLES.flatMap((name) => {
+    const { reserves, steward } = fileSchema.parse(JSON.parse(readFileSync(pathOf(name), "utf8")));
+    return Object.entries(steward).map(([symbol, policy]) => {
+      const ratios = ratiosSchema.parse(reserves[symbol]);
+      return {
+        name,
+        symbol,
+        asset: assetOf(name, symbol),
+        ratios,
+        fallBps: liquidationBufferBps(ratios),
+        policy,
+      };
+    });
+  });
+
+function assetOf(name: string, symbol: string): PricedCollateral {
+  const asset = PRICED.find((one) => HISTORY_SYMBOL[one] === (familyOf(symbol)?.follows ?? symbol));
+  if (asset !== undefined) return asset;
+  const message = `${name}.json steers ${symbol}, which follows none of ETH, BTC and LINK: give your own file another name.`;
+  throw new ResearchError("BACKTEST_USAGE", message);
+}
+
+/** Examples with the same price and ratios count once, under the first one's name. */
+export const distinct = (examples: readonly Example[]): Example[] =>
+  [...Map.groupBy(examples, ({ asset, ratios }) => JSON.stringify([asset, ratios])).values()].flatMap(
+    ([first]) => first ?? [],
+  );

@@ -1,0 +1,21 @@
+import type { ScoreHistory } from "../../assess/draft/bands.ts";
+import { DAY_HOURS } from "../../market-data/hours.ts";
+import type { ScorePath } from "../backtest/steward.ts";
+import type { Span } from "../backtest/window.ts";
+import { hourIndex } from "../forecast/history.ts";
+import type { History } from "../forecast/history.ts";
+
+/** The examples' bands are set on two years, as a draft's are: these, in unix seconds. */
+export const [RULE_FROM, RULE_UNTIL] = [Date.UTC(2022, 6, 1) / 1_000, Date.UTC(2024, 6, 1) / 1_000];
+
+/** The hours that a history has from one moment up to another. */
+export function spanOf(history: History, from: number, to: number): Span {
+  const firstIndex = hourIndex(history, from);
+  return { firstIndex, hours: Math.max(0, hourIndex(history, to) - firstIndex) };
+}
+
+/** The hours of a path that have a score. */
+export function scoredHours(path: ScorePath): ScoreHistory {
+  const hours = path.filter((score) => score !== null);
+  return { hours, days: hours.length / DAY_HOURS };
+}
