@@ -69,7 +69,10 @@ describe("npx breakwater deploy on a deployment that stands", function () {
       105_00,
     );
     expect(await trial.deploy("dao").catch(String)).to.contain("correct reserves.WBTC");
-    trial.edit((file) => (file.reserves["WBTC"]!.ltvBps = 72_50));
+    trial.edit(({ reserves: own, steward }) => {
+      own["WBTC"]!.ltvBps = 72_50;
+      for (const band of steward["WBTC"]!.bands) band.ltvBps -= 50;
+    });
     expect(await carryOut()).to.contain("Cancel an operation that the file no longer has");
     expect(await trial.check()).to.match(GREEN);
   });

@@ -69,7 +69,7 @@ describe("npx breakwater deploy", function () {
     interface File {
       chainId: number;
       addressesProvider: string;
-      reserves: Record<string, { feed: string; ltvBps: number }>;
+      reserves: Record<string, { feed: string; liquidationThresholdBps: number }>;
       steward: Record<string, { eModes: object }>;
     }
     const faults: readonly (readonly [string, (file: File) => void])[] = [
@@ -81,7 +81,7 @@ describe("npx breakwater deploy", function () {
         "eModes names [3]",
         ({ steward }) => (steward["WETH"]!.eModes = { fromBand: 1, followed: [], left: [3] }),
       ],
-      ["WETH has an LTV of 8000", ({ reserves }) => (reserves["WETH"]!.ltvBps = 79_00)],
+      ["WETH has an LTV of 8000", ({ reserves }) => (reserves["WETH"]!.liquidationThresholdBps = 84_00)],
     ];
     for (const [sentence, spoil] of faults) {
       const file = JSON.parse(readFileSync(join(folder, TRIAL), "utf8")) as File;

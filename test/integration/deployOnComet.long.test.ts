@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { network } from "hardhat";
+import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { deployComet } from "../fixtures/adapters/deployComet.ts";
 import type { CometMarketDouble } from "../fixtures/adapters/deployComet.ts";
 import { DAO, GREEN, anExample } from "../fixtures/anExample.ts";
@@ -7,6 +8,9 @@ import type { Example } from "../fixtures/anExample.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
+
+/** The market here has another LTV than the example's, and bands go with their LTV. */
+const forAnLtvOf80 = (await readParameters("localhost")).steward["WETH"];
 
 describe("npx breakwater deploy on Compound v3", function () {
   this.timeout(1_800_000);
@@ -28,6 +32,7 @@ describe("npx breakwater deploy on Compound v3", function () {
       decimals,
     });
     return anExample(connection, "compound", {
+      steward: { WETH: { ...forAnLtvOf80, minContributorsToLoosen: 3 } },
       comet: {
         market: address,
         configurator: configurator.target,

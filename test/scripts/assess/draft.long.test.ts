@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { draft } from "../../../scripts/assess/draft/main.ts";
-import { LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
+import { FIRST_RUNG, LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
 import { checkAaveMarkets } from "../../../scripts/deploy/aave-checks.ts";
 import { checkBounds } from "../../../scripts/deploy/bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
@@ -20,9 +20,8 @@ describe("The levels of a draft", () => {
 
   it("are reached by the stated share of a long history, and no rung is below the fallback", () => {
     const { enterBps } = levelsOf(even, 365);
-    for (const [i, { share }] of LEVELS.slice(0, 2).entries())
-      expectNearly(even.filter((risk) => risk >= enterBps[i]!).length / even.length, share, 0.003);
-    expect(enterBps.slice(4)).to.deep.equal(levelsOf(even, 10).enterBps.slice(4));
+    expectNearly(even.filter((risk) => risk >= enterBps[0]!).length / even.length, LEVELS[0].share, 0.003);
+    expect(enterBps.slice(FIRST_RUNG)).to.deep.equal(levelsOf(even, 10).enterBps.slice(FIRST_RUNG));
   });
 
   it("follow from the median alone where the history is short", () => {
@@ -102,6 +101,9 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
     checkBounds(input.parameters, input.members, 64);
     await input.protocol.checkMarkets(guarded);
     expect(input.parameters.reserves["weETH"]).to.include({ pricedBy: "rate" });
+    const policies = Object.values(input.parameters.steward);
+    expect(new Set(policies.map(({ bands }) => bands.length))).to.deep.equal(new Set([8]));
+    expect(new Set(policies.flatMap(({ eModes }) => eModes?.fromBand ?? []))).to.deep.equal(new Set([8]));
     expect(input.parameters.bonds).to.include({ token: "WETH", minimumBond: 1 });
 
     const weETH = markets.find(({ symbol }) => symbol === "weETH")!;

@@ -71,11 +71,10 @@ describe("Supply caps in deployments/parameters", () => {
       const terms = { bonusBps: BigInt(liquidationBonusBps), feeBps: 0n };
       const hours = parameters.oracle.horizon / 3_600;
       const fits = (share: number) => fittingCap(terms, share * depthUsd!, priceUsd, hours);
-      const lost = (1 - stressed.LINK / calm.LINK) / bands.length;
-      const caps = [supplyCap!.anchorTokens, ...bands.map(({ supplyCapTokens }) => supplyCapTokens!)];
       // Three digits say as much as a depth does.
-      caps.forEach((cap, band) =>
-        expect(cap).to.be.within(0.99 * fits(1 - band * lost), fits(1 - band * lost)),
-      );
+      expect(supplyCap!.anchorTokens).to.be.within(0.99 * fits(1), fits(1));
+      const left = fits(stressed.LINK / calm.LINK);
+      expect(bands.at(-1)!.supplyCapTokens).to.be.within(0.99 * left, left);
+      for (const band of bands.slice(0, -1)) expect(band.supplyCapTokens).to.equal(supplyCap!.anchorTokens);
     });
 });

@@ -59,7 +59,13 @@ const WARM_HOURS = 240;
  * by the reflection principle, without drift. Gives the forecasts of hours `from` to `to` (exclusive); null while the
  * memory is not warm and in hours without a close.
  */
-export function ewma(closes: Closes, fall: number, from: number, to: number): (number | null)[] {
+export function ewma(
+  closes: Closes,
+  fall: number,
+  from: number,
+  to: number,
+  decay = DECAY,
+): (number | null)[] {
   const depth = Math.log1p(-fall);
   const probabilities: (number | null)[] = [];
   let variance = 0;
@@ -70,7 +76,7 @@ export function ewma(closes: Closes, fall: number, from: number, to: number): (n
     const squared = Math.log(close / before) ** 2;
     if (!Number.isNaN(squared)) {
       // The first hours weigh alike, so that the memory does not start at nothing.
-      const weight = Math.max(1 - DECAY, 1 / (seen + 1));
+      const weight = Math.max(1 - decay, 1 / (seen + 1));
       variance += weight * (squared - variance);
       seen += 1;
     }

@@ -5,7 +5,7 @@ import type { LoansStudy, Years } from "./study.ts";
 
 type Market = Years["markets"][number];
 
-const METHOD = `Each hour one loan opens at the limit, after the steward has acted. It is lost if an hourly close within a day takes it to the liquidation threshold. The fixed LTV is the steward's mean, so it lends as much. The EWMA drives bands of the same rule; against it, each is first set against its own fixed LTV. Below zero is better; brackets are 90 % bounds over months. Examples with the same price and ratios count once.`;
+const METHOD = `Each hour one loan opens at the limit, after the steward has acted. It is lost if an hourly close within a day takes it to the liquidation threshold. The fixed LTV is the steward's mean, so it lends as much. An EWMA with a half-life of two days drives bands of the same rule; against it, each is first set against its own fixed LTV. Below zero is better; brackets are 90 % bounds over months. Examples with the same price and ratios count once.`;
 
 /** What people read of the new loans, earlier and later years apart. */
 export function loansReport({ earlier, later }: LoansStudy): string {
@@ -69,6 +69,7 @@ function failures(markets: readonly Market[]): string {
   return [
     line("More loans lost than at the fixed LTV", ({ lost, lostAtFixed }) => lost > lostAtFixed),
     line("Not shown to beat the fixed LTV", ({ againstFixed }) => (againstFixed.hi ?? 0) >= 0),
+    line("Worse than the EWMA", ({ againstEwma }) => (againstEwma?.mean ?? 0) > 0),
     line("Not shown to beat the EWMA", ({ againstEwma }) => (againstEwma?.hi ?? 0) >= 0),
   ].join("\n");
 }

@@ -31,6 +31,9 @@ export type Years = ReturnType<typeof judge>;
 const WAITS = [1, 6, 12, 24, 48];
 const WEEK_HOURS = 7 * DAY_HOURS;
 
+/** With a half-life of two days an EWMA is a harder rival here than with RiskMetrics' eleven. */
+const quickEwma: typeof ewma = (closes, fall, from, to) => ewma(closes, fall, from, to, 0.5 ** (1 / 48));
+
 /** The hours that are judged. */
 interface Stage {
   readonly history: History;
@@ -63,7 +66,7 @@ const momentOf = ({ firstHour }: History, { firstIndex }: Span, hour: number): n
 /** The same rule on an EWMA's scores of the same years; none where the history lacks those. */
 function ewmaPolicy({ asset, fallBps, policy, ratios }: Example, history: History) {
   const scores = scoredHours(
-    arithmeticPath(history, spanOf(history, RULE_FROM, RULE_UNTIL), ewma, asset, fallBps),
+    arithmeticPath(history, spanOf(history, RULE_FROM, RULE_UNTIL), quickEwma, asset, fallBps),
   );
   return scores.days === 0 ? undefined : { policy: gradedPolicy(policy, scores, ratios), days: scores.days };
 }
@@ -95,7 +98,7 @@ function play(stage: Stage, example: Example, scores: ScorePath, rival: ReturnTy
     lastBandShare: shareReaching(scores, policy.bands.at(-1)?.enterBps ?? NaN),
     own: steered(policy, scores),
     ewma: rival && {
-      ...steered(rival.policy, arithmeticPath(history, span, ewma, asset, fallBps)),
+      ...steered(rival.policy, arithmeticPath(history, span, quickEwma, asset, fallBps)),
       days: rival.days,
     },
     waits: WAITS.map((hours) => steered(waiting(hours), scores)),

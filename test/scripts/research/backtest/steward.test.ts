@@ -2,8 +2,9 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { createRandom } from "../../../../scripts/simulation/random.ts";
 import { steer, scaledPolicy, Steward } from "../../../../scripts/research/backtest/steward.ts";
-import type { HourScore } from "../../../../scripts/research/backtest/steward.ts";
+import type { HourScore, StewardPolicy } from "../../../../scripts/research/backtest/steward.ts";
 import { readParameters } from "../../../../scripts/deploy/parameters.ts";
+import { stewardPolicy } from "../../../../scripts/deploy/policies.ts";
 import { anchorsOf } from "../../../../scripts/research/backtest/anchors.ts";
 import { HEALTHY, deployHooks } from "../../../fixtures/deployHooks.ts";
 
@@ -59,36 +60,53 @@ function wander(hours: number): (HourScore | null)[] {
   });
 }
 
+/** Lets the contract and its model hear the same scores, and expects the same of both. Resolves with each hour's state. */
+async function expectSame(
+  hooks: Awaited<ReturnType<typeof deployHooks>>,
+  same: StewardPolicy,
+  scores: readonly (HourScore | null)[],
+) {
+  const start = await networkHelpers.time.latest();
+  const steward = new Steward(same, start);
+  const seen: { ltvBps: number; band: number }[] = [];
+  for (const [i, score] of scores.entries()) {
+    if (score !== null) {
+      await hooks.score({ round: i + 1, score: score.scoreBps, spread: score.spreadBps });
+      for (const [second, call] of (["tighten", "queueLoosening", "executeLoosening"] as const).entries()) {
+        const at = start + (i + 1) * HOUR + second;
+        await networkHelpers.time.setNextBlockTimestamp(at);
+        await hooks.steward[call]([hooks.id]);
+        steward[call](score, at);
+      }
+    }
+    const { band } = await hooks.steward.stateOf(hooks.id);
+    seen.push({ ltvBps: steward.ltvBps, band: steward.band });
+    expect(seen[i], `hour ${i}`).to.deep.equal({ ltvBps: Number(await hooks.ltv()), band: Number(band) });
+  }
+  return seen;
+}
+
 describe("Steward", () => {
   it("writes in 150 hours what contracts/CollateralSteward writes", async () => {
     const hooks = await deployHooks(connection);
     await hooks.steward.setPolicy(hooks.id, await hooks.stewardPolicy());
-    const start = await networkHelpers.time.latest();
-    const steward = new Steward(policy, start);
-    const seen = new Set<number>();
-    for (const [i, score] of wander(150).entries()) {
-      const at = start + (i + 1) * HOUR;
-      if (score !== null) {
-        await hooks.score({ round: i + 1, score: score.scoreBps, spread: score.spreadBps });
-        for (const call of ["tighten", "queueLoosening", "executeLoosening"] as const) {
-          // Three transactions of one hour, a second apart; the hour's own second is the middle one's.
-          await networkHelpers.time.setNextBlockTimestamp(
-            at + ["tighten", "queueLoosening", "executeLoosening"].indexOf(call),
-          );
-          await hooks.steward[call]([hooks.id]);
-        }
-        steward.tighten(score, at);
-        steward.queueLoosening(score, at + 1);
-        steward.executeLoosening(score, at + 2);
-      }
-      const { band } = await hooks.steward.stateOf(hooks.id);
-      expect([steward.ltvBps, steward.band], `hour ${i}`).to.deep.equal([
-        Number(await hooks.ltv()),
-        Number(band),
-      ]);
-      seen.add(steward.band);
-    }
-    expect(seen.size, "bands that were visited").to.equal(4);
+    const seen = await expectSame(hooks, policy, wander(150));
+    expect(new Set(seen.map(({ band }) => band)).size, "bands that were visited").to.equal(4);
+  });
+
+  it("does so under the graded bands of demo.json too, to the last band and back", async () => {
+    const hooks = await deployHooks(connection);
+    const { adapter, target, asset } = await hooks.stewardPolicy();
+    const where = { adapter, target, asset } as Parameters<typeof stewardPolicy>[0];
+    const weth = (await readParameters("demo")).steward["WETH"]!;
+    await hooks.steward.setPolicy(hooks.id, stewardPolicy(where, { ...ANCHOR, decimals: 18 }, weth));
+    const held = (hours: number, scoreBps: number) =>
+      Array<HourScore>(hours).fill({ scoreBps, spreadBps: 50 });
+    const falling = weth.bands.toReversed().flatMap(({ exitBps }) => held(4, exitBps - 50));
+    const scores = [...held(3, 60_00), ...falling, ...held(50, 1_00), ...wander(60)];
+    const seen = await expectSame(hooks, scaledPolicy(weth, ANCHOR, 1), scores);
+    expect(new Set(seen.map(({ band }) => band)).size, "bands that were visited").to.equal(9);
+    expect([seen[1]!.ltvBps, seen[84]!.ltvBps]).to.deep.equal([weth.bands[7]!.ltvBps, 80_00]);
   });
 
   it("tightens at once and loosens only after the wait, a step at a time", () => {
@@ -139,7 +157,8 @@ describe("steer", () => {
     const anchors = anchorsOf(parameters);
     const alarm = { scoreBps: 99_00, spreadBps: 0 };
     const { paths, changes } = steer({ WETH: [null, alarm, null] }, parameters.steward, anchors, 3, HOUR, 1);
-    expect([...Array.from(paths.WETH.ltvBps)]).to.deep.equal([80_00, 75_00, 75_00]);
+    const lowered = 80_00 - parameters.steward["WETH"]!.ltv.tightenStepBps;
+    expect([...Array.from(paths.WETH.ltvBps)]).to.deep.equal([80_00, lowered, lowered]);
     expect([...Array.from(paths.WBTC.ltvBps)]).to.deep.equal([73_00, 73_00, 73_00]);
     expect(changes).to.have.length(1);
   });

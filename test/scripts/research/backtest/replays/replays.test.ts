@@ -77,7 +77,7 @@ describe("replay", function () {
     }
   });
 
-  it("keeps all hours before 2023-07 in mind: a later history has no share, and the deployed bands stand", () => {
+  it("needs half a year of scores to set bands: a shorter history has no share, and the deployed bands stand", () => {
     expect(replays.rule.WETH.all).to.be.NaN;
     const [given, deployed] = [policyOf(window, COMMITTEE, "given"), policyOf(window, COMMITTEE, "deployed")];
     expect(given.outcomes).to.deep.equal(deployed.outcomes);
