@@ -209,7 +209,9 @@ describe("A Compound v3 market that its DAO owns", () => {
     expect(left).to.deep.equal([]);
     await report(40_00);
     await steward.tighten([id]);
-    expect((await comet.getAssetInfo(0)).borrowCollateralFactor).to.equal(77n * 10n ** 16n);
+    const { tightenStepBps } = (await readParameters("localhost")).steward.WETH!.ltv;
+    const { borrowCollateralFactor } = await comet.getAssetInfo(0);
+    expect(borrowCollateralFactor).to.equal(BigInt(80_00 - tightenStepBps) * 10n ** 14n);
 
     for (let round = 0; round < 3; ++round) {
       await report(90_00);

@@ -32,7 +32,21 @@ describe("replay", function () {
   let window: Replay;
 
   before(async () => {
-    const parameters = await readParameters("demo");
+    const demo = await readParameters("demo");
+    // One deep band that only alarms reach.
+    const deep = (asset: string, enterBps: number) => {
+      const policy = demo.steward[asset]!;
+      const ltv = {
+        ...policy.ltv,
+        driftBps: 10_00,
+        tightenStepBps: 5_00,
+        tightenBudgetBps: 10_00,
+        loosenStepBps: 2_50,
+      };
+      const band = { enterBps, exitBps: enterBps - 5_00, ltvBps: demo.reserves[asset]!.ltvBps - 10_00 };
+      return { ...policy, ltv, bands: [band] };
+    };
+    const parameters = { ...demo, steward: { WETH: deep("WETH", 43_00), WBTC: deep("WBTC", 22_00) } };
     const deps = { history, models, parameters };
     const read = await prepareWindow(crisis!, deps);
     // The calm days of this history alarm nobody; these do, one forecaster at half the level of the other.
