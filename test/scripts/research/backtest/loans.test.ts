@@ -34,7 +34,7 @@ describe("New loans against a fixed LTV", () => {
   it("credits cuts before falls, and charges cuts at other times", () => {
     expect(againstFixed([timely], MONTHS)).to.deep.equal({ mean: -0.5, lo: -0.5, hi: -0.5 });
     expect(againstFixed([untimely], MONTHS).mean).to.equal(0.5);
-    expectNearly(againstRival([timely], [untimely], MONTHS).mean!, -2 / 3);
+    expectNearly(againstRival([timely], [untimely], MONTHS).mean, -2 / 3);
   });
 
   it("gives nothing for lending less", () => {
