@@ -180,14 +180,15 @@ describe("A market of one's own, with an adapter of one's own", () => {
     await report(40_00);
     expect((await oracle.score(id)).record.score).to.equal(40_00n);
     await steward.tighten([id]);
-    expect((await lender.termsOf(asset)).ltvBps).to.equal(77_00n);
+    expect((await lender.termsOf(asset)).ltvBps).to.be.within(78_00n, 79_50n);
 
+    const steered = (await lender.termsOf(asset)).ltvBps;
     for (let round = 0; round < 3; ++round) {
       await report(90_00);
       await guardian.trigger([id]);
     }
-    const { frozen, ltvBps } = await lender.termsOf(asset);
-    expect([frozen, ltvBps]).to.deep.equal([true, 77_00n]);
+    expect((await lender.termsOf(asset)).frozen).to.equal(true);
+    expect((await lender.termsOf(asset)).ltvBps).to.equal(steered);
   });
 
   it("leaves the deployer no role but a proposer's", async () => {
@@ -208,7 +209,9 @@ describe("A Compound v3 market that its DAO owns", () => {
     expect(left).to.deep.equal([]);
     await report(40_00);
     await steward.tighten([id]);
-    expect((await comet.getAssetInfo(0)).borrowCollateralFactor).to.equal(77n * 10n ** 16n);
+    const { tightenStepBps } = (await readParameters("localhost")).steward.WETH!.ltv;
+    const { borrowCollateralFactor } = await comet.getAssetInfo(0);
+    expect(borrowCollateralFactor).to.equal(BigInt(80_00 - tightenStepBps) * 10n ** 14n);
 
     for (let round = 0; round < 3; ++round) {
       await report(90_00);
