@@ -1,4 +1,4 @@
-import { SigningKey, computeAddress, id, parseEther } from "ethers";
+import { SigningKey, computeAddress, id, keccak256, parseEther, toBeHex } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
@@ -26,6 +26,33 @@ export async function deployKept(connection: NetworkConnection) {
 }
 
 export type Kept = Awaited<ReturnType<typeof deployKept>>;
+
+/** More protected loans, each as healthy as the fixture's. */
+export async function openLoans(kept: Kept, count: number, weth = 20) {
+  const { ethers, networkHelpers } = kept.connection;
+  const owners = [];
+  for (let i = 0; i < count; i++) {
+    const owner = await ethers.getImpersonatedSigner(`0x${id(`borrower ${i}`).slice(-40)}`);
+    await networkHelpers.setBalance(owner.address, parseEther("1"));
+    await kept.supply(owner, "WETH", weth);
+    await kept.borrow(owner, "USDC", 100 * weth);
+    await kept.protect({}, owner);
+    owners.push(owner);
+  }
+  return owners;
+}
+
+/** Writes addresses without a loan into the deleverager's list, whose array stands in slot 1. */
+export async function addEmptyOptIns(
+  { connection, deleverager, address }: Kept,
+  count: bigint,
+): Promise<void> {
+  const write = (slot: bigint, value: bigint) =>
+    connection.ethers.provider.send("hardhat_setStorageAt", [address, toBeHex(slot, 32), toBeHex(value, 32)]);
+  const [known, first] = [await deleverager.borrowerCount(), BigInt(keccak256(toBeHex(1, 32)))];
+  for (let i = known; i < known + count; i++) await write(first + i, 0x1000n + i);
+  await write(1n, known + count);
+}
 
 interface KeeperOptions extends Partial<Pick<KeeperDeps, "store" | "alerts" | "key">> {
   readonly settings?: object;

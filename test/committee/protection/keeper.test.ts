@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { MaxUint256, Wallet, ZeroHash, id, keccak256, parseEther, toBeHex, zeroPadValue } from "ethers";
+import { MaxUint256, Wallet, ZeroHash, id, parseEther, toBeHex } from "ethers";
 import type { SigningKey } from "ethers";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -17,7 +17,7 @@ import { aCheck } from "../../fixtures/committee/aCheck.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { USDC } from "../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { KEEPER, KEEPER_KEY, aKeeper, deployKept } from "./aKeeper.ts";
+import { KEEPER, KEEPER_KEY, aKeeper, addEmptyOptIns, deployKept, openLoans } from "./aKeeper.ts";
 import type { Kept } from "./aKeeper.ts";
 
 /** The loan of the fixture has a health of 1.08 at this price, and its trigger is 1.15. */
@@ -41,18 +41,6 @@ describe("The deleverager's keeper", function () {
   const asKeeper = () => new Wallet(KEEPER_KEY, connection.ethers.provider);
   const keepOnly = async (usdc: bigint) =>
     (await kept.token("USDC")).connect(asKeeper()).transfer(kept.stranger, (100_000n - usdc) * USDC);
-  const openLoans = async (count: number, weth = 20) => {
-    const owners = [];
-    for (let i = 0; i < count; i++) {
-      const owner = await connection.ethers.getImpersonatedSigner(`0x${id(`borrower ${i}`).slice(-40)}`);
-      await connection.networkHelpers.setBalance(owner.address, parseEther("1"));
-      await kept.supply(owner, "WETH", weth);
-      await kept.borrow(owner, "USDC", 100 * weth);
-      await kept.protect({}, owner);
-      owners.push(owner);
-    }
-    return owners;
-  };
 
   it("K1: leaves a healthy loan alone, repays it after a fall at a gain, and withdraws the collateral", async () => {
     const { look, keeper, metrics } = aKeeper(kept);
@@ -64,10 +52,8 @@ describe("The deleverager's keeper", function () {
     const { repaid, taken } = event!.args;
     expectNearly(await kept.healthOf(), 1.21, 0.001);
     expect(await (await kept.token("WETH")).balanceOf(KEEPER)).to.be.closeTo(taken, 2);
-    const [{ minTaken }] = deleveragerAbi.decodeFunctionData(
-      "deleverage",
-      (await event!.getTransaction()).data,
-    );
+    const { data } = await event!.getTransaction();
+    const [{ minTaken }] = deleveragerAbi.decodeFunctionData("deleverage", data);
     const gasWei = parseEther("10") - (await connection.ethers.provider.getBalance(KEEPER));
     const spentUsd = Number(repaid) / 1e6 + (Number(gasWei) / 1e18) * FALLEN;
     expectNearly((Number(minTaken) / 1e18) * FALLEN * 0.997 - spentUsd, 0.1, 0.1);
@@ -207,15 +193,11 @@ describe("The deleverager's keeper", function () {
   });
 
   it("K4: repays a loan behind one that reverts, one without a price and 3,000 empty ones, which it reads in turn", async () => {
-    const [unpriced, last] = await openLoans(2);
+    const [unpriced, last] = await openLoans(kept, 2);
     await kept.supply(unpriced!, "LINK", 1);
     // INVALID uses up all gas of the request.
     await send("hardhat_setCode", kept.aave.feeds.LINK, "0xfe");
-    // The set's array stands in slot 1.
-    const [length, first] = [zeroPadValue("0x01", 32), BigInt(keccak256(zeroPadValue("0x01", 32)))];
-    for (let i = 3n; i < 3_003n; i++)
-      await send("hardhat_setStorageAt", kept.address, toBeHex(first + i, 32), toBeHex(0x1000n + i, 32));
-    await send("hardhat_setStorageAt", kept.address, length, toBeHex(3_003, 32));
+    await addEmptyOptIns(kept, 3_000n);
     await kept.setPrice("WETH", FALLEN);
     const tamper = (method: string, [call]: readonly unknown[]) => {
       if (
@@ -232,15 +214,13 @@ describe("The deleverager's keeper", function () {
     expect(advice()).to.include(
       `Repaying the loan of ${lowerHex(kept.borrower.address)} fails again and again`,
     );
-    await kept.deleverager
-      .connect(kept.borrower)
-      .protect({ ...kept.terms, lowTrigger: 101_00, highTrigger: 101_00 }, []);
+    await kept.protect({ lowTrigger: 101_00, highTrigger: 101_00 });
     expect(await look(), "requests, of which reading all accounts would take 31").to.be.below(31);
   });
 
   it("K4: stops quoting a loan that is far too small for the gas, until gas is cheap", async () => {
     await kept.deleverager.connect(kept.borrower).revoke();
-    await openLoans(1, 1);
+    await openLoans(kept, 1, 1);
     await kept.setPrice("WETH", FALLEN);
     let tip = 100e9;
     const tamper = (method: string) => (method === "eth_maxPriorityFeePerGas" ? toBeHex(tip) : undefined);
@@ -255,7 +235,7 @@ describe("The deleverager's keeper", function () {
     await kept.deleverager.connect(kept.borrower).revoke();
     const requestsFor = async (count: number) => {
       const snapshot = await connection.networkHelpers.takeSnapshot();
-      await openLoans(count);
+      await openLoans(kept, count);
       const { look } = aKeeper(kept);
       const calm = await look();
       await kept.setPrice("WETH", FALLEN);
