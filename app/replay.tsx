@@ -192,7 +192,7 @@ function Charts({ run, head: { focus, levels, members }, at, marks }: ChartsProp
         lines={[
           ...votes,
           { name: "Committee", tone: "first", values: scoresBps },
-          { name: "Breakwater acts from", tone: "level", values: times.map(() => riskBps) },
+          { name: "Alarm level", tone: "level", values: times.map(() => riskBps) },
         ]}
       />
     </section>

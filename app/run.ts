@@ -186,7 +186,7 @@ function marketOf(
     members: votes.map(({ member, scoreBps }) => ({ member, scoreBps: scoreBps ?? null })),
     priceUsd: prices[name] ?? null,
     ltv: level === undefined ? null : { nowBps: ltvBps, calmBps: level.anchorLtvBps },
-    tightensFromBps: level?.riskBps ?? null,
+    tightensFromBps: level?.tightensFromBps ?? level?.riskBps ?? null,
     rung: RUNGS[rung] ?? null,
   };
 }

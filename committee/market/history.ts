@@ -54,10 +54,25 @@ export async function readRounds(
     if (turn !== undefined && turn <= window.firstHour) break;
     const first = (phase << PHASE_SHIFT) + 1n;
     const span = { first, end: phase === last ? newest.id + 1n : await endOfPhase(first, read) };
-    const found = await searchRounds(span, phase === last ? [newest] : [], wantedIn(window, turn), read);
+    const known = phase === last ? [...(await stepsBack(newest, first, window, read)), newest] : [];
+    const found = await searchRounds(span, known, wantedIn(window, turn), read);
     rounds = [...found.filter(({ updatedAt }) => turn === undefined || updatedAt < turn), ...rounds];
   }
   return keepHourly(rounds, window);
+}
+
+/** One moment is most often a recent one: steps that double from the newest round close in on it with few readings. */
+async function stepsBack(
+  newest: FeedRound,
+  first: bigint,
+  { firstHour, now }: HistoryWindow,
+  read: ReadRounds,
+): Promise<readonly FeedRound[]> {
+  const ids: bigint[] = [];
+  for (let back = 1n; firstHour === now && newest.id - back >= first; back *= 2n)
+    ids.unshift(newest.id - back);
+  const rounds = ids.length === 0 ? [] : await read(ids);
+  return ids.flatMap((id, index) => toProbe(id, rounds[index] ?? null).round ?? []);
 }
 
 /**

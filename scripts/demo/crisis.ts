@@ -181,12 +181,15 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);
-    await committee.keeperSays(round, "ledger.kept", "keeping.failed");
+    const [loans] = await Promise.all([
+      readLoans(),
+      committee.keeperSays(round, "ledger.kept", "keeping.failed"),
+    ]);
 
     const lossBps = { guarded: guardedBps, control: controlBps };
     const sides = { guarded: guarded.side, control: control.side };
     stage.record({ kind: "hour", ...begun, markets: scored, actions, ...sides, lossBps, assetLossBps });
-    stage.record({ kind: "loans", hour, loans: await readLoans() });
+    stage.record({ kind: "loans", hour, loans });
   }
 
   const standing = await readLedger(breakwater, seats, firstEpoch);

@@ -151,13 +151,7 @@ async function awaitNodes(
 
 /** The attack in one transaction, on the twin and on the guarded pool with its caps at work. Both are undone afterwards. */
 async function tryAtOnce({ pools, atOnce }: World, { caps }: Breakwater, { chain }: Stage<IncidentBlock>) {
-  const { provider } = chain.connection;
-  const undone = async <T>(action: () => Promise<T>): Promise<T> => {
-    const snapshot = (await provider.request({ method: "evm_snapshot", params: [] })) as string;
-    const result = await action();
-    await provider.request({ method: "evm_revert", params: [snapshot] });
-    return result;
-  };
+  const { undone } = chain;
   const guarded = await undone(async () => {
     await chain.startPhase();
     await caps?.contract.update(caps.assets.map(({ marketId }) => marketId));

@@ -84,7 +84,7 @@ export function drawPicture(picture: Picture, base: string): string[] {
 }
 
 /** Rasterises with a font that comes along: no machine needs one of its own. */
-function renderPng(drawn: string): Uint8Array {
+export function renderPng(drawn: string): Uint8Array {
   const fonts = join(dirname(createRequire(import.meta.url).resolve("dejavu-fonts-ttf/package.json")), "ttf");
   const fontFiles = [join(fonts, "DejaVuSans.ttf"), join(fonts, "DejaVuSans-Bold.ttf")];
   const font = { loadSystemFonts: false, fontFiles, defaultFontFamily: "DejaVu Sans" };

@@ -36,6 +36,8 @@ export interface RunLine {
 /** The risk at which a market is alarmed, the fall that its score forecasts and its LTV, all set before the run. */
 export interface Level {
   readonly riskBps: number;
+  /** The risk from which the steward lowers the LTV. Older recordings lack it: there it is `riskBps`. */
+  readonly tightensFromBps?: number;
   readonly thresholdBps: number;
   readonly anchorLtvBps: number;
 }

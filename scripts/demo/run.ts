@@ -151,14 +151,15 @@ function createRounds(
     /** Starts the nodes, and resolves with their first report: in the hour before the story they read the feeds' history. */
     startNodes: async (
       contracts: Omit<CommitteeInput, keyof AssetSite | "members">,
-      meanwhile?: () => Promise<void>,
+      beforehand?: () => Promise<void>,
     ): Promise<Committee> => {
-      say(`Starting ${MEMBERS} nodes, each with its own key and model; they read the feeds' history.`);
       await chain.mineAt(first - HOUR_S);
+      // While no block comes, all nodes ask the same, and the chain answers once.
+      await beforehand?.();
+      say(`Starting ${MEMBERS} nodes, each with its own key and model; they read the feeds' history.`);
       const started = await startCommittee({ ...site, members, ...contracts });
       committee = started;
       cleanups.push(started.stop);
-      await meanwhile?.();
       await started.ready(first / HOUR_S - 1);
       say("The first report is accepted.");
       return started;
@@ -207,6 +208,7 @@ function describe(
       if (reserve === undefined) throw new Error(`The demo's parameters have no ${asset}.`);
       return {
         riskBps: steward[asset]?.bands.at(-1)?.enterBps ?? 10_000,
+        tightensFromBps: steward[asset]?.bands[0]?.enterBps ?? 10_000,
         thresholdBps: liquidationBufferBps(reserve),
         anchorLtvBps: reserve.ltvBps,
       };

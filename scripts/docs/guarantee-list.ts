@@ -163,6 +163,26 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "Nothing is repaid while an asset of the loan is frozen, paused or disabled, or during a grace period after a pause or a sequencer's outage.",
     "`AaveLoan.read`: reasons `AssetStopped`, `GracePeriod`",
   ],
+  K1: [
+    "A node's keeper sends only what it has simulated, and only if the fee covers gas and selling. While one of these is unknown, it repays nothing.",
+    "`committee/protection/trades.ts`, `cost.ts`",
+  ],
+  K2: [
+    "At most one of its transactions waits at a time, across restarts too.",
+    "`committee/protection/sender.ts`",
+  ],
+  K3: [
+    "It shares no account with reports, orders and hooks, and nothing of the node waits for it.",
+    "`committee/protection/assemble.ts`",
+  ],
+  K4: [
+    "A loan that it cannot read or repay holds up no other, and its requests grow no faster than the loans.",
+    "`committee/protection/watchlist.ts`, `setbacks.ts`",
+  ],
+  K5: [
+    "It repays no loan with an asset on which one of its node's tripwires has tripped.",
+    "`committee/protection/keeper.ts`",
+  ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",
     "`GovernorRiskGate.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`",

@@ -6,14 +6,17 @@ import { FOLDER, whole } from "../../committee/lib/command-line/values.ts";
 import { writeReport } from "../command-line/report.ts";
 import { runCommand } from "../command-line/run.ts";
 import type { CrisisResult } from "../demo/crisis/result.ts";
+import { renderPng } from "../demo/picture.ts";
+import { count } from "../demo/screen.ts";
 import { PRICE_FILE } from "../market-data/closes.ts";
 import { checkFolder } from "../market-data/file.ts";
-import { BOOK } from "../simulation/book.ts";
 import { pageTable, withBlock } from "./block.ts";
+import { drawHeadline, headlineOf } from "./headline.ts";
+import type { Headline } from "./headline.ts";
 import { runDemo } from "./run-demo.ts";
 
 const PAGE = "docs/results.md";
-/** The one picture that a page shows, README.md; the others go to reports/. */
+/** The one picture of a run that a page shows; the others go to reports/. */
 const SHOWN = "black-thursday.png";
 const PICTURES = join("docs", "pictures");
 const OTHER_PICTURES = join("reports", "pictures");
@@ -21,7 +24,15 @@ const RECORDING = join("docs", "recordings", "black-thursday.jsonl.gz");
 const MARKER = "<!-- generated: npm run results -->";
 const RUNS = join(".breakwater", "results");
 
-const SCENARIOS = ["black-thursday", "may-2021", "ust-steth-2022", "calm", "false-alarm"] as const;
+/** README shows the first two, and the stuck feed. */
+const SCENARIOS = [
+  "black-thursday",
+  "august-2024",
+  "false-alarm",
+  "calm",
+  "may-2021",
+  "ust-steth-2022",
+] as const;
 /** The crises in the public data: the two days and a quarter around each fall. */
 const WINDOWS = [
   ["2020-03-11T12", "2020-03-13T18"],
@@ -34,7 +45,7 @@ const WINDOWS = [
 
 const command = defineCommand({
   call: "npm run results --",
-  about: `Runs every embedded scenario and writes the table of ${PAGE}, and README's figures, picture and recording.
+  about: `Runs every embedded scenario and writes the table of ${PAGE}, the shipped recording, and from the second run on README's figures and picture.
 Notes on each run and the other pictures go to reports/, which git ignores. Takes two to three minutes for each.`,
   options: {
     data: { value: FOLDER, about: "run the same crises on these real hourly prices too" },
@@ -46,7 +57,7 @@ Notes on each run and the other pictures go to reports/, which git ignores. Take
 });
 
 /** What a replay came to; with `resume`, one that an interrupted run left behind is taken. */
-function replay(name: string, options: readonly string[], resume: boolean): CrisisResult {
+function replay(name: string, options: readonly string[], resume: boolean): unknown {
   process.stderr.write(`${name}\n`);
   const out = join(RUNS, name.replaceAll(" ", "-"));
   const kept = `${out}.json`;
@@ -54,49 +65,39 @@ function replay(name: string, options: readonly string[], resume: boolean): Cris
     rmSync(out, { recursive: true, force: true });
     writeFileSync(kept, runDemo(["--out", out, ...options]));
   }
-  return JSON.parse(readFileSync(kept, "utf8")) as CrisisResult;
+  return JSON.parse(readFileSync(kept, "utf8"));
 }
-
-const usd = (value: number): string => Math.round(value).toLocaleString("en-US");
-const pair = (guarded: number, control: number): string => `${usd(guarded)} / ${usd(control)}`;
 
 const HEAD = [
-  "run",
-  "bad debt, USD, guarded / alone",
+  "run, alone → guarded",
+  "fees and penalties",
+  "borrowers own",
+  "bad debt",
   "at its worst",
-  "liquidated, USD",
   "users liquidated",
-  "new loans, USD",
-  "bad debt kept, other borrowers",
-  "capacity-hours lost",
-  "first warning before the trough",
-  "false alarms",
-  "actions",
-  "reports",
+  "collateral sold",
+  "new loans",
+  "a fixed trigger: paid, bad debt",
 ];
 
-/** At the demo's own turnover. */
-function keptCell({ worth }: CrisisResult): string {
-  const kept = worth.ranges.find(({ turnoverPerDay }) => turnoverPerDay === BOOK.turnoverPerDay)?.keptShare;
-  return kept == null ? "none to keep" : `${Math.round(100 * kept)} %`;
-}
-
-function rowOf(result: CrisisResult & { readonly name: string }): readonly (string | number)[] {
-  const { name, guarded, control, warnings, committee, actions } = result;
-  const first = warnings.firstHoursBeforeTrough;
+function rowOf({
+  name,
+  guarded,
+  control,
+  worth,
+}: CrisisResult & { readonly name: string }): readonly string[] {
+  const pair = (of: (side: typeof guarded) => number): string =>
+    `${count(of(control))} → ${count(of(guarded))}`;
   return [
     name,
-    pair(guarded.badDebtUsd, control.badDebtUsd),
-    pair(guarded.peakBadDebtUsd, control.peakBadDebtUsd),
-    pair(guarded.liquidatedUsd, control.liquidatedUsd),
-    pair(guarded.usersLiquidated, control.usersLiquidated),
-    pair(guarded.newLoansUsd, control.newLoansUsd),
-    keptCell(result),
-    guarded.capacityHoursLost.toFixed(1),
-    first === null ? "none" : `${first} h`,
-    warnings.falseAlarms,
-    actions.length,
-    `${committee.reportsAccepted} of ${result.hours}`,
+    pair(({ borrowersPaidUsd }) => borrowersPaidUsd),
+    pair(({ borrowersOwnUsd }) => borrowersOwnUsd),
+    pair(({ badDebtUsd }) => badDebtUsd),
+    pair(({ peakBadDebtUsd }) => peakBadDebtUsd),
+    pair(({ usersLiquidated }) => usersLiquidated),
+    pair(({ liquidatedUsd, deleveragedUsd }) => liquidatedUsd + deleveragedUsd),
+    pair(({ newLoansUsd }) => newLoansUsd),
+    `${count(worth.fixedTrigger.borrowersPaidUsd)}, ${count(worth.fixedTrigger.badDebtUsd)}`,
   ];
 }
 
@@ -108,11 +109,13 @@ function keepPictures(name: string, files: readonly string[]): void {
   }
 }
 
-/** README says of the first run what its terminal and its page say. */
-function publish({ files, worth }: CrisisResult): void {
+function keepRecording({ files }: CrisisResult): void {
   writeFileSync(RECORDING, gzipSync(readFileSync(join(dirname(files[0] ?? ""), "run.jsonl"))));
-  const words = [worth.summary, "", ...worth.byTurnover.map((sentence) => `- ${sentence}`)].join("\n");
-  writeFileSync("README.md", withBlock("README.md", MARKER, words));
+}
+
+function publish(headline: Headline): void {
+  writeFileSync("README.md", withBlock("README.md", MARKER, headlineOf(headline)));
+  writeFileSync(join(PICTURES, "worth.png"), renderPng(drawHeadline(headline)));
 }
 
 function main({ data, runs: most, resume }: ReturnType<typeof command.read>): void {
@@ -123,9 +126,17 @@ function main({ data, runs: most, resume }: ReturnType<typeof command.read>): vo
     options: ["--data", data ?? "", "--from", from, "--to", to],
   }));
   const runs = [...embedded, ...(data === undefined ? [] : real)].slice(0, most);
-  const results = runs.map(({ name, options }) => ({ name, ...replay(name, options, resume) }));
+  const results = runs.map(({ name, options }) => ({
+    name,
+    ...(replay(name, options, resume) as CrisisResult),
+  }));
   for (const { name, files } of results) keepPictures(name, files);
-  if (results[0] !== undefined) publish(results[0]);
+  const [seen, unseen] = results;
+  if (seen !== undefined) keepRecording(seen);
+  if (seen !== undefined && unseen !== undefined) {
+    const stuckFeed = replay("stuck-feed", ["--scenario", "stuck-feed"], resume) as Headline["stuckFeed"];
+    publish({ seen, unseen, stuckFeed });
+  }
   const table = pageTable(HEAD, results.map(rowOf));
   const notes = results.map(({ name, notes: all }) => `- ${name}: ${all.join(" ")}`);
   writeFileSync(PAGE, withBlock(PAGE, MARKER, table));

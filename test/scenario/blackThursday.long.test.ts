@@ -20,6 +20,12 @@ describe("Black Thursday, March 2020", function () {
     expect(tightened.some(({ market, hour }) => market === "WETH" && hour < "2020-03-13T02")).to.equal(true);
     expect(result.guarded.borrowedUsd < result.control.borrowedUsd).to.equal(true);
     expect(result.guarded.capacityHoursLost > 0).to.equal(true);
+    expect(result.guarded.usersDeleveraged).to.be.above(0);
+    expect(result.control.deleveragedUsd).to.equal(0);
+    const raised = result.actions.filter(({ by }) => by === "guardian").map(({ what }) => what);
+    expect(raised).to.have.length.above(0);
+    for (const what of raised) expect(what).to.include("stopped the borrowing");
+    expect(said.split("\n").slice(-5)).to.deep.equal(result.worth.lines);
     expect(result.control.capacityHoursLost).to.equal(0);
     expect(result.warnings.firstHoursBeforeTrough).to.be.a("number");
     expect(result.tripwire?.alerts).to.deep.equal([]);

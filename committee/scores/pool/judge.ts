@@ -9,6 +9,7 @@ import { fallTable, forecastLosses, ownDebtOf } from "./forecast.ts";
 import type { LoanBook } from "./forecast.ts";
 import { drawPaths, leadersOf } from "./paths.ts";
 import type { Outlook } from "./paths.ts";
+import type { Path } from "./simulate.ts";
 import { DOLLAR } from "./types.ts";
 import type { Coverage, Fall, Judgement, Pool, PoolAsset, PoolForecast } from "./types.ts";
 
@@ -56,9 +57,20 @@ export async function forecastPool(pool: Pool, forecaster: Forecaster<RerunModel
     ...(follows !== null && series.includes(follows) ? [series.indexOf(follows)] : []),
     ...(follows !== null && pricedBy !== undefined && used.has(i) ? [outlooks.push(discount) - 1] : []),
   ]);
-  const all = await forecastLosses(book, drawPaths(outlooks, followed, seed));
+  const all = await forecastLosses(book, pathsOf(outlooks, followed, seed));
   const forecast: PoolForecast = { ...all, byCollateral: all.byCollateral.slice(0, pool.assets.length) };
   return { ...coverageOf(pool, gaps), forecast, windows };
+}
+
+let lastDrawn: { readonly from: string; readonly paths: WeakRef<readonly Path[]> } | undefined;
+
+/** Pools with the same assets get the same paths in a round, and drawing them is half of a small pool's work. */
+function pathsOf(...[outlooks, followed, seed]: Parameters<typeof drawPaths>): readonly Path[] {
+  const plain = outlooks.map((one) => ({ ...one, probabilities: Array.from(one.probabilities) }));
+  const from = JSON.stringify([plain, followed, seed]);
+  const paths = (lastDrawn?.from === from && lastDrawn.paths.deref()) || drawPaths(outlooks, followed, seed);
+  lastDrawn = { from, paths: new WeakRef(paths) };
+  return paths;
 }
 
 type Column = Pick<PoolAsset, "follows" | "pricedBy">;

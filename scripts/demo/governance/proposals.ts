@@ -10,7 +10,7 @@ import type { EventOf, Holdings } from "./result.ts";
 
 /** The market's terms after the change; before, 80 % and 83 % (deployments/parameters/demo.json). */
 const NEW_TERMS = [81_50, 84_00, 105_00] as const;
-/** The steward's first band of WETH: a score from which on Breakwater itself would lower the ratio. */
+/** A score that WETH reaches in about one hour of a hundred in calm years. */
 export const SCORE_BOUND_BPS = 43_00;
 /** One round may be missing. */
 const SCORE_AGE_S = 7_200;

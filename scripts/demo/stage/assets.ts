@@ -74,7 +74,7 @@ export async function deployAssets(site: Site, path: PricePath) {
 
 /**
  * Deploys Breakwater onto a market for a committee, and bonds its members.
- * @param otherPools pools whose losses are scored beside the guarded one's; left away, none is scored
+ * @param otherPools pools whose losses are scored beside the guarded one's; left away, none is scored and no loan protected
  */
 export async function guardMarket(
   { chain, parameters: all, seats }: Site,
@@ -84,10 +84,10 @@ export async function guardMarket(
   // The stories are about collateral: the lent assets are not scored.
   const guardian = Object.entries(all.guardian).filter(([symbol]) => symbol in all.steward);
   const parameters = { ...all, guardian: Object.fromEntries(guardian) };
-  const { pool, ...withoutPool } = parameters;
   const input = {
     aave,
-    parameters: pool === undefined || otherPools === undefined ? withoutPool : parameters,
+    parameters:
+      otherPools === undefined ? { ...parameters, pool: undefined, deleverager: undefined } : parameters,
     otherPools: otherPools ?? [],
     members: seats.map(({ signer, model, weightBps }) => ({
       signer,

@@ -1,6 +1,6 @@
 import type { ContractTransactionResponse, TransactionReceipt, TransactionResponse } from "ethers";
 import { network } from "hardhat";
-import { serveRpc, sharingCalls } from "./rpc.ts";
+import { serveRpc, sharingAnswers } from "./rpc.ts";
 
 /** Seconds between the last block before a phase and the phase. */
 const PHASE_GAP_S = 15;
@@ -21,7 +21,8 @@ export async function startChain(time: number, port: number) {
   // By default a contract is read in a pending block, whose time would follow the wall clock.
   const call = ethers.provider.call.bind(ethers.provider);
   ethers.provider.call = (tx) => call({ ...tx, blockTag: tx.blockTag ?? "latest" });
-  const server = await serveRpc(sharingCalls(provider), port);
+  const shared = sharingAnswers(provider);
+  const server = await serveRpc(shared, port);
   let phase = 0;
   /** Time of the newest block. */
   const now = async (): Promise<number> => (await ethers.provider.getBlock("latest"))?.timestamp ?? 0;
@@ -61,6 +62,14 @@ export async function startChain(time: number, port: number) {
     send: async (transaction: () => Promise<TransactionResponse>): Promise<TransactionReceipt | null> => {
       await stamp();
       return (await transaction()).wait();
+    },
+    /** Takes back whatever the action has done on the chain. */
+    undone: async <T>(action: () => Promise<T>): Promise<T> => {
+      const snapshot = (await provider.request({ method: "evm_snapshot", params: [] })) as string;
+      const result = await action();
+      await provider.request({ method: "evm_revert", params: [snapshot] });
+      shared.forget();
+      return result;
     },
     close: async (): Promise<void> => {
       await server.close();

@@ -70,30 +70,35 @@ export async function serveRpc(source: RpcSource, port: number) {
   };
 }
 
-/** Answers that are kept: those of a few rounds. */
-const MOST_KEPT = 400;
+/** Answers that are kept: those of some rounds. */
+const MOST_KEPT = 2_000;
+
+/** Whether a request names one block, whose answer does not change unless the chain is reverted. */
+function isOfOneBlock({ method, params }: Parameters<RpcSource["request"]>[0]): boolean {
+  const block = { eth_call: params[1], eth_getBlockByNumber: params[0] }[method];
+  return typeof block === "string" ? block.startsWith("0x") : typeof block === "object" && block !== null;
+}
 
 /**
- * Seven nodes ask the same of the same block, and the chain has one thread. This runs each call that is pinned to a block's
- * hash once. A call that fails is run again, since the block may not have been there yet.
+ * Seven nodes ask the same of the same block, and the chain has one thread: this runs each such request once. One that fails
+ * or finds nothing is run again, since the block may not have been there yet. Call `forget` after a revert.
  */
-export function sharingCalls(source: RpcSource): RpcSource {
+export function sharingAnswers(source: RpcSource): RpcSource & { readonly forget: () => void } {
   const kept = new Map<string, Promise<unknown>>();
   return {
+    forget: () => {
+      kept.clear();
+    },
     on: (event, listener) => source.on(event, listener),
     request: (call) => {
-      const block = call.params[1];
-      if (
-        call.method !== "eth_call" ||
-        typeof block !== "object" ||
-        block === null ||
-        !("blockHash" in block)
-      )
-        return source.request(call);
+      if (!isOfOneBlock(call)) return source.request(call);
       const key = JSON.stringify(call.params);
       const answer = kept.get(key) ?? source.request(call);
       kept.set(key, answer);
-      answer.catch(() => kept.delete(key));
+      answer.then(
+        (result) => result ?? kept.delete(key),
+        () => kept.delete(key),
+      );
       if (kept.size > MOST_KEPT) kept.delete(kept.keys().next().value ?? "");
       return answer;
     },

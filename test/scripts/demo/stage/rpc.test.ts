@@ -2,7 +2,7 @@ import { createServer } from "node:net";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { JsonRpcProvider, WebSocketProvider } from "ethers";
-import { serveRpc } from "../../../../scripts/demo/stage/rpc.ts";
+import { serveRpc, sharingAnswers } from "../../../../scripts/demo/stage/rpc.ts";
 import { DemoError, EXIT } from "../../../../scripts/demo/arguments.ts";
 
 describe("serveRpc", () => {
@@ -57,6 +57,46 @@ describe("serveRpc", () => {
       expect((error as DemoError).exitCode).to.equal(EXIT.environment);
     } finally {
       blocker.close();
+    }
+  });
+});
+
+describe("sharingAnswers", () => {
+  /** A chain that answers with these in turn; an error is thrown. */
+  const answering = (...answers: unknown[]) =>
+    sharingAnswers({
+      on: () => undefined,
+      request: () => {
+        const answer = answers.shift();
+        return answer instanceof Error ? Promise.reject(answer) : Promise.resolve(answer);
+      },
+    });
+  const callAt = (block: unknown) => ({ method: "eth_call", params: [{ to: "0x1" }, block] });
+
+  it("asks once for what is pinned to a block, and again after a revert", async () => {
+    for (const call of [
+      callAt("0x5"),
+      callAt({ blockHash: "0xa" }),
+      { method: "eth_getBlockByNumber", params: ["0x5"] },
+    ]) {
+      const chain = answering(1, 2);
+      expect(await Promise.all([chain.request(call), chain.request(call)])).to.deep.equal([1, 1]);
+      chain.forget();
+      expect(await chain.request(call)).to.equal(2);
+    }
+  });
+
+  it("keeps nothing of the newest block, of a transaction, of a failure or of a block that is not there", async () => {
+    const sent = { method: "eth_sendRawTransaction", params: ["0x5"] };
+    for (const [call, first] of [
+      [callAt("latest"), 1],
+      [sent, 1],
+      [callAt("0x5"), new Error("no")],
+      [callAt("0x5"), null],
+    ] as const) {
+      const chain = answering(first, 2);
+      await chain.request(call).catch(() => undefined);
+      expect(await chain.request(call)).to.equal(2);
     }
   });
 });
