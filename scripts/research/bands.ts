@@ -5,7 +5,8 @@ import { runCommand } from "../command-line/run.ts";
 const command = defineCommand({
   call: "npm run bands --",
   about: `Sets the steward's bands and steps in every example of deployments/parameters/ that moves an LTV, from the committee's
-scores of the two years before 2024-07, and prints how rare a score was on each market.`,
+scores of the two years before 2024-07. From all years before then it sets the deleverager's ranges, and the rung
+borrowOff where a collateral has one. Prints how rare a score was on each market, and how often the rung was raised.`,
   options: { data: { value: FOLDER, required: true, about: "must hold the hourly prices" } },
   example: "--data data",
   read: (options) => options,

@@ -23,6 +23,9 @@ describe("npx breakwater deploy on a deployment that stands", function () {
       delete file.steward["LINK"];
       delete file.guardian["LINK"];
       delete file.caps;
+      // As a file of an earlier release.
+      delete file.lent;
+      delete file.deleverager;
     });
     await trial.deploy("deployer");
   });
@@ -92,6 +95,31 @@ describe("npx breakwater deploy on a deployment that stands", function () {
     expect(await trial.check()).to.match(GREEN);
     const { markets } = trial.read("deployments/trial/deployment.json") as { markets: object };
     expect(Object.keys(markets)).to.include.members(["WETH", "WBTC", "LINK"]).and.not.include("wstETH");
+  });
+
+  it("adds a deleverager and lent assets, and takes another pause adapter for another list", async () => {
+    const addressOf = (id: string) =>
+      (trial.read("deployments/trial/deployed_addresses.json") as Record<string, string>)[`Breakwater#${id}`];
+    const adapters = [addressOf("AaveV3PauseAdapter")];
+    expect(addressOf("Deleverager")).to.equal(undefined);
+    for (const lent of [["USDC", "DAI"], ["USDC"]]) {
+      trial.edit((file) => {
+        file.lent = lent;
+        file.deleverager = { WETH: trial.reviewed.deleverager!["WETH"] };
+      });
+      expect(await trial.check().catch(String)).not.to.match(GREEN);
+      await carryOut();
+      expect(await trial.check()).to.match(GREEN);
+      adapters.push(addressOf("AaveV3PauseAdapter"));
+      const adapter = await connection.ethers.getContractAt("AaveV3LendingPauseAdapter", adapters.at(-1)!);
+      expect((await adapter.lentIds()).toString(2).replaceAll("0", "")).to.have.length(lent.length);
+    }
+    expect(new Set(adapters).size).to.equal(3);
+    const deleverager = await connection.ethers.getContractAt("Deleverager", addressOf("Deleverager")!);
+    const { calm, alarm } = await deleverager.policyOf(trial.reviewed.reserves["WETH"]!.token);
+    expect({ calmBps: Number(calm), alarmBps: Number(alarm) }).to.deep.equal(
+      trial.reviewed.deleverager!["WETH"],
+    );
   });
 
   it("seats a new model only after its time in shadow", async () => {

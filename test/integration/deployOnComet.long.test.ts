@@ -54,7 +54,8 @@ describe("npx breakwater deploy on Compound v3", function () {
 
   it("refuses a rung that Compound lacks, and a policy for the lent token, before it sends anything", async () => {
     const sent = await market.deployer.getNonce();
-    example.edit(({ guardian }) => (guardian["WETH"]!.rungs["ltvZero"] = guardian["WETH"]!.rungs["freeze"]));
+    const rung = { enterBps: 75_00, exitBps: 57_00, dwell: 3, minContributors: 3 };
+    example.edit(({ guardian }) => (guardian["WETH"]!.rungs["ltvZero"] = rung));
     expect(await example.deploy("deployer").catch(String)).to.contain(
       "guardian.WETH.rungs.ltvZero is not possible on Compound v3",
     );

@@ -25,6 +25,7 @@ const parametersFor = async (symbol: string, money: string, decimals: number) =>
   const file = await readParameters("localhost");
   const { rungs, ...ladder } = file.guardian.WETH!;
   const emergency = { ...ladder.emergency!, ceiling: "freeze" } as const;
+  const freeze = { enterBps: 85_00, exitBps: 68_00, dwell: 3, minContributors: 5 };
   return {
     ...file,
     bonds: { ...file.bonds, token: money },
@@ -33,7 +34,9 @@ const parametersFor = async (symbol: string, money: string, decimals: number) =>
       [money]: { decimals, ltvBps: 0, liquidationThresholdBps: 0 },
     },
     steward: { [symbol]: file.steward.WETH! },
-    guardian: { [symbol]: { ...ladder, emergency, rungs: { ...rungs, ltvZero: null } } },
+    guardian: { [symbol]: { ...ladder, emergency, rungs: { ...rungs, borrowOff: null, freeze } } },
+    lent: undefined,
+    deleverager: undefined,
   };
 };
 

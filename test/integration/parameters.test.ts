@@ -82,12 +82,12 @@ describe("readParameters", () => {
   it("G2 H3 takes a file that asks for more contributors than a score must have, and asks for a quorum", async () => {
     const { steward, guardian, ...rest } = await good();
     steward["WETH"]!.minContributorsToLoosen = 7;
-    guardian["WETH"]!.rungs.freeze!.minContributors = 31;
+    guardian["WETH"]!.rungs.borrowOff!.minContributors = 31;
     const pool = { lossBps: 10, guardian: guardian["WETH"]! };
     const read = parseParameters(file, { ...rest, steward, guardian, pool });
-    expect(read.pool!.guardian.rungs.freeze!.minContributors).to.equal(5);
+    expect(read.pool!.guardian.rungs.borrowOff!.minContributors).to.equal(5);
     expect(read.steward["WETH"]!.minContributorsToLoosen).to.equal(5);
-    expect(read.guardian["WETH"]!.rungs.freeze!.minContributors).to.equal(5);
+    expect(read.guardian["WETH"]!.rungs.borrowOff!.minContributors).to.equal(5);
   });
 
   it("refuses a band's target without its rule, and a rule without its targets", async () => {

@@ -18,9 +18,9 @@ export interface Choice {
   readonly reserve: Reserve;
   readonly price: Price;
   readonly role: "steered" | "guarded" | "left out";
-  /** Absent where only members' orders and tripwires raise the guardian's ladder. */
+  /** Absent where no fall is scored that matters to a loan. */
   readonly levels?: Levels;
-  /** What the bands of a steered reserve follow from. */
+  /** Of that fall: what bands, range and rung follow from. */
   readonly scores?: ScoreHistory;
   /** The eModes that the steward closes in its last band. */
   readonly followed?: readonly number[];
@@ -96,7 +96,7 @@ function chooseFor(
   const basis = `${basisOf(levels, fallBps)}${standIn(reserve, price)}`;
   if (!isSteered) {
     const why = ltvBps === 0 ? "It is collateral only in eModes" : "Its LTV leaves the steward no room";
-    return { reserve, price, role: "guarded", levels, why: `${why}, so only the guardian acts. ${basis}` };
+    return { reserve, price, role: "guarded", levels, scores, why: `${why}, so it has no bands. ${basis}` };
   }
   const [followed, more] = [exposed.slice(0, MOST_FOLLOWED), exposed.slice(MOST_FOLLOWED).map(String)];
   const rest = more.length === 0 ? "" : ` The steward cannot also follow the eModes ${listed(more)}.`;

@@ -7,9 +7,11 @@ import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts"
 import { guardianSchema, stewardSchema } from "../../deploy/policies.ts";
 import type { GuardianParameters, StewardParameters } from "../../deploy/policies.ts";
 import { linkBehind } from "../chain/oracles.ts";
+import { draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
+import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Choice } from "./choices.ts";
-import { FIRST_RUNG } from "./levels.ts";
+import { lendingOf } from "./lending.ts";
 import type { Reserve } from "./reserves.ts";
 
 /** What only people know, or what the options say. */
@@ -42,10 +44,9 @@ const exampleSchema = z.object({
 /** Until members are named, the policies are those of the smallest committee. */
 const LEAST_MEMBERS = 4;
 const [PEG_FALL_BPS, DRY_BPS, POOL_LOSS_BPS] = [1_00, 5_00, 10];
-/** Where the guardian acts on the chance that a collateral costs the pool that much: LTV 0, and a freeze. */
-const POOL_RUNGS_BPS = [5_00, 25_00];
-
-const exitOf = (enterBps: number): number => Math.floor(0.75 * enterBps);
+/** Where the guardian stops new loans on the chance that a collateral costs the pool that much. */
+const POOL_RUNG = { enterBps: 5_00, exitBps: 1_00 };
+const DWELL = 2;
 
 /** The parameters of `npx breakwater deploy`, as JSON. */
 export async function fileOf(choices: readonly Choice[], decided: Decided): Promise<object> {
@@ -57,7 +58,8 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     const entries = choices.map((choice) => [choice.reserve.name, entryOf(choice)] as const);
     return Object.fromEntries(entries.filter(([, entry]) => entry !== false));
   };
-  const guardian = (rungs: readonly number[]) => guardianOf(example.guardian.WETH, rungs, quorum);
+  const guardian = (levels?: RungLevels) => guardianOf(example.guardian.WETH, levels, quorum);
+  const { lent, main } = lendingOf(choices);
   const isIn = ({ role }: Choice): boolean => role !== "left out";
   const [pegs, liquidity] = [
     section((one) => isIn(one) && one.price.kind === "peg" && { fallBps: PEG_FALL_BPS }),
@@ -79,13 +81,16 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     steward: section((one) => stewardOf(example.steward.WETH, one, quorum)),
     guardian: section((one) => {
       const market = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
-      return isIn(one) && { market, ...guardian(one.levels?.enterBps.slice(FIRST_RUNG) ?? []) };
+      const levels = one === main && one.scores ? draftedRungLevelsOf(one.scores) : undefined;
+      return isIn(one) && { market, ...guardian(levels) };
     }),
+    ...(lent.length > 0 && { lent }),
+    deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)),
     ...(decided.withCaps && { caps: section((one) => isIn(one) && capsOf(one)) }),
     ...(Object.keys(pegs).length > 0 && { pegs }),
     ...(Object.keys(liquidity).length > 0 && { liquidity }),
     ...(decided.withPool && {
-      pool: { ...pool, guardian: { ...guardian(POOL_RUNGS_BPS), emergency: null } },
+      pool: { ...pool, guardian: { ...guardian(POOL_RUNG), emergency: null } },
     }),
   };
 }
@@ -115,8 +120,8 @@ function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds, withPoo
 }
 
 function stewardOf(example: StewardParameters, choice: Choice, quorum: number): StewardParameters | false {
-  const { reserve, scores, followed = [] } = choice;
-  if (scores === undefined) return false;
+  const { reserve, role, scores, followed = [] } = choice;
+  if (role !== "steered" || scores === undefined) return false;
   const { ltvBps, thresholdBps } = reserve;
   const left = reserve.eModes.map(({ id }) => id).filter((id) => !followed.includes(id));
   const policy = {
@@ -139,24 +144,20 @@ function capsOf({ reserve, levels }: Choice): CapsParameters | false {
     return { ceilingTokens, minRoomTokens, roomBps: 10_00, refillBps: 50_00, refillPeriod: 3_600 };
   };
   const [supply, borrow] = [ruleOf(reserve.supplyCap), ruleOf(reserve.borrowCap)];
-  const [calmBps, alarmBps] = [levels?.enterBps[0], levels?.enterBps[FIRST_RUNG]];
+  const [calmBps, alarmBps] = levels?.enterBps ?? [];
   const shares = { leastShareBps: 25_00, silentShareBps: 50_00 };
   const score = calmBps && alarmBps ? { market: reserve.name, calmBps, alarmBps, ...shares } : null;
   return (supply ?? borrow) !== null && { supply, borrow, score };
 }
 
-/** @param rungs the scores of LTV 0 and of a freeze; none for orders alone */
+/** @param levels at which a score stops new loans; none for orders and tripwires alone */
 function guardianOf(
   example: GuardianParameters,
-  rungs: readonly number[],
+  levels: RungLevels | undefined,
   quorum: number,
 ): GuardianParameters {
   const { emergency } = example;
-  const rungOf = (name: "ltvZero" | "freeze", enterBps: number | undefined) => {
-    const rung = example.rungs[name];
-    if (rung === null || enterBps === undefined) return null;
-    return { ...rung, enterBps, exitBps: exitOf(enterBps), minContributors: quorum };
-  };
+  const borrowOff = levels === undefined ? null : { ...levels, dwell: DWELL, minContributors: quorum };
   return {
     ...example,
     emergency: emergency && {
@@ -164,6 +165,6 @@ function guardianOf(
       signers: quorum,
       operators: Math.min(emergency.operators, quorum),
     },
-    rungs: { ...example.rungs, ltvZero: rungOf("ltvZero", rungs[0]), freeze: rungOf("freeze", rungs[1]) },
+    rungs: { borrowOff, ltvZero: null, freeze: null, pause: null },
   };
 }

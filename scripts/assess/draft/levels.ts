@@ -63,20 +63,18 @@ async function forecast(samples: readonly Float32Array[][], models: readonly Mod
 }
 
 /**
- * Where trailing caps begin to shrink, then the guardian's LTV 0 and freeze. `share` is the part of all hours that reach a
+ * Where trailing caps begin to shrink, and where they are least. `share` is the part of all hours that reach a
  * level. With a short history a level is the asset's median score to the `power`.
  */
 export const LEVELS = [
   { share: 0.08, power: 0.62 },
   { share: 0.001, power: 0.16 },
-  { share: 0, power: 0.09 },
 ] as const;
-export const FIRST_RUNG = 1;
 
 /** The least distance between two levels, and from either end of the scale. */
 const APART_BPS = 100;
 
-/** The scores at which an asset's caps and guardian act, by `LEVELS`. */
+/** The scores at which an asset's caps shrink, by `LEVELS`. */
 export interface Levels {
   readonly enterBps: readonly number[];
   readonly medianBps: number;
@@ -112,8 +110,8 @@ export function levelsOf(risks: readonly number[], days: number): Levels {
   let before = 0;
   const enterBps = LEVELS.map(({ share, power }, i) => {
     const fallback = 10_000 * (Math.max(medianBps, 1) / 10_000) ** power;
-    // Only the DAO lowers a rung, so a year without a crash must not make one easy to reach.
-    const seen = i < FIRST_RUNG ? reachedIn(share) : Math.max(reachedIn(share), fallback);
+    // A year without a crash must not make the least room a common thing.
+    const seen = i === 0 ? reachedIn(share) : Math.max(reachedIn(share), fallback);
     const wanted = 10 * Math.ceil((days < ENOUGH_DAYS ? fallback : seen) / 10);
     before = Math.min(Math.max(wanted, before + APART_BPS), 10_000 - APART_BPS * (LEVELS.length - i));
     return before;

@@ -18,6 +18,7 @@ import { choose } from "./choices.ts";
 import type { Choice } from "./choices.ts";
 import { fileOf } from "./file.ts";
 import type { Decided } from "./file.ts";
+import { lendingOf } from "./lending.ts";
 import { readPrices } from "./prices.ts";
 import { readMarket } from "./reserves.ts";
 import type { Reserve } from "./reserves.ts";
@@ -121,12 +122,16 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
     choices.filter((one) => one.role === role),
   );
   const { members, dao, brake, bond, withPool } = decided;
+  const { lent, main } = lendingOf(choices);
   const lines = [
     ...[...steered, ...guarded, ...leftOut].map(
       ({ reserve, role, why }) => `${reserve.name.padEnd(width)}  ${role.padEnd(8)}  ${why}`,
     ),
     "",
     `${file} guards ${steered.length + guarded.length} of ${several(choices.length, "reserve")}, and steers ${steered.length} of them.`,
+    main === undefined
+      ? "No fall's score stops new loans: the market lends no dollars, or has no scored collateral."
+      : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops new loans of ${listed(lent, 70)}.`,
     ...trueOf([
       members.length === 0 &&
         "It has no members yet: list four to six in committee.members, or draft again with their member.json files.",

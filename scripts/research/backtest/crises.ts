@@ -1,6 +1,6 @@
 import { HOUR_S } from "../../market-data/hours.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
-import type { ForecastManifest } from "../forecast/manifest.ts";
+import type { Forecaster, ForecastManifest } from "../forecast/manifest.ts";
 import type { History } from "../forecast/history.ts";
 
 /** A crisis, unix seconds; `to` is the first moment after it. */
@@ -33,4 +33,18 @@ export function crisesByRule(history: History, from: number): Crisis[] {
     else played.push({ name, from: begins, to, foundBy: "rule" });
   }
   return played;
+}
+
+/** The named crises, and those that the rule finds after the members' training. */
+export const allCrises = (history: History, models: readonly Forecaster[]): Crisis[] => [
+  ...namedCrises(models.map(({ manifest }) => manifest)),
+  ...crisesByRule(history, fitEnd(models)),
+];
+
+/** The last date that any member was fitted to, unix seconds. */
+export function fitEnd(models: readonly Forecaster[]): number {
+  const members = models.filter(({ kind }) => kind === "member");
+  return (
+    Math.max(...members.map(({ manifest }) => Date.parse(`${manifest.trained.range.to}T00:00:00Z`))) / 1_000
+  );
 }

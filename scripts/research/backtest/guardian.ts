@@ -12,6 +12,8 @@ type Scores = Readonly<Partial<Record<Collateral, ScorePath>>>;
 export interface Ladders {
   readonly guardian: Readonly<Record<string, LadderPolicy>>;
   readonly timelock: { readonly minDelay: number };
+  /** If there are any, the two lower rungs of every ladder stop all loans of dollars. */
+  readonly lent?: readonly string[] | undefined;
 }
 
 /**
@@ -21,7 +23,7 @@ export interface Ladders {
  */
 export function guard(
   scores: Scores,
-  { guardian: policies, timelock }: Ladders,
+  { guardian: policies, timelock, lent }: Ladders,
   from: number,
   scale: number,
 ) {
@@ -38,7 +40,7 @@ export function guard(
       if (guardian.act(score?.scoreBps ?? null, from + hour * HOUR_S) !== undefined) raises += 1;
       stands.push(guardian.held);
       // In the hour of a raise the steward came first, as in the demo's round.
-      return before === "none" ? score : null;
+      return closesCollateral(before) ? null : score;
     });
     held[asset] = stands;
   }
@@ -46,23 +48,25 @@ export function guard(
     /** How far each ladder stands after each hour. */
     held,
     raises,
-    /** What the steward hears: nothing while a market is the guardian's (H6). */
+    /** Whether dollars can be borrowed after an hour. */
+    lends: (hour: number): boolean =>
+      lent === undefined || !Object.values(held).some((stands) => stopsLending(stands[hour] ?? "none")),
+    /** What the steward hears: nothing while a market is at LTV 0 or frozen (H6). */
     left,
   };
 }
 
-/** The steward's paths with LTV 0 while a market is held, and without supply while it is frozen. */
+/** The steward's paths with LTV 0 where nothing is lent against a collateral, and without supply while it is frozen. */
 export function guardedPaths(
   paths: RatioPaths,
-  { held }: Pick<ReturnType<typeof guard>, "held">,
+  { held, lends }: Pick<ReturnType<typeof guard>, "held" | "lends">,
 ): RatioPaths {
   return byCollateral((asset) => {
-    const stands = held[asset];
-    if (stands === undefined) return paths[asset];
-    const { ltvBps } = paths[asset];
+    const [path, stands = []] = [paths[asset], held[asset]];
+    const isOpen = (hour: number): boolean => lends(hour) && !closesCollateral(stands[hour] ?? "none");
     return {
-      ...paths[asset],
-      ltvBps: stands.map((rung, hour) => (rung === "none" ? (ltvBps[hour] ?? NaN) : 0)),
+      ...path,
+      ltvBps: Array.from(path.ltvBps, (ltvBps, hour) => (isOpen(hour) ? ltvBps : 0)),
       frozen: stands.map((rung) => (rung === "freeze" ? 1 : 0)),
     };
   });
@@ -94,9 +98,14 @@ export function withRungs<P extends Pick<LadderPolicy, "rungs">>(
 const FULL_BPS = 10_000;
 
 /** How far a market's ladder stands; the market here knows no other rung. */
-export type Held = "none" | "ltvZero" | "freeze";
+export type Held = "none" | (typeof LADDER)[number];
 
-const LADDER = ["ltvZero", "freeze"] as const;
+const LADDER = ["borrowOff", "ltvZero", "freeze"] as const;
+
+export const closesCollateral = (held: Held): boolean => held === "ltvZero" || held === "freeze";
+
+/** As contracts/adapters/AaveV3LendingPauseAdapter.sol. */
+export const stopsLending = (held: Held): boolean => held === "borrowOff" || held === "ltvZero";
 
 /** What is played of a guardian's policy. */
 export type LadderPolicy = Pick<GuardianParameters, "budget" | "budgetPeriod" | "rungs">;
@@ -125,9 +134,9 @@ export class Guardian {
 
   /** Throws ResearchError for a policy with a rung that the market here cannot play. */
   constructor({ budget, budgetPeriod, rungs }: LadderPolicy, resumeDelay: number) {
-    if (rungs.borrowOff !== null || rungs.pause !== null) {
+    if (rungs.pause !== null) {
       const message =
-        "The guardian's policy uses the rungs borrowOff or pause, which the backtest's market does not have: play one with ltvZero and freeze alone.";
+        "The guardian's policy uses the rung pause, which the backtest's market does not have: play one without it.";
       throw new ResearchError("BACKTEST_USAGE", message);
     }
     this.#budget = budget;

@@ -1,7 +1,7 @@
 import type { BacktestOptions } from "./arguments.ts";
 import { backtestCrisis } from "./backtest.ts";
 import type { BacktestDeps, CrisisResult } from "./backtest.ts";
-import { crisesByRule, namedCrises } from "./crises.ts";
+import { allCrises, fitEnd, namedCrises } from "./crises.ts";
 import type { Crisis } from "./crises.ts";
 import { debtReport, readDebts, studyDebt } from "./debt.ts";
 import { ResearchError } from "../errors.ts";
@@ -43,9 +43,7 @@ export async function main(options: BacktestOptions): Promise<void> {
   const named = namedCrises(models.map(({ manifest }) => manifest));
   const replayed = named.filter(({ name }) => REPLAYED.includes(name));
   if (options.replays) return playReplays(replayed, options, deps, notices);
-  const crises = [...named, ...crisesByRule(history, fittedUntil)].filter(
-    ({ from }) => from >= options.from && from < options.to,
-  );
+  const crises = allCrises(history, models).filter(({ from }) => from >= options.from && from < options.to);
   if (options.pool) return judgePoolScore(crises, options, deps, notices);
   if (options.debt) {
     const study = studyDebt(readDebts(options.data), history, crises);
@@ -176,14 +174,6 @@ const skipped =
     if (!(error instanceof ResearchError) || error.code !== "BACKTEST_NO_PRICES") throw error;
     notices.push(`${name} is left out: ${error.message}`);
   };
-
-/** The last date that any member was fitted to, unix seconds. */
-function fitEnd(models: readonly Forecaster[]): number {
-  const members = models.filter(({ kind }) => kind === "member");
-  return (
-    Math.max(...members.map(({ manifest }) => Date.parse(`${manifest.trained.range.to}T00:00:00Z`))) / 1_000
-  );
-}
 
 const absentBaselines = (models: readonly Forecaster[]): string[] =>
   PLAYED_BASELINES.filter((id) => !models.some((model) => model.id === id)).map(

@@ -1,10 +1,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import type { ScoreRange } from "../../../committee/protection/terms.ts";
 import { familyOf } from "../../assess/symbols.ts";
 import { liquidationBufferBps } from "../../deploy/markets.ts";
-import { bps, stewardSchema } from "../../deploy/policies.ts";
-import type { ReserveTerms, StewardParameters } from "../../deploy/policies.ts";
+import { parametersSchema } from "../../deploy/parameters.ts";
+import { bps, guardianSchema, stewardSchema } from "../../deploy/policies.ts";
+import type { GuardianParameters, ReserveTerms, StewardParameters } from "../../deploy/policies.ts";
 import { HISTORY_SYMBOL, PRICED } from "../backtest/window.ts";
 import type { PricedCollateral } from "../backtest/window.ts";
 import { ResearchError } from "../errors.ts";
@@ -32,11 +34,17 @@ export interface Example {
   /** Of its market's event. */
   readonly fallBps: number;
   readonly policy: StewardParameters;
+  /** Its guardian's policy, if that follows the score. */
+  readonly ladder?: GuardianParameters | undefined;
+  /** Absent on a market without a deleverager. */
+  readonly range?: ScoreRange | undefined;
 }
 
 const fileSchema = z.object({
   reserves: z.record(z.string(), z.unknown()),
   steward: z.record(z.string(), stewardSchema),
+  guardian: z.record(z.string(), guardianSchema),
+  deleverager: parametersSchema.shape.deleverager,
 });
 const ratiosSchema = z.object({ ltvBps: bps, liquidationThresholdBps: bps });
 
@@ -46,7 +54,8 @@ export const pathOf = (name: string): string =>
 /** Every steered collateral of the examples. Throws ResearchError for one whose price no study reads. */
 export const readExamples = (): Example[] =>
   EXAMPLES.flatMap((name) => {
-    const { reserves, steward } = fileSchema.parse(JSON.parse(readFileSync(pathOf(name), "utf8")));
+    const json: unknown = JSON.parse(readFileSync(pathOf(name), "utf8"));
+    const { reserves, steward, guardian, deleverager } = fileSchema.parse(json);
     return Object.entries(steward).map(([symbol, policy]) => {
       const ratios = ratiosSchema.parse(reserves[symbol]);
       return {
@@ -56,6 +65,8 @@ export const readExamples = (): Example[] =>
         ratios,
         fallBps: liquidationBufferBps(ratios),
         policy,
+        ladder: guardian[symbol]?.rungs.borrowOff ? guardian[symbol] : undefined,
+        range: deleverager?.[symbol],
       };
     });
   });

@@ -1,48 +1,62 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { format, resolveConfig } from "prettier";
-import { ENOUGH_DAYS, gradedPolicy, scoreReachedIn } from "../../assess/draft/bands.ts";
-import type { ScoreHistory } from "../../assess/draft/bands.ts";
+import { scoreReachedIn } from "../../assess/draft/bands.ts";
 import { table } from "../../command-line/report.ts";
-import { committeeScores } from "../backtest/forecasters/models.ts";
+import { readParameters } from "../../deploy/parameters.ts";
+import { allCrises } from "../backtest/crises.ts";
 import { HISTORY_SYMBOL } from "../backtest/window.ts";
-import { percent } from "../cells.ts";
-import { ResearchError } from "../errors.ts";
+import { num, percent } from "../cells.ts";
 import { openHistory } from "../forecast/history.ts";
 import { readForecasters } from "../forecast/manifest.ts";
 import { pathOf, readExamples } from "./examples.ts";
-import type { Example } from "./examples.ts";
-import { RULE_FROM, RULE_UNTIL, scoredHours, spanOf } from "./years.ts";
+import { raisesOf } from "./raises.ts";
+import { renew } from "./renew.ts";
+import type { Renewed } from "./renew.ts";
 
-type Renewed = Example & { readonly scores: ScoreHistory };
+type Sections = Record<"steward" | "guardian" | "deleverager", Record<string, object>>;
 
 /** Shares of hours whose score is printed. */
 const SHARES = [0.5, 0.2, 0.01, 0.005, 0.001];
 
 /** Writes nothing unless every market has enough scores. */
 export async function main({ data }: { readonly data: string }): Promise<void> {
-  const history = openHistory(data, Object.values(HISTORY_SYMBOL));
-  const scoresOf = await committeeScores(history, spanOf(history, RULE_FROM, RULE_UNTIL), readForecasters());
-  const renewed = readExamples().map((one): Renewed => {
-    const scores = scoredHours(scoresOf(one.asset, one.fallBps));
-    if (scores.days >= ENOUGH_DAYS)
-      return { ...one, scores, policy: gradedPolicy(one.policy, scores, one.ratios) };
-    const message = `${data} gives ${Math.floor(scores.days)} days of scores of ${HISTORY_SYMBOL[one.asset]} from 2022-07 to 2024-06, and the examples need ${ENOUGH_DAYS}: name a folder with those years.`;
-    throw new ResearchError("BACKTEST_NO_PRICES", message);
+  const [history, models] = [openHistory(data, Object.values(HISTORY_SYMBOL)), readForecasters()];
+  const renewed = await renew(readExamples(), history, models);
+  for (const [name, own] of Map.groupBy(renewed, (one) => one.name)) await write(pathOf(name), own);
+  const { minDelay: liftDelay } = (await readParameters("demo")).timelock;
+  const rungs = rungReport(renewed, {
+    from: history.firstHour,
+    liftDelay,
+    crises: allCrises(history, models),
   });
-  for (const [name, own] of Map.groupBy(renewed, (one) => one.name)) await writeSteward(pathOf(name), own);
-  console.log([reportOf(renewed), ...history.notices].join("\n"));
+  console.log([reportOf(renewed), rungs, ...history.notices].join("\n\n"));
 }
 
-async function writeSteward(path: string, renewed: readonly Renewed[]): Promise<void> {
-  const json = JSON.parse(readFileSync(path, "utf8")) as { steward: Record<string, object> };
-  for (const {
-    symbol,
-    policy: { ltv, eModes, bands },
-  } of renewed)
+async function write(path: string, renewed: readonly Renewed[]): Promise<void> {
+  const json = JSON.parse(readFileSync(path, "utf8")) as Sections;
+  for (const { symbol, policy, ladder, range } of renewed) {
+    const { ltv, eModes, bands } = policy;
     json.steward[symbol] = { ...json.steward[symbol], ltv, eModes, bands };
+    if (ladder) json.guardian[symbol] = { ...json.guardian[symbol], rungs: ladder.rungs };
+    if (range) json.deleverager[symbol] = range;
+  }
   // A band on one line, so that they read as a table.
-  const text = JSON.stringify(json, null, 2).replaceAll(/\{\s+("enterBps"[^{}]+"ltvBps")/g, "{ $1");
+  const text = JSON.stringify(json, null, 2).replaceAll(/\{\s+("enterBps"[^{}]+"ltvBps"|"calmBps")/g, "{ $1");
   writeFileSync(path, await format(text, { ...(await resolveConfig(path)), filepath: path }));
+}
+
+function rungReport(renewed: readonly Renewed[], years: Parameters<typeof raisesOf>[2]): string {
+  const rows = renewed.flatMap(({ name, symbol, ladder, path }) => {
+    if (!ladder?.rungs.borrowOff) return [];
+    const { enterBps, exitBps } = ladder.rungs.borrowOff;
+    const { raisedAt, perYear, heldShare, crises } = raisesOf(path, ladder, years);
+    const counts = [enterBps, exitBps, raisedAt.length].map(String);
+    return [[`${name} ${symbol}`, ...counts, num(perYear, 1), percent(heldShare), crises.join(", ")]];
+  });
+  return [
+    table(["borrowOff", "enter", "exit", "raises", "a year", "hours held", "crises in which it stood"], rows),
+    `Over all hours before 2024-07, most of which the members trained on. The DAO lifts the rung once the score has stood below its exit for ${years.liftDelay / 3_600} hours.`,
+  ].join("\n\n");
 }
 
 function reportOf(renewed: readonly Renewed[]): string {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { draft } from "../../../scripts/assess/draft/main.ts";
-import { FIRST_RUNG, LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
+import { LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
 import { checkAaveMarkets } from "../../../scripts/deploy/aave-checks.ts";
 import { checkBounds } from "../../../scripts/deploy/bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
@@ -18,10 +18,10 @@ describe("The levels of a draft", () => {
   /** Scores from 0.01 to 50 %, each as often as the others. */
   const even = Array.from({ length: 5_000 }, (_, i) => i + 1);
 
-  it("are reached by the stated share of a long history, and no rung is below the fallback", () => {
+  it("are reached by the stated share of a long history, and the upper one is not below the fallback", () => {
     const { enterBps } = levelsOf(even, 365);
     expectNearly(even.filter((risk) => risk >= enterBps[0]!).length / even.length, LEVELS[0].share, 0.003);
-    expect(enterBps.slice(FIRST_RUNG)).to.deep.equal(levelsOf(even, 10).enterBps.slice(FIRST_RUNG));
+    expect(enterBps[1]).to.equal(levelsOf(even, 10).enterBps[1]);
   });
 
   it("follow from the median alone where the history is short", () => {
@@ -74,7 +74,7 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
   it("says what it does with each reserve, and why", () => {
     for (const line of [
       /^weETH +steered .*the levels are the fallback\. Its feed is ETH\/USD, which shows no loss against ETH\.$/m,
-      /^LINK +guarded +It is collateral only in eModes, so only the guardian acts\./m,
+      /^LINK +guarded +It is collateral only in eModes, so it has no bands\./m,
       /^osETH +guarded +Only orders and tripwires act: no new loan can rest on it/m,
       /^sUSDe +guarded +Only orders and tripwires act: it follows a stablecoin\./m,
       /^EURC +guarded .*Its market scores the peg\.$/m,
@@ -115,6 +115,23 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
     expect(await refusalWith({ feed: core.sources["weETH"] })).to.contain("keeps no rounds");
     expect(await refusalWith({ asset: core.pool })).to.contain("is no active reserve");
     expect(await refusalWith({ asset: core.tokens["USDC"] })).to.contain("has 6 decimals");
+  });
+
+  it("stops new loans of dollars on the largest collateral's score and the pool's losses, and freezes on no score", () => {
+    const { guardian, pool, lent, deleverager, steward } = readNetworkParameters(
+      folder.path("core.json"),
+    ).parameters;
+    const used = Object.entries({ ...guardian, pool: pool!.guardian }).flatMap(([name, { rungs }]) =>
+      Object.entries(rungs).flatMap(([rung, policy]) => (policy === null ? [] : `${name} ${rung}`)),
+    );
+    const main = /^In a fall of (\S+), the largest/m.exec(text)![1]!;
+    expect(used).to.deep.equal([`${main} borrowOff`, "pool borrowOff"]);
+    expect(guardian[main]!.emergency!.ceiling).to.equal("pause");
+    expect(lent).to.include.members(["USDC", "USDT", "GHO"]);
+    for (const other of ["WETH", "EURC", "sUSDe", "LDO"]) expect(lent).not.to.include(other);
+    expect(deleverager)
+      .to.include.keys([...Object.keys(steward), "LINK"])
+      .and.not.to.have.any.keys("USDC", "LDO");
   });
 
   it("loads with a notice where a guardian's policy has no market, as release 0.2.0 allowed", () => {

@@ -1,9 +1,11 @@
+import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { gradedPolicy } from "../../../scripts/assess/draft/bands.ts";
 import { stewardBounds } from "../../../scripts/deploy/bounds.ts";
-import { committeeScores } from "../../../scripts/research/backtest/forecasters/models.ts";
-import { distinct, readExamples } from "../../../scripts/research/bands/examples.ts";
-import { RULE_FROM, RULE_UNTIL, scoredHours, spanOf } from "../../../scripts/research/bands/years.ts";
+import { guardiansIn } from "../../../scripts/deploy/parameters.ts";
+import type { DeploymentParameters } from "../../../scripts/deploy/parameters.ts";
+import { distinct, pathOf, readExamples } from "../../../scripts/research/bands/examples.ts";
+import { raisesOf } from "../../../scripts/research/bands/raises.ts";
+import { renew } from "../../../scripts/research/bands/renew.ts";
 import { openHistory } from "../../../scripts/research/forecast/history.ts";
 import { readForecasters } from "../../../scripts/research/forecast/manifest.ts";
 import { DATA, describeWithData } from "../../fixtures/withData.ts";
@@ -30,16 +32,40 @@ describe("The examples' stewards", () => {
   });
 });
 
-describeWithData("npm run bands", () => {
-  it("would write the bands that the examples have", async function () {
-    this.timeout(300_000);
-    const history = openHistory(DATA, ["ETH", "BTC", "LINK"]);
-    const scoresOf = await committeeScores(
-      history,
-      spanOf(history, RULE_FROM, RULE_UNTIL),
-      readForecasters(),
+describe("The examples' guardians", () => {
+  for (const [name, own] of Map.groupBy(examples, (one) => one.name)) {
+    it(`of ${name}.json answer a score with nothing but a stop of new loans, and only ether's`, () => {
+      const file = JSON.parse(readFileSync(pathOf(name), "utf8")) as DeploymentParameters;
+      for (const { rungs } of guardiansIn(file))
+        expect(rungs).to.include({ ltvZero: null, freeze: null, pause: null });
+      const isAave = name !== "compound";
+      expect(own.flatMap(({ ladder, asset }) => (ladder ? asset : []))).to.deep.equal(isAave ? ["WETH"] : []);
+      expect([file.lent !== undefined, own.every(({ range }) => range)]).to.deep.equal([isAave, isAave]);
+    });
+  }
+});
+
+describe("raisesOf", () => {
+  it("counts a raise after the dwell, and names only crises in which the rung stood", () => {
+    const scores = [99, 1, 99, 99, 99, 1, 1, 1].map((percent) => ({ scoreBps: 100 * percent, spreadBps: 0 }));
+    const crises = [0, 4, 7].map(
+      (hour) =>
+        ({ name: `hour ${hour}`, from: hour * 3_600, to: (hour + 1) * 3_600, foundBy: "name" }) as const,
     );
-    for (const { name, asset, fallBps, policy, ratios } of examples)
-      expect(gradedPolicy(policy, scoredHours(scoresOf(asset, fallBps)), ratios), name).to.deep.equal(policy);
+    expect(raisesOf(scores, examples[0]!.ladder!, { from: 0, liftDelay: 3_600, crises })).to.deep.equal({
+      raisedAt: [3 * 3_600],
+      perYear: 8_766 / 8,
+      heldShare: 3 / 8,
+      crises: ["hour 4"],
+    });
+  });
+});
+
+describeWithData("npm run bands", () => {
+  it("would write the bands, ranges and rungs that the examples have", async function () {
+    this.timeout(600_000);
+    const renewed = await renew(examples, openHistory(DATA, ["ETH", "BTC", "LINK"]), readForecasters());
+    for (const [i, { name, policy, ladder, range }] of renewed.entries())
+      expect(examples[i], name).to.deep.include({ policy, ladder, range });
   });
 });

@@ -121,10 +121,10 @@ export async function studyWindow(crisis: Crisis, deps: StudyDeps, draw: number)
       calm: window.calm[hour] === 1,
     });
   }
-  const { timelock, pool: policies } = deps.parameters;
+  const { timelock, lent, pool: policies } = deps.parameters;
   const ladders = policies === undefined ? {} : byCollateral(() => policies.guardian);
   const start = deps.history.firstHour + window.firstIndex * HOUR_S;
-  const { raises, ...guarding } = guard(heard, { guardian: ladders, timelock }, start, 1);
+  const { raises, ...guarding } = guard(heard, { guardian: ladders, timelock, lent }, start, 1);
   const paths = [guardedPaths(staticPaths(anchors, window.hours), guarding)];
   const {
     control: alone,

@@ -140,7 +140,7 @@ describe("Guardian", () => {
       ...POLICY,
       rungs: { ...POLICY.rungs, pause: { ...RUNG, enterBps: 1, exitBps: 0, dwell: 1 } },
     };
-    expect(() => new Guardian(pausing, 0)).to.throw("borrowOff or pause");
+    expect(() => new Guardian(pausing, 0)).to.throw("the rung pause");
   });
 });
 
@@ -168,7 +168,17 @@ describe("guard", () => {
     const paths = guardedPaths(still, guard(scores, parameters, 0, 1));
     expect([...Array.from(paths.WETH.ltvBps)]).to.deep.equal([75_00, 0, 0, 0, 0]);
     expect([...Array.from(paths.WETH.frozen ?? [])]).to.deep.equal([0, 0, 0, 0, 1]);
-    expect(paths.WBTC).to.equal(still.WBTC);
+    expect(paths.WBTC.ltvBps).to.deep.equal(Array.from(still.WBTC.ltvBps));
+  });
+
+  it("stops loans against every collateral at borrowOff, if dollars are among the lent assets; the steward still hears", () => {
+    const rungs = { ...POLICY.rungs, borrowOff: POLICY.rungs.ltvZero, ltvZero: null, freeze: null };
+    const mild = { ...parameters, guardian: { WETH: { ...POLICY, rungs } } };
+    const still = staticPaths(ANCHORS, 5);
+    const stopped = guard(scores, { ...mild, lent: ["USDC"] }, 0, 1);
+    expect(guardedPaths(still, stopped).WBTC.ltvBps).to.deep.equal([ANCHORS.WBTC.ltvBps, 0, 0, 0, 0]);
+    expect(stopped.left).to.deep.equal(scores);
+    expect(guardedPaths(still, guard(scores, mild, 0, 1)).WETH.ltvBps).not.to.include(0);
   });
 
   it("asks a softer forecaster for less, and a louder one for more than there is", () => {

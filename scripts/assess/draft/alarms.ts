@@ -1,0 +1,33 @@
+import type { ScoreRange } from "../../../committee/protection/terms.ts";
+import type { RungParameters } from "../../deploy/policies.ts";
+import { scoreReachedIn } from "./bands.ts";
+import type { ScoreHistory } from "./bands.ts";
+
+// The rules for the deleverager's range and the guardian's rung. Both read the score without its spread.
+
+export type RungLevels = Pick<RungParameters, "enterBps" | "exitBps">;
+
+/** The shares of hours that reach each level. */
+const SHARES = { calm: 0.2, alarm: 0.01, enter: 0.005, exit: 0.05 };
+/** A draft's rung is never below its median score to this power. */
+const LEAST_RUNG_POWER = 0.25;
+const FULL_BPS = 10_000;
+
+/** Between which scores a protected loan's trigger rises. */
+export function triggerRangeOf(scores: ScoreHistory): ScoreRange {
+  const calmBps = Math.min(scoreReachedIn(scores, SHARES.calm), FULL_BPS - 1);
+  return { calmBps, alarmBps: Math.max(scoreReachedIn(scores, SHARES.alarm), calmBps + 1) };
+}
+
+/** Where the main collateral's score stops new loans, from a history that holds deep crises. */
+export function rungLevelsOf(scores: ScoreHistory): RungLevels {
+  const exitBps = Math.min(Math.max(scoreReachedIn(scores, SHARES.exit), 1), FULL_BPS - 1);
+  return { enterBps: Math.max(scoreReachedIn(scores, SHARES.enter), exitBps + 1), exitBps };
+}
+
+/** The same from any history. Only the DAO lifts a rung, so years without a crash must not make one easy to reach. */
+export function draftedRungLevelsOf(scores: ScoreHistory): RungLevels {
+  const { enterBps, exitBps } = rungLevelsOf(scores);
+  const median = Math.max(scoreReachedIn(scores, 0.5), 1) / FULL_BPS;
+  return { enterBps: Math.max(enterBps, Math.round(FULL_BPS * median ** LEAST_RUNG_POWER)), exitBps };
+}

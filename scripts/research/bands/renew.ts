@@ -1,0 +1,51 @@
+import { rungLevelsOf, triggerRangeOf } from "../../assess/draft/alarms.ts";
+import { ENOUGH_DAYS, gradedPolicy } from "../../assess/draft/bands.ts";
+import type { ScoreHistory } from "../../assess/draft/bands.ts";
+import { committeeScores } from "../backtest/forecasters/models.ts";
+import { withRungs } from "../backtest/guardian.ts";
+import type { ScorePath } from "../backtest/steward.ts";
+import { HISTORY_SYMBOL } from "../backtest/window.ts";
+import { ResearchError } from "../errors.ts";
+import type { History } from "../forecast/history.ts";
+import type { Forecaster } from "../forecast/manifest.ts";
+import type { Example } from "./examples.ts";
+import { RULE_FROM, RULE_UNTIL, scoredHours, spanOf } from "./years.ts";
+
+export interface Renewed extends Example {
+  /** Of every hour from the history's first up to 2024-07. */
+  readonly path: ScorePath;
+  /** Of the bands' two years. */
+  readonly scores: ScoreHistory;
+}
+
+/**
+ * The examples as their rules set them. The bands rest on two years. Range and rung rest on all years before 2024-07, since
+ * those two had no deep crisis. Throws ResearchError where a market has too few scores.
+ */
+export async function renew(
+  examples: readonly Example[],
+  history: History,
+  models: readonly Forecaster[],
+): Promise<Renewed[]> {
+  const scoresOf = await committeeScores(history, spanOf(history, 0, RULE_UNTIL), models);
+  const { firstIndex } = spanOf(history, RULE_FROM, RULE_UNTIL);
+  return examples.map((one) => {
+    const path = scoresOf(one.asset, one.fallBps);
+    const [all, scores] = [scoredHours(path), scoredHours(path.slice(firstIndex))];
+    if (scores.days < ENOUGH_DAYS) throw tooFew(one, scores);
+    return {
+      ...one,
+      path,
+      scores,
+      policy: gradedPolicy(one.policy, scores, one.ratios),
+      ladder: one.ladder && withRungs(one.ladder, (rung) => ({ ...rung, ...rungLevelsOf(all) })),
+      range: one.range && triggerRangeOf(all),
+    };
+  });
+}
+
+const tooFew = ({ asset }: Example, { days }: ScoreHistory): ResearchError =>
+  new ResearchError(
+    "BACKTEST_NO_PRICES",
+    `--data gives ${Math.floor(days)} days of scores of ${HISTORY_SYMBOL[asset]} from 2022-07 to 2024-06, and the examples need ${ENOUGH_DAYS}: name a folder with those years.`,
+  );
