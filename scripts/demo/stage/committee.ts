@@ -184,7 +184,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
     },
     transport: { listen: peer.address, peers },
     http: { listen: `${HOST}:${httpPort}` },
-    ...(ledger && isKeeper && { ledger: { address: addressOf(ledger), keep: true, stageMs: 0 } }),
+    ...(ledger && { ledger: { address: addressOf(ledger), keep: isKeeper, stageMs: 0 } }),
     proposals,
     pools,
     tripwires: input.tripwiresOf?.(isKeeper),
