@@ -29,8 +29,7 @@ import {MarketId} from "./types/MarketId.sol";
 /// - D1 Collateral moves only under its owner's terms: of an asset that they name, against a debt that they name, within
 ///   the allowance, until they expire or are revoked. Nobody else can set or change them.
 /// - D2 A keeper acts only while the health factor is at least 1 and below the trigger. The trigger lies between the
-///   borrower's bounds, never falls as the score rises, and is the lower bound while the score is unknown or stale or the
-///   oracle fails.
+///   borrower's bounds, rises with the score, and is the lower bound while the score is unknown, stale or unreadable.
 /// - D3 The collateral taken is worth at most what is repaid plus the fee, at the pool's prices and apart from the pool's
 ///   rounding. The fee rises as health falls, and is at most the borrower's largest fee and below the liquidation bonus.
 /// - D4 Each call leaves the loan healthier, and no sequence of calls takes it past the target.
@@ -38,8 +37,7 @@ import {MarketId} from "./types/MarketId.sol";
 /// - D6 Nothing is repaid while an asset of the loan is frozen, paused or disabled, or while the pool gives borrowers a
 ///   grace period, as it does after a sequencer's outage.
 ///
-/// Reads the score alone, not score + spread: doubt must not cost a borrower a fee. Degraded scores count, since a crisis
-/// looks unlike the training data.
+/// Reads the score without its spread, so that doubt costs no fee. Degraded scores count: a crisis looks unfamiliar.
 ///
 /// Trusts: the pool and its price oracle. Whoever sets the score at will, and the holder of CONFIGURATOR_ROLE, can choose
 /// the trigger between a borrower's bounds and nothing else.

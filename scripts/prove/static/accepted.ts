@@ -27,6 +27,16 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Reads an answer of bounded length and checks it before it is used, so that no feed or oracle can make a reader fail; fuzzed over scripted answers.",
   },
 
+  "arbitrary-send-erc20": {
+    "Deleverager._exchange":
+      "Taking a borrower's aTokens is its job: `quote` has checked that borrower's terms (D1).",
+    "Deleverager.executeOperation":
+      "The keeper is the caller of `flashDeleverage`: only this contract's own flash loan gets this far (D1).",
+  },
+  "cyclomatic-complexity": {
+    "AaveLoan._walk":
+      "One pass through a loan's assets finds all that Aave would refuse; each branch has a test.",
+  },
   "too-many-digits": {
     "Ballot.slitherConstructorConstantVariables": "A mask in hexadecimal: its zeros are bit positions.",
   },
@@ -84,6 +94,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
 
   "uninitialized-local": {
+    loan: "A struct in memory that begins as zeros and is filled in step by step.",
     permissions: "False is what is meant of every permission that is not named.",
     "old, whole":
       "Zero is what is meant: a market without a policy has no rules, and every element is set before it is read.",
@@ -106,6 +117,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "AaveV3LendingPauseAdapter.constructor, AaveV3LendingPauseAdapter.raise, AaveV3LendingPauseAdapter._stillLent":
+      "The lent reserves of one pool, fixed at deployment; the guardian bounds the gas (G3).",
+    "Deleverager._aTokenOf, Deleverager._permit": "The caller's own lists: a failure stops nobody else.",
     "TrailingCaps._write": "Two caps of one asset, in a call of their own that is bounded in gas (T8).",
     "Committee._checkActive":
       "A call to the registry, a fixed and trusted contract, for each of at most 31 members.",
@@ -128,6 +142,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
   "reentrancy-events": {
+    "Deleverager._exchange":
+      "The event carries the health after the calls; both ways here are `nonReentrant`.",
     "TrailingCaps.updateOne":
       "The borrow cap's events follow the write of the supply cap; `update` is non-reentrant.",
     "PauseGuardian.setPolicy":
@@ -140,6 +156,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "AaveLoan._eModeOf, AaveV3LendingPauseAdapter.constructor, Deleverager.quote, Deleverager.setPolicy, Deleverager.triggerOf":
+      "Takes some members of a tuple, or calls for the revert alone. A score that was not read has the status Unknown.",
+    "Deleverager._exchange, Deleverager.protect":
+      "No more is repaid than is owed, so the pool takes it all. A borrower who is listed already stays listed.",
     "CapPolicy.validate, AaveV3CapAdapter.adjustable":
       "Called for its reverts: a market or an asset that is not listed.",
     "CometLossFeed._takeStock, MetaMorphoLossFeed._lossOf":
