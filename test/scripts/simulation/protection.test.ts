@@ -128,7 +128,7 @@ describe("A simulated market with a deleverager", () => {
 describe("suggestBounds", () => {
   it("scales the terms with the pool's bonus, and lets no score move a loop's", () => {
     const bounds = (bonus: number, followsScore: boolean) =>
-      Object.values(suggestBounds({ health: 2, bonus, followsScore })!);
+      Object.values<number>({ ...suggestBounds({ health: 2, bonus, followsScore })! });
     expect(bounds(1.05, true)).to.deep.equal([115_00, 130_00, 2_50]);
     expect(bounds(1.01, false)).to.deep.equal([103_00, 103_00, 50]);
   });
