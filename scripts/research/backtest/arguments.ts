@@ -10,7 +10,7 @@ examples' bands lose within a day, beside a fixed LTV and an EWMA.`,
     data: { value: FOLDER, required: true, about: "must hold the hourly prices" },
     later: {
       value: FOLDER,
-      about: "hourly prices from 2024-07 on, for the new loans (default those of --data)",
+      about: "hourly prices from 2024-07 on, for the new loans and --protected (default those of --data)",
     },
     from: {
       value: DAY,
@@ -20,6 +20,9 @@ examples' bands lose within a day, beside a fixed LTV and an EWMA.`,
     to: { value: DAY, default: "9999-12-31", about: "those that begin before this day" },
     draws: { value: whole(1, 64), default: "8", about: "how often to draw each crisis's borrowers" },
     loans: { about: "the new loans alone, without the crises" },
+    protected: {
+      about: "the demo's borrowers with and without the deleverager and the guardian's rungs instead",
+    },
     replays: { about: "five crises under four ways to steer the LTV instead" },
     events: { about: "the committee on falls of other depths instead of other forecasters" },
     pool: { about: "how well the pool's score and three plain rules foretold its losses instead" },
@@ -28,7 +31,7 @@ examples' bands lose within a day, beside a fixed LTV and an EWMA.`,
     json: { about: "one JSON object on standard output, progress on standard error" },
     markdown: {
       about:
-        "also write reports/backtest.md, with --replays reports/replays.md, with --pool reports/pool-score.md, with --loans reports/loans.md; git ignores them",
+        "also write reports/backtest.md, with --replays reports/replays.md, with --pool reports/pool-score.md, with --loans reports/loans.md, with --protected reports/protected.md; git ignores them",
     },
   },
   example: "--data data --from 2022-05-01 --to 2022-05-20 --draws 1",
@@ -41,6 +44,8 @@ examples' bands lose within a day, beside a fixed LTV and an EWMA.`,
       throw new UsageError(
         "--pool, --replays, --events, --waits and --debt are different studies: choose one",
       );
+    if (options.protected && (others.length > 0 || options.loans))
+      throw new UsageError("--protected is a study of its own: name no other beside it");
     if (others.length > 0 && (options.loans || options.later !== undefined))
       throw new UsageError("--loans and --later are about new loans, which the other studies do not count");
     return options;

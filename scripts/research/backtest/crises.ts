@@ -1,4 +1,5 @@
 import { HOUR_S } from "../../market-data/hours.ts";
+import { ResearchError } from "../errors.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
 import type { Forecaster, ForecastManifest } from "../forecast/manifest.ts";
 import type { History } from "../forecast/history.ts";
@@ -48,3 +49,11 @@ export function fitEnd(models: readonly Forecaster[]): number {
     Math.max(...members.map(({ manifest }) => Date.parse(`${manifest.trained.range.to}T00:00:00Z`))) / 1_000
   );
 }
+
+/** A crisis whose window the data do not hold is left out and said; any other failure ends the command. */
+export const skipped =
+  ({ name }: Crisis, notices: string[]) =>
+  (error: unknown): undefined => {
+    if (!(error instanceof ResearchError) || error.code !== "BACKTEST_NO_PRICES") throw error;
+    notices.push(`${name} is left out: ${error.message}`);
+  };

@@ -1,7 +1,7 @@
 import type { BacktestOptions } from "./arguments.ts";
 import { backtestCrisis } from "./backtest.ts";
 import type { BacktestDeps, CrisisResult } from "./backtest.ts";
-import { allCrises, fitEnd, namedCrises } from "./crises.ts";
+import { allCrises, fitEnd, namedCrises, skipped } from "./crises.ts";
 import type { Crisis } from "./crises.ts";
 import { debtReport, readDebts, studyDebt } from "./debt.ts";
 import { ResearchError } from "../errors.ts";
@@ -12,6 +12,8 @@ import { PLAYED_BASELINES } from "./policies.ts";
 import { judge, poolReport } from "./pool-score/report.ts";
 import { studyWindow } from "./pool-score/study.ts";
 import type { PoolWindow } from "./pool-score/study.ts";
+import { protectionReport } from "./protection/report.ts";
+import { studyProtection } from "./protection/study.ts";
 import { replay } from "./replays/replays.ts";
 import { eventsOf } from "./replays/rule.ts";
 import { REPLAYED, prepareWindow } from "./replays/windows.ts";
@@ -23,6 +25,7 @@ import { judgeWaits, waitsOf, waitsReport } from "./waits.ts";
 import { HISTORY_SYMBOL } from "./window.ts";
 import { writeReport } from "../../command-line/report.ts";
 import { readParameters } from "../../deploy/parameters.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
 import { distinct, readExamples } from "../bands/examples.ts";
 import { readForecasters } from "../forecast/manifest.ts";
 import type { Forecaster } from "../forecast/manifest.ts";
@@ -35,6 +38,7 @@ const SERIES = Object.values(HISTORY_SYMBOL);
 /** What a market would have lost in every crisis of a data folder, had each forecaster steered its borrowing. */
 export async function main(options: BacktestOptions): Promise<void> {
   if (options.loans) return judgeLoans(options);
+  if (options.protected) return judgeProtection(options);
   const [models, parameters] = [readForecasters(), await readParameters(NETWORK)];
   const fittedUntil = fitEnd(models);
   const history = openHistory(options.data);
@@ -123,6 +127,26 @@ async function judgeLoans(options: BacktestOptions): Promise<void> {
   console.log(options.json ? JSON.stringify({ newLoans, notices }) : report);
 }
 
+/** Protected loans and the guardian's rungs; printed, and with --markdown written into reports/protected.md. */
+async function judgeProtection(options: BacktestOptions): Promise<void> {
+  const { data, draws, json, markdown } = options;
+  const history = openHistory(data, SERIES);
+  const [later, parameters] = [openLater(options, history), await readParameters(NETWORK)];
+  const notices = [...new Set([...history.notices, ...later.notices])];
+  const study = await studyProtection(
+    { history, models: readForecasters(), parameters, draws },
+    later,
+    options,
+    notices,
+  );
+  if (study.earlier.length + study.later.length === 0) throw noCrises(data, notices);
+  const report = [protectionReport(study, draws, parameters.timelock.minDelay / HOUR_S), ...notices].join(
+    "\n\n",
+  );
+  if (markdown) writeReport("protected.md", `# Backtest\n\n${report}\n`);
+  console.log(json ? JSON.stringify({ draws, ...study, notices }) : report);
+}
+
 /** How well the pool's score foretold losses; printed, and with --markdown written into reports/pool-score.md. */
 async function judgePoolScore(
   crises: readonly Crisis[],
@@ -166,14 +190,6 @@ async function playReplays(
   if (markdown) writeReplayPage(report);
   console.log(json ? JSON.stringify(replayJsonOf(replays)) : report);
 }
-
-/** A crisis whose window the data do not hold is left out and said; any other failure ends the command. */
-const skipped =
-  ({ name }: Crisis, notices: string[]) =>
-  (error: unknown): undefined => {
-    if (!(error instanceof ResearchError) || error.code !== "BACKTEST_NO_PRICES") throw error;
-    notices.push(`${name} is left out: ${error.message}`);
-  };
 
 const absentBaselines = (models: readonly Forecaster[]): string[] =>
   PLAYED_BASELINES.filter((id) => !models.some((model) => model.id === id)).map(

@@ -41,8 +41,10 @@ export interface Play {
 }
 
 /** Who comes to a window in one drawing: the same for every side. */
-export const stageOf = ({ crisis, economy, path }: Window, draw: number): Stage =>
-  createStage(economy, seedOf(crisis.from, `draw ${draw}`), path);
+export const stageOf = (
+  { crisis, economy, path }: Pick<Window, "crisis" | "economy" | "path">,
+  draw: number,
+): Stage => createStage(economy, seedOf(crisis.from, `draw ${draw}`), path);
 
 /** Draws who comes to a window, once, and lives through it without a policy and with each of the paths. */
 export function playDraw({ window, anchors, paths }: Play, draw: number): DrawOutcome {

@@ -25,7 +25,7 @@ export interface Span {
   readonly hours: number;
 }
 
-/** A crisis and the ninety days before it, ready to be lived through. */
+/** A crisis and the days before it, ninety unless told, ready to be lived through. */
 export type Window = ReturnType<typeof windowOf>;
 
 /**
@@ -33,8 +33,8 @@ export type Window = ReturnType<typeof windowOf>;
  * does. Throws ResearchError where bitcoin or ether have no price at the window's start, where a longer gap follows, and
  * where the history ends before the crisis.
  */
-export function windowOf(history: History, crisis: Crisis) {
-  const from = crisis.from - LEAD_IN_DAYS * DAY_HOURS * HOUR_S;
+export function windowOf(history: History, crisis: Crisis, leadInHours = LEAD_IN_DAYS * DAY_HOURS) {
+  const from = crisis.from - leadInHours * HOUR_S;
   const [start, end] = [hourIndex(history, from) - DAY_HOURS, hourIndex(history, crisis.to)];
   if (start < 0) throw noPrices(crisis, from);
   const dataEnd = history.firstHour + history.hours * HOUR_S;
@@ -67,9 +67,9 @@ export function windowOf(history: History, crisis: Crisis) {
     firstIndex: start + DAY_HOURS,
     hours: end - start - DAY_HOURS,
     /** Of the window: the one at which the crisis begins. */
-    crisisHour: LEAD_IN_DAYS * DAY_HOURS,
+    crisisHour: leadInHours,
     /** By hour of the window: 1 in the lead-in while the market has no crisis by the rule, else 0. */
-    calm: calmHours(history, start + DAY_HOURS, end - start - DAY_HOURS),
+    calm: calmHours(history, start + DAY_HOURS, end - start - DAY_HOURS, leadInHours),
     path,
     economy: simplified(scenario.economy, link !== undefined),
     economyOf: scenario.name,
@@ -79,8 +79,8 @@ export function windowOf(history: History, crisis: Crisis) {
 }
 
 /** Some lead-ins hold an earlier crisis: what is withheld in it is not withheld in calm days. */
-function calmHours(history: History, firstIndex: number, hours: number): Uint8Array {
-  const calm = new Uint8Array(hours).fill(1, 0, LEAD_IN_DAYS * DAY_HOURS);
+function calmHours(history: History, firstIndex: number, hours: number, leadInHours: number): Uint8Array {
+  const calm = new Uint8Array(hours).fill(1, 0, leadInHours);
   for (const { first, last } of findCrises(history, marketIndex(history), [])) {
     if (last >= firstIndex) calm.fill(0, Math.max(0, first - firstIndex), last - firstIndex + 1);
   }

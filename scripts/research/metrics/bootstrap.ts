@@ -12,7 +12,7 @@ export interface Interval {
 
 /** Which block each row is in, blocks counted from 0. */
 export interface Blocks {
-  readonly unit: "month" | "week";
+  readonly unit: "month" | "week" | "window";
   readonly count: number;
   readonly of: Uint16Array;
 }

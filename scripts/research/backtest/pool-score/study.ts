@@ -1,6 +1,6 @@
 import { chanceOfLoss, forecastLosses } from "../../../../committee/scores/pool/forecast.ts";
 import type { LoanBook } from "../../../../committee/scores/pool/forecast.ts";
-import { drawPaths, loadingsOf } from "../../../../committee/scores/pool/paths.ts";
+import { drawPaths } from "../../../../committee/scores/pool/paths.ts";
 import type { Outlook } from "../../../../committee/scores/pool/paths.ts";
 import { badDebtOf, healthOf } from "../../../../committee/pool/loan.ts";
 import type { Loan } from "../../../../committee/pool/loan.ts";
@@ -12,18 +12,15 @@ import { staticPaths } from "../lending/ratios.ts";
 import type { Anchors } from "../lending/ratios.ts";
 import { simulate } from "../lending/simulate.ts";
 import { byCollateral, COLLATERALS } from "../../../simulation/price-path.ts";
-import { medianOf } from "../../forecast/committee.ts";
-import type { AssetHistory, History } from "../../forecast/history.ts";
+import type { History } from "../../forecast/history.ts";
 import { anchorsOf, thresholdsOf } from "../anchors.ts";
-import { committeeFor } from "../backtest.ts";
 import type { BacktestDeps } from "../backtest.ts";
 import type { Crisis } from "../crises.ts";
 import { guard, guardedPaths } from "../guardian.ts";
 import { playDraw, stageOf } from "../replay.ts";
 import type { HourScore } from "../steward.ts";
-import { forecastWindow } from "../forecasters/models.ts";
-import { HISTORY_SYMBOL, PRICED, windowOf } from "../window.ts";
-import type { PricedCollateral, Window } from "../window.ts";
+import { PRICED, windowOf } from "../window.ts";
+import { outlooksOf } from "./outlooks.ts";
 
 /** What foretells that a pool will lose: the pool's score, and three rules that need no simulation. */
 export const PREDICTORS = [
@@ -55,8 +52,6 @@ const NEAR = 0.9;
 const VOLATILITY_HOURS = 72;
 /** With fewer of these hours known there is no volatility. */
 const KNOWN_SHARE = 0.75;
-/** What a node holds of the past. */
-const HELD_HOURS = 1_100;
 
 type StudyDeps = Pick<BacktestDeps, "history" | "models" | "parameters">;
 
@@ -64,7 +59,7 @@ type StudyDeps = Pick<BacktestDeps, "history" | "models" | "parameters">;
 export async function studyWindow(crisis: Crisis, deps: StudyDeps, draw: number) {
   const window = windowOf(deps.history, crisis);
   const anchors = anchorsOf(deps.parameters);
-  const outlooks = await outlooksOf(window, deps);
+  const outlooks = await outlooksOf(window, deps, EVERY_HOURS);
   const books = new Map<number, LoanBook>();
   const debtUsd = new Float64Array(window.hours);
   const losses: HourLosses[] = [];
@@ -143,42 +138,6 @@ export async function studyWindow(crisis: Crisis, deps: StudyDeps, draw: number)
 }
 
 const STILL: Outlook = { gridBps: [100, 200], probabilities: [1e-6, 1e-7], loading: 0 };
-
-type Outlooks = Partial<Record<PricedCollateral, Outlook>>;
-
-/** By hour of the window what the committee expects of each collateral: at each fall the median of its members. */
-async function outlooksOf(
-  window: Window,
-  { history, models }: StudyDeps,
-): Promise<ReadonlyMap<number, Outlooks>> {
-  const { members } = committeeFor(window.crisis, models);
-  const { rows, forecasts } = await forecastWindow(history, window, members, EVERY_HOURS);
-  const gridBps = members[0]?.manifest.gridBps ?? [];
-  const medians = medianOf(forecasts.map(({ probability }) => probability));
-  const found = new Map<number, Outlooks>();
-  for (let row = 0; row < rows.length; row++) {
-    const index = rows.hour[row] ?? 0;
-    const own = history.assets[rows.asset[row] ?? 0];
-    const asset = window.assets.find((one) => HISTORY_SYMBOL[one] === own?.symbol);
-    if (own === undefined || asset === undefined) continue;
-    const probabilities = medians.subarray(row * gridBps.length, (row + 1) * gridBps.length);
-    const hour = index - window.firstIndex;
-    found.set(hour, {
-      ...found.get(hour),
-      [asset]: { gridBps, probabilities, loading: loadingOf(history, own, index) },
-    });
-  }
-  return found;
-}
-
-function loadingOf(history: History, own: AssetHistory, index: number): number {
-  const held = ({ closes }: AssetHistory): (number | null)[] =>
-    Array.from(closes.subarray(Math.max(0, index - HELD_HOURS), index + 1), (close) =>
-      Number.isNaN(close) ? null : close,
-    );
-  const market = history.assets.filter(({ symbol }) => symbol === "BTC" || symbol === "ETH");
-  return loadingsOf([held(own)], market.map(held))[0] ?? 1;
-}
 
 type HourLosses = ReturnType<typeof lossesOf>;
 
