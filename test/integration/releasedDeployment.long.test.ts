@@ -7,20 +7,21 @@ import { aTrial } from "../fixtures/aTrial.ts";
 const RELEASED = ["--import", new URL("../fixtures/releasedCode.ts", import.meta.url).href];
 
 describe("A deployment with the contracts of release e5861b2d", () => {
-  it("takes a new key, a market and trailing caps from today's deploy, and check names the release", async function () {
+  it("takes a new key, a market, trailing caps, lent assets and a deleverager from today's deploy, and check names the release", async function () {
     this.timeout(1_800_000);
     const { provider, networkHelpers } = await network.create();
     const server = await serveRpc(provider, 0);
     const trial = await aTrial(`http://127.0.0.1:${server.port}`);
     try {
-      const { steward, guardian, caps } = trial.reviewed;
+      const { steward, guardian, caps, lent, deleverager } = trial.reviewed;
       trial.edit((file) => {
         [file.steward["LINK"], file.guardian["LINK"]] = [undefined, undefined];
         delete file.caps;
+        [file.lent, file.deleverager] = [undefined, undefined];
       });
       for (const key of ["deployer", "dao"] as const) await trial.deploy(key, RELEASED);
       trial.edit((file) => {
-        Object.assign(file, { steward, guardian, caps });
+        Object.assign(file, { steward, guardian, caps, lent, deleverager });
         file.committee.members[3]!.signer = `0x${"5".repeat(40)}`;
       });
       for (const key of ["deployer", "dao"] as const) await trial.deploy(key);
