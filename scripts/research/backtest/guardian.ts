@@ -105,7 +105,7 @@ const LADDER = ["borrowOff", "ltvZero", "freeze"] as const;
 export const closesCollateral = (held: Held): boolean => held === "ltvZero" || held === "freeze";
 
 /** As contracts/adapters/AaveV3LendingPauseAdapter.sol. */
-export const stopsLending = (held: Held): boolean => held === "borrowOff" || held === "ltvZero";
+const stopsLending = (held: Held): boolean => held === "borrowOff" || held === "ltvZero";
 
 /** What is played of a guardian's policy. */
 export type LadderPolicy = Pick<GuardianParameters, "budget" | "budgetPeriod" | "rungs">;

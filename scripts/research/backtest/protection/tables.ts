@@ -28,8 +28,7 @@ const IN_USD: readonly Measure[] = ["ownUsd", "badDebtUsd", "worstBadDebtUsd"];
 export const cellOf = (outcome: Outcome, key: Measure): string =>
   key === "usersLiquidated" ? num(outcome[key], 1) : usd(outcome[key]);
 
-export const signed = (value: number): string =>
-  `${Math.round(value) > 0 ? "+" : ""}${usd(Math.round(value) || 0)}`;
+const signed = (value: number): string => `${Math.round(value) > 0 ? "+" : ""}${usd(Math.round(value) || 0)}`;
 
 function usdWithin({ mean, lo, hi }: Interval): string {
   if (mean === null) return DASH;

@@ -84,7 +84,7 @@ describe("windowOf", () => {
   });
 
   it("takes depth and habits from the scenario that lies closest in time", () => {
-    expect(window.economyOf).to.equal("calm");
+    expect(window.economyOf).to.equal("august-2024");
   });
 
   it("refuses a crisis whose lead-in the data do not hold", () => {
@@ -158,6 +158,9 @@ describe("The arguments of npm run backtest", () => {
       to: Date.UTC(9999, 11, 31) / 1_000,
       draws: 2,
       pool: false,
+      later: undefined,
+      loans: false,
+      protected: false,
       replays: false,
       events: false,
       waits: false,
