@@ -8,7 +8,7 @@ import { ASSETS, byCollateral, recordOf } from "./price-path.ts";
 import type { Collateral, Prices } from "./price-path.ts";
 import { Sellers, actedOnBelow } from "./sellers.ts";
 import type { ScoreRanges, Scores, SeenLoan } from "./sellers.ts";
-import type { Comer, HourConditions, StageHour } from "./stage.ts";
+import type { ArrivingBorrower, HourConditions, StageHour } from "./stage.ts";
 
 /** What became of a market since its start. */
 export interface Side {
@@ -122,8 +122,8 @@ export class Market<P extends Pool = Pool> {
   }
 
   /** Opens loans, and resolves to them; one that the pool refuses is left out. */
-  async borrow(comers: readonly Comer[]): Promise<readonly SeenLoan[]> {
-    const opened = await this.#change(comers.flatMap((comer) => this.#openingOf(comer) ?? []));
+  async borrow(arrivals: readonly ArrivingBorrower[]): Promise<readonly SeenLoan[]> {
+    const opened = await this.#change(arrivals.flatMap((arrival) => this.#openingOf(arrival) ?? []));
     const loans = opened.map(({ borrower, collateralUsd, leavesAt, collateral, second, debt }) => {
       const balance = { collateral, second, debt };
       const value = valueOf(borrower, balance, this.#prices, this.#terms);
@@ -137,29 +137,29 @@ export class Market<P extends Pool = Pool> {
   }
 
   /** One round: borrowers by their rules, those who come, then liquidators and keepers within the round's depth. */
-  async live({ hour, conditions, comers }: StageHour, scores = NO_SCORES): Promise<void> {
+  async live({ hour, conditions, arrivals }: StageHour, scores = NO_SCORES): Promise<void> {
     const { borrowedUsd } = this.#sums;
     this.#prices = conditions.prices;
     this.#terms = await this.pool.terms();
     await this.#revalue(conditions.step, scores);
     this.#countCapacity(conditions.step);
     await this.#borrowersAct(hour, conditions);
-    for (const { borrower, balance } of await this.borrow(comers)) this.#takeOut(borrower, balance, -1);
+    for (const { borrower, balance } of await this.borrow(arrivals)) this.#takeOut(borrower, balance, -1);
     await this.#sellersAct(conditions, scores);
     this.#sums.newLoansUsd += this.#sums.borrowedUsd - borrowedUsd;
     this.#deficitUsd = await this.pool.deficitUsd(this.#prices);
   }
 
   /** Nobody comes with a collateral against which nothing is lent. */
-  #openingOf(comer: Comer): (Comer & Change) | undefined {
-    const { borrower, collateralUsd } = comer;
+  #openingOf(arrival: ArrivingBorrower): (ArrivingBorrower & Change) | undefined {
+    const { borrower, collateralUsd } = arrival;
     const { asset, share } = borrower.second ?? { asset: borrower.collateral, share: 0 };
     const isShut = (one: Collateral): boolean => termsFor(borrower, one, this.#terms).ltv === 0;
     if (isShut(borrower.collateral) || isShut(asset)) return undefined;
     const collateral = (collateralUsd * (1 - share)) / this.#prices[borrower.collateral];
     const brought = { collateral, second: (collateralUsd * share) / this.#prices[asset], debt: 0 };
-    const loan = sizeLoan(comer, valueOf(borrower, brought, this.#prices, this.#terms));
-    return loan && { ...comer, ...brought, debt: loan.debtUsd / this.#prices[borrower.debt] };
+    const loan = sizeLoan(arrival, valueOf(borrower, brought, this.#prices, this.#terms));
+    return loan && { ...arrival, ...brought, debt: loan.debtUsd / this.#prices[borrower.debt] };
   }
 
   #boundsOf(borrower: Borrower, { health }: Valued): Bounds | null {

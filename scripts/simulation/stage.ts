@@ -12,7 +12,7 @@ import type { Economy } from "./scenario.ts";
 /** Everything that happens to a market, whatever its parameters: prices, depth, gas, and who comes and goes. */
 export interface Stage {
   /** Who has a loan before the first hour. */
-  readonly residents: readonly Comer[];
+  readonly residents: readonly ArrivingBorrower[];
   readonly hours: readonly StageHour[];
 }
 
@@ -21,7 +21,7 @@ export interface StageHour {
   readonly hour: number;
   readonly conditions: HourConditions;
   /** Who has come since the round before. */
-  readonly comers: readonly Comer[];
+  readonly arrivals: readonly ArrivingBorrower[];
 }
 
 /** What the hour is like for everybody. */
@@ -36,7 +36,7 @@ export interface HourConditions {
 }
 
 /** Somebody with collateral in hand; what is borrowed depends on the terms that the side offers then. */
-export interface Comer {
+export interface ArrivingBorrower {
   readonly borrower: Borrower;
   readonly collateralUsd: number;
   readonly comesAt: number;
@@ -55,12 +55,12 @@ export function createStage(
   rounds: readonly number[] = Array.from({ length: path.to - path.from + 1 }, (_, i) => path.from + i),
 ): Stage {
   const everybody = [...drawSeats(book, seed, path.to - path.from), ...drawDipBuyers(book, seed, path)];
-  const numbered = everybody.map((comer, id) => ({ ...comer, borrower: { ...comer.borrower, id } }));
+  const numbered = everybody.map((arrival, id) => ({ ...arrival, borrower: { ...arrival.borrower, id } }));
   const byHour = Map.groupBy(numbered, ({ comesAt }) => comesAt);
   const hours = rounds.map((index, i) => {
     const [hour, step] = [index - path.from, index - (rounds[i - 1] ?? index - 1)];
     const since = Array.from({ length: step }, (_, back) => byHour.get(hour - back) ?? []);
-    return { hour, conditions: conditionsAt(liquidators, path, index, step), comers: since.flat() };
+    return { hour, conditions: conditionsAt(liquidators, path, index, step), arrivals: since.flat() };
   });
   return { residents: byHour.get(BEFORE) ?? [], hours };
 }
@@ -77,7 +77,7 @@ const SECOND_SHARE = [0.1, 0.5] as const;
  * The first loans, and whoever follows them. Each who repays is followed by a new borrower with as much collateral, drawn
  * like the first ones: so the market keeps its size and its shape, however fast it turns over.
  */
-function drawSeats(book: Book, seed: number, lastHour: number): Comer[] {
+function drawSeats(book: Book, seed: number, lastHour: number): ArrivingBorrower[] {
   const random = createRandom(seedOf(seed, "sizes"));
   const sizes = (length: number): number[] => Array.from({ length }, () => drawSize(book, random));
   const [plain, loops] = [sizes(book.borrowers), sizes(book.loops.borrowers)];
@@ -89,22 +89,22 @@ function drawSeats(book: Book, seed: number, lastHour: number): Comer[] {
   ];
   return seats.flatMap(({ collateralUsd, draw }, seat) => {
     const own = createRandom(seedOf(seed, `seat ${seat}`));
-    const comers: Comer[] = [];
+    const arrivals: ArrivingBorrower[] = [];
     for (let comesAt = BEFORE; comesAt <= lastHour;) {
       const borrower = draw(book, own);
       const leavesAt = comesAt + drawStay(own, DAY_HOURS / book.turnoverPerDay);
-      comers.push({ borrower, collateralUsd, comesAt, leavesAt });
+      arrivals.push({ borrower, collateralUsd, comesAt, leavesAt });
       comesAt = leavesAt;
     }
-    return comers;
+    return arrivals;
   });
 }
 
 /** They come for an asset while it stands well below its 24-hour high. */
-function drawDipBuyers(book: Book, seed: number, path: PricePath): Comer[] {
+function drawDipBuyers(book: Book, seed: number, path: PricePath): ArrivingBorrower[] {
   const random = createRandom(seedOf(seed, "dip buyers"));
   const meanGapHours = DAY_HOURS / (book.dip.extraShare * book.turnoverPerDay * book.borrowers);
-  const comers: Comer[] = [];
+  const arrivals: ArrivingBorrower[] = [];
   for (
     let at = drawWait(random, meanGapHours);
     at <= path.to - path.from;
@@ -113,9 +113,9 @@ function drawDipBuyers(book: Book, seed: number, path: PricePath): Comer[] {
     const comesAt = Math.ceil(at);
     const borrower = drawBorrower(book, random, "dip-buyer", random.between(...DIP_HEALTH));
     const leavesAt = comesAt + drawStay(random, DIP_STAY_HOURS);
-    comers.push({ borrower, collateralUsd: drawSize(book, random), comesAt, leavesAt });
+    arrivals.push({ borrower, collateralUsd: drawSize(book, random), comesAt, leavesAt });
   }
-  return comers.filter(
+  return arrivals.filter(
     ({ borrower, comesAt }) =>
       drawdown24h(path, borrower.collateral, path.from + comesAt) >= book.dip.drawdown,
   );

@@ -69,8 +69,8 @@ describe("decide", () => {
 });
 
 describe("sizeLoan", () => {
-  const comer = { borrower: aBorrower("holder"), collateralUsd: 1_000 };
-  const debtAt = (ltv: number) => sizeLoan(comer, { ltv, liquidationThreshold: 0.83 })?.debtUsd;
+  const arrival = { borrower: aBorrower("holder"), collateralUsd: 1_000 };
+  const debtAt = (ltv: number) => sizeLoan(arrival, { ltv, liquidationThreshold: 0.83 })?.debtUsd;
 
   it("borrows to the wanted health factor, whatever LTV above it is allowed", () => {
     expectNearly(debtAt(0.8), 720, 1e-9);

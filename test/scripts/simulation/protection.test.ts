@@ -6,7 +6,7 @@ import { livePaper } from "../../../scripts/simulation/paper-market.ts";
 import type { GuardedRound } from "../../../scripts/simulation/paper-market.ts";
 import { LOOP_TERMS } from "../../../scripts/simulation/pool.ts";
 import { byCollateral } from "../../../scripts/simulation/price-path.ts";
-import type { Comer, HourConditions } from "../../../scripts/simulation/stage.ts";
+import type { ArrivingBorrower, HourConditions } from "../../../scripts/simulation/stage.ts";
 import { aBorrower } from "../../fixtures/lendingStage.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 
@@ -19,7 +19,7 @@ const pricesOf = (WETH: number) => ({ WETH, WBTC: 1, wstETH: 1, LINK: 1, USDC: 1
 const EVERYBODY: Protection = { quarters: 4, ranges: { WETH: { calmBps: 20_00, alarmBps: 60_00 } } };
 
 /** 100 WETH at 200 USD, against as much USDC as leaves this health factor: 10,000 at 1.66. */
-function aLoan(id: number, health = 1.66): Comer {
+function aLoan(id: number, health = 1.66): ArrivingBorrower {
   const borrower = aBorrower(id);
   return {
     borrower: { ...borrower, traits: { ...borrower.traits, health } },
@@ -31,9 +31,9 @@ function aLoan(id: number, health = 1.66): Comer {
 
 interface Story {
   readonly prices: readonly number[];
-  readonly residents?: readonly Comer[];
+  readonly residents?: readonly ArrivingBorrower[];
   /** They come in the first round. */
-  readonly comers?: readonly Comer[];
+  readonly arrivals?: readonly ArrivingBorrower[];
   readonly conditions?: Partial<HourConditions>;
   readonly round?: Partial<GuardedRound>;
   readonly protection?: Protection;
@@ -43,7 +43,7 @@ interface Story {
 async function endOf({
   prices,
   residents = [aLoan(0)],
-  comers = [],
+  arrivals = [],
   conditions,
   round,
   protection = EVERYBODY,
@@ -51,7 +51,7 @@ async function endOf({
   const free = { step: 1, dayReturn: byCollateral(() => 0), depthUsd: byCollateral(() => 1e15), gasUsd: 0 };
   const hours = prices.map((price, hour) => ({
     hour,
-    comers: hour === 0 ? comers : [],
+    arrivals: hour === 0 ? arrivals : [],
     conditions: { ...free, prices: pricesOf(price), ...conditions },
   }));
   const rounds = hours.map(() => ({ terms: anchor, frozen: [], scores: NO_SCORES, ...round }));
@@ -89,7 +89,7 @@ describe("A simulated market with a deleverager", () => {
     const story = {
       prices: [200, 170, 180],
       residents: [],
-      comers: [aLoan(0), { ...aLoan(1), leavesAt: 1 }],
+      arrivals: [aLoan(0), { ...aLoan(1), leavesAt: 1 }],
     };
     const taken = await endOf(story);
     const refused = await endOf({ ...story, round: { terms: { ...anchor, lendsStables: false } } });

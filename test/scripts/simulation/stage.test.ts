@@ -60,7 +60,7 @@ describe("the demo's borrowers", function () {
     const idsOf = (some?: readonly number[]): number[] =>
       createStage(economy, seed, path, some)
         .hours.filter(({ hour }) => hour <= DAYS * 24)
-        .flatMap(({ comers }) => comers.map(({ borrower }) => borrower.id));
+        .flatMap(({ arrivals }) => arrivals.map(({ borrower }) => borrower.id));
     expect(idsOf(rounds)).to.have.members(idsOf()).and.to.have.length.above(10);
   });
 });

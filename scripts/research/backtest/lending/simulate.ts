@@ -33,8 +33,8 @@ export function simulate(stage: Stage, anchors: Anchors, paths: RatioPaths, watc
   /** Liquidations of loans that the anchors, with the same balances in the same hour, would not have let be liquidated. */
   let causedByTerms = 0;
 
-  stage.hours.forEach(({ conditions, comers: later }, hour) => {
-    const comers = hour === 0 ? [...stage.residents, ...later] : later;
+  stage.hours.forEach(({ conditions, arrivals: later }, hour) => {
+    const arrivals = hour === 0 ? [...stage.residents, ...later] : later;
     const { prices, depthUsd, gasUsd } = conditions;
     const terms = byCollateral((asset) => ({
       ltv: ratioAt(paths[asset].ltvBps, hour) / ONE_BPS,
@@ -51,10 +51,10 @@ export function simulate(stage: Stage, anchors: Anchors, paths: RatioPaths, watc
     }
     capacityLost[hour] = full === 0 ? 0 : lost / full;
 
-    for (const comer of comers) {
-      const asset = comer.borrower.collateral;
-      const wanted = sizeLoan(comer, terms[asset]);
-      if (wanted !== undefined) market.open(wanted, comer.leavesAt, prices[asset], terms[asset].ltv);
+    for (const arrival of arrivals) {
+      const asset = arrival.borrower.collateral;
+      const wanted = sizeLoan(arrival, terms[asset]);
+      if (wanted !== undefined) market.open(wanted, arrival.leavesAt, prices[asset], terms[asset].ltv);
     }
 
     let shortfall = 0;

@@ -37,7 +37,7 @@ export class WatchedMarket {
   async live(hour: StageHour, round: GuardedRound): Promise<Loan[]> {
     this.#market.pool.offer = round;
     await this.#market.live(hour, round.scores);
-    const known = [...this.#borrowers, ...hour.comers.map(({ borrower }) => borrower)];
+    const known = [...this.#borrowers, ...hour.arrivals.map(({ borrower }) => borrower)];
     const balances = await this.#market.pool.balances(known);
     this.#borrowers = known.filter((_, i) => (balances[i]?.debt ?? 0) > 0);
     const loans = known.flatMap((borrower, i) => {
