@@ -3,7 +3,7 @@ import { repaymentOf, triggerBpsOf } from "../../committee/protection/terms.ts";
 import type { Bounds, ScoreRange } from "../../committee/protection/terms.ts";
 import type { Borrower } from "./borrowers.ts";
 import { planLiquidations } from "./liquidation-plan.ts";
-import { collateralsOf, partOf, termsFor } from "./pool.ts";
+import { partOf, termsFor } from "./pool.ts";
 import type { Balance, KeeperCall, LiquidationCall, Terms, Valued } from "./pool.ts";
 import { COLLATERALS, byCollateral } from "./price-path.ts";
 import type { Collateral } from "./price-path.ts";
@@ -62,10 +62,13 @@ export class Sellers {
   /** What they still bear of the loans below their triggers, the largest fees first. A fee that does not pay waits. */
   repayments(loans: readonly SeenLoan[], ranges: ScoreRanges, scores: Scores): KeeperCall[] {
     const { prices, depthUsd, gasUsd } = this.#conditions;
+    const near = loans.filter(
+      (loan) => loan.value.health >= 1 && loan.value.health < actedOnBelow(loan, ranges, scores),
+    );
     return COLLATERALS.flatMap((asset) => {
       const selling = { depthUsd: depthUsd[asset], gasUsd: gasUsd * KEEPER_GAS };
-      const offers = this.#holding(asset, loans).flatMap((loan) => {
-        if (loan.bounds === null || loan.health < 1) return [];
+      const offers = this.#holding(asset, near).flatMap((loan) => {
+        if (loan.bounds === null) return [];
         const triggerBps = triggerFor(loan.bounds, ranges[asset], scores[asset]);
         if (loan.health * 10_000 >= triggerBps) return [];
         const { feeBps, repaidUsd } = repaymentOf(loan, triggerBps, loan.bounds.maxFeeBps);
@@ -123,6 +126,7 @@ const triggerFor = (bounds: Bounds, range: ScoreRange | undefined, scoreBps: num
 /** The health factor below which somebody may act on a loan: its highest trigger now, or 1 without terms. */
 export function actedOnBelow({ borrower, bounds }: SeenLoan, ranges: ScoreRanges, scores: Scores): number {
   if (bounds === null) return 1;
-  const triggers = collateralsOf(borrower).map((asset) => triggerFor(bounds, ranges[asset], scores[asset]));
-  return Math.max(...triggers) / 10_000;
+  const { collateral, second } = borrower;
+  const triggerOf = (asset: Collateral): number => triggerFor(bounds, ranges[asset], scores[asset]);
+  return Math.max(triggerOf(collateral), triggerOf(second?.asset ?? collateral)) / 10_000;
 }

@@ -7,7 +7,6 @@ import type { Line } from "../../scripts/demo/recording.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import type { Side } from "../../scripts/simulation/market.ts";
 import { openingOf } from "../../scripts/simulation/paper-market.ts";
-import { byCollateral } from "../../scripts/simulation/price-path.ts";
 import { loadScenario } from "../../scripts/simulation/scenario.ts";
 
 const RECORDING = new URL("../../docs/recordings/black-thursday.jsonl.gz", import.meta.url);
@@ -30,24 +29,12 @@ export async function readRecordedRun() {
   };
 }
 
-const LTV_ZERO = 2;
-
-/** An hour in which the guardian went no further than LTV 0. */
-const withoutFreezes = ({ markets, ...hour }: CrisisHour): CrisisHour => ({
-  ...hour,
-  markets: byCollateral((asset) => ({ ...markets[asset], rung: Math.min(markets[asset].rung, LTV_ZERO) })),
-});
-
 /** What `npm start` would have shown with other borrowers, in USD. */
 export async function measureDraws() {
   const run = await readRecordedRun();
   const draws = await redraw(run, run.economy.book.turnoverPerDay);
-  const unfrozen = await redraw(
-    { ...run, hours: run.hours.map(withoutFreezes) },
-    run.economy.book.turnoverPerDay,
-  );
-  const mean = (side: "guarded" | "control", of: (rounds: readonly Side[]) => number, some = draws): number =>
-    Math.round(some.reduce((sum, draw) => sum + of(draw[side]), 0) / draws.length);
+  const mean = (side: "guarded" | "control", of: (rounds: readonly Side[]) => number): number =>
+    Math.round(draws.reduce((sum, draw) => sum + of(draw[side]), 0) / draws.length);
   const end = (rounds: readonly Side[]): number => rounds.at(-1)?.badDebtUsd ?? NaN;
   const worst = (rounds: readonly Side[]): number => Math.max(...rounds.map(({ badDebtUsd }) => badDebtUsd));
   const lent = (rounds: readonly Side[]): number => rounds.at(-1)?.newLoansUsd ?? NaN;
@@ -57,8 +44,6 @@ export async function measureDraws() {
     badDebtUsdAlone: mean("control", end),
     worstUsdGuarded: mean("guarded", worst),
     worstUsdAlone: mean("control", worst),
-    badDebtUsdWithoutFreezes: mean("guarded", end, unfrozen),
-    worstUsdWithoutFreezes: mean("guarded", worst, unfrozen),
     newLoansUsdGuarded: mean("guarded", lent),
     newLoansUsdAlone: mean("control", lent),
     drawsWithHalfOrLess: draws.filter(({ guarded, control }) => end(guarded) <= end(control) / 2).length,
