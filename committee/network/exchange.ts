@@ -98,11 +98,12 @@ export class Exchange {
       if (isVoid || !this.#isNear(known)) this.#books.delete(known);
     }
     const book = this.#book(round);
+    // Ask before committing: the last commitment makes peers reveal, and a reveal is refused without its commitment.
+    if (missedAll) this.#deps.transport.broadcast(encodeMessage({ type: "request", round }));
     if (own !== null) this.#commit(book, own, verify);
     for (const { pending, outcome } of book.open(verify)) {
       this.#note(pending.from, pending.signed, outcome);
     }
-    if (missedAll) this.#deps.transport.broadcast(encodeMessage({ type: "request", round }));
     void this.#revealInTime(book, input, signal);
     return {
       accepted: book.accepted,

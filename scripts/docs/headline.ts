@@ -50,17 +50,20 @@ export function headlineOf(headline: Headline): string {
     ["USD, without → with Breakwater", ...MEASURES.map(([, name]) => name)],
     casesOf(headline).map(({ name, paid, badDebt }) => [name, cell(paid), cell(badDebt)]),
   );
-  const [seen, unseen] = [headline.seen.worth.fixedTrigger, headline.unseen.worth.fixedTrigger];
-  const both = (of: (fixed: typeof seen) => string): string => `${of(seen)} and ${of(unseen)}`;
-  const shares = both(({ shareOfSaving: share }) =>
-    share === null ? "nothing to measure" : `${Math.round(100 * share)} %`,
-  );
+  const { seen, unseen } = headline;
+  const share = ({ worth: { fixedTrigger } }: CrisisResult): string =>
+    fixedTrigger.shareOfSaving === null
+      ? "no known share"
+      : `${Math.round(100 * fixedTrigger.shareOfSaving)} %`;
+  const change = ({ worth, guarded }: CrisisResult, key: "badDebtUsd" | "borrowersPaidUsd"): string =>
+    `from ${count(worth.fixedTrigger[key])} to ${count(guarded[key])}`;
   return [
     table,
     "",
-    `The forecast is only what is left after a fixed trigger, which without any score gives ${shares} of the borrowers' saving in ` +
-      `the two falls and leaves bad debt of ${both(({ badDebtUsd }) => count(badDebtUsd))}; a plain rule catches the stuck feed. ` +
-      "Five of the seven members trained on March 2020, so that row proves no foresight.",
+    `Without any forecast, a fixed trigger gives ${share(seen)} and ${share(unseen)} of the borrowers' saving in the two falls, ` +
+      `and a plain rule catches the stuck feed. The forecast takes Black Thursday's bad debt ${change(seen, "badDebtUsd")}, ` +
+      "but five of the seven members trained on March 2020; " +
+      `in the unseen fall it takes what borrowers pay ${change(unseen, "borrowersPaidUsd")}.`,
   ].join("\n");
 }
 

@@ -81,6 +81,9 @@ function hourRow({ hour, prices, markets, guarded, control }: CrisisHour, { focu
   ]);
 }
 
+const offeredLtvBps = (markets: CrisisHour["markets"], asset: RunLine["focus"]): number =>
+  isLendingOff(markets) ? 0 : markets[asset].ltvBps;
+
 function voteOf({ votes }: MarketHour, member: number): string {
   const vote = votes.find((candidate) => candidate.member === member);
   if (vote === undefined) return "  . ";
@@ -228,7 +231,7 @@ export function drawCrisis(run: RunLine, hours: readonly CrisisHour[]): Picture 
         title: `LTV of new loans against ${focus}`,
         ...IN_PERCENT,
         lines: both(
-          ({ markets }, side) => (side === "guarded" ? markets[focus].ltvBps : anchorLtvBps) / 100,
+          ({ markets }, side) => (side === "guarded" ? offeredLtvBps(markets, focus) : anchorLtvBps) / 100,
           { dash: "6 4" },
         ),
       },

@@ -18,14 +18,14 @@ describe("An exchange of observations", () => {
   let fault: (from: number, to: number, payload: string) => Fault = () => undefined;
   let hub = createMemoryHub({ clock: systemClock });
 
-  const join = async (member: number, revealDelayMs = 150) => {
+  const join = async (member: number, revealDelayMs = 150, graceMs = 50) => {
     const exchange = new Exchange({
       member,
       transport: hub.transport(member),
       clock: systemClock,
       log: silentLogger,
       revealDelayMs,
-      graceMs: 50,
+      graceMs,
       onRefused: (reason) => refused.push(reason),
       onObservation: () => undefined,
     });
@@ -91,6 +91,18 @@ describe("An exchange of observations", () => {
     expect(refused).to.include("round");
     const last = share(behind, 6);
     await eventually("the last one knows all", () => last.accepted.size === 7);
+  });
+
+  it("gets the commitments that it missed before the reveals that its own commitment sets off", async () => {
+    const joined: Exchange[] = [];
+    for (let member = 0; member < 7; member++) joined.push(await join(member, 60_000, 60_000));
+    const behind = joined.pop()!;
+    behind.share({ round: HEADER.round - 10n, quorum: 5, verify: VERIFY, own: null }, stop.signal);
+    joined.forEach((exchange, member) => share(exchange, member));
+    await eventually("six commitments are missed", () => refused.length === 6);
+    const last = share(behind, 6);
+    await eventually("the last one knows all", () => last.accepted.size === 7);
+    expect(refused).not.to.include("no-commit");
   });
 
   it("counts what is not a message as malformed", async () => {
