@@ -40,6 +40,7 @@ const PARTIAL: readonly Obstacle["reason"][] = [
 const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeZone: "UTC" });
 /** From so long before their end, terms can be renewed. */
 const RENEWAL_S = 30 * 86_400;
+const CENTURY_S = 36_525 * 86_400;
 
 const health = (bps: number): string => (bps / 1e4).toFixed(bps < 110_00 ? 3 : 2);
 const share = (bps: number): string => `${bps / 100}\u00a0%`;
@@ -123,8 +124,7 @@ function Standing({ protection, now, isOffered, time }: StandingProps) {
       </p>
       {terms !== null && (
         <p>
-          {boundsInWords(terms, "The terms are")} They {time > terms.expiry ? "ended" : "end"} on{" "}
-          {DAY.format(terms.expiry * 1000)}.
+          {boundsInWords(terms, "The terms are")} {expiryInWords(terms.expiry, time)}
         </p>
       )}
       {outlook !== null && now != null && obstacles.length === 0 && offer === null && (
@@ -148,6 +148,11 @@ function Standing({ protection, now, isOffered, time }: StandingProps) {
       )}
     </>
   );
+}
+
+function expiryInWords(expiry: number, time: number): string {
+  if (expiry > time + CENTURY_S) return "They hold until they are revoked.";
+  return `They ${time > expiry ? "ended" : "end"} on ${DAY.format(expiry * 1000)}.`;
 }
 
 function boundsInWords(

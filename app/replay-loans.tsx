@@ -1,5 +1,7 @@
 import { Borrower } from "./borrower.tsx";
 import type { Player, Shown } from "./feeds.ts";
+import { utc } from "./format.ts";
+import type { Run } from "./run.ts";
 
 /** "My loan" in a run: one of its borrowers, at the hour that is played. The place in the list stands in the link. */
 export function RunLoans({
@@ -10,9 +12,10 @@ export function RunLoans({
   const names = [...new Set(run.loans.flatMap(({ loans }) => loans.map(({ name }) => name)))];
   const chosen = names[Number(id)] ?? names[0];
   const hour = run.hours[at]?.hour ?? 0;
-  const view = run.loans
-    .findLast((line) => line.hour <= hour)
-    ?.loans.find(({ name }) => name === chosen)?.view;
+  const viewIn = (line?: Run["loans"][number]) => line?.loans.find(({ name }) => name === chosen)?.view;
+  const past = run.loans.filter((line) => line.hour <= hour);
+  const view = viewIn(past.at(-1));
+  const lastOpen = past.findLast((line) => viewIn(line)?.pools.some(({ loans }) => loans?.length));
   return (
     <>
       <section class="narrow">
@@ -31,6 +34,12 @@ export function RunLoans({
             ))}
           </select>
         </label>
+        {lastOpen !== undefined && lastOpen !== past.at(-1) && (
+          <p class="doubt">
+            This loan was liquidated or repaid in full after {utc(lastOpen.hour)}. Move the slider back to see
+            it.
+          </p>
+        )}
       </section>
       {view === undefined ? (
         <p>The run has not read this loan at this hour.</p>

@@ -1,3 +1,4 @@
+import { RUNGS } from "../committee/page/types.ts";
 import { Acts, markOf } from "./acts.tsx";
 import { Chart } from "./chart.tsx";
 import type { Mark } from "./chart.tsx";
@@ -51,7 +52,11 @@ export function Story({ state, player }: Shown) {
           name="Guarded by Breakwater"
           tone="first"
           {...now.guarded}
-          loans={`New ${focus} loans up to ${percent(now.markets[focus]?.ltvBps ?? calm)}`}
+          loans={
+            Object.values(now.markets).some(({ rung }) => RUNGS[rung] === "borrowing-off")
+              ? "New loans of stablecoins are stopped"
+              : `New ${focus} loans up to ${percent(now.markets[focus]?.ltvBps ?? calm)}`
+          }
         />
         <SideCard
           name="Left alone"
@@ -115,14 +120,23 @@ interface SideCardProps extends Side {
   readonly loans: string;
 }
 
-const SideCard = ({ name, tone, badDebtUsd, liquidatedUsd, usersLiquidated, loans }: SideCardProps) => (
+const SideCard = ({
+  name,
+  tone,
+  badDebtUsd,
+  liquidatedUsd,
+  usersLiquidated,
+  deleveragedUsd = 0,
+  loans,
+}: SideCardProps) => (
   <section class={`side ${tone}`}>
     <h2>{name}</h2>
     <p class="big">{usd(badDebtUsd)}</p>
     <p>of loans that nobody can repay</p>
     <p>
-      {usd(liquidatedUsd)} of collateral sold, of {usersLiquidated} borrowers
+      {usd(liquidatedUsd)} of collateral liquidated, of {usersLiquidated} borrowers
     </p>
+    {deleveragedUsd > 0 && <p>{usd(deleveragedUsd)} of collateral sold early by keepers</p>}
     <p>{loans}</p>
   </section>
 );

@@ -37,7 +37,9 @@ export interface HourLine
   readonly tripwires?: PageState["tripwires"];
 }
 
-export type Side = Pick<CrisisHour["guarded"], "badDebtUsd" | "liquidatedUsd" | "usersLiquidated">;
+/** Older recordings have no keepers. */
+export type Side = Pick<CrisisHour["guarded"], "badDebtUsd" | "liquidatedUsd" | "usersLiquidated"> &
+  Partial<Pick<CrisisHour["guarded"], "deleveragedUsd">>;
 
 /** How a proposal ended with the gate, and without it. */
 export interface Ending extends Pick<ProposalResult, "title"> {

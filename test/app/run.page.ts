@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { expect } from "chai";
 import type { Line } from "../../app/run.ts";
 import { aBorrower, aLoan, aProtection } from "./aBorrower.ts";
@@ -73,6 +75,23 @@ describe("The page of a run", () => {
       for (const text of ["Health 2.50", "This loan is not protected."]) await says(page, text);
       await page.getByRole("slider").fill("0");
       await says(page, "The run has not read this loan at this hour.");
+    });
+  });
+
+  it("tells the shipped crash truly: stopped loans, the keepers' sales, and a loan that has ended", () => {
+    const text = gunzipSync(readFileSync("docs/recordings/black-thursday.jsonl.gz")).toString().trim();
+    const lines = text.split("\n").map((line) => JSON.parse(line) as Line);
+    return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
+      const [stopped, early, ended] = ["loans of stablecoins are stopped", "sold early", "repaid in full"];
+      for (const words of [stopped, early]) await says(page, words);
+      await page.getByRole("link", { name: "My loan" }).click();
+      for (const words of [ended, "They hold until they are revoked."]) await says(page, words);
+      await page.getByRole("slider").fill("0");
+      await says(page, "This loan is protected.");
+      expect(await page.getByText(ended).count()).to.equal(0);
+      await page.getByRole("link", { name: "Replay" }).click();
+      await says(page, "New WETH loans up to 79");
+      for (const words of [stopped, early]) expect(await page.getByText(words).count()).to.equal(0);
     });
   });
 
