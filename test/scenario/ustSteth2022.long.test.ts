@@ -9,7 +9,7 @@ describe("stETH leaves ETH, June 2022", function () {
     expect(result.committee.reportsAccepted).to.equal(18);
     const cuts = result.actions.filter(({ market, by }) => market === "wstETH" && by === "steward");
     expect(cuts.length > 0).to.equal(true);
-    expect(cuts[0]!.why).to.match(/^risk \d+\.\d % \(score \d+\.\d %, spread \d+\.\d %\)/);
+    expect(cuts[0]!.why).to.match(/^its fall risk is \d+\.\d % ±\d+\.\d$/);
     expect(result.warnings.alarms.some(({ market }) => market === "wstETH")).to.equal(true);
   });
 });
