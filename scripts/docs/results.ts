@@ -6,7 +6,6 @@ import { FOLDER, whole } from "../../committee/lib/command-line/values.ts";
 import { writeReport } from "../command-line/report.ts";
 import { runCommand } from "../command-line/run.ts";
 import type { CrisisResult } from "../demo/crisis/result.ts";
-import { renderPng } from "../demo/picture.ts";
 import { count } from "../demo/screen.ts";
 import { PRICE_FILE } from "../market-data/closes.ts";
 import { checkFolder } from "../market-data/file.ts";
@@ -113,12 +112,14 @@ function keepRecording({ files }: CrisisResult): void {
   writeFileSync(RECORDING, gzipSync(readFileSync(join(dirname(files[0] ?? ""), "run.jsonl"))));
 }
 
-function publish(headline: Headline): void {
+async function publish(headline: Headline): Promise<void> {
+  // Loaded late, since --help must work before anything is installed.
+  const { renderPng } = await import("../demo/picture.ts");
   writeFileSync("README.md", withBlock("README.md", MARKER, headlineOf(headline)));
   writeFileSync(join(PICTURES, "worth.png"), renderPng(drawHeadline(headline)));
 }
 
-function main({ data, runs: most, resume }: ReturnType<typeof command.read>): void {
+async function main({ data, runs: most, resume }: ReturnType<typeof command.read>): Promise<void> {
   if (data !== undefined) checkFolder(data, PRICE_FILE);
   const embedded = SCENARIOS.map((name) => ({ name, options: ["--scenario", name] }));
   const real = WINDOWS.map(([from, to]) => ({
@@ -135,7 +136,7 @@ function main({ data, runs: most, resume }: ReturnType<typeof command.read>): vo
   if (seen !== undefined) keepRecording(seen);
   if (seen !== undefined && unseen !== undefined) {
     const stuckFeed = replay("stuck-feed", ["--scenario", "stuck-feed"], resume) as Headline["stuckFeed"];
-    publish({ seen, unseen, stuckFeed });
+    await publish({ seen, unseen, stuckFeed });
   }
   const table = pageTable(HEAD, results.map(rowOf));
   const notes = results.map(({ name, notes: all }) => `- ${name}: ${all.join(" ")}`);

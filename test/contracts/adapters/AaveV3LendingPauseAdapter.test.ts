@@ -41,8 +41,9 @@ describe("AaveV3LendingPauseAdapter", () => {
     await loan.protect();
     for (const asset of [tokens.WETH, tokens.LINK]) await adapter.raise(aave.pool, asset, RUNG.borrowOff);
     expect(await borrowable()).to.deep.equal(["WBTC", "wstETH"]);
+    const logic = await ethers.getContractAt("BorrowLogic", aave.pool);
     await expect(loan.borrow(borrower, "USDC", 1)).to.be.revertedWithCustomError(
-      await ethers.getContractAt("BorrowLogic", aave.pool),
+      logic,
       "BorrowingNotEnabled",
     );
     await loan.setPrice("WETH", 130);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect } from "chai";
 import type { CrisisHour, CrisisResult } from "../../../scripts/demo/crisis/result.ts";
-import { linesOf } from "../../../scripts/demo/crisis/words.ts";
+import { linesOf } from "../../../scripts/demo/crisis/worth.ts";
 import { detailsOf, tellCrisis } from "../../../scripts/demo/crisis/show.ts";
 import type { HourLine, Line, MarketHour, RunLine } from "../../../scripts/demo/recording.ts";
 import { createScreen } from "../../../scripts/demo/screen.ts";

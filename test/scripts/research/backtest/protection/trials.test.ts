@@ -22,6 +22,7 @@ import { livePaper, openingOf } from "../../../../../scripts/simulation/paper-ma
 import { COLLATERALS, byCollateral } from "../../../../../scripts/simulation/price-path.ts";
 import type { Collateral } from "../../../../../scripts/simulation/price-path.ts";
 import { HOUR, aPlay } from "./aPlay.ts";
+import { expectNearly } from "../../../../fixtures/nearly.ts";
 
 describe("The study of protected loans", function () {
   this.timeout(120_000);
@@ -100,7 +101,7 @@ describe("The study of protected loans", function () {
       const { byCollateral: parts, debtUsd } = await forecastLosses({ loans, selling }, paths);
       const chances = chancesOfLoss(loans, { depthUsd, gasUsd }, deepestFirst(paths));
       for (const [i, own] of chances.entries())
-        expect(own).to.be.closeTo(chanceOfLoss(parts[i]!, debtUsd / 1_000), 0.01);
+        expectNearly(own, chanceOfLoss(parts[i]!, debtUsd / 1_000), 0.01);
       expect(chances[0]! > 0.05).to.equal(isStorm);
     }
   });
