@@ -56,7 +56,7 @@ function wordsIn(data: Hex) {
 }
 
 const reports = new Cache<ReturnType<typeof decodeReport>>();
-const reportIn = (data: Hex) => reports.of(data, () => decodeReport(data));
+export const reportIn = (data: Hex) => reports.of(data, () => decodeReport(data));
 
 function decodeReport(data: Hex) {
   const { bytes, number, big } = wordsIn(data);

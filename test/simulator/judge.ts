@@ -5,6 +5,7 @@ import type { Observation, SignedObservation } from "../../committee/report/obse
 import { unpackScores } from "../../committee/report/scores.ts";
 import type { RoundRecord } from "../../committee/round/round.ts";
 import type { Mined } from "./chain.ts";
+import { reportIn } from "./contracts.ts";
 import { isDeath } from "./disk.ts";
 import { bandOf } from "./member.ts";
 import type { Member } from "./member.ts";
@@ -165,18 +166,24 @@ export class Judge {
     });
     this.#configs.add(state.setup.configDigest);
     if (state.isMispriced && parent?.state.isMispriced === true) this.#signAt = time;
-    for (const { to, place, result } of mined) {
+    for (const { to, data, place, result } of mined) {
       if (typeof result === "string") continue;
-      if (to === AT.oracle) this.#checkRange(place.state, result);
+      if (to === AT.oracle) this.#checkRange(place.state, result, data);
       else if (result.ladder !== place.state.ladder) this.#checkFreeze(result, time);
     }
   }
 
-  #checkRange(before: State, { scores, setup }: State): void {
+  #checkRange(before: State, { scores, setup }: State, data: Hex): void {
+    // A member that catches up can send its observation in a report before it has revealed it to a peer.
+    const reported = reportIn(data)
+      .observations.filter(({ member }) => this.#world.honest.some(({ index }) => index === member))
+      .map(({ said }) => said);
     for (const [index, { id }] of setup.markets.entries()) {
       const stored = scores[id];
       if (stored === undefined || stored === before.scores[id]) continue;
-      const honest = this.observationsOf(stored.round).flatMap((one) => scoresIn(one.scores)[index] ?? []);
+      const honest = [...this.observationsOf(stored.round), ...reported].flatMap(
+        (one) => scoresIn(one.scores)[index] ?? [],
+      );
       if (stored.scoreBps < Math.min(...honest) || stored.scoreBps > Math.max(...honest))
         this.note(
           "out-of-range",
