@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {ICapAdapter} from "./interfaces/ICapAdapter.sol";
-import {Parameter, UNLIMITED} from "./interfaces/ICollateralAdapter.sol";
+import {Parameter} from "./interfaces/ICollateralAdapter.sol";
 import {ICollateralSteward} from "./interfaces/ICollateralSteward.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
 import {ITrailingCaps} from "./interfaces/ITrailingCaps.sol";
@@ -25,8 +25,9 @@ import {MarketId, MarketKind, toMarketId} from "./types/MarketId.sol";
 ///   to the limit of T3.
 /// - T2 Within any t seconds a cap rises by at most refill * (1 + t / refillPeriod), however often anybody calls. The refill
 ///   is `refillBps` of the room, and at least one unit. The cap of a frozen or paused market does not rise.
-/// - T3 No cap is set above the DAO's ceiling, nor above the last value that somebody else wrote. A new policy does not
-///   forget that value. A write of the value that stands cannot be seen: `disable` keeps a cap where it is.
+/// - T3 No cap is set above the DAO's ceiling, nor above the last value that somebody else wrote, before the first policy
+///   too. A new policy does not forget that value. A write of the value that stands cannot be seen: `disable` keeps a cap
+///   where it is.
 /// - T4 No cap moves in a block in which the asset's usage has changed, so a flash deposit, withdrawal, loan or repayment
 ///   moves none.
 /// - T5 A higher risk (score + spread) never gives more room. An unknown or stale score gives `silentShare` of the room and
@@ -76,11 +77,11 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
         ICapAdapter.Usage memory usage = policy.adapter.usageOf(policy.target, policy.asset);
         _validate(marketId, policy, usage);
 
-        // Effect: the first policy takes the caps as they stand. Whatever others write from here on is a limit.
+        // Effect: a cap that the first policy finds is a limit. It may be a cut that was made while the policy waited.
         MarketState storage state = _states[marketId];
         if (!_isKnown(marketId)) {
             _marketIds.push(marketId);
-            for (uint256 i = 0; i < 2; ++i) state.tracks[i] = Track(usage.caps[i], UNLIMITED, 0);
+            for (uint256 i = 0; i < 2; ++i) state.tracks[i] = Track(usage.caps[i], usage.caps[i], 0);
         }
         state.enabled = true;
         _policies[marketId] = policy;

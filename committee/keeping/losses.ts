@@ -47,8 +47,8 @@ const isOld = (age: bigint, { gapLimit, roundLength }: LedgerState): boolean =>
 export const isOverdue = ({ age }: LossFeed, state: LedgerState): boolean =>
   isOld(age - state.roundLength, state);
 
-const RECORD_GAS = 100_000n;
-const GAS_PER_PART = 100_000n;
+const RECORD_GAS = 300_000n;
+const GAS_PER_PART = 150_000n;
 
 /** A recording for each feed that has grown old, or whose pool has lost something since. */
 export const lossCalls = (feeds: readonly LossFeed[], state: LedgerState): readonly KeepingCall[] =>

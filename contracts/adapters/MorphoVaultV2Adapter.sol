@@ -3,8 +3,10 @@ pragma solidity 0.8.37;
 
 import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollateralAdapter.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
+import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
 import {IMorphoVaultV2} from "../interfaces/morpho/IMorphoVaultV2.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
+import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
 
 /// @title MorphoVaultV2Adapter
 /// @notice Lowers what a Morpho Vault V2 may lend against a collateral. Is one of the vault's sentinels, so its curator stays.
@@ -19,11 +21,13 @@ import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 ///   keeps no list of raises that wait, so a lowering cannot revoke them. Anyone who names one to `revokeRaise` can.
 /// - H6: a collateral with cap 0 is held. One that the vault never took looks the same.
 ///
-/// The one rung: Freeze is cap 0. The vault lends no more against the collateral; if it sends deposits to such a market, they
-/// revert. Everybody withdraws, repays and liquidates as before, and borrowers may draw what the vault has supplied.
+/// The one rung: Freeze is cap 0, on the collateral and on each route to a MetaMorpho vault that has a market of it. The
+/// vault lends no more there; if it sends deposits there, they revert. Everybody withdraws, repays and liquidates as before.
+/// Borrowers may draw what the vault has supplied, and a MetaMorpho vault may move what it has. Routes of other kinds are
+/// not looked at.
 ///
 /// Trusts: the vault to hold its caps. A sentinel could also lower any other cap, revoke any call that waits and take funds
-/// back into the vault; this code lowers the caps of collaterals and revokes their earlier raises.
+/// back into the vault; this code lowers those caps and revokes their earlier raises.
 contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
     /// @notice The policy names another vault than the adapter's.
     error AnotherVault(address target, address vault);
@@ -55,7 +59,7 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
         if (next.supplyCap > cap) revert RaiseRefused(cap, next.supplyCap);
 
         // Interaction:
-        if (next.supplyCap < cap) _lower(asset, next.supplyCap);
+        if (next.supplyCap < cap) _lower(_idDataOf(asset), next.supplyCap);
     }
 
     /// @notice Revokes a raise that the curator submitted before the cap was lowered here: anyone could execute it and undo
@@ -106,21 +110,39 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
     }
 
     function rungOf(address target, address asset) public view override returns (Rung) {
-        return collateralState(target, asset).held ? Rung.Freeze : Rung.None;
+        if (!collateralState(target, asset).held) return Rung.None;
+        uint256 count = vault.adaptersLength();
+        for (uint256 i = 0; i < count; ++i) if (_isOpenTo(vault.adapters(i), asset)) return Rung.None;
+        return Rung.Freeze;
     }
 
     function _raise(address, address asset, Rung) internal override {
-        _lower(asset, 0);
+        _lower(_idDataOf(asset), 0);
+        uint256 count = vault.adaptersLength();
+        for (uint256 i = 0; i < count; ++i) {
+            address route = vault.adapters(i);
+            if (_isOpenTo(route, asset)) _lower(_idDataOfRoute(route), 0);
+        }
     }
 
     function _supported() internal pure override returns (uint8) {
         return uint8(1 << uint8(Rung.Freeze));
     }
 
-    function _lower(address asset, uint256 supplyCap) private {
-        bytes memory idData = _idDataOf(asset);
+    function _lower(bytes memory idData, uint256 supplyCap) private {
         loweredAt[keccak256(idData)] = block.timestamp;
         vault.decreaseAbsoluteCap(idData, supplyCap);
+    }
+
+    /// @dev Whether the vault may lend through this route to a MetaMorpho vault that has a market of the collateral.
+    function _isOpenTo(address route, address asset) private view returns (bool) {
+        IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(route);
+        if (address(inner) == address(0) || vault.absoluteCap(keccak256(_idDataOfRoute(route))) == 0) return false;
+        (IMorphoDebt morpho, bytes32[] memory ids) = MorphoRoutes.queueOf(inner);
+        for (uint256 i = 0; i < ids.length; ++i) {
+            if (morpho.idToMarketParams(ids[i]).collateralToken == asset) return true;
+        }
+        return false;
     }
 
     function _requireVault(address target) private view {
@@ -130,5 +152,10 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
     /// @dev What the vault's routes to Morpho Blue name a collateral by.
     function _idDataOf(address asset) private pure returns (bytes memory) {
         return abi.encode("collateralToken", asset);
+    }
+
+    /// @dev What a route names itself by: its cap limits all that is lent through it.
+    function _idDataOfRoute(address route) private pure returns (bytes memory) {
+        return abi.encode("this", route);
     }
 }

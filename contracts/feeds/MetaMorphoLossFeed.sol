@@ -3,12 +3,16 @@ pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
+import {IMorphoPositions} from "../interfaces/morpho/IMorphoPositions.sol";
+import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
 import {LossFeed} from "./LossFeed.sol";
 
 /// @title MetaMorphoLossFeed
-/// @notice The losses of the Morpho Blue markets that a MetaMorpho vault may lend to, whoever lent the money. Morpho takes bad
-/// debt from what all shares of a market's lenders are worth, and nothing else lowers that.
+/// @notice What a MetaMorpho vault has lost in the Morpho Blue markets that it may lend to. Morpho takes bad debt from what
+/// all shares of a market's lenders are worth, and nothing else lowers that.
 ///
+/// - P7 Losses and debt count by the vault's share of each market, as they do in its score (P5).
+/// - The share is that at the recording. If the market was used in that block, it is that at the recording before.
 /// - Interest that lenders earned since the last recording is deducted from a loss.
 /// - A market counts from the first recording that finds it in the vault's withdraw queue to the first that does not.
 /// - Where every lender leaves a market and some come back before the next recording, the interest of earlier times looks like
@@ -20,8 +24,10 @@ contract MetaMorphoLossFeed is LossFeed {
     struct Market {
         /// What a share of its lenders is worth, times `SCALE`.
         uint256 sharePrice;
-        uint256 shares;
-        uint256 debt;
+        /// Of all lenders. Morpho keeps them, and the debt, in 128 bits.
+        uint128 shares;
+        uint128 debt;
+        uint256 ownShares;
     }
 
     uint256 private constant SCALE = 1e36;
@@ -46,7 +52,9 @@ contract MetaMorphoLossFeed is LossFeed {
         bytes32[] memory known = _queue;
         for (uint256 i = 0; i < known.length; ++i) {
             lost += _lossOf(morpho, known[i]);
-            debt += _markets[known[i]].debt;
+            Market storage market = _markets[known[i]];
+            if (market.ownShares == 0) continue;
+            debt += Math.mulDiv(market.debt, market.ownShares, Math.max(market.ownShares, market.shares));
         }
         // What a market lost before the vault took it on is not the vault's.
         for (uint256 i = 0; i < queue.length; ++i) _lossOf(morpho, queue[i]);
@@ -55,24 +63,29 @@ contract MetaMorphoLossFeed is LossFeed {
 
     /// @dev The markets that count now, each once.
     function _lentTo() internal view virtual returns (IMorphoDebt morpho, bytes32[] memory ids) {
-        return _queueOf(IMetaMorphoQueue(pool));
+        return MorphoRoutes.queueOf(IMetaMorphoQueue(pool));
     }
 
-    function _queueOf(IMetaMorphoQueue vault) internal view returns (IMorphoDebt morpho, bytes32[] memory ids) {
-        ids = new bytes32[](vault.withdrawQueueLength());
-        for (uint256 i = 0; i < ids.length; ++i) ids[i] = vault.withdrawQueue(i);
-        return (vault.MORPHO(), ids);
+    /// @dev The vault's lender shares of a market.
+    function _ownShares(IMorphoPositions morpho, bytes32 id) internal view virtual returns (uint256 shares) {
+        (shares, , ) = morpho.position(id, pool);
     }
 
-    /// @dev What the market's lenders lost since this was last asked, in the vault's asset.
+    /// @dev What the vault lost in the market since this was last asked, in the vault's asset.
     function _lossOf(IMorphoDebt morpho, bytes32 id) private returns (uint256 lost) {
         (, , , , uint256 usedAt, ) = morpho.market(id);
         morpho.accrueInterest(morpho.idToMarketParams(id));
         (uint256 assets, uint256 shares, uint256 debt, , , ) = morpho.market(id);
         Market storage market = _markets[id];
         uint256 sharePrice = Math.mulDiv(assets + VIRTUAL_ASSETS, SCALE, shares + VIRTUAL_SHARES);
-        shares = _lasting(shares, market.shares, usedAt);
-        if (sharePrice < market.sharePrice) lost = Math.mulDiv(shares, market.sharePrice - sharePrice, SCALE);
-        (market.sharePrice, market.shares, market.debt) = (sharePrice, shares, _lasting(debt, market.debt, usedAt));
+        // A depositor who comes or goes for one block must neither enlarge nor hide a loss.
+        if (usedAt != block.timestamp || market.sharePrice == 0) {
+            market.ownShares = _ownShares(IMorphoPositions(address(morpho)), id);
+        }
+        if (sharePrice < market.sharePrice) lost = Math.mulDiv(market.ownShares, market.sharePrice - sharePrice, SCALE);
+        market.sharePrice = sharePrice;
+        // Safe casts: at most what Morpho has reported.
+        market.shares = uint128(_lasting(shares, market.shares, usedAt));
+        market.debt = uint128(_lasting(debt, market.debt, usedAt));
     }
 }

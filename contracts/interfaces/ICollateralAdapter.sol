@@ -12,8 +12,11 @@ enum Parameter {
 /// @dev A cap that limits nothing, whatever number the protocol itself writes for it.
 uint128 constant UNLIMITED = type(uint128).max;
 
-/// @notice How the steward reads and writes one protocol's collateral parameters. Stateless: the adapter holds the
-/// protocol's role, obeys one steward, and knows the protocol's meanings.
+/// @notice How the steward reads and writes one protocol's collateral parameters. The adapter holds the protocol's
+/// role, obeys one steward, and knows the protocol's meanings. It keeps no copy of the protocol's values.
+///
+/// `collateralState`, `quantise` and `write` revert for a target that is not the adapter's, and for an asset that the protocol
+/// can tell it does not list. One `write` must cost well under the steward's `MARKET_GAS`.
 ///
 /// Caps are in the asset's base units (wei of the token), whatever unit the protocol keeps them in. `UNLIMITED` limits
 /// nothing and 0 allows nothing, whatever the protocol's own 0 means: H5 is the adapter's alone.
@@ -30,6 +33,7 @@ interface ICollateralAdapter {
     }
 
     /// @param parameters What may be moved. What the protocol does not have reads as 0 (ratios) or UNLIMITED (caps).
+    /// The steward moves an LTV only below the liquidation threshold: a protocol without one reports 100_00 and no bonus.
     /// @param liquidationBonusBps 105_00 gives the liquidator 5 % more collateral than debt; 0 where there is none.
     /// @param held The market is frozen, paused, at an emergency LTV 0 or has a pending LTV: the guardian's.
     struct CollateralState {
@@ -65,7 +69,7 @@ interface ICollateralAdapter {
     /// @param up Rounds each value up, else down. The steward rounds towards the value that stands, so that no bound is
     /// passed by rounding.
     /// @dev Never turns a limit into UNLIMITED, nor a value above 0 into 0; UNLIMITED stays UNLIMITED where the protocol
-    /// knows such a thing. What stands always returns unchanged, either way.
+    /// knows such a thing. What stands, and what this function has returned, return unchanged either way.
     function quantise(
         address target,
         address asset,
@@ -73,8 +77,9 @@ interface ICollateralAdapter {
         bool up
     ) external view returns (Parameters memory);
 
-    /// @notice Writes what differs from what stands, and leaves everything else as it is. Only the steward; refuses held
-    /// markets, values that the protocol cannot hold, parameters that it cannot write, and zeros.
+    /// @notice Writes what differs from what stands, and leaves everything else as it is. Reverts with the first of these
+    /// that applies: `OnlySteward`; `MarketHeld`, whatever `next` is; `NotAdjustable` for a change of a parameter that
+    /// `adjustable` lacks; `ZeroRefused`; `NotRepresentable`. A cap that was written must limit deposits or loans.
     /// @param liquidationGrace Where the liquidation threshold falls: for how many seconds, at least one, no position
     /// that it touches may be liquidated. Without effect elsewhere.
     function write(address target, address asset, Parameters calldata next, uint32 liquidationGrace) external;

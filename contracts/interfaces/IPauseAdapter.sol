@@ -10,21 +10,25 @@ enum Rung {
     Pause
 }
 
-/// @notice How the guardian raises one protocol's ladder. Stateless, and upwards only: it has no function that could
-/// lower a rung.
+/// @notice How the guardian raises one protocol's ladder. Upwards only: it has no function that could lower a rung, and
+/// no raise opens anything that was closed. One raise must cost well under the guardian's `RAISE_GAS`.
+///
+/// On a lending market, repaying and liquidating stay open on every rung below Pause. Pause may stop them, and need not.
+/// All three functions revert for a target or an asset that is not the adapter's.
 interface IPauseAdapter {
     error OnlyGuardian(address caller, address guardian);
     /// @notice The protocol has no such step for this target and asset.
     error RungUnsupported(Rung rung, uint8 supported);
 
     /// @notice Which rungs `raise` can reach: bit `uint8(rung)` for each, bit 0 never. A policy that uses any other is
-    /// refused when it is set. Reverts for a target or an asset that is not the adapter's.
+    /// refused when it is set. Where one switch serves as several rungs, name the highest alone.
     function supportedRungs(address target, address asset) external view returns (uint8 rungs);
 
     /// @notice The highest rung that is in force with every lower one, read from the protocol.
     function rungOf(address target, address asset) external view returns (Rung);
 
-    /// @notice Raises the ladder to at least `rung`, every lower rung included where the protocol keeps them apart;
-    /// does nothing where it already stands there; reverts for a rung that `supportedRungs` lacks. Only the guardian.
+    /// @notice Raises the ladder to `rung` and no higher, every lower rung included where the protocol keeps them apart;
+    /// does nothing where it already stands there or higher. Reverts with `OnlyGuardian` for any other caller, and with
+    /// `RungUnsupported` for a rung that `supportedRungs` lacks, at least where the ladder stands below that rung.
     function raise(address target, address asset, Rung rung) external;
 }

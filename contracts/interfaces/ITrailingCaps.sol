@@ -55,7 +55,7 @@ interface ITrailingCaps {
 
     /// @notice What is remembered of one cap. A new policy keeps all of it.
     /// @param seen The cap as this contract last wrote or saw it.
-    /// @param outside The last value that somebody else wrote; `UNLIMITED` before there is one.
+    /// @param outside The last value that somebody else wrote; at first the cap that the first policy found.
     /// @param emptyAt The refill is what has recharged since this time.
     struct Track {
         uint128 seen;

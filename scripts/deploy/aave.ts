@@ -9,7 +9,7 @@ import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 import type { Deployed, Protocol } from "./protocol.ts";
-import { excessiveCaps } from "./supply-caps.ts";
+import { excessiveCaps, limitingCaps } from "./supply-caps.ts";
 
 type Input = Pick<BreakwaterInput, "aave" | "parameters" | "otherPools">;
 
@@ -78,7 +78,7 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
     handOver: (timelock) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
     checkMarkets: (markets) => checkAaveMarkets(reader, input, markets),
     checkRoles: (deployed) => checkRoles(input, deployed, deployer),
-    advice: () => excessiveCaps(reader, input),
+    advice: async () => [...(await excessiveCaps(reader, input)), ...(await limitingCaps(input))],
   };
   return protocol;
 };

@@ -39,7 +39,7 @@ export const planOnMarket = async <A extends Adapters>(
   const scoreIds = scoreIdsOf(markets, pools, forecasts);
   const caps = planTrailingCaps(plan, core, { ...input, chainId, scoreIds });
   const deleverager = planDeleverager(plan, core, { ...input, scoreIds });
-  const governance = input.planGovernor?.(plan, core) ?? null;
+  const governance = input.planGovernor?.(plan, { ...core, caps, deleverager }) ?? null;
   const { timelock, oracle, history, bonds } = core;
 
   plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));

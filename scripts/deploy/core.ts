@@ -80,6 +80,14 @@ export interface Governed {
   readonly changes: () => Promise<Readonly<Record<"scheduled" | "voted", readonly Call[]>>>;
 }
 
+/** The core, and the optional hooks that a governor can disable. */
+export type GovernedContracts = CoreContracts & OptionalHooks;
+
+export interface OptionalHooks {
+  readonly caps?: { readonly contract: BaseContract } | null;
+  readonly deleverager?: { readonly contract: BaseContract } | null;
+}
+
 export interface MarketInput<A extends Adapters = Adapters> {
   readonly market: LendingMarket<A>;
   readonly parameters: MarketParameters;
@@ -90,7 +98,7 @@ export interface MarketInput<A extends Adapters = Adapters> {
   /** May suspend, retire, disable and cancel at once, besides the timelock; default nobody. */
   readonly brake?: string | undefined;
   /** Plans a governor that proposes besides them; default none. */
-  readonly planGovernor?: ((plan: Plan, core: CoreContracts) => Governed) | undefined;
+  readonly planGovernor?: ((plan: Plan, contracts: GovernedContracts) => Governed) | undefined;
   /** Deployments of the same contracts on one chain differ in it. */
   readonly deploymentId?: string;
 }

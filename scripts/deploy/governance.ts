@@ -1,6 +1,6 @@
 import { ZeroAddress, id, parseUnits } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import type { CoreContracts } from "./core.ts";
+import type { CoreContracts, OptionalHooks } from "./core.ts";
 import type { GovernanceParameters } from "./governance-parameters.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf, callOf, carryOutWithHardhat, deployerOf } from "./plan.ts";
@@ -13,7 +13,8 @@ export type { GovernanceParameters };
 interface GovernanceInput {
   /** Whose timelock the governor proposes to, and whose removal is exempt; the deployer must propose to it. */
   readonly breakwater: Pick<CoreContracts, "timelock" | "committee" | "registry" | "oracle" | "guardian"> &
-    Partial<Pick<CoreContracts, "steward">>;
+    Partial<Pick<CoreContracts, "steward">> &
+    OptionalHooks;
   /** An ERC20Votes token. */
   readonly token: string;
   /** Value of what the timelock holds, as an AggregatorV3 feed: what a proposal's event is measured by. */
@@ -48,11 +49,12 @@ type GovernorInput = Pick<GovernanceInput, "breakwater" | "token" | "parameters"
 /** Plans a gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
 export const createGovernor = (plan: Plan, input: GovernorInput) => {
   const { token, parameters, roundLength, maxAge, brake = ZeroAddress } = input;
-  const { timelock, committee, registry, oracle, guardian, steward } = input.breakwater;
+  const { timelock, committee, registry, oracle, guardian, steward, caps, deleverager } = input.breakwater;
   const { votes, settings, limits } = termsOf(parameters, input.decimals);
   const proposalOracle = plan.create("ProposalOracle", [committee, roundLength, maxAge, timelock, brake]);
   // Whose calls are exempt, as far as they can be (`ExemptCalls`).
-  const exemptTargets = [committee, registry, guardian, steward, proposalOracle].flatMap((one) =>
+  const hooks = [caps?.contract, deleverager?.contract];
+  const exemptTargets = [committee, registry, guardian, steward, proposalOracle, ...hooks].flatMap((one) =>
     one === undefined ? [] : addressOf(one),
   );
   const gate = { oracle: proposalOracle.target, settings, limits, exemptTargets };

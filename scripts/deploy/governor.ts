@@ -1,7 +1,7 @@
 import { Interface, id as hashOfText } from "ethers";
 import type { BaseContract } from "ethers";
 import { differencesOf } from "./differences.ts";
-import type { CoreContracts, Governed } from "./core.ts";
+import type { CoreContracts, Governed, GovernedContracts } from "./core.ts";
 import type { GovernanceParameters } from "./governance-parameters.ts";
 import { createGovernor, termsOf } from "./governance.ts";
 import { answerOf, named, newestAnswer } from "./listings.ts";
@@ -41,7 +41,7 @@ export async function openGovernance(reader: Plan, governance: Governance, revie
     ),
   ];
   const { brake, parameters } = reviewed;
-  const planGovernor = (plan: Plan, breakwater: CoreContracts): Governed => {
+  const planGovernor = (plan: Plan, breakwater: GovernedContracts): Governed => {
     const input = { breakwater, token, parameters: governance, brake, decimals, ...parameters.oracle };
     return governedBy(createGovernor(plan, input), breakwater, governance, decimals);
   };

@@ -58,6 +58,26 @@ export const excessiveCaps = async (plan: Plan, { aave, parameters }: Input): Pr
   return found.flat();
 };
 
+/** A sentence for each trailing cap that stands below its ceiling: its first policy takes that value as a limit (T3). */
+export const limitingCaps = async ({ aave, parameters }: Input): Promise<readonly string[]> => {
+  const found = await Promise.all(
+    Object.entries(parameters.caps ?? {}).map(async ([symbol, rules]) => {
+      const [packed] = await aave.pool.getConfiguration(aave.tokens[symbol] ?? "");
+      return (
+        [
+          ["supply", 116n],
+          ["borrow", 80n],
+        ] as const
+      ).flatMap(([side, bit]) => {
+        const cap = Number(BigInt.asUintN(36, packed >> bit));
+        if (cap === 0 || cap >= (rules[side]?.ceilingTokens ?? 0)) return [];
+        return `The ${side} cap of ${symbol} is ${cap.toLocaleString("en")}, below its ceiling. It will not trail above that until an admin of the market writes a higher one.`;
+      });
+    }),
+  );
+  return found.flat();
+};
+
 /** Three digits say as much as a depth does. */
 const rounded = (tokens: number): string =>
   tokens.toLocaleString("en", { maximumSignificantDigits: 3, roundingMode: "trunc" });

@@ -48,6 +48,11 @@ const fixture = async () => {
 const LOST = 5_920 / 65_920;
 
 describe("CometLossFeed", () => {
+  it("says how many collaterals a recording reads", async () => {
+    const { feed, comet } = await networkHelpers.loadFixture(fixture);
+    expect(await feed.parts()).to.equal(await comet.numAssets());
+  });
+
   it("R12 falls by what the reserves lose on an absorbed account, whether its collateral is sold or not", async () => {
     for (const isSold of [false, true]) {
       const { absorb, buy, feed, record, setPrice } = await networkHelpers.loadFixture(fixture);

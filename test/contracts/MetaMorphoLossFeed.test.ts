@@ -104,6 +104,48 @@ describe("MetaMorphoLossFeed", () => {
     expectNearly(await share(), LOST, 1e-4);
   });
 
+  it("P7 counts losses and debt by the vault's share of each market", async () => {
+    const { borrow, deployer, link, lose, morpho, record, steth, usdc } =
+      await networkHelpers.loadFixture(fixture);
+    // Strangers lend as much as the vault against wstETH, and 200 times as much against LINK, of which they borrow 7 %.
+    await usdc.mint(deployer, 41_000_000n * USDC);
+    await usdc.approve(morpho, 41_000_000n * USDC);
+    await morpho.connect(deployer).supply(steth.params, 1_000_000n * USDC, 0, deployer, "0x");
+    await morpho.connect(deployer).supply(link.params, 40_000_000n * USDC, 0, deployer, "0x");
+    await borrow(deployer, { market: link, held: 2_000_000n, owed: 2_800_000n });
+    await record();
+    await lose();
+    expectNearly(await record(), 2_917 / 2 / (2_917 / 2 + 83_000 / 2 + 14_000), 2e-4);
+  });
+
+  it("P7 stays where it is when only others lose, whoever deposits for the recording's block", async () => {
+    const { allocator, deployer, feed, link, lose, morpho, record, share, steth, usdc, vault } =
+      await networkHelpers.loadFixture(fixture);
+    await usdc.mint(deployer, 200_000n * USDC);
+    await usdc.approve(morpho, 200_000n * USDC);
+    await morpho.connect(deployer).supply(steth.params, 200_000n * USDC, 0, deployer, "0x");
+    await vault.submitCap(link.params, 2_000_000n * USDC);
+    await networkHelpers.time.increase(86_400);
+    await vault.acceptCap(link.params);
+    await vault.connect(allocator).reallocate([
+      { marketParams: steth.params, assets: 0 },
+      { marketParams: link.params, assets: ethers.MaxUint256 },
+    ]);
+    await record();
+    await lose();
+    const bundle = await ethers.deployContract("AtomicBundle");
+    await bundle.fund(usdc, 900_000n * USDC, await vault.getAddress());
+    await networkHelpers.time.increase(600);
+    await bundle.run([
+      {
+        target: vault,
+        data: vault.interface.encodeFunctionData("deposit", [900_000n * USDC, deployer.address]),
+      },
+      { target: feed, data: feed.interface.encodeFunctionData("record") },
+    ]);
+    expect([await share(), await record()]).to.deep.equal([0, 0]);
+  });
+
   it("R12 counts a market's losses while the vault's queue names it, in whatever place", async () => {
     const { allocator, dao, lose, loseAll, record, steth, vault } = await networkHelpers.loadFixture(fixture);
     const queue = vault.connect(allocator);

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { morphoPrice } from "../fixtures/adapters/deployMetaMorpho.ts";
-import { deployVaultV2 } from "../fixtures/adapters/deployVaultV2.ts";
+import { deployVaultV2, marketData } from "../fixtures/adapters/deployVaultV2.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
 
 const USDC = 10n ** 6n;
@@ -55,6 +55,39 @@ describe("MorphoVaultV2LossFeed", () => {
     await record();
     await lose();
     expectNearly(await record(), LOST, 1e-4);
+  });
+
+  it("P7 counts the vault's share of a market, with its part of what a MetaMorpho vault has lent there", async () => {
+    const { record, lose, addRoute, toV1, lend, link, v1, borrow, deployer } =
+      await networkHelpers.loadFixture(fixture);
+    // Of 800,000 against wstETH the vault has 200,000 itself, and a third of the MetaMorpho vault's 600,000.
+    await v1.deposit(400_000n * USDC);
+    await addRoute(toV1);
+    await lend("v1", 200_000n * USDC);
+    await lend(link, 100_000n * USDC);
+    await borrow(deployer, { market: link, held: 50_000n, owed: 50_000n });
+    await record();
+    await lose();
+    expectNearly(await record(), 2_917 / 2 / (2_917 / 2 + 83_000 / 2 + 50_000), 1e-4);
+  });
+
+  it("P7 stays where it is when a market loses that the vault has left since the last recording", async () => {
+    const { record, lose, v1, vault, allocator, route, steth, link, lend, borrow, deployer } =
+      await networkHelpers.loadFixture(fixture);
+    await lend(link, 100_000n * USDC);
+    await borrow(deployer, { market: link, held: 50_000n, owed: 50_000n });
+    await record();
+    await v1.deposit(400_000n * USDC);
+    await vault.connect(allocator).deallocate(route, marketData(steth), 200_000n * USDC);
+    await lose();
+    // What is left there is the interest of a few minutes.
+    expectNearly(await record(), 0, 1e-6);
+  });
+
+  it("R12 leaves out the markets of another Morpho Blue", async () => {
+    const { feed, addRoute } = await networkHelpers.loadFixture(fixture);
+    await addRoute((await deployVaultV2(connection)).toV1);
+    expect(await feed.parts()).to.equal(1n);
   });
 
   it("R12 counts a loss although the curator has removed the way to its market since", async () => {

@@ -24,9 +24,13 @@ describe("PoolLossFeed", () => {
     const [weth, usdc] = [aave.tokens["WETH"]!, aave.tokens["USDC"]!];
     await aave.pool.connect(liquidator).liquidationCall(weth, usdc, borrowers[0]!, ALL, false);
     const deficit = await aave.pool.getReserveDeficit(usdc);
-    await expect(feed.record()).to.emit(feed, "LossRecorded");
+    const recording = await feed.record();
     const token = await ethers.getContractAt("DemoToken", await aave.pool.getReserveVariableDebtToken(usdc));
     const debt = await token.totalSupply();
+    // USDC has six decimals, the pool's dollar eight.
+    await expect(recording)
+      .to.emit(feed, "LossRecorded")
+      .withArgs(3, deficit * 100n, debt * 100n);
     const after = await latest();
     // 100 WETH at 100 pay 10,000 / 1.05 of 15,500; about 15,000 of debt are left: a quarter is lost.
     expect(after > (70n * ONE) / 100n && after < (76n * ONE) / 100n, String(after)).to.equal(true);
@@ -38,6 +42,18 @@ describe("PoolLossFeed", () => {
     expect(await latest()).to.equal(after);
     expect((await feed.getRoundData(1))[1]).to.equal(ONE);
     await expect(feed.getRoundData(9)).to.be.revertedWithCustomError(feed, "RoundUnknown").withArgs(9, 4);
+  });
+
+  it("R12 records a round without a loss although a price is missing", async () => {
+    const { aave, connection, setPrice } = await aLendingPool([
+      { supplies: { WETH: 100 }, borrows: { USDC: 1_000 } },
+    ]);
+    const feed = await connection.ethers.deployContract("PoolLossFeed", [aave.pool]);
+    expect(await feed.parts()).to.equal(Object.keys(aave.tokens).length);
+    await setPrice("USDC", 0);
+    await connection.networkHelpers.time.increase(600);
+    await feed.record();
+    expect((await feed.latestRoundData()).slice(0, 2)).to.deep.equal([2n, ONE]);
   });
 
   it("R12 counts a new deficit that follows the cover of a larger one between two recordings", async () => {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, encodeBytes32String } from "ethers";
 import { network } from "hardhat";
-import { NO_RULE, SUPPLY_CAP, UNLIMITED, WETH, deployCaps } from "../fixtures/deployCaps.ts";
+import { NO_RULE, REASON, SUPPLY_CAP, UNLIMITED, WETH, deployCaps } from "../fixtures/deployCaps.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -63,6 +63,29 @@ describe("TrailingCaps.setPolicy", () => {
     await expect(caps.setPolicy(id, wethPolicy))
       .to.be.revertedWithCustomError(caps, "CapOwnedBySteward")
       .withArgs(SUPPLY_CAP);
+  });
+
+  it("works without a steward, gives its policy back, and previews what an update would do", async () => {
+    const { aave, oracle, dao, brake, id, wethPolicy } = await load();
+    const caps = await ethers.deployContract("TrailingCaps", [oracle, ZeroAddress, dao, brake]);
+    const adapter = await ethers.deployContract("AaveV3CapAdapter", [aave.providerAddress, caps]);
+    await aave.acl.addRiskAdmin(adapter);
+    const supplyCap = async () => {
+      const [{ next, reason }] = await caps.preview(id);
+      return [next, reason];
+    };
+    expect(await supplyCap()).to.deep.equal([0n, REASON.leftOut]);
+    await caps.setPolicy(id, { ...wethPolicy, adapter });
+    expect([...(await caps.policyOf(id)).supply]).to.deep.equal([
+      2_000n * WETH,
+      50n * WETH,
+      10_00n,
+      50_00n,
+      3_600n,
+    ]);
+    expect(await supplyCap()).to.deep.equal([1_100n * WETH, REASON.none]);
+    await caps.disable(id);
+    expect(await supplyCap()).to.deep.equal([0n, REASON.disabled]);
   });
 
   it("lists an asset once, enables it again, and moves no cap", async () => {

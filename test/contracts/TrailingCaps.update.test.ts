@@ -114,6 +114,27 @@ describe("TrailingCaps.update on the real Aave", () => {
     expect(await wethCap()).to.equal(1_100n);
   });
 
+  for (const cut of [1n, 1_130n]) {
+    it(`T3 keeps a cut to ${cut} that was made before the first policy, until a higher cap is written`, async () => {
+      const { aave, oracle, steward, dao, brake, borrower, weth, id, wethPolicy, ...world } = await load();
+      const caps = await ethers.deployContract("TrailingCaps", [oracle, steward, dao, brake]);
+      const adapter = await ethers.deployContract("AaveV3CapAdapter", [aave.providerAddress, caps]);
+      await aave.acl.addRiskAdmin(adapter);
+      await world.supply("WETH", borrower, 90n * WETH);
+      await aave.configurator.setSupplyCap(weth, cut);
+      await caps.setPolicy(id, { ...wethPolicy, adapter });
+      const capAnHourLater = async () => {
+        await world.time.increase(HOUR);
+        await world.score();
+        await caps.update([id]);
+        return world.wethCap();
+      };
+      expect([await capAnHourLater(), await capAnHourLater()]).to.deep.equal([cut, cut]);
+      await aave.configurator.setSupplyCap(weth, 2_000n);
+      expect(await capAnHourLater()).to.equal(1_199n);
+    });
+  }
+
   it("T3 takes a cut that lies above the trailing cap as its limit, too", async () => {
     const { aave, supply, borrower, weth, update, wethCap } = await load();
     await aave.configurator.setSupplyCap(weth, 1_130n);

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {ICommittee} from "../../interfaces/ICommittee.sol";
+import {IDeleverager} from "../../interfaces/IDeleverager.sol";
 import {IModelRegistry} from "../../interfaces/IModelRegistry.sol";
 import {IPauseGuardian} from "../../interfaces/IPauseGuardian.sol";
 import {IProposalOracle} from "../../interfaces/IProposalOracle.sol";
@@ -11,15 +12,16 @@ import {IProposalOracle} from "../../interfaces/IProposalOracle.sol";
 /// roles, bonds, policies, upgrades and whatever carries calls.
 library ExemptCalls {
     /// @notice All of them.
-    uint256 internal constant ALL = (1 << 4) - 1;
+    uint256 internal constant ALL = (1 << 5) - 1;
 
     /// @notice The bit that stands for a function; zero for one that is never exempt.
     function bitOf(bytes4 selector) internal pure returns (uint256) {
         if (selector == ICommittee.suspend.selector) return 1 << 0;
         if (selector == IModelRegistry.retire.selector) return 1 << 1;
         if (selector == IProposalOracle.retire.selector) return 1 << 2;
-        // The steward's too.
+        // The steward's and that of the trailing caps too.
         if (selector == IPauseGuardian.disable.selector) return 1 << 3;
+        if (selector == IDeleverager.disable.selector) return 1 << 4;
         return 0;
     }
 }

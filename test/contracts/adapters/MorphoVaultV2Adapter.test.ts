@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { RUNG, UNLIMITED } from "../../../contracts/testing/worlds.ts";
 import { VAULT_TIMELOCK } from "../../fixtures/adapters/deployMetaMorpho.ts";
-import { marketData } from "../../fixtures/adapters/deployVaultV2.ts";
+import { collateralIdData, marketData } from "../../fixtures/adapters/deployVaultV2.ts";
 import { deployHooksOn, freezeOnly, policyOn } from "../../fixtures/adapters/hooks.ts";
 import { guardedVaultV2 } from "../../fixtures/adapters/vaultV2World.ts";
 
@@ -63,12 +63,38 @@ describe("MorphoVaultV2Adapter", () => {
     await vault.connect(allocator).deallocate(route, marketData(steth), 100n * USDC);
   });
 
-  it("does not close what the vault lends through a MetaMorpho vault", async () => {
-    const { morpho, steth, toV1, addRoute, lend, freeze } = await networkHelpers.loadFixture(fixture);
+  it("G1 a freeze closes the route to a MetaMorpho vault that has a market of the collateral, and no other", async () => {
+    const { adapter, address, addRoute, toV1, lend, link, steth, vault, freeze } =
+      await networkHelpers.loadFixture(fixture);
+    await addRoute(await (await connection.ethers.deployContract("UnknownRouteDouble")).getAddress());
     await addRoute(toV1);
+    await lend("v1", 500_000n * USDC);
     await freeze();
-    await lend("v1", 5n * USDC);
-    expect((await morpho.market(steth.id)).totalSupplyAssets).to.equal(5n * USDC);
+    expect(await adapter.rungOf(address, steth.params.collateralToken)).to.equal(RUNG.freeze);
+    await expect(lend("v1", USDC)).to.be.revertedWithCustomError(vault, "ZeroAbsoluteCap");
+    await lend(link, USDC);
+  });
+
+  it("G1 a freeze leaves a MetaMorpho vault open that has no market of the collateral", async () => {
+    const { adapter, address, addRoute, toV1, lend, link, steth, v1, freeze } =
+      await networkHelpers.loadFixture(fixture);
+    await addRoute(toV1);
+    await v1.vault.submitCap(steth.params, 0);
+    await v1.vault.connect(v1.allocator).setSupplyQueue([link.id]);
+    await v1.vault.connect(v1.allocator).updateWithdrawQueue([1]);
+    await freeze();
+    expect(await adapter.rungOf(address, steth.params.collateralToken)).to.equal(RUNG.freeze);
+    await lend("v1", USDC);
+  });
+
+  it("shows no freeze for a cap of 0 while the vault may lend through MetaMorpho, so a missing role is found", async () => {
+    const { adapter, address, addRoute, toV1, steth, vault, freeze } =
+      await networkHelpers.loadFixture(fixture);
+    await addRoute(toV1);
+    await vault.decreaseAbsoluteCap(collateralIdData(steth), 0);
+    await vault.setIsSentinel(adapter, false);
+    expect(await adapter.rungOf(address, steth.params.collateralToken)).to.equal(RUNG.none);
+    await expect(freeze()).to.be.revertedWithCustomError(vault, "Unauthorized");
   });
 
   it("H2 reverts with RaiseRefused: raising is the vault's own", async () => {

@@ -67,9 +67,13 @@ const reasonOf = async (
 };
 
 /** Of every function that can be exempt. */
-const SELECTORS = ["suspend(uint8)", "retire(bytes32)", "retire(address)", "disable(bytes32)"].map(
-  selectorOf,
-);
+const SELECTORS = [
+  "suspend(uint8)",
+  "retire(bytes32)",
+  "retire(address)",
+  "disable(bytes32)",
+  "disable(address)",
+].map(selectorOf);
 
 describe("GovernorRiskGate.setExemptCall", () => {
   const set = ({ governor }: Governance, target: string, selector: string, exempt = true) =>
