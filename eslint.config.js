@@ -117,7 +117,7 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": "off" },
   },
   {
-    files: ["{test,contracts/testing}/**/*.ts"],
+    files: ["{test,contracts/testing,docs/example}/**/*.ts"],
     rules: { "@typescript-eslint/no-non-null-assertion": "off" },
   },
   imports("test/{contracts,fixtures}/**/*.ts", {
@@ -127,7 +127,8 @@ export default tseslint.config(
   }),
   imports("contracts/testing/*.ts", {
     regex: "^\\.\\./",
-    message: "These are packed alone, for adapters outside this repository.",
+    allowTypeImports: true,
+    message: "These are packed alone, with the contracts' types, for projects outside this repository.",
   }),
   imports("scripts/**/*.ts", NO_RESEARCH, NO_TESTS),
   imports("scripts/simulation/**/*.ts", NO_RESEARCH, NO_TESTS, NO_DEMO),

@@ -4,7 +4,8 @@ import { overrideTask } from "hardhat/config";
 import type { HardhatUserConfig } from "hardhat/config";
 import { forCoverage, isCoverage } from "./scripts/hardhat/coverage.ts";
 import { buildPlugin } from "./scripts/hardhat/plugin.ts";
-import { solcPath } from "./scripts/hardhat/solc.ts";
+import { solcOf } from "./scripts/hardhat/solc.ts";
+import { solidityTests } from "./scripts/hardhat/test-files.ts";
 
 const require = createRequire(import.meta.url);
 const AAVE = "@aave-dao/aave-v3-origin/src/contracts";
@@ -26,13 +27,13 @@ const ON_A_HOT_PATH = [
 const NEAR_THE_SIZE_LIMIT = ["contracts/governance/RiskGatedGovernor.sol"];
 
 /** The compiler comes from npm, so that a build downloads nothing: the path must be absolute. */
-const soljson = solcPath("0.8.37", require.resolve("solc/soljson.js"));
+const soljson = solcOf("0.8.37", require.resolve("solc/soljson.js"));
 /** Morpho Blue pins this version; nothing of ours is built with it. */
-const soljsonOfMorpho = solcPath("0.8.19", require.resolve("solc-0.8.19/soljson.js"));
-/** Uniswap v4's PoolManager pins this one, and is built as it is deployed; nothing of ours is. */
-const soljsonOfUniswap = solcPath("0.8.26", require.resolve("solc-0.8.26/soljson.js"));
+const soljsonOfMorpho = solcOf("0.8.19", require.resolve("solc-0.8.19/soljson.js"));
+/** Uniswap v4's PoolManager pins this one, for its ABI: its code comes with its package. */
+const soljsonOfUniswap = solcOf("0.8.26", require.resolve("solc-0.8.26/soljson.js"));
 
-/** Sequences of calls that an invariant must survive: few in `npm test`, the other profiles in `npm run prove:invariants`. */
+/** Sequences of calls that an invariant must survive: few in `npm run test:long`, the other profiles in `npm run prove:invariants`. */
 const invariantRuns = (runs: number) => ({
   fuzz: { runs: Math.max(64, runs) },
   invariant: { runs, depth: 100, failOnRevert: true },
@@ -44,7 +45,7 @@ const throughTheIr = (sources: readonly string[], runs: number) =>
       source,
       {
         version: "0.8.37",
-        path: soljson,
+        ...soljson,
         settings: { evmVersion: "cancun", viaIR: true, optimizer: { enabled: true, runs } },
       },
     ]),
@@ -72,12 +73,16 @@ export const config = {
       },
     },
   },
-  paths: { sources: ["contracts", "test/mocks"], ignition: "." },
+  paths: {
+    sources: ["contracts", "test/mocks", "docs/example/contracts"],
+    tests: { solidity: solidityTests(process.argv) },
+    ignition: ".",
+  },
   solidity: {
     compilers: [
       {
         version: "0.8.37",
-        path: soljson,
+        ...soljson,
         settings: {
           evmVersion: "cancun",
           optimizer: { enabled: true, runs: 200 },
@@ -85,13 +90,13 @@ export const config = {
       },
       {
         version: "0.8.19",
-        path: soljsonOfMorpho,
-        settings: { evmVersion: "paris", viaIR: true, optimizer: { enabled: true, runs: 200 } },
+        ...soljsonOfMorpho,
+        settings: { evmVersion: "paris", optimizer: { enabled: true, runs: 200 } },
       },
       {
         version: "0.8.26",
-        path: soljsonOfUniswap,
-        settings: { evmVersion: "cancun", viaIR: true, optimizer: { enabled: true, runs: 44_444_444 } },
+        ...soljsonOfUniswap,
+        settings: { evmVersion: "cancun" },
       },
     ],
     overrides: {

@@ -6,7 +6,7 @@ import { FOLDER } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "./command-line/run.ts";
 import { compileFor } from "./hardhat/compile-for.ts";
 import { checkOptions, runTask } from "./hardhat/run-task.ts";
-import { mochaFiles } from "./hardhat/test-files.ts";
+import { longFiles, solidityTests } from "./hardhat/test-files.ts";
 
 const ROOT = join(import.meta.dirname, "..");
 const TEST = /\.(?:test\.ts|t\.sol)$/;
@@ -18,11 +18,11 @@ const isLong = process.argv[2] === "--long";
 
 const command = defineCommand({
   call: isLong ? "npm run test:long --" : "npm test --",
-  about: `Runs the tests that take seconds, as npx hardhat test does; npm run test:long runs those that take minutes. Files that are
+  about: `Runs the quick tests, as npx hardhat test does; npm run test:long runs those of nodes, commands, replays and research. Files that are
 named are run alone, and only what they deploy is compiled. Any other option goes to Hardhat's test runner, such as
 --grep PATTERN, --coverage or --gas-stats: npx hardhat test --help lists them.`,
   options: {
-    long: { about: "the tests that take minutes" },
+    long: { about: "the long tests" },
     data: {
       value: FOLDER,
       about: "also the tests that compare the manual's figures with the market data in this folder",
@@ -47,12 +47,13 @@ async function main({ long, data, args }: ReturnType<typeof command.read>): Prom
     );
   if (data !== undefined) process.env["BREAKWATER_TEST_DATA"] = resolve(data);
   const options = args.filter((arg) => !TEST.test(arg) && arg !== "--no-compile");
-  const files = named.length === 0 && long ? mochaFiles("long") : named;
+  const files = named.length === 0 && long ? longFiles() : named;
   // Contracts that report their lines are built apart, by Hardhat itself.
   const isCoverage = options.includes("--coverage");
   if (!isCoverage)
     compileFor(...(named.length === 0 || named.length > MOST_COMPILED_APART ? ["all"] : named));
-  process.exitCode = runTask("test", [...options, ...(isCoverage ? [] : ["--no-compile"]), ...files]);
+  const isCompiled = !isCoverage && solidityTests(files) === solidityTests([]);
+  process.exitCode = runTask("test", [...options, ...(isCompiled ? ["--no-compile"] : []), ...files]);
 }
 
 await runCommand(command, () => ({ main }));

@@ -1,12 +1,14 @@
 import { expect } from "chai";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { Build, CollateralWorld, Draw, ParameterName, Parameters } from "./worlds.ts";
-import { differing, drawsFor, PARAMETERS, UNLIMITED } from "./worlds.ts";
+import { differing, drawsFor, expectForeignRefused, PARAMETERS, UNLIMITED } from "./worlds.ts";
 
 const TRIES = 24;
 const ONE = 100_00n;
 /** What a falling threshold needs, and nothing else heeds. */
 const GRACE = 3_600;
+/** Half of the steward's `MARKET_GAS`. */
+const GAS_BOUND = 4_000_000n;
 
 const isRatio = (name: ParameterName): boolean => name.endsWith("Bps");
 
@@ -52,10 +54,11 @@ const anyBundle = async (world: CollateralWorld, draw: Draw): Promise<Parameters
   const free = (await adjustableOf(world)).filter(() => draw() < 0.7);
   const wanted = { ...now };
   if (free.includes("liquidationThresholdBps")) {
-    wanted.liquidationThresholdBps =
-      now.ltvBps + belowOf(draw, (ONE * ONE) / liquidationBonusBps - now.ltvBps);
+    const highest = liquidationBonusBps > ONE ? (ONE * ONE) / liquidationBonusBps : ONE;
+    wanted.liquidationThresholdBps = now.ltvBps + belowOf(draw, highest - now.ltvBps);
   }
-  if (free.includes("ltvBps")) wanted.ltvBps = belowOf(draw, wanted.liquidationThresholdBps);
+  // A threshold of 0 is one that the protocol lacks.
+  if (free.includes("ltvBps")) wanted.ltvBps = belowOf(draw, wanted.liquidationThresholdBps || ONE);
   for (const cap of ["supplyCap", "borrowCap"] as const) {
     if (free.includes(cap)) wanted[cap] = anyCap(now[cap], draw);
   }
@@ -82,21 +85,15 @@ export const testCollateralAdapter = (
         .withArgs(stranger.address, steward.address);
     });
 
-    it("says by name that a target or an asset is not its own, when it reads and when it writes", async () => {
+    it("refuses a target or an asset that is not its own, when it reads and when it writes", async () => {
       const world = await load();
-      const { adapter, foreign } = world;
+      const { adapter } = world;
       const now = await parametersOf(world);
-      for (const { target, asset, error, args, declaredBy } of foreign) {
-        for (const call of [
-          adapter.collateralState(target, asset),
-          adapter.quantise(target, asset, now, true),
-          adapter.write(target, asset, now, GRACE),
-        ]) {
-          await expect(call)
-            .to.be.revertedWithCustomError(declaredBy, error)
-            .withArgs(...args);
-        }
-      }
+      await expectForeignRefused(connection, world, [
+        (target, asset) => adapter.collateralState(target, asset),
+        (target, asset) => adapter.quantise(target, asset, now, true),
+        (target, asset) => adapter.write(target, asset, now, GRACE),
+      ]);
     });
 
     it(`H4 what it writes is what was validated, and nothing else changes (${TRIES} writes)`, async () => {
@@ -113,7 +110,7 @@ export const testCollateralAdapter = (
         await adapter.write(target, asset, next, GRACE);
         expect(await parametersOf(world)).to.deep.equal(next);
         expect([...differing(before, await configuration())].sort()).to.deep.equal(
-          changed.flatMap((parameter) => fieldsOf[parameter]).sort(),
+          changed.flatMap((parameter) => fieldsOf[parameter] ?? []).sort(),
         );
         for (const parameter of changed) moved.add(parameter);
       }
@@ -163,19 +160,22 @@ export const testCollateralAdapter = (
       }
     });
 
-    it("H5 the least cap that can be written is a limit, and the protocol keeps to it", async () => {
+    it("H5 of each cap that it can write the least is a limit, and the protocol keeps to it", async () => {
       const world = await load();
       const { adapter, target, asset, supplyBeyondCap } = world;
       const now = await parametersOf(world);
       const caps = (await adjustableOf(world)).filter((parameter) => !isRatio(parameter));
-      expect(caps).to.include("supplyCap");
       const least = { ...now };
       for (const cap of caps) least[cap] = 1n;
       const next = await quantised(world, least, false);
       await adapter.write(target, asset, next, GRACE);
       const after = await parametersOf(world);
       for (const cap of caps) expect(after[cap] > 0n && after[cap] <= now[cap]).to.equal(true);
-      await expect(supplyBeyondCap()).to.be.revert(ethers);
+      if (!caps.includes("supplyCap")) return;
+      expect(supplyBeyondCap, "the supply cap is adjustable, so the world needs supplyBeyondCap").to.be.a(
+        "function",
+      );
+      await expect(supplyBeyondCap!()).to.be.revert(ethers);
     });
 
     it("H5 reverts with ZeroRefused: nothing is the guardian's to write", async () => {
@@ -236,22 +236,24 @@ export const testCollateralAdapter = (
     it("calls nothing adjustable once its role is gone", async () => {
       const world = await load();
       expect(await adjustableOf(world)).not.to.deep.equal([]);
+      if (world.takeRoleAway === undefined) return;
       await world.takeRoleAway();
       expect(await adjustableOf(world)).to.deep.equal([]);
     });
 
-    it("keeps no state, and one write costs less than its bound", async () => {
+    it("keeps no copy of what it writes, and one write costs less than its bound", async () => {
       const world = await load();
-      const { adapter, target, asset, gasBound } = world;
+      const { adapter, target, asset, gasBound = GAS_BOUND } = world;
       const now = await parametersOf(world);
       const wanted = { ...now };
       for (const parameter of await adjustableOf(world)) wanted[parameter] = now[parameter] / 2n;
       const next = await quantised(world, wanted, false);
+      const slots = () =>
+        Promise.all(Array.from({ length: 8 }, (_, slot) => ethers.provider.getStorage(adapter, slot)));
+      const before = await slots();
       const receipt = await (await adapter.write(target, asset, next, GRACE)).wait();
       expect(receipt!.gasUsed < gasBound, `used ${receipt!.gasUsed.toString()}`).to.equal(true);
-      for (let slot = 0; slot < 8; ++slot) {
-        expect(await ethers.provider.getStorage(adapter, slot)).to.equal(ethers.ZeroHash);
-      }
+      expect(await slots()).to.deep.equal(before);
     });
   });
 };

@@ -1,9 +1,11 @@
 import { expect } from "chai";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { Build, PauseWorld } from "./worlds.ts";
-import { differing, drawsFor, RUNG } from "./worlds.ts";
+import { differing, drawsFor, expectForeignRefused, RUNG } from "./worlds.ts";
 
 const STEPS = 40;
+/** Half of the guardian's `RAISE_GAS`. */
+const GAS_BOUND = 3_500_000n;
 
 const RUNGS = [RUNG.borrowOff, RUNG.ltvZero, RUNG.freeze, RUNG.pause] as const;
 
@@ -17,9 +19,18 @@ export interface PauseAdapterSuite {
    * switches, one for each call that was agreed on, and nothing else.
    */
   readonly kind: "lending" | "switch" | "approved";
+  /** Where the protocol promises it, this is tested too. */
+  readonly pauseStopsLiquidations?: boolean;
 }
 
 const rungOf = ({ adapter, target, asset }: PauseWorld): Promise<bigint> => adapter.rungOf(target, asset);
+
+/** Whether the raise went through. Of a rung that it lacks and that is passed already, an adapter may say either. */
+const tryRaise = ({ adapter, target, asset }: PauseWorld, rung: bigint): Promise<boolean> =>
+  adapter.raise(target, asset, rung).then(
+    () => true,
+    () => false,
+  );
 
 const supportedOf = async ({ adapter, target, asset }: PauseWorld): Promise<readonly bigint[]> => {
   const bits = await adapter.supportedRungs(target, asset);
@@ -30,7 +41,7 @@ const supportedOf = async ({ adapter, target, asset }: PauseWorld): Promise<read
 /** Describes the properties that every pause adapter has, and those of its kind, on one that `build` deploys. */
 export const testPauseAdapter = (
   connection: NetworkConnection,
-  { name, build, rungs, kind }: PauseAdapterSuite,
+  { name, build, rungs, kind, pauseStopsLiquidations = false }: PauseAdapterSuite,
 ): void => {
   const { networkHelpers } = connection;
   // A named function of its own, since loadFixture knows a fixture by its function.
@@ -71,7 +82,7 @@ export const testPauseAdapter = (
         const { adapter, target, asset, configuration } = world;
         expect(await rungOf(world)).to.equal(RUNG.none);
         const before = await configuration();
-        await adapter.raise(target, asset, RUNG.none);
+        await tryRaise(world, RUNG.none);
         expect(differing(before, await configuration())).to.deep.equal([]);
         await adapter.raise(target, asset, rung);
         expect(await rungOf(world)).to.equal(rung);
@@ -85,31 +96,29 @@ export const testPauseAdapter = (
       for (const rung of supported) {
         await adapter.raise(target, asset, rung);
         const before = await configuration();
-        for (let lower = rung; lower >= RUNG.none; --lower) await adapter.raise(target, asset, lower);
+        for (let lower = rung; lower >= RUNG.none; --lower)
+          await (supported.includes(lower) ? adapter.raise(target, asset, lower) : tryRaise(world, lower));
         expect(differing(before, await configuration())).to.deep.equal([]);
       }
     });
 
     it(`G1 no order of calls, the DAO's own acts between them, opens what was closed (${STEPS} steps)`, async () => {
       const world = await load();
-      const { adapter, target, asset, closed, daoActs } = world;
+      const { closed, daoActs } = world;
       const supported = await supportedOf(world);
       const draw = drawsFor(name);
       let raises = 0;
       let act = 0;
       for (let step = 0; step < STEPS; ++step) {
-        if (draw() < 0.4) {
+        if (draw() < 0.4 && daoActs.length > 0) {
           await daoActs[act % daoActs.length]!.run().catch(() => undefined);
           ++act;
           continue;
         }
         const before = { rung: await rungOf(world), closed: await closed() };
         const rung = RUNGS[Math.floor(draw() * RUNGS.length)]!;
-        const done = await adapter.raise(target, asset, rung).then(
-          () => true,
-          () => false,
-        );
-        expect(done).to.equal(supported.includes(rung) || before.rung >= rung);
+        const done = await tryRaise(world, rung);
+        if (supported.includes(rung) || before.rung < rung) expect(done).to.equal(supported.includes(rung));
         expect(await closed()).to.include.members([...before.closed]);
         const after = await rungOf(world);
         expect(after >= before.rung && (!done || after >= rung)).to.equal(true);
@@ -128,44 +137,44 @@ export const testPauseAdapter = (
 
     it("G3 a raise costs less than its bound", async () => {
       for (const rung of await supportedOf(await load())) {
-        const { adapter, target, asset, gasBound } = await load();
+        const { adapter, target, asset, gasBound = GAS_BOUND } = await load();
         const receipt = await (await adapter.raise(target, asset, rung)).wait();
         expect(receipt!.gasUsed < gasBound, `used ${receipt!.gasUsed.toString()}`).to.equal(true);
       }
     });
 
     if (kind !== "switch") {
-      it("says by name that a target or an asset is not its own, when it reads and when it raises", async () => {
+      it("refuses a target or an asset that is not its own, when it reads and when it raises", async () => {
         const world = await load();
-        const { adapter, foreign } = world;
+        const { adapter } = world;
         const rung = (await supportedOf(world))[0]!;
-        for (const { target, asset, error, args, declaredBy } of foreign) {
-          for (const call of [
-            adapter.rungOf(target, asset),
-            adapter.supportedRungs(target, asset),
-            adapter.raise(target, asset, rung),
-          ]) {
-            await expect(call)
-              .to.be.revertedWithCustomError(declaredBy, error)
-              .withArgs(...args);
-          }
-        }
+        await expectForeignRefused(connection, world, [
+          (target, asset) => adapter.rungOf(target, asset),
+          (target, asset) => adapter.supportedRungs(target, asset),
+          (target, asset) => adapter.raise(target, asset, rung),
+        ]);
       });
     }
 
     if (kind === "lending") {
-      it("leaves repaying and liquidating open below Pause, which alone stops liquidating", async () => {
-        const supported = await supportedOf(await load());
-        for (const rung of supported) {
+      it("leaves repaying and liquidating open below Pause", async () => {
+        const lower = (await supportedOf(await load())).filter((rung) => rung < RUNG.pause);
+        for (const rung of lower) {
           const { adapter, target, asset, repay, liquidate } = await load();
+          if (repay === undefined || liquidate === undefined)
+            throw new Error('A world of the kind "lending" needs repay and liquidate.');
           await adapter.raise(target, asset, rung);
-          if (rung === RUNG.pause) {
-            await expect(liquidate!()).to.be.revert(connection.ethers);
-            continue;
-          }
-          await repay!();
-          await liquidate!();
+          await repay();
+          await liquidate();
         }
+      });
+    }
+
+    if (pauseStopsLiquidations) {
+      it("stops liquidating at Pause", async () => {
+        const { adapter, target, asset, liquidate } = await load();
+        await adapter.raise(target, asset, RUNG.pause);
+        await expect(liquidate!()).to.be.revert(connection.ethers);
       });
     }
 
@@ -173,8 +182,8 @@ export const testPauseAdapter = (
       it("G1 a raise changes the switch and nothing else, of a Safe neither owners, modules, threshold nor nonce", async () => {
         const { adapter, target, asset, configuration } = await networkHelpers.loadFixture(fixture);
         const before = await configuration();
-        await adapter.raise(target, asset, RUNG.pause);
-        expect(differing(before, await configuration())).to.deep.equal(["paused"]);
+        await adapter.raise(target, asset, rungs.at(-1)!);
+        expect(differing(before, await configuration())).to.have.lengthOf(1);
       });
     }
   });

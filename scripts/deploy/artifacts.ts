@@ -1,9 +1,9 @@
 import { globSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { Interface } from "ethers";
 import type { InterfaceAbi } from "ethers";
 
-const FOLDER = join(import.meta.dirname, "../../artifacts");
+const OURS = join(import.meta.dirname, "../../artifacts");
 
 interface Place {
   /** In bytes. */
@@ -17,6 +17,8 @@ export interface Artifact {
   /** The source's name in the compiler's input. */
   readonly inputSourceName: string;
   readonly buildInfoId: string;
+  /** The folder of artifacts that has it. */
+  readonly folder: string;
   readonly interface: Interface;
   readonly bytecode: string;
   readonly deployedBytecode: string;
@@ -42,30 +44,38 @@ export interface BuildInfo {
   };
 }
 
-let files: ReadonlyMap<string, string> | undefined;
-const artifacts = new Map<string, Artifact>();
-
-/** The compiled contract of this name; no two that are deployed share one. */
-export function readArtifact(name: string): Artifact {
-  const known = artifacts.get(name);
-  if (known !== undefined) return known;
-  files ??= new Map(
-    globSync("**/*.sol/*.json", { cwd: FOLDER })
+const filesIn = (folder: string): ReadonlyMap<string, string> =>
+  new Map(
+    globSync("**/*.sol/*.json", { cwd: folder })
       .sort()
       .reverse()
       .map((file) => [basename(file, ".json"), file]),
   );
-  const file = files.get(name);
-  if (file === undefined) throw new Error(`${name} is not compiled: run npm run build.`);
-  type Read = Omit<Artifact, "interface"> & { readonly abi: InterfaceAbi };
-  const { abi, ...rest } = JSON.parse(readFileSync(join(FOLDER, file), "utf8")) as Read;
-  const artifact = { ...rest, interface: new Interface(abi) };
+
+let ours: ReadonlyMap<string, string> | undefined;
+const artifacts = new Map<string, Artifact>();
+
+/**
+ * The compiled contract of this name; no two that are deployed share one. What Breakwater lacks, such as a project's own
+ * adapter, is looked for in `artifacts/` of the working directory.
+ */
+export function readArtifact(name: string): Artifact {
+  const known = artifacts.get(name);
+  if (known !== undefined) return known;
+  ours ??= filesIn(OURS);
+  const folder = ours.has(name) ? OURS : resolve("artifacts");
+  const file = ours.get(name) ?? filesIn(folder).get(name);
+  if (file === undefined)
+    throw new Error(`${name} is not compiled: ${folder} lacks it. Run npx hardhat build.`);
+  type Read = Omit<Artifact, "interface" | "folder"> & { readonly abi: InterfaceAbi };
+  const { abi, ...rest } = JSON.parse(readFileSync(join(folder, file), "utf8")) as Read;
+  const artifact = { ...rest, folder, interface: new Interface(abi) };
   artifacts.set(name, artifact);
   return artifact;
 }
 
-export const readBuildInfo = ({ buildInfoId }: Artifact): BuildInfo =>
-  JSON.parse(readFileSync(join(FOLDER, "build-info", `${buildInfoId}.json`), "utf8")) as BuildInfo;
+export const readBuildInfo = ({ buildInfoId, folder }: Artifact): BuildInfo =>
+  JSON.parse(readFileSync(join(folder, "build-info", `${buildInfoId}.json`), "utf8")) as BuildInfo;
 
 /** Creation code with its libraries and arguments in it. `libraries` has their addresses by name. */
 export const creationCode = (
@@ -104,8 +114,12 @@ export function withoutMetadata(code: string): string {
 export function namesOfImmutables({
   buildInfoId,
   immutableReferences,
-}: Pick<Artifact, "buildInfoId" | "immutableReferences">): ReadonlyMap<string, string> {
-  const file = join(FOLDER, "build-info", `${buildInfoId}.output.json`);
+  folder = OURS,
+}: Pick<Artifact, "buildInfoId" | "immutableReferences"> & Partial<Pick<Artifact, "folder">>): ReadonlyMap<
+  string,
+  string
+> {
+  const file = join(folder, "build-info", `${buildInfoId}.output.json`);
   const names = new Map<string, string>();
   JSON.parse(readFileSync(file, "utf8"), (_, value: Declaration | null) => {
     if (value?.nodeType !== "VariableDeclaration") return value;

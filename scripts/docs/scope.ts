@@ -52,6 +52,19 @@ const linesOf = (file: string): number =>
     .split("\n")
     .filter((line) => line.trim() !== "" && !/^\s*(\/\/|\/\*|\*)/.test(line)).length;
 
+/** The least that scores a market and can stop it. */
+export const SMALLEST_FORK = [
+  "RiskOracle",
+  "Committee",
+  "ModelRegistry",
+  "PauseGuardian",
+  "adapters/AaveV3PauseAdapter",
+];
+
+/** All of our files that the smallest fork needs. */
+export const smallestFork = (): readonly string[] =>
+  [...closureOf(SMALLEST_FORK.map((name) => `contracts/${name}.sol`))].sort();
+
 /** What an auditor may leave out: lines by scope. Each line counts once, where it is needed first. */
 export function scopeTable(): string {
   const counted = new Set<string>();
@@ -61,7 +74,13 @@ export function scopeTable(): string {
     const lines = own.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
     return [name, purpose, lines, deployedBy];
   });
-  const rest = globSync("contracts/**/*.sol").filter((file) => !counted.has(file));
+  const rest = globSync("contracts/**/*.sol").filter(
+    (file) => !counted.has(file) && !file.startsWith("contracts/testing/"),
+  );
   if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/docs/scope.ts.`);
-  return pageTable(["scope", "what it does", "lines", "deployed by default"], rows);
+  const fork = smallestFork();
+  const lines = fork.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
+  return `${pageTable(["scope", "what it does", "lines", "deployed by default"], rows)}
+
+**The smallest useful fork** is ${SMALLEST_FORK.map((name) => `\`${name}\``).join(", ")}, with what they import: ${lines} lines in ${fork.length} files. It scores a market and can stop it.`;
 }

@@ -4,7 +4,7 @@ import hre from "hardhat";
 import { isProof } from "./plugin.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
-const IMPORT = /(?:from |import\()"(\.[^"]+)"/g;
+const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
 const NAME = /"([A-Z]\w+)"/g;
 
 /** The file and everything that it imports from this repository, types included. */
@@ -12,7 +12,9 @@ function withImports(entry: string, found = new Set<string>()): ReadonlySet<stri
   if (found.has(entry)) return found;
   found.add(entry);
   for (const [, path = ""] of readFileSync(entry, "utf8").matchAll(IMPORT)) {
-    const file = join(dirname(entry), path);
+    const file = path.startsWith(".")
+      ? join(dirname(entry), path)
+      : join(ROOT, path.replace("@breakwater/", "").replace(/\.js$/, ".ts"));
     if (existsSync(file)) withImports(file, found);
   }
   return found;

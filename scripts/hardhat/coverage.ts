@@ -39,7 +39,7 @@ export const forCoverage = ({ solidity, ...config }: Config): HardhatUserConfig 
     cache: `${FOLDER}/cache`,
     tests: { solidity: "test/contracts" },
   },
-  coverage: { skipFiles: ["test/**"] },
+  coverage: { skipFiles: ["test/**", "docs/**"] },
   typechain: { dontOverrideCompile: true },
   test: {
     mocha: { ...config.test?.mocha, parallel: true, jobs: availableParallelism() },

@@ -5,6 +5,7 @@ import type { SolidityCompilerConfig } from "hardhat/types/config";
 import type { ConfigHooks, SolidityHooks } from "hardhat/types/hooks";
 import type { HardhatPlugin } from "hardhat/types/plugins";
 import type { CompilerInput, CompilerOutput } from "hardhat/types/solidity";
+import { NO_CODE, withShippedCode } from "./shipped.ts";
 
 /** Tests are run a few times only: the optimiser's dearest steps would take longer than they save. */
 const QUICK_OPTIMIZER = {
@@ -32,6 +33,9 @@ const PARTS: readonly { readonly files: RegExp; readonly sources: RegExp; readon
 
 /** The sources whose code each job is asked for: the other parts' code comes from their own jobs. */
 const OWN_SOURCES = new Map<SolidityCompilerConfig, RegExp>();
+
+/** Those of any other job. */
+const NOT_SHIPPED = /^(?!npm\/@(?:uniswap|safe-global)\/)/;
 
 /** Every so many seconds a line says how far a build is. */
 const REPORT_S = 10;
@@ -106,10 +110,10 @@ const solidityHooks: Partial<SolidityHooks> = {
   // Deprecated without a successor in Hardhat 3.18.
   // eslint-disable-next-line @typescript-eslint/no-deprecated
   async invokeSolc(context, compiler, input, compilerConfig, next) {
-    const own = OWN_SOURCES.get(compilerConfig);
-    const output = await next(context, compiler, own ? codeOf(own, input) : input, compilerConfig);
+    const own = OWN_SOURCES.get(compilerConfig) ?? NOT_SHIPPED;
+    const output = await next(context, compiler, codeOf(own, input), compilerConfig);
     compiled += 1;
-    return own ? withoutCode(output) : output;
+    return withShippedCode(withoutCode(output));
   },
 
   // Deprecated without a successor in Hardhat 3.18; a remappings.txt of ours does not reach into packages.
@@ -141,8 +145,6 @@ function codeOf(own: RegExp, input: CompilerInput): CompilerInput {
   }
   return { ...input, settings: { ...input.settings, outputSelection } };
 }
-
-const NO_CODE = { object: "", opcodes: "", sourceMap: "", linkReferences: {}, immutableReferences: {} };
 
 /** Hardhat's chain reads the code of every contract: one without code looks like an interface to it. */
 function withoutCode(output: CompilerOutput): CompilerOutput {

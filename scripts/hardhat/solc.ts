@@ -33,3 +33,16 @@ const found = findSolc(process.env["PATH"] ?? "");
 export function solcPath(version: string, npmBuild: string, onPath = found): string {
   return onPath?.version.startsWith(`${version}+commit.`) === true ? onPath.file : npmBuild;
 }
+
+/** The same as a part of Hardhat's configuration. With `BREAKWATER_SOLC=download` it names none, and Hardhat downloads one. */
+export function solcOf(
+  version: string,
+  npmBuild: string,
+  choice = process.env["BREAKWATER_SOLC"] ?? "",
+): { readonly path?: string } {
+  if (choice === "download") return {};
+  if (choice === "") return { path: solcPath(version, npmBuild) };
+  throw new Error(
+    `BREAKWATER_SOLC is "${choice}": set it to "download" for Hardhat's native compiler, or unset it.`,
+  );
+}

@@ -1,4 +1,4 @@
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, globSync, readFileSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import ts from "typescript";
 import { bundlePage } from "../../committee/page/bundle.ts";
@@ -24,6 +24,7 @@ const DATA = [
   "scripts/deploy/released.json",
   "scripts/simulation/**/*.{json,csv,gz}",
   "deployments/parameters/*.json",
+  "docs/recordings/*",
 ];
 const NOT_READ = /^committee\/(?:training|calibration|challengers|monitors|package\.json)/;
 
@@ -169,8 +170,20 @@ function writeRuntime(write: Write): void {
     write(`${folder}/dist/${file}`, readFileSync(join(ROOT, folder, "dist", file)));
 }
 
+/** npm hides what `prepare` prints, so this goes to the terminal itself, where there is one. */
+function announce(): void {
+  const words =
+    "breakwater: compiling its contracts, which takes minutes. This installs the commands, not @breakwater/contracts.\n";
+  try {
+    appendFileSync("/dev/tty", `\n${words}`, { flag: "r+" });
+  } catch {
+    process.stderr.write(words);
+  }
+}
+
 // npm runs this as `prepare`, in a clone of its own, when it installs the package from the repository's URL.
 if (import.meta.main) {
+  announce();
   compileFor(ENTRY);
   await writeCommands();
 }

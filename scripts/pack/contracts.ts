@@ -2,6 +2,7 @@ import { globSync } from "node:fs";
 import { basename } from "node:path";
 import ts from "typescript";
 import { read, ROOT, writeTo } from "./sources.ts";
+import type { Write } from "./sources.ts";
 
 interface Deployment {
   readonly chainId: number;
@@ -22,14 +23,15 @@ const TO_JAVASCRIPT: ts.TranspileOptions = {
 export function writeContracts(): string {
   const folder = ".breakwater/pack/contracts";
   const write = writeTo(folder);
-  for (const file of globSync("contracts/**/*.{sol,js,d.ts,json}", { cwd: ROOT })) {
+  for (const file of globSync("contracts/**/*.{sol,js,d.ts,toml}", { cwd: ROOT })) {
     write(file.slice("contracts/".length), read(file));
   }
-  for (const file of globSync("contracts/testing/*.ts", { cwd: ROOT })) {
-    const path = file.slice("contracts/".length, -".ts".length);
-    write(`${path}.js`, ts.transpileModule(read(file), TO_JAVASCRIPT).outputText);
-    write(`${path}.d.ts`, ts.transpileDeclaration(read(file), TO_JAVASCRIPT).outputText);
-  }
+  // The repository's own manifest leads imports of testing/ to the sources.
+  const manifest = { ...(JSON.parse(read("contracts/package.json")) as object), exports: undefined };
+  write("package.json", `${JSON.stringify(manifest, null, 2)}\n`);
+  writeTesting(write);
+  for (const file of globSync("docs/example/{*.*,contracts/*,test/*}", { cwd: ROOT }))
+    write(file.slice("docs/".length), read(file));
   for (const file of globSync("artifacts/contracts/**/*.sol/*.json", { cwd: ROOT })) {
     const { abi } = JSON.parse(read(file)) as { abi: unknown };
     const text = JSON.stringify(abi);
@@ -43,6 +45,33 @@ export function writeContracts(): string {
   write("README.md", read("scripts/pack/contracts.md"));
   write("LICENSE", read("LICENSE"));
   return folder;
+}
+
+/** What testing/suite.ts deploys. */
+const SUITE = [
+  "ModelRegistry",
+  "Committee",
+  "RiskOracle",
+  "CollateralSteward",
+  "StewardActions",
+  "StewardSetup",
+  "PauseGuardian",
+];
+const TYPES = /"\.\.\/\.\.\/types\/ethers-contracts\/(.*)\.ts"/g;
+
+/** The kit for tests as JavaScript, with the contracts that it deploys and their types. */
+function writeTesting(write: Write): void {
+  const typed = new Set(["common"]);
+  for (const file of globSync("contracts/testing/*.ts", { cwd: ROOT })) {
+    const path = file.slice("contracts/".length, -".ts".length);
+    for (const [, name = ""] of read(file).matchAll(TYPES)) typed.add(name);
+    const source = read(file).replaceAll(TYPES, '"./types/$1.js"');
+    write(`${path}.js`, ts.transpileModule(source, TO_JAVASCRIPT).outputText);
+    write(`${path}.d.ts`, ts.transpileDeclaration(source, TO_JAVASCRIPT).outputText);
+  }
+  for (const name of typed) write(`testing/types/${name}.d.ts`, read(`types/ethers-contracts/${name}.ts`));
+  for (const file of globSync(`artifacts/contracts/**/{${SUITE.join(",")}}.json`, { cwd: ROOT }))
+    write(`testing/artifacts/${basename(file)}`, read(file));
 }
 
 /** By chain, then by contract: of every deployment that the repository holds, but those on local chains. */

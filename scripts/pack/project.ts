@@ -30,7 +30,12 @@ export class Project {
       .filter((one) => !one.startsWith(join(ROOT, "node_modules")));
     const own = [join(this.#folder, "node_modules/.bin"), dirname(process.execPath)];
     // `npm run` hands on what this repository's .npmrc says.
-    const settings = { npm_config_ignore_scripts: undefined, PATH: [...own, ...path].join(":") };
+    const settings = {
+      NODE_PATH: undefined,
+      HARDHAT_CONFIG: undefined,
+      npm_config_ignore_scripts: undefined,
+      PATH: [...own, ...path].join(":"),
+    };
     return { cwd: this.#folder, env: { ...process.env, ...settings } };
   }
 

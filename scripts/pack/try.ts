@@ -4,49 +4,10 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { freePorts } from "../demo/stage/members.ts";
+import { INSTALL, installExample } from "./example.ts";
 import { main as pack } from "./main.ts";
 import { Project } from "./project.ts";
-import type { Files } from "./project.ts";
 import { read, ROOT } from "./sources.ts";
-
-const READER = `// SPDX-License-Identifier: MIT
-pragma solidity ^0.8.20;
-
-import { IRiskOracle } from "@breakwater/contracts/interfaces/IRiskOracle.sol";
-import { MarketId } from "@breakwater/contracts/types/MarketId.sol";
-
-contract Reader {
-    function isFresh(IRiskOracle oracle, MarketId market) external view returns (bool) {
-        (, IRiskOracle.Status status) = oracle.score(market);
-        return status == IRiskOracle.Status.Fresh;
-    }
-}
-`;
-
-/** The compiler comes from npm: a build needs no other host. */
-const HARDHAT = `import { createRequire } from "node:module";
-import toolbox from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
-import { defineConfig } from "hardhat/config";
-const path = createRequire(import.meta.url).resolve("solc/soljson.js");
-export default defineConfig({ plugins: [toolbox], solidity: { compilers: [{ version: "0.8.37", path }] } });
-`;
-
-/** What Foundry asks of a compiler, answered by the same one. */
-const SOLC = `#!/usr/bin/env node
-const solc = require("solc");
-if (process.argv.includes("--version")) {
-  console.log("solc, the solidity compiler commandline interface\\nVersion: " + solc.version().replace(".Emscripten.clang", ".Linux.g++"));
-} else {
-  process.stdout.write(solc.compile(require("node:fs").readFileSync(0, "utf8")));
-}
-`;
-
-const FOUNDRY = `[profile.default]
-src = "contracts"
-libs = ["node_modules"]
-solc = "./solc.cjs"
-remappings = ["@breakwater/=node_modules/@breakwater/", "@openzeppelin/=node_modules/@openzeppelin/"]
-`;
 
 const CLIENT = `import { readScore } from "@breakwater/contracts";
 import { JsonRpcProvider } from "ethers";
@@ -77,7 +38,7 @@ const exampleOf = (manual: string, port: number): string => {
       return `echo "Killed after ${seconds} s."; timeout --signal=KILL ${seconds} ${deploy} || true\n${deploy}`;
     });
   // With job control, as in a terminal.
-  return `set -m; trap 'kill $(jobs -p) 2> /dev/null; wait' EXIT\n${commands}`;
+  return `set -m; trap 'for job in $(jobs -p); do kill -- -$job 2> /dev/null || true; done; wait' EXIT\n${commands}`;
 };
 
 const versionOf = (name: string): string =>
@@ -87,68 +48,19 @@ interface Result {
   readonly committee: { readonly reportsAccepted: number };
 }
 
-const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
 /** npm 12 installs nothing from a git URL without it; earlier ones need no such setting, and ignore it. */
 const FROM_GIT = ["--allow-git=root"];
 
 const STRICT = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
 
-/** A protocol's developer: a contract and a program that read a score. */
-function develop(folder: string, from: string, contracts: string, clone?: string): Project {
-  const developer = new Project(folder, `developer-${from}`, {
-    "contracts/Reader.sol": READER,
-    "hardhat.config.ts": HARDHAT,
-    "foundry.toml": FOUNDRY,
-    "solc.cjs": SOLC,
-    "client.ts": CLIENT,
-  });
-  const tools = [
-    "ethers@6",
-    "viem@2",
-    "@foundry-rs/forge@1.7.1",
-    ...["hardhat", "@nomicfoundation/hardhat-toolbox-mocha-ethers", "solc", "typescript"].map(versionOf),
-    versionOf("@types/node"),
-  ];
-  developer.run("Install tools", "npm", ...INSTALL, ...tools);
-  if (clone !== undefined)
-    developer.run("Clone the repository", "git", "clone", "--quiet", clone, "breakwater");
-  developer.run(`Install @breakwater/contracts from its ${from}`, "npm", ...INSTALL, contracts);
-  developer.run("Compile with Hardhat", "hardhat", "build");
-  developer.run("Compile with Foundry", "forge", "build");
+/** A protocol's developer: the manual's example, and a program that reads a score. */
+function develop(folder: string, contracts: string): void {
+  const tools = ["viem@2", ...["typescript", "@types/node"].map(versionOf)];
+  const developer = installExample(folder, "developer", contracts, ...tools);
+  developer.write({ "client.ts": CLIENT });
+  developer.run("Test with Hardhat", "hardhat", "test");
+  developer.run("Test with Foundry", "forge", "test", "--use", "./solc.cjs");
   developer.run("Check the client's types", "tsc", ...STRICT, "client.ts");
-  return developer;
-}
-
-/** The example of docs/your-own-market.md outside the repository: what it has from contracts/ comes from the package. */
-const exampleAdapter = (): Files =>
-  Object.fromEntries(
-    globSync(["test/mocks/{DemoToken,ReplayFeed,example/*}.sol", "test/*/adapters/example*.ts"], {
-      cwd: ROOT,
-    }).map((file) => [
-      file.replace("test/mocks", "contracts"),
-      read(file)
-        .replaceAll(/(?:\.\.\/)+contracts\//g, "@breakwater/contracts/")
-        .replaceAll(/(@breakwater\/.*)\.ts"/g, '$1.js"'),
-    ]),
-  );
-
-/** The author of an adapter runs the properties on it; they find what is wrong with a broken one. */
-function testAdapter(developer: Project): void {
-  const files = exampleAdapter();
-  developer.write(files);
-  developer.run("Test an adapter", "hardhat", "test", "mocha");
-  const sources = ["hardhat.config.ts", "types/ethers-contracts/hardhat.d.ts", ...Object.keys(files)];
-  const own = [
-    "--allowImportingTsExtensions",
-    "--types",
-    "node",
-    ...sources.filter((file) => file.endsWith(".ts")),
-  ];
-  developer.run("Check its tests' types", "tsc", ...STRICT, ...own);
-  const adapter = "contracts/example/SimpleLenderAdapter.sol";
-  developer.write({ [adapter]: (files[adapter] ?? "").replace("msg.sender != steward", "false") });
-  const findsFault = 'hardhat test mocha | grep "1) reverts with OnlySteward for anyone else"';
-  developer.run("Test a broken adapter", "bash", "-c", findsFault);
 }
 
 /** Somebody who runs Breakwater: it is installed, and a pool is assessed. */
@@ -234,12 +146,10 @@ export async function main({
     await followManual(operator, geth);
     if (manual) return;
     playDemo(operator);
-    testAdapter(develop(folder, "tarball", contracts));
+    develop(folder, contracts);
     if (tarballs) return;
-    // What the last commit has. npm finds no package in a repository's folder by itself.
-    const repository = pathToFileURL(ROOT).href;
-    develop(folder, "clone", "./breakwater/contracts", repository);
-    playDemo(operate(folder, "URL", `git+${repository}`));
+    // What the last commit has.
+    playDemo(operate(folder, "URL", `git+${pathToFileURL(ROOT).href}`));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -20,7 +20,7 @@ function filesBelow(folder, ending) {
 function fingerprint(purpose) {
   const files = [
     ...FILES,
-    ...["contracts", "test"].flatMap((folder) => filesBelow(folder, ".sol")),
+    ...["contracts", "test", "docs/example/contracts"].flatMap((folder) => filesBelow(folder, ".sol")),
     // Which contracts a program or a test deploys is read from its sources.
     ...(purpose === "all" ? ["scripts/hardhat"] : ["scripts", "test"]).flatMap((folder) =>
       filesBelow(folder, ".ts"),

@@ -7,7 +7,7 @@ const read = (path: string): string => readFileSync(join(ROOT, path), "utf8");
 const onOneLine = (code: string): string => code.replaceAll(/\s+/g, " ");
 
 /** A file's name, then a block of it. */
-const EXCERPT = /^`(\S+)`:\n\n```\w+\n([\s\S]*?)```$/gm;
+const EXCERPT = /^`(docs\/\S+)`:\n\n```\w+\n([\s\S]*?)```$/gm;
 
 describe("docs/your-own-market.md", () => {
   it("shows code as it stands in the files that the tests run", () => {
@@ -16,5 +16,9 @@ describe("docs/your-own-market.md", () => {
     for (const [, path = "", code = ""] of excerpts) {
       expect(onOneLine(read(path)), path).to.include(onOneLine(code));
     }
+  });
+
+  it("needs at most 40 lines for a test with real scores", () => {
+    expect(read("docs/example/test/scores.test.ts").trim().split("\n")).to.have.length.of.at.most(40);
   });
 });

@@ -9,7 +9,7 @@ import type { Step } from "../../scripts/deploy/plan.ts";
 import { addressOf, carryOut, Plan, senderOf } from "../../scripts/deploy/plan.ts";
 import { aReport, mineNextRound } from "../fixtures/aReport.ts";
 import { deployComet } from "../fixtures/adapters/deployComet.ts";
-import { deploySimpleLender } from "../fixtures/adapters/exampleWorld.ts";
+import { deploySimpleLender } from "../../docs/example/test/worlds.ts";
 import { modelHashOf, SCHEMA_HASH, someMembers } from "../fixtures/deployOracle.ts";
 import { signingSuite } from "../fixtures/deploySuite.ts";
 

@@ -1,10 +1,3 @@
-import { network } from "hardhat";
-import { exampleCollateralWorld, examplePauseWorld } from "../../fixtures/adapters/exampleWorld.ts";
-import { testCollateralAdapter } from "../../../contracts/testing/collateralAdapter.ts";
-import { testPauseAdapter } from "../../../contracts/testing/pauseAdapter.ts";
-import { RUNG } from "../../../contracts/testing/worlds.ts";
-
-const connection = await network.create();
-const name = "SimpleLenderAdapter, the example";
-testCollateralAdapter(connection, name, exampleCollateralWorld);
-testPauseAdapter(connection, { name, build: examplePauseWorld, rungs: [RUNG.freeze], kind: "lending" });
+// The manual's example project, on the sources. test/scripts/pack/example.long.test.ts runs it on the packed package.
+import "../../../docs/example/test/properties.test.ts";
+import "../../../docs/example/test/scores.test.ts";

@@ -26,7 +26,13 @@ const LENDING: readonly (readonly [string, Build<PauseWorld>, readonly bigint[]]
 
 const connection = await network.create();
 for (const [name, build, rungs] of LENDING) {
-  testPauseAdapter(connection, { name, build, rungs, kind: "lending" });
+  testPauseAdapter(connection, {
+    name,
+    build,
+    rungs,
+    kind: "lending",
+    pauseStopsLiquidations: rungs.includes(pause),
+  });
 }
 testPauseAdapter(connection, {
   name: "PausablePauseAdapter on OpenZeppelin's Pausable",

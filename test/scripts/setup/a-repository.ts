@@ -57,7 +57,7 @@ export class Repository {
   /** Has the set-up compile from now on. */
   addContracts(): void {
     this.#options = [];
-    for (const folder of ["contracts", "test", "scripts/hardhat"]) {
+    for (const folder of ["contracts", "test", "scripts/hardhat", "docs/example/contracts"]) {
       mkdirSync(this.path(folder), { recursive: true });
     }
     writeFileSync(this.path("hardhat.config.ts"), "");

@@ -2,7 +2,7 @@
 pragma solidity 0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
-import {AggregatorV3Interface} from "../../../contracts/interfaces/AggregatorV3Interface.sol";
+import {AggregatorV3Interface} from "@breakwater/contracts/interfaces/AggregatorV3Interface.sol";
 
 /// @title SimpleLender
 /// @notice The lending market of docs/your-own-market.md: one base token to borrow against several collaterals, all tokens

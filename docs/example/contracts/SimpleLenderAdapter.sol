@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {ICollateralAdapter, Parameter, UNLIMITED} from "../../../contracts/interfaces/ICollateralAdapter.sol";
-import {IPauseAdapter, Rung} from "../../../contracts/interfaces/IPauseAdapter.sol";
+import {ICollateralAdapter, Parameter, UNLIMITED} from "@breakwater/contracts/interfaces/ICollateralAdapter.sol";
+import {IPauseAdapter, Rung} from "@breakwater/contracts/interfaces/IPauseAdapter.sol";
 import {SimpleLender} from "./SimpleLender.sol";
 
 /// @title SimpleLenderAdapter
