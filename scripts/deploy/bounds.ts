@@ -5,7 +5,7 @@ import { MOST_FOLLOWED, NO_RULE } from "./policies.ts";
 import type { GuardianParameters, ReserveTerms, RuleParameters, StewardParameters } from "./policies.ts";
 
 // What the contracts refuse, said before the first transaction. Policies are set only after the DAO's vote, where a refusal
-// would cost a second one. test/scripts/deploy/bounds.test.ts holds the policies' bounds against the contracts.
+// would cost a second one. test/scripts/deploy/bounds.long.test.ts holds the policies' bounds against the contracts.
 
 const [HOUR, DAY] = [3_600, 86_400];
 

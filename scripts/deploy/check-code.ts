@@ -7,7 +7,7 @@ import released from "./released.json" with { type: "json" };
 
 /**
  * By release and name, the contracts that `deploy` created then and whose code has changed since: `bytecode` and
- * `linkReferences` of the artifacts that `npm run build` writes at that commit.
+ * `linkReferences` of the artifacts that `npm run build` wrote in that release.
  */
 const RELEASED: Readonly<
   Record<string, Readonly<Record<string, Pick<Artifact, "bytecode" | "linkReferences">>>>

@@ -4,6 +4,7 @@ import { checkDeployment } from "./check.ts";
 import type { Finding } from "./check.ts";
 import type { checkCommand, InputOf } from "./commands.ts";
 import { openDeployment } from "./open.ts";
+import { horizonProblem } from "./parameters.ts";
 
 const WATCH_MS = 60_000;
 
@@ -18,6 +19,7 @@ export async function main({ parameters, rpc, from, watch }: InputOf<typeof chec
     process.stdout.write(`${line}\n`);
   };
   for (const notice of deployment.notices) write(`NOTE  ${notice}`);
+  const unscored = horizonProblem(input.parameters);
   const { compare, compareAgain } = tellChanges(() => checkDeployment(subject), write);
   const { differing, parts } = await compare();
   process.exitCode = differing === 0 ? 0 : 1;
@@ -26,6 +28,7 @@ export async function main({ parameters, rpc, from, watch }: InputOf<typeof chec
       ? `Everything is live as it was reviewed${deployment.notices.length === 0 ? "" : ", but for the values that are lowered above"}.`
       : `${differing} of ${parts} differ from what was reviewed.`,
   );
+  if (unscored !== null) write(`NOTE  ${unscored}`);
   while (watch) {
     await delay(WATCH_MS);
     process.exitCode = (await compareAgain(`${new Date().toISOString()} `)) ? 0 : 1;

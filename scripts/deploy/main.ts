@@ -6,10 +6,25 @@ import type { deployCommand, InputOf } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { change } from "./live-main.ts";
 import { openDeployment } from "./open.ts";
+import type { OpenDeployment } from "./open.ts";
+import { ParametersError, horizonProblem } from "./parameters.ts";
 import { carryOut, openSteps } from "./plan.ts";
 import type { Step } from "./plan.ts";
 import { explainWith } from "./record.ts";
 import { askOthers, record, say, showPlan } from "./stages.ts";
+
+/** A horizon that nodes do not score may stay where a live deployment has it already. */
+async function checkHorizon(
+  { input, isLive, breakwater: { oracle } }: OpenDeployment,
+  file: string,
+): Promise<void> {
+  const problem = horizonProblem(input.parameters);
+  if (problem === null) return;
+  const [first] = isLive ? await oracle.marketIds() : [];
+  const live = first === undefined ? null : Number((await oracle.marketOf(first)).horizon);
+  if (live !== input.parameters.oracle.horizon) throw new ParametersError(`${file}: ${problem}`);
+  say(problem);
+}
 
 /** Plans, and with `send` carries out what the key may sign; ends with what others have to. */
 export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
@@ -24,6 +39,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   const deployment = await reopen();
   const { plan, chain, folder } = deployment;
   for (const notice of deployment.notices) say(notice);
+  await checkHorizon(deployment, args.parameters);
   if (deployment.isLive) {
     await change(deployment, reopen, args.send ? key : undefined, signer);
     return;

@@ -121,17 +121,26 @@ export const guardiansIn = ({ guardian, pool }: Pick<DeploymentParameters, "guar
   ...(pool === undefined ? [] : [pool.guardian]),
 ];
 
+/**
+ * Why nodes would give no score at this horizon; null where they would. Deployments of earlier releases may have such a
+ * horizon, so their files load, and only a new deployment is refused.
+ */
+export function horizonProblem({ oracle: { horizon }, pool }: MarketParameters): string | null {
+  const kinds = [MARKET_KIND.Collateral, ...(pool === undefined ? [] : [MARKET_KIND.Pool])];
+  const why = kinds
+    .map((kind) => whyUnsupported({ kind, horizonSeconds: horizon }))
+    .find((one) => one !== null);
+  return why === undefined
+    ? null
+    : `oracle.horizon (${horizon}) gets no score, since ${why}: set it to 86400.`;
+}
+
 /** What no single key can say: each policy names a reserve, each reserve's ratios hang together. */
 function* problemsIn(parameters: MarketParameters): Generator<string> {
   const { reserves, bonds, ledger, oracle } = parameters;
   for (const [symbol, { ltvBps, liquidationThresholdBps: threshold }] of Object.entries(reserves)) {
     if (ltvBps > threshold)
       yield `reserves.${symbol}.ltvBps (${ltvBps}) is above its liquidation threshold (${threshold}): lower one or raise the other.`;
-  }
-  for (const kind of [MARKET_KIND.Collateral, ...(parameters.pool === undefined ? [] : [MARKET_KIND.Pool])]) {
-    const why = whyUnsupported({ kind, horizonSeconds: oracle.horizon });
-    if (why !== null)
-      yield `oracle.horizon (${oracle.horizon}) would get no score, since ${why}: set it to 86400.`;
   }
   const { pegs = {}, liquidity = {} } = parameters;
   for (const [key, kind, thresholdBps] of [

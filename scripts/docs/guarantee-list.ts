@@ -52,7 +52,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`SkillLedger.settle`, `SkillLedger.closeEpoch`; `Committee.adoptWeights`: `WeightTooLarge`",
   ],
   H1: [
-    "A change is at most one step, waits its delay and stays within the drift from the DAO's anchor, all measured on what the protocol reports at execution. A value that somebody else wrote is never loosened past, and a calm score does not take their raise back.",
+    "A change is at most one step and waits its delay, both measured on what the protocol reports at execution. It never tightens to more than the drift below the DAO's anchor. It never loosens past the anchor or, where somebody else wrote a value, past that value, which may lie any distance above the anchor. A calm score does not take their raise back.",
     "`StewardBounds`: reasons `TooSoon`, `BudgetSpent`, `DriftReached`; `StewardBaselines`: `OutsideValueAdopted`",
   ],
   H2: [
@@ -116,7 +116,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`CapTrail`: reasons `RefillSpent`, `MarketHeld`",
   ],
   T3: [
-    "A trailing cap is never set above the DAO's ceiling or the last value that somebody else wrote, also under a new policy.",
+    "A trailing cap is never set above the DAO's ceiling or the last value that somebody else wrote, also before its first policy and under a new one.",
     "`CapTrail.step`: `OutsideCapSeen`",
   ],
   T4: [
@@ -226,7 +226,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   P5: ["A vault is judged by its own share of each market.", "`Loan.share`"],
   P6: ["A pool that is slow to read costs no other market its round.", "`withPools`"],
   P7: [
-    "The ledger judges a member only on the event that the member forecast: of a pool's markets it settles write-offs alone.",
+    "The ledger judges a member only on the event that the member forecast: of a pool's markets it settles write-offs alone, and of a vault its own share of them.",
     "`poolScore`; `SkillLedger.settle`: `KindNotSettled`",
   ],
 };

@@ -2,6 +2,7 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { runCommand } from "../command-line/run.ts";
+import { isLong } from "../hardhat/test-files.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
@@ -58,7 +59,7 @@ function bears(title: string, id: string): boolean {
 function listOf(tests: readonly BearingTest[]): string {
   const blocks = Object.entries(GUARANTEES).map(([id, [promise, enforcedBy]]) => {
     const bearing = tests.filter(({ title }) => bears(title, id));
-    if (bearing.length === 0) throw fault(`No test bears the number ${id}.`);
+    if (bearing.every(({ file }) => isLong(file))) throw fault(`No quick test bears the number ${id}.`);
     const lines = [`enforced by ${enforcedBy}`, ...bearing.map(({ file, title }) => `${file}: ${title}`)];
     return [`${id} ${promise}`, ...lines.map((line) => `    ${line}`)].join("\n");
   });

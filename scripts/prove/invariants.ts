@@ -20,7 +20,7 @@ function main({ short, nightly }: { readonly short: boolean; readonly nightly: b
   // `npm test` runs the fuzz tests as often as the short form would.
   const files = globSync(`test/${short ? "invariant" : "{contracts,invariant}"}/**/*.t.sol`).sort();
   const profile = nightly ? "nightly" : short ? "short" : "thorough";
-  if (runTask("test", ["solidity", "--no-compile", "--test-profile", profile, ...files]) !== 0) {
+  if (runTask("test", ["solidity", "--test-profile", profile, ...files]) !== 0) {
     throw new ProveError(
       "An invariant broke: the calls that broke it stand above, shortened to what it takes.",
     );

@@ -24,7 +24,8 @@ where it was. It ends with 1 while a chosen mutant has no verdict.`,
     jobs: { value: whole(1, 64), default: "1", about: "how many to try side by side" },
     minutes: {
       value: whole(0, Infinity),
-      about: "stop after so long; 0 tries none (default when all are tried)",
+      about:
+        "stop after so long; 0 tries none, and passes if the mutants compile (default when all are tried)",
     },
     write: {
       about:

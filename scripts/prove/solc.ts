@@ -76,11 +76,12 @@ export function compileSources(
   pattern: string,
   outputs: readonly string[],
   path: keyof typeof SETTINGS = "other",
+  read = readSource,
 ): SolcOutput {
   const files = globSync(pattern, { cwd: ROOT }).filter((file) => !file.endsWith(".t.sol"));
   const sources = Object.fromEntries(files.sort().map((file) => [file, readSource(file) ?? ""]));
   const outputSelection = { "*": { "*": outputs, "": ["ast"] } };
-  return assertCompiled(compile(sources, { ...SETTINGS[path], outputSelection }));
+  return assertCompiled(compile(sources, { ...SETTINGS[path], outputSelection }, read));
 }
 
 /** Start and end of a node in its source, counted in UTF-8 bytes as the compiler does. */

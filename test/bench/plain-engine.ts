@@ -18,7 +18,7 @@ interface Losses {
   readonly lostOf: Float64Array;
 }
 
-/** The baseline of `npm run bench -- pool`: the engine of commit e5861b2d, which looks at each loan in danger in each hour. */
+/** The baseline of `npm run bench -- pool`: the engine of release 0.3.0, which looks at each loan in danger in each hour. */
 export class PlainSimulation {
   readonly #selling: readonly Selling[];
   readonly #calls: CallRules;

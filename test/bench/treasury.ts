@@ -50,7 +50,8 @@ async function measureSettlement(rounds: number) {
 }
 
 async function measurePool() {
-  const connection = await network.create();
+  // Premiums stream until the end of a calendar day, so the gas of `redeem` depends on the time of day.
+  const connection = await network.create({ override: { initialDate: new Date("2026-01-01T00:00:00Z") } });
   const { pool, alice, asBuyer, purchase } = await deployCover(connection);
   const deposit = await gasOf(pool.connect(alice).deposit(1_000_000n, alice));
   await asBuyer.buy(purchase);

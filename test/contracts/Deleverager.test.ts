@@ -285,9 +285,9 @@ describe("Deleverager, when a price may be wrong or borrowers cannot act", () =>
     const { aave, tokens, time, quote } = await setUp();
     for (const asset of [tokens.WETH, tokens.USDC]) {
       await aave.configurator["setReservePause(address,bool,uint40)"](asset, false, 600);
-      await time.increase(590);
-      expect((await quote()).reason).to.equal(REASON.gracePeriod);
-      await time.increase(20);
+      await time.increaseTo(await aave.pool.getLiquidationGracePeriod(asset));
+      expect((await quote()).reason, "in its last second").to.equal(REASON.gracePeriod);
+      await time.increase(1);
       expect((await quote()).reason).to.equal(REASON.none);
     }
   });
@@ -310,6 +310,19 @@ describe("Deleverager, when a price may be wrong or borrowers cannot act", () =>
     await expect(deleverage({ collateral: tokens.LINK })).to.emit(deleverager, "Deleveraged");
     expect((await quote()).reason, "no dust of LINK is left behind").to.equal(REASON.none);
     await expect(deleverage()).to.emit(deleverager, "Deleveraged");
+  });
+
+  it("is held back by an LTV of 0 in the borrower's eMode, and not by that of an asset which is only owed", async () => {
+    const { aave, borrower, tokens, supply, quote } = await setUp();
+    await aave.configurator.setReserveLtvzero(tokens.USDC, true);
+    expect((await quote()).reason).to.equal(REASON.none);
+    await aave.configurator.setAssetBorrowableInEMode(tokens.USDC, LOOP_MODE, true);
+    await supply(borrower, "wstETH", 0.1);
+    await aave.configurator.setAssetCollateralInEMode(tokens.WETH, LOOP_MODE, true);
+    await aave.pool.connect(borrower).setUserEMode(LOOP_MODE);
+    expect((await quote()).reason).not.to.equal(REASON.ltvZero);
+    await aave.configurator.setAssetLtvzeroInEMode(tokens.wstETH, LOOP_MODE, true);
+    expect((await quote()).reason).to.equal(REASON.ltvZero);
   });
 
   it("goes on while new borrowing is switched off", async () => {

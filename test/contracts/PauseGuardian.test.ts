@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { STATUS } from "../fixtures/aScore.ts";
 import { assetAt, deployHooks, GUARDIAN_REASON as REASON, POOL, RUNG } from "../fixtures/deployHooks.ts";
+import { deployOracle } from "../fixtures/deployOracle.ts";
 
 const connection = await network.create();
 const { networkHelpers, ethers } = connection;
@@ -139,6 +140,18 @@ describe("PauseGuardian.trigger", () => {
       expect((await guardian.stateOf(id)).counts[1]).to.equal(1n);
     });
   }
+
+  it("G2 counts a round from the quorum of a committee that has shrunk below the rung's minimum, and no thinner one", async () => {
+    const { oracle, guardian, id, score, rung } = await networkHelpers.loadFixture(fixture);
+    await oracle.setCommittee((await deployOracle(ethers, { members: 4, faults: 1 })).committee);
+    const rungs = [];
+    for (const [round, contributors] of [2, 2, 3, 3].entries()) {
+      await score({ round: round + 1, score: 40_00, contributors });
+      await guardian.trigger([id]);
+      rungs.push(await rung());
+    }
+    expect(rungs).to.deep.equal([RUNG.none, RUNG.none, RUNG.none, RUNG.ltvZero]);
+  });
 
   it("G2 a round with too few contributors breaks the row", async () => {
     const { guardian, id, rounds, rung, score } = await networkHelpers.loadFixture(fixture);

@@ -160,6 +160,13 @@ describe("RiskOracle.submit: accepted", () => {
     ]);
   });
 
+  it("R7 counts the distinct models of the largest committee", async () => {
+    const suite = await deployOracle(ethers, { members: 31, faults: 10, models: 31 });
+    await mineNextRound(ethers, suite);
+    await suite.oracle.submit(await report(suite, { members: [...suite.keys.keys()] }));
+    expect((await suite.oracle.score(suite.marketIds[0]!)).record.models).to.equal(31n);
+  });
+
   it("takes a report of 64 markets and each market's own score", async () => {
     const suite = await deployOracle(ethers, { markets: 64 });
     await mineNextRound(ethers, suite);

@@ -4,7 +4,12 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { liquidationBufferBps } from "../../scripts/deploy/markets.ts";
 import { readNetworkParameters } from "../../scripts/deploy/network-parameters.ts";
-import { parseParameters, ParametersError, readParameters } from "../../scripts/deploy/parameters.ts";
+import {
+  horizonProblem,
+  parseParameters,
+  ParametersError,
+  readParameters,
+} from "../../scripts/deploy/parameters.ts";
 
 const file = "deployments/parameters/localhost.json";
 
@@ -67,16 +72,16 @@ describe("readParameters", () => {
     expect(() => parseParameters(file, short)).to.throw(ParametersError, "ledger.epochLength is not usable");
   });
 
-  it("refuses a horizon that nodes do not score, for collaterals and for the pool", async () => {
+  it("loads a horizon that nodes do not score, and names it, for collaterals and for the pool", async () => {
     const file_ = await good();
-    const over =
-      (hours: number, more = {}) =>
-      () =>
-        parseParameters(file, { ...file_, ...more, oracle: { ...file_.oracle, horizon: hours * 3_600 } });
+    const over = (hours: number, more = {}) =>
+      horizonProblem(
+        parseParameters(file, { ...file_, ...more, oracle: { ...file_.oracle, horizon: hours * 3_600 } }),
+      );
     const pool = { lossBps: 10, guardian: file_.guardian["WETH"] };
-    expect(over(48)).to.throw(ParametersError, "of the kind Collateral over 24 or 72 hours, not 48");
-    expect(over(72, { pool: undefined })).not.to.throw();
-    expect(over(72, { pool })).to.throw(ParametersError, "of the kind Pool over 24 hours, not 72");
+    expect(over(48)).to.contain("of the kind Collateral over 24 or 72 hours, not 48");
+    expect(over(72, { pool: undefined })).to.equal(null);
+    expect(over(72, { pool })).to.contain("of the kind Pool over 24 hours, not 72");
   });
 
   it("G2 H3 takes a file that asks for more contributors than a score must have, and asks for a quorum", async () => {

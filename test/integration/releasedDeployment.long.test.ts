@@ -1,39 +1,96 @@
+import { execFile } from "node:child_process";
 import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
 import { aTrial } from "../fixtures/aTrial.ts";
 
-const RELEASED = ["--import", new URL("../fixtures/releasedCode.ts", import.meta.url).href];
+type Trial = Awaited<ReturnType<typeof aTrial>>;
 
-describe("A deployment with the contracts of release e5861b2d", () => {
-  it("takes a new key, a market, trailing caps, lent assets and a deleverager from today's deploy, and check names the release", async function () {
-    this.timeout(1_800_000);
-    const { provider, networkHelpers } = await network.create();
-    const server = await serveRpc(provider, 0);
-    const trial = await aTrial(`http://127.0.0.1:${server.port}`);
-    try {
+const UNCHECKED = join(import.meta.dirname, "../fixtures/deployUnchecked.ts");
+const codeOf = (release: string) => [
+  "--import",
+  new URL(`../fixtures/releasedCode.ts?${release}`, import.meta.url).href,
+];
+
+describe("A deployment with the contracts of an earlier release", () => {
+  /** Runs the test on a new chain with a test market. */
+  const onTrial = (
+    test: (trial: Trial, url: string, wait: (seconds: number) => Promise<unknown>) => Promise<void>,
+  ) =>
+    async function (this: Mocha.Context) {
+      this.timeout(1_800_000);
+      const { provider, networkHelpers } = await network.create();
+      const server = await serveRpc(provider, 0);
+      const url = `http://127.0.0.1:${server.port}`;
+      const trial = await aTrial(url);
+      try {
+        await test(trial, url, (seconds) => networkHelpers.time.increase(seconds));
+      } finally {
+        await server.close();
+        rmSync(trial.folder, { recursive: true });
+      }
+    };
+
+  it(
+    "passes check with a horizon of 48 hours, which no deployment may take up",
+    onTrial(async (trial, url) => {
+      trial.edit((file) => (file.oracle.horizon = 48 * 3_600));
+      const problem = "oracle.horizon (172800) gets no score";
+      expect(await trial.deploy("deployer").catch(String))
+        .to.match(/^Error: /)
+        .and.contain(problem);
+      await promisify(execFile)(process.execPath, [UNCHECKED, url], { cwd: trial.folder });
+      expect(await trial.check())
+        .to.contain("Everything is live as it was reviewed.")
+        .and.contain(`NOTE  ${problem}`);
+      expect(await trial.deploy("deployer"))
+        .to.contain(problem)
+        .and.contain("Everything stands as planned");
+      trial.edit((file) => (file.oracle.horizon = 36 * 3_600));
+      expect(await trial.deploy("dao").catch(String)).to.match(/^Error: .*\(129600\) gets no score/);
+    }),
+  );
+
+  it(
+    "of 0.4.0 passes check, which names the release",
+    onTrial(async (trial) => {
+      const supply = {
+        ceilingTokens: 9_000,
+        minRoomTokens: 100,
+        roomBps: 0,
+        refillBps: 50_00,
+        refillPeriod: 3_600,
+      };
+      trial.edit((file) => (file.caps = { USDC: { supply, borrow: null, score: null } }));
+      for (const key of ["deployer", "dao"] as const) await trial.deploy(key, codeOf("0.4.0"));
+      expect(await trial.check()).to.match(/code of TrailingCaps at \w+, as release 0.4.0 has it/);
+    }),
+  );
+
+  it(
+    "of 0.3.0 takes a new key, a market, trailing caps, lent assets and a deleverager from today's deploy, and check names the release",
+    onTrial(async (trial, _, wait) => {
       const { steward, guardian, caps, lent, deleverager } = trial.reviewed;
       trial.edit((file) => {
         [file.steward["LINK"], file.guardian["LINK"]] = [undefined, undefined];
         delete file.caps;
         [file.lent, file.deleverager] = [undefined, undefined];
       });
-      for (const key of ["deployer", "dao"] as const) await trial.deploy(key, RELEASED);
+      for (const key of ["deployer", "dao"] as const) await trial.deploy(key, codeOf("0.3.0"));
       trial.edit((file) => {
         Object.assign(file, { steward, guardian, caps, lent, deleverager });
         file.committee.members[3]!.signer = `0x${"5".repeat(40)}`;
       });
       for (const key of ["deployer", "dao"] as const) await trial.deploy(key);
-      await networkHelpers.time.increase(3 * 86_400);
+      await wait(3 * 86_400);
       expect(await trial.deploy("deployer")).to.contain("Everything stands as planned");
       expect(await trial.check())
-        .to.match(/code of CollateralSteward at \w+, as release e5861b2d has it/)
+        .to.match(/code of CollateralSteward at \w+, as release 0.3.0 has it/)
         .and.contain("ok    market and policies of LINK")
         .and.contain("Everything is live as it was reviewed.");
-    } finally {
-      await server.close();
-      rmSync(trial.folder, { recursive: true });
-    }
-  });
+    }),
+  );
 });

@@ -75,14 +75,14 @@ describe("Six proposals that the running committee scores", function () {
     expect(said()).to.include("Strict, had it come in time; it stays Elevated");
   });
 
-  it("says why in the nodes' own words: what a call does that nobody names, a role for a stranger, and votes that nobody held before", () => {
+  it("says why in the nodes' own words: an outflow that the text hides, a role for a stranger, and votes that nobody held before", () => {
     const sentencesOf = (key: string): string =>
       told.result.proposals.find((one) => one.key === key)!.gated.sentences.join("\n");
     expect(sentencesOf("hidden"))
-      .to.match(/simulated, it takes \d+\.\d % of the treasury's value, where its calls say 0\.0 %/)
-      .and.to.include("nothing says what function 0x617ba037 is");
-    expect(sentencesOf("takeover")).to.include("by grantRole(bytes32,address)");
+      .to.match(/it lets \d+\.\d % of the treasury's value leave/)
+      .and.to.include("the text says nothing of value that leaves");
+    expect(sentencesOf("takeover")).to.include("with the role PROPOSER_ROLE");
     expect(sentencesOf("loan")).to.include("holders have new power for 175.0 % of the quorum");
-    expect(said()).to.include("it gives the raider power over the timelock by grantRole(bytes32,address)");
+    expect(said()).to.include("it gives the raider power over the timelock with the role PROPOSER_ROLE");
   });
 });

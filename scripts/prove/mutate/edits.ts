@@ -114,6 +114,8 @@ export function editsOf(node: AstNode, parents: readonly AstNode[], source: stri
   const parent = parents.at(-1);
   // Without the head of a loop most never end.
   if (parent?.["loopExpression"] === node) return [];
+  // No block can stand in the place of a loop's first statement.
+  if (parent?.["initializationExpression"] === node) return [];
   if (node.nodeType === "ModifierInvocation" && parent?.["kind"] !== "function") return [];
   if (parents.some(({ nodeType }) => nodeType === "ArrayTypeName")) return [];
   return EDITS[node.nodeType]?.(node, source) ?? [];

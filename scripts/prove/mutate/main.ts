@@ -148,5 +148,10 @@ export async function main(options: MutateOptions): Promise<void> {
     writePage(chosen, possible, results, explained);
     results.share(mutants);
   }
+  if (minutes === 0 && chosen.length > 0 && chosen.some((mutant) => results.of(mutant) === undefined)) {
+    const untried = chosen.filter((mutant) => results.of(mutant) === undefined).length;
+    print(`${chosen.length} mutants compile. None was tried now, and ${untried} have no verdict.`);
+    return;
+  }
   conclude(chosen, results, explained, { all: possible, isSample: sample !== undefined && only === "" });
 }

@@ -14,6 +14,7 @@ const EXPLAINED = join(ROOT, "test", "snapshots", "mutants-explained.json");
 const FIXTURES = [
   "test/{fixtures,mocks,vectors}/**/*.{ts,sol,json}",
   "contracts/testing/*.ts",
+  "docs/example/{contracts,test}/*",
   "test/contracts/**/*.{ts,sol}",
 ];
 

@@ -51,8 +51,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Whole tokens are what a cap is rounded to: the division drops what is no whole token.",
     "CometV3CollateralAdapter._wholeTokens":
       "Whole tokens are what the market keeps: the division drops what is none.",
-    "CometLossFeed._stockChange":
-      "What a stock is worth is kept in whole units of the base token, and a part of it counts as much.",
     "PremiumCurve.price":
       "Rounded up in the pool's favour by the first division; the second only changes the unit of a bound.",
     "PremiumStream.add":
@@ -66,6 +64,11 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Compares the stage that the registry itself sets; no balance or time enters.",
     "SkillLedger._verify": "A batch that nobody witnessed has time zero, which no block has.",
     "LossFeed.getRoundData": "A round that nobody recorded has time zero, which no block has.",
+    "MockRiskOracle.score, MockRiskOracle.scoreNoOlderThan":
+      "A market without a score has round zero, which no score has.",
+    "MorphoVaultV2Adapter.revokeRaise": "A cap that was never lowered has time zero, which no block has.",
+    "MorphoVaultV2LossFeed._lenderOf":
+      "Avoids dividing by the supply of an empty vault; a gift of shares counts as what it is.",
     "LossFeed._lasting": "Asks whether the pool was used in this very block.",
     "CoverPool.cancelExit, CoverPool.requestExit":
       "Nothing requested, nothing locked: a number that only its owner's own calls move.",
@@ -109,10 +112,14 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   "unimplemented-functions": {
     TreasuryRebalancer: "A public mapping is the getter that the interface asks for.",
-    "PoolLossFeed, CometLossFeed, MetaMorphoLossFeed":
+    "PoolLossFeed, CometLossFeed, MorphoVaultV2LossFeed":
       "Each has its `_takeStock`, which the detector overlooks.",
   },
+  "missing-inheritance": {
+    MockRiskOracle: "It answers `committee` for the hooks, and implements only part of a committee.",
+  },
   "dead-code": {
+    "MorphoVaultV2LossFeed._ownShares": "An override, which `MetaMorphoLossFeed._lossOf` calls.",
     "RiskGatedGovernor._quorumVotes, RiskGatedGovernor._quorumReached":
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
@@ -130,12 +137,15 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "PauseGuardian._raise":
       "When a policy is set, each of its rungs is tried on the protocol and undone: four at most.",
     "SafePauseAdapter._isPaused": "Each approved call is tried once, when the adapter is deployed.",
-    "PoolLossFeed._takeStock, PoolLossFeed._debt, PoolLossFeed._value, CometLossFeed._takeStock, CometLossFeed._stockChange, MetaMorphoLossFeed._takeStock, MetaMorphoLossFeed._lossOf":
+    "PoolLossFeed._writtenOff, PoolLossFeed._owed, PoolLossFeed._value, CometLossFeed._takeStock, CometLossFeed._rebook, MetaMorphoLossFeed._lossOf, MetaMorphoLossFeed._ownShares":
       "A loss may lie in any reserve, collateral or market, so that each is asked; the protocol bounds how many there are.",
+    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._raise, MorphoVaultV2Adapter._isOpenTo":
+      "Each route of the vault is asked. The curator, who is trusted with them, adds routes through a timelock.",
     "MetaMorphoVaultAdapter.constructor":
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
   "reentrancy-benign": {
+    "MorphoVaultV2Adapter._raise": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
     "MetaMorphoLossFeed._lossOf":
       "Adding up interest, Morpho Blue calls its own rate models and nobody else.",
     "PauseGuardian.setPolicy":
@@ -164,6 +174,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Called for its reverts: a market or an asset that is not listed.",
     "CometLossFeed._takeStock, MetaMorphoLossFeed._lossOf":
       "Of a market's totals those are read from which a loss follows.",
+    "MetaMorphoLossFeed._ownShares, MorphoVaultV2LossFeed._ownShares":
+      "A vault only lends: its debt and collateral are not asked for.",
     "PauseGuardian.preview": "Whether the latest round would count is not asked: only what would come of it.",
     "CollateralSteward.disable, StewardActions.act, StewardSetup.setPolicy":
       "Drops what is queued, whether or not anything is.",
@@ -197,7 +209,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "AaveReserve.eModes": "Aave returns the whole reserve; only its index is wanted.",
     "CometV3PauseAdapter.rungOf": "Called so that a target or an asset that is not the adapter's reverts.",
     "CometV3PauseAdapter._supported": "Whether a market has the getter is asked, not what it says.",
-    "MetaMorphoVaultAdapter.rungOf, MetaMorphoVaultAdapter._lower":
+    "MetaMorphoVaultAdapter.constructor, MetaMorphoVaultAdapter.rungOf, MetaMorphoVaultAdapter._lower":
       "The vault tells a market's cap together with what else it keeps of it; the rest has no bearing on the rung.",
     "ScoreGatedVault.withdraw":
       "The shares are burnt before the assets leave, as many as the vault previewed: it may take fewer and never more.",
@@ -211,6 +223,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
+    "MorphoRoutes._ask":
+      "A route of another kind lacks the getter, and reverts; an answer that is not one word counts as none.",
     "SafePauseAdapter._isPaused":
       "Asks whatever the Safe's owners named, by their own calldata; an answer that is not one word is refused.",
     "CometMarket.tryFlags":

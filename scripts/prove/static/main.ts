@@ -44,7 +44,16 @@ function findings(): readonly Finding[] {
   writeBuildInfo(FOLDER);
   const json = join(FOLDER, "findings.json");
   rmSync(json, { force: true });
-  const args = ["--ignore-compile", "--npx-disable", "--filter-paths", "node_modules", "--json", json];
+  const args = [
+    "--compile-force-framework",
+    "hardhat",
+    "--ignore-compile",
+    "--npx-disable",
+    "--filter-paths",
+    "node_modules",
+    "--json",
+    json,
+  ];
   const { stderr } = spawnSync(slither, [FOLDER, ...args], {
     encoding: "utf8",
     maxBuffer: 1 << 28,

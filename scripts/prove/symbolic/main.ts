@@ -5,7 +5,7 @@ import { ProveError } from "../errors.ts";
 import { code, table, writeReport } from "../../command-line/report.ts";
 import { pythonTool } from "../python.ts";
 import type { SolcOutput } from "../solc.ts";
-import { ROOT, compileSources } from "../solc.ts";
+import { ROOT, compileSources, readSource } from "../solc.ts";
 import type { SymbolicOptions } from "../symbolic.ts";
 
 const FOLDER = join(ROOT, ".breakwater", "prove", "symbolic");
@@ -30,11 +30,27 @@ const OUTPUTS = [
   "evm.methodIdentifiers",
 ];
 
+const TO_UINT =
+  /(?<=function toUint\(bool b\)[^{]*\{)\s*assembly \("memory-safe"\) \{\s*u := iszero\(iszero\(b\)\)\s*\}/;
+
+/**
+ * OpenZeppelin's `min`, `max` and `ceilDiv` multiply by a condition, and no solver ends on that product. With a branch in the one
+ * function that turns a condition into 0 or 1, they are the same functions, and each path has a constant factor.
+ */
+function withBranches(path: string): string | undefined {
+  const source = readSource(path);
+  if (source === undefined || !path.endsWith("/utils/math/SafeCast.sol")) return source;
+  if (!TO_UINT.test(source))
+    throw new ProveError(`${path} has changed: adapt TO_UINT in ${import.meta.filename}.`);
+  return source.replace(TO_UINT, "if (b) u = 1;");
+}
+
 /** Lays the proofs' build out as halmos expects it of forge: out/File.sol/Name.json, each with its syntax tree. */
 function build(): void {
   rmSync(FOLDER, { recursive: true, force: true });
   for (const [pattern, path] of Object.entries(PROOFS)) {
-    if (globSync(pattern, { cwd: ROOT }).length > 0) layOut(compileSources(pattern, OUTPUTS, path));
+    if (globSync(pattern, { cwd: ROOT }).length > 0)
+      layOut(compileSources(pattern, OUTPUTS, path, withBranches));
   }
 }
 

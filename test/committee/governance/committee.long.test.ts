@@ -83,7 +83,7 @@ describe("A committee that scores governance proposals", function () {
       /^fresh voting power: holders have new power for \d+\.\d % of the quorum/,
     );
     expect(note.sentences.join("\n")).to.contain(
-      "hidden call: call 2: nothing says what function 0xdeadbeef is",
+      `hidden call: it calls 0xdeadbeef on ${HIDEOUT.toLowerCase()}, and nothing says what that does`,
     );
     const kept = store.proposalScore(hostile.marketId as Hex)!;
     expect(kept.round).to.equal(round);

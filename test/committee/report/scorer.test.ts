@@ -92,7 +92,7 @@ describe("A scorer", () => {
     expect(markets.map(({ scoreBps }) => scoreBps)).to.deep.equal([20_00, 10_00]);
   });
 
-  it("signs the same bytes for collaterals as the release of commit e5861b2d", async () => {
+  it("signs the same bytes for collaterals as release 0.3.0", async () => {
     const feeling: Model = {
       ...model,
       probabilities: (windows) =>

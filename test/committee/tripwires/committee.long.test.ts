@@ -103,7 +103,8 @@ describe("Nodes with tripwires", () => {
         log: createLogger("info", {}, { write }),
         endpoints: [hardhatEndpoint(world.connection.provider, undefined, tamper)],
       };
-      const config = { tripwires: tripwires ?? undefined, timing: { pollMs: 50 }, ...more };
+      // The example's pool is a placeholder, which the tripwires would rightly say they cannot watch.
+      const config = { pools: [], tripwires: tripwires ?? undefined, timing: { pollMs: 50 }, ...more };
       nodes.push(await startMember(chain, member, { hub, config, parts }));
       if (tripwires !== null)
         await eventually("the first look", () => said("tripwire.ready").includes(member));
@@ -306,7 +307,7 @@ describe("Nodes with tripwires", () => {
     };
     const stranger = lowerHex(world.stranger.address);
     const assets = { ...section().assets, [world.usdc]: { exchanges: [world.thin.address] }, [stranger]: {} };
-    const config = memberConfig(chain, 0, { tripwires: section("act", { assets }) });
+    const config = memberConfig(chain, 0, { pools: [], tripwires: section("act", { assets }) });
     const { rpc } = source();
     const at = {
       reader: rpc,

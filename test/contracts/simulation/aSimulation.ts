@@ -62,22 +62,14 @@ export const encode = (calls: readonly Call[], holdings: Options["holdings"] = [
   ]);
 
 /** The raw answer of one call at the newest block, with the simulator's code over the timelock's. */
-export async function ask(
-  { holder, asset }: Treasury,
-  calls: readonly Call[],
-  { from, gas, holdings }: Options = {},
-): Promise<string> {
-  const both = [
-    { token: ETHER, holder },
-    { token: asset, holder },
-  ];
+export async function send({ holder }: Treasury, data: string, { from, gas }: Options = {}): Promise<string> {
   const code = await ethers.provider.getCode(holder);
   const call = {
     from: from ?? CALLER,
     to: holder,
     gas: `0x${(gas ?? GAS).toString(16)}`,
     gasPrice: "0x0",
-    data: encode(calls, holdings ?? both),
+    data,
   };
   const { deployedBytecode } = await artifacts.readArtifact("PayloadSimulator");
   const overrides = { [holder]: { code: deployedBytecode }, [ORIGINAL]: { code } };
@@ -85,6 +77,12 @@ export async function ask(
     method: "eth_call",
     params: [call, "latest", overrides],
   })) as string;
+}
+
+/** The same of `simulate`, by default with both holdings. */
+export function ask(treasury: Treasury, calls: readonly Call[], options: Options = {}): Promise<string> {
+  const both = [ETHER, treasury.asset].map((token) => ({ token, holder: treasury.holder }));
+  return send(treasury, encode(calls, options.holdings ?? both), options);
 }
 
 interface Balance {

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { chmodSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { findSolc, solcPath } from "../../../scripts/hardhat/solc.ts";
+import { findSolc, solcOf, solcPath } from "../../../scripts/hardhat/solc.ts";
 
 const NPM = "/node_modules/solc/soljson.js";
 
@@ -18,6 +18,12 @@ describe("The compiler of a version", () => {
       expect(solcPath("0.8.37", NPM, { file: "/opt/bin/solc", version })).to.equal(NPM);
     }
     expect(solcPath("0.8.37", NPM, null)).to.equal(NPM);
+  });
+
+  it("is left to Hardhat's download on request alone", () => {
+    expect(solcOf("0.1.0", NPM, "download")).to.deep.equal({});
+    expect(solcOf("0.1.0", NPM, "")).to.deep.equal({ path: NPM });
+    expect(() => solcOf("0.1.0", NPM, "native")).to.throw('set it to "download"');
   });
 
   describe("on the PATH", () => {

@@ -116,9 +116,9 @@ describe("npm run evaluate", function () {
     expect(result.notices.some((notice) => notice.includes("SOL has no price"))).to.equal(true);
     expect(result.notices.some((notice) => notice.includes("no column MATIC"))).to.equal(true);
     const text = readFileSync(page, "utf8");
-    expect(text).to.match(/^# Evaluation\n\nFrom 2020-11-20 /);
+    expect(text).to.match(/^From 2020-11-20 up to 2020-12-25/m);
     expect(text).to.contain("## Every forecast");
-    const picture = join(folder, "reports", "pictures", "evaluation-reliability.svg");
+    const picture = join(folder, "pictures", "evaluation-reliability.svg");
     expect(readFileSync(picture, "utf8")).to.contain("<svg");
   });
 

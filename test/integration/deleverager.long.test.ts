@@ -1,20 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { mintDemoBonds } from "../../scripts/deploy/bonds.ts";
-import { planBreakwater } from "../../scripts/deploy/breakwater.ts";
 import { eventsOf } from "../../scripts/deploy/check-roles.ts";
-import { checkDeployment } from "../../scripts/deploy/check.ts";
 import { parseParameters } from "../../scripts/deploy/parameters.ts";
-import { Plan, callOf, carryOut, senderOf } from "../../scripts/deploy/plan.ts";
-import type { Call } from "../../scripts/deploy/plan.ts";
-import { throughTimelock } from "../../scripts/deploy/timelock.ts";
-import { deployAave } from "../fixtures/deployAave.ts";
-import { SCHEMA_HASH, modelHashOf, someMembers } from "../fixtures/deployOracle.ts";
+import { callOf } from "../../scripts/deploy/plan.ts";
+import { aDeployment } from "../fixtures/aDeployment.ts";
 import { testParameters } from "../fixtures/testParameters.ts";
 
 const connection = await network.create();
-const { ethers, provider, networkHelpers } = connection;
+const { ethers, networkHelpers } = connection;
 
 /** The manual's example. */
 const [, example = ""] =
@@ -25,30 +19,7 @@ const EXAMPLE = JSON.parse(`{${example}}`) as {
 
 describe("The deleverager in a deployment", () => {
   const fixture = async () => {
-    const [deployer] = await ethers.getSigners();
-    const parameters = parseParameters("example", { ...(await testParameters()), ...EXAMPLE });
-    const { aave } = await deployAave(connection, parameters);
-    const models = [0, 1, 2].map((i) => ({
-      modelHash: modelHashOf(i),
-      schemaHash: SCHEMA_HASH,
-      cardUri: "",
-    }));
-    const input = { aave, parameters, members: someMembers(7, 3), proposers: [deployer!.address], models };
-    await mintDemoBonds(connection, input);
-    const plan = new Plan(deployer!, "deleverager");
-    const breakwater = await planBreakwater(plan, input, deployer!.address);
-    expect(await carryOut(plan.steps, await senderOf(deployer!))).to.deep.equal([]);
-    const send = (method: string, params: readonly unknown[]) => provider.request({ method, params });
-    const subject = { ...input, plan, breakwater, deployer: deployer!.address, fromBlock: 0, rpc: { send } };
-    const differences = async () => {
-      const found: Record<string, readonly string[]> = {};
-      for await (const { what, differences: all } of checkDeployment(subject)) found[what] = all;
-      return found;
-    };
-    const wait = async (seconds: bigint) => {
-      await networkHelpers.time.increase(seconds);
-    };
-    const decide = (...calls: Call[]) => throughTimelock(breakwater.timelock, calls, undefined, wait);
+    const { aave, breakwater, subject, differences, decide } = await aDeployment(connection, EXAMPLE);
     const { contract, changes } = breakwater.deleverager!;
     const mending = () => changes((...query) => eventsOf(subject, ...query));
     return { aave, breakwater, contract, differences, decide, mending };

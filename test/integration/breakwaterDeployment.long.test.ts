@@ -11,6 +11,10 @@ import { modelHashOf, SCHEMA_HASH, someMembers } from "../fixtures/deployOracle.
 import { deploySuite } from "../fixtures/deploySuite.ts";
 import { testParameters } from "../fixtures/testParameters.ts";
 
+const connection = await network.create();
+const fixture = () => deploySuite(connection);
+const load = () => connection.networkHelpers.loadFixture(fixture);
+
 describe("deployBreakwater", () => {
   it("configures every market that the parameters score, in their order", async () => {
     const suite = await deploySuite(await network.create(), await readParameters("localhost"));
@@ -66,9 +70,7 @@ describe("deployBreakwater", () => {
   });
 
   it("leaves the deployer without a role, and Aave's risk roles with the adapters alone", async () => {
-    const connection = await network.create();
-    const { aave, timelock, steward, guardian, oracle, committee, registry, bonds, ...suite } =
-      await deploySuite(connection);
+    const { aave, timelock, steward, guardian, oracle, committee, registry, bonds, ...suite } = await load();
     const deployer = (await connection.ethers.getSigners())[0]!.address;
     const admin = await aave.acl.DEFAULT_ADMIN_ROLE();
     expect(await aave.acl.isPoolAdmin(deployer)).to.equal(false);
@@ -133,9 +135,7 @@ describe("deployBreakwater", () => {
   });
 
   it("R11 bonds every member in its operator's name, and gives the court what it needs and no more", async () => {
-    const { bonds, court, committee, timelock, signing, parameters } = await deploySuite(
-      await network.create(),
-    );
+    const { bonds, court, committee, timelock, signing, parameters } = await load();
     const unit = 10n ** BigInt(parameters.reserves[parameters.bonds.token]!.decimals);
     const minimum = BigInt(parameters.bonds.minimumBond) * unit;
     for (const { signer, operator } of signing.memberInputs) {
@@ -151,9 +151,7 @@ describe("deployBreakwater", () => {
   });
 
   it("R12 lets the ledger move weights and nothing else, from the first round on", async () => {
-    const { ledger, shadowLedger, committee, oracle, registry, timelock, parameters } = await deploySuite(
-      await network.create(),
-    );
+    const { ledger, shadowLedger, committee, oracle, registry, timelock, parameters } = await load();
     const weigher = await committee.WEIGHER_ROLE();
     expect(await committee.hasRole(weigher, ledger)).to.equal(true);
     const others = [await committee.DEFAULT_ADMIN_ROLE(), await committee.CONFIGURATOR_ROLE()];
@@ -184,9 +182,7 @@ describe("deployBreakwater", () => {
   });
 
   it("R9 records what its consumers ask for, under names that the timelock gave", async () => {
-    const connection = await network.create();
-    const { history, values, parameterFeed, timelock, brake, oracle, markets, report } =
-      await deploySuite(connection);
+    const { history, values, parameterFeed, timelock, brake, oracle, markets, report } = await load();
     const deployer = (await connection.ethers.getSigners())[0]!.address;
     const [configurator, revoker] = [
       await parameterFeed.CONFIGURATOR_ROLE(),

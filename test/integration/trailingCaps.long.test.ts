@@ -3,22 +3,15 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { callHooks } from "../../committee/keeping/hooks/call-hooks.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import { mintDemoBonds } from "../../scripts/deploy/bonds.ts";
-import { planBreakwater } from "../../scripts/deploy/breakwater.ts";
 import type { CapsParameters } from "../../scripts/deploy/caps-policy.ts";
-import { checkDeployment } from "../../scripts/deploy/check.ts";
 import { parseParameters } from "../../scripts/deploy/parameters.ts";
-import { Plan, callOf, carryOut, senderOf } from "../../scripts/deploy/plan.ts";
-import type { Call } from "../../scripts/deploy/plan.ts";
-import { throughTimelock } from "../../scripts/deploy/timelock.ts";
+import { callOf } from "../../scripts/deploy/plan.ts";
+import { aDeployment } from "../fixtures/aDeployment.ts";
 import { aHookCallerOn } from "../fixtures/committee/aHookCaller.ts";
-import { deployAave } from "../fixtures/deployAave.ts";
 import { HOUR, USDC, WETH, deployCaps } from "../fixtures/deployCaps.ts";
-import { modelHashOf, SCHEMA_HASH, someMembers } from "../fixtures/deployOracle.ts";
-import { testParameters } from "../fixtures/testParameters.ts";
 
 const connection = await network.create();
-const { ethers, provider, networkHelpers } = connection;
+const { networkHelpers } = connection;
 
 /** The manual's example. */
 const [, example = ""] = /```json\n("caps": [^`]+)```/.exec(readFileSync("docs/hooks.md", "utf8")) ?? [];
@@ -26,30 +19,7 @@ const { caps: CAPS } = JSON.parse(`{${example}}`) as { caps: Record<"WETH" | "US
 
 describe("Trailing caps in a deployment", () => {
   const fixture = async () => {
-    const [deployer] = await ethers.getSigners();
-    const parameters = parseParameters("example", { ...(await testParameters()), caps: CAPS });
-    const { aave } = await deployAave(connection, parameters);
-    const models = [0, 1, 2].map((i) => ({
-      modelHash: modelHashOf(i),
-      schemaHash: SCHEMA_HASH,
-      cardUri: "",
-    }));
-    const input = { aave, parameters, members: someMembers(7, 3), proposers: [deployer!.address], models };
-    await mintDemoBonds(connection, input);
-    const plan = new Plan(deployer!, "caps");
-    const breakwater = await planBreakwater(plan, input, deployer!.address);
-    expect(await carryOut(plan.steps, await senderOf(deployer!))).to.deep.equal([]);
-    const send = (method: string, params: readonly unknown[]) => provider.request({ method, params });
-    const subject = { ...input, plan, breakwater, deployer: deployer!.address, fromBlock: 0, rpc: { send } };
-    const differences = async () => {
-      const found: Record<string, readonly string[]> = {};
-      for await (const { what, differences: all } of checkDeployment(subject)) found[what] = all;
-      return found;
-    };
-    const wait = async (seconds: bigint) => {
-      await networkHelpers.time.increase(seconds);
-    };
-    const decide = (...calls: Call[]) => throughTimelock(breakwater.timelock, calls, undefined, wait);
+    const { aave, breakwater, differences, decide } = await aDeployment(connection, { caps: CAPS });
     return { aave, breakwater, caps: breakwater.caps!, differences, decide };
   };
 

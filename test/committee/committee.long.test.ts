@@ -4,7 +4,7 @@ import {
   beginNextHour,
   deployCommitteeChain,
   eventually,
-  holdsWithin,
+  roundOf,
   startCommittee,
   startMember,
   statusOf,
@@ -25,16 +25,6 @@ describe("A committee of seven on the real contracts", function () {
     return record.round;
   };
 
-  /** A round with so many contributors: on a busy machine one may be late, or a round be missed, but not five in a row. */
-  const roundOf = async (contributors: bigint) => {
-    for (let attempt = 1; ; attempt++) {
-      const round = await beginNextHour(chain);
-      await holdsWithin(30_000, async () => (await storedRound()) === round);
-      const [record] = await chain.oracle.score(chain.marketIds[1]!);
-      if ((record.round === round && record.contributors === contributors) || attempt === 5) return record;
-    }
-  };
-
   beforeEach(async () => {
     chain = await deployCommitteeChain(await network.create());
   });
@@ -42,23 +32,6 @@ describe("A committee of seven on the real contracts", function () {
   afterEach(async () => {
     await committee?.close();
     committee = null;
-  });
-
-  it("has its report accepted, with everybody's observation in it", async () => {
-    committee = await startCommittee(chain);
-    const record = await roundOf(7n);
-    expect(record.contributors).to.equal(7n);
-    expect(record.models).to.equal(3n);
-    await eventually("every node saw it accepted", () =>
-      [...committee!.nodes.values()].every((node) => statusOf(node).lastRound?.outcome === "accepted"),
-    );
-    for (const node of committee.nodes.values()) {
-      const { lastRound, timings } = statusOf(node);
-      const market = lastRound!.aggregate[1]!;
-      expect(market.scoreBps, "the preview is what the contract stored").to.equal(Number(record.score));
-      expect(market.spreadBps).to.equal(Number(record.spread));
-      if (process.env["SHOW"]) console.log(JSON.stringify(timings.at(-1)));
-    }
   });
 
   it("has read its gas account when it is ready, and counts a round as missed in which all abstain", async () => {
@@ -212,7 +185,7 @@ describe("A committee of seven on the real contracts", function () {
       index === 6 ? { ...member, signer: memberKey(99).address } : member,
     );
     await contract.configure(members, 2, 2, 1);
-    const record = await roundOf(6n);
+    const record = await roundOf(chain, 6n);
     expect(record.contributors).to.equal(6n);
     const outsider = committee.nodes.get(6)!;
     const problem = outsider.checks().find(({ name }) => name === "membership");
@@ -234,11 +207,11 @@ describe("A committee of seven on the real contracts", function () {
       const wayOut =
         /^This node cannot sign for member 6: the committee has suspended it\. .*ask the DAO to reinstate it/;
       expect(membership()?.advice).to.match(wayOut);
-      expect((await roundOf(6n)).contributors).to.equal(6n);
+      expect((await roundOf(chain, 6n)).contributors).to.equal(6n);
       await eventually("the log says so", () => unsigned.length > 0);
       expect(unsigned[0]).to.equal(membership()?.advice);
       await chain.suite.committee.reinstate(6);
-      expect((await roundOf(7n)).contributors).to.equal(7n);
+      expect((await roundOf(chain, 7n)).contributors).to.equal(7n);
       expect(membership()).to.deep.equal({ name: "membership", ok: true });
     } finally {
       await suspended.close();

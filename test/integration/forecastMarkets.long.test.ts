@@ -6,16 +6,11 @@ import { network } from "hardhat";
 import { modelFolder, readManifest } from "../../committee/inference/manifest.ts";
 import { readMemberFile } from "../../committee/inference/model.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { mintDemoBonds } from "../../scripts/deploy/bonds.ts";
-import { planBreakwater } from "../../scripts/deploy/breakwater.ts";
-import { checkDeployment } from "../../scripts/deploy/check.ts";
 import { readNetworkParameters } from "../../scripts/deploy/network-parameters.ts";
-import { parseParameters } from "../../scripts/deploy/parameters.ts";
-import { Plan, carryOut, senderOf } from "../../scripts/deploy/plan.ts";
+import { Plan } from "../../scripts/deploy/plan.ts";
 import { writeRecord } from "../../scripts/deploy/record.ts";
-import { deployAave } from "../fixtures/deployAave.ts";
-import { modelHashOf, SCHEMA_HASH, someMembers } from "../fixtures/deployOracle.ts";
-import { testParameters } from "../fixtures/testParameters.ts";
+import { aDeployment } from "../fixtures/aDeployment.ts";
+import { someMembers } from "../fixtures/deployOracle.ts";
 
 /** The manual's example. */
 const [, example = ""] = /```json\n("pegs": [^`]+)```/.exec(readFileSync("docs/liquidity.md", "utf8")) ?? [];
@@ -35,18 +30,7 @@ describe("Peg and Liquidity markets in a deployment", () => {
     };
     const score = { market: "pegs.USDC", calmBps: 0, alarmBps: 50_00, leastShareBps: 1, silentShareBps: 1 };
     const caps = { USDC: { supply, borrow: null, score } };
-    const parameters = parseParameters("example", { ...(await testParameters()), ...LISTED, caps });
-    const { aave } = await deployAave(connection, parameters);
-    const models = [0, 1, 2].map((i) => ({
-      modelHash: modelHashOf(i),
-      schemaHash: SCHEMA_HASH,
-      cardUri: "",
-    }));
-    const input = { aave, parameters, members: someMembers(7, 3), proposers: [deployer!.address], models };
-    await mintDemoBonds(connection, input);
-    const plan = new Plan(deployer!, "forecasts");
-    const breakwater = await planBreakwater(plan, input, deployer!.address);
-    await carryOut(plan.steps, await senderOf(deployer!));
+    const { aave, breakwater, differences } = await aDeployment(connection, { ...LISTED, caps });
 
     const folder = aFolder();
     writeRecord(folder, new Plan(deployer!, "none"), breakwater, { chainId: 1, deployer: "", fromBlock: 0 });
@@ -73,16 +57,9 @@ describe("Peg and Liquidity markets in a deployment", () => {
     const { contract, assets } = breakwater.caps!;
     expect((await contract.policyOf(assets[0]!.marketId)).score.marketId).to.equal(record.pegs.USDC.marketId);
 
-    const send = (method: string, params: readonly unknown[]) =>
-      connection.provider.request({ method, params });
-    const subject = { ...input, plan, breakwater, deployer: deployer!.address, fromBlock: 0, rpc: { send } };
-    const findings = [];
-    for await (const finding of checkDeployment(subject)) findings.push(finding);
-    expect(findings.map(({ what }) => what)).to.include.members([
-      "market pegs.USDC",
-      "market liquidity.USDC",
-    ]);
-    expect(findings.flatMap(({ differences }) => differences)).to.deep.equal([]);
+    const found = await differences();
+    expect(found).to.include.keys("market pegs.USDC", "market liquidity.USDC");
+    expect(Object.values(found).flat()).to.deep.equal([]);
   });
 
   const MODEL = "har-lstm-12h-20";

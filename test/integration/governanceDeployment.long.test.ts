@@ -7,12 +7,21 @@ import { ParametersError } from "../../scripts/deploy/parameters.ts";
 import { STATE } from "../fixtures/deployGovernance.ts";
 import { someMembers } from "../fixtures/deployOracle.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";
+import { testParameters } from "../fixtures/testParameters.ts";
 
 const connection = await network.create();
 const { networkHelpers, ethers } = connection;
 
 const fixture = async () => {
-  const suite = await deploySuite(connection);
+  const supply = {
+    ceilingTokens: 9_000,
+    minRoomTokens: 100,
+    roomBps: 0,
+    refillBps: 50_00,
+    refillPeriod: 3_600,
+  };
+  const hooks = { caps: { USDC: { supply, borrow: null, score: null } }, deleverager: {} };
+  const suite = await deploySuite(connection, { ...(await testParameters()), ...hooks });
   const [deployer, majority, minority, earlier] = await ethers.getSigners();
   if (!deployer || !majority || !minority || !earlier)
     throw new Error("The chain has too few funded accounts.");
@@ -90,7 +99,8 @@ describe("deployGovernance", () => {
   it("V3 exempts suspend, retire and disable, and no other function of any contract", async () => {
     const { suite, dao } = await load();
     const { committee, registry, oracle, bonds, guardian, steward, timelock } = suite;
-    const contracts = { committee, registry, oracle, bonds, guardian, steward, timelock, ...dao };
+    const hooks = { caps: suite.caps!.contract, deleverager: suite.deleverager!.contract };
+    const contracts = { committee, registry, oracle, bonds, guardian, steward, timelock, ...hooks, ...dao };
     const exempt: string[] = [];
     for (const [name, contract] of Object.entries(contracts)) {
       const functions = contract.interface.fragments.filter(
@@ -101,7 +111,9 @@ describe("deployGovernance", () => {
       }
     }
     expect(exempt.sort()).to.deep.equal([
+      "caps.disable",
       "committee.suspend",
+      "deleverager.disable",
       "guardian.disable",
       "proposalOracle.retire",
       "registry.retire",

@@ -1,0 +1,41 @@
+# What does not fit into .ci/run: the slowest tests and the longer proofs.
+name: Scheduled
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  scheduled:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - npm run test:long -- $(cat scripts/ci/scheduled-tests.txt)
+          - npm run prove:invariants
+          - npm run prove:coverage
+          - npm run prove:symbolic -- --nightly
+          - npm run prove:mutate -- --sample 300 --jobs 2
+          - npm run pack:try
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      # A long test builds geth.
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - run: ${{ matrix.command }}
