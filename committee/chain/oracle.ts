@@ -2,7 +2,7 @@ import { oracleAbi, revertsAbi } from "../lib/abi.ts";
 import { abiEncode, wordOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readMany, selectorOf, wordsOf } from "../market/views.ts";
+import { readMany, selectorOf, silence, wordsOf } from "../market/views.ts";
 import type { QuorumReport } from "../quorum/select.ts";
 import { ChainError } from "./errors.ts";
 
@@ -16,7 +16,7 @@ const [SCORE, SUBMIT] = [selectorOf(oracleAbi, "score"), selectorOf(oracleAbi, "
 /** The record's nine and the status. */
 const SCORE_WORDS = 10;
 
-/** The stored score of every market, in the order given; a market without one has round 0. */
+/** The stored score of every market, in the order given; a market without one has round 0. Rejects with CALL_FAILED. */
 export async function readScores(
   oracle: Hex,
   marketIds: readonly Hex[],
@@ -24,8 +24,8 @@ export async function readScores(
 ): Promise<readonly StoredScore[]> {
   const calls = marketIds.map((id) => ({ target: oracle, data: `${SCORE}${id.slice(2)}` as Hex }));
   return (await readMany(calls, at)).map((answer) => {
-    const words = answer !== null && answer.length >= 2 + 64 * SCORE_WORDS ? wordsOf(answer) : [];
-    const [score = 0n, , , , , , round = 0n, observedAt = 0n] = words;
+    if (answer === null || answer.length < 2 + 64 * SCORE_WORDS) throw silence(oracle, "score()");
+    const [score = 0n, , , , , , round = 0n, observedAt = 0n] = wordsOf(answer);
     return { scoreBps: Number(score), round, observedAt };
   });
 }

@@ -17,6 +17,8 @@ interface RpcDeps extends SlotDeps {
 const PATIENCE_MS = 10_000;
 
 const ALL_RESTING = new ChainError("NO_ENDPOINT", "Every endpoint asks to be left alone for a while.");
+const isPause = (error: unknown): boolean =>
+  error === ALL_RESTING || (error instanceof ChainError && error.data["pauseMs"] !== undefined);
 const NEVER_GIVEN = Symbol("no answer equals this");
 
 export type Rpc = Pick<FailoverRpc, keyof FailoverRpc>;
@@ -71,7 +73,9 @@ class FailoverRpc implements ChainReader {
         await Promise.race(trials);
         continue;
       }
-      const wait = Math.min(...this.#slots.map(({ pauseMs }) => pauseMs).filter((ms) => ms > 0));
+      const pauses = this.#slots.map(({ pauseMs }) => pauseMs).filter((ms) => ms > 0);
+      // A pause may have ended since the endpoints were chosen.
+      const wait = pauses.length === 0 && isPause(outcome.error) ? 1 : Math.min(...pauses);
       waited += wait;
       if (waited > PATIENCE_MS) throw outcome.error;
       if (!(await sleepUnlessAborted(this.#clock, wait, signal))) signal.throwIfAborted();

@@ -1,67 +1,23 @@
 import type { PinnedRpc } from "../chain/rpc.ts";
 import type { GovernorConfig } from "../config.ts";
 import { feedAbi, governorAbi, timelockAbi, votesAbi } from "../lib/abi.ts";
+import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { findSnapshotBlock, pastBlock } from "../market/rounds.ts";
 import { readOptionalViews, view } from "../market/views.ts";
-import { bravoAbi } from "./bravo.ts";
-import type { GovernorHistory } from "./governor-log.ts";
+import type { View } from "../market/views.ts";
+import { readTimepoints } from "./clock.ts";
+import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
+import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
 import { ETHER } from "./proposals/effects/called.ts";
 import type { ProposalJson } from "./proposals/snapshot.ts";
 import { sum } from "./proposals/tally.ts";
 
-/** Blocks whose pace is taken for those to come. */
-const PACE_BLOCKS = 1_000n;
+type GovernanceErrorCode = "ORACLE_UNFIT" | "GOVERNOR_UNREADABLE" | "LOGS_INCOMPLETE" | "PROPOSALS_FAILED";
 
-/** A governor's clock as seen from one block: it counts seconds, or blocks. */
-export function createTimepoints(
-  block: Block,
-  countsSeconds: boolean,
-  { reader, signal }: Pick<PinnedReader, "reader" | "signal">,
-) {
-  const times = new Map<bigint, Promise<bigint>>();
-  /** Unix seconds of a block that is past. */
-  const timeOf = (number: bigint): Promise<bigint> => {
-    const known = times.get(number);
-    if (known !== undefined) return known;
-    const asked = pastBlock(reader, number, signal).then(({ timestamp }) => timestamp);
-    times.set(number, asked);
-    // What failed is asked for again.
-    asked.catch(() => times.delete(number));
-    return asked;
-  };
-  return {
-    /** The clock at the block. What is before it is settled. */
-    now: countsSeconds ? block.timestamp : block.number,
-    timeOf,
-    /** The last block that counts as of a timepoint; the timepoint is past. */
-    async blockAt(timepoint: bigint): Promise<bigint> {
-      if (!countsSeconds) return timepoint;
-      if (timepoint >= block.timestamp) return block.number;
-      const first = await findSnapshotBlock(reader, block, timepoint + 1n, signal);
-      return first.number === 0n ? 0n : first.number - 1n;
-    },
-    /** The timepoint that a past block closes. */
-    timepointOf: async (number: bigint): Promise<bigint> => (countsSeconds ? timeOf(number) : number),
-    /** Unix seconds of a timepoint; of blocks to come at the pace of late ones. */
-    async momentOf(timepoint: bigint): Promise<bigint> {
-      if (countsSeconds) return timepoint;
-      if (timepoint <= block.number) return timeOf(timepoint);
-      const span = block.number < PACE_BLOCKS ? block.number : PACE_BLOCKS;
-      if (span === 0n) return block.timestamp;
-      const since = block.timestamp - (await timeOf(block.number - span));
-      return block.timestamp + ((timepoint - block.number) * since) / span;
-    },
-  };
-}
-
-/** The clock that a governor names (ERC-6372); one that names none counts blocks, as governors did before. */
-export async function readTimepoints(governor: Hex, block: Block, at: PinnedReader) {
-  const [mode] = await readOptionalViews([view(governorAbi, governor, "CLOCK_MODE")], at);
-  return createTimepoints(block, typeof mode === "string" && mode.startsWith("mode=timestamp"), at);
-}
+/** Proposals cannot be read, scored or reported; rounds of the markets go on. */
+export class GovernanceError extends BreakwaterError<GovernanceErrorCode> {}
 
 /** What a function answers with a number; null where the contract lacks it, or refuses. */
 export async function readNumber(
@@ -85,31 +41,68 @@ export interface DaoInput {
 /** A DAO as it stands at a block: what all of its proposals have in common. */
 export type Dao = Awaited<ReturnType<typeof readDao>>;
 
+/** Rejects with GOVERNOR_UNREADABLE where the governor's events do not say what its proposals do. */
 export async function readDao(input: DaoInput) {
-  const { config, block, at } = input;
+  const { config, history, block, at } = input;
+  const { governor } = config;
   const ask = [
-    ...["timelock", "token"].map((name) => view(governorAbi, config.governor, name)),
-    ...["comp", "uni"].map((name) => view(bravoAbi, config.governor, name)),
+    view(governorAbi, governor, "timelock"),
+    view(dialectAbi, governor, "proposalTimelocks", [0]),
+    view(governorAbi, governor, "token"),
+    ...["comp", "uni"].map((name) => view(bravoAbi, governor, name)),
+    view(dialectAbi, governor, "xvsVault"),
   ];
-  const [timelock = null, ...tokens] = (await readOptionalViews(ask, at)).map((address) =>
-    typeof address === "string" ? lowerHex(address) : null,
-  );
-  const token = tokens.find((one) => one !== null) ?? null;
-  const treasury = config.treasury.length > 0 ? config.treasury : [timelock ?? config.governor];
+  const [addresses, counting, times, why] = await Promise.all([
+    readAddresses(ask, at),
+    readCounting(governor, at),
+    readTimepoints(governor, block, at),
+    whyUnreadable(governor, history, at),
+  ]);
+  if (why !== null)
+    throw new GovernanceError(
+      "GOVERNOR_UNREADABLE",
+      `Breakwater cannot read the governor ${governor}: ${why}.`,
+    );
+  const [single = null, ofFirstType = null, ...sources] = addresses;
+  const timelock = ofFirstType ?? single;
+  const votesAt = sources.find((one) => one !== null) ?? null;
+  const [staked = null] = sources.at(-1)
+    ? await readAddresses([view(dialectAbi, sources.at(-1) as Hex, "xvsAddress")], at)
+    : [];
+  const treasury = config.treasury.length > 0 ? config.treasury : [timelock ?? governor];
   return {
     ...input,
-    /** Where votes are kept; null where the governor does not say. */
-    token,
+    freshBlocks: input.freshBlocks * times.blocksEach,
+    /** The contract that keeps the votes, and their token. Only at Venus are they two. Null where the governor does not say. */
+    votesAt,
+    token: staked ?? votesAt,
     timelock,
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
-    minDelay:
-      timelock &&
-      ((await readNumber(at, timelockAbi, timelock, "getMinDelay")) ??
-        (await readNumber(at, bravoAbi, timelock, "delay"))),
-    times: await readTimepoints(config.governor, block, at),
+    minDelay: timelock && (await readDelay(timelock, at)),
+    counting,
+    times,
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
     treasury: await readTreasury({ ...config, treasury }, at),
   };
+}
+
+/** Null for what does not answer, and for the zero address. */
+const readAddresses = async (views: readonly View[], at: PinnedReader): Promise<(Hex | null)[]> =>
+  (await readOptionalViews(views, at)).map((address) =>
+    typeof address === "string" && BigInt(address) !== 0n ? lowerHex(address) : null,
+  );
+
+const readDelay = async (timelock: Hex, at: PinnedReader): Promise<bigint | null> =>
+  (await readNumber(at, timelockAbi, timelock, "getMinDelay")) ?? readNumber(at, bravoAbi, timelock, "delay");
+
+/** The DAO with the timelock that executes one proposal: Venus has one for each type. */
+export async function daoFor({ type }: CreatedProposal, dao: Dao): Promise<Dao> {
+  if (type === undefined) return dao;
+  const [timelock] = await readAddresses(
+    [view(dialectAbi, dao.config.governor, "proposalTimelocks", [type])],
+    dao.at,
+  );
+  return timelock == null ? dao : { ...dao, timelock, minDelay: await readDelay(timelock, dao.at) };
 }
 
 type HoldingJson = NonNullable<ProposalJson["treasury"]>[number];

@@ -29,9 +29,10 @@ export function withinLimits(actions: readonly ProposalAction[]): readonly Propo
 
 const read = new WeakMap<CreatedProposal, readonly ProposalAction[] | null>();
 
-/** A proposal's calls as the rules read them; null as above. */
+/** A proposal's calls as the rules read them; null as above, and where a voting module decides them. */
 export function actionsOf(proposal: CreatedProposal): readonly ProposalAction[] | null {
-  const { targets, values, signatures, calldatas } = proposal;
+  const { targets, values, signatures, calldatas, module } = proposal;
+  if (module !== undefined) return null;
   const toAction = (target: Hex, i: number): ProposalAction => {
     const signature = signatures[i] || null;
     // A governor that keeps the signature apart (Bravo) keeps the arguments alone beside it.
@@ -154,9 +155,11 @@ async function readContracts(
 ): Promise<NonNullable<ProposalJson["contracts"]>> {
   const facts = await mapInChunks(addresses, async (address) => {
     const code = (await reader.send("eth_getCode", [address, { blockHash }], signal)) as string;
+    // An account that delegates its calls (EIP-7702) is no contract.
+    const delegates = code.startsWith("0xef0100");
     const known = {
-      // An account that delegates its calls (EIP-7702) is no contract.
-      hasCode: code !== "0x" && !code.startsWith("0xef0100"),
+      hasCode: code !== "0x" && !delegates,
+      ...(delegates && { delegates }),
       // That nobody here knows its source does not say that it has none.
       verified: config.verified.includes(address) ? true : null,
       established: established.has(address),
@@ -234,7 +237,7 @@ async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Pr
     typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : [],
   );
   // Whoever deployed the token chose its symbol.
-  const isPlain = typeof symbol === "string" && /^[\w.+-]{1,24}$/.test(symbol);
+  const isPlain = typeof symbol === "string" && /^[\w.+₮-]{1,24}$/.test(symbol);
   return {
     [token]: {
       symbol: isPlain ? symbol : null,

@@ -10,7 +10,7 @@ import { contractAt } from "../market/views.ts";
 import type { Channels } from "../network/channels.ts";
 import type { NodeDeps } from "../parts.ts";
 import { createProposalSigner } from "../report/signer.ts";
-import { readDao } from "./dao.ts";
+import { GovernanceError, readDao } from "./dao.ts";
 import type { DaoInput } from "./dao.ts";
 import { createProposalExchange } from "./exchange.ts";
 import { createGovernorLog } from "./governor-log.ts";
@@ -21,7 +21,7 @@ import { createPublished } from "./published.ts";
 import { createSimulator } from "./simulate.ts";
 import { createBookReader } from "./simulation/loans.ts";
 import { fixProposal, submitProposal } from "./submit.ts";
-import { GovernanceError } from "./reader.ts";
+
 import { noteOf } from "./types.ts";
 import type { GovernanceDeps, ProposalNote, ProposalTurn } from "./types.ts";
 

@@ -1,18 +1,13 @@
 import type { Config, ProposalsConfig } from "../config.ts";
 import { governorAbi, oracleAbi, proposalOracleAbi } from "../lib/abi.ts";
-import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readRoster } from "../market/roster.ts";
 import { readOptionalViews, readViews, view } from "../market/views.ts";
+import { GovernanceError } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
-
-type GovernanceErrorCode = "ORACLE_UNFIT" | "LOGS_INCOMPLETE" | "PROPOSALS_FAILED";
-
-/** Proposals cannot be read, scored or reported; rounds of the markets go on. */
-export class GovernanceError extends BreakwaterError<GovernanceErrorCode> {}
 
 /** IGovernor.ProposalState, as far as it matters here. */
 const STATE = { pending: 0n, active: 1n, succeeded: 4n } as const;

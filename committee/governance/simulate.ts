@@ -5,8 +5,9 @@ import type { AaveBook } from "../pool/aave.ts";
 import { addressesIn } from "./proposals/decode/arguments.ts";
 import { decodeActions, flatten } from "./proposals/decode/calls.ts";
 import { ETHER, effectsOf } from "./proposals/effects/called.ts";
-import { keyOf } from "./proposals/effects/observed.ts";
+import { wantedBy } from "./proposals/effects/observed.ts";
 import type { ProposalJson, ProposalSnapshot, Simulation } from "./proposals/snapshot.ts";
+import { constantsIn, readCreated, readRebuilt } from "./simulation/code.ts";
 import { readEvents } from "./simulation/events.ts";
 import { compareLoans } from "./simulation/loans.ts";
 import type { BookReader, LoansEffect } from "./simulation/loans.ts";
@@ -93,22 +94,6 @@ async function readCode(
   return code;
 }
 
-const [PUSH1, PUSH20, PUSH32] = [0x60, 0x73, 0x7f];
-
-/** Addresses that code pushes: constants, and immutables. */
-function constantsIn(code: Hex): Hex[] {
-  const bytes = Buffer.from(code.slice(2), "hex");
-  const words: string[] = [];
-  for (let at = 0; at < bytes.length; at += 1) {
-    const op = bytes[at] ?? 0;
-    if (op < PUSH1 || op > PUSH32) continue;
-    const end = at + op - PUSH1 + 1;
-    if (op === PUSH20 || op === PUSH32) words.push(bytes.toString("hex", at + 1, end + 1).padStart(64, "0"));
-    at = end;
-  }
-  return addressesIn(`0x${words.join("")}`);
-}
-
 /** Of the addresses that a proposal names, of those in their code, and of the DAO's contracts: so many are watched. */
 const MOST_NAMED = 48;
 const MOST_CONSTANTS = 24;
@@ -150,11 +135,13 @@ async function simulate(
   const wrapped = proxies.size === 0 || plain.reverts !== null ? plain : await openRun(input, at, proxies);
   // Reading a proxy's storage costs its calls a little gas, which some do not have.
   const run = wrapped.reverts === null ? wrapped : plain;
-  const wanted = new Set(
-    effectsOf(calls).flatMap((effect) => (effect.after === undefined ? [] : keyOf(effect))),
-  );
+  const called = effectsOf(calls);
   const powers = contracts.flatMap((contract) => powersOf(contract, run !== plain && proxies.has(contract)));
-  const changes = await readChanges([...powers, ...markets.flatMap(({ probes }) => probes)], wanted, run);
+  const changes = await readChanges(
+    [...powers, ...markets.flatMap(({ probes }) => probes)],
+    wantedBy(called),
+    run,
+  );
   const outcome = { reverts: run.reverts, skipped: [...run.skipped], ...filled({ unmet: [...run.unmet] }) };
   if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
   const { balances, held } = await readBalances(unique([...tokens, ETHER, ...reached]), own, run);
@@ -165,10 +152,16 @@ async function simulate(
   const events = await readEvents(plain, own, at);
   const bookOf = async (pool: Hex) => (block === undefined ? null : readBook(pool, block, at.signal));
   const loans = await readLoans(markets, changes, run, bookOf);
+  const targets = new Set(here.flatMap(({ target, selector }) => (selector === null ? [] : target)));
+  const created = await readCreated(
+    named.filter((one) => targets.has(one) && !reached.includes(one)),
+    run,
+  );
+  const rebuilt = await readRebuilt(called, changes, run);
   return {
     ...outcome,
     balances,
-    ...filled({ changes: [...changes, ...grants], ...loans }),
+    ...filled({ changes: [...changes, ...grants], ...loans, created, rebuilt }),
     ...(events && { events }),
   };
 }
@@ -201,8 +194,9 @@ async function readLoans(
     [pool, ...parts].some((one) => moved.has(one)),
   )) {
     const book = await readBook(pool);
-    if (book === null) found.unreadLoans.push(pool);
-    else found.loans.push(await compareLoans(pool, book, run));
+    const effect = book && (await compareLoans(pool, book, run));
+    if (effect === null) found.unreadLoans.push(pool);
+    else found.loans.push(effect);
   }
   return found;
 }

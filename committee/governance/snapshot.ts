@@ -2,8 +2,8 @@ import { id as hashOfText } from "ethers";
 import { governorAbi, votesAbi } from "../lib/abi.ts";
 import { merkleLeaf } from "../lib/merkle.ts";
 import type { view } from "../market/views.ts";
-import { bravoAbi, readCount } from "./bravo.ts";
-import { readNumber } from "./dao.ts";
+import { bravoAbi, readCount } from "./dialects.ts";
+import { GovernanceError, daoFor, readNumber } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { actionsOf, readPayload } from "./payload.ts";
@@ -11,7 +11,6 @@ import { parseSnapshot } from "./proposals/snapshot.ts";
 import type { ProposalJson } from "./proposals/snapshot.ts";
 import type { PublishedFunctions } from "./published.ts";
 import type { Simulator } from "./simulate.ts";
-import { GovernanceError } from "./reader.ts";
 import { measuredAt, pastOf, proposerOf, readMovedPower, readVotes } from "./votes.ts";
 import type { Measured } from "./votes.ts";
 
@@ -21,10 +20,11 @@ import type { Measured } from "./votes.ts";
  */
 export async function takeProposalSnapshot(
   proposal: CreatedProposal,
-  dao: Dao,
+  whole: Dao,
   simulate: Simulator,
   published?: PublishedFunctions,
 ) {
+  const dao = await daoFor(proposal, whole);
   const { config, history } = dao;
   const actions = actionsOf(proposal);
   const measured = await measuredAt(proposal, dao);
@@ -42,6 +42,7 @@ export async function takeProposalSnapshot(
     title: titleOf(proposal.description),
     description: proposal.description,
     ...payload,
+    ...(proposal.module && { module: proposal.module }),
     timing,
     power,
     votes,
@@ -64,12 +65,13 @@ export async function takeProposalSnapshot(
   };
 }
 
-/** The title of the front matter, or the first line that has words, as governors' pages show it. */
+/** The title of the front matter or of a text in JSON (Venus), or the first line that has words, as governors' pages show it. */
 export function titleOf(text: string): string {
   // The patterns below take long on a long line of spaces.
   const description = text.slice(0, 4_000);
   const [head = "", matter = ""] = /^\s*---\r?\n(.*?)\n---\s*/s.exec(description) ?? [];
-  const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
+  const inJson = /^\s*\{.*?"title":\s*"((?:[^"\\]|\\.)*)"/s.exec(description)?.[1];
+  const title = inJson?.replaceAll(/\\(["\\/])/g, "$1") ?? /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
   return (
     title ?? (description.slice(head.length).trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim()
   );
@@ -81,25 +83,28 @@ async function readTiming(
 ): Promise<ProposalJson["timing"]> {
   // A late quorum moves the end that the event named.
   const deadline = await readNumber(at, governorAbi, governor, "proposalDeadline", [id]);
-  const end = await times.momentOf(deadline ?? voteEnd);
+  const createdAt = Number(await times.timeOf(blockNumber));
+  // The times of a parent chain's blocks are estimates, and may be a little early.
+  const start = Math.max(createdAt, Number(await times.momentOf(voteStart)));
+  const end = Math.max(start + 1, Number(await times.momentOf(deadline ?? voteEnd)));
   return {
-    createdAt: Number(await times.timeOf(blockNumber)),
-    voteStart: Number(await times.momentOf(voteStart)),
-    voteEnd: Number(end),
-    earliestExecution: minDelay === null ? null : Number(end + minDelay),
+    createdAt,
+    voteStart: start,
+    voteEnd: end,
+    earliestExecution: minDelay === null ? null : end + Number(minDelay),
   };
 }
 
 export async function readPower(
-  { voteStart }: Pick<CreatedProposal, "voteStart">,
+  { id, voteStart }: Pick<CreatedProposal, "id" | "voteStart">,
   measured: Measured | null,
   dao: Dao,
 ): Promise<ProposalJson["power"]> {
-  const { config, times, token, freshBlocks, at } = dao;
+  const { config, times, token, votesAt, counting, freshBlocks, at } = dao;
   const ask = async (...asked: Parameters<typeof view>) =>
     (await readNumber(at, ...asked))?.toString() ?? null;
   const settled = voteStart < times.now ? voteStart : times.now - 1n;
-  const isMeasured = token !== null && measured !== null;
+  const isMeasured = votesAt !== null && measured !== null;
   return {
     token,
     totalSupply:
@@ -107,10 +112,11 @@ export async function readPower(
       ((await ask(votesAbi, token, "getPastTotalSupply", [settled])) ??
         (await ask(bravoAbi, token, "totalSupply"))),
     quorum:
-      (isMeasured ? await ask(governorAbi, config.governor, "quorum", [voteStart]) : null) ??
-      (await ask(bravoAbi, config.governor, "quorumVotes")),
+      (isMeasured
+        ? await ask(governorAbi, config.governor, "quorum", [counting.hasModules ? id : voteStart])
+        : null) ?? (await ask(bravoAbi, config.governor, "quorumVotes")),
     freshBlocks: Number(freshBlocks),
-    holders: isMeasured ? await readMovedPower(token, measured, dao) : null,
+    holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,
   };
 }
 
@@ -128,7 +134,7 @@ async function assertTally(
   if (tally.every((weight, i) => weight === read[i])) return;
   throw new GovernanceError(
     "LOGS_INCOMPLETE",
-    `The votes that were read on proposal ${id} are not those that the governor counted: the endpoint's logs lag.`,
+    `The votes that were read on proposal ${id} are not those that the governor counted: the endpoint's logs lag or lack old blocks, or the governor counts in a way that Breakwater does not know.`,
     { id, read, tally },
   );
 }

@@ -10,7 +10,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { readOptionalViews, view } from "../market/views.ts";
 import type { QuorumReport } from "../quorum/select.ts";
-import { readTimepoints } from "./dao.ts";
+import { readTimepoints } from "./clock.ts";
 import { about } from "./observe.ts";
 import { canBeFixed } from "./reader.ts";
 import type { RiskState } from "./reader.ts";

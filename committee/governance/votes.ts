@@ -1,13 +1,17 @@
+import { id } from "ethers";
 import { readAllLogs, topicOf } from "../chain/logs.ts";
 import { votesAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { bravoAbi } from "./bravo.ts";
 import { readNumber } from "./dao.ts";
 import type { Dao } from "./dao.ts";
+import { SIDES, bravoAbi } from "./dialects.ts";
+import type { Counting } from "./dialects.ts";
+import type { CastVote } from "./governor-events.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
 import type { ProposalJson } from "./proposals/snapshot.ts";
+import { sum } from "./proposals/tally.ts";
 
 /** Requests that are under way at once: many more, and endpoints begin to refuse them. */
 const CHUNK = 32;
@@ -34,7 +38,7 @@ export function pastOf(
   const voters = Map.groupBy(votes, ({ proposalId }) => proposalId);
   const turnouts = proposals
     .filter(({ at }) => isBefore(at, proposal.at))
-    .map(({ id }) => new Set(voters.get(id)?.map(({ voter }) => voter)).size)
+    .map((one) => new Set(voters.get(one.id)?.map(({ voter }) => voter)).size)
     .filter((turnout) => turnout > 0);
   return { proposals: turnouts.length, medianVoters: median(turnouts.slice(-LATE_PROPOSALS)) };
 }
@@ -80,14 +84,18 @@ export async function measuredAt(
 const readPower = async (
   holder: Hex,
   timepoint: bigint | null,
-  { token, at }: Dao,
+  { votesAt: token, at }: Dao,
 ): Promise<bigint | null> =>
   token === null || timepoint === null
     ? null
     : ((await readNumber(at, votesAbi, token, "getPastVotes", [holder, timepoint])) ??
       readNumber(at, bravoAbi, token, "getPriorVotes", [holder, timepoint]));
 
-const POWER_MOVED = topicOf(votesAbi, "DelegateVotesChanged");
+/** The second is that of Venus's vault. */
+const POWER_MOVED = [
+  topicOf(votesAbi, "DelegateVotesChanged"),
+  id("DelegateVotesChangedV2(address,uint256,uint256)"),
+];
 
 /** Holders that a snapshot lists; whoever gained less than all of these changes no rule's finding. */
 const MOST_HOLDERS = 200;
@@ -127,23 +135,43 @@ export async function readMovedPower(
 
 type VoteJson = NonNullable<ProposalJson["votes"]>[number];
 
-const SUPPORT = ["against", "for", "abstain"] as const;
+/** The support that stands for a vote in three parts. */
+const FRACTIONAL = 255;
 
 /**
- * The votes on a proposal with what their voters held before and after; null where the governor counts otherwise than for,
- * against and abstaining, once a voter: what such votes mean is not known.
+ * The votes by voter and side, each at its last moment. Null where a vote has a side that is not known, or a voter votes twice
+ * at a governor that is not known to add the votes up.
  */
+function bySide(cast: readonly CastVote[], { isFractional, hasModules }: Counting): CastVote[] | null {
+  const isSplit = ({ support, fractions }: CastVote) => fractions && (isFractional || support === FRACTIONAL);
+  const addsUp = isFractional || hasModules || cast.some(isSplit);
+  if (!addsUp && new Set(cast.map(({ voter }) => voter)).size < cast.length) return null;
+  const parts = cast.flatMap((vote) =>
+    isSplit(vote)
+      ? (vote.fractions ?? []).flatMap((weight, support) =>
+          weight === 0n ? [] : { ...vote, weight, support },
+        )
+      : vote,
+  );
+  if (parts.some(({ support }) => support >= SIDES.length)) return null;
+  return [...Map.groupBy(parts, ({ voter, support }) => `${voter} ${support}`).values()].map((own) => ({
+    ...(own.at(-1) as CastVote),
+    weight: sum(own.map(({ weight }) => weight)),
+  }));
+}
+
+/** The votes on a proposal with what their voters held before and after; null where their meaning is not known. */
 export async function readVotes(
   proposal: CreatedProposal,
   measured: Measured | null,
   dao: Dao,
 ): Promise<VoteJson[] | null> {
-  const { history, times, block, freshBlocks } = dao;
-  const cast = history.votes.filter(({ proposalId }) => proposalId === proposal.id);
-  const isPlain =
-    cast.every(({ support }) => support < SUPPORT.length) &&
-    new Set(cast.map(({ voter }) => voter)).size === cast.length;
-  if (!isPlain) return null;
+  const { history, times, block, freshBlocks, counting } = dao;
+  const cast = bySide(
+    history.votes.filter(({ proposalId }) => proposalId === proposal.id),
+    counting,
+  );
+  if (cast === null) return null;
   const past = history.votes.filter((vote) => isBefore(vote.at, proposal.at));
   const earlier = Map.groupBy(past, ({ voter }) => voter);
   const moments = await mapInChunks(cast, async ({ at: { blockNumber } }) => {
@@ -158,7 +186,7 @@ export async function readVotes(
   return Promise.all(
     cast.map(async ({ voter, support, weight }, i) => ({
       voter,
-      support: SUPPORT[support] ?? "abstain",
+      support: SIDES[support] ?? "abstain",
       weight: weight.toString(),
       castAt: moments[i]?.castAt ?? 0,
       weightBefore: await powerOf(voter, measured?.before),

@@ -16,6 +16,47 @@ export const signedPercent = (bps: number): string =>
 /** `$1,234`. */
 export const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;
 
+/** `USD 1.4 million`, `USD 44,095`, `USD 3.87`: as the page and a review write dollars. */
+export function usd(value: number): string {
+  const size = Math.abs(value);
+  if (size >= 1e6) return `USD ${(value / 1e6).toFixed(1)} million`;
+  if (size < 100 && !Number.isInteger(value)) return `USD ${value.toFixed(2)}`;
+  return `USD ${Math.round(value).toLocaleString("en-US")}`;
+}
+
+/** A hundredth of a percent can decide a condition. */
+const toLastDigit = (bps: number): string => (bps % 10 === 0 ? percent(bps) : `${bps / 100} %`);
+
+/** A sentence about a proposal in which the scores of its conditions have their own names: "the fall risk of ...". */
+export const withRiskNames = (
+  text: string,
+  conditions: readonly { readonly marketId: string; readonly riskName?: string }[] = [],
+): string =>
+  conditions.reduce(
+    (said, { marketId, riskName = "risk score" }) =>
+      said.replaceAll(`risk score of ${marketId}`, `${riskName} of ${marketId}`),
+    text,
+  );
+
+/** A proposal's score condition, and whether it holds, as the page and a review say it. */
+export function conditionInWords(condition: {
+  readonly marketId: string;
+  readonly belowBps: number;
+  readonly nowBps: number | null;
+  readonly holds: boolean;
+  readonly fault?: string;
+}): string {
+  const { marketId, belowBps, nowBps, holds, fault } = condition;
+  const asks = `The risk score of ${marketId}, with its spread, must be below ${toLastDigit(belowBps)} at the execution.`;
+  if (fault !== undefined) return `${asks} But ${fault}: do not rely on this condition.`;
+  if (nowBps === null) return `${asks} There is no fresh score now, so the condition fails.`;
+  const now = `${asks} It is ${toLastDigit(nowBps)} now`;
+  if (nowBps >= belowBps) return `${now}, so the condition fails.`;
+  return holds
+    ? `${now}, so the condition holds.`
+    : `${now}, but that score is too old, so the condition fails.`;
+}
+
 /** The scores of one asset: the chance that its price falls, that the pool loses money on loans against it, of a depeg, of a dry reserve. */
 export const RISK_NAMES = {
   price: "fall risk",

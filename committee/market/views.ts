@@ -19,12 +19,41 @@ export const view = (abi: Interface, target: Hex, name: string, args: readonly u
   args,
 });
 
-/** What every view answers, in order; a function of one result gives it as it is. Rejects with CALL_FAILED. */
+/**
+ * What came of one view. Silence is a call that succeeds without the result that its function has: there is no code, or a
+ * fallback function ran. A function without a result cannot show silence: ask its contract something else as well.
+ */
+export type Read =
+  | { readonly is: "answer"; readonly value: unknown }
+  | { readonly is: "revert"; readonly reason: Hex }
+  | { readonly is: "silence" };
+
+/** What came of every view, in order. A function with one result gives it unwrapped. */
+export async function readEach(views: readonly View[], at: PinnedReader): Promise<readonly Read[]> {
+  const calls = views.map(({ target, abi, name, args }) => ({
+    target,
+    data: abi.encodeFunctionData(name, args) as Hex,
+  }));
+  const results = await callMany(calls, at);
+  return views.map(({ abi, name }, index): Read => {
+    const { ok, data } = results[index] as CallResult;
+    if (!ok) return { is: "revert", reason: data };
+    if (abi.getFunction(name)?.outputs.length === 0) return { is: "answer", value: [] };
+    try {
+      const result: Result = abi.decodeFunctionResult(name, data);
+      return { is: "answer", value: result.length === 1 ? (result[0] as unknown) : result };
+    } catch {
+      return { is: "silence" };
+    }
+  });
+}
+
+/** What every view answers. Rejects with CALL_FAILED if one reverts or is silent. */
 export async function readViews(views: readonly View[], at: PinnedReader): Promise<readonly unknown[]> {
   const answers = await readOptionalViews(views, at);
-  const silent = views.find((_, index) => answers[index] === null);
-  if (silent === undefined) return answers;
-  throw silence(silent.target, `${silent.name}()`);
+  const failed = views.find((_, index) => answers[index] === null);
+  if (failed === undefined) return answers;
+  throw silence(failed.target, `${failed.name}()`);
 }
 
 /** One contract at a block: what a function of it answers, as above. What is asked side by side shares its requests. */
@@ -33,24 +62,12 @@ export const contractAt =
   async <Answer>(name: string, ...args: readonly unknown[]): Promise<Answer> =>
     (await readViews([view(abi, target, name, args)], at))[0] as Answer;
 
-/** The same where a contract may lack a function, or refuse its arguments: null for what does not answer. */
+/** For functions that a contract may lack: null for a revert and for silence. Null means unknown, never zero or no. */
 export async function readOptionalViews(
   views: readonly View[],
   at: PinnedReader,
 ): Promise<readonly unknown[]> {
-  const calls = views.map(({ target, abi, name, args }) => ({
-    target,
-    data: abi.encodeFunctionData(name, args) as Hex,
-  }));
-  const answers = await readMany(calls, at);
-  return views.map(({ abi, name }, index) => {
-    try {
-      const result: Result = abi.decodeFunctionResult(name, answers[index] ?? "0x");
-      return result.length === 1 ? (result[0] as unknown) : result;
-    } catch {
-      return null;
-    }
-  });
+  return (await readEach(views, at)).map((read) => (read.is === "answer" ? read.value : null));
 }
 
 export interface Call {
@@ -64,17 +81,18 @@ const MOST_CALLS = 300;
 interface Batch {
   readonly requests: Call[][];
   count: number;
-  readonly answers: Promise<readonly (Hex | null)[]>;
+  readonly results: Promise<readonly CallResult[]>;
 }
 
 /** What is being asked in this turn, by the block that it is pinned to. */
 const batches = new WeakMap<PinnedReader, Batch>();
 
-/**
- * Answers of many calls at one block, in order; null where a call reverted. What is asked side by side shares its requests:
- * whoever reads many contracts reads each by itself, and waits for all.
- */
-export async function readMany(calls: readonly Call[], at: PinnedReader): Promise<readonly (Hex | null)[]> {
+/** Raw answers of many calls at one block, in order: null for a revert, "0x" for silence. */
+export const readMany = async (calls: readonly Call[], at: PinnedReader): Promise<readonly (Hex | null)[]> =>
+  (await callMany(calls, at)).map(({ ok, data }) => (ok ? data : null));
+
+/** What is asked side by side shares its requests: whoever reads many contracts reads each by itself, and waits for all. */
+async function callMany(calls: readonly Call[], at: PinnedReader): Promise<readonly CallResult[]> {
   const batch = batches.get(at) ?? openBatch(at);
   const from = batch.count;
   batch.count += calls.length;
@@ -84,7 +102,7 @@ export async function readMany(calls: readonly Call[], at: PinnedReader): Promis
   else
     for (let next = 0; next < calls.length; next += MOST_CALLS)
       batch.requests.push(calls.slice(next, next + MOST_CALLS));
-  return (await batch.answers).slice(from, from + calls.length);
+  return (await batch.results).slice(from, from + calls.length);
 }
 
 function openBatch(at: PinnedReader): Batch {
@@ -93,14 +111,14 @@ function openBatch(at: PinnedReader): Batch {
     // The page has no setImmediate.
     await new Promise((resolve) => setTimeout(resolve));
     batches.delete(at);
-    const answers: (Hex | null)[] = [];
+    const results: CallResult[] = [];
     for (const calls of requests) {
       const answer = await at.reader.call(at.multicall, encodeAggregate3(calls), at.blockHash, at.signal);
-      answers.push(...decodeResults(answer, calls.length, at).map(({ ok, data }) => (ok ? data : null)));
+      results.push(...decodeResults(answer, calls.length, at));
     }
-    return answers;
+    return results;
   };
-  const batch = { requests, count: 0, answers: ask() };
+  const batch = { requests, count: 0, results: ask() };
   batches.set(at, batch);
   return batch;
 }
@@ -123,7 +141,7 @@ export async function readWords(
   return wordsOf(answer);
 }
 
-const silence = (target: Hex, name: string) =>
+export const silence = (target: Hex, name: string) =>
   new MarketError(
     "CALL_FAILED",
     `${target} does not answer ${name}: check the addresses in the configuration.`,

@@ -8,7 +8,7 @@ const SYMBOL = id("symbol()").slice(0, 10) as Hex;
 const MOST_LETTERS = 32;
 
 /** What a token calls itself; undefined if it has no symbol. */
-async function readSymbol(token: Hex, at: PinnedReader): Promise<string | undefined> {
+export async function readSymbol(token: Hex, at: PinnedReader): Promise<string | undefined> {
   const [answer] = await readMany([{ target: token, data: SYMBOL }], at);
   return textOf(answer ?? "0x") || undefined;
 }

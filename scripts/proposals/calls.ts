@@ -1,32 +1,17 @@
-import { Interface } from "ethers";
+import type { Interface } from "ethers";
 import type { ProposalAction } from "../../committee/governance/proposals/snapshot.ts";
-import { conditionAbi, oracleAbi, votesAbi } from "../../committee/lib/abi.ts";
+import { conditionAbi, oracleAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../committee/market/chain-reader.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { contractAt, readOptionalViews, view } from "../../committee/market/views.ts";
+import { readSymbol } from "../../committee/pool/symbols.ts";
 import { printable } from "../assess/words.ts";
+import { AAVE, planReserve } from "./reserve.ts";
+import type { Expectation } from "./reserve.ts";
 import { ReviewError } from "./reviewer.ts";
 import type { Wish } from "./wishes.ts";
-
-const AAVE = new Interface([
-  "function ADDRESSES_PROVIDER() view returns (address)",
-  "function getConfiguration(address asset) view returns (uint256)",
-  "function getPoolConfigurator() view returns (address)",
-  "function getReservesList() view returns (address[])",
-  "function configureReserveAsCollateral(address asset, uint256 ltv, uint256 threshold, uint256 bonus)",
-  "function setBorrowCap(address asset, uint256 cap)",
-  "function setReserveFactor(address asset, uint256 share)",
-  "function setReserveFreeze(address asset, bool frozen)",
-  "function setSupplyCap(address asset, uint256 cap)",
-]);
-const SETTERS = {
-  borrowCap: "setBorrowCap",
-  reserveFactor: "setReserveFactor",
-  frozen: "setReserveFreeze",
-  supplyCap: "setSupplyCap",
-};
 
 interface Reserve {
   readonly asset: Hex;
@@ -38,6 +23,11 @@ export interface Calls {
   readonly actions: readonly ProposalAction[];
   /** Of the markets that the conditions name. */
   readonly names: Readonly<Record<string, string>>;
+}
+
+interface Plan extends Calls {
+  /** What must be true afterwards. */
+  readonly expected: readonly Expectation[];
 }
 
 const act = (target: Hex, abi: Interface, name: string, args: readonly unknown[]): ProposalAction => ({
@@ -55,7 +45,7 @@ export async function callsFor(
   pool: Hex,
   condition: Hex | undefined,
   at: PinnedReader,
-): Promise<Calls> {
+): Promise<Plan> {
   const [provider, list] = await readOptionalViews(
     ["ADDRESSES_PROVIDER", "getReservesList"].map((name) => view(AAVE, pool, name)),
     at,
@@ -63,21 +53,21 @@ export async function callsFor(
   if (provider === null || list === null)
     throw new ReviewError(`There is no Aave v3 pool at ${pool}: check --pool and --rpc.`);
   const assets = [...(list as Hex[])].map(lowerHex);
-  const symbols = await readOptionalViews(
-    assets.map((asset) => view(votesAbi, asset, "symbol")),
-    at,
+  const reserves = await Promise.all(
+    assets.map(async (asset) => ({ asset, symbol: (await readSymbol(asset, at)) ?? asset })),
   );
-  const reserves = assets.map((asset, i) => ({ asset, symbol: (symbols[i] as string | null) ?? asset }));
   const configurator = await contractAt(AAVE, provider as Hex, at)<Hex>("getPoolConfigurator");
   const byAsset = Map.groupBy(wishes, ({ asset, place }) => find(asset, place, reserves).asset);
-  const changes = [...byAsset].map(async ([asset, own]) =>
-    changesOf(asset, own, await contractAt(AAVE, pool, at)<bigint>("getConfiguration", asset)).map(
-      ([name, ...args]) => act(configurator, AAVE, name, [asset, ...args]),
+  const plans = await Promise.all(
+    [...byAsset].map(([asset, own]) =>
+      planReserve(own, { pool, configurator: lowerHex(configurator), asset }, at),
     ),
   );
-  const made = (await Promise.all(changes)).flat();
+  const made = plans.flatMap(({ steps }) =>
+    steps.map(([name, ...args]) => act(configurator, AAVE, name, args)),
+  );
   const { actions, names } = await conditionsOf(wishes, reserves, pool, condition, at);
-  return { actions: [...actions, ...made], names };
+  return { actions: [...actions, ...made], names, expected: plans.flatMap(({ expected }) => expected) };
 }
 
 function find(written: string, place: string, reserves: readonly Reserve[]): Reserve {
@@ -90,36 +80,8 @@ function find(written: string, place: string, reserves: readonly Reserve[]): Res
       `${place} names ${written}, and the pool has ${found.map(({ asset }) => asset).join(" and ")} of that name: write the address.`,
     );
   throw new ReviewError(
-    `${place} names ${written}, which the pool does not list. It lists ${printable(reserves.map(({ symbol }) => symbol).join(", "))}.`,
+    `${place} names ${printable(written)}, which the pool does not list. It lists ${printable(reserves.map(({ symbol }) => symbol).join(", "))}.`,
   );
-}
-
-/** Aave sets LTV, threshold and bonus together: those that no line names keep their value. */
-function changesOf(asset: Hex, wishes: readonly Wish[], packed: bigint): (readonly [string, ...unknown[]])[] {
-  const twice = wishes.find(({ parameter }, i) => wishes.findIndex((one) => one.parameter === parameter) < i);
-  if (twice)
-    throw new ReviewError(
-      `${twice.place} changes what an earlier line changes for ${asset}: keep one of them.`,
-    );
-  const wished = (name: Wish["parameter"]) => wishes.find(({ parameter }) => parameter === name);
-  const [ltv, threshold, bonus] = [wished("ltv"), wished("threshold"), wished("bonus")];
-  const now = (first: bigint): bigint => BigInt.asUintN(16, packed >> first);
-  const terms = [
-    ltv?.value ?? now(0n),
-    threshold?.value ?? now(16n),
-    bonus ? 100_00n + bonus.value : now(32n),
-  ] as const;
-  const line = ltv ?? threshold ?? bonus;
-  if (line && terms[0] > terms[1])
-    throw new ReviewError(
-      `${line.place} leaves the LTV at ${Number(terms[0]) / 100} %, above the liquidation threshold of ${Number(terms[1]) / 100} %: change both.`,
-    );
-  const others = wishes.flatMap(({ parameter, value }) =>
-    parameter in SETTERS
-      ? [[SETTERS[parameter as keyof typeof SETTERS], parameter === "frozen" ? value === 1n : value] as const]
-      : [],
-  );
-  return line ? [["configureReserveAsCollateral", ...terms], ...others] : others;
 }
 
 async function conditionsOf(

@@ -29,7 +29,11 @@ const reading = {
   },
   "from-block": { value: whole(0, Infinity), about: "where the search for proposals begins (default found)" },
   multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
-  cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps borrowers and published ABIs" },
+  cache: {
+    value: FOLDER,
+    default: ".breakwater/assess",
+    about: "keeps borrowers, a governor's events and published ABIs",
+  },
   json: { about: "one JSON object on standard output instead of text" },
 } as const;
 
@@ -99,7 +103,7 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
     send: { about: "propose it to the governor" },
     accept: {
       value: oneOf("CLASS", ["Elevated", "Strict"]),
-      about: "send it although the review gives this class",
+      about: "send it although the review gives this class, or the endpoint cannot simulate it",
     },
   },
   example: "lower-weth.txt --pool 0x… --governor 0x… --condition 0x… --key keystore://me.json --send",

@@ -1,11 +1,13 @@
-import { FunctionFragment, Interface } from "ethers";
+import { AbiCoder, FunctionFragment, Interface } from "ethers";
 import { z } from "zod";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address, faultsOf } from "../../committee/lib/schema.ts";
+import { printable } from "../assess/words.ts";
 import { ReviewError } from "./reviewer.ts";
 import type { Draft } from "./reviewer.ts";
+import { builderValue } from "./safe-values.ts";
+import type { Warn } from "./safe-values.ts";
 
 const BYTES = "must be bytes, 0x and an even number of hexadecimal digits";
 const bytes = z
@@ -20,19 +22,19 @@ const whole = z
 const call = z.object({
   to: address,
   value: whole.nullish(),
-  data: bytes.nullish(),
+  data: bytes.or(z.literal("")).nullish(),
   /** Safe's: 1 is a delegatecall. */
   operation: z.literal([0, 1, "0", "1"], "must be 0 or 1").optional(),
   contractMethod: z
     .object({ name: z.string(), inputs: z.array(z.looseObject({ name: z.string(), type: z.string() })) })
     .nullish(),
-  contractInputsValues: z.record(z.string(), z.string()).nullish(),
+  contractInputsValues: z.record(z.string(), z.unknown()).nullish(),
 });
 const calls = z.array(call, "must be a list of calls").min(1, "must list a call").optional();
 
 /** `calls.json` as `deploy` and `propose` write it, and the file of Safe's Transaction Builder. */
 const schema = z.object({
-  chainId: whole.optional(),
+  chainId: whole.nullish(),
   executor: address.optional(),
   description: z.string().optional(),
   calls,
@@ -41,14 +43,13 @@ const schema = z.object({
     .object({
       name: z.string().nullish(),
       description: z.string().nullish(),
-      createdFromSafeAddress: address.or(z.literal("")).nullish(),
+      createdFromSafeAddress: address.nullish().catch(null),
     })
     .optional(),
 });
 
 export interface DraftFile extends Draft {
   readonly chainId: number | undefined;
-  readonly executor: Hex | undefined;
 }
 
 /** Throws a sentence that names the place of each fault. */
@@ -64,57 +65,83 @@ export function readDraftFile(file: string): DraftFile {
   if (read.data.calls && read.data.transactions)
     throw new ReviewError(`${file} has both "calls" and "transactions": keep one.`);
   const { chainId, executor, description, meta } = read.data;
+  const warnings = new Set<string>();
+  const actions = listed.map((one, i) =>
+    toAction(one, `Call ${i + 1} of ${file}`, (surprise) => {
+      if (read.data.transactions)
+        warnings.add(`Safe's Transaction Builder may surprise at call ${i + 1}: ${surprise}.`);
+    }),
+  );
   return {
-    chainId: chainId === undefined ? undefined : Number(chainId),
-    executor: executor ?? (meta?.createdFromSafeAddress || undefined),
+    actions,
+    warnings: [...warnings],
+    chainId: chainId == null ? undefined : Number(chainId),
+    executor: executor ?? meta?.createdFromSafeAddress ?? undefined,
     // The Builder names every batch, and a name alone says nothing of the calls.
     description: description ?? (meta?.description ? `${meta.name ?? ""}\n${meta.description}` : null),
-    actions: listed.map((one, i) => toAction(one, `Call ${i + 1} of ${file}`)),
   };
 }
 
-function toAction(given: z.output<typeof call>, place: string): Draft["actions"][number] {
-  const { to, value, data, operation, contractMethod: method, contractInputsValues: values } = given;
-  const base = {
-    target: to,
-    value: value ?? 0n,
-    encoding: "selector",
-    delegatecall: Number(operation) === 1,
-  } as const;
-  // The Builder sends `data` where it is given, whatever function the file shows beside it.
-  const isWritten = data != null && data !== "0x";
-  if (method == null || /^(receive|fallback)$/.test(method.name)) {
+type Call = z.output<typeof call>;
+
+function toAction(given: Call, place: string, warn: Warn): Draft["actions"][number] {
+  const { to, value, data, operation, contractMethod: method } = given;
+  const delegatecall = Number(operation) === 1;
+  if (delegatecall)
+    warn("it sends a plain call, and only other tools send the delegatecall that is reviewed here");
+  const base = { target: to, value: value ?? 0n, encoding: "selector", delegatecall } as const;
+  if (method == null || /^(receive|fallback|)$/.test(method.name)) {
     if (data === undefined && !value)
       throw new ReviewError(`${place} has no "data" and sends nothing: add its calldata as "data".`);
-    return { ...base, signature: null, calldata: data ?? "0x" };
+    return { ...base, signature: null, calldata: data || "0x" };
   }
+  // The Builder sends any `data` that is not empty text, whatever function the file shows beside it.
+  if (data === "0x") {
+    warn(`it sends the empty "data", and does not call the function beside it`);
+    return { ...base, signature: null, calldata: data };
+  }
+  if (!data) return { ...base, ...encode(given, place, warn) };
   try {
-    const fragment = FunctionFragment.from({ type: "function", stateMutability: "payable", ...method });
-    const args = () =>
-      fragment.inputs.map(({ name, baseType }, i) => valueOf(values?.[name || String(i)], baseType));
-    const calldata = isWritten
-      ? data
-      : lowerHex(new Interface([fragment]).encodeFunctionData(fragment, args()));
-    return { ...base, signature: fragment.format(), calldata };
-  } catch (error) {
-    throw new ReviewError(
-      `${place} has values that do not fit its function: correct "contractInputsValues".`,
-      error,
-    );
+    const shown = encode(given, place, () => undefined);
+    if (shown.calldata !== data) warn(`it sends "data", which differs from the values beside it`);
+  } catch {
+    // Values that cannot be encoded claim nothing.
+  }
+  return { ...base, signature: fragmentOf(method)?.format() ?? null, calldata: data };
+}
+
+/** Null if the Builder would hash another signature than Solidity does, or none. */
+function fragmentOf(method: Call["contractMethod"]): FunctionFragment | null {
+  try {
+    const fragment = FunctionFragment.from({ ...method, type: "function", stateMutability: "payable" });
+    return /"type":"u?int["[]/.test(JSON.stringify(method)) ? null : fragment;
+  } catch {
+    return null;
   }
 }
 
-/** The Builder writes every value as text, and lists with or without quotes around what is in them. */
-function valueOf(text: string | undefined, type: string): unknown {
-  if (text === undefined) throw new RangeError("A value is missing.");
-  if (type === "array" || type === "tuple")
-    return JSON.parse(
-      text.replaceAll(/"(?:[^"\\]|\\.)*"|(-?\b(?:0x[0-9a-f]*|\d+)\b)/gi, (all, bare?: string) =>
-        bare ? `"${bare}"` : all,
-      ),
-      (_, value: unknown) => (value === "true" || value === "false" ? value === "true" : value),
+function encode({ contractMethod, contractInputsValues }: Call, place: string, warn: Warn) {
+  const refuse = (what: string, cause?: unknown): never => {
+    throw new ReviewError(
+      `${place} has values that do not fit its function: ${what}. Correct the file: the Transaction Builder would not send what it says.`,
+      cause,
     );
-  if (type !== "bool") return type === "string" ? text : text.trim();
-  if (!/^(true|false|0|1)$/i.test(text.trim())) throw new RangeError("A switch is neither on nor off.");
-  return /^(true|1)$/i.test(text.trim());
+  };
+  const fragment =
+    fragmentOf(contractMethod) ?? refuse('"contractMethod" has a type that the ABI does not have');
+  const args = fragment.inputs.map((input, i) => {
+    const name = input.name || String(i);
+    try {
+      const value = builderValue(input, contractInputsValues?.[name], warn);
+      AbiCoder.defaultAbiCoder().encode([input], [value]);
+      return value;
+    } catch (error) {
+      const why = error instanceof RangeError && !("code" in error) ? error.message : `is no ${input.type}`;
+      return refuse(`"${printable(name)}" in "contractInputsValues" ${why}`, error);
+    }
+  });
+  return {
+    signature: fragment.format(),
+    calldata: lowerHex(new Interface([fragment]).encodeFunctionData(fragment, args)),
+  };
 }

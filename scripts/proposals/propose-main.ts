@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { computeAddress } from "ethers";
 import type { SigningKey } from "ethers";
-import { bravoAbi } from "../../committee/governance/bravo.ts";
+import { bravoAbi } from "../../committee/governance/dialects.ts";
 import { readNumber } from "../../committee/governance/dao.ts";
 import type { Dao } from "../../committee/governance/dao.ts";
 import { reasonOf } from "../../committee/governance/proposals/score.ts";
@@ -16,6 +16,7 @@ import * as sending from "../deploy/chain.ts";
 import { forSafe } from "../deploy/safe-file.ts";
 import { callsFor } from "./calls.ts";
 import type { ProposeOptions } from "./commands.ts";
+import { assertOutcome } from "./reserve.ts";
 import { ReviewError, openReviewer } from "./reviewer.ts";
 import type { Draft, Review } from "./reviewer.ts";
 import { asMarkdown, asText } from "./text.ts";
@@ -36,7 +37,12 @@ export async function main(options: ProposeOptions): Promise<void> {
   try {
     const reviewer = await openReviewer(chain, lowerHex(governor ?? safe ?? ""), options);
     const dao = await reviewer.read();
-    const { actions, names } = await callsFor(wishes, lowerHex(options.pool), options.condition, dao.at);
+    const { actions, names, expected } = await callsFor(
+      wishes,
+      lowerHex(options.pool),
+      options.condition,
+      dao.at,
+    );
     const [draft, proposer] = [{ description, actions }, governor && (safe ?? (key && computeAddress(key)))];
     const { reverts, ...told } = await reviewer.reviewDraft(
       draft,
@@ -49,6 +55,7 @@ export async function main(options: ProposeOptions): Promise<void> {
       throw new ReviewError(
         `A call reverts: check the values, and that ${dao.timelock ?? dao.config.governor} is an admin of the pool. Nothing was written or sent.`,
       );
+    await assertOutcome(expected, draft, dao, options.accept !== undefined);
     const propose = governor === undefined ? null : await proposalFor(draft, dao);
     const files =
       out === undefined ? [] : write(out, { draft, review, propose, dao, chainId: chain.chainId, safe });

@@ -1,14 +1,10 @@
-import type { Dao } from "../../committee/governance/dao.ts";
-import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
-import { governorAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/market/chain-reader.ts";
-import { readOptionalViews, view } from "../../committee/market/views.ts";
-import { VOTE_STATES } from "../../committee/page/types.ts";
 import type { PageState } from "../../committee/page/types.ts";
 import { openChain } from "../assess/chain/open.ts";
 import type { Chain } from "../assess/chain/open.ts";
 import { say } from "../assess/progress.ts";
+import { choose } from "./choose.ts";
 import type { ReviewOptions } from "./commands.ts";
 import { readDraftFile } from "./draft-file.ts";
 import type { DraftFile } from "./draft-file.ts";
@@ -21,6 +17,10 @@ interface Reviews {
   readonly chainId: number | null;
   readonly block: Block | null;
   readonly proposals: readonly Review[];
+  /** Why proposals may be under way that are not among these. */
+  readonly missing?: string;
+  /** What "none is under way" rests on. */
+  readonly searched?: string;
 }
 
 export async function main(options: ReviewOptions): Promise<void> {
@@ -29,20 +29,23 @@ export async function main(options: ReviewOptions): Promise<void> {
   try {
     const offline = { chainId: null, block: null, proposals: draft && !chain ? [reviewCalls(draft)] : [] };
     const review = chain ? await reviewerOf(chain, draft, options) : () => Promise.resolve(offline);
-    const reviews = await review();
+    const reviews: Reviews = await review();
+    const { missing, proposals } = reviews;
+    if (missing !== undefined && proposals.length === 0) throw new ReviewError(missing);
     if (options.page) await serve(reviews, review, options.port ?? 0);
     else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
+    if (missing !== undefined && !options.page) throw new ReviewError(missing);
   } finally {
     chain?.rpc.close();
   }
 }
 
-const toJson = ({ chainId, block, proposals }: Reviews): string =>
-  `${JSON.stringify({ chainId, block: block && Number(block.number), proposals })}\n`;
+const toJson = ({ chainId, block, proposals, missing }: Reviews): string =>
+  `${JSON.stringify({ chainId, block: block && Number(block.number), proposals, missing })}\n`;
 
-const toText = ({ proposals }: Reviews, isMarkdown: boolean): string =>
+const toText = ({ proposals, searched = "" }: Reviews, isMarkdown: boolean): string =>
   proposals.length === 0
-    ? "No proposal is under way. Name the id of an earlier one to review it.\n"
+    ? `No proposal is under way${searched}. Name the id of an earlier one to review it.\n`
     : proposals.map(isMarkdown ? asMarkdown : asText).join("\n\n");
 
 async function reviewerOf(
@@ -63,36 +66,16 @@ async function reviewerOf(
   const reviewer = await openReviewer(chain, lowerHex(acting), options);
   return async () => {
     const dao = await reviewer.read();
+    const place = { chainId, block: dao.block };
+    const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
+    if (draft) return { ...place, proposals: [await reviewer.reviewDraft(draft, { ...dao, timelock })] };
+    const { chosen, ...doubts } = await choose(dao, options.id, options["from-block"]);
+    // The endpoint may have kept events to itself, and another one should not inherit the gap.
+    if (doubts.missing !== undefined) reviewer.log?.forget();
     const proposals: Review[] = [];
-    const executor = options.executor && lowerHex(options.executor);
-    if (draft)
-      proposals.push(await reviewer.reviewDraft(draft, { ...dao, timelock: executor ?? dao.timelock }));
-    else
-      for (const one of await choose(dao, options.id))
-        proposals.push(await reviewer.reviewProposal(one, dao));
-    return { chainId, block: dao.block, proposals };
+    for (const one of chosen) proposals.push(await reviewer.reviewProposal(one, dao));
+    return { ...place, proposals, ...doubts };
   };
-}
-
-const UNDER_WAY: ReadonlySet<string | undefined> = new Set(["pending", "active", "succeeded", "queued"]);
-
-async function choose(
-  { history, config: { governor }, at }: Dao,
-  id: bigint | undefined,
-): Promise<readonly CreatedProposal[]> {
-  if (id !== undefined) {
-    const named = history.proposals.filter((one) => one.id === id);
-    if (named.length > 0) return named;
-    const newest = history.proposals.at(-1);
-    const hint = newest ? `Its newest is ${newest.id}` : "It has none in the blocks that were searched";
-    throw new ReviewError(`${governor} has no proposal ${id}. ${hint}: check the id and --from-block.`);
-  }
-  const open = history.proposals.filter((one) => !history.executed.has(one.id));
-  const states = await readOptionalViews(
-    open.map((one) => view(governorAbi, governor, "state", [one.id])),
-    at,
-  );
-  return open.filter((_, i) => states[i] === null || UNDER_WAY.has(VOTE_STATES[Number(states[i])]));
 }
 
 /** The page asks often, and a review takes many requests. */
@@ -125,7 +108,8 @@ async function serve(first: Reviews, review: () => Promise<Reviews>, port: numbe
   await server.close();
 }
 
-const stateOf = ({ chainId, block, proposals }: Reviews): PageState => ({
+const stateOf = ({ chainId, block, proposals, missing }: Reviews): PageState => ({
+  ...(missing !== undefined && { missingVotes: missing }),
   chainId: chainId ?? 0,
   block: {
     number: Number(block?.number ?? 0),

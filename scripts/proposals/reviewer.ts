@@ -3,6 +3,7 @@ import { ZeroHash, toBeHex } from "ethers";
 import type { GovernorConfig } from "../../committee/config.ts";
 import { readDao } from "../../committee/governance/dao.ts";
 import type { Dao } from "../../committee/governance/dao.ts";
+import { historyOf } from "../../committee/governance/governor-log.ts";
 import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
 import { readPayload, withinLimits } from "../../committee/governance/payload.ts";
 import { EXAMPLE_BANDS, classOf, scoreProposal } from "../../committee/governance/proposals/score.ts";
@@ -24,7 +25,8 @@ import type { Governor } from "../../committee/page/vote.ts";
 import { hasCode } from "../assess/chain/open.ts";
 import type { Chain } from "../assess/chain/open.ts";
 import type { ReadingOptions } from "./commands.ts";
-import { bookReaderOf, cacheIn, openLog } from "./sources.ts";
+import { openLog } from "./events.ts";
+import { bookReaderOf, cacheIn } from "./sources.ts";
 
 /** A proposal or a draft cannot be reviewed or made. */
 export class ReviewError extends BreakwaterError<"REVIEW_REFUSED"> {
@@ -38,6 +40,10 @@ export interface Draft {
   /** Null where the file has no text. */
   readonly description: string | null;
   readonly actions: readonly ProposalAction[];
+  /** Who makes the calls, if the file says. */
+  readonly executor?: Hex | undefined;
+  /** Where the tool that sends the file sends something else than the file seems to say. */
+  readonly warnings?: readonly string[];
 }
 
 export type Review = VoteState & Required<Pick<VoteState, "review">> & Pick<ProposalScore, "contributions">;
@@ -74,17 +80,25 @@ const textOf = ({ description }: Draft) => ({
   title: description === null ? "Draft" : titleOf(description),
 });
 
+const warningsOf = ({ warnings = [] }: Draft) => (warnings.length > 0 ? { warnings } : {});
+
 /** Without a chain nothing is simulated, and no old value is known. */
 export function reviewCalls(draft: Draft): Review {
   const actions =
     withinLimits(draft.actions)?.map((action) => ({ ...action, value: String(action.value) })) ?? null;
+  const { executor } = draft;
   const snapshot = draftSnapshot({
     dao: "Draft",
     actions,
+    ...(executor && { accounts: { governor: executor, executor, treasury: [] } }),
     observedAt: Math.floor(Date.now() / 1_000),
     ...textOf(draft),
   });
-  return judged(voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), snapshot, null);
+  return judged(
+    { ...voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), ...warningsOf(draft) },
+    snapshot,
+    null,
+  );
 }
 
 /** A node's default. */
@@ -101,7 +115,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     throw new ReviewError(
       `There is no contract at ${governor} on chain ${chainId}: check --governor and --rpc.`,
     );
-  const log = isGovernor ? await openLog(chain, governor, options["from-block"]) : null;
+  const log = isGovernor ? await openLog(chain, governor, options) : null;
   const simulate = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options));
   const cache = cacheIn(join(options.cache, "published.json"));
   const published =
@@ -114,11 +128,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     const { block, at: pinned } = await chain.pin();
     const at = { ...pinned, reader: rpc };
     const [name] = await readOptionalViews([view(governorAbi, governor, "name")], at);
-    const history = (await log?.read(block, signal)) ?? {
-      proposals: [],
-      votes: [],
-      executed: new Set<bigint>(),
-    };
+    const history = (await log?.read(block, signal)) ?? historyOf([]);
     const config: GovernorConfig = {
       governor,
       name: typeof name === "string" && name !== "" ? name.slice(0, 60) : governor,
@@ -152,7 +162,9 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       governor,
       marketIdOf(chainId, MARKET_KIND.Proposal, governor, toBeHex(proposal.id, 32)),
     );
-    return judged((await readVote(vote, snapshot, terms, dao.at)) ?? vote, snapshot, terms.bands, degraded);
+    const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
+    const live = (await readVote(vote, snapshot, terms, dao.at)) ?? unknown;
+    return judged({ ...live, token: dao.votesAt }, snapshot, terms.bands, degraded);
   }
 
   async function reviewDraft(
@@ -169,7 +181,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     const snapshot = draftSnapshot({
       dao: config.name,
       observedAt: Number(block.timestamp),
-      power: await readPower({ voteStart: times.now }, null, dao),
+      power: await readPower({ id: 0n, voteStart: times.now }, null, dao),
       treasury: dao.treasury && [...dao.treasury],
       ...(proposer && { proposer: { address: proposer } }),
       ...textOf(draft),
@@ -177,11 +189,12 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     });
     const vote = {
       ...voteOf(snapshot, governor, ZeroHash as Hex),
+      ...warningsOf(draft),
       conditions: await readConditions(snapshot, at),
     };
     const { bands } = await readGovernor(governor, block, at);
     return { ...judged(vote, snapshot, bands), reverts: snapshot.simulation?.reverts != null };
   }
 
-  return { read, reviewProposal, reviewDraft };
+  return { read, reviewProposal, reviewDraft, log };
 }

@@ -1,12 +1,13 @@
-import type { ConditionState } from "../../committee/page/types.ts";
-import { dollars, percent, sentence } from "../../committee/lib/words.ts";
+import { conditionInWords, percent, sentence, usd, withRiskNames } from "../../committee/lib/words.ts";
 import { printable } from "../assess/words.ts";
 import type { Review } from "./reviewer.ts";
 
 /** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
-export function verdictOf({ review, unchecked = [] }: Review): string {
+export function verdictOf({ review, unchecked = [], warnings = [], conditions = [] }: Review): string {
   const score = `The rules give it ${percent(review.scoreBps)}`;
   if (review.class !== "Low") return `${review.class}. ${score}.`;
+  if (warnings.length > 0 || conditions.some(({ fault }) => fault))
+    return `Low, but read the warnings. ${score}.`;
   return unchecked.length === 0
     ? `Low. ${score}, and all of it was checked.`
     : `Low, but not all of it was checked. ${score}.`;
@@ -18,35 +19,38 @@ function gateOf({ risk }: Review): string[] {
   return [`The gate has it as ${risk.class}${risk.isFinal ? "" : ", until a score fixes its class"}.`];
 }
 
-const conditionOf = ({ marketId, belowBps, nowBps, holds }: ConditionState): string =>
-  `The score of ${marketId} must be below ${percent(belowBps)}. ${nowBps === null ? "There is no fresh score now" : `It is ${percent(nowBps)} now`}: the condition ${holds ? "holds" : "fails"}.`;
-
 function votesOf({ id, state, tally }: Review): string[] {
   const whole = (votes: string): string =>
     (BigInt(votes) / 10n ** BigInt(tally.decimals)).toLocaleString("en-US");
   const needed = tally.needed === null ? "" : `; the quorum is ${whole(tally.needed)}`;
-  return id === "draft"
-    ? []
-    : [`It is ${state}: ${whole(tally.for)} votes for, ${whole(tally.against)} against${needed}.`];
+  const stage = state === "unknown" ? "Its state is not known" : `It is ${state}`;
+  const count = tally.isUnknown
+    ? "the governor does not tell its votes"
+    : `${whole(tally.for)} votes for, ${whole(tally.against)} against`;
+  return id === "draft" ? [] : [`${stage}: ${count}${needed}.`];
 }
 
 /** Calls that are listed one by one. */
 const MOST_CALLS = 40;
 
 function sectionsOf(vote: Review): readonly (readonly [string, readonly string[]])[] {
-  const { does, why, unchecked = [], conditions = [], loans, calls } = vote;
+  const { does, why, unchecked = [], conditions = [], warnings = [], loans, calls } = vote;
   const room = (loans ?? []).map(({ pool, loans: count, dueLoans, borrowableUsd }) => {
-    const change = `${dollars(Math.abs(borrowableUsd))} ${borrowableUsd < 0 ? "less" : "more"}`;
-    return `Of the ${count} loans of ${pool}, ${dueLoans} could be liquidated at once. Their owners could borrow ${change}.`;
+    const change =
+      borrowableUsd === 0
+        ? "as much as now"
+        : `${usd(Math.abs(borrowableUsd))} ${borrowableUsd < 0 ? "less" : "more"}`;
+    return `Loans of ${pool} that could be liquidated at once: ${dueLoans} of ${count}. Borrowers could take ${change}.`;
   });
   const listed = calls
     .slice(0, MOST_CALLS)
     .map(({ path, words, problems }) => [`Call ${path}: ${words}`, ...problems].join(" "));
   const more = calls.length > MOST_CALLS ? [`${calls.length - MOST_CALLS} more: --json has them all.`] : [];
   const sections = [
+    ["Warnings", warnings],
     ["What it changes, the worst first", does],
     ["Not checked", unchecked],
-    ["Conditions", conditions.map(conditionOf)],
+    ["Conditions", conditions.map(conditionInWords)],
     ["Loans", room],
     ["What raises the score", why.map(sentence)],
     ["Calls", [...listed, ...more]],
@@ -57,7 +61,14 @@ function sectionsOf(vote: Review): readonly (readonly [string, readonly string[]
 function linesOf(vote: Review, escape: (text: string) => string) {
   const { id, dao, title, names, proposer } = vote;
   const named = (text: string): string =>
-    escape(printable(text.replaceAll(/0x[0-9a-f]{40}(?:[0-9a-f]{24})?\b/g, (hex) => names[hex] ?? hex)));
+    escape(
+      printable(
+        withRiskNames(text, vote.conditions).replaceAll(
+          /0x[0-9a-f]{40}(?:[0-9a-f]{24})?\b/g,
+          (hex) => names[hex] ?? hex,
+        ),
+      ),
+    );
   const isDraft = id === "draft";
   return {
     title: escape(printable(title.slice(0, 200) || "No title")),

@@ -21,7 +21,7 @@ export interface Wish {
   readonly place: string;
   /** A symbol or an address, as it was written. */
   readonly asset: string;
-  readonly parameter: (typeof PARAMETERS)[keyof typeof PARAMETERS] | "frozen";
+  readonly parameter: (typeof PARAMETERS)[keyof typeof PARAMETERS] | "frozen" | "restored";
   /** Bps, whole tokens, or 0 and 1. */
   readonly value: bigint;
   readonly condition: { readonly asset: string; readonly belowBps: bigint } | null;
@@ -34,9 +34,10 @@ export interface Wishes {
 }
 
 const NAMES = Object.keys(PARAMETERS).join("|");
-const ASSET = String.raw`([\w.+-]+?)`;
+const ASSET = String.raw`(\S+?)`;
 const SETTING = new RegExp(String.raw`^(?:set )?${ASSET}(?:'s)? (${NAMES}) to (.+)$`, "i");
 const SWITCH = new RegExp(`^(freeze|unfreeze) ${ASSET}$`, "i");
+const RESTORE = new RegExp(`^(restore) ${ASSET}(?:'s)? LTV$`, "i");
 const CONDITION = new RegExp(String.raw`^(?:its|${ASSET}(?:'s)?) score is below (.+)$`, "i");
 const EXAMPLE = `write it like "WETH's LTV to 78 % if its score is below 30 %", or begin it with > to make it text`;
 const MOST_BYTES = 2 ** 20;
@@ -66,13 +67,14 @@ export function readWishes(file: string): Wishes {
 function readLine(line: string, place: string): Wish {
   const [change = "", when, ...more] = line.split(/,? if /i);
   const [, asset, name, amount = ""] = SETTING.exec(change) ?? [];
-  const [, verb, switched] = SWITCH.exec(change) ?? [];
+  const [, verb, switched] = SWITCH.exec(change) ?? RESTORE.exec(change) ?? [];
   const [matched, scored, bound = ""] = CONDITION.exec(when ?? "") ?? [];
   const named = asset ?? switched;
   if (named === undefined || more.length > 0 || (when !== undefined && matched === undefined))
     throw new ReviewError(`${place}, "${printable(line.slice(0, 80))}", is not understood: ${EXAMPLE}.`);
   const condition = matched === undefined ? null : { asset: scored ?? named, belowBps: bpsOf(bound, place) };
   const whole = { place, asset: named, condition };
+  if (verb?.toLowerCase() === "restore") return { ...whole, parameter: "restored", value: 1n };
   if (name === undefined)
     return { ...whole, parameter: "frozen", value: verb?.toLowerCase() === "freeze" ? 1n : 0n };
   const parameter = PARAMETERS[name.toLowerCase() as keyof typeof PARAMETERS];

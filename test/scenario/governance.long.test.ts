@@ -80,9 +80,9 @@ describe("Six proposals that the running committee scores", function () {
       told.result.proposals.find((one) => one.key === key)!.gated.sentences.join("\n");
     expect(sentencesOf("hidden"))
       .to.match(/it lets \d+\.\d % of the treasury's value leave/)
-      .and.to.include("the text says nothing of value that leaves");
+      .and.to.include("the text does not mention the payment");
     expect(sentencesOf("takeover")).to.include("with the role PROPOSER_ROLE");
-    expect(sentencesOf("loan")).to.include("holders have new power for 175.0 % of the quorum");
+    expect(sentencesOf("loan")).to.include("175.0 % of the votes needed for a quorum changed hands");
     expect(said()).to.include("it gives the raider power over the timelock with the role PROPOSER_ROLE");
   });
 });

@@ -6,6 +6,7 @@ import { merkleLeaf } from "../../lib/merkle.ts";
 import { CALIBRATION, weightOf } from "./calibration.ts";
 import type { Calibration } from "./calibration.ts";
 import { accountOf } from "./effects/list.ts";
+import { SERIOUS } from "./effects/parameters.ts";
 import type { Finding, ReadProposal } from "./rules/rule.ts";
 import { RULES } from "./rules/rules.ts";
 import type { RuleId } from "./rules/rules.ts";
@@ -50,10 +51,25 @@ export function findingsOf(proposal: ReadProposal): Findings {
   return Object.fromEntries(RULES.map(({ id, judge }) => [id, judge(proposal)])) as unknown as Findings;
 }
 
+/** The rules that weigh what the calls do. */
+const OF_CALLS: readonly RuleId[] = ["control", "hidden-call", "outflow", "dangerous-setting"];
+
+/**
+ * A large honest proposal has several moderate findings: a new market brings a price source, a payment and an unknown call.
+ * While no finding about its calls is worse than moderate, only the worst of them counts.
+ */
+function isCovered(rule: RuleId, findings: Findings): boolean {
+  const severityOf = (one: RuleId): number => findings[one]?.severity ?? 0;
+  const worst = OF_CALLS.reduce((a, b) => (severityOf(b) > severityOf(a) ? b : a));
+  return OF_CALLS.includes(rule) && rule !== worst && severityOf(worst) <= SERIOUS;
+}
+
 /** 10_000 (1 - product of exp(-weight x severity)) over the rules that do not abstain: a noisy-or, whole bps. */
 export function combine(findings: Findings, calibration: Calibration): ProposalScore {
-  const evidence = RULES.map(
-    (rule) => (findings[rule.id]?.severity ?? 0) * weightOf(rule, calibration.rates[rule.id]),
+  const evidence = RULES.map((rule) =>
+    isCovered(rule.id, findings)
+      ? 0
+      : (findings[rule.id]?.severity ?? 0) * weightOf(rule, calibration.rates[rule.id]),
   );
   const sum = evidence.reduce((total, nats) => total + nats, 0);
   const scoreBps = Math.round(10_000 * -Math.expm1(-sum));

@@ -40,6 +40,8 @@ const action = z.strictObject({
 const contract = z.strictObject({
   /** Null where it was not looked up. */
   hasCode: known(flag),
+  /** Set on an account without code of its own that runs a contract's (EIP-7702). */
+  delegates: flag.optional(),
   verified: known(flag),
   ageDays: known(days),
   /** Whether its code can be another one at execution: deployed by CREATE2 or by a contract that was, and able to selfdestruct. */
@@ -103,6 +105,14 @@ const loans = z.strictObject({
   borrowableUsd: usd,
 });
 
+const rebuilt = z.strictObject({
+  target: address,
+  /** Whether the new implementation is the old one's code with other constants. */
+  isSameCode: flag,
+  /** Whether every configurator that builds it names the DAO's executor as its governor. */
+  isGoverned: flag,
+});
+
 /** What its calls did when they were made at the block, from the timelock's address, and thrown away. */
 const simulation = z.strictObject({
   /** The call that reverts now, 1 for the first, and the beginning of its revert data. None of them takes effect then. */
@@ -128,6 +138,10 @@ const simulation = z.strictObject({
   /** What the calls' events tell. Not every endpoint gives them, so no rule reads them. */
   events: z.array(change, { error: "must be a list of changes" }).optional(),
   loans: z.array(loans, { error: "must be a list of pools" }).optional(),
+  /** Targets of calls that have no code now, and have it afterwards. */
+  created: z.array(address, { error: "must be a list of addresses" }).optional(),
+  /** Markets of Compound v3 that the calls rebuild. */
+  rebuilt: z.array(rebuilt, { error: "must be a list of markets" }).optional(),
   /** Lending markets whose terms change and whose loans were not read. */
   unreadLoans: z.array(address, { error: "must be a list of addresses" }).optional(),
 });
@@ -163,6 +177,8 @@ const fieldsSchema = z.strictObject({
   }),
   /** Null where they were not recorded. */
   actions: z.array(action, { error: "must be a list of actions" }).nullable(),
+  /** The contract that decides the calls from the votes, where the proposal lists none. */
+  module: address.optional(),
   contracts: z.record(address, contract).default({}),
   timing: z.strictObject({
     createdAt: moment,
@@ -265,9 +281,9 @@ function checkProposal(
   refuse((earliestExecution ?? createdAt) < createdAt, ["timing", "earliestExecution"], early);
   refuse(observedAt < createdAt, ["observedAt"], early);
   const voters = new Set<string>();
-  for (const [index, { voter, castAt }] of votes?.entries() ?? []) {
+  for (const [index, { voter, support, castAt }] of votes?.entries() ?? []) {
     refuse(castAt > observedAt, ["votes", index, "castAt"], "lies after observedAt");
-    refuse(voters.has(voter), ["votes", index, "voter"], `${voter} has voted already`);
-    voters.add(voter);
+    refuse(voters.has(`${voter} ${support}`), ["votes", index, "voter"], `${voter} has voted already`);
+    voters.add(`${voter} ${support}`);
   }
 }

@@ -64,6 +64,8 @@ const READERS = new Map(
 /** Where `eth_simulateV1` logs moved ether. */
 const ETHER_LOG = `0x${"e".repeat(40)}`;
 const MOST_EVENTS = 200;
+/** The most that reth allows a simulated block. */
+const BLOCK_GAS = 50_000_000n;
 
 type Answer = readonly {
   readonly calls: readonly { readonly status: string; readonly logs?: readonly Log[] }[];
@@ -80,14 +82,15 @@ export async function readEvents(
 ): Promise<Change[] | null> {
   const paid = calls.reduce((total, { value }) => total + value, 0n);
   const block = {
-    blockOverrides: { gasLimit: quantity(GAS * BigInt(calls.length + 1)) },
+    blockOverrides: { gasLimit: quantity(BLOCK_GAS) },
     stateOverrides: brought === 0n ? {} : { [from]: { balance: quantity(paid) } },
     calls: calls.map(({ target: to, value, data }) => ({
       from,
       to,
       data,
       value: quantity(value),
-      gas: quantity(GAS),
+      // Without a limit of its own, a call gets a share of the block's.
+      ...(GAS * BigInt(calls.length) <= BLOCK_GAS && { gas: quantity(GAS) }),
     })),
   };
   const request = [{ blockStateCalls: [block], traceTransfers: true }, blockHash];

@@ -70,9 +70,10 @@ async function bookOf(
   return (book?.sources.get(reader.config.pool) as AaveBook | undefined) ?? null;
 }
 
-/** Values each loan by the pool's terms, modes and prices before and after the calls. */
-export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise<LoansEffect> {
+/** Values each loan by the pool's terms, modes and prices before and after the calls. Null if one of them cannot be read. */
+export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise<LoansEffect | null> {
   const [old, next] = [await readRules(pool, book, run.before), await readRules(pool, book, run.after)];
+  if (old === null || next === null) return null;
   const loans = [...book.accounts.values()].map((account) => {
     const [before, after] = [accountData(old, account), accountData(next, account)];
     return {
@@ -92,7 +93,7 @@ export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise
   };
 }
 
-async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"]): Promise<Rules> {
+async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"]): Promise<Rules | null> {
   const addressAt = async (target: Hex, name: string) =>
     toAddress(wordOf((await ask([question(target, name)]))[0]) ?? 0n);
   const oracle = await addressAt(await addressAt(pool, "ADDRESSES_PROVIDER()"), "getPriceOracle()");
@@ -108,6 +109,12 @@ async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"
       parts.map((part) => question(pool, `getEModeCategory${part}(uint8)`, id)),
     ),
   );
+  // A reserve that had no price has none to lose, and pools before v3.6 lack the last bitmap.
+  const isUnread =
+    rules.reserves.some(
+      ({ price }, i) => price > 0n && (ofAssets[2 * i] == null || ofAssets[2 * i + 1] == null),
+    ) || ofModes.some((answer, i) => answer === null && i % 3 < 2);
+  if (isUnread) return null;
   const reserves = rules.reserves.map((reserve, i) => {
     const [packed, price] = [wordOf(ofAssets[2 * i]) ?? 0n, wordOf(ofAssets[2 * i + 1]) ?? 0n];
     return {

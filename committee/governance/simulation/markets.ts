@@ -57,7 +57,7 @@ const addressesIn = (answer: Hex | null | undefined): Hex[] =>
   answer == null || (answer.length - 2) % 64 !== 0 ? [] : wordsOf(answer).slice(2).map(toAddress);
 
 /** Aave's packed configuration (ReserveConfiguration.sol): the first bit of each field, and how many it has. */
-const CONFIGURATION = {
+export const CONFIGURATION = {
   ltv: bits(0, 16),
   threshold: bits(16, 16),
   bonus: bits(32, 16),
@@ -75,7 +75,7 @@ const CONFIGURATION = {
   debtCeiling: bits(212, 40),
 };
 const RATES = { optimalUse: word(0), baseRate: word(1), slope: word(2), steepSlope: word(3) };
-const EMODES = Array.from({ length: 255 }, (_, i) => i + 1);
+export const EMODES = Array.from({ length: 255 }, (_, i) => i + 1);
 const BITMAPS = { eModeCollateral: "Collateral", eModeBorrowable: "Borrowable", eModeLtvZero: "Ltvzero" };
 /** A price may pass through several adapters, and a list of 128 assets is as many cold slots. */
 const MUCH_GAS = 1_000_000;
@@ -120,6 +120,9 @@ async function readAave(
   const newOracle = addressIn(next[2]) ?? oracle;
   const ofAsset = (asset: Hex): Probe[] => [
     probe(question(pool, "getConfiguration(address)", asset), configurator, asset, CONFIGURATION),
+    probe(question(configurator, "getPendingLtv(address)", asset), configurator, asset, {
+      parkedLtv: word(),
+    }),
     probe(question(oracle, "getSourceOfAsset(address)", asset), oracle, asset, { "price source": word() }),
     // An oracle that is replaced is an effect itself; this price is that of the one that stays.
     ...(newOracle === oracle
@@ -138,6 +141,9 @@ async function readAave(
       ltv: word(0),
       threshold: word(1),
       bonus: word(2),
+    }),
+    probe(question(pool, "getIsEModeCategoryIsolated(uint8)", id), configurator, `eMode ${id}`, {
+      isolatedEMode: word(),
     }),
     ...Object.entries(BITMAPS).map(([what, name]) => ({
       ...question(pool, `getEModeCategory${name}Bitmap(uint8)`, id),
@@ -164,15 +170,47 @@ async function readAave(
 }
 
 /** Where `getReserveData` has the reserve's id. */
-const RESERVE_ID = 7;
+export const RESERVE_ID = 7;
+
+const MOST_COLLATERALS = 24;
+
+/** A Comet rounds yearly rates down to a second. */
+const yearly: Reader = (answer) => {
+  const rate = wordOf(answer);
+  return rate === null ? null : ((rate + 1n) * 31_536_000n) / 10n ** 14n;
+};
+
+/** Every setting of a Comet as a whole, by its getter. Its governor and its guardian are read as any contract's. */
+const COMET: Readonly<Record<string, Readonly<Record<string, Reader>>>> = {
+  baseTokenPriceFeed: { "price source": word() },
+  extensionDelegate: { extension: word() },
+  supplyKink: { supplyKink: wad(0) },
+  borrowKink: { optimalUse: wad(0) },
+  supplyPerSecondInterestRateBase: { supplyRate: yearly },
+  supplyPerSecondInterestRateSlopeLow: { supplySlope: yearly },
+  supplyPerSecondInterestRateSlopeHigh: { steepSupplySlope: yearly },
+  borrowPerSecondInterestRateBase: { baseRate: yearly },
+  borrowPerSecondInterestRateSlopeLow: { slope: yearly },
+  borrowPerSecondInterestRateSlopeHigh: { steepSlope: yearly },
+  storeFrontPriceFactor: { discount: wad(0) },
+  baseTrackingSupplySpeed: { trackingSpeed: word() },
+  baseTrackingBorrowSpeed: { borrowTrackingSpeed: word() },
+  baseMinForRewards: { leastRewarded: word() },
+  baseBorrowMin: { leastLoan: word() },
+  targetReserves: { targetReserves: word() },
+  isSupplyPaused: { depositsStopped: word() },
+  isTransferPaused: { transfersStopped: word() },
+  isWithdrawPaused: { withdrawalsStopped: word() },
+  isAbsorbPaused: { liquidationsStopped: word() },
+  isBuyPaused: { salesStopped: word() },
+};
 
 /** Compound v3. The parameters are those of the Comet, whichever configurator sets them. */
-async function readComet(comet: Hex, count: number, run: Run): Promise<Market> {
-  // Room for assets that the proposal adds.
-  const places = Array.from({ length: Math.min(24, count + 4) }, (_, i) =>
+async function readComet(comet: Hex, run: Run): Promise<Market> {
+  const places = Array.from({ length: MOST_COLLATERALS }, (_, i) =>
     question(comet, "getAssetInfo(uint8)", i),
   );
-  const [old, next] = await around(run, places);
+  const sides = await around(run, places);
   const terms = {
     "price source": word(2),
     ltv: wad(4),
@@ -180,10 +218,23 @@ async function readComet(comet: Hex, count: number, run: Run): Promise<Market> {
     kept: wad(6),
     supplyLimit: word(7),
   };
-  const probes = places.flatMap((asked, i) => {
-    const asset = wordOf(old[i], 1) ?? wordOf(next[i], 1);
-    return asset === null ? [] : probe(asked, comet, toAddress(asset), terms);
-  });
+  // A rebuild may add, drop and reorder collaterals.
+  const assets = new Set(sides.flat().flatMap((answer) => wordOf(answer, 1) ?? []));
+  const probes = [
+    ...[...assets]
+      .map(toAddress)
+      .map((asset) =>
+        probe(
+          { ...question(comet, "getAssetInfoByAddress(address)", asset), gas: MUCH_GAS },
+          comet,
+          asset,
+          terms,
+        ),
+      ),
+    ...Object.entries(COMET).map(([name, readers]) =>
+      probe(question(comet, `${name}()`), comet, null, readers),
+    ),
+  ];
   return { pool: comet, probes, parts: [] };
 }
 
@@ -219,7 +270,7 @@ export async function findMarkets(
       MOST_MARKETS,
     );
   const providers = found((one, [provider, own]) => addressIn(provider) ?? (addressIn(own) && one));
-  const comets = found((one, [, , count]) => (count ? readComet(one, Number(wordOf(count)), run) : null));
+  const comets = found((one, [, , count]) => (count ? readComet(one, run) : null));
   const comptrollers = found((one, [, , , list]) => (list ? readComptroller(one, addressesIn(list)) : null));
   const read = await Promise.all([...providers.map((one) => readAave(one, run, codeOf)), ...comets]);
   return [...read.filter((market) => market !== null), ...comptrollers];

@@ -72,6 +72,28 @@ const slotReader = (code: Hex): Hex =>
     "5b6020355460005260206000f3", // return the slot that the second word names
   ].join("")}`;
 
+const CODE_READER = wordAddress("breakwater.simulation.code");
+/** Bytes of code in one answer. */
+const CODE_CHUNK = 4_096;
+/** EVM code that takes an address and an offset, and returns the size of the code there and a chunk of it. */
+const CODE_READER_CODE: Hex = "0x61100060203560206000353c6000353b6000526110206000f3";
+
+/** The code at an address on one side of a run; null if it was not read. */
+export async function codeIn(address: Hex, ask: Run["before"]): Promise<Hex | null> {
+  const chunk = (i: number): Question => ({
+    target: CODE_READER,
+    data: `0x${toWord(address)}${toWord(i * CODE_CHUNK)}`,
+  });
+  const size = wordOf((await ask([chunk(0)]))[0]);
+  if (size === null) return null;
+  const chunks = await ask(Array.from({ length: Math.ceil(Number(size) / CODE_CHUNK) }, (_, i) => chunk(i)));
+  if (chunks.includes(null)) return null;
+  return `0x${chunks
+    .map((one) => one?.slice(2 + 64))
+    .join("")
+    .slice(0, 2 * Number(size))}`;
+}
+
 /** The chain at a block, and the same after a proposal's calls. Nothing of it stays on the chain. */
 export interface Run {
   readonly executor: Hex;
@@ -165,7 +187,12 @@ async function overridesFor(
   } as const;
   return {
     brought,
-    overrides: { [ORIGINAL]: { code }, ...Object.fromEntries(wrapped), [executor]: simulator },
+    overrides: {
+      [ORIGINAL]: { code },
+      [CODE_READER]: { code: CODE_READER_CODE },
+      ...Object.fromEntries(wrapped),
+      [executor]: simulator,
+    },
   };
 }
 

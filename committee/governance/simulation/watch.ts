@@ -4,7 +4,7 @@ import { ETHER } from "../proposals/effects/called.ts";
 import { keyOf } from "../proposals/effects/observed.ts";
 import type { Change, Simulation } from "../proposals/snapshot.ts";
 import { probe, word } from "./markets.ts";
-import type { Probe } from "./markets.ts";
+import type { Field, Probe } from "./markets.ts";
 import { question, slotOf, toWord, wordOf } from "./run.ts";
 import type { Question, Run } from "./run.ts";
 
@@ -44,10 +44,10 @@ export const powersOf = (contract: Hex, isProxy: boolean): Probe[] => [
   ),
 ];
 
-/** What the probes read differently after the calls, and what they read of the `wanted` parameters. */
+/** What the probes read differently after the calls, and what they read of the parameters that are wanted. */
 export async function readChanges(
   probes: readonly Probe[],
-  wanted: ReadonlySet<string>,
+  isWanted: (field: Omit<Field, "read">) => boolean,
   run: Run,
 ): Promise<Change[]> {
   const old = await run.before(probes);
@@ -57,7 +57,7 @@ export async function readChanges(
       const [before, after] = [read(old[i] ?? null), read(next[i] ?? null)];
       // What did not exist and is zero now has not changed.
       const isNews = (before ?? 0n) !== (after ?? 0n);
-      return isNews || (before !== null && wanted.has(keyOf(field))) ? { ...field, before, after } : [];
+      return isNews || (before !== null && isWanted(field)) ? { ...field, before, after } : [];
     }),
   );
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
@@ -119,7 +119,7 @@ export async function readGrants(
   const next = await run.after(all);
   const changes = await readChanges(
     all.filter((_, i) => wordOf(next[i])),
-    new Set(),
+    () => false,
     run,
   );
   return changes.filter(({ before, after }) => (after ?? 0n) > (before ?? 0n));

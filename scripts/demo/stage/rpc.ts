@@ -7,6 +7,7 @@ import type { WebSocket } from "ws";
 import { readResult } from "../../../committee/chain/answers.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { DemoError } from "../arguments.ts";
+import { simulateByTraces } from "./simulate.ts";
 
 /** What the server needs of the chain: EIP-1193 and its notifications. */
 interface RpcSource {
@@ -75,7 +76,7 @@ const MOST_KEPT = 2_000;
 
 /** Whether a request names one block, whose answer does not change unless the chain is reverted. */
 function isOfOneBlock({ method, params }: Parameters<RpcSource["request"]>[0]): boolean {
-  const block = { eth_call: params[1], eth_getBlockByNumber: params[0] }[method];
+  const block = { eth_call: params[1], debug_traceCall: params[1], eth_getBlockByNumber: params[0] }[method];
   return typeof block === "string" ? block.startsWith("0x") : typeof block === "object" && block !== null;
 }
 
@@ -133,8 +134,11 @@ async function replyTo(
   method: string,
   params: readonly unknown[],
 ): Promise<{ readonly result: unknown } | { readonly error: object }> {
+  const request = (name: string, args: unknown[]) => source.request({ method: name, params: args });
+  const traced =
+    method === "eth_simulateV1" ? await simulateByTraces(request, params).catch(() => null) : null;
   try {
-    return { result: (await source.request({ method, params: [...params] })) ?? null };
+    return { result: traced ?? (await request(method, [...params])) ?? null };
   } catch (error) {
     const code = error instanceof Error && "code" in error ? error.code : undefined;
     const data = revertDataOf(error);

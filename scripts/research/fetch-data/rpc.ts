@@ -89,7 +89,7 @@ export class Rpc {
     const answers = await this.calls(calls, block);
     return views.map(({ abi, name }, i) => {
       try {
-        return abi.decodeFunctionResult(name, answers[i] ?? "0x");
+        return answers[i] == null ? null : abi.decodeFunctionResult(name, answers[i]);
       } catch {
         // A proxy without this function answers some other bytes: the same as no answer.
         return null;

@@ -11,14 +11,23 @@ export interface GovernorFacts {
   readonly voteSeconds: number | null;
 }
 
-/** Voting tokens on Ethereum, all of 18 decimals, and the contract that pays one out without naming it. */
-export const TOKENS: Readonly<Record<string, { readonly token: string; readonly payer?: string }>> = {
+/** On Ethereum: each DAO's voting token, of 18 decimals, its timelock, and the contract that pays the token out without naming it. */
+export const TOKENS: Readonly<
+  Record<string, Readonly<Record<"token" | "executor", string> & { payer?: string }>>
+> = {
   Compound: {
     token: "0xc00e94cb662c3520282e6f5717214004a7f26888",
+    executor: "0x6d903f6003cca6255d85cca4d3b5e5146dc33925",
     payer: "0x3d9819210a31b4961b30ef54be2aed79b9c9cd3b",
   },
-  Uniswap: { token: "0x1f9840a85d5af5bf1d1762f925bdaddc4201f984" },
-  Aave: { token: "0x7fc66500c84a76ad7e9c93437bfc5ac33e2ddae9" },
+  Uniswap: {
+    token: "0x1f9840a85d5af5bf1d1762f925bdaddc4201f984",
+    executor: "0x1a9c8182c09f50c8318d769245bea52c32be35bc",
+  },
+  Aave: {
+    token: "0x7fc66500c84a76ad7e9c93437bfc5ac33e2ddae9",
+    executor: "0xee56e2b3d491590b5b31738cc34d5232f378a8d5",
+  },
 };
 
 const DAY = 86_400;

@@ -73,7 +73,7 @@ export function realReport(all: Judged): string {
   );
   return [
     "## Real calls",
-    `${proposals} executed proposals, each judged by its calls with only the earlier ones of its DAO known: no text, no votes, no treasury and no simulation. Elevated begins at 20 % and Strict at 40 %. The aims are 90 % of the calls in words, 80 % Low and at most 8 % Strict.`,
+    `${proposals} executed proposals, each judged by its calls with only the earlier ones of its DAO known: no text, no votes, no treasury and no simulation. Elevated begins at 20 % and Strict at 40 %. The aims are 90 % of the calls in words, 80 % Low among those without new code or prices, and at most 8 % Strict.`,
     table(["proposals", "calls in words", "Low", "Elevated", "Strict"], rows),
     `The exact 95 % bounds of the share that is Low are ${percent(lower, 0)} and ${percent(upper, 0)}. New code and new prices are never Low: an attacker's upgrade is the same call as an honest one.`,
     `Each harm was hidden in each proposal, in several forms. Proposals that stay Low with one: ${missed.length === 0 ? "none" : missed.join(", ")}.`,

@@ -54,13 +54,14 @@ type Actions = readonly ProposalAction[];
 function snapshotOf(dao: string, actions: Actions, earlier: readonly Actions[]): ProposalSnapshot {
   const targets = earlier.flat().map(({ target }) => [target, { established: true }] as const);
   const written = actions.map((action) => ({ ...action, value: String(action.value) }));
-  const { token, payer } = TOKENS[dao] ?? {};
+  const { token, executor, payer } = TOKENS[dao] ?? {};
   return draftSnapshot({
     dao,
     actions: written,
     contracts: Object.fromEntries(targets),
     precedent: precedentOf(actions, earlier),
-    // Every node reads its governor's token.
+    // Every node reads its governor's token and timelock.
+    ...(executor && { accounts: { governor: executor, executor, treasury: [] } }),
     ...(token && { power: { token, totalSupply: String(tokens(supplyOf(dao))) } }),
     ...(token && payer && { assets: { [payer]: { pays: token } } }),
   });

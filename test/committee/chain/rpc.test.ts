@@ -105,6 +105,19 @@ describe("An endpoint that limits requests", () => {
     expect((await rpc.head(NEVER)).number).to.equal(100n);
   });
 
+  it("is asked again if its pause ends between two readings of the clock", async () => {
+    for (const earlyMs of [0.05, 0.15, 0.25, 0.35, 0.45]) {
+      const { providers, rpc, clock } = await aReading(1);
+      providers[0]!.faults = () => (clock.time < 900 ? limited("1")() : null);
+      // Node's timers fire up to a millisecond early.
+      Object.assign(clock, {
+        now: () => (clock.time += 0.1),
+        sleep: (ms: number) => Promise.resolve(void (clock.time += Math.max(0, ms - earlyMs))),
+      });
+      expect((await rpc.head(NEVER)).number).to.equal(100n);
+    }
+  });
+
   it("is waited for where it asks for some seconds and no other endpoint answers", async () => {
     const { providers, rpc, clock } = await aReading(1);
     const [provider] = providers;

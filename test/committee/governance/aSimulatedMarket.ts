@@ -17,18 +17,17 @@ interface Setting {
   readonly book?: () => Promise<AaveBook>;
   readonly estate?: readonly string[];
   readonly tamper?: Tamper;
+  readonly executor?: string;
 }
 
-/** What is said of calls that Hardhat's first account makes. The second one proposes them. */
+/** What is said of calls that Hardhat's first account makes, or another executor. The second one proposes them. */
 export async function simulated(
   { ethers, provider }: NetworkConnection,
   calls: readonly Call[],
   setting: Setting = {},
 ) {
-  const [executor, proposer] = (await ethers.getSigners()).map(({ address }) => lowerHex(address)) as [
-    Hex,
-    Hex,
-  ];
+  const [first, proposer] = (await ethers.getSigners()).map(({ address }) => lowerHex(address)) as [Hex, Hex];
+  const executor = lowerHex(setting.executor ?? first);
   const reader = hardhatRpc(provider, undefined, setting.tamper);
   const block = await reader.head(NEVER);
   const accounts = { governor: executor, executor, treasury: [] };

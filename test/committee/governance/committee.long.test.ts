@@ -80,10 +80,10 @@ describe("A committee that scores governance proposals", function () {
     const note = notesOf(node).find(({ marketId }) => marketId === hostile.marketId)!;
     expect(note.scoreBps).to.equal(Number(alarm.score));
     expect(note.sentences[0]).to.match(
-      /^fresh voting power: holders have new power for \d+\.\d % of the quorum/,
+      /^fresh voting power: \d+\.\d % of the votes needed for a quorum changed hands/,
     );
     expect(note.sentences.join("\n")).to.contain(
-      `hidden call: it calls 0xdeadbeef on ${HIDEOUT.toLowerCase()}, and nothing says what that does`,
+      `there is no contract at ${HIDEOUT.toLowerCase()} on this chain`,
     );
     const kept = store.proposalScore(hostile.marketId as Hex)!;
     expect(kept.round).to.equal(round);

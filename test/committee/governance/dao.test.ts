@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { createTimepoints } from "../../../committee/governance/dao.ts";
+import { createTimepoints } from "../../../committee/governance/clock.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
 import { NEVER, blockAt } from "./aChainOfLogs.ts";
 

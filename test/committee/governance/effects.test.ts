@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { ZeroHash, id, zeroPadValue } from "ethers";
+import { ChainError } from "../../../committee/chain/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { aLendingPool } from "../pool/aLendingPool.ts";
@@ -40,7 +41,9 @@ describe("What a proposal changes in a real Aave market", function () {
   it("is Strict if a digit is missing, and names the loans first, then old value beside new", async () => {
     const told = await tell([set(TERMS, weth, 8_15, 8_40, 105_00)]);
     expect(told.class).to.equal("Strict");
-    expect(told.does[0]).to.match(/^Lets 4 of the 7 loans of 0x\w+ \(\$36,\d{3}\) be liquidated at once\.$/);
+    expect(told.does[0]).to.match(
+      /^Lets 4 of the 7 loans of 0x\w+ \(USD 36,\d{3}\) be liquidated at once\.$/,
+    );
     expect(told.does[1]).to.contain(`Changes the liquidation threshold of ${weth} from 83.0 % to 8.4 %`);
     expect([told.does.length, told.unchecked]).to.deep.equal([3, []]);
   });
@@ -66,6 +69,63 @@ describe("What a proposal changes in a real Aave market", function () {
     const told = await tell([calm, set(TERMS, weth, 8_15, 8_40, 105_00)]);
     expect([told.simulation.unmet, told.simulation.loans?.[0]?.dueLoans]).to.deep.equal([[1], 4]);
     expect(told.does.at(-1)).to.contain("is below 30.0 %");
+  });
+
+  it("tells a parked LTV as parked, and what an unfreeze leaves at 0", async () => {
+    await world.aave.configurator.setAssetCollateralInEMode(weth!, 1, true);
+    await world.aave.configurator.setReserveFreeze(weth!, true);
+    const [terms, unfreeze] = [
+      set(TERMS, weth, 78_00, 83_00, 105_00),
+      set("setReserveFreeze(address,bool)", weth, false),
+    ];
+    const late = await tell([terms, unfreeze]);
+    expect(late.does).to.include(`Changes the parked LTV of ${weth} from 80.0 % to 78.0 %.`);
+    expect(late.does.join()).to.contain(`Leaves the LTV of ${weth} at 0 %`).and.contain("in eMode 1 at 0 %");
+    const early = await tell([unfreeze, terms]);
+    expect([early.class, early.does[0]]).to.deep.equal([
+      "Low",
+      `Allows deposits and loans of ${weth} again.`,
+    ]);
+    expect(early.does).to.include(`Changes the LTV of ${weth} from 0.0 % to 78.0 %.`);
+    expect((await tell([set(TERMS, weth, 0, 83_00, 106_00)])).does).to.include(
+      `Changes the parked LTV of ${weth} from 80.0 % to 0.0 %.`,
+    );
+  });
+
+  it("says of a setting that a later call sets it again", async () => {
+    const { does, unchecked } = await tell(
+      [true, false].map((is) => set("setReserveBorrowing(address,bool)", weth, !is)),
+    );
+    expect(does).to.deep.equal([`Stops new loans of ${weth}, until a later call sets it again.`]);
+    expect(unchecked.join()).to.not.contain("contradicts");
+  });
+
+  it("is not known of the loans if a price cannot be read afterwards", async () => {
+    const { oracle } = world.aave;
+    const told = await tell([
+      [oracle.target as string, call("setAssetSources(address[],address[])", [weth], [pool])],
+    ]);
+    expect([told.simulation.loans, told.simulation.unreadLoans]).to.deep.equal([undefined, [pool]]);
+  });
+
+  it("is not all checked if the endpoint refuses the calls' events, which are asked for within reth's gas", async () => {
+    const limits: number[] = [];
+    const tamper = (method: string, [request]: readonly unknown[]) => {
+      if (method !== "eth_simulateV1") return;
+      limits.push(
+        Number(
+          (request as { blockStateCalls: [{ blockOverrides: { gasLimit: string } }] }).blockStateCalls[0]
+            .blockOverrides.gasLimit,
+        ),
+      );
+      throw new ChainError("RPC_REFUSED", "limit reached");
+    };
+    const { unchecked } = await tell(
+      [1, 2, 3, 4].map((n) => set("setReserveFactor(address,uint256)", weth, n)),
+      { tamper },
+    );
+    expect([limits, unchecked.length]).to.deep.equal([[50_000_000], 1]);
+    expect(unchecked[0]).to.contain("did not give the calls' events");
   });
 
   it("includes the loans of an eMode", async () => {
@@ -133,7 +193,7 @@ describe("What a proposal changes in a real Aave market", function () {
       );
       const told = await tell(calls, { estate: [pool, proxy] });
       expect(told.does.slice(0, 2)).to.deep.equal([
-        `Gives ${told.proposer} power over ${acl} with the role POOL_ADMIN.`,
+        `Gives ${told.proposer} power over ${acl} with the role POOL_ADMIN (it may change every setting of the pool).`,
         `Makes ${proxy} run the code of ${await next.getAddress()}, in place of ${await old.getAddress()}.`.replaceAll(
           /0x\w+/g,
           lowerHex,

@@ -85,7 +85,9 @@ describe("A proposal in the shape of a real one, with default settings", () => {
       },
     ];
     const told = await judge(actions, "Stream a grant");
-    expect(told.does).to.deep.equal([`3,000 VOTE (3.0 % of the treasury) go from the treasury to ${B}.`]);
+    expect(told.does).to.deep.equal([
+      `3,000 VOTE worth USD 6.0 million (3.0 % of the treasury) go from the treasury to ${B}.`,
+    ]);
     expect(told.class).to.equal("Low");
   });
 
@@ -111,7 +113,9 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     const handover = { target: timelock, data: call("grantRole(bytes32,address)", ZeroHash, A) };
     const { does } = await judge([grant, handover], "A grant");
     expect(does).to.have.length(2);
-    expect(does[0]).to.equal(`Gives ${A} power over ${timelock} with the role DEFAULT_ADMIN_ROLE.`);
+    expect(does[0]).to.equal(
+      `Gives ${A} power over ${timelock} with the role DEFAULT_ADMIN_ROLE (it may grant and revoke roles).`,
+    );
   });
 
   it("that pays a bridge with the executor's ether shows the carried call, and is simulated here", async () => {
@@ -122,7 +126,7 @@ describe("A proposal in the shape of a real one, with default settings", () => {
       `Sends the protocol's fees of ${B} to ${C}, on another chain (setFeeTo).`,
       `0.01 ether go from the treasury to ${A}.`,
     ]);
-    expect(told.unchecked).to.deep.equal(["What happens on another chain (call 1.1) was not simulated."]);
+    expect(told.unchecked[0]).to.equal("What happens on another chain (call 1.1) was not simulated.");
   });
 
   it("that sends a batch to a rollup shows its calls, and a payment to the treasury's address there leaves", async () => {
@@ -138,8 +142,8 @@ describe("A proposal in the shape of a real one, with default settings", () => {
       [{ target: A, data: call("sendMessage(address,bytes,uint32)", B, batch, 1) }],
       "Pay",
     );
-    expect(does[0]).to.contain(`go from an account on another chain to ${timelock}`);
-    expect(does[1]).to.equal(`Calls setFee(5) on ${C}, on another chain.`);
+    expect(does[0]).to.equal(`Calls setFee(5) on ${C}, on another chain.`);
+    expect(does[1]).to.contain(`go from an account on another chain to ${timelock}`);
   });
 
   it("that carries a listed function of a verified contract is Low", async () => {

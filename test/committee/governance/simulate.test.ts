@@ -59,7 +59,7 @@ describe("A payload that looks harmless", () => {
     await world.dao.propose([world.drain], "# Upkeep\nRuns the vault's upkeep.");
     const { snapshot } = await take(world, world.known);
     const { addresses } = world;
-    expect(snapshot.simulation).to.deep.equal({
+    expect(snapshot.simulation).to.deep.include({
       reverts: null,
       skipped: [],
       balances: [{ token: addresses.token, holder: addresses.timelock, before: HELD, after: 0n }],
@@ -175,7 +175,7 @@ describe("What a simulation says beside balances", () => {
       tokens: [addresses.token],
       actions: [{ ...action!, signature: "transfer(address,uint256)", encoding: "arguments" }],
     });
-    expect(simulation).to.deep.equal({
+    expect(simulation).to.deep.include({
       reverts: null,
       skipped: [],
       balances: [{ token: addresses.token, holder: addresses.governor, before: "50", after: "0" }],

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import type { GasWallet, SentRecord } from "../../../committee/chain/gas-wallet.ts";
-import { GovernanceError } from "../../../committee/governance/reader.ts";
+import { GovernanceError } from "../../../committee/governance/dao.ts";
 import { persist } from "../../../committee/governance/proposal-keeper.ts";
 import { patientWallet } from "../../../committee/governance/submit.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { parseEther } from "ethers";
+import { parseEther, toBeHex } from "ethers";
 import type { Review } from "../../../scripts/proposals/reviewer.ts";
 import { call } from "../../committee/governance/proposals/aProposal.ts";
 import { aGovernedMarket } from "./aGovernedMarket.ts";
@@ -123,6 +123,25 @@ describe("The commands about proposals", function () {
       expect(asked).to.deep.equal([`/v2/contract/31337/${to}?fields=abi`]);
     });
 
+    it("says that a call to an address without code does nothing, and that a payment does not arrive", async () => {
+      const idle = await world.connection.ethers.deployContract("ScriptedGovernor");
+      const pay = call("transfer(address,uint256)", THIEF, 5);
+      const answers = [
+        [pay, 1],
+        [call("decimals()"), 0],
+        [call("balanceOf(address)", world.dao.timelock.target), 1_000],
+      ] as const;
+      for (const [question, word] of answers) await idle.answer(question, toBeHex(word, 32));
+      const calls = [
+        { to: THIEF, data: call("unpause()") },
+        { to: idle.target, data: pay },
+      ];
+      const [vote] = await reviewed("--governor", world.governor, world.write("calls.json", calls));
+      expect(vote?.does[0]).to.equal(`Call 1 does nothing: there is no contract at ${THIEF} on this chain.`);
+      expect(vote?.does[1]).to.contain("but in the simulation the treasury's balance does not fall");
+      expect(vote?.review.scoreBps).to.equal(32_38);
+    });
+
     it("says that nothing was simulated without an endpoint", async () => {
       const file = world.write("calls.json", [
         { to: THIEF, data: call("setReserveFactor(address,uint256)", THIEF, 10_00) },
@@ -160,7 +179,9 @@ describe("The commands about proposals", function () {
         ...words,
       );
       expect(stdout, stderr).to.contain("Changes the LTV of WETH from 80.0 % to 78.0 %.");
-      expect(stdout).to.contain("The score of WETH must be below 30.0 %. There is no fresh score now");
+      expect(stdout).to.contain(
+        "The fall risk of WETH, with its spread, must be below 30.0 % at the execution. There is no fresh score now",
+      );
       const [vote] = await reviewed("--governor", governor, /Proposed as (\d+)\./.exec(stdout)![1]!);
       expect([vote?.title, vote?.calls.length, vote?.review.class]).to.deep.equal(["Lower it", 2, "Low"]);
     });
@@ -200,7 +221,9 @@ describe("The commands about proposals", function () {
         ],
         ["WETH's supply cap to 0", /which Aave takes for no limit/],
         ["# Title\nWETH's LTV to 0.78", /^Line 2 of wish.txt has "0.78"/],
-        ["PEPE's LTV to 5 %", /which the pool does not list/],
+        ["USD₮0's LTV to 5 %", /names USD₮0, which the pool does not list/],
+        ["unfreeze WETH", /WETH is not frozen/],
+        ["restore WETH's LTV", /finds no parked LTV/],
       ] as const;
       for (const [text, sentence] of cases) {
         const { code, stderr } = await propose(text, ...words);
@@ -209,6 +232,56 @@ describe("The commands about proposals", function () {
       expect(
         await world.dao.governor.queryFilter(world.dao.governor.filters.ProposalCreated()),
       ).to.deep.equal([]);
+    });
+
+    it("does to a frozen reserve what the file says, and keeps a parked LTV that it does not name", async () => {
+      const { aave, weth, connection, folder } = world;
+      const [admin] = await connection.ethers.getSigners();
+      const BONUS = "WETH's liquidation bonus to 6 %";
+      // What is done first, the file, and then the LTV, the parked LTV and whether eMode 1 is closed.
+      const cases = [
+        ["frozen", "unfreeze WETH\nWETH's LTV to 78 %", [78_00n, 0n, true]],
+        ["frozen", "unfreeze WETH", [0n, 80_00n, true]],
+        ["frozen", "restore WETH's LTV\nunfreeze WETH", [80_00n, 0n, false]],
+        ["frozen", BONUS, [0n, 80_00n, true]],
+        ["frozen", `unfreeze WETH\n${BONUS}`, [0n, 80_00n, true]],
+        ["parked", BONUS, [0n, 80_00n, false]],
+        ["open", "freeze WETH\nWETH's LTV to 70 %", [0n, 70_00n, true]],
+      ] as const;
+      for (const [first, text, outcome] of cases) {
+        await snapshot.restore();
+        await aave.configurator.setAssetCollateralInEMode(weth, 1, true);
+        if (first === "frozen") await aave.configurator.setReserveFreeze(weth, true);
+        if (first === "parked") await aave.configurator.setReserveLtvzero(weth, true);
+        const { code, stdout, stderr } = await propose(text, "--safe", admin!.address);
+        expect([code, stdout.includes("contradicts")], stderr).to.deep.equal([0, false]);
+        const { calls } = JSON.parse(readFileSync(join(folder, "proposal/calls.json"), "utf8")) as {
+          calls: object[];
+        };
+        for (const one of calls) await admin!.sendTransaction(one);
+        const { ltv } = await aave.dataProvider.getReserveConfigurationData(weth);
+        const isClosed = (await aave.pool.getEModeCategoryLtvzeroBitmap(1)) > 0n;
+        expect([ltv, await aave.configurator.getPendingLtv(weth), isClosed], text).to.deep.equal(outcome);
+        expect(stdout.includes("Leaves the LTV of WETH at 0 %"), text).to.equal(
+          text.includes("unfreeze") && ltv === 0n,
+        );
+      }
+    });
+
+    it("writes nothing if the simulated pool is not what the file asks for", async () => {
+      // A configurator that takes every call and does nothing.
+      await world.connection.networkHelpers.setCode(world.aave.configurator.target as string, "0x00");
+      const { code, stderr } = await propose(
+        "WETH's LTV to 78 %",
+        "--governor",
+        world.governor,
+        "--out",
+        "idle",
+      );
+      expect(stderr).to.contain(
+        "Line 1 of wish.txt does not come true: in the simulation the LTV is 80.0 % afterwards, not 78.0 %.",
+      );
+      expect([code, existsSync(join(world.folder, "idle"))]).to.deep.equal([1, false]);
     });
 
     it("leaves a file alone that it did not write", async () => {

@@ -8,14 +8,21 @@ export type AbiValue = string | bigint | boolean | readonly AbiValue[];
 
 const coder = AbiCoder.defaultAbiCoder();
 
-/** The arguments of calldata without its selector; null where they are not exactly the function's, byte for byte. */
+/**
+ * The arguments of calldata without its selector; null where they are not exactly the function's, byte for byte.
+ * @param mayGoOn whether other bytes may follow them, which Solidity ignores
+ */
 export function decodeArguments(
   inputs: readonly (ParamType | string)[],
   data: Hex,
+  mayGoOn = false,
 ): readonly AbiValue[] | null {
   try {
     const decoded = coder.decode(inputs, data);
-    return coder.encode(inputs, decoded) === data ? (plain(decoded) as readonly AbiValue[]) : null;
+    const exact = coder.encode(inputs, decoded);
+    return (mayGoOn ? data.startsWith(exact) : data === exact)
+      ? (plain(decoded) as readonly AbiValue[])
+      : null;
   } catch {
     // The coder throws on what it cannot read: too short, an offset outside, a broken text. All of it is "not these arguments".
     return null;

@@ -9,7 +9,8 @@ import type { KnownFunction } from "./functions.ts";
 
 /** Why a call is not what it says, or cannot be read; the rules take the dangerous reading. */
 export interface Problem {
-  readonly code: "mismatch" | "collision" | "malformed" | "too-deep" | "unknown-function";
+  readonly code:
+    "mismatch" | "collision" | "malformed" | "trailing" | "too-deep" | "unknown-function" | "no-code";
   readonly sentence: string;
 }
 
@@ -21,6 +22,8 @@ export interface DecodedCall {
   readonly caller: Hex | null;
   /** Whether a bridge takes it to another chain, where addresses mean something else. */
   readonly isRemote: boolean;
+  /** "later" behind a timelock or a vote; "perhaps" if it was only found among the arguments of an unknown function. */
+  readonly when: "now" | "later" | "perhaps";
   readonly value: bigint;
   readonly delegatecall: boolean;
   /** Null for a plain payment, or where nothing says which function is called. */
@@ -39,6 +42,9 @@ export interface DecodedCall {
 export function flatten(calls: readonly DecodedCall[]): DecodedCall[] {
   return calls.flatMap((call) => [call, ...flatten(call.inner)]);
 }
+
+export const hasNoCode = ({ problems }: DecodedCall): boolean =>
+  problems.some(({ code }) => code === "no-code");
 
 /** A signature such as `transfer(address,uint256)` as a fragment; null where it is none. */
 export function fragmentOf(signature: string): FunctionFragment | null {
@@ -59,7 +65,7 @@ const MOST_CALLS = 5_000;
 /** Signatures by `target selector`. */
 export type Signatures = Readonly<Record<string, string>>;
 
-interface Place extends Pick<DecodedCall, "path" | "caller" | "isRemote"> {
+interface Place extends Pick<DecodedCall, "path" | "caller" | "isRemote" | "when"> {
   readonly listed: Signatures;
   readonly budget: { calls: number };
 }
@@ -69,14 +75,20 @@ interface Place extends Pick<DecodedCall, "path" | "caller" | "isRemote"> {
  * @param listed functions that an operator vouches for
  */
 export function decodeActions(actions: readonly ProposalAction[], listed: Signatures = {}): DecodedCall[] {
-  const place = { caller: null, isRemote: false, listed, budget: { calls: MOST_CALLS } };
+  const place = {
+    caller: null,
+    isRemote: false,
+    when: "now",
+    listed,
+    budget: { calls: MOST_CALLS },
+  } as const;
   return actions.map((action, i) => decode(action, { ...place, path: String(i + 1) }));
 }
 
 type Report = (code: Problem["code"], what: string) => void;
 
 function decode(given: ProposalAction, place: Place): DecodedCall {
-  const { path, caller, isRemote, listed, budget } = place;
+  const { path, caller, isRemote, when, listed, budget } = place;
   const key = `${given.target} ${given.calldata?.slice(0, 10) ?? ""}`;
   const call = { ...given, signature: given.signature ?? listed[key] ?? null };
   const problems: Problem[] = [];
@@ -84,23 +96,35 @@ function decode(given: ProposalAction, place: Place): DecodedCall {
   const { target, value, delegatecall } = call;
   const { selector, body, known, read } = identify(call, report);
   const signature = read?.format() ?? null;
-  const args = read === null || body === null ? null : decodeArguments(read.inputs, body);
-  if (read !== null && body !== null && args === null)
-    report("malformed", `the calldata does not hold the arguments of ${signature ?? ""}.`);
+  const args = read === null || body === null ? null : readArguments(read, body, report);
   const carried =
-    args === null ? [] : known === null ? suspected(args, target) : carriedBy(known, args, target);
+    args === null ? [] : known === null ? suspected(args, target) : carriedBy(known, args, target, isRemote);
   if (carried === null) report("malformed", "the calls that it carries break off.");
-  const below = {
+  const below: Place = {
     ...place,
     // Delegated code, and a contract's calls to itself by `multicall`, act for whoever called it.
     caller: delegatecall || signature?.startsWith("multicall(") === true ? caller : target,
     isRemote: isRemote || known?.kind === "bridge",
+    when: known === null || when === "perhaps" ? "perhaps" : known.kind === "scheduler" ? "later" : when,
   };
   const inner = withinLimits(carried ?? [], path, budget, report).map((one, i) =>
     decode(one, { ...below, path: `${path}.${i + 1}` }),
   );
-  const whole = { path, target, caller, isRemote, value, delegatecall };
+  const whole = { path, target, caller, isRemote, when, value, delegatecall };
   return { ...whole, selector, signature, known, body, args, problems, inner };
+}
+
+function readArguments(read: FunctionFragment, body: Hex, report: Report): readonly AbiValue[] | null {
+  const exact = decodeArguments(read.inputs, body);
+  if (exact !== null) return exact;
+  const args = decodeArguments(read.inputs, body, true);
+  if (args === null) report("malformed", `the calldata does not hold the arguments of ${read.format()}.`);
+  else
+    report(
+      "trailing",
+      `more bytes follow the arguments of ${read.format()}, and most contracts ignore them.`,
+    );
+  return args;
 }
 
 /** The carried calls, or none if they lie too deep or are too many. */

@@ -3,7 +3,7 @@ import type { Hex } from "../../../lib/hex.ts";
 import type { ProposalAction } from "../snapshot.ts";
 import { decodeArguments, fieldsOf, listOf } from "./arguments.ts";
 import type { AbiValue, Fields } from "./arguments.ts";
-import { knownFunctions } from "./functions.ts";
+import { isCarrier, knownFunctions } from "./functions.ts";
 import type { KnownFunction } from "./functions.ts";
 
 /** Calls to known functions among the arguments of an unknown one: to the address beside them, or to the target itself. */
@@ -32,7 +32,7 @@ const rawCall = (target: Hex, calldata: Hex, given: Partial<ProposalAction> = {}
 
 /** One call, or those of lists side by side, as long as the longest: a list that is cut short hides no call. */
 function callsIn(fields: Fields, self: Hex): readonly ProposalAction[] {
-  const datas = listOf(fields["data"]) as readonly Hex[];
+  const datas = listOf(fields["data"] ?? fields["delegated"]) as readonly Hex[];
   const targets =
     fields["target"] === undefined ? datas.map(() => self) : (listOf(fields["target"]) as Hex[]);
   const values = listOf(fields["value"]) as readonly bigint[];
@@ -42,7 +42,7 @@ function callsIn(fields: Fields, self: Hex): readonly ProposalAction[] {
     const signature = signatures[i] ?? "";
     return rawCall(targets[i] ?? targets.at(-1) ?? (ZeroAddress as Hex), datas[i] ?? "0x", {
       value: values[i] ?? 0n,
-      delegatecall: Boolean(delegates[i]),
+      delegatecall: "delegated" in fields || Boolean(delegates[i]),
       ...(signature === "" ? {} : { signature, encoding: "arguments" }),
     });
   });
@@ -95,11 +95,22 @@ function unpacked(message: ProposalAction): readonly ProposalAction[] {
   return [message];
 }
 
+/** Arbitrum's timelock on Ethereum takes a call to this address for a message to one of the DAO's chains. */
+const RETRYABLE_TICKET: Hex = "0xa723c008e76e379c55599d2e4d93879beafda79c";
+const TICKET = ["address", "address", "uint256", "uint256", "uint256", "bytes"];
+
+/** The call in such a ticket; any other call as it is. */
+function withoutTicket(call: ProposalAction): ProposalAction {
+  const ticket = call.target === RETRYABLE_TICKET ? decodeArguments(TICKET, call.calldata ?? "0x") : null;
+  return ticket === null ? call : rawCall(ticket[1] as Hex, ticket[5] as Hex, { value: ticket[2] as bigint });
+}
+
 /** The calls that a known function carries; null where they cannot be taken apart. */
 export function carriedBy(
   { fragment: { inputs }, kind }: KnownFunction,
   args: readonly AbiValue[],
   self: Hex,
+  isRemote: boolean,
 ): readonly ProposalAction[] | null {
   const fields = fieldsOf(inputs, args);
   const { packed, script, then, to, calls } = fields;
@@ -109,7 +120,10 @@ export function carriedBy(
   if (then !== undefined)
     return then === "0x" ? [] : [rawCall(to as Hex, then as Hex, { delegatecall: true })];
   if (kind === "bridge") return callsIn(fields, self).flatMap(unpacked);
-  if (calls === undefined) return kind === "carrier" ? callsIn(fields, self) : [];
+  if (calls === undefined)
+    return isCarrier(kind)
+      ? callsIn(fields, self).map((call) => (isRemote ? withoutTicket(call) : call))
+      : [];
   const parts = inputs.find(({ name }) => name === "calls")?.arrayChildren?.components ?? [];
   return listOf(calls).flatMap((call) => callsIn(fieldsOf(parts, listOf(call)), self));
 }

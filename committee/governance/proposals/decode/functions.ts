@@ -1,4 +1,4 @@
-import { FunctionFragment, id } from "ethers";
+import { FunctionFragment, ZeroHash, id } from "ethers";
 import type { Hex } from "../../../lib/hex.ts";
 import { INTERFACES } from "./interfaces.ts";
 import type { FunctionKind } from "./interfaces.ts";
@@ -30,8 +30,13 @@ export function knownFunctions(): ReadonlyMap<string, KnownFunction> {
   return known;
 }
 
-/** What the name of any other function with an address among its arguments lets one fear. */
-const FEARED: readonly (readonly [FunctionKind, RegExp])[] = [
+export const isCarrier = (kind: FunctionKind | undefined): kind is "carrier" | "scheduler" | "bridge" =>
+  kind === "carrier" || kind === "scheduler" || kind === "bridge";
+
+export type Guess = "control" | "code" | "oracle";
+
+/** What the name of any other function with an address among its arguments suggests. */
+const GUESSES: readonly (readonly [Guess, RegExp])[] = [
   [
     "control",
     /owner|admin|govern|guardian|role|minter|author|manager|operator|control|executor|signer|timelock/i,
@@ -40,8 +45,8 @@ const FEARED: readonly (readonly [FunctionKind, RegExp])[] = [
   ["oracle", /oracle|feed|price|source/i],
 ];
 
-export const fearedOf = (name: string): FunctionKind | null =>
-  FEARED.find(([, words]) => words.test(name))?.[0] ?? null;
+export const guessOf = (name: string): Guess | null =>
+  GUESSES.find(([, words]) => words.test(name))?.[0] ?? null;
 
 /** Safe's MultiSend and MultiSendCallOnly 1.3.0, 1.4.1 and 1.5.0: a Safe delegates to them to make a batch of calls. */
 export const MULTI_SEND: ReadonlySet<Hex> = new Set([
@@ -53,10 +58,41 @@ export const MULTI_SEND: ReadonlySet<Hex> = new Set([
   "0xa83c336b20401af773b6219ba5027174338d1836",
 ] as const);
 
-/** Roles of OpenZeppelin's timelock and tokens and of Aave's ACLManager, by their ids. */
-export const ROLES: ReadonlyMap<string, string> = new Map([
-  [`0x${"00".repeat(32)}`, "DEFAULT_ADMIN_ROLE"],
-  ..."PROPOSER_ROLE EXECUTOR_ROLE CANCELLER_ROLE TIMELOCK_ADMIN_ROLE MINTER_ROLE PAUSER_ROLE UPGRADER_ROLE POOL_ADMIN EMERGENCY_ADMIN RISK_ADMIN ASSET_LISTING_ADMIN BRIDGE"
-    .split(" ")
-    .map((name) => [id(name), name] as const),
-]);
+/** Compound's Configurator on each chain, from deployments/ of compound-finance/comet at d5a30b0a. Only its DAO sets the factory. */
+export const COMPOUND_CONFIGURATORS: ReadonlySet<Hex> = new Set([
+  "0x316f9708bb98af7da9c68c1c3b5e79039cd336e3", // Ethereum
+  "0xb21b06d71c75973babde35b49ffdac3f82ad3775", // Arbitrum
+  "0x45939657d1ca34a8fa39a924b71d28fe8431e581", // Base
+  "0x970ffd8e335b8fa4cd5c869c7cac3a90671d5dc3", // Linea
+  "0xb77cd4cd000957283d8baf53cd782ecf029cf7db", // Mantle
+  "0x84e93ec6170ed630f5ebd89a1aae72d4f63f2713", // Optimism
+  "0x83e0f742cacbe66349e3701b171ee2487a26e738", // Polygon
+  "0x966c72f456fc248d458784ef3e0b6d042be115f2", // Ronin
+  "0xecab0beea3e5dea0c35d3e69468eac20098032d7", // Scroll
+  "0x8df378453ff9deffa513367cdf9b3b53726303e9", // Unichain
+] as const);
+
+/** Roles of OpenZeppelin's timelock and tokens and of Aave's ACLManager, with what each lets its holder do. */
+const RIGHTS = {
+  DEFAULT_ADMIN_ROLE: "grant and revoke roles",
+  PROPOSER_ROLE: "schedule any call, without a vote",
+  EXECUTOR_ROLE: "execute scheduled calls",
+  CANCELLER_ROLE: "cancel scheduled calls",
+  TIMELOCK_ADMIN_ROLE: "grant and revoke roles",
+  MINTER_ROLE: "create tokens",
+  PAUSER_ROLE: "pause it",
+  UPGRADER_ROLE: "replace its code",
+  POOL_ADMIN: "change every setting of the pool",
+  EMERGENCY_ADMIN: "pause the pool",
+  RISK_ADMIN: "change the pool's risk parameters",
+  ASSET_LISTING_ADMIN: "list assets and set their price sources",
+  BRIDGE: "create deposits without backing",
+};
+
+/** The same by their ids. */
+export const ROLES: ReadonlyMap<string, { readonly name: string; readonly right: string }> = new Map(
+  Object.entries(RIGHTS).map(([name, right]) => [
+    name === "DEFAULT_ADMIN_ROLE" ? ZeroHash : id(name),
+    { name, right },
+  ]),
+);

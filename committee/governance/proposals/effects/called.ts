@@ -2,15 +2,21 @@ import { ZeroAddress } from "ethers";
 import type { Hex } from "../../../lib/hex.ts";
 import { addressesIn, fieldsOf, listOf } from "../decode/arguments.ts";
 import type { AbiValue, Fields } from "../decode/arguments.ts";
-import { flatten } from "../decode/calls.ts";
+import { flatten, hasNoCode } from "../decode/calls.ts";
 import type { DecodedCall } from "../decode/calls.ts";
-import { MULTI_SEND, fearedOf } from "../decode/functions.ts";
+import { MULTI_SEND, guessOf, isCarrier } from "../decode/functions.ts";
+import type { Guess } from "../decode/functions.ts";
 import type { FunctionKind } from "../decode/interfaces.ts";
 import { PARAMETERS } from "./parameters.ts";
 
 /** `outflow` to `mint` move value, `control` to `destroy` move power. An `unread` call may do anything. */
 export type EffectKind =
-  Exclude<FunctionKind, "carrier" | "bridge"> | "inflow" | "setting" | "loans" | "condition" | "unread";
+  | Exclude<FunctionKind, "carrier" | "scheduler" | "bridge">
+  | "inflow"
+  | "setting"
+  | "loans"
+  | "condition"
+  | "unread";
 
 /** One thing that a proposal changes. */
 export interface Effect {
@@ -29,6 +35,14 @@ export interface Effect {
   readonly before?: bigint;
   readonly after?: bigint;
   readonly money?: Money;
+  /** Set if `to` loses the right that the function otherwise gives. */
+  readonly isRevoked?: true;
+  /** Set if a later call of the proposal gives the same setting another value. */
+  readonly isUndone?: true;
+  /** Of an unread call: what only its function's name suggests. */
+  readonly guess?: Guess;
+  /** Set if the simulation contradicts the call: the value that it read afterwards, or null if it could read none. */
+  readonly simulated?: bigint | null;
 }
 
 export interface Money {
@@ -76,52 +90,59 @@ const MONEY: ReadonlySet<string> = new Set(["outflow", "deposit", "approval", "m
 
 function byFunction(call: DecodedCall): Effect[] {
   const { known, args, target } = call;
-  if (known === null) return byName(call);
+  if (known === null) return hasNoCode(call) ? [] : byName(call);
   const { kind, fragment } = known;
   // Delegated code is an effect whatever its function is called.
-  if (kind === "carrier" || kind === "bridge" || (kind === "code" && call.delegatecall)) return [];
+  if (isCarrier(kind) || (kind === "code" && call.delegatecall)) return [];
   return sideBySide(fieldsOf(fragment.inputs, args ?? [])).flatMap((fields): Effect[] => {
     const on = addressOr(fields["on"], null);
     // `_become` is called on the new code itself.
     const to = addressOr(fields["to"], kind === "code" && on !== null ? target : null);
     const whole = { call, target: on ?? target, to, subject: subjectOf(fields) };
+    if (fields["grants"] === false || (fields["amount"] === 0n && fragment.name.startsWith("approve")))
+      return [{ ...whole, kind: kind === "control" ? "caution" : "routine", isRevoked: true }];
     if (MONEY.has(kind)) return [{ ...whole, kind, money: moneyOf(call, kind, fields) }];
     const bound = fields["scoreBound"];
     if (typeof bound === "bigint") return [{ ...whole, kind: "condition", after: bound }];
     const settings = settingsIn(fields).map((setting) => ({ ...whole, ...setting }));
     if (settings.length === 0) return [{ ...whole, kind }];
     if (kind === "voting") return settings.map((setting) => ({ ...setting, kind }));
-    const own: Effect[] = kind === "routine" ? [] : [{ ...whole, kind }];
+    // An eMode of Aave v3.0 may have a price source of its own.
+    const feed = addressOr(fields["feed"], ETHER);
+    const priced: Effect[] = feed === ETHER ? [] : [{ ...whole, kind: "oracle", to: feed }];
+    const own: Effect[] = kind === "routine" ? priced : [{ ...whole, kind }];
     return [...own, ...settings.map((setting): Effect => ({ ...setting, kind: "setting", to: null }))];
   });
 }
 
-/** A function that only its name describes: what the name lets one fear of the addresses that it is given. */
+/** A function that only its name describes: what the name suggests for the addresses that it is given. */
 function byName(call: DecodedCall): Effect[] {
   const { signature, target, body, delegatecall } = call;
   const [name = "", types = ""] = signature?.split(/\((.*)/s) ?? [];
-  const kind = types.includes("address") && !delegatecall ? fearedOf(name) : null;
-  if (kind === null) return [];
+  const guess = types.includes("address") && !delegatecall ? guessOf(name) : null;
+  if (guess === null) return [];
   const gainers = body === null ? [null] : addressesIn(body);
-  return gainers.map((to) => ({ kind: kind as EffectKind, call, target, to }));
+  return gainers.map((to) => ({ kind: "unread", guess, call, target, to }));
 }
 
 const addressOr = <T>(value: AbiValue | undefined, otherwise: T): Hex | T =>
   typeof value === "string" ? (value as Hex) : otherwise;
 
-/** Lists of assets and of their values, as one set of fields for each asset. */
+/** Lists of assets or roles and of their values, as one set of fields for each. */
 function sideBySide(fields: Fields): Fields[] {
-  if (!Array.isArray(fields["asset"]) && !Array.isArray(fields["to"])) return [fields];
+  if (!["asset", "to", "role", "token"].some((name) => Array.isArray(fields[name]))) return [fields];
   const length = Math.max(1, ...Object.values(fields).map((value) => listOf(value).length));
   return Array.from({ length }, (_, i) =>
-    Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, listOf(value)[i]])),
+    Object.fromEntries(
+      Object.entries(fields).map(([name, value]) => [name, Array.isArray(value) ? listOf(value)[i] : value]),
+    ),
   );
 }
 
-function subjectOf({ asset, eMode, role }: Fields): string | null {
+function subjectOf({ asset, eMode, role, call }: Fields): string | null {
   const mode = typeof eMode === "bigint" ? [`eMode ${eMode}`] : [];
   return (
-    [addressOr(asset ?? role, [])]
+    [addressOr(asset ?? role ?? call, [])]
       .flat()
       .concat(mode as Hex[])
       .join(" in ") || null
@@ -155,6 +176,10 @@ function moneyOf({ target, caller }: DecodedCall, kind: FunctionKind, fields: Fi
     ...(isComp ? { isComp } : {}),
   };
 }
+
+/** Whether a configurator of Compound v3 builds the new code from its settings. */
+export const isRebuild = ({ kind, call }: Effect): boolean =>
+  kind === "code" && call?.signature === "deployAndUpgradeTo(address,address)";
 
 /** Every address that the calls name on this chain: targets and gainers. */
 export function namedAddresses(calls: readonly DecodedCall[], effects: readonly Effect[]): Hex[] {

@@ -1,22 +1,26 @@
 import { sentence as whole } from "../../../lib/words.ts";
-import { decodeActions, flatten } from "../decode/calls.ts";
+import { decodeActions, flatten, hasNoCode } from "../decode/calls.ts";
 import type { DecodedCall, Problem } from "../decode/calls.ts";
+import { COMPOUND_CONFIGURATORS, isCarrier } from "../decode/functions.ts";
+import { callByName } from "../decode/show.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
-import { effectsOf } from "./called.ts";
+import { effectsOf, isRebuild } from "./called.ts";
 import type { Effect, EffectKind, Weighed } from "./called.ts";
 import { isOwn, weighMoney } from "./money.ts";
 import type { Leaving } from "./money.ts";
 import { keyOf, withChanges } from "./observed.ts";
 import { NOTABLE, PARAMETERS, SERIOUS } from "./parameters.ts";
 import { habitOf, repeatOf, usesOf } from "./precedent.ts";
-import { callByName, describeEffect, describeLoans } from "./sentences.ts";
+import { describeEffect, describeLoans } from "./sentences.ts";
 
 /** The one account of what a proposal changes. The rules, the card and the details all read it. */
 export interface Account {
   readonly calls: readonly DecodedCall[];
   /** The worst first. */
   readonly effects: readonly Weighed[];
+  /** What each call says, by its path. */
+  readonly byCall: ReadonlyMap<string | undefined, readonly Effect[]>;
   readonly leaving: Leaving | null;
 }
 
@@ -27,19 +31,37 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
   if (snapshot.actions === null) return null;
   const known = accounts.get(snapshot);
   if (known !== undefined) return known;
-  const calls = decodeActions(snapshot.actions, snapshot.functions);
-  const all = withChanges(effectsOf(calls), snapshot.simulation?.changes ?? []);
+  const calls = decodeActions(snapshot.actions, snapshot.functions).map((call) => markNoCode(call, snapshot));
+  const all = withChanges(effectsOf(calls), snapshot.simulation);
+  const guessed = new Set(all.flatMap(({ guess, call }) => (guess === undefined ? [] : call)));
   const isPayment = ({ money, kind }: Effect) => money !== undefined && kind !== "mint";
   const { entries, leaving } = weighMoney(all.filter(isPayment), snapshot);
   const effects = [
     ...all.filter((effect) => !isPayment(effect)).map((effect) => weigh(effect, all, snapshot)),
     ...entries,
     ...loansIn(snapshot),
-    ...flatten(calls).flatMap((call) => unreadIn(call, all, snapshot)),
+    ...flatten(calls).flatMap((call) => unreadIn(call, guessed, snapshot)),
   ].sort((a, b) => b.severity - a.severity || rankOf(a) - rankOf(b));
-  const account = { calls, effects, leaving };
+  const account = { calls, effects, leaving, byCall: Map.groupBy(all, ({ call }) => call?.path) };
   accounts.set(snapshot, account);
   return account;
+}
+
+/** Ethereum's precompiles have no code, and answer all the same. */
+const isPrecompile = (address: string): boolean => /^0x0{37}(00[1-9a-f]|01[01]|100)$/.test(address);
+
+/** A call to an address without code succeeds and does nothing. Only its ether moves. */
+function markNoCode(call: DecodedCall, snapshot: ProposalSnapshot): DecodedCall {
+  const { target, path, selector, isRemote, when } = call;
+  if (isRemote || when === "perhaps") return call;
+  const { hasCode, delegates } = snapshot.contracts[target] ?? {};
+  const getsCode = snapshot.simulation?.created?.includes(target);
+  if (selector === null || hasCode !== false || delegates || getsCode || isPrecompile(target))
+    return { ...call, inner: call.inner.map((one) => markNoCode(one, snapshot)) };
+  const but = call.value > 0n ? " but send its ether" : "";
+  const sentence = `Call ${path} does nothing${but}: there is no contract at ${target} on this chain.`;
+  const problems = call.problems.filter(({ code }) => code !== "unknown-function");
+  return { ...call, known: null, inner: [], problems: [...problems, { code: "no-code", sentence }] };
 }
 
 /** Among equals: loans, power, money, settings, and conditions last. */
@@ -47,25 +69,40 @@ const ORDER =
   "loans destroy control code oracle voting mint outflow approval caution setting routine inflow unread condition".split(
     " ",
   );
-const rankOf = ({ kind }: Effect): number => ORDER.indexOf(kind);
+const rankOf = (effect: Weighed): number =>
+  ORDER.indexOf(isRebuild(effect) && effect.severity === 0 ? "routine" : effect.kind);
 
 function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapshot): Weighed {
   const sentence = describeEffect(effect, snapshot);
   if (effect.kind === "mint") return { ...effect, sentence, severity: weighMint(effect, all, snapshot) };
   const danger = dangerOf(effect, snapshot);
   const risk = danger >= NOTABLE ? PARAMETERS[effect.what ?? ""]?.risk : undefined;
-  const severity = Math.max(danger, weighPower(effect, snapshot));
-  return { ...effect, severity, sentence: risk === undefined ? sentence : `${sentence}: ${risk}` };
+  const contradiction = effect.simulated === undefined ? 0 : NOTABLE;
+  const unknown = effect.guess && effect.call ? weighUnknown(effect.call, snapshot) : 0;
+  const severity = Math.max(danger, weighPower(effect, snapshot), contradiction, unknown);
+  return {
+    ...effect,
+    severity,
+    sentence: risk === undefined || contradiction ? sentence : `${sentence}: ${risk}`,
+  };
+}
+
+/** An LTV and the parked one are compared with the higher of the two: parking and restoring it add no danger. */
+function baselineOf(effect: Effect, before: bigint, { simulation }: ProposalSnapshot): bigint {
+  const other = { ltv: "parkedLtv", parkedLtv: "ltv" }[effect.what ?? ""];
+  const key = other && keyOf({ ...effect, what: other });
+  const twin = key ? simulation?.changes?.find((change) => keyOf(change) === key)?.before : null;
+  return twin && twin > before ? twin : before;
 }
 
 /** An earlier proposal's value may be outdated: it can make a change look worse, never better. */
-function dangerOf(effect: Effect, { precedent }: ProposalSnapshot): number {
+function dangerOf(effect: Effect, snapshot: ProposalSnapshot): number {
   const { what = "", before, after, kind } = effect;
   const danger = PARAMETERS[what]?.danger;
   if (kind === "caution") return NOTABLE;
   if (danger === undefined || after === undefined || before === after) return 0;
-  if (before !== undefined) return danger(Number(before), Number(after));
-  const earlier = precedent?.settings[keyOf(effect)];
+  if (before !== undefined) return danger(Number(baselineOf(effect, before, snapshot)), Number(after));
+  const earlier = snapshot.precedent?.settings[keyOf(effect)];
   return Math.max(
     danger(null, Number(after)),
     earlier === undefined ? 0 : danger(Number(earlier), Number(after)),
@@ -99,9 +136,10 @@ const isLesser = ({ call }: Effect): boolean =>
  * honest one. Only code that the DAO has taken before, or that operators vouch for, is.
  */
 function weighPower(effect: Effect, snapshot: ProposalSnapshot): number {
-  const { kind, to, target, call } = effect;
+  const { to, target, call } = effect;
+  const kind = effect.guess ?? effect.kind;
   const base = POWER[kind] ?? 0;
-  if (base === 0) return 0;
+  if (base === 0 || isOwnRebuild(effect, snapshot)) return 0;
   const isHere = call?.isRemote !== true;
   const facts = isHere ? snapshot.contracts[to ?? target] : undefined;
   const earlier = (key: string | null): number => snapshot.precedent?.calls[key ?? ""] ?? 0;
@@ -110,8 +148,33 @@ function weighPower(effect: Effect, snapshot: ProposalSnapshot): number {
   if (kind === "voting" || kind === "destroy") return base;
   if (kind === "control")
     return to !== null && facts?.established ? SERIOUS : isLesser(effect) ? LESSER : base;
-  if (to !== null && facts?.established && facts.verified) return SLIGHT;
-  return earlier(repeatOf(effect)) > 0 ? SLIGHT : earlier(habitOf(effect)) >= HABIT ? NOTABLE : base;
+  const isKnown = (to !== null && facts?.established && facts.verified) || earlier(repeatOf(effect)) > 0;
+  if (isKnown && rebuiltOf(effect, snapshot)?.isSameCode !== false) return SLIGHT;
+  return earlier(habitOf(effect)) >= HABIT ? NOTABLE : base;
+}
+
+/** What the simulation saw of a rebuild. */
+export const rebuiltOf = (effect: Effect, { simulation }: ProposalSnapshot) =>
+  isRebuild(effect) && !effect.call?.isRemote
+    ? simulation?.rebuilt?.find(({ target }) => target === effect.target)
+    : undefined;
+
+/** Whether a rebuild's configurator is Compound's, or one that the DAO's executed proposals have rebuilt with. */
+export const hasKnownBuilder = (effect: Effect, { precedent }: ProposalSnapshot): boolean =>
+  (effect.to !== null && COMPOUND_CONFIGURATORS.has(effect.to)) ||
+  (precedent?.calls[repeatOf(effect) ?? ""] ?? 0) > 0;
+
+/**
+ * Whether the DAO's own unchanged factory builds the new code, so that only its settings count. A call that replaces the
+ * factory is an effect of its own. A configurator's own word on who governs it counts only where no executed upgrade shows more.
+ */
+export function isOwnRebuild(effect: Effect, snapshot: ProposalSnapshot): boolean {
+  const seen = rebuiltOf(effect, snapshot);
+  if (!isRebuild(effect) || seen?.isSameCode === false) return false;
+  return (
+    hasKnownBuilder(effect, snapshot) ||
+    (seen?.isGoverned === true && !snapshot.precedent?.calls[habitOf(effect)])
+  );
 }
 
 /** Of the voting token: from half a hundredth of its supply to a fifth. Any other token's supply is not known. */
@@ -141,17 +204,19 @@ const loansIn = ({ simulation }: ProposalSnapshot): Weighed[] =>
       sentence: describeLoans(loans),
     }));
 
-/** How sure a problem is to be deliberate. */
+/** How sure a problem is to be deliberate. Code may be put at an empty address before the execution. */
 const HIDING: Readonly<Record<Problem["code"], number>> = {
   mismatch: 1,
   collision: 1,
   malformed: 0.8,
   "too-deep": 0.8,
   "unknown-function": 0.5,
+  "no-code": 0.5,
+  trailing: NOTABLE,
 };
 
 /** What is wrong with a call, or that nothing but its name or its selector is known. */
-function unreadIn(call: DecodedCall, all: readonly Effect[], snapshot: ProposalSnapshot): Weighed[] {
+function unreadIn(call: DecodedCall, guessed: ReadonlySet<unknown>, snapshot: ProposalSnapshot): Weighed[] {
   const base = { kind: "unread", call, target: call.target, to: null } as const;
   const faults = call.problems
     .filter(({ code }) => code !== "unknown-function")
@@ -160,20 +225,25 @@ function unreadIn(call: DecodedCall, all: readonly Effect[], snapshot: ProposalS
       severity: HIDING[code],
       sentence: `c${sentence.slice(1, -1)}`,
     }));
-  const isUnknown = call.known === null && call.selector !== null && !call.delegatecall;
-  // A name that lets one fear a handover has been weighed as one.
-  if (!isUnknown || all.some((effect) => effect.call === call && effect.money === undefined)) return faults;
+  if (!isUnknown(call) || guessed.has(call)) return faults;
   const sentence = `${callByName(call, snapshot.published)}${call.isRemote ? ", on another chain" : ""}`;
   return [...faults, { ...base, sentence, severity: weighUnknown(call, snapshot) }];
 }
 
-/** A function that the DAO has called before, with no new address, is slight. So is one whose name the proposal gives. */
+/** Whether a call runs a function whose meaning is not known. */
+export const isUnknown = (call: DecodedCall): boolean =>
+  call.known === null && call.selector !== null && !call.delegatecall && !hasNoCode(call);
+
+/**
+ * A function that the DAO has called before, with no new address, is slight. A name from the proposer makes it no better,
+ * unless operators vouch for the contract.
+ */
 function weighUnknown(call: DecodedCall, { precedent, contracts }: ProposalSnapshot): number {
   const [use, ...withAddresses] = usesOf(call);
   const isUsual = (key: string): boolean => (precedent?.calls[key] ?? 0) > 0;
   const isNamed = call.signature !== null;
   if (isNamed && (call.body === null || (!call.isRemote && contracts[call.target]?.verified))) return 0;
-  if (!isNamed && !isUsual(use)) return HIDING["unknown-function"];
+  if (!isUsual(use)) return HIDING["unknown-function"];
   return withAddresses.every(isUsual) ? SLIGHT : SERIOUS;
 }
 
@@ -185,15 +255,18 @@ export const describeCalls = (snapshot: ProposalSnapshot): string[] =>
     return [`${indent}${call.path}. ${describeCall(call, snapshot)}`, ...problems];
   });
 
-/** One call in a sentence, without what it carries. */
+const CARRIES = { carrier: "", scheduler: ", to be made after a further wait", bridge: " to another chain" };
+
+/** One call of a snapshot's account in a sentence, without what it carries. */
 export function describeCall(call: DecodedCall, snapshot: ProposalSnapshot): string {
-  const own = withChanges(effectsOf([{ ...call, inner: [] }]), snapshot.simulation?.changes ?? []);
-  const said = own.filter((effect) => effect.call !== null).map((effect) => describeEffect(effect, snapshot));
-  const { inner, known, target, selector, delegatecall } = call;
-  if (inner.length > 0 && (known?.kind === "carrier" || known?.kind === "bridge")) {
-    const where = known.kind === "bridge" ? " to another chain" : "";
-    said.push(`carries ${inner.length} ${inner.length === 1 ? "call" : "calls"} through ${target}${where}`);
-  } else if (said.length === 0 || (known === null && selector !== null && !delegatecall && call.value > 0n))
+  const own = accountOf(snapshot)?.byCall.get(call.path) ?? [];
+  const said = [...new Set(own.map((effect) => describeEffect(effect, snapshot)))];
+  const { inner, known, target } = call;
+  if (inner.length > 0 && isCarrier(known?.kind))
+    said.push(
+      `carries ${inner.length} ${inner.length === 1 ? "call" : "calls"} through ${target}${CARRIES[known.kind]}`,
+    );
+  else if (said.length === 0 || (isUnknown(call) && own.every(({ guess }) => guess === undefined)))
     said.push(callByName(call, snapshot.published));
   return said.map(whole).join(" ");
 }

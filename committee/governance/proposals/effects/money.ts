@@ -1,11 +1,12 @@
 import type { Hex } from "../../../lib/hex.ts";
+import { usd } from "../../../lib/words.ts";
 import type { Holding, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { ETHER } from "./called.ts";
 import type { Effect, Money, Weighed } from "./called.ts";
-import { SERIOUS } from "./parameters.ts";
+import { GRAVE, SERIOUS } from "./parameters.ts";
 import { purseOf } from "./precedent.ts";
-import { amountOf, describeEffect } from "./sentences.ts";
+import { WHEN, amountOf, describeEffect } from "./sentences.ts";
 
 type Payment = Effect & { readonly money: Money };
 
@@ -125,7 +126,8 @@ function weighUnpriced(
   if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
   if (balance) return [Math.min(isValued ? UNPRICED : 1, logRamp(shareOf(amount, balance), 0.03, 1)), ""];
   const largest = (payments[0] && precedent?.paid[purseOf(payments[0])]) ?? 0n;
-  if (amount >= ALL) return [UNPRICED, ""];
+  // A payment of "all" takes what is there now. An allowance without limit takes all that comes later too.
+  if (amount >= ALL) return [total(payments, "approval") >= ALL ? GRAVE : UNPRICED, ""];
   if (token === power.token && power.totalSupply && !payments[0]?.call?.isRemote) {
     const share = shareOf(amount, power.totalSupply);
     return [logRamp(share, 0.002, 0.1), `that is ${inWords(share)} of the token's supply`];
@@ -143,7 +145,7 @@ function weighUnpriced(
 const inWords = (share: number): string =>
   share < 0.001 ? "less than 0.1 %" : `${(100 * share).toFixed(1)} %`;
 
-/** "1,000 USDC (2.0 % of the treasury)". */
+/** "5 WETH worth USD 1,000 (2.0 % of the treasury)". */
 function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot): string {
   const { token, holding, balance, payer, payments } = purse;
   const money = { from: null, ...payments[0]?.money, token, amount: amount >= ALL ? null : amount };
@@ -154,7 +156,39 @@ function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot): strin
       : balance
         ? ` (${inWords(shareOf(amount, balance))} of what ${payer ?? "the treasury"} holds of it)`
         : "";
-  return `${amountOf(money, snapshot)}${share}`;
+  const value =
+    holding?.balance && amount < ALL
+      ? ` worth ${usd(holding.valueUsd * ratio(amount, holding.balance))}`
+      : "";
+  return `${amountOf(money, snapshot)}${value}${share}`;
+}
+
+/** Whether the calls say that the DAO's own accounts pay more than the simulation took from them. */
+function isContradicted(
+  { token, payer, balance, payments, seen }: Purse,
+  snapshot: ProposalSnapshot,
+): boolean {
+  const sure = payments.filter(
+    ({ kind, call, money }) =>
+      kind === "outflow" &&
+      call?.when === "now" &&
+      !call.isRemote &&
+      money.amount !== null &&
+      isOwn(money.from, snapshot),
+  );
+  const { reverts, skipped = [] } = snapshot.simulation ?? {};
+  const said = total(sure, "outflow");
+  // Whoever executes the proposal brings the ether that the DAO lacks.
+  if (token === ETHER && (balance ?? 0n) < said) return false;
+  // Rebasing tokens round.
+  return (
+    reverts === null &&
+    skipped.length === 0 &&
+    payer === null &&
+    balance !== null &&
+    100n * seen < 99n * said &&
+    sure.length > 0
+  );
 }
 
 /** One entry for all that a purse pays, and one for each allowance that stays behind. */
@@ -170,10 +204,20 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
   const span = sent.some(({ call }) => call?.signature?.startsWith("_setContributor"))
     ? " within a year"
     : "";
+  const when =
+    WHEN[
+      sent.every(({ call }) => call?.when === sent[0]?.call?.when) ? (sent[0]?.call?.when ?? "now") : "now"
+    ];
+  const fall =
+    seen > 0n ? `falls by only ${amountOf({ token, from: null, amount: seen }, snapshot)}` : "does not fall";
+  const contradiction = isContradicted(purse, snapshot)
+    ? `, but in the simulation the treasury's balance ${fall}`
+    : "";
   const outflow = {
     ...(sent[0] ?? { call: null, target: token, to: null }),
     kind: "outflow" as const,
-    sentence: `${sizeOf(amount, purse, snapshot)} ${way}${span}`,
+    ...(contradiction !== "" && { simulated: seen }),
+    sentence: `${sizeOf(amount, purse, snapshot)} ${way}${span}${when}${contradiction}`,
   };
   const allowances = payments.flatMap((one) => {
     const spent = total(
@@ -185,7 +229,7 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
     const where = one.call?.isRemote ? ", on another chain" : "";
     return {
       ...one,
-      sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot)}${where}`,
+      sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot)}${where}${WHEN[one.call?.when ?? "now"]}`,
     };
   });
   return amount > 0n || sent.length > 0 ? [outflow, ...allowances] : allowances;

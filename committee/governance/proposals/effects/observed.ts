@@ -1,5 +1,6 @@
 import type { Hex } from "../../../lib/hex.ts";
-import type { Change } from "../snapshot.ts";
+import type { Change, Simulation } from "../snapshot.ts";
+import { isRebuild } from "./called.ts";
 import type { Effect, EffectKind } from "./called.ts";
 import { PARAMETERS } from "./parameters.ts";
 
@@ -14,6 +15,7 @@ const POWERS: Readonly<Record<string, EffectKind>> = {
   minter: "control",
   "source of scores": "control",
   implementation: "code",
+  extension: "code",
   "price oracle": "oracle",
   "price source": "oracle",
 };
@@ -42,7 +44,14 @@ export function effectOfChange({ target, what, subject, before, after }: Change)
     return [{ ...whole, kind: what === "sent" ? "outflow" : "approval", to, money }];
   }
   if (Object.hasOwn(PARAMETERS, what))
-    return [{ ...whole, kind: VOTING.has(what) ? "voting" : "setting", after: after ?? 0n }];
+    return [
+      {
+        ...whole,
+        kind: VOTING.has(what) ? "voting" : "setting",
+        after: after ?? 0n,
+        ...(after === null && { simulated: null }),
+      },
+    ];
   // An offer that is accepted or withdrawn gives nobody anything.
   if (what.startsWith("pending") && after === 0n) return [];
   const kind = Object.hasOwn(POWERS, what) ? POWERS[what] : undefined;
@@ -56,24 +65,116 @@ function isSaid(seen: Effect, said: Effect): boolean {
   if (said.kind !== seen.kind || said.call?.isRemote === true) return false;
   if (seen.after !== undefined) return keyOf(said) === keyOf(seen) && said.after === seen.after;
   if (seen.money !== undefined) return said.money?.token === seen.money.token && said.to === seen.to;
-  // Some upgrades make the new code on the way.
-  const isRebuilt = said.kind === "code" && said.call?.signature === "deployAndUpgradeTo(address,address)";
-  return said.target === seen.target && (isRebuilt || said.to === seen.to);
+  const isBuilt = isRebuild(said) && seen.what === "implementation";
+  return said.target === seen.target && (isBuilt || said.to === seen.to);
+}
+
+/** The readings that show whether a function has handed over a power. */
+const SHOWN_BY: readonly (readonly [name: RegExp, readings: readonly string[]])[] = [
+  [/^(transferOwnership|setOwner)\(/, ["owner", "pending owner"]],
+  [/^_?setPendingAdmin\(/, ["pending admin"]],
+  [/^upgrade/, ["implementation"]],
+  [/^_?setPriceOracle\(/, ["price oracle"]],
+  [/^setAssetSources|^addAsset|^updateAsset|PriceFeed\(/, ["price source"]],
+];
+
+/** The keys of the readings that can confirm an effect of a call. */
+function proofsOf(effect: Effect): string[] {
+  if (effect.after !== undefined) return [keyOf(effect)];
+  const readings = SHOWN_BY.find(([name]) => name.test(effect.call?.signature ?? ""))?.[1] ?? [];
+  return effect.to === null || effect.money ? [] : readings.map((what) => keyOf({ ...effect, what }));
+}
+
+/** What a freeze of Aave sets to zero, and an unfreeze does not restore. */
+const isOfFreeze = ({ what }: Pick<Change, "what">): boolean => /^(ltv|parkedLtv|eModeLtvZero)$/.test(what);
+const reserveOf = ({ target, subject }: Pick<Effect, "target" | "subject">): string =>
+  `${target} ${subject?.slice(0, 42) ?? ""}`;
+
+/** Which readings a simulation should keep even if they stay the same. */
+export function wantedBy(
+  called: readonly Effect[],
+): (reading: Pick<Change, "target" | "what" | "subject">) => boolean {
+  const keys = new Set(called.flatMap(proofsOf));
+  const reserves = new Set(
+    called.filter(({ what = "" }) => /^(ltv|ltvZero|frozen)$/.test(what)).map(reserveOf),
+  );
+  return (reading) => keys.has(keyOf(reading)) || (isOfFreeze(reading) && reserves.has(reserveOf(reading)));
+}
+
+type Readings = ReadonlyMap<string, Change>;
+
+/** Aave parks the LTV that a frozen reserve is given. */
+function asParked(effect: Effect, readings: Readings): Effect {
+  const parked = { ...effect, what: "parkedLtv" };
+  const isParked = effect.after && readings.get(keyOf(parked))?.after === effect.after;
+  return effect.what === "ltv" && isParked && readings.get(keyOf(effect))?.after === 0n ? parked : effect;
+}
+
+/** The effect, with what the simulation read if that is something else. */
+function compared(effect: Effect, readings: Readings): Effect {
+  const read = proofsOf(effect).flatMap((key) => readings.get(key) ?? []);
+  const claim = effect.after ?? BigInt(effect.to ?? 0);
+  const [first] = read;
+  return first === undefined || read.some(({ after }) => after === claim)
+    ? effect
+    : { ...effect, simulated: first.after };
+}
+
+/** The limits that stay at zero although a call lifts the freeze. */
+function leftAtZero(called: readonly Effect[], changes: readonly Change[]): Effect[] {
+  return called.flatMap((effect) => {
+    if (!/^(frozen|ltvZero)$/.test(effect.what ?? "") || effect.after !== 0n || effect.call?.isRemote)
+      return [];
+    const left = changes.filter(
+      (one) => one.what !== "ltv" && isOfFreeze(one) && one.after && reserveOf(one) === reserveOf(effect),
+    );
+    return left.map(({ what, subject }): Effect => ({
+      kind: "routine",
+      call: effect.call,
+      target: effect.target,
+      to: null,
+      what,
+      subject,
+    }));
+  });
 }
 
 /**
- * The calls' effects with their old values, and behind them what only the readings show. No effect of a call is dropped or
- * changed: code can tell that it is simulated, and behave.
+ * The calls' effects with their old values, and behind them what only the readings show. A reading that contradicts a call
+ * is added to its effect and does not replace it: code can tell that it is simulated, and behave.
  */
-export function withChanges(called: readonly Effect[], changes: readonly Change[]): Effect[] {
-  const before = new Map(changes.map((change) => [keyOf(change), change.before]));
+export function withChanges(called: readonly Effect[], simulation: Simulation | null): Effect[] {
+  const { changes = [], reverts = null, skipped = [] } = simulation ?? {};
+  const readings = new Map(changes.map((change) => [keyOf(change), change]));
   const seen = changes.filter((change) => change.before !== change.after).flatMap(effectOfChange);
-  const told = called.map((effect) => {
+  const wasMade = ({ call }: Effect): boolean =>
+    reverts === null &&
+    call?.when === "now" &&
+    !call.isRemote &&
+    !skipped.includes(Number.parseInt(call.path));
+  // A later call may set the same again.
+  const last = new Map(called.filter(wasMade).map((effect) => [proofsOf(effect).join(), effect]));
+  const told = called.map((said) => {
+    const final = last.get(proofsOf(said).join());
+    const isUndone = wasMade(said) && said.after !== undefined && final?.after !== said.after;
+    const effect: Effect =
+      final === said
+        ? compared(asParked(said, readings), readings)
+        : { ...said, ...(isUndone && { isUndone }) };
     const isSetting = effect.after !== undefined && effect.call?.isRemote === false;
-    const old = isSetting ? before.get(keyOf(effect)) : seen.find((one) => isSaid(one, effect))?.before;
+    const old = (isSetting ? readings.get(keyOf(effect)) : seen.find((one) => isSaid(one, effect)))?.before;
     return old == null ? effect : { ...effect, before: old };
   });
-  return [...told, ...beyond(seen, called)];
+  // A parked LTV that is restored is told as the LTV.
+  const isRestored = (effect: Effect): boolean =>
+    effect.what === "parkedLtv" &&
+    effect.after === 0n &&
+    Boolean(readings.get(keyOf({ ...effect, what: "ltv" }))?.after);
+  return [
+    ...told,
+    ...leftAtZero(called.filter(wasMade), changes),
+    ...beyond(seen, told).filter((effect) => !isRestored(effect)),
+  ];
 }
 
 /** Those of `seen` that `known` does not have. */

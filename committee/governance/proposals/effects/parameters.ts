@@ -3,6 +3,8 @@ import { logRamp, ramp, ratio } from "../tally.ts";
 /** Severities that score 21 % and 27 % alone: what a voter should look at, and what may cost the DAO its money or its power. */
 export const NOTABLE = 0.3;
 export const SERIOUS = 0.4;
+/** Scores 42 % alone, which is Strict. */
+export const GRAVE = 0.7;
 
 /** One setting of a contract. Calls name it by an argument, simulations by a reading. */
 export interface Parameter {
@@ -13,6 +15,8 @@ export interface Parameter {
   readonly danger: (before: number | null, after: number) => number;
   /** What the danger is. */
   readonly risk?: string;
+  /** Set if it counts the smallest units of the asset that it is of. */
+  readonly isOfAsset?: true;
 }
 
 /** As many digits as it takes, and one at least. */
@@ -29,6 +33,12 @@ const share = (name: string, danger: Parameter["danger"] = harmless, risk?: stri
   ...(risk === undefined ? {} : { risk }),
 });
 
+const amount = (name: string, unit: string): Parameter => ({
+  name,
+  show: (value) => `${count(value)}${unit}`,
+  danger: harmless,
+});
+
 const flag = (on: string, off: string, ifOn = 0, ifOff = 0): Parameter => ({
   name: [on, off],
   show: String,
@@ -42,9 +52,14 @@ const lendsTooMuch: Parameter["danger"] = (before, after) =>
     before === null ? 0 : Math.min(0.6, ramp(after - before, 10_00, 40_00)),
   );
 
-/** DAOs lower a threshold by a few points at a time. Without the old value, one below 40 % is taken for a large cut. */
-const cutsTooDeep: Parameter["danger"] = (before, after) =>
-  before === null ? (after < 40_00 ? 0.6 : 0) : ramp(before - after, 5_00, 25_00);
+/**
+ * DAOs lower a threshold by a few points at a time. Without the old value, one below 40 % is taken for a large cut, and one
+ * between 0 and 10 % for a slipped decimal point.
+ */
+const cutsTooDeep: Parameter["danger"] = (before, after) => {
+  if (before !== null) return ramp(before - after, 5_00, 25_00);
+  return after > 0 && after < 10_00 ? GRAVE : after < 40_00 ? 0.6 : 0;
+};
 
 const movesTooFar: Parameter["danger"] = (before, after) =>
   Math.max(cutsTooDeep(before, after), lendsTooMuch(before, after - 2_00));
@@ -62,6 +77,13 @@ const cap = (name: string, unit: string, isNoneAt0: boolean): Parameter => ({
   show: isNoneAt0 ? noLimitAt0(unit) : (value) => `${count(value)}${unit}`,
   danger: liftsCap(isNoneAt0),
   risk: "the cap no longer bounds a loss as it did",
+});
+
+/** Forks of Compound v2 differ on what a cap of 0 means. */
+const forkCap = (name: string): Parameter => ({
+  ...cap(name, " units", false),
+  danger: liftsCap(true),
+  risk: "the cap may no longer bound a loss as it did",
 });
 
 /** A rate that nobody would pay or earn drives loans into liquidation, or empties the reserves. */
@@ -89,6 +111,11 @@ const BOTH_WAYS = "loans can be liquidated at once, or be worth more than their 
 /** By the names that arguments and readings have. Shares are in bps; an argument that ends in `Wad` counts in 1e18. */
 export const PARAMETERS: Readonly<Record<string, Parameter>> = {
   ltv: share("the LTV", lendsTooMuch, "much more can be borrowed against it"),
+  parkedLtv: share(
+    "the parked LTV",
+    lendsTooMuch,
+    "much more can be borrowed against it once it is restored",
+  ),
   threshold: share("the liquidation threshold", movesTooFar, BOTH_WAYS),
   collateralFactor: share("the collateral factor", movesTooFar, BOTH_WAYS),
   bonus: {
@@ -107,11 +134,19 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
   liquidationFee: share("the protocol's share of the liquidation bonus", (_, after) =>
     ramp(after, 40_00, 100_00),
   ),
+  performanceFee: share("the fee", (_, after) => (after > 25_00 ? NOTABLE : 0), "that is a large share"),
+  discount: share("the buyers' share of the liquidation penalty"),
+  leastLoan: amount("the smallest loan", " units"),
+  leastRewarded: amount("the smallest total that earns rewards", " units"),
+  targetReserves: amount("the target of the reserves", " units"),
+  grace: amount("the time without liquidations after a pause", " seconds"),
   flashLoanFee: share("the fee on flash loans"),
   supplyCap: cap("the supply cap", "", true),
   borrowCap: cap("the borrow cap", "", true),
   borrowLimit: cap("the borrow cap", " units", true),
-  supplyLimit: cap("the supply cap", " units", false),
+  supplyLimit: { ...cap("the supply cap", " units", false), isOfAsset: true },
+  marketSupplyCap: forkCap("the supply cap"),
+  marketBorrowCap: forkCap("the borrow cap"),
   debtCeiling: cap("the ceiling of isolated debt", " cents", true),
   optimalUse: share("the utilisation from which the borrow rate rises steeply"),
   supplyKink: share("the utilisation from which the supply rate rises steeply"),
@@ -137,6 +172,22 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
   borrowing: flag("lets {} be borrowed", "stops new loans of {}"),
   loansStopped: flag("stops new loans of {}", "allows loans of {}"),
   depositsStopped: flag("stops new deposits of {}", "allows deposits of {}"),
+  transfersStopped: flag("stops transfers of {}", "allows transfers of {}", NOTABLE),
+  withdrawalsStopped: flag(
+    "stops withdrawals and new loans of {}",
+    "allows withdrawals and loans of {}",
+    NOTABLE,
+  ),
+  liquidationsStopped: flag("stops liquidations in {}", "allows liquidations in {}", 0.6),
+  salesStopped: flag(
+    "stops sales of the collateral that {} has seized",
+    "allows sales of the collateral that {} has seized",
+    NOTABLE,
+  ),
+  isolatedEMode: flag(
+    "lets only the assets of {} back new loans in it",
+    "lets other collateral back new loans in {} too",
+  ),
   ltvZero: flag("stops new loans against {}", "allows loans against {} again"),
   isolatedBorrowing: flag(
     "lets {} be borrowed against isolated assets",

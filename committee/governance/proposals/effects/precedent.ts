@@ -9,9 +9,12 @@ import { keyOf } from "./observed.ts";
 /** The same kind of change, whoever gains. */
 export const habitOf = ({ kind }: Effect): string => kind;
 
+/** Functions whose other arguments can hand over as much as their gainer gets. */
+const DO_MORE = /^(setConfiguration|deployUpgradeToAndCall)\(/;
+
 /** The same change for the same gainer. Delegated code does what its arguments say, so it is never the same. */
 export const repeatOf = ({ call, to, subject }: Effect): string | null =>
-  call === null || call.delegatecall || to === null
+  call === null || call.delegatecall || to === null || DO_MORE.test(call.signature ?? "")
     ? null
     : [call.selector, call.isRemote ? "remote" : "", to, subject].join(" ");
 

@@ -1,14 +1,13 @@
-import { dollars } from "../../../lib/words.ts";
-import { decodeArguments, fieldsOf } from "../decode/arguments.ts";
-import type { AbiValue } from "../decode/arguments.ts";
-import { fragmentOf } from "../decode/calls.ts";
+import type { Hex } from "../../../lib/hex.ts";
+import { usd } from "../../../lib/words.ts";
 import type { DecodedCall } from "../decode/calls.ts";
-import { ROLES } from "../decode/functions.ts";
+import { SELECTOR_LENGTH, callByName, fromTemplate, functionOf, roleOf } from "../decode/show.ts";
 import type { ProposalSnapshot, Simulation } from "../snapshot.ts";
 import { ETHER } from "./called.ts";
 import type { Effect, Money } from "./called.ts";
 import { toAddress } from "./observed.ts";
 import { PARAMETERS } from "./parameters.ts";
+import type { Parameter } from "./parameters.ts";
 
 /** What gives tokens their symbols and decimals, and functions their names. */
 export type Vocabulary = Pick<ProposalSnapshot, "treasury" | "assets" | "published">;
@@ -35,12 +34,73 @@ export function describeEffect(effect: Effect, words: Vocabulary): string {
   const where = isRemote
     ? `, on another chain${signature === null ? "" : ` (${signature.split("(")[0] ?? ""})`}`
     : "";
-  return `${describeHere(effect, words)}${where}`;
+  const said = `${describeHere(effect, words)}${where}${effect.call === null ? "" : WHEN[effect.call.when]}`;
+  if (effect.isUndone) return `${said}, until a later call sets it again`;
+  return effect.simulated === undefined || effect.call === null
+    ? said
+    : `says that it ${said}, but ${describeReading(effect, words)}`;
 }
 
+export const WHEN: Readonly<Record<DecodedCall["when"], string>> = {
+  now: "",
+  later: ", after a further wait",
+  perhaps: ", if an unknown function passes this call on (a guess)",
+};
+
+/** What the simulation read in the place of what a call says. */
+function describeReading(effect: Effect, words: Vocabulary): string {
+  const { after, simulated } = effect;
+  if (simulated == null) return "in the simulation that cannot be read afterwards";
+  if (after === undefined) return `in the simulation ${toAddress(simulated)} is in that place afterwards`;
+  const { name, show } = parameterOf(effect, words);
+  return typeof name === "object"
+    ? "in the simulation it does not"
+    : `in the simulation that is ${show(simulated)} afterwards`;
+}
+
+/** The name of an effect's parameter, and how its values are shown: in whole tokens where their decimals are known. */
+function parameterOf(
+  { what = "", subject, call }: Effect,
+  { assets }: Vocabulary,
+): Pick<Parameter, "name" | "show"> {
+  const { name = what, show = String, isOfAsset } = PARAMETERS[what] ?? {};
+  const decimals = isOfAsset && !call?.isRemote ? assets[subject as Hex]?.decimals : null;
+  if (decimals == null) return { name, show };
+  return { name, show: (value) => `${(Number(value) / 10 ** decimals).toLocaleString("en-US")} tokens` };
+}
+
+const GUESSED = {
+  control: "who has power there",
+  code: "which code runs there",
+  oracle: "where its prices come from",
+};
+
 function describeHere(effect: Effect, words: Vocabulary): string {
-  const { kind, call, money, target, subject, after } = effect;
+  const { kind, call, guess, subject, after } = effect;
+  if (guess !== undefined && call !== null)
+    return `${callByName(call, {})}; by its name alone, that may change ${GUESSED[guess]} (a guess)`;
+  if (kind === "condition")
+    return `takes effect only while the risk score of ${subject ?? ""} is below ${PARAMETERS["ltv"]?.show(after ?? 0n) ?? ""}`;
+  if (after !== undefined) return describeSetting(effect, after, words);
+  if (kind === "routine" && effect.what !== undefined)
+    return `leaves the LTV of ${subject ?? ""} at 0 %, so it still backs no new loans${effect.what === "parkedLtv" ? ": its old LTV stays parked" : " there"}`;
+  if (kind === "code" && call?.delegatecall)
+    return `runs the code of ${effect.to ?? NOT_KNOWN} with the caller's own rights`;
+  // A payment of ether that comes with a call is not what the call's function does.
+  const own = call && (call.value === 0n || effect.money?.token !== ETHER) ? fromTemplate(call) : null;
+  if (own !== null && !own.startsWith(",")) return own;
+  return `${describeByKind(effect, words, own === null)}${own ?? ""}`;
+}
+
+function describeByKind(effect: Effect, words: Vocabulary, namesFunction: boolean): string {
+  const { kind, call, money, target, subject } = effect;
   const to = effect.to ?? NOT_KNOWN;
+  const by = call === null || !namesFunction ? "" : ` by ${call.signature ?? ""}`;
+  if (effect.isRevoked) {
+    if (kind === "routine")
+      return `ends the right of ${to} to take the caller's tokens${call?.args?.length === 2 ? ` at ${target}` : ""}${by}`;
+    return `takes from ${to} ${subject == null ? "its power over" : `the role ${roleOf(subject)} in`} ${target}${by}`;
+  }
   if (money !== undefined) {
     const amount = amountOf(money, words);
     const span = call?.signature?.startsWith("_setContributor") ? " a year" : "";
@@ -49,34 +109,45 @@ function describeHere(effect: Effect, words: Vocabulary): string {
     if (kind === "deposit") return `pays ${amount} into ${target}${effect.to === null ? "" : `, for ${to}`}`;
     return `sends ${amount}${span} to ${effect.to ?? (call?.args ? "the caller" : to)}`;
   }
-  if (kind === "condition")
-    return `takes effect only while the risk score of ${subject ?? ""} is below ${PARAMETERS["ltv"]?.show(after ?? 0n) ?? ""}`;
-  if (after !== undefined) return describeSetting(effect, after);
-  if (kind === "code" && call?.delegatecall) return `runs the code of ${to} with the caller's own rights`;
-  return (call && fromTemplate(call)) ?? describePower(effect, to);
+  return describePower(effect, to, by);
 }
 
-function describeSetting({ what = "", subject, target, before }: Effect, after: bigint): string {
-  const { name = what, show = String } = PARAMETERS[what] ?? {};
-  const of = subject ?? target;
-  if (typeof name !== "string") return name[after === 0n ? 1 : 0].replace("{}", of);
-  if (before === undefined) return `sets ${name} of ${of} to ${show(after)}`;
+function describeSetting(effect: Effect, after: bigint, words: Vocabulary): string {
+  const { subject, target, before, call, simulated } = effect;
+  const { name, show } = parameterOf(effect, words);
+  const of =
+    subject?.length === SELECTOR_LENGTH && subject.startsWith("0x")
+      ? `${functionOf(subject)} in ${target}`
+      : (subject ?? target);
+  if (call === null && simulated === null)
+    return `leaves ${typeof name === "string" ? name : "a switch"} of ${of} unreadable`;
+  const isKept = before === after && simulated === undefined;
+  if (typeof name !== "string")
+    return `${name[after === 0n ? 1 : 0].replace("{}", of).replace(isKept ? / again$/ : /$/, "")}${isKept ? ", which is so already" : ""}`;
+  if (before === undefined || simulated !== undefined) return `sets ${name} of ${of} to ${show(after)}`;
   if (before === after) return `keeps ${name} of ${of} at ${show(after)}`;
   return `changes ${name} of ${of} from ${show(before)} to ${show(after)}`;
 }
 
-function describePower({ kind, call, target, subject, what, before }: Effect, to: string): string {
-  const by = call === null ? "" : ` by ${call.signature ?? ""}`;
+function describePower(
+  { kind, call, target, subject, what, before }: Effect,
+  to: string,
+  by: string,
+): string {
   const old = what !== "role" && before ? `, in place of ${toAddress(before)}` : "";
-  const role = subject == null ? null : (ROLES.get(subject) ?? subject);
+  const role = subject == null ? null : roleOf(subject);
   switch (kind) {
     case "control": {
       const isRole = role !== null && subject?.length === 66;
       const how = isRole ? ` with the role ${role}` : call === null ? ` as its ${what ?? ""}` : by;
+      // A timelock takes a role of the zero address for everybody's.
+      if (to === ETHER && !isRole) return `leaves nobody with a power over ${target}${how}${old}`;
       return `gives ${to} power over ${target}${how}${isRole ? "" : old}`;
     }
     case "code":
       if (to === NOT_KNOWN) return `has ${target} run code that the call does not name${by}`;
+      if (call?.signature?.startsWith("deployUpgrade"))
+        return `rebuilds ${target} with the settings that ${to} holds, and calls the new code`;
       return `makes ${target} run the code of ${to}${role === null ? "" : ` for ${role}`}${by}${old}`;
     case "oracle":
       return `makes ${target} take ${role === null ? "its prices" : `the price of ${role}`} from ${to}${old}`;
@@ -89,46 +160,7 @@ function describePower({ kind, call, target, subject, what, before }: Effect, to
   }
 }
 
-/** The sentence that the table of functions has for a call; null if it has none, or the arguments are unread. */
-function fromTemplate({ known, args, target }: DecodedCall): string | null {
-  if (known?.sentence == null || args === null) return null;
-  const fields = { target, ...fieldsOf(known.fragment.inputs, args) } as Record<string, AbiValue>;
-  return known.sentence.replaceAll(/\{(\w+)\}/g, (_, name: string) => show(fields[name] ?? ""));
-}
-
-/** A call whose meaning is not known, by the best name that there is for it. */
-export function callByName(call: DecodedCall, published: Vocabulary["published"]): string {
-  const { signature, selector, target, body } = call;
-  const outside = signature === null ? fragmentOf(published[`${target} ${selector ?? ""}`] ?? "") : null;
-  const args = outside === null ? call.args : decodeArguments(outside.inputs, body ?? "0x");
-  if (outside?.selector === selector && args !== null) {
-    const named = args.map((arg, i) =>
-      [outside.inputs[i]?.name, showArgument(arg)].filter(Boolean).join(": "),
-    );
-    return `calls ${outside.name}(${named.join(", ")}) on ${target}, by its published name`;
-  }
-  const values =
-    signature === null || call.args === null ? "" : `(${call.args.map(showArgument).join(", ")})`;
-  return `calls ${signature?.split("(")[0] ?? selector ?? "no function"}${values} on ${target}`;
-}
-
-/** Commas between thousands would look like commas between arguments. */
-const showArgument = (value: AbiValue): string => (typeof value === "bigint" ? String(value) : show(value));
-
-const MOST_SHOWN = 8;
-
-function show(value: AbiValue): string {
-  if (typeof value === "object") {
-    const more = value.length > MOST_SHOWN ? [`${value.length - MOST_SHOWN} more`] : [];
-    return `[${[...value.slice(0, MOST_SHOWN).map(showArgument), ...more].join(", ")}]`;
-  }
-  if (typeof value !== "string") return value.toLocaleString("en-US");
-  const text = value.length <= 80 ? value : `${value.slice(0, 40)}... (${value.length} characters)`;
-  // A proposer's text stands in quotes, so that it cannot pass for ours.
-  return /^0x[0-9a-f]*$/.test(value) ? (ROLES.get(value) ?? text) : JSON.stringify(text);
-}
-
 export function describeLoans(loans: NonNullable<Simulation["loans"]>[number]): string {
   const { pool, dueLoans, dueUsd } = loans;
-  return `lets ${dueLoans} of the ${loans.loans} loans of ${pool} (${dollars(dueUsd)}) be liquidated at once`;
+  return `lets ${dueLoans} of the ${loans.loans} loans of ${pool} (${usd(dueUsd)}) be liquidated at once`;
 }

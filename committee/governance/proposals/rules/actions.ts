@@ -80,7 +80,9 @@ export const hiddenCall: Rule = {
     if (effects === null || !areRecorded(actions)) return null;
     const findings = findingsIn(effects, "unread").map(({ severity, sentence }) => ({
       severity,
-      sentence: sentence.startsWith("it ") ? `${sentence}, and nothing says what that does` : sentence,
+      sentence: /^it (?!.*\(a guess\))/.test(sentence)
+        ? `${sentence}, and nothing says what that does`
+        : sentence,
     }));
     // A proposal can be made to revert for as long as it is scored.
     if (simulation?.reverts)

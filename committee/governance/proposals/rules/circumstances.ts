@@ -1,7 +1,6 @@
-import { YOUNG_DAYS } from "../effects/list.ts";
+import { YOUNG_DAYS, isOwnRebuild } from "../effects/list.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
 import { ramp } from "../tally.ts";
-import { percent } from "./rule.ts";
 import type { Rule } from "./rule.ts";
 
 /** What a text that owns up to an effect has a word of. Plain stems: what matters is silence, not style. */
@@ -19,23 +18,25 @@ const WORDS = {
 
 type Told = keyof typeof WORDS;
 
-/** What an effect is called when it goes unmentioned. */
+/** What the text leaves out. */
 const CALLED: Readonly<Record<Told, string>> = {
-  outflow: "value that leaves",
-  approval: "an allowance",
-  mint: "new tokens",
-  control: "a change of who is in control",
-  code: "other code",
-  oracle: "other prices",
-  voting: "other rules of voting",
-  destroy: "the end of a contract",
+  outflow: "the payment",
+  approval: "the allowance",
+  mint: "the new tokens",
+  control: "the change of control",
+  code: "the new code",
+  oracle: "the new price source",
+  voting: "the new voting rules",
+  destroy: "the shutdown",
 };
 
 export const undisclosed: Rule = {
   name: "not said in the text",
-  judge({ snapshot: { title, description }, effects }) {
+  judge({ snapshot, effects }) {
+    const { title, description } = snapshot;
     if (description === null || effects === null) return null;
-    const kinds = [...new Set(effects.map(({ kind }) => kind))].filter((kind): kind is Told => kind in WORDS);
+    const told = effects.filter((effect) => !isOwnRebuild(effect, snapshot));
+    const kinds = [...new Set(told.map(({ kind }) => kind))].filter((kind): kind is Told => kind in WORDS);
     if (kinds.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
     const text = `${title ?? ""} ${description}`.toLowerCase();
     const silent = kinds.filter((kind) => !WORDS[kind].test(text));
@@ -45,7 +46,7 @@ export const undisclosed: Rule = {
       sentence:
         silent.length === 0
           ? "the text names what the calls do"
-          : `the text says nothing of ${silent.map((kind) => CALLED[kind]).join(", ")} (${percent(share)} of what the calls do)`,
+          : `the text does not mention ${silent.map((kind) => CALLED[kind]).join(" or ")}`,
     };
   },
 };

@@ -25,7 +25,7 @@ const MOVED = [0.1, 0.5] as const;
 const OF_QUORUM = [0.5, 1] as const;
 
 const span = ({ freshBlocks }: ProposalSnapshot["power"]): string =>
-  freshBlocks === null ? "shortly" : `${freshBlocks} blocks`;
+  `${freshBlocks === null ? "shortly" : `in the ${freshBlocks.toLocaleString("en-US")} blocks`} before voting opened`;
 
 /** Of the votes that were cast. */
 function freshVotes({ votes, power }: ProposalSnapshot): Finding | null {
@@ -33,7 +33,7 @@ function freshVotes({ votes, power }: ProposalSnapshot): Finding | null {
   if (share === null) return null;
   return {
     severity: ramp(share, ...MOVED),
-    sentence: `${percent(share)} of the votes for it are power that its voters did not have ${span(power)} before it was measured`,
+    sentence: `${percent(share)} of the votes for it were acquired ${span(power)}`,
   };
 }
 
@@ -45,7 +45,7 @@ function freshHolders({ power }: ProposalSnapshot): Finding | null {
   const share = ratio(fresh, power.quorum);
   return {
     severity: ramp(share, ...OF_QUORUM),
-    sentence: `holders have new power for ${percent(share)} of the quorum, which they did not have ${span(power)} before it was measured`,
+    sentence: `${percent(share)} of the votes needed for a quorum changed hands ${span(power)}`,
   };
 }
 
@@ -64,7 +64,7 @@ export const borrowedPower: Rule = {
     if (share === null) return null;
     return {
       severity: ramp(share, ...MOVED),
-      sentence: `${percent(share)} of the votes for it are power that was gone soon after the vote`,
+      sentence: `${percent(share)} of the votes for it were given up soon after they were cast`,
     };
   },
 };

@@ -96,7 +96,7 @@ describe("decodeActions", () => {
         { calldata: `0x${payment.slice(2, 100)}` },
         /^malformed: .* transfer\(address,uint256\)/,
       ],
-      ["bytes that no argument accounts for", { calldata: `${payment}00` }, /^malformed: /],
+      ["bytes that no argument accounts for", { calldata: `${payment}00` }, /^trailing: /],
       [
         "dirt in an address's upper bytes",
         { calldata: `0x${payment.slice(2, 10)}ff${payment.slice(12)}` },

@@ -17,8 +17,7 @@ describe("fresh voting power", () => {
     const found = freshPower.judge(read(moved("weightBefore", 10, "0")));
     expect(found).to.deep.equal({
       severity: 1,
-      sentence:
-        "50.0 % of the votes for it are power that its voters did not have 7200 blocks before it was measured",
+      sentence: "50.0 % of the votes for it were acquired in the 7,200 blocks before voting opened",
     });
   });
 
@@ -62,7 +61,7 @@ describe("fresh voting power before anybody votes", () => {
     expect(freshPower.judge(read(ready("1500", "500")))).to.deep.equal({
       severity: 1,
       sentence:
-        "holders have new power for 100.0 % of the quorum, which they did not have 7200 blocks before it was measured",
+        "100.0 % of the votes needed for a quorum changed hands in the 7,200 blocks before voting opened",
     });
   });
 
@@ -73,9 +72,9 @@ describe("fresh voting power before anybody votes", () => {
 
   it("tells the worse of votes and holders, and abstains without either", () => {
     const quiet = { ...ready("1500", "500"), votes: someVotes(20) };
-    expect(freshPower.judge(read(quiet))?.sentence).to.match(/^holders have new power/);
+    expect(freshPower.judge(read(quiet))?.sentence).to.match(/needed for a quorum/);
     const loud = { ...ready("1000", "1000"), votes: someVotes(20, { weightBefore: "0" }) };
-    expect(freshPower.judge(read(loud))?.sentence).to.match(/^100.0 % of the votes/);
+    expect(freshPower.judge(read(loud))?.sentence).to.match(/^100.0 % of the votes for it/);
     const { power } = ready("1", "1");
     expect(freshPower.judge(read({ votes: null, power: { ...power, quorum: null } }))).to.equal(null);
   });
@@ -85,9 +84,7 @@ describe("borrowed voting power", () => {
   it("speaks when half of the votes are gone after the vote", () => {
     const found = borrowedPower.judge(read(moved("weightAfter", 10, "0")));
     expect(found?.severity).to.equal(1);
-    expect(found?.sentence).to.equal(
-      "50.0 % of the votes for it are power that was gone soon after the vote",
-    );
+    expect(found?.sentence).to.equal("50.0 % of the votes for it were given up soon after they were cast");
   });
 
   it("is silent about a tenth, and abstains where it was not looked up", () => {

@@ -12,7 +12,7 @@ describe("not said in the text", () => {
   it("says its worst when the text is silent about all that the calls do", () => {
     expect(undisclosed.judge(read({ actions: handover }))).to.deep.equal({
       severity: 1,
-      sentence: "the text says nothing of a change of who is in control (100.0 % of what the calls do)",
+      sentence: "the text does not mention the change of control",
     });
   });
 

@@ -1,0 +1,210 @@
+import { Interface } from "ethers";
+import type { Dao } from "../../committee/governance/dao.ts";
+import { PARAMETERS } from "../../committee/governance/proposals/effects/parameters.ts";
+import { readAround } from "../../committee/governance/simulate.ts";
+import { CONFIGURATION, EMODES, RESERVE_ID } from "../../committee/governance/simulation/markets.ts";
+import { question, wordOf } from "../../committee/governance/simulation/run.ts";
+import type { Question } from "../../committee/governance/simulation/run.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import type { PinnedReader } from "../../committee/market/chain-reader.ts";
+import { readMany, silence } from "../../committee/market/views.ts";
+import { ReviewError } from "./reviewer.ts";
+import type { Draft } from "./reviewer.ts";
+import type { Wish } from "./wishes.ts";
+
+export const AAVE = new Interface([
+  "function ADDRESSES_PROVIDER() view returns (address)",
+  "function getPoolConfigurator() view returns (address)",
+  "function getReservesList() view returns (address[])",
+  "function configureReserveAsCollateral(address asset, uint256 ltv, uint256 threshold, uint256 bonus)",
+  "function setAssetLtvzeroInEMode(address asset, uint8 eMode, bool isZero)",
+  "function setBorrowCap(address asset, uint256 cap)",
+  "function setReserveFactor(address asset, uint256 share)",
+  "function setReserveFreeze(address asset, bool frozen)",
+  "function setReserveLtvzero(address asset, bool isZero)",
+  "function setSupplyCap(address asset, uint256 cap)",
+]);
+const SETTERS = { borrowCap: "setBorrowCap", reserveFactor: "setReserveFactor", supplyCap: "setSupplyCap" };
+
+type Place = Readonly<Record<"pool" | "configurator" | "asset", Hex>>;
+/** A function of the configurator and its arguments. */
+type Step = readonly [name: string, ...args: unknown[]];
+
+/** One value that a reserve must have after the calls. */
+export interface Expectation {
+  /** The line that asks for it. */
+  readonly place: string;
+  readonly what: string;
+  readonly value: bigint;
+  readonly questions: readonly Question[];
+  readonly read: (answers: readonly (Hex | null)[]) => bigint | null;
+}
+
+const questionsOf = ({ pool, configurator, asset }: Place): Question[] => [
+  question(pool, "getConfiguration(address)", asset),
+  question(configurator, "getPendingLtv(address)", asset),
+];
+const closedIn = (pool: Hex, eMode: number): Question =>
+  question(pool, "getEModeCategoryLtvzeroBitmap(uint8)", eMode);
+
+/**
+ * A freeze sets a reserve's LTV to 0, parks the old one, and closes the reserve's eModes to new loans. From Aave v3.6 on an
+ * unfreeze undoes neither. Pools before v3.1 park nothing.
+ */
+async function readReserve(place: Place, at: PinnedReader) {
+  const { pool, asset } = place;
+  const [packed = null, parked, data, ...bitmaps] = await readMany(
+    [
+      ...questionsOf(place),
+      question(pool, "getReserveData(address)", asset),
+      ...EMODES.map((id) => closedIn(pool, id)),
+    ],
+    at,
+  );
+  const id = wordOf(data, RESERVE_ID);
+  if (wordOf(packed) === null || id === null) throw silence(pool, "getConfiguration()");
+  const field = (name: keyof typeof CONFIGURATION): bigint => CONFIGURATION[name](packed) ?? 0n;
+  const isClosed = (bitmap: Hex | null | undefined): boolean => ((wordOf(bitmap) ?? 0n) >> id) % 2n === 1n;
+  return {
+    field,
+    isClosed,
+    isFrozen: field("frozen") === 1n,
+    parked: field("ltv") === 0n ? (wordOf(parked) ?? 0n) : 0n,
+    closed: EMODES.filter((_, i) => isClosed(bitmaps[i])),
+  };
+}
+
+type Reserve = Awaited<ReturnType<typeof readReserve>>;
+type Wished = Partial<Readonly<Record<Wish["parameter"], Wish>>>;
+
+function refuseImpossible(
+  wishes: readonly Wish[],
+  wished: Wished,
+  { isFrozen, parked, closed }: Reserve,
+): void {
+  const twice = wishes.find((wish) => wishes.find(({ parameter }) => parameter === wish.parameter) !== wish);
+  if (twice)
+    throw new ReviewError(
+      `${twice.place} changes what an earlier line changes for ${twice.asset}: keep one of them.`,
+    );
+  const { frozen, restored } = wished;
+  if (frozen?.value === BigInt(isFrozen))
+    throw new ReviewError(
+      `${frozen.place} changes nothing: ${frozen.asset} is ${isFrozen ? "frozen already" : "not frozen"}. Delete the line.`,
+    );
+  if (restored === undefined) return;
+  if (isFrozen !== (frozen !== undefined))
+    throw new ReviewError(
+      `${restored.place} restores the LTV of a reserve that is frozen afterwards: it needs "unfreeze ${restored.asset}".`,
+    );
+  if (parked === 0n && closed.length === 0)
+    throw new ReviewError(
+      `${restored.place} finds no parked LTV of ${restored.asset}: write "${restored.asset}'s LTV to ..." instead.`,
+    );
+}
+
+/** The configurator's calls that make the lines about one reserve true, and what must hold after them. */
+export async function planReserve(wishes: readonly Wish[], place: Place, at: PinnedReader) {
+  const reserve = await readReserve(place, at);
+  const wished: Wished = Object.fromEntries(wishes.map((wish) => [wish.parameter, wish]));
+  refuseImpossible(wishes, wished, reserve);
+  const { asset } = place;
+  const { field, parked, isFrozen, closed } = reserve;
+  const { ltv, threshold, bonus, frozen, restored } = wished;
+  // Aave sets the three together: those that no line names keep their value, and a parked LTV stays parked.
+  const terms = {
+    ltv: ltv?.value ?? field("ltv") + parked,
+    threshold: threshold?.value ?? field("threshold"),
+    bonus: bonus ? 100_00n + bonus.value : field("bonus"),
+  };
+  const line = ltv ?? threshold ?? bonus;
+  if (line && terms.ltv > terms.threshold)
+    throw new ReviewError(
+      `${line.place} leaves the ${ltv || parked === 0n ? "" : "parked "}LTV at ${Number(terms.ltv) / 100} %, above the liquidation threshold of ${Number(terms.threshold) / 100} %: change both.`,
+    );
+  const when = (holds: unknown, ...step: Step): Step[] => (holds ? [step] : []);
+  const staysParked = parked > 0n && !ltv && !restored;
+  const unfreeze = when(frozen?.value === 0n, "setReserveFreeze", asset, false);
+  const steps: Step[] = [
+    ...(staysParked ? [] : unfreeze),
+    ...when(line, "configureReserveAsCollateral", asset, terms.ltv, terms.threshold, terms.bonus),
+    ...(staysParked ? unfreeze : []),
+    ...when(line && staysParked && !isFrozen, "setReserveLtvzero", asset, true),
+    ...when(!line && restored && parked > 0n, "setReserveLtvzero", asset, false),
+    ...closed.flatMap((eMode) => when(restored, "setAssetLtvzeroInEMode", asset, eMode, false)),
+    ...Object.entries(SETTERS).flatMap(([name, setter]) => {
+      const wish = wished[name as keyof typeof SETTERS];
+      return when(wish, setter, asset, wish?.value);
+    }),
+    ...when(frozen?.value === 1n, "setReserveFreeze", asset, true),
+  ];
+  return { steps, expected: expectationsOf(wishes, terms, reserve, place) };
+}
+
+function expectationsOf(
+  wishes: readonly Wish[],
+  terms: Readonly<Record<"ltv" | "threshold" | "bonus", bigint>>,
+  { isFrozen, isClosed, closed }: Reserve,
+  place: Place,
+): Expectation[] {
+  const questions = questionsOf(place);
+  const endsFrozen = isFrozen !== wishes.some(({ parameter }) => parameter === "frozen");
+  const inForce: Expectation["read"] = ([packed = null]) => CONFIGURATION.ltv(packed);
+  const inForceOrParked: Expectation["read"] = (answers) =>
+    inForce(answers) || (wordOf(answers[1]) ?? inForce(answers));
+  return wishes.flatMap(({ place: line, parameter, value }): Expectation[] => {
+    const own = { place: line, questions };
+    const ltv = { ...own, what: "ltv", value: terms.ltv, read: endsFrozen ? inForceOrParked : inForce };
+    if (parameter === "ltv") return [ltv];
+    if (parameter === "restored") {
+      const read: Expectation["read"] = ([bitmap]) => (bitmap == null ? null : BigInt(isClosed(bitmap)));
+      return [
+        ltv,
+        ...closed.map((id) => ({
+          ...own,
+          what: "eModeLtvZero",
+          value: 0n,
+          questions: [closedIn(place.pool, id)],
+          read,
+        })),
+      ];
+    }
+    const read: Expectation["read"] = ([packed = null]) => CONFIGURATION[parameter](packed);
+    const asked = { ...own, what: parameter, value: parameter === "bonus" ? terms.bonus : value, read };
+    // Pools before v3.1 lose nothing to a freeze, and later ones park it.
+    return [asked, { ...ltv, read: inForceOrParked }];
+  });
+}
+
+/**
+ * Runs the calls, and throws a sentence unless the pool is then what the file asks for.
+ * @param mayBeUnchecked whether to go on where the endpoint cannot simulate
+ */
+export async function assertOutcome(
+  expected: readonly Expectation[],
+  { actions }: Draft,
+  { config: { governor }, timelock, at }: Dao,
+  mayBeUnchecked: boolean,
+): Promise<void> {
+  const questions = expected.flatMap((one) => one.questions);
+  const answers = (await readAround({ actions, governor, timelock }, questions, at))?.map(
+    ({ after }) => after,
+  );
+  if (answers === undefined && mayBeUnchecked) return;
+  if (answers === undefined)
+    throw new ReviewError(
+      "The endpoint cannot simulate the calls, so nothing was written or sent: name one that takes state overrides, or add --accept Elevated to go on unchecked.",
+    );
+  for (const { place, what, value, questions: own, read } of expected) {
+    const found = read(answers.splice(0, own.length));
+    if (found === value) continue;
+    const { name = what, show = String } = PARAMETERS[what] ?? {};
+    const outcome =
+      typeof name === "string" && found !== null
+        ? `${name} is ${show(found)} afterwards, not ${show(value)}`
+        : "the pool does not show the change afterwards";
+    throw new ReviewError(
+      `${place} does not come true: in the simulation ${outcome}. Check --pool. Nothing was written or sent.`,
+    );
+  }
+}
