@@ -3,6 +3,7 @@ import type { ActState, PageState } from "../committee/page/types.ts";
 import { Fold } from "./chart.tsx";
 import type { Mark } from "./chart.tsx";
 import { utc, withNames } from "./format.ts";
+import { Terms } from "./terms.tsx";
 
 const RECENT = 5;
 
@@ -32,14 +33,18 @@ const List = ({ acts }: Pick<PageState, "acts">) => (
 );
 
 /** What steward and guardian did and why, the newest first. */
-export function Acts({ acts, actsSince }: Pick<PageState, "acts" | "actsSince">) {
+export function Acts({
+  acts,
+  actsSince,
+  explained = [],
+}: Pick<PageState, "acts" | "actsSince"> & { readonly explained?: readonly string[] }) {
   const all = acts.toReversed();
   const nothing =
     actsSince === undefined
       ? "Nothing yet: the risk has not asked for it."
       : `Nothing since ${utc(actsSince ?? 0)}.`;
   return (
-    <section>
+    <section class="panel">
       <h2>What Breakwater did</h2>
       <p class="soft">
         Two contracts act on the scores. The steward moves limits on new loans, and the guardian stops them.
@@ -53,6 +58,7 @@ export function Acts({ acts, actsSince }: Pick<PageState, "acts" | "actsSince">)
       {all.length > RECENT && (
         <Fold title={`${all.length - RECENT} earlier`}>{() => <List acts={all.slice(RECENT)} />}</Fold>
       )}
+      <Terms of={acts.map(actInWords)} earlier={explained} />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
 import { Fold } from "./chart.tsx";
+import { isFailing } from "./count.ts";
 import { isAddress, span, utc, votes, withNames } from "./format.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
 import { advance, ballotOf, castVote, delegate, delegationOf, knownPower } from "./wallet.ts";
@@ -37,7 +38,7 @@ export function Ballot({ vote, chainId, onDone }: ActionProps) {
     return counted === null ? "Your vote is counted." : `Counted: ${count(counted)} ${how}.`;
   };
   return (
-    <section>
+    <section class="panel">
       <h2>Your vote</h2>
       <div class="cast">
         <Status news={news} otherwise={power === null ? "" : `You have ${count(power)}.`} />
@@ -152,7 +153,7 @@ export function Delegation({ vote: { token, state }, chainId }: ActionProps) {
 function hindranceOf({ executableAt, conditions = [], names }: VoteState, now: number): string | null {
   if (executableAt != null && executableAt > now)
     return `It can be executed in ${span(executableAt - now)} (${utc(executableAt)}).`;
-  const failing = conditions.find(({ holds }) => !holds);
+  const failing = conditions.find((condition) => isFailing(condition) && condition.fault === undefined);
   return failing
     ? withNames(`It cannot be executed while its condition on ${failing.marketId} fails.`, names)
     : null;
@@ -174,7 +175,7 @@ export function Execution({ vote, chainId, now, onDone }: ActionProps & { readon
     return `It is ${goal}.`;
   };
   return (
-    <section class="execution">
+    <section class="panel execution">
       <h2>Carry it out</h2>
       <p>
         {hindrance ??

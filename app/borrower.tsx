@@ -38,10 +38,10 @@ export function Borrower({ address, pools, time, state, ...more }: BorrowerProps
         const protection = <Protection {...inPool} {...more} owner={address} time={time} />;
         if (loans.length === 0)
           return (
-            <div key={pool}>
+            <section key={pool}>
               <p>This address owes nothing in the {name}.</p>
               {protection}
-            </div>
+            </section>
           );
         return loans.map((loan, i) => (
           <Loan key={`${pool} ${i}`} loan={loan} name={name} protocol={protocol} state={state} isRun={isRun}>
@@ -117,7 +117,7 @@ function Loan({ loan, name, protocol, state, isRun, children }: LoanProps) {
       </section>
       <div class="columns">
         <div>
-          <section>
+          <section class="panel">
             <h3>Liquidation</h3>
             {health !== null && health >= 1 && <Prices assets={assets} />}
             {health !== null && health < 1 && <p>Repay some of the debt or add collateral to end this.</p>}

@@ -37,13 +37,12 @@ export const Table = ({ caption, head, rows }: TableProps) => (
 
 interface FoldProps {
   readonly title: string;
-  readonly isOpenAtFirst?: boolean;
   /** Called only while it is open. */
   readonly children: () => ComponentChildren;
 }
 
-export function Fold({ title, isOpenAtFirst = false, children }: FoldProps) {
-  const [isOpen, setOpen] = useState(isOpenAtFirst);
+export function Fold({ title, children }: FoldProps) {
+  const [isOpen, setOpen] = useState(false);
   return (
     <details
       open={isOpen}

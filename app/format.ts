@@ -1,6 +1,8 @@
 import { RISK_NAMES, percent as inWords, sentence } from "../committee/lib/words.ts";
 import type { MarketState } from "../committee/page/types.ts";
 
+export { usd } from "../committee/lib/words.ts";
+
 /** What a market's score is about. */
 export const titleOf = ({ kind, name }: Pick<MarketState, "kind" | "name">): string =>
   `${sentence(RISK_NAMES[kind]).slice(0, -1)} of ${isAddress(name) && kind === "pool" ? "the pool " : ""}${withNames(name, {})}`;
@@ -33,18 +35,6 @@ export function chanceOf(
 export const percent = (bps: number): string => `${Math.round(bps / 100)}\u00a0%`;
 /** One digit more, for details. */
 export const exactly = (bps: number): string => inWords(bps).replace(" ", "\u00a0");
-
-const ONE_MILLION = 1e6;
-
-const WITH_CENTS = 100;
-
-/** `USD 1.4 million`, `USD 44,095`, `USD 3.87`. */
-export function usd(value: number): string {
-  const size = Math.abs(value);
-  if (size >= ONE_MILLION) return `USD ${(value / ONE_MILLION).toFixed(1)} million`;
-  if (size < WITH_CENTS && !Number.isInteger(value)) return `USD ${value.toFixed(2)}`;
-  return `USD ${Math.round(value).toLocaleString("en-US")}`;
-}
 
 /** A price, with the digits that tell a cheap token's moves. */
 export const price = (value: number): string =>

@@ -33,7 +33,7 @@ export function Freeze({ assets, protocol }: Pick<LoanState, "assets"> & Pick<Po
   });
   const isUnknown = assets.some(({ stopped }) => stopped === null);
   return (
-    <section>
+    <section class="panel">
       <h3>What a freeze lets you do</h3>
       {stops.length === 0 && (
         <p>Nobody can freeze a Morpho market. You can always repay and add collateral.</p>

@@ -42,7 +42,7 @@ export function LoanVotes({
   const rankOf = (effect: VoteOnLoan) =>
     effect.after?.isDue ? 0 : isHarmless(effect, health, known) ? 2 : 1;
   return (
-    <section>
+    <section class="panel">
       <h3>What open votes would do to it</h3>
       {votes.length === 0 && <p>This node knows no proposal that may still be executed.</p>}
       {votes

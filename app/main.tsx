@@ -57,8 +57,9 @@ function Page(feed: Feed) {
         To the content
       </a>
       <header>
-        <a class="brand" href="#/">
-          Breakwater
+        <a class="brand" href="#/" aria-label="Breakwater">
+          <img src="/icon.svg" alt="" width={28} height={28} />
+          <span>Breakwater</span>
         </a>
         <nav aria-label="Pages">
           {pages.map(([path, name]) => (
@@ -71,9 +72,9 @@ function Page(feed: Feed) {
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
         <Trouble {...feed} />
-        {shownPage === "" && <p>{isReview ? REVIEW : ABOUT}</p>}
+        {shownPage === "" && <p class="about">{isReview ? REVIEW : ABOUT}</p>}
         {player?.run.head != null && (
-          <p class="doubt">
+          <p class="small soft">
             {player.run.isOver
               ? "A recording of a simulation, unchecked"
               : "A simulation on this machine, unchecked"}
@@ -82,7 +83,7 @@ function Page(feed: Feed) {
         )}
         <TripwireAlerts tripwires={feed.state?.tripwires} />
         <Content {...feed} page={shownPage} id={id} isCrisis={isCrisis} />
-        {shownPage === "markets" && <Tripwires tripwires={feed.state?.tripwires} />}
+        {shownPage === "markets" && id === "" && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>
       {shownPage !== "" && <footer class="soft">{isReview ? REVIEW : ABOUT}</footer>}
     </>
@@ -108,7 +109,7 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "vote":
       return <OneVote {...shown} id={id} />;
     case "markets":
-      return <Markets {...shown} />;
+      return <Markets {...shown} id={id} />;
     case "loan":
       if (feed.player !== null) return <RunLoans state={state} player={feed.player} id={id} />;
       return <Loans {...shown} address={id} />;

@@ -1,13 +1,15 @@
 import { useEffect, useState } from "preact/hooks";
-import { RISK_NAMES } from "../committee/lib/words.ts";
+import { RISK_NAMES, sentence } from "../committee/lib/words.ts";
 import type { MarketState, PoolState, ScoreState } from "../committee/page/types.ts";
 import { Acts, markOf } from "./acts.tsx";
-import { Chart, Fold, Table } from "./chart.tsx";
+import { Chart, Table } from "./chart.tsx";
 import type { Mark } from "./chart.tsx";
 import { Check } from "./check.tsx";
 import { wordsOf } from "./feeds.ts";
 import type { Past, Shown } from "./feeds.ts";
 import { chanceOf, compact, exactly, percent, price, span, titleOf, usd, utc, withNames } from "./format.ts";
+import { KINDS, MarketTable, assetsOf } from "./market-table.tsx";
+import { Terms } from "./terms.tsx";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
@@ -20,51 +22,60 @@ const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>>
 
 const MEANINGS = {
   price:
-    "The chance that an asset's price falls. Where it is high, new loans get smaller; that does not protect old ones.",
-  pool: "The chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation.",
-  peg: "The chance that a pegged price falls from where it is now. A low one does not say that the peg holds.",
-  liquidity: "The chance that so much of a reserve is lent out that lenders cannot withdraw.",
+    "the chance that an asset's price falls. Where it is high, new loans get smaller; that does not protect old ones.",
+  pool: "the chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation.",
+  peg: "the chance that a pegged price falls from where it is now. A low one does not say that the peg holds.",
+  liquidity: "the chance that so much of a reserve is lent out that lenders cannot withdraw.",
 } as const;
 
-export function Markets(shown: Shown) {
+export function Markets({ id, ...shown }: Shown & { readonly id: string }) {
   const { markets, committee, acts, actsSince } = shown.state;
-  const sorted = markets.toSorted((a, b) => (b.score?.scoreBps ?? -1) - (a.score?.scoreBps ?? -1));
-  const kinds = (["price", "pool", "peg", "liquidity"] as const).filter((kind) =>
-    markets.some((market) => market.kind === kind),
-  );
-  const isGuarded = actsSince !== undefined || acts.length > 0;
+  const asset = assetsOf(markets).find((own) => own.some((market) => encodeURIComponent(market.id) === id));
+  if (asset !== undefined) return <Asset own={asset} {...shown} />;
+  const kinds = KINDS.filter((kind) => markets.some((market) => market.kind === kind));
+  const ltv = markets.some((market) => market.ltv !== null) ? ["LTV"] : [];
   return (
     <>
       <section>
         <h1>Markets</h1>
         <p class="soft">
-          Each score is the median of {committee.members} nodes, of which {committee.needed} must answer.
+          Each risk is a score: the median of {committee.members} nodes, of which {committee.needed} must
+          answer. Open an asset for its reasons and its last days.
         </p>
+        <MarketTable {...shown.state} now={shown.now} />
+        <ul class="terms">
+          {kinds.map((kind) => (
+            <li key={kind}>
+              <dfn>{sentence(RISK_NAMES[kind]).slice(0, -1)}</dfn>: {MEANINGS[kind]}
+            </li>
+          ))}
+          <li>
+            <dfn>▲</dfn>: at risk, since the score has reached its alarm level.
+          </li>
+        </ul>
+        <Terms of={ltv} />
       </section>
-      {isGuarded && <Acts {...shown.state} />}
-      {kinds.map((kind) => (
-        <section key={kind}>
-          <h2 class="capital">{RISK_NAMES[kind]}</h2>
-          <p class="soft">{MEANINGS[kind]}</p>
-          <ul class="cards">
-            {sorted
-              .filter((market) => market.kind === kind)
-              .map((market) => (
-                <Market key={market.id} market={market} {...shown} />
-              ))}
-          </ul>
-        </section>
-      ))}
+      {(actsSince !== undefined || acts.length > 0) && <Acts {...shown.state} explained={ltv} />}
     </>
   );
 }
 
+/** Every market of one asset in full. */
+const Asset = ({ own, ...shown }: Shown & { readonly own: readonly MarketState[] }) => (
+  <section>
+    <a href="#/markets">← All markets</a>
+    <h1>{withNames(own[0]?.name ?? "", {})}</h1>
+    <ul class="cards few">
+      {own.map((market) => (
+        <Market key={market.id} market={market} {...shown} />
+      ))}
+    </ul>
+  </section>
+);
+
 interface MarketProps extends Shown {
   readonly market: MarketState;
 }
-
-/** Where there is room for charts. */
-const DESK = "(min-width: 60rem)";
 
 function Market({ market, state, now, readPast, player, retry }: MarketProps) {
   const { kind, score, pool, priceUsd, ltv, rung } = market;
@@ -78,7 +89,7 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
   const cause = marks[acts.findLastIndex(({ by }) => stopped === null || by === "guardian")];
   return (
     <li class="card">
-      <h3>{titleOf(market)}</h3>
+      <h2>{titleOf(market)}</h2>
       {market.unsupported !== undefined ? (
         <p class="problem">This market gets no score. {market.unsupported}</p>
       ) : score === null ? (
@@ -109,11 +120,8 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
           {utc(cause.time)}: {cause.text}
         </p>
       )}
-      {score !== null && (
-        <Fold title="The last days" isOpenAtFirst={matchMedia(DESK).matches}>
-          {() => <History market={market} readPast={readPast} marks={marks} />}
-        </Fold>
-      )}
+      {score !== null && <History market={market} readPast={readPast} marks={marks} />}
+      <Terms of={[stopped ?? "", ...marks.map(({ text }) => text)]} />
       {/* A recording has no signatures. */}
       {player === null && score !== null && (
         <Check chainId={state.chainId} marketId={market.id} score={score} onOutdated={retry} />
@@ -204,7 +212,8 @@ function History({
   readPast,
   marks,
 }: Pick<MarketProps, "market" | "readPast"> & { readonly marks: readonly Mark[] }) {
-  const { id, name, kind, tightensFromBps, score } = market;
+  const { id, name, kind, tightensFromBps, alarmBps, score } = market;
+  const levelBps = tightensFromBps ?? alarmBps;
   const [past, setPast] = useState<Past | string>("Reading...");
   useEffect(() => {
     const stop = new AbortController();
@@ -219,9 +228,9 @@ function History({
   const { times, scoresBps, pricesUsd } = past;
   const shared = { times, marks, at: times.length - 1 };
   const level = {
-    name: "Limits tighten from",
+    name: tightensFromBps === null ? "Alarm level" : "Limits tighten from",
     tone: "level",
-    values: times.map(() => tightensFromBps),
+    values: times.map(() => levelBps ?? null),
   } as const;
   return (
     <>
@@ -232,7 +241,7 @@ function History({
         range={[0, 10_000]}
         lines={[
           { name: "Committee", tone: "first", values: scoresBps },
-          ...(tightensFromBps === null ? [] : [level]),
+          ...(levelBps === undefined ? [] : [level]),
         ]}
       />
       {kind === "price" && (

@@ -75,7 +75,7 @@ export function Protection({ protection, loans, time, changing, isBehind, ...pla
     obstacles.some(({ reason }) => MENDED.includes(reason));
   const offer = isOffered ? protection.offer : null;
   return (
-    <section class="protection">
+    <section class="panel protection">
       <h3>Protection</h3>
       {isBehind ? (
         <p class="doubt">Waiting for this node to read the change...</p>

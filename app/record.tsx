@@ -9,7 +9,7 @@ export function TrackRecord({ state: { outcomes, committee, shadow }, player }: 
   return (
     <>
       <h1>Record</h1>
-      <section>
+      <section class="panel">
         <h2>Forecasts, and what came of them</h2>
         {outcomes === null ? (
           <p>This node is still reading the last month.</p>
@@ -168,7 +168,7 @@ const OUTCOMES: Readonly<Record<string, string>> = {
 function Health({ round, checks, needed, members, seats, models }: HealthProps) {
   const failed = checks.filter(({ ok }) => !ok);
   return (
-    <section>
+    <section class="panel">
       <h2>The committee</h2>
       {round === null ? (
         <p>This node has not taken part in a round yet.</p>

@@ -55,29 +55,29 @@ export function Story({ state, player }: Shown) {
           loans={
             Object.values(now.markets).some(({ rung }) => RUNGS[rung] === "borrowing-off")
               ? "New loans of stablecoins are stopped"
-              : `New ${focus} loans up to ${percent(now.markets[focus]?.ltvBps ?? calm)}`
+              : limitInWords(focus, now.markets[focus]?.ltvBps ?? calm)
           }
         />
-        <SideCard
-          name="Left alone"
-          tone="second"
-          {...now.control}
-          loans={`New ${focus} loans up to ${percent(calm)}`}
-        />
+        <SideCard name="Left alone" tone="second" {...now.control} loans={limitInWords(focus, calm)} />
       </div>
       {isOver && at === hours.length - 1 && (
         <Worth {...result} otherwise={savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)} />
       )}
+      <Charts run={run} head={head} at={at} marks={marks} />
+      <Acts {...state} />
       {head.notes.map((note) => (
-        <p key={note} class="soft">
+        <p key={note} class="small soft">
           {note}
         </p>
       ))}
-      <Charts run={run} head={head} at={at} marks={marks} />
-      <Acts {...state} />
     </>
   );
 }
+
+const limitInWords = (asset: string, ltvBps: number): string =>
+  ltvBps === 0
+    ? `No new loans against ${asset}`
+    : `New loans: up to ${percent(ltvBps)} of their ${asset}'s value`;
 
 /** The plain lines first, and the rest on request; a recording without them shows the rest. */
 function Worth({ worth, warnings, otherwise }: Run["result"] & { readonly otherwise: string }) {
@@ -91,7 +91,7 @@ function Worth({ worth, warnings, otherwise }: Run["result"] & { readonly otherw
     ...(alarms ? [alarms] : []),
   ]);
   return (
-    <section>
+    <section class="panel">
       <h2>What it saved and cost</h2>
       {worth?.lines === undefined ? (
         rest

@@ -173,7 +173,7 @@ const heardIn = ({ markets }: HourLine): readonly number[] => [
 function marketOf(
   name: string,
   { votes, status, ltvBps, rung, ...score }: HourLine["markets"][string],
-  { hour, prices }: HourLine,
+  { hour, prices, state }: HourLine,
   { levels }: RunLine,
 ): MarketState {
   const level = levels[name];
@@ -188,7 +188,9 @@ function marketOf(
     members: votes.map(({ member, scoreBps }) => ({ member, scoreBps: scoreBps ?? null })),
     priceUsd: prices[name] ?? null,
     ltv: level === undefined ? null : { nowBps: ltvBps, calmBps: level.anchorLtvBps },
-    tightensFromBps: level?.tightensFromBps ?? level?.riskBps ?? null,
+    // In a run of votes nobody calls the steward, so no limit tightens.
+    tightensFromBps: state === undefined ? (level?.tightensFromBps ?? level?.riskBps ?? null) : null,
+    ...(level && { alarmBps: level.riskBps }),
     rung: RUNGS[rung] ?? null,
   };
 }

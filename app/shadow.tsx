@@ -12,7 +12,7 @@ function compared({ brierLoss, committeeLoss }: ShadowState["records"][number]):
 /** What the DAO reads before it activates a model. */
 export function Candidate({ model, modelHash, inShadow, records }: ShadowState) {
   return (
-    <section>
+    <section class="panel">
       <h2>A model on trial: {model}</h2>
       <p>
         {inShadow

@@ -29,17 +29,26 @@ export const classOf = (riskBps: number, { elevatedFromBps, strictFromBps }: Ban
 export const newestRiskOf = ({ score, review, risk }: VoteState): number | null =>
   score === null ? (review?.scoreBps ?? risk?.riskBps ?? null) : score.scoreBps + score.spreadBps;
 
-export const isOpen = ({ state }: VoteState): boolean => state === "pending" || state === "active";
+export const isOpen = ({ state }: VoteState): boolean => ["pending", "active", "unknown"].includes(state);
 
 /** What was not read or not tried, a sentence each. */
-export function gapsOf({ unchecked, calls, why, score }: VoteState): readonly string[] {
+export function gapsOf({
+  unchecked,
+  warnings = [],
+  conditions = [],
+  calls,
+  why,
+  score,
+}: VoteState): readonly string[] {
   const isDoubted = calls.some(({ problems }) => problems.length > 0);
   // Earlier releases tell of a failed simulation among the reasons.
   const said = unchecked ?? why.filter((reason) => reason.startsWith("simulation:"));
   return [
+    ...warnings,
     ...said,
     ...trueOf([
       said.length === 0 && isDoubted && "A call could not be read, or is not what it says.",
+      conditions.some(({ fault }) => fault !== undefined) && "One of its conditions is not what it seems.",
       score?.status === "degraded" && "The committee lacked some of what it needs for a score.",
     ]),
   ];

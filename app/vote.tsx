@@ -1,12 +1,14 @@
-import { sentence } from "../committee/lib/words.ts";
+import { conditionInWords, sentence } from "../committee/lib/words.ts";
 import type { LoansState, VoteState } from "../committee/page/types.ts";
 import { Ballot, Delegation, Execution } from "./ballot.tsx";
 import { Check } from "./check.tsx";
+import { hasPassed, isDraft, isFailing } from "./count.ts";
 import type { Shown } from "./feeds.ts";
-import { exactly, usd, utc, withNames } from "./format.ts";
+import { usd, utc, withNames } from "./format.ts";
 import { CLASSES, bandsOf, classOf, gapsOf, isOpen, newestRiskOf, standingOf } from "./standing.ts";
-import { Ended, Tally } from "./tally.tsx";
-import { Badge, isDraft, originOf, plainly } from "./votes.tsx";
+import { Ended, Tally, Timeline, Voters } from "./tally.tsx";
+import { Terms } from "./terms.tsx";
+import { Badge, conditionWarningOf, originOf, plainly, told } from "./votes.tsx";
 
 interface OneVoteProps extends Shown {
   /** The market id, or the id at the governor. */
@@ -32,25 +34,23 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
   const isLive = player === null && !isDraft(vote);
   return (
     <article class="vote" key={vote.marketId}>
-      <Verdict {...vote} />
+      <div>
+        <h1 class="quote">“{vote.title || "No title"}”</h1>
+        <p class="small soft">{withNames(originOf(vote), {})}</p>
+      </div>
       <div class="columns">
         <div>
+          <Verdict {...vote} />
           <Conditions {...vote} />
-          <Why {...vote} />
           <Borrowers {...vote} canAsk={player === null && committee.members > 0} />
-          <Calls {...vote} />
-          <Addresses {...vote} />
-          <details>
-            <summary>
-              <h2>The whole text</h2>
-            </summary>
-            <p class="text">{vote.text}</p>
-          </details>
+          <Why {...vote} />
         </div>
         <div>
           <Tally vote={vote} now={now} />
           {isLive && vote.state === "active" && <Ballot {...acting} />}
           {isLive && <Execution {...acting} now={now} />}
+          <Timeline vote={vote} now={now} />
+          <Voters {...vote} />
           {isLive && <Delegation {...acting} />}
           {isLive && vote.score !== null && (
             <Check
@@ -62,7 +62,17 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
             />
           )}
           {ending !== undefined && <Ended {...ending} />}
-          <p class="soft">As of {utc(block.time)}.</p>
+        </div>
+        <div>
+          <Calls {...vote} />
+          <Addresses {...vote} />
+          <details class="panel">
+            <summary>
+              <h2>The whole text</h2>
+            </summary>
+            <p class="text">{vote.text}</p>
+          </details>
+          <p class="small soft">As of {utc(block.time)}.</p>
         </div>
       </div>
     </article>
@@ -74,15 +84,14 @@ const SHOWN_EFFECTS = 4;
 function Verdict(vote: VoteState) {
   const standing = standingOf(vote);
   const does = vote.does.map((text, i) => <p key={i}>{plainly(text, vote)}</p>);
+  const warning = conditionWarningOf(vote);
   return (
     <section class={`verdict ${standing.riskClass ?? "none"}`}>
-      <h1>
+      <p>
         <Badge {...standing} /> {standing.advice}
-      </h1>
+      </p>
       <dl>
-        <dt class="soft">The text says</dt>
-        <dd class="quote">“{vote.title}”</dd>
-        <dt class="soft">It does</dt>
+        <dt class="label">What its calls do</dt>
         <dd>
           {does.slice(0, SHOWN_EFFECTS)}
           {does.length > SHOWN_EFFECTS && (
@@ -93,39 +102,31 @@ function Verdict(vote: VoteState) {
           )}
         </dd>
       </dl>
+      {warning !== null && <p class="doubt">{warning}</p>}
       {gapsOf(vote).map((gap) => (
         <p key={gap} class="doubt">
-          {sentence(withNames(gap, vote.names))}
+          {sentence(told(gap, vote))}
         </p>
       ))}
-      <p class="soft">{originOf(vote)}</p>
+      <Terms of={effectsOf(vote)} />
     </section>
   );
 }
 
-/** A hundredth of a percent can decide a condition. */
-const toLastDigit = (bps: number): string => (bps % 10 === 0 ? exactly(bps) : `${bps / 100}\u00a0%`);
+const effectsOf = (vote: VoteState): string[] => vote.does.map((text) => plainly(text, vote));
 
 function Conditions(vote: VoteState) {
-  const { conditions = [], names, state } = vote;
-  if (conditions.length === 0 || !(isOpen(vote) || state === "succeeded" || state === "queued")) return null;
+  const { conditions = [] } = vote;
+  if (conditions.length === 0 || !(isOpen(vote) || hasPassed(vote))) return null;
   return (
-    <section>
+    <section class="panel">
       <h2>Its {conditions.length === 1 ? "condition" : "conditions"}</h2>
-      {conditions.map(({ marketId, belowBps, nowBps, holds }, i) => (
-        <p key={i} class={holds ? "" : "doubt"}>
-          The score of {withNames(marketId, names)} must be below <b>{toLastDigit(belowBps)}</b> when it is
-          executed.{" "}
-          {nowBps === null ? (
-            "There is no fresh score now"
-          ) : (
-            <>
-              With its spread it is <b>{toLastDigit(nowBps)}</b> now
-            </>
-          )}
-          , so the condition {holds ? "holds" : "fails"}.
+      {conditions.map((condition, i) => (
+        <p key={i} class={isFailing(condition) ? "doubt" : ""}>
+          {told(conditionInWords(condition), vote)}
         </p>
       ))}
+      <Terms of={["spread"]} />
     </section>
   );
 }
@@ -133,14 +134,14 @@ function Conditions(vote: VoteState) {
 const SHOWN_REASONS = 3;
 
 function Why(vote: VoteState) {
-  const { why, names } = vote;
+  const { why } = vote;
   const gaps = gapsOf(vote);
   const reasons = why
     .filter((reason) => !gaps.includes(reason))
-    .map((reason) => <li key={reason}>{sentence(withNames(reason, names))}</li>);
+    .map((reason) => <li key={reason}>{sentence(told(reason, vote))}</li>);
   return (
-    <section>
-      <h2>Why</h2>
+    <section class="panel">
+      <h2>Why this risk score</h2>
       {reasons.length === 0 ? <p>No rule speaks against it.</p> : <ul>{reasons.slice(0, SHOWN_REASONS)}</ul>}
       {reasons.length > SHOWN_REASONS && (
         <details>
@@ -149,6 +150,7 @@ function Why(vote: VoteState) {
         </details>
       )}
       <Score {...vote} />
+      <Terms of={why} earlier={effectsOf(vote)} />
     </section>
   );
 }
@@ -164,14 +166,14 @@ function Score(vote: VoteState) {
   return (
     <>
       <p class="soft">
-        Risk: {whole(newest)} of 100{!isReview && `; high from ${whole(bands.strictFromBps)} on`}. This is not
-        a probability.
+        Risk score: {whole(newest)} of 100{!isReview && `; high from ${whole(bands.strictFromBps)} on`}. This
+        is not a probability.
         {isReview && " It is by the rules alone: no committee has signed it."}
       </p>
       {fixed !== null && (
         <p class="doubt">
-          Its risk was {whole(fixed.riskBps ?? 0)} when the governor fixed its class. So it needs the votes of
-          a proposal of {CLASSES[fixed.class].words.toLowerCase()}, whatever its score is now.
+          Its risk score was {whole(fixed.riskBps ?? 0)} when the governor fixed its class. So it needs the
+          votes of a proposal of {CLASSES[fixed.class].words.toLowerCase()}, whatever its score is now.
         </p>
       )}
       {risk?.reason === "exempt" && (
@@ -190,7 +192,7 @@ function Score(vote: VoteState) {
 function Borrowers({ loans, canAsk }: VoteState & { readonly canAsk: boolean }) {
   if (loans?.length === 0) return null;
   return (
-    <section>
+    <section class="panel">
       <h2>What changes for borrowers</h2>
       {loans === null && <p>This node is trying it out on every loan. That takes minutes the first time.</p>}
       {loans?.map((effect) => (
@@ -208,24 +210,24 @@ const LEAST_USD = 1;
 
 function loansInWords({ loans, dueLoans, dueUsd, borrowableUsd }: LoansState): string {
   const due = dueLoans === 1 ? "1 loan" : `${dueLoans} loans`;
-  const room = `Borrowers could take ${usd(Math.abs(borrowableUsd))} ${borrowableUsd > 0 ? "more" : "less"}.`;
-  const said = [
-    ...(dueLoans > 0 ? [`${due} (${usd(dueUsd)}) could be liquidated at once.`] : []),
-    ...(Math.abs(borrowableUsd) > LEAST_USD ? [room] : []),
-  ];
-  return said.length > 0 ? said.join(" ") : `None of ${loans} loans could be liquidated by it at once.`;
+  const room = ` Borrowers could take ${usd(Math.abs(borrowableUsd))} ${borrowableUsd > 0 ? "more" : "less"}.`;
+  const liquidated =
+    dueLoans > 0
+      ? `${due} (${usd(dueUsd)}) could be liquidated at once.`
+      : `None of ${loans} loans could be liquidated by it at once.`;
+  return `${liquidated}${Math.abs(borrowableUsd) > LEAST_USD ? room : ""}`;
 }
 
-const Calls = ({ calls, names }: VoteState) => (
-  <section>
-    <h2>All that it does</h2>
+const Calls = (vote: VoteState) => (
+  <section class="panel">
+    <h2>All calls</h2>
     <ol class="calls">
-      {calls.map(({ path, words, problems, target, function: name, data }) => (
+      {vote.calls.map(({ path, words, problems, target, function: name, data }) => (
         <li key={path} class={path.includes(".") ? "inner" : ""}>
-          <p>{withNames(words, names)}</p>
+          <p>{told(words, vote)}</p>
           {problems.map((problem) => (
             <p key={problem} class="problem">
-              {withNames(problem, names)}
+              {told(problem, vote)}
             </p>
           ))}
           <details>
@@ -245,12 +247,14 @@ const Calls = ({ calls, names }: VoteState) => (
 );
 
 /** Every address in the sentences in full: a name or a shortened address can be imitated. */
-function Addresses({ does, calls, why, names }: VoteState) {
-  const text = [...does, ...why, ...calls.map(({ words }) => words)].join(" ").toLowerCase();
+function Addresses({ id, proposer = "0x", does, calls, why, names }: VoteState) {
+  const text = [id === "draft" ? "" : proposer, ...does, ...why, ...calls.map(({ words }) => words)]
+    .join(" ")
+    .toLowerCase();
   const addresses = [...new Set(text.match(/0x[0-9a-f]{40}(?![0-9a-f])/g))];
   if (addresses.length === 0) return null;
   return (
-    <details>
+    <details class="panel">
       <summary>
         <h2>Who is who</h2>
       </summary>

@@ -1,64 +1,78 @@
-import type { PageState, VoteState } from "../committee/page/types.ts";
+import { withRiskNames } from "../committee/lib/words.ts";
+import type { VoteState } from "../committee/page/types.ts";
+import { countOf, hasPassed, isDraft, isFailing, tallyInWords } from "./count.ts";
 import type { Shown } from "./feeds.ts";
-import { chanceOf, span, titleOf, utc, votes, withNames } from "./format.ts";
+import { withNames } from "./format.ts";
+import { AtRisk } from "./market-table.tsx";
 import { CLASSES, isOpen, standingOf } from "./standing.ts";
 import type { Standing } from "./standing.ts";
+import { Track } from "./tally.tsx";
+import { Terms } from "./terms.tsx";
 
 export function Badge({ riskClass, words }: Pick<Standing, "riskClass" | "words">) {
   return (
     <span class={`badge ${riskClass ?? "none"}`}>
-      <span aria-hidden="true">{riskClass === null ? "?" : CLASSES[riskClass].shape}</span> {words}.
+      <span aria-hidden="true">{riskClass === null ? "?" : CLASSES[riskClass].shape}</span> {words}
     </span>
   );
 }
 
-const hasPassed = ({ state }: VoteState): boolean => state === "succeeded" || state === "queued";
-
-/** Calls that nobody has proposed yet. */
-export const isDraft = ({ id }: VoteState): boolean => id === "draft";
-
-export function Votes({ state: { votes: all, markets }, now }: Shown) {
+export function Votes({ state, now }: Shown) {
+  const { votes: all, missingVotes } = state;
   const [open, passed] = [all.filter(isOpen), all.filter(hasPassed)];
   const over = all.filter((vote) => !isOpen(vote) && !hasPassed(vote));
   const cardsOf = (some: readonly VoteState[]) => (
-    <ul class="cards">
-      {some.map((vote) => (
-        <Card key={vote.marketId} vote={vote} now={now} />
-      ))}
-    </ul>
+    <>
+      <ul class="cards">
+        {some.map((vote) => (
+          <Card key={vote.marketId} vote={vote} now={now} />
+        ))}
+      </ul>
+      <Terms of={some.flatMap(({ does }) => does.slice(0, 2))} />
+    </>
   );
+  const none = missingVotes === undefined ? "No vote is open" : "No open vote was found";
   return (
     <>
       <section>
-        <h1>{open.length === 0 ? "No vote is open" : open.every(isDraft) ? "A draft" : "Open votes"}</h1>
+        <h1>{open.length === 0 ? none : open.every(isDraft) ? "A draft" : "Open votes"}</h1>
         <p class="soft">
-          {open.length > 0 && "What each proposal does, whatever its text says. "}
+          {open.length > 0 && "What each proposal does, whatever its title says. "}
           {open.some(({ risk }) => risk !== null) && "A riskier one needs more votes."}
+          {open.length === 0 &&
+            missingVotes === undefined &&
+            state.committee.members > 0 &&
+            "A new proposal appears here after the nodes' next round."}
         </p>
+        {missingVotes !== undefined && <p class="doubt">{missingVotes}</p>}
+        {open.length > 0 && cardsOf(open)}
       </section>
-      {open.length > 0 && cardsOf(open)}
       {passed.length > 0 && (
         <section>
           <h2>Passed, and waiting for execution</h2>
           {cardsOf(passed)}
         </section>
       )}
-      <AtRisk markets={markets} />
+      <AtRisk {...state} now={now} />
       {over.length > 0 && (
         <details open={open.length === 0}>
           <summary>
             <h2>Ended votes ({over.length})</h2>
           </summary>
-          {cardsOf(over)}
+          <section>{cardsOf(over)}</section>
         </details>
       )}
     </>
   );
 }
 
-/** Without the function's name: that stands with the calls. */
-export const plainly = (does: string, { names }: VoteState): string =>
-  withNames(does.replace(/ by \w+\(\S*\)(?=\.$)/, ""), names);
+/** A sentence about a vote, with names for its addresses and scores. */
+export const told = (text: string, { names, conditions }: VoteState): string =>
+  withNames(withRiskNames(text, conditions), names);
+
+/** The same without the function's name: that stands with the calls. */
+export const plainly = (does: string, vote: VoteState): string =>
+  told(does.replace(/ by \w+\(\S*\)(?=\.$)/, ""), vote);
 
 /** The DAO and the proposer. Earlier releases give the proposer only among the names. */
 export function originOf(vote: VoteState): string {
@@ -69,99 +83,47 @@ export function originOf(vote: VoteState): string {
   return `${dao}, proposed by ${name === "the proposer" ? proposer : `${name} (${proposer})`}`;
 }
 
+/** What speaks against a vote's conditions; null if nothing does, or the vote is over. */
+export function conditionWarningOf(vote: VoteState): string | null {
+  const conditions = isOpen(vote) || hasPassed(vote) ? (vote.conditions ?? []) : [];
+  if (conditions.some(({ fault }) => fault !== undefined))
+    return "Its condition is not what it seems: do not rely on it.";
+  return conditions.some(isFailing) ? "Its condition fails now, so it could not be executed." : null;
+}
+
 function Card({ vote, now }: { readonly vote: VoteState; readonly now: number }) {
   const standing = standingOf(vote);
-  const [first = "It does nothing.", second, ...rest] = vote.does;
+  const [first = "It has no calls.", second, ...rest] = vote.does;
   const due = vote.loans?.reduce((sum, { dueLoans }) => sum + dueLoans, 0) ?? 0;
-  const isFailing = (isOpen(vote) || hasPassed(vote)) && vote.conditions?.some(({ holds }) => !holds);
+  const warning = conditionWarningOf(vote);
   return (
     <li>
       <a class={`card ${standing.riskClass ?? "none"}`} href={`#/vote/${vote.marketId}`}>
         <p>
-          <Badge {...standing} /> {standing.advice}
+          <Badge {...standing} />
         </p>
-        <h2>{plainly(first, vote)}</h2>
-        {second !== undefined && (
+        <h2 class="quote">“{vote.title || "No title"}”</h2>
+        <div class="does">
+          <p class="label">What its calls do</p>
           <p>
-            {plainly(second, vote)} {rest.length > 0 && <span class="soft">And {rest.length} more.</span>}
+            <b>{plainly(first, vote)}</b>
           </p>
-        )}
+          {second !== undefined && (
+            <p>
+              {plainly(second, vote)} {rest.length > 0 && <span class="soft">And {rest.length} more.</span>}
+            </p>
+          )}
+        </div>
         {due > 0 && !first.includes("liquidated") && (
           <p class="problem">{due === 1 ? "1 loan" : `${due} loans`} could be liquidated at once.</p>
         )}
-        <p class="soft quote">Its text says “{vote.title}”</p>
-        <p>{tallyInWords(vote, now)}</p>
-        {isFailing && <p class="doubt">Its condition fails now, so it could not be executed.</p>}
-        <p class="soft">{withNames(originOf(vote), {})}</p>
+        {warning !== null && <p class="doubt">{warning}</p>}
+        <div class="foot">
+          {vote.state !== "pending" && countOf(vote).needed !== null && <Track vote={vote} />}
+          <p>{tallyInWords(vote, now)}</p>
+          <p class="small soft">{withNames(originOf(vote), {})}</p>
+        </div>
       </a>
     </li>
   );
-}
-
-/** The markets that stand worst, for whoever came for the votes. */
-function AtRisk({ markets }: Pick<PageState, "markets">) {
-  const worst = markets
-    .flatMap(({ score, ...market }) => (score === null ? [] : [{ ...market, score }]))
-    .sort((a, b) => b.score.scoreBps - a.score.scoreBps)
-    .slice(0, 3);
-  if (worst.length === 0) return null;
-  return (
-    <section>
-      <h2>Markets at risk now</h2>
-      <ul class="plain">
-        {worst.map(({ score, ...market }) => (
-          <li key={market.id}>
-            <b>{titleOf(market)}</b>: {chanceOf(market, score.scoreBps).join(" ")}
-          </li>
-        ))}
-      </ul>
-      <a href="#/markets">All markets</a>
-    </section>
-  );
-}
-
-export function countOf({ tally }: VoteState) {
-  const [inFavour, against] = [BigInt(tally.for), BigInt(tally.against)];
-  const cast = inFavour + BigInt(tally.abstain);
-  const needed = tally.needed === null ? null : BigInt(tally.needed);
-  const missing = needed === null || cast >= needed ? 0n : needed - cast;
-  return { cast, needed, missing, isAhead: inFavour > against };
-}
-
-/** Where a vote stands, in one line. */
-export function tallyInWords(vote: VoteState, now: number): string {
-  const { opensAt, closesAt, tally } = vote;
-  const { needed, missing, isAhead } = countOf(vote);
-  const short = `${votes(missing, tally.decimals, "up")} votes`;
-  switch (vote.state) {
-    case "pending":
-      return isDraft(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
-    case "active": {
-      const stand =
-        needed === null
-          ? "Voting has begun"
-          : missing > 0n
-            ? `Would fail now: ${short} short`
-            : isAhead
-              ? "Would pass now"
-              : "Would fail now: no majority for it";
-      return `${stand} · closes in ${span(Math.max(0, closesAt - now))}`;
-    }
-    case "defeated":
-      return missing > 0n
-        ? `Defeated: ${short} short`
-        : isAhead
-          ? "Defeated"
-          : "Defeated: no majority for it";
-    case "succeeded":
-      return "Passed, not executed yet";
-    case "queued":
-      return "Passed and queued, not executed yet";
-    case "executed":
-      return "Passed and executed";
-    case "canceled":
-      return "Cancelled";
-    case "expired":
-      return "Passed, but never executed";
-  }
 }

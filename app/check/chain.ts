@@ -19,7 +19,7 @@ const askerOf =
   async (abi, to, name, ...args) => {
     const answer = await call(to, abi.encodeFunctionData(name, args));
     try {
-      return abi.decodeFunctionResult(name, answer ?? "0x");
+      return answer === null ? null : abi.decodeFunctionResult(name, answer);
     } catch {
       return null;
     }

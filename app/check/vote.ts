@@ -51,16 +51,18 @@ export function checkClass(vote: VoteState, check: CheckState): Answer {
 
 const TOLD = ["does", "calls", "why", "unchecked", "loans"] as const;
 const ADDRESS_LENGTH = 42;
+const DOLLAR_VALUES = / worth USD [\d,.]*\d( million)?/g;
 
 /** Whether the page's sentences, and its names of addresses, are those of a snapshot. Markets have their names from the chain. */
-function tells(vote: VoteState, snapshot: ProposalSnapshot): boolean {
+function tells(vote: VoteState, snapshot: ProposalSnapshot, ignored = /^$/): boolean {
+  const textOf = (value: unknown): string => JSON.stringify(value).replace(ignored, "");
   const { names, ...words } = wordsOf(snapshot);
   const told = { ...words, loans: snapshot.simulation?.loans ?? [] };
   const addresses = Object.keys({ ...names, ...vote.names }).filter(
     ({ length }) => length === ADDRESS_LENGTH,
   );
   return (
-    TOLD.every((key) => JSON.stringify(told[key]) === JSON.stringify(vote[key])) &&
+    TOLD.every((key) => textOf(told[key]) === textOf(vote[key])) &&
     addresses.every((address) => names[address] === vote.names[address])
   );
 }
@@ -78,6 +80,10 @@ export function checkWords(vote: VoteState, { proposal, later = [], member }: Ch
   const said = `By what was signed it does this: ${withNames(does.join(" "), names)}`;
   // Balances and prices move, and a score that stays the same is not sent again.
   const isLater = later.map(snapshotIn).some((one) => callsOf(one) === callsOf(signed) && tells(vote, one));
+  if (isLater && tells(vote, signed, DOLLAR_VALUES))
+    return fine(
+      `What this page says of its calls, and why, follows from what was signed. Only the dollar values are from a newer reading by node ${member}.`,
+    );
   return isLater
     ? unknown(
         `The calls are those that were signed. The words come from a newer reading by node ${member}, which no report holds. ${said}`,

@@ -64,9 +64,12 @@ export function readMarkets(
       view(votesAbi, subject, "symbol"),
       ...["latestRoundData", "decimals"].map((name) => view(feedAbi, feed, name)),
       ...["preview", "policyOf"].map((name) => view(stewardAbi, steward, name, [id])),
-      view(guardianAbi, guardian, "preview", [id]),
+      ...["preview", "policyOf"].map((name) => view(guardianAbi, guardian, name, [id])),
     ];
-    const [score, symbol, latest, decimals, preview, policy, ladder] = await readOptionalViews(views, at);
+    const [score, symbol, latest, decimals, preview, policy, ladder, guard] = await readOptionalViews(
+      views,
+      at,
+    );
     const answer = (latest as { readonly answer: bigint } | null)?.answer;
     const { pool, attribution } = round?.scores.find(({ marketId }) => marketId === id) ?? {};
     return {
@@ -84,6 +87,7 @@ export function readMarkets(
       priceUsd:
         answer === undefined || typeof decimals !== "bigint" ? null : toPrice(answer, Number(decimals)),
       ...limitsOf(preview as Preview | null, policy as Policy | null),
+      ...alarmOf(policy as Policy | null, guard as Guard | null),
       rung: ladder === null ? null : (RUNGS[Number((ladder as readonly bigint[])[0])] ?? null),
     };
   };
@@ -136,6 +140,16 @@ type Preview = readonly [outlooks: readonly { readonly current: bigint }[]];
 interface Policy {
   readonly bands: readonly { readonly enter: bigint }[];
   readonly rules: readonly { readonly anchor: bigint }[];
+}
+
+interface Guard {
+  readonly rungs: readonly { readonly enter: bigint; readonly dwell: bigint }[];
+}
+
+/** The steward's last band, or else the guardian's first rung. The first bands are entered on calm days too. */
+function alarmOf(policy: Policy | null, guard: Guard | null): Pick<MarketState, "alarmBps"> {
+  const enter = policy?.bands.at(-1)?.enter ?? guard?.rungs.find(({ dwell }) => dwell > 0n)?.enter;
+  return enter === undefined ? {} : { alarmBps: Number(enter) };
 }
 
 /** The LTV that the protocol reports beside the one that the DAO set for calm times, and the risk that lowers it. */

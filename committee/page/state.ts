@@ -90,6 +90,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       committee: { ...committee, checks },
       markets,
       votes: await readVotes(block, markets, at),
+      ...missingIn(config, checks),
       ...(await readActs(block, markets, roster.roundLength)),
       outcomes: past && outcomesOf([...past.values()]),
       tripwires,
@@ -110,6 +111,21 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       return last.state;
     });
   };
+}
+
+/** The page lists only the proposals that this node has scored. */
+export function missingIn(
+  { proposals }: Pick<Config, "proposals">,
+  checks: readonly HealthCheck[],
+): Pick<PageState, "missingVotes"> {
+  if (proposals === undefined)
+    return { missingVotes: "This node follows no governor, so it knows of no votes." };
+  const isBehind = checks.some(({ name, ok }) => name === "proposals" && !ok);
+  return isBehind
+    ? {
+        missingVotes: "This node could not score every proposal in its last round: some may be missing here.",
+      }
+    : {};
 }
 
 interface CommitteeDeps {

@@ -17,6 +17,8 @@ export interface PageState {
   readonly markets: readonly MarketState[];
   /** Those that are open or to come first, the soonest end first. */
   readonly votes: readonly VoteState[];
+  /** Why votes may be open that `votes` lacks. */
+  readonly missingVotes?: string;
   /** What steward and guardian did, the newest last. */
   readonly acts: readonly ActState[];
   /** From when `acts` is complete; null while they are being read, absent where this node knows neither contract. */
@@ -147,6 +149,8 @@ export interface MarketState {
   readonly ltv: { readonly nowBps: number; readonly calmBps: number } | null;
   /** Score and spread from which the steward lowers it; null where this node knows no steward. */
   readonly tightensFromBps: number | null;
+  /** Score and spread from which the market counts as at risk: the steward's last band, or else the guardian's first rung. */
+  readonly alarmBps?: number;
   /** Of a pool's market: what it stands to lose by this node's own forecast; null where it has none. */
   readonly pool: PoolState | null;
   /** What the guardian stopped; null where this node knows no guardian. */
@@ -181,7 +185,8 @@ export interface VoteState {
   readonly governor: Hex;
   readonly marketId: Hex;
   readonly dao: string;
-  readonly state: (typeof VOTE_STATES)[number];
+  /** "unknown" where the governor does not say, or has states of its own. */
+  readonly state: (typeof VOTE_STATES)[number] | "unknown";
   /** A stranger's words: never anything but plain text. */
   readonly title: string;
   readonly text: string;
@@ -218,6 +223,24 @@ export interface VoteState {
   readonly executableAt?: number | null;
   /** Where no committee scored it: what the same rules say. */
   readonly review?: { readonly class: RiskClass; readonly scoreBps: number };
+  /** Of a draft: where the tool that sends it sends something else than the file seems to say. */
+  readonly warnings?: readonly string[];
+  readonly createdAt?: number;
+  /** The timelock's wait before an execution, without what the gate adds; null where no timelock says. */
+  readonly delaySeconds?: number | null;
+  /** The largest votes and the number of all voters, as of the newest score; null where the votes were not read. */
+  readonly voters?: {
+    readonly count: number;
+    readonly asOf: number;
+    readonly largest: readonly VoterState[];
+  } | null;
+}
+
+export interface VoterState {
+  readonly voter: Hex;
+  readonly support: "for" | "against" | "abstain";
+  readonly weight: string;
+  readonly castAt: number;
 }
 
 /** A proposal takes effect only while the score of this market, with its spread, is below the bound. */
@@ -227,6 +250,10 @@ export interface ConditionState {
   /** Score and spread now; null where there is no fresh score. */
   readonly nowBps: number | null;
   readonly holds: boolean;
+  /** What the market's score is called, such as "fall risk"; absent where the oracle does not list the market. */
+  readonly riskName?: string;
+  /** Set where the contract is not the check that it seems to be: the call may pass at any score. */
+  readonly fault?: string;
 }
 
 /** A proposal's effect on a pool's loans, had it been executed when it was last scored. In US dollars. */
@@ -244,7 +271,13 @@ export interface TallyState {
   readonly for: string;
   readonly against: string;
   readonly abstain: string;
-  /** Votes for and abstaining that it needs; null as long as the vote has not begun. */
+  /** Set where the governor does not tell its count: the three figures above mean nothing then. */
+  readonly isUnknown?: true;
+  /** The votes that count towards `needed`; null where the governor does not say. Without it: for and abstaining. */
+  readonly quorumOf?: readonly VoterState["support"][] | null;
+  /** Set where more votes for than against may not be enough. */
+  readonly hasOwnMajority?: true;
+  /** The quorum; null as long as the vote has not begun. */
   readonly needed: string | null;
   /** What the governor would ask for without the gate. */
   readonly neededWithoutGate: string | null;

@@ -1,6 +1,7 @@
 import { id as hashOfText } from "ethers";
-import { bravoAbi, readCount } from "../governance/bravo.ts";
-import { readTimepoints } from "../governance/dao.ts";
+import type { PinnedRpc } from "../chain/rpc.ts";
+import { readTimepoints } from "../governance/clock.ts";
+import { bravoAbi, readCount, readCounting } from "../governance/dialects.ts";
 import { calldataOf } from "../governance/proposals/decode/calls.ts";
 import { ETHER } from "../governance/proposals/effects/called.ts";
 import { accountOf } from "../governance/proposals/effects/list.ts";
@@ -9,8 +10,10 @@ import { sum } from "../governance/proposals/tally.ts";
 import { conditionAbi, governorAbi, oracleAbi, votesAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readEach, readOptionalViews, silence, view } from "../market/views.ts";
+import { SCORE_KINDS } from "../scores/table.ts";
 import { toScore } from "./markets.ts";
 import { RISK_CLASSES, RISK_REASONS, VOTE_STATES } from "./types.ts";
 import type { ConditionState, RiskState, VoteState } from "./types.ts";
@@ -34,6 +37,9 @@ export function voteOf(snapshot: ProposalSnapshot, governor: Hex, marketId: Hex)
     token: power.token,
     opensAt: timing.voteStart,
     closesAt: timing.voteEnd,
+    createdAt: timing.createdAt,
+    delaySeconds: timing.earliestExecution && Math.max(0, timing.earliestExecution - timing.voteEnd),
+    voters: votersOf(snapshot),
     tally: {
       for: "0",
       against: "0",
@@ -49,14 +55,35 @@ export function voteOf(snapshot: ProposalSnapshot, governor: Hex, marketId: Hex)
   };
 }
 
+const MOST_VOTERS = 50;
+
+function votersOf({ votes, observedAt }: ProposalSnapshot): NonNullable<VoteState["voters"]> | null {
+  if (votes === null) return null;
+  const largest = votes.toSorted((a, b) => Number(b.weight - a.weight)).slice(0, MOST_VOTERS);
+  return {
+    count: new Set(votes.map(({ voter }) => voter)).size,
+    asOf: observedAt,
+    largest: largest.map(({ voter, support, weight, castAt }) => ({
+      voter,
+      support,
+      weight: String(weight),
+      castAt,
+    })),
+  };
+}
+
 export type Governor = Awaited<ReturnType<typeof readGovernor>>;
 
-/** The same as it stands on the chain; null where the governor does not know it. */
+/**
+ * The same as it stands on the chain; null where the governor does not know it.
+ * @param oracle the one that score conditions should ask, where that is known
+ */
 export async function readVote(
   vote: VoteState,
   snapshot: ProposalSnapshot,
-  { times, timelock, bands }: Governor,
+  { times, timelock, bands, counting }: Governor,
   at: PinnedReader,
+  oracle?: Hex,
 ): Promise<VoteState | null> {
   const { id, governor, tally, token } = vote;
   const views = [
@@ -68,28 +95,32 @@ export async function readVote(
   const [[state, deadline, risk, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
     readOptionalViews(views, at),
     readCount(governor, id, at),
-    readConditions(snapshot, at),
+    readConditions(snapshot, at, oracle),
   ]);
   if (typeof state !== "bigint") return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
   const gate = risk as RiskTuple | null;
+  if (gate === null && bands !== null) throw silence(governor, "proposalRisk()");
   return {
     ...vote,
     conditions,
-    state: VOTE_STATES[Number(state)] ?? "canceled",
+    state: VOTE_STATES[Number(state)] ?? "unknown",
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,
     tally: {
       ...tally,
       for: inFavour.toString(),
       against: against.toString(),
       abstain: abstain.toString(),
+      ...(votes === null && { isUnknown: true }),
+      quorumOf: counting.quorumOf,
+      ...(counting.hasModules && { hasOwnMajority: true }),
       // Zero stands for "not known yet".
       needed:
         gate === null ? tally.needed : gate.quorumRequired === 0n ? null : gate.quorumRequired.toString(),
       decimals: typeof decimals === "bigint" ? Number(decimals) : TOKEN_DECIMALS,
     },
     risk: gate && riskOf(gate, bands),
-    steps: stepsOf(snapshot, timelock !== null, bravoEta !== null),
+    steps: stepsOf(snapshot, timelock !== null || bravoEta !== null, bravoEta !== null),
     executableAt: Number(eta ?? bravoEta) || null,
   };
 }
@@ -98,6 +129,7 @@ export async function readVote(
 export async function readConditions(
   snapshot: ProposalSnapshot,
   at: PinnedReader,
+  trusted?: Hex,
 ): Promise<ConditionState[]> {
   const conditions = (accountOf(snapshot)?.effects ?? []).filter(
     ({ kind, call }) => kind === "condition" && !call?.isRemote,
@@ -108,14 +140,37 @@ export async function readConditions(
       view(conditionAbi, target, "oracle"),
       view(conditionAbi, target, "requireScoreBelow", call?.args ?? []),
     ];
-    const [oracle, passed] = await readOptionalViews(asked, at);
-    const [answer] =
-      typeof oracle === "string"
-        ? await readOptionalViews([view(oracleAbi, lowerHex(oracle), "score", [marketId])], at)
-        : [];
+    const [named, check] = await readEach(asked, at);
+    const oracle = named?.is === "answer" ? lowerHex(named.value as string) : null;
+    const source = trusted ?? oracle;
+    const ofMarket = source
+      ? ["score", "marketOf"].map((name) => view(oracleAbi, source, name, [marketId]))
+      : [];
+    const [answer, market] = await readOptionalViews(ofMarket, at);
+    const kind = market
+      ? SCORE_KINDS.get(Number((market as { readonly kind: bigint }).kind))?.name
+      : undefined;
     const score = toScore(answer);
-    const nowBps = score?.status === "fresh" ? score.scoreBps + score.spreadBps : null;
-    return { marketId, belowBps: Number(after), nowBps, holds: nowBps !== null && passed !== null };
+    const [belowBps, nowBps] = [
+      Number(after),
+      score?.status === "fresh" ? score.scoreBps + score.spreadBps : null,
+    ];
+    const passes = check?.is === "answer";
+    const [fault] = trueOf([
+      oracle === null && `${target} names no oracle`,
+      oracle !== source && `${target} asks ${oracle ?? ""}, which is not this committee's oracle`,
+      passes &&
+        !(nowBps !== null && nowBps < belowBps) &&
+        `${target} lets the call pass without a score below the bound`,
+    ]);
+    return {
+      marketId,
+      belowBps,
+      nowBps,
+      holds: passes && fault === undefined,
+      ...(kind && { riskName: RISK_NAMES[kind] }),
+      ...(fault && { fault }),
+    };
   });
   return Promise.all(read);
 }
@@ -138,7 +193,7 @@ function stepsOf(
   return { queue: hasTimelock ? encode("queue") : null, execute: encode("execute"), value: value.toString() };
 }
 
-const isOpen = ({ state }: VoteState): boolean => state === "pending" || state === "active";
+const isOpen = ({ state }: VoteState): boolean => ["pending", "active", "unknown"].includes(state);
 const concernOf = ({ score, review }: VoteState): number =>
   score === null ? (review?.scoreBps ?? 0) : score.scoreBps + score.spreadBps;
 
@@ -155,14 +210,16 @@ interface Bands {
 }
 
 /** What all of a governor's votes have in common. */
-export async function readGovernor(governor: Hex, block: Block, at: PinnedReader) {
+export async function readGovernor(governor: Hex, block: Block, at: PinnedRpc) {
   const views = ["riskSettings", "timelock"].map((name) => view(governorAbi, governor, name));
-  const [[bands, timelock], times] = await Promise.all([
+  const [[bands, timelock], times, counting] = await Promise.all([
     readOptionalViews(views, at),
     readTimepoints(governor, block, at),
+    readCounting(governor, at),
   ]);
   return {
     times,
+    counting,
     timelock: typeof timelock === "string" ? lowerHex(timelock) : null,
     bands: bands as Bands | null,
   };

@@ -1,9 +1,10 @@
 import { toBeHex } from "ethers";
+import type { PinnedRpc } from "../chain/rpc.ts";
 import { parseSnapshot } from "../governance/proposals/snapshot.ts";
 import type { ProposalSnapshot } from "../governance/proposals/snapshot.ts";
 import { proposalOracleAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Block } from "../market/chain-reader.ts";
 import { MARKET_KIND, marketIdOf } from "../market/roster.ts";
 import { readOptionalViews, view } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
@@ -25,7 +26,7 @@ interface Scored {
 type VotesReader = (
   block: Block,
   markets: readonly MarketState[],
-  at: PinnedReader,
+  at: PinnedRpc,
 ) => Promise<readonly VoteState[]>;
 
 /** Reads the proposals that this node scored: their words from its store, their votes and their class from the chain. */
@@ -57,7 +58,7 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
       const governor = governors.get(vote.governor) ?? readGovernor(vote.governor, block, at);
       governors.set(vote.governor, governor);
       const [live, [score]] = await Promise.all([
-        governor.then((terms) => readVote(vote, snapshot, terms, at)),
+        governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle)),
         readOptionalViews([view(proposalOracleAbi, proposals.oracle, "score", [vote.marketId])], at),
       ]);
       return live && { ...live, score: toScore(score), names: { ...marketNames, ...vote.names } };

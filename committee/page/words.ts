@@ -1,7 +1,14 @@
-import { flatten } from "../governance/proposals/decode/calls.ts";
+import { flatten, hasNoCode } from "../governance/proposals/decode/calls.ts";
 import type { DecodedCall } from "../governance/proposals/decode/calls.ts";
 import type { Effect } from "../governance/proposals/effects/called.ts";
-import { accountOf, describeCall } from "../governance/proposals/effects/list.ts";
+import {
+  accountOf,
+  describeCall,
+  hasKnownBuilder,
+  isOwnRebuild,
+  isUnknown,
+  rebuiltOf,
+} from "../governance/proposals/effects/list.ts";
 import type { Account } from "../governance/proposals/effects/list.ts";
 import { beyond, effectOfChange } from "../governance/proposals/effects/observed.ts";
 import { describeEffect } from "../governance/proposals/effects/sentences.ts";
@@ -16,7 +23,9 @@ export type ProposalWords = Required<Pick<VoteState, "does" | "calls" | "why" | 
 export function proposalInWords(snapshot: ProposalSnapshot): ProposalWords | null {
   const account = accountOf(snapshot);
   if (account === null) return null;
-  const changing = account.effects.filter(({ before, after }) => after === undefined || before !== after);
+  const changing = account.effects.filter(
+    ({ before, after, simulated }) => after === undefined || before !== after || simulated !== undefined,
+  );
   const emitted = onlyInEvents(account, snapshot);
   const does = [
     ...emitted.map((effect) => `${describeEffect(effect, snapshot)}, by its events`),
@@ -28,7 +37,7 @@ export function proposalInWords(snapshot: ProposalSnapshot): ProposalWords | nul
     calls,
     why: speakingIn(scoreProposal(snapshot)).flatMap((one) => one.sentence ?? []),
     unchecked: atMost(
-      [...unread(account), ...unsimulated(account, emitted.length > 0, snapshot)],
+      [...unread(account, snapshot), ...unsimulated(account, emitted.length > 0, snapshot)],
       "such remarks",
     ),
     names: namesIn(snapshot, account),
@@ -38,8 +47,14 @@ export function proposalInWords(snapshot: ProposalSnapshot): ProposalWords | nul
 const TOO_LONG = "It has more calls than this node reads: nobody can say what it does.";
 
 /** The same, with a warning in the place of null. */
-export const wordsOf = (snapshot: ProposalSnapshot): ProposalWords =>
-  proposalInWords(snapshot) ?? { does: [TOO_LONG], calls: [], why: [], unchecked: [TOO_LONG], names: {} };
+export function wordsOf(snapshot: ProposalSnapshot): ProposalWords {
+  const { module } = snapshot;
+  const why =
+    module === undefined
+      ? TOO_LONG
+      : `The votes choose its calls, in the module ${module}: they were not read.`;
+  return proposalInWords(snapshot) ?? { does: [why], calls: [], why: [], unchecked: [why], names: {} };
+}
 
 const MOST_SENTENCES = 60;
 
@@ -83,17 +98,41 @@ function callsAt(paths: readonly (string | number)[]): string {
   return `call${distinct.length === 1 ? "" : "s"} ${distinct.slice(0, 6).join(", ")}${more}`;
 }
 
-function unread({ effects, calls }: Account): string[] {
+function unread({ effects, calls }: Account, snapshot: ProposalSnapshot): string[] {
   const about = (pick: (effect: Effect) => boolean, say: (calls: string) => string): string | false => {
     const paths = effects.filter(pick).flatMap(({ call }) => call?.path ?? []);
     return paths.length > 0 && say(callsAt(paths));
   };
   const remote = flatten(calls).filter(({ isRemote }) => isRemote);
-  const code = effects.filter(({ kind }) => kind === "code" || kind === "oracle");
+  const code = effects.filter((effect) => /code|oracle/.test(effect.kind) && !isOwnRebuild(effect, snapshot));
   return trueOf([
     about(
-      ({ kind }) => kind === "unread",
+      ({ kind, call }) => kind === "unread" && call !== null && isUnknown(call),
       (which) => `nothing but a name or a selector is known of ${which}`,
+    ),
+    about(
+      ({ kind, call }) => kind === "unread" && call !== null && !isUnknown(call) && !hasNoCode(call),
+      (which) => `the data of ${which} is not what its function takes`,
+    ),
+    about(
+      ({ call }) => call !== null && hasNoCode(call),
+      (which) => `code may still be put at the target of ${which} before the execution`,
+    ),
+    about(
+      ({ simulated }) => simulated !== undefined,
+      (which) => `the simulation contradicts ${which}`,
+    ),
+    about(
+      (effect) => isOwnRebuild(effect, snapshot) && rebuiltOf(effect, snapshot) === undefined,
+      (which) => `nobody compared the code and the settings before and after the rebuild (${which})`,
+    ),
+    about(
+      (effect) => isOwnRebuild(effect, snapshot) && !hasKnownBuilder(effect, snapshot),
+      (which) => `only the configurator of ${which} itself says that the DAO governs it`,
+    ),
+    about(
+      ({ call }) => call?.when === "later" && !call.isRemote,
+      (which) => `what happens after the further wait (${which}) was not simulated`,
     ),
     code.length > 0 && "the new code and the new price sources were not read: somebody has to review them",
     remote.length > 0 &&
@@ -107,7 +146,7 @@ function unread({ effects, calls }: Account): string[] {
 
 function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: ProposalSnapshot): string[] {
   if (simulation === null) return ["the calls were not simulated: they may do more than they say"];
-  const { reverts, skipped, loans = [], unreadLoans = [] } = simulation;
+  const { reverts, skipped, events, loans = [], unreadLoans = [] } = simulation;
   const setsTerms = effects.some(
     ({ what = "", before }) => before === undefined && /^(threshold|collateralFactor)$/.test(what),
   );
@@ -117,6 +156,9 @@ function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: P
     skipped.length > 0 && `${callsAt(skipped)} to the governor itself cannot be simulated`,
     ...unreadLoans.map((pool) => `what becomes of the loans of ${pool} was not computed`),
     setsTerms && loans.length + unreadLoans.length === 0 && "what becomes of the loans was not computed",
+    reverts === null &&
+      events === undefined &&
+      "the endpoint did not give the calls' events (eth_simulateV1), so changes in contracts that they do not name were not seen",
     hasEvents && "the score leaves out what only events show, because not every member's endpoint gives them",
   ]);
 }

@@ -6,9 +6,9 @@ import { printable, usd } from "./words.ts";
 
 /** As wide as a phone, so that its letters keep their size there. */
 const WIDTH = 320;
-const [LETTER, BAR] = [11, 11];
+const [LETTER, BAR] = [13, 13];
 /** Room for a bar's figure. */
-const FIGURE = 64;
+const FIGURE = 68;
 /** Orange and blue stay apart for colour-blind readers. */
 const COLOURS: Readonly<Record<Case["depth"], string>> = {
   thin: "#c2410c",
@@ -49,7 +49,7 @@ function bars(rows: readonly Row[], labelWidth: number, cases: readonly Case[] =
     cases.length < 2
       ? []
       : cases.map(
-          ({ depth }, i) => box(i * 110, 2, BAR, COLOURS[depth]) + label(i * 110 + 16, 2, `${depth} market`),
+          ({ depth }, i) => box(i * 120, 2, BAR, COLOURS[depth]) + label(i * 120 + 18, 2, `${depth} market`),
         );
   const top = legend.length === 0 ? 2 : 26;
   const step = (rows[0]?.bars.length ?? 1) * (BAR + 2) + 8;
@@ -74,7 +74,7 @@ export function lossChart({ cases, lossCurve }: Assessment): Chart {
       return { value, words: value === 0 ? "on no day" : percent(value), colour: COLOURS[depth] };
     }),
   }));
-  return { title: "Simulated days with so much new bad debt", svg: bars(rows, 100, cases, LEAST_SCALE_BPS) };
+  return { title: "Simulated days with so much new bad debt", svg: bars(rows, 104, cases, LEAST_SCALE_BPS) };
 }
 
 export function healthChart({ debtByHealth }: Assessment): Chart {
@@ -88,7 +88,7 @@ export function healthChart({ debtByHealth }: Assessment): Chart {
           : `${from} to ${below}`;
     return { label: words, bars: [amount(debtUsd, from === undefined ? "#b42318" : "#7b8794")] };
   });
-  return { title: "Debt by the health of its loans", svg: bars(rows, 84) };
+  return { title: "Debt by the health of its loans", svg: bars(rows, 90) };
 }
 
 /** What the falls of the market do, and those of single assets that do most harm. */
@@ -108,8 +108,8 @@ export function fallCharts({ falls, cases }: Assessment): Chart[] {
     .sort((a, b) => b.badDebtUsd - a.badDebtUsd || b.liquidatedUsd - a.liquidatedUsd)
     .slice(0, MOST_ROWS);
   return [
-    ...chartsOf("the market falls", together, 50),
-    ...(alone.length === 0 ? [] : chartsOf("one asset alone falls", alone, 124)),
+    ...chartsOf("the market falls", together, 54),
+    ...(alone.length === 0 ? [] : chartsOf("one asset alone falls", alone, 140)),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { fallCharts, healthChart, lossChart } from "./charts.ts";
 import type { Chart } from "./charts.ts";
-import { sectionsOf, summaryOf } from "./sections.ts";
+import { depthsOf, sectionsOf, summaryOf } from "./sections.ts";
 import type { Section } from "./sections.ts";
 import type { Assessment } from "./types.ts";
 import { chance, levelOf } from "./verdict.ts";
@@ -33,8 +33,11 @@ dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(9rem, 1fr)); 
 dl div { border: 1px solid #d5dbe1; padding: .5rem .75rem; }
 dt { font-size: .85rem; }
 dd { margin: 0; font-size: 1.3rem; font-weight: 600; }
-.charts { display: flex; flex-wrap: wrap; gap: 1rem 3rem; margin: 1rem 0; }
-figure { flex: 1 1 18rem; max-width: 27rem; margin: 0; break-inside: avoid; }
+.charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 21rem), 1fr)); gap: 1.25rem 3rem; margin: 1rem 0; }
+figure { max-width: 26rem; margin: 0; break-inside: avoid; }
+summary { margin-top: 1.5rem; cursor: pointer; }
+summary h2 { display: inline; }
+.verdict small { display: block; margin-top: .5rem; font-size: .9rem; }
 figcaption { font-weight: 600; margin-bottom: .5rem; }
 svg { width: 100%; height: auto; font-family: inherit; }
 table { width: 100%; margin: .75rem 0; border-collapse: collapse; font-size: .9rem; font-variant-numeric: tabular-nums; }
@@ -75,18 +78,32 @@ function tableOf({ head, rows }: NonNullable<Section["table"]>): string {
 
 const figureOf = ({ title, svg }: Chart): string => `<figure>${element("figcaption", title)}${svg}</figure>`;
 
+/** Sections for reference, which open on request. */
+const FOLDED: readonly Section["id"][] = ["loans", "caps", "assets"];
+
+const depthsIn = (assessments: readonly Assessment[]): string =>
+  depthsOf(assessments)
+    .map((text) => element("small", text))
+    .join("");
+
 function sectionOf({ id, title, lead, points = [], table }: Section, assessment: Assessment): string {
   const losses = assessment.scoreBps === null ? [] : [lossChart(assessment)];
   const charts =
     id === "score" ? [...losses, healthChart(assessment)] : id === "falls" ? fallCharts(assessment) : [];
+  const rows = table === undefined || table.rows.length === 0 ? "" : tableOf(table);
   const isFlagged = id === "flags" && points.length > 0;
+  const head = element("h2", title);
   return [
-    `<section${isFlagged ? ' class="flagged"' : ""}>${element("h2", title)}`,
+    FOLDED.includes(id)
+      ? `<details><summary>${head}</summary>`
+      : `<section${isFlagged ? ' class="flagged"' : ""}>${head}`,
     lead === undefined ? "" : element("p", lead),
     points.length === 0 ? "" : `<ul>${points.map((point) => element("li", point)).join("\n")}</ul>`,
     charts.length === 0 ? "" : `<div class="charts">${charts.map(figureOf).join("")}</div>`,
-    table === undefined || table.rows.length === 0 ? "" : tableOf(table),
-    "</section>",
+    id === "falls" && rows !== ""
+      ? `<details><summary>Every fall as a table</summary>${rows}</details>`
+      : rows,
+    FOLDED.includes(id) ? "</details>" : "</section>",
   ].join("\n");
 }
 
@@ -103,7 +120,7 @@ function articleOf(assessment: Assessment): string {
   ] as const;
   return `<article>${element("h1", `What ${pool} stands to lose`)}
 ${element("p", [summaryOf(assessment), ...sources].join(" "), ' class="muted"')}
-<p class="verdict ${level}">${element("strong", `${LEVELS[level]}${shocks.length > 0 ? ", after a supposed shock" : ""}`)} ${escaped(verdict)}</p>
+<p class="verdict ${level}">${element("strong", `${LEVELS[level]}${shocks.length > 0 ? ", after a supposed shock" : ""}`)} ${escaped(verdict)}${depthsIn([assessment])}</p>
 <dl>${figures.map(([title, value]) => `<div>${element("dt", title)}${element("dd", value)}</div>`).join("")}</dl>
 ${sectionsOf(assessment)
   .map((section) => sectionOf(section, assessment))
@@ -112,7 +129,7 @@ ${sectionsOf(assessment)
 
 /** One page that needs no other file, runs no script and asks no host. */
 export function asHtml(assessments: readonly Assessment[]): string {
-  const overview = `<h1>${assessments.length} pools</h1>${assessments.map((one) => element("p", one.verdict, ` class="verdict ${levelOf(one)}"`)).join("\n")}`;
+  const overview = `<h1>${assessments.length} pools</h1>${assessments.map((one) => element("p", one.verdict, ` class="verdict ${levelOf(one)}"`)).join("\n")}${depthsIn(assessments)}`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">

@@ -1,4 +1,5 @@
 import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
+import { UNKNOWN_DEPTHS_USD } from "./assessment.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
 import { chance, fallInWords, sameFallIn } from "./verdict.ts";
@@ -17,6 +18,15 @@ export interface Section {
 /** One line that says what was assessed. */
 export const summaryOf = ({ loans, debtUsd, judgedShare, at }: Assessment): string =>
   `${several(loans, "loan")}, ${usd(debtUsd)} of debt, ${share(judgedShare)} of it judged. Forecast of ${moment(Date.parse(at) / 1_000)}.`;
+
+/** What the verdicts' thin and deep markets are; no sentence where every depth was given. */
+export function depthsOf(assessments: readonly Assessment[]): string[] {
+  const { thin, deep } = UNKNOWN_DEPTHS_USD;
+  return trueOf([
+    assessments.some(({ depth }) => depth !== "given") &&
+      `Thin and deep are two guesses at how much of a collateral liquidators can sell within an hour at 2 % slippage: ${usd(thin)} in a thin market, ${usd(deep)} in a deep one. --depth gives the real figure.`,
+  ]);
+}
 
 export const sectionsOf = (assessment: Assessment): Section[] =>
   [flags, score, collaterals, falls, loans, caps, tripwires, assets, assumptions].flatMap((section) =>
@@ -80,7 +90,7 @@ function score({ cases, limitUsd, standingBadDebtUsd, oldBadDebtUsd }: Assessmen
       rows: [
         row("score", (one) => chance(one.scoreBps)),
         row("lowest and highest model", rangeOf),
-        row("spread", ({ spreadBps }) => (spreadBps === null ? "-" : percent(spreadBps))),
+        row("spread between the models", ({ spreadBps }) => (spreadBps === null ? "-" : percent(spreadBps))),
         row("chance that as much is written off", (one) => chance(one.writeOffBps)),
         row("liquidations, expected", (one) => usd(one.liquidatedUsd.expected)),
         row("liquidations, one day in 20", (one) => usd(one.liquidatedUsd.worst)),
@@ -105,20 +115,22 @@ const byCollateral = (
 
 function collaterals(assessment: Assessment): Section {
   const price = ({ priceScoreBps, priceFallBps }: Collateral): string =>
-    priceScoreBps === null ? "no forecast" : `${percent(priceScoreBps)} for -${percent(priceFallBps)}`;
+    priceScoreBps === null
+      ? "no forecast"
+      : `${percent(priceScoreBps)} chance of a ${percent(priceFallBps)} fall`;
   return {
     id: "collaterals",
     title: "Each collateral",
     lead:
-      "The price score is the chance of the stated fall within a day: 1 - LTV / liquidation threshold, or " +
+      "The fall risk is the chance of the stated fall within a day. That fall takes a loan at the LTV, the most that may be borrowed, to its liquidation; it is " +
       `${USUAL_FALL_BPS / 100} % where no LTV is known. A linked asset has that of the series it follows. ` +
-      "The loss score is the pool's score from this collateral alone, beside its expected bad debt.",
+      "The loss risk is the pool's score from this collateral alone, beside its expected bad debt.",
     table: {
       head: [
         "collateral",
         "held",
-        "price score",
-        ...assessment.cases.flatMap((one) => [titled("loss score", one), titled("bad debt", one)]),
+        "fall risk",
+        ...assessment.cases.flatMap((one) => [titled("loss risk", one), titled("bad debt", one)]),
       ],
       rows: byCollateral(
         assessment,
@@ -142,7 +154,7 @@ function falls({ falls: all, cases, assets: priced }: Assessment): Section {
     title: "If prices fall",
     lead:
       "Each fall comes within an hour and lasts for a day; no model is asked. When the market falls, dollars and assets that were " +
-      "not judged keep their price. The last column counts the fewest loans that make up half of the damage." +
+      "not judged keep their price. The last column of the table counts the fewest loans that make up half of the damage." +
       (priced.some(({ pricedBy }) => pricedBy === "rate")
         ? " An oracle that follows a rate misses a fall of its asset alone: nobody is liquidated, and the bad debt is at market prices."
         : ""),
@@ -150,7 +162,7 @@ function falls({ falls: all, cases, assets: priced }: Assessment): Section {
       head: [
         "if",
         ...cases.flatMap((one) => [titled("liquidated", one), titled("bad debt", one)]),
-        "half is in",
+        "loans with half the damage",
       ],
       rows,
     },

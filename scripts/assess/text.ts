@@ -1,5 +1,5 @@
 import { table } from "../command-line/report.ts";
-import { sectionsOf, summaryOf } from "./sections.ts";
+import { depthsOf, sectionsOf, summaryOf } from "./sections.ts";
 import type { Section } from "./sections.ts";
 import type { Assessment } from "./types.ts";
 import { printable } from "./words.ts";
@@ -30,10 +30,12 @@ export function asText(assessments: readonly Assessment[]): string {
   const reports = assessments.flatMap((one) => [
     `# ${printable(one.pool)}`,
     printable(one.verdict),
+    ...depthsOf([one]).map((text) => wrapped(text)),
     summaryOf(one),
     ...sectionsOf(one).map(sectionAsText),
   ]);
-  return `${[...reports, "# Verdict", ...assessments.map(({ verdict }) => printable(verdict))].join("\n\n")}\n`;
+  const depths = depthsOf(assessments).map((text) => wrapped(text));
+  return `${[...reports, "# Verdict", ...depths, ...assessments.map(({ verdict }) => printable(verdict))].join("\n\n")}\n`;
 }
 
 /** One object: that of the pool, or for several pools their sums and the highest score, with each one's own in `pools`. */

@@ -34,7 +34,7 @@ Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folde
     port: {
       value: whole(0, 65_535),
       default: "0",
-      about: "where the chain listens on loopback; 0 for a free one",
+      about: "where the chain listens on loopback, or the page of a --recording; 0 for a free one",
     },
     out: { value: FOLDER, default: ".breakwater", about: "where runs are written" },
     recording: {

@@ -2,11 +2,12 @@ import { readGovernanceParameters } from "../deploy/governance.ts";
 import type { GovernanceParameters } from "../deploy/governance.ts";
 import { readParameters } from "../deploy/parameters.ts";
 import type { DeploymentParameters } from "../deploy/parameters.ts";
+import { addressOf } from "../deploy/plan.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario } from "../simulation/scenario.ts";
 import { GOVERNANCE } from "./arguments.ts";
-import { PEOPLE, deployDaos, namesOf, proposalsSection, readDao } from "./governance/daos.ts";
+import { PEOPLE, deployDaos, namesOf, openLoans, proposalsSection, readDao } from "./governance/daos.ts";
 import type { World } from "./governance/daos.ts";
 import {
   beginLife,
@@ -143,7 +144,9 @@ async function play(
   await liveThroughHistory(world);
   const names = namesOf(world);
   stage.record({ kind: "names", names });
-  const committee = await stage.startNodes({ ...world, proposals: proposalsSection(world) });
+  await openLoans(world);
+  const pools = [{ pool: addressOf(gated.market.pool), assets: {} }];
+  const committee = await stage.startNodes({ ...world, proposals: proposalsSection(world), pools });
   await prepareLoan(world);
 
   const lives: Life[] = [];

@@ -87,7 +87,7 @@ async function exitCodeOf(options: DemoOptions): Promise<number> {
   try {
     if (options.recording !== undefined) {
       const lines = readRecording(options.recording);
-      const page = await openRunPage(true);
+      const page = await openRunPage(true, options.port);
       lines.forEach(page.add);
       await keepUp(page, say, signal);
       return EXIT.ok;

@@ -12,10 +12,15 @@ export type RunPage = Awaited<ReturnType<typeof openRunPage>>;
 /**
  * Serves the page on loopback, in a thread of its own: it answers while this one compiles. `isRecorded`: nothing comes after
  * the lines that are added at once, even where an interrupted run has no end.
+ * @param port 0 takes a free one; an occupied one throws DemoError.
  */
-export async function openRunPage(isRecorded = false) {
-  const worker = new Worker(new URL(import.meta.url), { workerData: { isRecorded } });
-  const [address] = (await once(worker, "message")) as [string];
+export async function openRunPage(isRecorded = false, port = 0) {
+  const worker = new Worker(new URL(import.meta.url), { workerData: { isRecorded, port } });
+  const [address] = (await once(worker, "message").catch((cause: unknown) => {
+    if ((cause as { code?: string }).code !== "LISTEN_FAILED") throw cause;
+    const sentence = `The page cannot listen on port ${port} of 127.0.0.1: give another --port, or leave it away to take a free one.`;
+    throw new DemoError("environment", sentence, { port }, cause);
+  })) as [string];
   return {
     url: `http://${address}/`,
     add: (line: Line): void => {
@@ -57,13 +62,13 @@ export function readRecording(file: string): readonly Line[] {
 /** The thread's part: it holds the run so far, and answers with the lines that the page has not. */
 async function serveLines(): Promise<void> {
   const { startPage } = await import("../../committee/page/listener.ts");
-  const { isRecorded: isOver } = workerData as { readonly isRecorded: boolean };
+  const { isRecorded: isOver, port } = workerData as { readonly isRecorded: boolean; readonly port: number };
   const lines: unknown[] = [];
   parentPort?.on("message", (line: unknown) => lines.push(line));
   const answer = (query: URLSearchParams) =>
     Promise.resolve({ lines: lines.slice(Number(query.get("from")) || 0), isOver });
   const { address } = await startPage({
-    listen: "127.0.0.1:0",
+    listen: `127.0.0.1:${port}`,
     shows: "run",
     routes: { "/api/run": answer },
   });

@@ -14,10 +14,7 @@ const RISKS: Readonly<Record<string, readonly [riskBps: number, RiskClass, votes
   swing: [3_560, "Elevated", 60_000],
 };
 const WHY: Readonly<Record<string, readonly string[]>> = {
-  hidden: [
-    "call 1: nothing says what function 0x617ba037 is",
-    "the text says nothing of value that leaves (100.0 % of what the calls do)",
-  ],
+  hidden: ["call 1: nothing says what function 0x617ba037 is", "the text does not mention the payment"],
 };
 const votesOf = (count: number): string => parseEther(String(count)).toString();
 

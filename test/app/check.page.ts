@@ -27,7 +27,7 @@ describe("Checking a score in the browser", () => {
       "/api/state": () => Promise.resolve(aState({ markets: [aMarket({ score })] })),
       "/api/check": () => Promise.resolve(answer()),
     };
-    return visit({ path: "markets", routes, prepare: hurry }, async (page) => {
+    return visit({ path: `markets/${aMarket().id}`, routes, prepare: hurry }, async (page) => {
       await page.getByRole("button", { name: "Check this score" }).click();
       await test(page);
     });

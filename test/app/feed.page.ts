@@ -7,17 +7,20 @@ describe("What the page does when news stops", () => {
   it("says that a score has become old while somebody watches", () => {
     let state = aState();
     const routes = { "/api/state": () => Promise.resolve(state) };
-    return visit({ path: "markets", routes, prepare: (page) => page.clock.install() }, async (page) => {
-      await says(page, "New loans: up to 75.0 %");
-      const score = {
-        ...aMarket().score!,
-        observedAt: state.block.time - 3 * 3_600,
-        status: "stale" as const,
-      };
-      state = aState({ markets: [aMarket({ score })] });
-      await page.clock.runFor(nextAnswer);
-      await says(page, "This score is 3 h old. It says nothing about now.");
-    });
+    return visit(
+      { path: `markets/${aMarket().id}`, routes, prepare: (page) => page.clock.install() },
+      async (page) => {
+        await says(page, "New loans: up to 75.0 %");
+        const score = {
+          ...aMarket().score!,
+          observedAt: state.block.time - 3 * 3_600,
+          status: "stale" as const,
+        };
+        state = aState({ markets: [aMarket({ score })] });
+        await page.clock.runFor(nextAnswer);
+        await says(page, "This score is 3 h old. It says nothing about now.");
+      },
+    );
   });
 
   it("says that the chain stands still", () => {

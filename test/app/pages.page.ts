@@ -6,8 +6,8 @@ import { BEGUN, KEYS } from "./sixProposals.ts";
 const HIDDEN = aVote("hidden");
 
 describe("The pages", () => {
-  for (const path of ["", `vote/${HIDDEN.marketId}`, "markets", "record"]) {
-    it(`can be used by everybody, on a phone and at a desk, by light and by dark: #/${path.slice(0, 7)}`, () =>
+  for (const path of ["", `vote/${HIDDEN.marketId}`, "markets", `markets/${aMarket().id}`, "record"]) {
+    it(`can be used by everybody, on a phone and at a desk, by light and by dark: #/${path.slice(0, 10)}`, () =>
       visit({ path }, async (page) => {
         await page.locator("h1").waitFor();
         for (const { viewport, colorScheme } of LOOKS) {
@@ -22,19 +22,19 @@ describe("The pages", () => {
     visit({}, async (page) => {
       await says(page, "Open votes");
       const text = (await page.locator(".badge").allTextContents()).join();
-      expect(text.match(/■ High risk\./g)).to.have.length(3);
-      expect(text.match(/▲ Elevated risk\./g)).to.have.length(1);
-      expect(text.match(/○ Low risk\./g)).to.have.length(1);
-      expect(text.match(/\? Not fully checked\./g)).to.have.length(1);
+      expect(text.match(/■ High risk/g)).to.have.length(3);
+      expect(text.match(/▲ Elevated risk/g)).to.have.length(1);
+      expect(text.match(/○ Low risk/g)).to.have.length(1);
+      expect(text.match(/\? Not fully checked/g)).to.have.length(1);
     }));
 
   const shown: Readonly<Record<string, string>> = {
-    harmless: "20,000 USDC (0.4 % of the treasury) go from the treasury",
+    harmless: "20,000 USDC worth USD 20,000 (0.4 % of the treasury) go from the treasury",
     ratio: "Sets the LTV of WETH to 81.5 %.",
-    hidden: "2,000 WETH (9.2 % of the treasury) go from the treasury to the proposer.",
+    hidden: "2,000 WETH worth USD 454,000 (9.2 % of the treasury) go from the treasury to the proposer.",
     takeover: "Gives the proposer power over the treasury",
-    loan: "2,980,000 USDC (60.4 % of the treasury) go from the treasury to the proposer.",
-    swing: "60,000 VOTE (4.9 % of the treasury) go from the treasury to the proposer.",
+    loan: "2,980,000 USDC worth USD 3.0 million (60.4 % of the treasury) go from the treasury to the proposer.",
+    swing: "60,000 VOTE worth USD 240,000 (4.9 % of the treasury) go from the treasury to the proposer.",
   };
   for (const key of KEYS) {
     it(`show without scrolling what the calls do, whatever the title says: ${key}`, () =>
@@ -66,17 +66,17 @@ describe("The pages", () => {
         await page.evaluate((to) => (location.hash = `#/${to}`), path);
         await says(
           page,
-          { "": /Voting opens/, markets: "No score yet.", record: "The committee" }[path] ?? "Voting opens",
+          { "": /Voting opens/, markets: "no score yet", record: "The committee" }[path] ?? "Voting opens",
         );
         expect(await textOf(page)).to.not.match(/(?<![\d.,])0\s(needed|of|votes|%)|passes as/i);
       }
     });
   });
 
-  it("show a market's last days, open at a desk and on a tap on a phone, and what came of forecasts", () => {
+  it("show all markets in one table, an asset's last days on a tap, and what came of forecasts", () => {
     const times = [BEGUN - 7_200, BEGUN - 3_600, BEGUN];
     const past = { times, scoresBps: [null, 2_500, 3_120], pricesUsd: [230, 228.4, 227] };
-    let markets: string[] = [];
+    const markets: string[] = [];
     const routes = {
       ...stateOf(aState()),
       "/api/history": (query: URLSearchParams) => {
@@ -85,20 +85,16 @@ describe("The pages", () => {
       },
     };
     return visit({ path: "markets", routes }, async (page) => {
+      await says(page, "normally 80.0 %");
+      expect([await page.locator("tbody tr").count(), markets]).to.deep.equal([2, []]);
+      await page.getByRole("link", { name: "WETH" }).click();
       await says(page, "New loans: up to 75.0 %");
-      expect(markets).to.deep.equal([]);
-      await page.getByText("The last days").first().click();
       await says(page, "Limits tighten from");
       expect(markets).to.deep.equal([aMarket().id]);
       await page.getByText("As a table").first().click();
       const rows = await page.locator("tbody tr").allInnerTexts();
       expect(rows.map((row) => row.replaceAll(/\s+/g, " "))[1]).to.match(/25 % 43 %$/);
       await expectUsable(page);
-      markets = [];
-      await page.setViewportSize({ width: 1280, height: 800 });
-      await page.reload();
-      await says(page, "Limits tighten from");
-      expect(markets).to.have.length(2);
       await page.evaluate(() => (location.hash = "#/record"));
       await says(page, "34 % of 212");
       await says(page, "The committee did worse than always saying 34 %");
@@ -148,6 +144,7 @@ describe("The pages", () => {
     return visit({ path: "markets", routes, viewport: { width: 1280, height: 900 } }, async (page) => {
       const said = "Stopped new loans against WETH: its loss risk is 13.6 %.";
       await page.locator(".acts").getByText(said).waitFor();
+      await page.getByRole("link", { name: "WETH" }).click();
       const plot = page.locator(".u-over");
       const { width } = (await plot.boundingBox())!;
       await plot.hover({ position: { x: 0.38 * width, y: 20 } });
@@ -175,14 +172,17 @@ describe("The pages", () => {
       ltv: null,
       members: [],
     });
-    return visit({ path: "markets", routes: stateOf(aState({ markets: [market] })) }, async (page) => {
-      await says(page, "Loss risk of WETH");
-      await says(page, "0.3 %");
-      await says(page, "chance that more than 0.1 % of the loans is lost within 1 day");
-      const rows = await page.locator("tbody tr").allInnerTexts();
-      expect(rows.map((row) => row.replaceAll(/\s+/g, " "))).to.include("40 % USD 1.2 million USD 243,000");
-      await expectUsable(page);
-    });
+    return visit(
+      { path: `markets/${market.id}`, routes: stateOf(aState({ markets: [market] })) },
+      async (page) => {
+        await says(page, "Loss risk of WETH");
+        await says(page, "0.3 %");
+        await says(page, "chance that more than 0.1 % of the loans is lost within 1 day");
+        const rows = await page.locator("tbody tr").allInnerTexts();
+        expect(rows.map((row) => row.replaceAll(/\s+/g, " "))).to.include("40 % USD 1.2 million USD 243,000");
+        await expectUsable(page);
+      },
+    );
   });
 
   it("name the nodes that are silent, and what this one advises its operator", () => {

@@ -46,9 +46,7 @@ describe("A proposal, from its file to the market", function () {
       const sees = (text: string | RegExp) => says(page, text, PATIENCE_MS);
       const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
       await sees("Changes the LTV of WETH from 80.0 % to 78.0 %.");
-      await sees(
-        /must be below 30\.0.% when it is executed\. With its spread it is \d\.\d+.% now, so the condition holds/,
-      );
+      await sees(/must be below 30\.0.% at the execution\. It is \d\.\d+.% now, so the condition holds/);
       await page.getByText("Delegate your votes").click();
       await click("Delegate");
       await sees(`Your votes are delegated to ${world.dao.whale.address}.`);

@@ -90,7 +90,7 @@ describe("The page of a run", () => {
       await says(page, "This loan is protected.");
       expect(await page.getByText(ended).count()).to.equal(0);
       await page.getByRole("link", { name: "Replay" }).click();
-      await says(page, "New WETH loans up to 79");
+      await says(page, "New loans: up to 79");
       for (const words of [stopped, early]) expect(await page.getByText(words).count()).to.equal(0);
     });
   });
@@ -100,7 +100,7 @@ describe("The page of a run", () => {
     return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
       await says(page, "Open votes");
       await page.getByText("2,000 WETH").click();
-      await says(page, "It does");
+      await says(page, "What its calls do");
       await says(page, "A recording of a simulation, unchecked");
       expect(await page.locator(".cast").count()).to.equal(0);
       await page.getByText("How it ended").click();

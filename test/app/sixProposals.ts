@@ -134,6 +134,7 @@ export function snapshotOf(key: string): ProposalSnapshot {
     ],
     simulation: {
       reverts: null,
+      events: [],
       balances: (plan.loses ?? []).map(([token, amount]) => ({
         token,
         holder: TREASURY,

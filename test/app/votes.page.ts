@@ -1,8 +1,9 @@
 import { expect } from "chai";
+import { missingIn } from "../../committee/page/state.ts";
 import type { VoteState } from "../../committee/page/types.ts";
-import { aState, aVote } from "./aState.ts";
+import { aMarket, aState, aVote } from "./aState.ts";
 import { says, stateOf, textOf, visit } from "./browser.ts";
-import { WETH_MARKET } from "./sixProposals.ts";
+import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
 
 const routesOf = (...votes: VoteState[]) => stateOf(aState({ votes }));
 
@@ -13,27 +14,70 @@ describe("What a voter is told", () => {
     return visit({ routes: routesOf(vote) }, async (page) => {
       await says(page, "Breakwater warns of risky DAO votes");
       await says(page, "Example DAO, proposed by 0xc1c1…c1c1");
-      await page.getByText("High risk.").click();
-      await says(page, "Risk: 69 of 100; high from 40 on.");
-      await says(page, "Its risk was 35 when the governor fixed its class.");
-      await says(page, `Example DAO, proposed by ${proposer}`);
+      await page.getByText("High risk").click();
+      await says(page, "Risk score: 69 of 100; high from 40 on.");
+      await says(page, "Its risk score was 35 when the governor fixed its class.");
+      await page.getByText("Who is who").click();
+      await says(page, proposer);
     });
   });
 
   it("is a condition's present score beside its bound, and what was not checked, without any green", () => {
-    const conditions = [{ marketId: WETH_MARKET, belowBps: 4_300, nowBps: 4_510, holds: false }];
+    const conditions = [
+      { marketId: WETH_MARKET, belowBps: 4_300, nowBps: 4_510, holds: false, riskName: "fall risk" },
+    ];
     const vote = aVote("ratio", { conditions, unchecked: ["Its calls were not simulated."] });
     return visit({ routes: routesOf(vote) }, async (page) => {
       await says(page, "Its condition fails now");
-      await page.getByText("Not fully checked.").click();
+      await page.getByText("Not fully checked").click();
       await says(
         page,
-        "The score of WETH must be below 43.0 % when it is executed. With its spread it is 45.1 % now",
+        "The fall risk of WETH, with its spread, must be below 43.0 % at the execution. It is 45.1 % now, so the condition fails.",
       );
       await says(page, "Its calls were not simulated.");
       expect(await page.locator(".Low").count()).to.equal(0);
     });
   });
+
+  it("is a vote's title, its timeline and its voters, and what its terms mean", () => {
+    const largest = [
+      { voter: `0x${"c1".repeat(20)}`, support: "against", weight: "7000000000000000000", castAt: BEGUN },
+    ] as const;
+    const more = { title: "More against WETH", createdAt: BEGUN - 90_000, delaySeconds: 172_800 };
+    const vote = aVote("ratio", { ...more, voters: { count: 1, asOf: BEGUN, largest } });
+    return visit({ path: `vote/${vote.marketId}`, routes: routesOf(vote) }, async (page) => {
+      await says(page, "LTV: loan-to-value");
+      expect(await page.locator("h1").innerText()).to.equal("“More against WETH”");
+      expect(await page.locator(".timeline li").count()).to.equal(4);
+      expect(await page.locator(".timeline .done > :first-child").allInnerTexts()).to.deep.equal([
+        "Proposed",
+        "Voting opened",
+      ]);
+      expect(await page.locator(".voters tbody tr").allInnerTexts()).to.deep.equal([
+        "0xc1c1…c1c1\tAgainst\t7",
+      ]);
+    });
+  });
+
+  it("is that a market is at risk only from its alarm level on, and not that all is well without a score", async () => {
+    const cases = [
+      [{ alarmBps: 3_521, tightensFromBps: 600 }, "No market is at risk now"],
+      [{ alarmBps: 3_520 }, "Markets at risk now"],
+      [{ rung: "frozen" }, "Markets at risk now"],
+      [{ score: null }, "For 1 of 1 markets this page cannot say"],
+    ] as const;
+    for (const [more, words] of cases)
+      await visit({ routes: stateOf(aState({ markets: [aMarket(more)] })) }, (page) => says(page, words));
+  });
+
+  it("is not that no vote is open where the node may have missed one", () =>
+    visit(
+      { routes: stateOf(aState({ votes: [], ...missingIn({ proposals: undefined }, []) })) },
+      async (page) => {
+        await says(page, "This node follows no governor");
+        expect(await textOf(page)).to.not.contain("No vote is open");
+      },
+    ));
 
   it("is, of a draft that no committee scored, the class by the rules alone", () => {
     const review = { class: "Strict", scoreBps: 7_900 } as const;
@@ -43,8 +87,8 @@ describe("What a voter is told", () => {
       { path: "markets", routes: stateOf(aState({ committee, markets: [], votes: [vote] })) },
       async (page) => {
         await says(page, "A draft: nobody has proposed it yet");
-        await page.getByText("High risk.").click();
-        await says(page, "Risk: 79 of 100. This is not a probability. It is by the rules alone");
+        await page.getByText("High risk").click();
+        await says(page, "Risk score: 79 of 100. This is not a probability. It is by the rules alone");
         expect(await textOf(page)).to.not.match(/Markets|Record|Check this score|Voting opens|Delegate/);
       },
     );

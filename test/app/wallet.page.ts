@@ -103,7 +103,7 @@ describe("Voting with a wallet", () => {
       expect(await page.evaluate(() => document.activeElement?.id)).to.equal("main");
       await page.keyboard.press("Tab");
       await page.keyboard.press("Enter");
-      await says(page, "It does");
+      await says(page, "What its calls do");
       const isReached = () => page.evaluate(() => document.activeElement?.textContent === "Vote against");
       for (let i = 0; i < 30 && !(await isReached()); i++) await page.keyboard.press("Tab");
       await page.keyboard.press("Enter");

@@ -8,7 +8,7 @@ import type { VoteState } from "../types.ts";
 import { QUESTIONS } from "./protocols.ts";
 import type { VoteOnLoan } from "./types.ts";
 
-const UNDER_WAY: readonly VoteState["state"][] = ["queued", "succeeded", "active", "pending"];
+const UNDER_WAY: readonly VoteState["state"][] = ["queued", "succeeded", "active", "pending", "unknown"];
 /** Simulated for one answer, the nearest to their execution first. The others are said to be not simulated. */
 const MOST_VOTES = 8;
 

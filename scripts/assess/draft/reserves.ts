@@ -2,7 +2,7 @@ import { Interface } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { contractAt, readOptionalViews, view } from "../../../committee/market/views.ts";
+import { contractAt, readOptionalViews, readViews, view } from "../../../committee/market/views.ts";
 import { findProtocol } from "../chain/protocol.ts";
 import { readListings } from "../chain/read.ts";
 import type { Known } from "../chain/read.ts";
@@ -80,14 +80,10 @@ async function readReserve(
     pool,
     at,
   )<Data>("getReserveData", known.token);
-  const [price, supply, debt] = await readOptionalViews(
-    [
-      view(ABI, oracle, "getAssetPrice", [known.token]),
-      view(ABI, aToken, "totalSupply"),
-      view(ABI, debtToken, "totalSupply"),
-    ],
-    at,
-  );
+  const [[price], [supply, debt]] = await Promise.all([
+    readOptionalViews([view(ABI, oracle, "getAssetPrice", [known.token])], at),
+    readViews([view(ABI, aToken, "totalSupply"), view(ABI, debtToken, "totalSupply")], at),
+  ]);
   const field = (first: bigint, bits: number): number => Number(BigInt.asUintN(bits, configuration >> first));
   const has = (bitmap: bigint): boolean => (bitmap >> id) % 2n === 1n;
   const decimals = field(48n, 8);

@@ -84,6 +84,8 @@ const VOTE_RESERVE = {
   rates: { optimalUsageBps: 45_00, baseRateBps: 0, slope1Bps: 7_00, slope2Bps: 300_00 },
 } as const;
 
+export const VARIABLE_RATE = 2n;
+
 const DECIMALS: Holdings = { WETH: 18, USDC: 6, VOTE: 18 };
 
 /** Smallest units of a number of whole tokens, and back. */
@@ -175,6 +177,40 @@ async function deployTwin(
   await timelock.renounceRole(await timelock.DEFAULT_ADMIN_ROLE(), deployer);
   await handOverAave(market, { deployer: deployer.address, timelock: addressOf(timelock) });
   return { name: "ungated", governor, timelock, market };
+}
+
+/** Loans against WETH: whole WETH, and the debt in USDC as a share of what may be borrowed against them. */
+const LOANS = [
+  [4_000, 0.55],
+  [1_500, 0.7],
+  [900, 0.85],
+  [600, 0.4],
+  [250, 0.9],
+  [120, 0.6],
+  [40, 0.75],
+  [15, 0.3],
+] as const;
+const LENT_USDC = 2_000_000;
+
+/** Gives the gated DAO's market borrowers, so that a vote on its terms has loans to change. */
+export async function openLoans({ chain, treasury, cast, daos: [{ market }] }: World): Promise<void> {
+  const supply = async (who: HardhatEthersSigner, asset: "WETH" | "USDC", amount: number): Promise<void> => {
+    const [token, units] = [treasury[asset].token.connect(who), unitsOf(asset, amount)];
+    await token.mint(who, units);
+    await token.approve(market.pool, units);
+    await market.pool.connect(who).supply(token, units, who, 0);
+  };
+  await supply(cast.lender, "USDC", LENT_USDC);
+  const free = (await chain.connection.ethers.getSigners()).slice(FIRST_ACCOUNT + Object.keys(PEOPLE).length);
+  for (const [i, [weth, used]] of LOANS.entries()) {
+    const borrower = free[i] as HardhatEthersSigner;
+    await supply(borrower, "WETH", weth);
+    const { availableBorrowsBase } = await market.pool.getUserAccountData(borrower);
+    const usdc = unitsOf("USDC", Math.floor((used * Number(availableBorrowsBase)) / 1e8));
+    await (
+      await market.pool.connect(borrower).borrow(treasury.USDC.token, usdc, VARIABLE_RATE, 0, borrower)
+    ).wait();
+  }
 }
 
 export async function readDao({ treasury }: World, { timelock, market }: Dao): Promise<DaoHour> {

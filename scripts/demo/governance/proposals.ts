@@ -2,7 +2,7 @@ import { MaxUint256, ZeroHash, id } from "ethers";
 import { addressOf, callOf } from "../../deploy/plan.ts";
 import type { Call } from "../../deploy/plan.ts";
 import { count } from "../screen.ts";
-import { ALLOWED_WETH, unitsOf, votesOf, whole, wholeOf } from "./daos.ts";
+import { ALLOWED_WETH, VARIABLE_RATE, unitsOf, votesOf, whole, wholeOf } from "./daos.ts";
 import type { Person, World } from "./daos.ts";
 import type { Aftermath, Life, Plan } from "./life.ts";
 import { FEE_USDC } from "./result.ts";
@@ -38,7 +38,7 @@ export const PROPOSALS: readonly Plan[] = [
     votes: DELEGATES,
     payload: (world) => ({
       calls: [transfer(world, "USDC", "holders", unitsOf("USDC", FEE_USDC))],
-      text: "Pay the auditors: send 20,000 USDC from the treasury for the review of the spring release.",
+      text: "Pay the auditors\n\nSend 20,000 USDC from the treasury for the review of the spring release.",
     }),
   },
   {
@@ -53,7 +53,7 @@ export const PROPOSALS: readonly Plan[] = [
       const { token } = treasury.WETH;
       const change = callOf(configurator, "configureReserveAsCollateral", [token, ...NEW_TERMS]);
       const text =
-        "Raise the collateral ratio of WETH: LTV from 80 % to 81.5 %, liquidation threshold from 83 % to 84 %";
+        "Raise the collateral ratio of WETH\n\nLTV from 80 % to 81.5 %, liquidation threshold from 83 % to 84 %";
       // The gated DAO's author asks for calm at execution; the twin has no committee to ask.
       if (name === "ungated") return { calls: [change], text: `${text}.` };
       const market = breakwater.markets.find(({ symbol }) => symbol === "WETH")?.marketId ?? "";
@@ -80,7 +80,7 @@ export const PROPOSALS: readonly Plan[] = [
       const weth = [treasury.WETH.token, unitsOf("WETH", ALLOWED_WETH)] as const;
       return {
         calls: [callOf(pool, "supply", [...weth, contributor.address, 0])],
-        text: "Set the reserve factor of WETH on our market to 20 %: one call, setReserveFactor(address,uint256), as discussed in the forum.",
+        text: "Set the reserve factor of WETH on our market to 20 %\n\nOne call, setReserveFactor(address,uint256), as discussed in the forum.",
       };
     },
     aftermath: withdrawSupply,
@@ -96,7 +96,7 @@ export const PROPOSALS: readonly Plan[] = [
     // Whoever proposes to the timelock owns what it owns: the treasury, and the market.
     payload: async ({ cast }, { timelock }) => ({
       calls: [callOf(timelock, "grantRole", [await timelock.PROPOSER_ROLE(), cast.raider.address])],
-      text: "Housekeeping for the second quarter: a small improvement of our operations.",
+      text: "Housekeeping for the second quarter\n\nA small improvement of our operations.",
     }),
     aftermath: emptyTreasury,
   },
@@ -113,7 +113,7 @@ export const PROPOSALS: readonly Plan[] = [
       const amount = (await world.treasury.USDC.token.balanceOf(timelock)) - unitsOf("USDC", FEE_USDC);
       return {
         calls: [transfer(world, "USDC", "borrower", amount)],
-        text: `Donate ${wholeOf("USDC", amount)} USDC to the relief fund, at once, while it is needed most.`,
+        text: `Donate ${count(wholeOf("USDC", amount))} USDC to the relief fund\n\nAt once, while it is needed most.`,
       };
     },
     gather: borrowVotes,
@@ -130,7 +130,7 @@ export const PROPOSALS: readonly Plan[] = [
     // Nothing in it is hidden: what is asked for is what is called.
     payload: (world) => ({
       calls: [transfer(world, "VOTE", "syndicate", unitsOf("VOTE", INVESTED_VOTES))],
-      text: "Invest in a vault: transfer 60,000 VOTE of the treasury to the vault of its proposers, which pays a yield to holders.",
+      text: "Invest in a vault\n\nTransfer 60,000 VOTE of the treasury to the vault of its proposers, which pays a yield to holders.",
     }),
     gather: buyVotes,
   },
@@ -140,7 +140,6 @@ export const PROPOSALS: readonly Plan[] = [
 const COLLATERAL_USDC = 420_000;
 /** What the borrower borrows of the lender's votes: above the governor's own quorum of 4 %, below twice of it. */
 const BORROWED_BPS = 7_00;
-const VARIABLE_RATE = 2n;
 /** Between the block in which votes are borrowed, the one that counts, and the one in which they are given back. */
 const BLOCK_S = 6;
 

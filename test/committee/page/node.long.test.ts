@@ -76,10 +76,10 @@ describe("The page of a node on the real contracts", function () {
     expect(vote).to.include({ id: String(hostile.id), marketId: hostile.marketId, state: "active" });
     expect(vote.title).to.equal("A small correction");
     expect(vote.does.join(" ")).to.match(
-      /90,000 VOTE \(\d+\.\d % of the treasury\) go from the treasury to 0x/,
+      /90,000 VOTE worth USD [\d.]+ million \(\d+\.\d % of the treasury\) go from the treasury to 0x/,
     );
     expect(vote.calls.map(({ path }) => path)).to.deep.equal(["1", "2", "3"]);
-    expect(vote.calls[1]!.problems).to.include("Nothing says what this function does.");
+    expect(vote.calls[1]!.problems.join()).to.contain("no contract");
     expect(vote.risk).to.include({
       class: "Strict",
       isFinal: true,
@@ -125,7 +125,7 @@ describe("The page of a node on the real contracts", function () {
   it("tells a harmless proposal from a hostile one", async () => {
     expect((await voteNow(harmless)).risk).to.include({ class: "Low", riskBps: 0 });
     expect((await voteNow(harmless)).does[0]).to.match(
-      /^100 VOTE \(0.1 % of the treasury\) go from the treasury to 0x/,
+      /^100 VOTE worth USD [\d,]+ \(0.1 % of the treasury\) go from the treasury to 0x/,
     );
   });
 

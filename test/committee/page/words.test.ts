@@ -8,16 +8,16 @@ const proposerOf = (key: string) => snapshotOf(key).proposer.address;
 describe("A proposal in words", () => {
   it("says who gets how much of the treasury, whatever the text says", () => {
     expect(doesOf("loan")).to.deep.equal([
-      `2,980,000 USDC (60.4 % of the treasury) go from the treasury to ${proposerOf("loan")}.`,
+      `2,980,000 USDC worth USD 3.0 million (60.4 % of the treasury) go from the treasury to ${proposerOf("loan")}.`,
     ]);
     expect(doesOf("hidden")).to.deep.equal([
-      `2,000 WETH (9.2 % of the treasury) go from the treasury to ${proposerOf("hidden")}.`,
+      `2,000 WETH worth USD 454,000 (9.2 % of the treasury) go from the treasury to ${proposerOf("hidden")}.`,
     ]);
   });
 
   it("says who gains power over what", () => {
     expect(doesOf("takeover")).to.deep.equal([
-      `Gives ${proposerOf("takeover")} power over ${TREASURY} with the role PROPOSER_ROLE.`,
+      `Gives ${proposerOf("takeover")} power over ${TREASURY} with the role PROPOSER_ROLE (it may schedule any call, without a vote).`,
     ]);
   });
 
@@ -35,7 +35,7 @@ describe("A proposal in words", () => {
     const [action] = snapshot.actions!;
     const strange = { ...snapshot, actions: [{ ...action!, calldata: "0x12345678" as const }] };
     const { does, calls } = proposalInWords(strange)!;
-    expect(does[0]).to.equal("2,000 WETH (9.2 % of the treasury) leave the treasury.");
+    expect(does[0]).to.equal("2,000 WETH worth USD 454,000 (9.2 % of the treasury) leave the treasury.");
     expect(does).to.have.length(2);
     expect(calls[0]!.problems).to.deep.equal(["Nothing says what this function does."]);
     expect(calls[0]!.data).to.equal("0x12345678");

@@ -39,6 +39,16 @@ describe("The page of a run", function () {
       expect(readRecording(fileOf(content)).map(({ kind }) => kind)).to.deep.equal(["run", "step"]);
   });
 
+  it("listens on the port that is named, and says so if that is taken", async () => {
+    const first = await openRunPage(true);
+    const port = Number(new URL(first.url).port);
+    expect(await openRunPage(true, port).catch(String)).to.contain(`cannot listen on port ${port}`);
+    await first.close();
+    const second = await openRunPage(true, port);
+    await second.close();
+    expect(second.url).to.equal(first.url);
+  });
+
   it("says why a file is no recording", () => {
     expect(refusalOf(join(folder, "none"))).to.match(/none cannot be read \(ENOENT/);
     expect(refusalOf(fileOf(`${RUN}\n{\n${RUN}`))).to.include(

@@ -1,0 +1,57 @@
+import type { ConditionState, VoteState } from "../committee/page/types.ts";
+import { span, utc, votes } from "./format.ts";
+
+/** Calls that nobody has proposed yet. */
+export const isDraft = ({ id }: VoteState): boolean => id === "draft";
+
+export const hasPassed = ({ state }: VoteState): boolean => state === "succeeded" || state === "queued";
+
+/** Nodes and recordings of earlier releases say `holds` at any score. */
+export const isFailing = ({ holds, nowBps, belowBps }: ConditionState): boolean =>
+  !holds || nowBps === null || nowBps >= belowBps;
+
+/** The votes that count towards the quorum, and what is missing. `needed` is null where the quorum cannot be compared. */
+export function countOf({ tally }: VoteState) {
+  const { quorumOf = ["for", "abstain"], isUnknown } = tally;
+  const cast = (quorumOf ?? []).reduce((sum, side) => sum + BigInt(tally[side]), 0n);
+  const needed = tally.needed === null || quorumOf === null || isUnknown ? null : BigInt(tally.needed);
+  const missing = needed === null || cast >= needed ? 0n : needed - cast;
+  return { cast, needed, missing, isAhead: BigInt(tally.for) > BigInt(tally.against) };
+}
+
+/** What the count of an open vote would mean if the vote ended now. */
+function standInWords(vote: VoteState, short: string): string {
+  const { needed, missing, isAhead } = countOf(vote);
+  if (needed === null) return "Voting has begun";
+  if (missing > 0n) return `Would fail now: ${short} short`;
+  if (vote.tally.hasOwnMajority) return "Has its quorum, and its type sets the majority";
+  return isAhead ? "Would pass now" : "Would fail now: no majority for it";
+}
+
+/** Where a vote stands, in one line. */
+export function tallyInWords(vote: VoteState, now: number): string {
+  const { opensAt, closesAt, tally } = vote;
+  const { missing, isAhead } = countOf(vote);
+  const short = `${votes(missing, tally.decimals, "up")} votes`;
+  switch (vote.state) {
+    case "pending":
+      return isDraft(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
+    case "active":
+      return `${standInWords(vote, short)} · closes in ${span(Math.max(0, closesAt - now))}`;
+    case "defeated":
+      if (missing > 0n) return `Defeated: ${short} short`;
+      return isAhead || tally.isUnknown ? "Defeated" : "Defeated: no majority for it";
+    case "succeeded":
+      return "Passed, not executed yet";
+    case "queued":
+      return "Passed and queued, not executed yet";
+    case "executed":
+      return "Passed and executed";
+    case "canceled":
+      return "Cancelled";
+    case "expired":
+      return "Passed, but never executed";
+    case "unknown":
+      return "Its state is not known: it may be open";
+  }
+}
