@@ -93,12 +93,17 @@ export const METRICS = {
     "asset",
     "rule",
   ),
+  breakwater_tripwire_blind: gauge("1 while no rule can judge the asset's price.", "pool", "asset"),
   breakwater_tripwire_alerts_total: counter("Trips of rules, by rule and mode.", "rule", "mode"),
   breakwater_tripwire_orders_total: counter(
     "Orders to freeze, by step: proposed, confirmed (a peer's was signed), frozen, refused.",
     "step",
   ),
   breakwater_tripwire_webhook_failures_total: counter("Requests that the webhook did not take."),
+  breakwater_tripwire_webhook_waiting: gauge("Alerts that wait for the webhook to take them."),
+  breakwater_tripwire_webhook_dropped_total: counter(
+    "Alerts that were given up: the webhook refused them, or too many waited.",
+  ),
   breakwater_deleverager_total: counter(
     "What came of the keeper's work: repaid, refused (a call about one loan or asset), look-failed.",
     "outcome",

@@ -12,6 +12,7 @@ const PLAIN = new Set(
     "public free archive full eth ethereum mainnet testnet sepolia holesky hoodi base op optimism opt arb arbitrum one",
     "nova polygon matic bor pos avalanche avax ava gnosis bsc bnb linea scroll zksync chain chains network evm ext bc c",
     "g go lb ogrpc site localhost local test",
+    "alertmanager alerts discord enqueue events hooks pagerduty sendmessage services slack telegram true webhooks",
   ].flatMap((line) => line.split(" ")),
 );
 

@@ -1,13 +1,11 @@
 import { id } from "ethers";
-import { sleepUnlessAborted } from "../lib/clock.ts";
-import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
-import { hideKeysOf, redact } from "../lib/secrets.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { NodeDeps } from "../parts.ts";
 import { openNotes } from "../pool/store.ts";
 import type { Notes } from "../pool/store.ts";
 import type { Outcome } from "./freezer.ts";
+import { Outbox } from "./outbox.ts";
 import type { AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
@@ -26,7 +24,6 @@ interface Episode {
 
 const QUIET_SECONDS = 600;
 const KEPT_ALERTS = 32;
-const [WEBHOOK_TRIES, WEBHOOK_MS] = [3, 5_000];
 
 const keyOf = ({ watcher, asset, rule }: Finding) => id(`${watcher.plan.pool} ${asset} ${rule}`) as Hex;
 const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
@@ -34,6 +31,7 @@ const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
 /** Tells log, metrics, page and webhook of each trip once, and of what came of it. */
 export class Alerts {
   readonly #deps: AlertDeps;
+  readonly #outbox: Outbox;
   readonly #active = new Map<Hex, Episode>();
   /** When each episode that led to a freeze last tripped. It is stored, so that a restart forgets none. */
   readonly #answered: Notes<number>;
@@ -42,11 +40,11 @@ export class Alerts {
   #ended: readonly AlertState[] = [];
 
   constructor(deps: AlertDeps) {
-    const { chain, tripwires } = deps.config;
+    const { chain } = deps.config;
     this.#deps = deps;
     this.#answered = openNotes(deps.store, chain.oracle, "answered trips");
     this.#frozenAt = openNotes(deps.store, chain.oracle, "blocks of freezes");
-    if (tripwires?.webhook !== undefined) hideKeysOf(tripwires.webhook);
+    this.#outbox = new Outbox(deps);
   }
 
   get all(): readonly AlertState[] {
@@ -156,36 +154,9 @@ export class Alerts {
   }
 
   #tell(event: string, about: object, text: string): void {
-    const { log, config } = this.#deps;
-    log.warn({ event, ...about }, text);
-    const url = config.tripwires?.webhook;
-    const body = { event, text, node: config.name, chainId: config.chain.chainId, ...about };
-    if (url !== undefined) void this.#post(url, redact(JSON.stringify(body)));
-  }
-
-  async #post(url: string, body: string): Promise<void> {
-    const { log, metrics, clock, signal } = this.#deps;
-    for (let tries = 1; ; tries++) {
-      const reason = await post(url, body, signal);
-      if (reason === null || signal.aborted) return;
-      metrics.count("breakwater_tripwire_webhook_failures_total");
-      log.warn({ event: "tripwire.unsent", reason, tries }, "The webhook did not take an alert.");
-      if (tries === WEBHOOK_TRIES || !(await sleepUnlessAborted(clock, tries * 1_000, signal))) return;
-    }
+    this.#deps.log.warn({ event, ...about }, text);
+    this.#outbox.add(event, about, text);
   }
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;
-
-/** Null where the webhook took it, else why not. */
-async function post(url: string, body: string, stop: AbortSignal): Promise<string | null> {
-  try {
-    const signal = AbortSignal.any([stop, AbortSignal.timeout(WEBHOOK_MS)]);
-    const headers = { "content-type": "application/json" };
-    const response = await fetch(url, { method: "POST", headers, body, redirect: "error", signal });
-    await response.body?.cancel();
-    return response.ok ? null : `It answered with the status ${response.status}.`;
-  } catch (error) {
-    return messageOf(error);
-  }
-}

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { address, hex, integer, text } from "../lib/schema.ts";
+import { FORMS } from "./receivers.ts";
 import { RULE_NAMES, THRESHOLDS } from "./rules.ts";
 import type { Thresholds } from "./rules.ts";
 
@@ -57,6 +58,7 @@ export const tripwiresSchema = z.strictObject({
   ...tuning,
   assets: z.record(address, sourcesSchema.extend(tuning)).default({}),
   webhook: text(WEBHOOK).refine(isWebhook, `must be ${WEBHOOK}`).optional(),
+  webhookForm: z.enum(FORMS, { error: `must be one of ${FORMS.join(", ")}` }).optional(),
   stageMs: integer(0, 600_000, "milliseconds").default(3_000),
 });
 
