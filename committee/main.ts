@@ -52,7 +52,7 @@ async function execute(args: Arguments): Promise<boolean> {
   const config = (await import("./config.ts")).loadConfig(args.config);
   switch (args.command) {
     case "doctor":
-      return (await import("./operator/doctor/doctor.ts")).diagnose(config);
+      return (await import("./operator/doctor/doctor.ts")).diagnose(config, args.testAlert);
     case "sign-pause":
       await (await import("./operator/orders/commands.ts")).runSignPause(config, args);
       return true;

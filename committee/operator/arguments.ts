@@ -73,9 +73,13 @@ node may not run as it is configured, or the order is refused.`,
 const doctor = defineCommand({
   call: `${NODE} doctor`,
   about: "Checks keys, model, chain, roster and peers, a line for each, then ends: with 2 where one fails.",
-  options: { ...CONFIG, ...PARENT },
+  options: {
+    ...CONFIG,
+    ...PARENT,
+    "test-alert": { about: "post one test alert to tripwires.webhook; it may wake somebody" },
+  },
   example: "--config node.json",
-  read: ({ config }) => ({ config }),
+  read: ({ config, "test-alert": testAlert }) => ({ config, ...(testAlert && { testAlert }) }),
 });
 
 const signPause = defineCommand({

@@ -28,6 +28,7 @@ import { diagnoseHooks } from "./hooks.ts";
 import { diagnoseKeeping } from "./keeping.ts";
 import { diagnoseProposals } from "./proposals.ts";
 import { diagnoseTripwires } from "./tripwires.ts";
+import { diagnoseWebhook } from "./webhook.ts";
 
 const PEER_TIMEOUT_MS = 3_000;
 
@@ -39,7 +40,7 @@ const say = (line: string): void => {
  * Checks what a node needs, one line each; true when it may run. What a node would refuse at its start is refused in the
  * same words, by the same code. Signs nothing, and changes nothing in the store.
  */
-export async function diagnose(config: Config): Promise<boolean> {
+export async function diagnose(config: Config, sendsTestAlert = false): Promise<boolean> {
   let well = true;
   const check: Check = async (name, action, tell = String) => {
     try {
@@ -102,6 +103,7 @@ export async function diagnose(config: Config): Promise<boolean> {
     await diagnoseProposals({ config, rpc, check }, signal);
   }
   for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));
+  await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
   rpc.close();
   return well;
 }
