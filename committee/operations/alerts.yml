@@ -89,6 +89,23 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The tripwires no longer look at the pool {{ $labels.pool }}. /readyz says why.
+      - alert: BreakwaterAssetBlind
+        expr: breakwater_tripwire_blind == 1
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: No rule can judge the price of {{ $labels.asset }} in the pool {{ $labels.pool }}. /status says why.
+      - alert: BreakwaterAlertsWaiting
+        expr: breakwater_tripwire_webhook_waiting > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: Alerts wait for the webhook. Look for tripwire.unsent in the log.
+      - alert: BreakwaterAlertsDropped
+        expr: increase(breakwater_tripwire_webhook_dropped_total[1h]) > 0
+        labels: { severity: page }
+        annotations:
+          summary: An alert will never reach the webhook. Read it under tripwire.dropped in the log.
       - alert: BreakwaterLedgerUnkept
         expr: breakwater_ledger_kept == 0
         for: 1h

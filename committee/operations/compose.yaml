@@ -1,9 +1,20 @@
 # A node with Prometheus and Grafana. docs/operators.md, "Leave it alone", says how to start it.
 name: breakwater
 services:
+  # All share one network, so the node's routes stay on loopback. A network ends with the container that owns it, so
+  # that one only sleeps: Prometheus must outlive a dead node to report it.
+  network:
+    image: registry.k8s.io/pause:3.10
+    restart: unless-stopped
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    # The peers' port, and Grafana's.
+    ports: ["7101:7101", "127.0.0.1:3000:3000"]
   node:
     build: { context: ../.., dockerfile: committee/operations/Dockerfile }
     restart: unless-stopped
+    network_mode: service:network
     init: true
     read_only: true
     cap_drop: [ALL]
@@ -11,13 +22,10 @@ services:
     volumes:
       ["${BREAKWATER_HOME:?name the folder of node.json, which user 1000 must own}:/var/lib/breakwater"]
     secrets: [password]
-    # The peers' port, and Grafana's.
-    ports: ["7101:7101", "127.0.0.1:3000:3000"]
-  # Both share the node's network, so its routes stay on loopback.
   prometheus:
     image: prom/prometheus:v3.5.0
     restart: unless-stopped
-    network_mode: service:node
+    network_mode: service:network
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
@@ -29,7 +37,7 @@ services:
   grafana:
     image: grafana/grafana:12.1.0
     restart: unless-stopped
-    network_mode: service:node
+    network_mode: service:network
     volumes: ["./dashboard.json:/etc/grafana/dashboards/breakwater.json:ro", "grafana:/var/lib/grafana"]
     configs:
       - { source: datasources, target: /etc/grafana/provisioning/datasources/breakwater.yml }

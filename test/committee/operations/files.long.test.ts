@@ -32,6 +32,9 @@ const WELL: Series = {
   breakwater_hooks_undone: "0x119 1x60",
   'breakwater_tripwire_tripped{rule="a"}': always(0),
   'breakwater_tripwire_block{pool="0x1"}': "0+5x180",
+  'breakwater_tripwire_blind{pool="0x1",asset="0x2"}': "0x166 1x13",
+  breakwater_tripwire_webhook_waiting: "0x176 8x3",
+  breakwater_tripwire_webhook_dropped_total: "0x59 1x120",
   breakwater_ledger_kept: always(1),
   breakwater_ledger_unsettled: always(0),
   breakwater_ledger_unrecorded: always(0),
@@ -56,6 +59,9 @@ const FAULTS: readonly (readonly [alert: string, Series])[] = [
   ["HooksUndone", { breakwater_hooks_undone: "0x59 1x120" }],
   ["TripwireTripped", { 'breakwater_tripwire_tripped{rule="a"}': "0x179 1" }],
   ["TripwiresBlind", { 'breakwater_tripwire_block{pool="0x1"}': "0+5x160 800x20" }],
+  ["AssetBlind", { 'breakwater_tripwire_blind{pool="0x1",asset="0x2"}': "0x164 1x15" }],
+  ["AlertsWaiting", { breakwater_tripwire_webhook_waiting: "0x174 1x5" }],
+  ["AlertsDropped", { breakwater_tripwire_webhook_dropped_total: "0x179 1" }],
   ["LedgerUnkept", { breakwater_ledger_kept: always(0) }],
   ["LedgerBehind", { breakwater_ledger_unsettled: always(1) }],
   ["LedgerBehind", { breakwater_ledger_unrecorded: always(1) }],
@@ -114,6 +120,22 @@ describe("The alerts", function () {
     const names = [...RULES.matchAll(/alert: Breakwater(\w+)/g)].map(([, name]) => name);
     expect(names).to.have.members([...new Set(FAULTS.map(([alert]) => alert))]);
     expect(Object.keys(METRICS)).to.include.members(RULES.match(/breakwater_\w+/g)!);
+  });
+});
+
+describe("The Compose file", () => {
+  it("gives the network and its ports to a container that only sleeps", () => {
+    const file = readFileSync(join(FOLDER, "compose.yaml"), "utf8");
+    const [owner, ...others] = /^services:\n(.*?)^\w/ms
+      .exec(file)![1]!
+      .split(/^ {2}(?=\w)/m)
+      .slice(1);
+    expect(owner)
+      .to.match(/^network:\n +image: \S+\/pause:/)
+      .and.contain("ports:");
+    expect(others).to.have.length(3);
+    for (const one of others)
+      expect(one).to.contain("network_mode: service:network").and.not.contain("ports:");
   });
 });
 
