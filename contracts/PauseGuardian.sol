@@ -25,7 +25,8 @@ import {MarketId} from "./types/MarketId.sol";
 /// silence. Someone must trigger in every round of a breach: a round that nobody counted breaks the row.
 ///
 /// Guarantees
-/// - G1 Only upwards: neither this contract nor its adapters have a function that lowers a rung or moves funds.
+/// - G1 Only upwards: neither this contract nor its adapters have a function that lowers a rung. None moves funds,
+///   except that a Morpho vault's adapter takes them out of a frozen market and back into the vault (M1, M2).
 /// - G2 Each rung has its own threshold, dwell and minimum contributors, and is armed again only below a lower threshold.
 ///   A committee that has shrunk below a policy's minimums acts with its own quorum.
 /// - G3 Repeating is an event and never reverts. At most `MAX_BATCH` markets a call, each bounded in gas; a market's

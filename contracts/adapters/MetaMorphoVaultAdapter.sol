@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollateralAdapter.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IMetaMorpho} from "../interfaces/morpho/IMetaMorpho.sol";
+import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
+import {IMorphoPositions} from "../interfaces/morpho/IMorphoPositions.sol";
+import {IMetaMorphoReallocation} from "../interfaces/morpho/IMorphoWithdrawals.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
+import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
+import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 
 /// @title MetaMorphoVaultAdapter
 /// @notice Lowers the caps of a MetaMorpho vault's Morpho markets, one for each collateral that has a score. Is the vault's
@@ -26,9 +32,12 @@ import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 /// Morpho Blue has nothing that stops borrowing or pauses: the other rungs do not exist. Cap 0 does not protect against an
 /// overpriced oracle: anyone may supply to the market in the vault's name, which raises what the vault's shares seem worth.
 ///
-/// Trusts: the vault to hold its caps. A curator could also raise them past the timelock and move funds between markets;
-/// this code lowers caps and revokes raises.
-contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
+/// What is idle in a frozen market moves to the vault's idle market, which has no collateral and so no borrower (M1 to M4).
+/// The vault cannot hold money itself: without such a market, or beyond its cap, the money stays and may be borrowed.
+///
+/// Trusts: the vault to hold its caps. A curator could also raise them past the timelock and move funds to any market;
+/// this code lowers caps, revokes raises (M5) and moves funds from a frozen market to an idle one.
+contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
     /// @notice The policy names another vault than the adapter's, or a collateral that it was given no market for.
     error NoMarketFor(address target, address asset);
     /// @notice Morpho Blue has no market of this id with a collateral.
@@ -45,6 +54,8 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
     uint256 private constant LIQUIDATION_CURSOR_BPS = 30_00;
     uint256 private constant MAX_LIQUIDATION_BONUS_BPS = 115_00;
     uint256 private constant ONE_BPS = 100_00;
+    /// @dev Morpho Blue counts so many shares, and one unit of assets, that nobody has (its SharesMathLib).
+    uint256 private constant VIRTUAL_SHARES = 1e6;
 
     IMetaMorpho public immutable vault;
     address public immutable steward;
@@ -143,12 +154,34 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
         if (target != address(vault) || marketId == 0) revert NoMarketFor(target, asset);
     }
 
-    function _raise(address target, address asset, Rung) internal override {
+    function _close(address target, address asset) internal override {
         _lower(marketOf(target, asset), 0);
     }
 
-    function _supported() internal pure override returns (uint8) {
-        return uint8(1 << uint8(Rung.Freeze));
+    function _withdrawFrom(
+        Place calldata place
+    ) internal override returns (uint256 withdrawn, uint256 left, uint256 borrowable) {
+        (IMorphoDebt morpho, bytes32[] memory queue) = MorphoRoutes.queueOf(IMetaMorphoQueue(address(vault)));
+        IMetaMorphoReallocation.MarketAllocation[] memory moves = new IMetaMorphoReallocation.MarketAllocation[](2);
+        (moves[0].marketParams, borrowable) = _accrue(morpho, place.marketId);
+        left = _heldIn(morpho, place.marketId);
+        borrowable = Math.min(left, borrowable);
+        for (uint256 i = 0; i < queue.length && withdrawn < borrowable; ++i) {
+            moves[1].marketParams = morpho.idToMarketParams(queue[i]);
+            if (moves[1].marketParams.collateralToken != address(0)) continue;
+            (uint184 cap, , ) = vault.config(queue[i]);
+            uint256 amount = Math.min(borrowable - withdrawn, Math.saturatingSub(cap, _heldIn(morpho, queue[i])));
+            if (amount == 0) continue;
+            (moves[0].assets, moves[1].assets) = (_heldIn(morpho, place.marketId) - amount, type(uint256).max);
+            IMetaMorphoReallocation(address(vault)).reallocate(moves);
+            withdrawn += amount;
+        }
+        return (withdrawn, left - withdrawn, borrowable - withdrawn);
+    }
+
+    function _placesOf(address target, address asset) internal view override returns (Place[] memory places) {
+        places = new Place[](1);
+        places[0] = Place(target, marketOf(target, asset));
     }
 
     /// @dev The vault refuses a submission while a raise is pending, and one that changes nothing.
@@ -157,5 +190,12 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, GuardedPause {
         (, uint64 validAt) = vault.pendingCap(marketId);
         if (validAt != 0) vault.revokePendingCap(marketId);
         if (cap > supplyCap) vault.submitCap(vault.MORPHO().idToMarketParams(marketId), supplyCap);
+    }
+
+    /// @dev As the vault counts it, once the market's interest is added. An idle market has none.
+    function _heldIn(IMorphoDebt morpho, bytes32 marketId) private view returns (uint256) {
+        (uint256 shares, , ) = IMorphoPositions(address(morpho)).position(marketId, address(vault));
+        (uint256 allAssets, uint256 allShares, , , , ) = morpho.market(marketId);
+        return (shares * (allAssets + 1)) / (allShares + VIRTUAL_SHARES);
     }
 }

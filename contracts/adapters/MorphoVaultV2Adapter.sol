@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {IERC4626} from "@openzeppelin/contracts/interfaces/IERC4626.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollateralAdapter.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
+import {IMorphoBlue} from "../interfaces/morpho/IMorphoBlue.sol";
 import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
-import {IMorphoVaultV2} from "../interfaces/morpho/IMorphoVaultV2.sol";
+import {IMorphoMarketRoute, IMorphoVaultV2} from "../interfaces/morpho/IMorphoVaultV2.sol";
+import {IMorphoDeallocation, IMorphoRouteSupply} from "../interfaces/morpho/IMorphoWithdrawals.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
+import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 
 /// @title MorphoVaultV2Adapter
 /// @notice Lowers what a Morpho Vault V2 may lend against a collateral. Is one of the vault's sentinels, so its curator stays.
@@ -23,12 +28,12 @@ import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
 ///
 /// The one rung: Freeze is cap 0, on the collateral and on each route to a MetaMorpho vault that has a market of it. The
 /// vault lends no more there; if it sends deposits there, they revert. Everybody withdraws, repays and liquidates as before.
-/// Borrowers may draw what the vault has supplied, and a MetaMorpho vault may move what it has. Routes of other kinds are
-/// not looked at.
+/// What is idle in the collateral's markets goes back into the vault (M1 to M4). So does all that such a MetaMorpho vault
+/// can pay out, from whichever market: its shares bear the losses of all. Routes of other kinds are not looked at.
 ///
-/// Trusts: the vault to hold its caps. A sentinel could also lower any other cap, revoke any call that waits and take funds
-/// back into the vault; this code lowers those caps and revokes their earlier raises.
-contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
+/// Trusts: the vault to hold its caps. A sentinel could also lower any other cap, revoke any call that waits and take any
+/// funds back into the vault; this code lowers those caps, revokes their earlier raises (M5) and withdraws from behind them.
+contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
     /// @notice The policy names another vault than the adapter's.
     error AnotherVault(address target, address vault);
     /// @notice A cap is raised in the vault, not here.
@@ -116,7 +121,7 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
         return Rung.Freeze;
     }
 
-    function _raise(address, address asset, Rung) internal override {
+    function _close(address, address asset) internal override {
         _lower(_idDataOf(asset), 0);
         uint256 count = vault.adaptersLength();
         for (uint256 i = 0; i < count; ++i) {
@@ -125,8 +130,38 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
         }
     }
 
-    function _supported() internal pure override returns (uint8) {
-        return uint8(1 << uint8(Rung.Freeze));
+    function _withdrawFrom(Place calldata place) internal override returns (uint256 withdrawn, uint256 left, uint256) {
+        bytes memory data = "";
+        uint256 held;
+        if (place.marketId == 0) {
+            IERC4626 inner = IERC4626(address(MorphoRoutes.vaultBehind(place.lender)));
+            held = inner.previewRedeem(inner.balanceOf(place.lender));
+            withdrawn = Math.min(held, inner.maxWithdraw(place.lender));
+        } else {
+            IMorphoDebt morpho = IMorphoMarketRoute(place.lender).morpho();
+            (IMorphoBlue.MarketParams memory market, uint256 idle) = _accrue(morpho, place.marketId);
+            held = IMorphoRouteSupply(place.lender).expectedSupplyAssets(place.marketId);
+            (withdrawn, data) = (Math.min(held, idle), abi.encode(market));
+        }
+        if (withdrawn > 0) IMorphoDeallocation(address(vault)).deallocate(place.lender, data, withdrawn);
+        return (withdrawn, held - withdrawn, 0);
+    }
+
+    /// @dev Markets come first: a MetaMorpho vault may draw on the same liquidity, and takes far more gas.
+    function _placesOf(address, address asset) internal view override returns (Place[] memory places) {
+        address[] memory routes = new address[](vault.adaptersLength());
+        for (uint256 i = 0; i < routes.length; ++i) {
+            routes[i] = vault.adapters(i);
+            if (address(MorphoRoutes.vaultBehind(routes[i])) != address(0)) continue;
+            (IMorphoDebt morpho, bytes32[] memory ids) = MorphoRoutes.marketsBehind(routes[i]);
+            for (uint256 j = 0; j < ids.length; ++j) {
+                if (morpho.idToMarketParams(ids[j]).collateralToken == asset) places = _with(places, routes[i], ids[j]);
+            }
+        }
+        for (uint256 i = 0; i < routes.length; ++i) {
+            IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(routes[i]);
+            if (address(inner) != address(0) && _hasMarketOf(inner, asset)) places = _with(places, routes[i], 0);
+        }
     }
 
     function _lower(bytes memory idData, uint256 supplyCap) private {
@@ -138,6 +173,10 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
     function _isOpenTo(address route, address asset) private view returns (bool) {
         IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(route);
         if (address(inner) == address(0) || vault.absoluteCap(keccak256(_idDataOfRoute(route))) == 0) return false;
+        return _hasMarketOf(inner, asset);
+    }
+
+    function _hasMarketOf(IMetaMorphoQueue inner, address asset) private view returns (bool) {
         (IMorphoDebt morpho, bytes32[] memory ids) = MorphoRoutes.queueOf(inner);
         for (uint256 i = 0; i < ids.length; ++i) {
             if (morpho.idToMarketParams(ids[i]).collateralToken == asset) return true;
@@ -147,6 +186,12 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, GuardedPause {
 
     function _requireVault(address target) private view {
         if (target != address(vault)) revert AnotherVault(target, address(vault));
+    }
+
+    function _with(Place[] memory places, address route, bytes32 marketId) private pure returns (Place[] memory more) {
+        more = new Place[](places.length + 1);
+        for (uint256 i = 0; i < places.length; ++i) more[i] = places[i];
+        more[places.length] = Place(route, marketId);
     }
 
     /// @dev What the vault's routes to Morpho Blue name a collateral by.

@@ -139,13 +139,15 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "SafePauseAdapter._isPaused": "Each approved call is tried once, when the adapter is deployed.",
     "PoolLossFeed._writtenOff, PoolLossFeed._owed, PoolLossFeed._value, CometLossFeed._takeStock, CometLossFeed._rebook, MetaMorphoLossFeed._lossOf, MetaMorphoLossFeed._ownShares":
       "A loss may lie in any reserve, collateral or market, so that each is asked; the protocol bounds how many there are.",
-    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._raise, MorphoVaultV2Adapter._isOpenTo":
+    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._close, MorphoVaultV2Adapter._placesOf, MorphoVaultV2Adapter._hasMarketOf, MorphoVaultV2Adapter._isOpenTo":
       "Each route of the vault is asked. The curator, who is trusted with them, adds routes through a timelock.",
+    "MetaMorphoVaultAdapter._withdrawFrom":
+      "A vault has at most 30 markets, and a failure here stops no freeze (M3).",
     "MetaMorphoVaultAdapter.constructor":
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
   "reentrancy-benign": {
-    "MorphoVaultV2Adapter._raise": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
+    "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
     "MetaMorphoLossFeed._lossOf":
       "Adding up interest, Morpho Blue calls its own rate models and nobody else.",
     "PauseGuardian.setPolicy":
@@ -176,6 +178,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Of a market's totals those are read from which a loss follows.",
     "MetaMorphoLossFeed._ownShares, MorphoVaultV2LossFeed._ownShares":
       "A vault only lends: its debt and collateral are not asked for.",
+    "MetaMorphoVaultAdapter._heldIn, MetaMorphoVaultAdapter._withdrawFrom, WithdrawingFreeze._accrue":
+      "Of a position, a market and its configuration those members are read from which a withdrawal follows.",
     "PauseGuardian.preview": "Whether the latest round would count is not asked: only what would come of it.",
     "CollateralSteward.disable, StewardActions.act, StewardSetup.setPolicy":
       "Drops what is queued, whether or not anything is.",

@@ -50,7 +50,7 @@ describe("MorphoVaultV2Adapter", () => {
     expect([await capOf(steth), await capOf(link)]).to.deep.equal([0n, 400_000n * USDC]);
   });
 
-  it("G1 a freeze closes one collateral to the allocator and to deposits, and lets money come back", async () => {
+  it("G1 a freeze closes one collateral to the allocator and to deposits", async () => {
     const { vault, allocator, route, steth, link, lend, deposit, freeze } =
       await networkHelpers.loadFixture(fixture);
     await lend(steth, 100n * USDC);
@@ -60,7 +60,6 @@ describe("MorphoVaultV2Adapter", () => {
     await vault.connect(allocator).setLiquidityAdapterAndData(connection.ethers.ZeroAddress, "0x");
     await expect(lend(steth, USDC)).to.be.revertedWithCustomError(vault, "ZeroAbsoluteCap");
     await lend(link, USDC);
-    await vault.connect(allocator).deallocate(route, marketData(steth), 100n * USDC);
   });
 
   it("G1 a freeze closes the route to a MetaMorpho vault that has a market of the collateral, and no other", async () => {
@@ -116,7 +115,7 @@ describe("MorphoVaultV2Adapter", () => {
     expect(await capOf(steth)).to.equal(2_000_000n * USDC);
   });
 
-  it("H2 reverts with NotRevocable for a later raise, another collateral's, and any other call", async () => {
+  it("H2 M5 reverts with NotRevocable for a later raise, another collateral's, and any other call", async () => {
     const { adapter, vault, steth, link, route, raiseOf, capOf, write, execute } =
       await networkHelpers.loadFixture(fixture);
     const [later, ofLink] = [raiseOf(steth, 1_000_000n * USDC), raiseOf(link, 500_000n * USDC)];

@@ -209,6 +209,13 @@ contract MetaMorphoDouble is ERC4626, Ownable {
         }
     }
 
+    /// @notice No more than its markets can pay out.
+    function maxWithdraw(address holder) public view override returns (uint256) {
+        uint256 liquid = 0;
+        for (uint256 i = 0; i < withdrawQueue.length; ++i) liquid += _liquidIn(_paramsOf(withdrawQueue[i]));
+        return liquid.min(previewRedeem(balanceOf(holder)));
+    }
+
     function _deposit(address caller, address receiver, uint256 assets, uint256 shares) internal override {
         super._deposit(caller, receiver, assets, shares);
         for (uint256 i = 0; i < supplyQueue.length && assets > 0; ++i) {
@@ -232,9 +239,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
         uint256 left = assets;
         for (uint256 i = 0; i < withdrawQueue.length && left > 0; ++i) {
             MarketParams memory marketParams = _paramsOf(withdrawQueue[i]);
-            uint256 held = MORPHO.expectedSupplyAssets(marketParams, address(this));
-            (uint256 supplied, , uint256 borrowed, ) = MORPHO.expectedMarketBalances(marketParams);
-            uint256 amount = held.min(supplied - borrowed).min(left);
+            uint256 amount = _liquidIn(marketParams).min(left);
             if (amount > 0) MORPHO.withdraw(marketParams, amount, 0, address(this), address(this));
             left -= amount;
         }
@@ -260,6 +265,11 @@ contract MetaMorphoDouble is ERC4626, Ownable {
         config[id].cap = supplyCap;
         delete pendingCap[id];
         emit SetCap(msg.sender, id, supplyCap);
+    }
+
+    function _liquidIn(MarketParams memory marketParams) private view returns (uint256) {
+        (uint256 supplied, , uint256 borrowed, ) = MORPHO.expectedMarketBalances(marketParams);
+        return MORPHO.expectedSupplyAssets(marketParams, address(this)).min(supplied - borrowed);
     }
 
     function _requireAllocator() private view {

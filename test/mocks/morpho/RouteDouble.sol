@@ -12,8 +12,11 @@ abstract contract RouteDouble {
         IERC20(IERC4626(vault).asset()).approve(spender, type(uint256).max);
     }
 
-    /// @notice Lends what it was sent or, below 0, pays back to the vault. Returns the ids whose caps count.
-    function move(bytes calldata data, int256 assets) external virtual returns (bytes32[] memory ids);
+    /// @notice Lends what it was sent or, below 0, pays back to the vault. Returns the ids whose caps count, and
+    /// what it has under the last of them now.
+    function move(bytes calldata data, int256 assets) external virtual returns (bytes32[] memory ids, uint256 held);
+
+    function realAssets() external view virtual returns (uint256);
 
     function _ownId() internal view returns (bytes32) {
         return keccak256(abi.encode("this", address(this)));

@@ -12,10 +12,15 @@ contract VaultRouteDouble is RouteDouble {
         morphoVaultV1 = inner;
     }
 
-    function move(bytes calldata, int256 assets) external override returns (bytes32[] memory ids) {
+    function move(bytes calldata, int256 assets) external override returns (bytes32[] memory ids, uint256 held) {
         if (assets > 0) morphoVaultV1.deposit(uint256(assets), address(this));
-        else morphoVaultV1.withdraw(uint256(-assets), parentVault, address(this));
+        else if (assets < 0) morphoVaultV1.withdraw(uint256(-assets), parentVault, address(this));
         ids = new bytes32[](1);
         ids[0] = _ownId();
+        held = realAssets();
+    }
+
+    function realAssets() public view override returns (uint256) {
+        return morphoVaultV1.previewRedeem(morphoVaultV1.balanceOf(address(this)));
     }
 }

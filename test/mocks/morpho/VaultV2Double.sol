@@ -9,9 +9,9 @@ import {RouteDouble} from "./RouteDouble.sol";
 ///
 /// As the original: an owner names the curator and the sentinels; the curator submits calls, which anyone makes after their
 /// function's timelock; curator and sentinels lower caps and revoke calls at once; allocators lend through routes, within the
-/// caps of every id that a route names; deposits go to one route, if one is set.
+/// caps of every id that a route names; deposits go to one route, if one is set; allocators and sentinels take money back.
 ///
-/// Left out: shares, interest, fees, gates, withdrawals, and relative caps other than none and all.
+/// Left out: shares, fees, gates, withdrawals, and relative caps other than none and all.
 contract VaultV2Double {
     error AbsoluteCapExceeded();
     error AbsoluteCapNotDecreasing();
@@ -23,7 +23,9 @@ contract VaultV2Double {
     error TimelockNotExpired();
     error Unauthorized();
     error ZeroAbsoluteCap();
+    error ZeroAllocation();
 
+    event Constructor(address indexed owner, address indexed asset);
     event Submit(bytes4 indexed selector, bytes data, uint256 executableAt);
 
     address public immutable owner;
@@ -57,6 +59,7 @@ contract VaultV2Double {
 
     constructor(address newOwner, IERC20 newAsset) {
         (owner, asset) = (newOwner, newAsset);
+        emit Constructor(newOwner, address(newAsset));
     }
 
     function setCurator(address account) external onlyIf(msg.sender == owner) {
@@ -137,6 +140,11 @@ contract VaultV2Double {
         return adapters.length;
     }
 
+    function totalAssets() external view returns (uint256 sum) {
+        sum = asset.balanceOf(address(this));
+        for (uint256 i = 0; i < adapters.length; ++i) sum += RouteDouble(adapters[i]).realAssets();
+    }
+
     function _lend(address route, bytes memory data, uint256 assets) private {
         asset.transfer(route, assets);
         bytes32[] memory ids = _book(RouteDouble(route), data, int256(assets));
@@ -149,8 +157,11 @@ contract VaultV2Double {
 
     function _book(RouteDouble route, bytes memory data, int256 assets) private returns (bytes32[] memory ids) {
         if (!isAdapter[address(route)]) revert NotAdapter();
-        ids = route.move(data, assets);
-        for (uint256 i = 0; i < ids.length; ++i) allocation[ids[i]] = uint256(int256(allocation[ids[i]]) + assets);
+        uint256 held;
+        (ids, held) = route.move(data, assets);
+        uint256 before = allocation[ids[ids.length - 1]];
+        if (assets < 0 && before == 0) revert ZeroAllocation();
+        for (uint256 i = 0; i < ids.length; ++i) allocation[ids[i]] = allocation[ids[i]] + held - before;
     }
 
     function _mayTighten() private view returns (bool) {
