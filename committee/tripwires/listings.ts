@@ -2,6 +2,7 @@ import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
+import { readCapped } from "../pool/vault-caps.ts";
 import { readVault } from "../pool/vault-markets.ts";
 import { addressAt, callOf, gaugeOf, toAddress, unitOf, wordsAt } from "./gauge.ts";
 import type { Gauge } from "./gauge.ts";
@@ -24,6 +25,8 @@ export interface Listings {
   readonly lent?: Hex;
   /** The calls with which the DAO lifts a freeze of an asset. */
   readonly liftOf: (asset: Hex) => readonly string[];
+  /** Why the pool may have assets that are not listed here, a sentence each. */
+  readonly problems?: readonly string[];
 }
 
 const PRICE_UNIT = 1e8;
@@ -79,29 +82,38 @@ async function asComet(pool: Hex, at: PinnedReader): Promise<Listings | null> {
 /** Morpho's prices are loan tokens for collateral tokens, both in their smallest units, scaled by this. */
 const MORPHO_SCALE = 1e36;
 
-async function asVault(vault: Hex, at: PinnedReader): Promise<Listings | null> {
+/** A MetaMorpho vault lists every market that has a cap. */
+const ALL_LISTED = { collaterals: [], markets: [], problems: [] };
+
+async function asVault(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promise<Listings | null> {
   const found = await readVault(vault, at);
   if (found === null) return null;
   const lent = found.token;
   const lentUnit = await unitOf(lent, at);
-  const queue = found.markets.map(async ({ collateral: asset, oracle }) => {
+  const capped = found.version === 2 ? await readCapped(vault, at, named) : ALL_LISTED;
+  const markets = [...found.markets, ...capped.markets];
+  const assets = new Set([...markets.map(({ collateral }) => collateral), ...capped.collaterals]);
+  const collaterals = [...assets].map(async (asset): Promise<Listing> => {
     const unit = (MORPHO_SCALE * lentUnit) / (await unitOf(asset, at));
-    return { asset, price: gaugeOf(callOf(lowerHex(oracle), "price()"), unit) };
+    const oracles = markets
+      .filter(({ collateral }) => collateral === asset)
+      .map(({ oracle }) => lowerHex(oracle));
+    const calls = [...new Set(oracles)].map((oracle) => callOf(oracle, "price()"));
+    // Markets of one collateral have oracles of their own. The highest price lends the most.
+    const read: Gauge["read"] = (answers) =>
+      calls.length === 0 ? NaN : Math.max(...calls.map((call) => answers(call) / unit || 0));
+    return { asset, feed: null, price: { calls, read } };
   });
-  // Markets of one collateral have oracles of their own. The highest price lends the most.
-  const collaterals = [...Map.groupBy(await Promise.all(queue), ({ asset }) => asset)].map(
-    ([asset, markets]): Listing => ({
-      asset,
-      feed: null,
-      price: {
-        calls: markets.flatMap(({ price }) => price.calls),
-        read: (answers) => Math.max(...markets.map(({ price }) => price.read(answers) || 0)),
-      },
-    }),
+  const unread = found.unread.map(
+    (route) => `The vault ${vault} lends through ${route}, whose collaterals are unknown.`,
   );
   return {
     lent,
-    assets: [{ asset: lent, feed: null, price: { calls: [], read: () => 1 } }, ...collaterals],
+    assets: [
+      { asset: lent, feed: null, price: { calls: [], read: () => 1 } },
+      ...(await Promise.all(collaterals)),
+    ],
+    problems: [...capped.problems, ...unread],
     liftOf: (asset) =>
       found.version === 2
         ? [
@@ -116,9 +128,19 @@ async function asVault(vault: Hex, at: PinnedReader): Promise<Listings | null> {
   };
 }
 
-/** What a pool lists. Rejects with POOL_UNKNOWN. */
-export async function readListings(pool: Hex, at: PinnedReader): Promise<Listings> {
-  const found = (await Promise.all([asAave, asComet, asVault].map((as) => as(pool, at)))).find(Boolean);
+/**
+ * What a pool lists. Rejects with POOL_UNKNOWN.
+ * @param named Collaterals that the roster or the configuration names. A Vault V2's are listed if they have a cap, also
+ * while none of their markets is known: their price is NaN then.
+ */
+export async function readListings(
+  pool: Hex,
+  at: PinnedReader,
+  named: readonly Hex[] = [],
+): Promise<Listings> {
+  const found = (await Promise.all([asAave(pool, at), asComet(pool, at), asVault(pool, at, named)])).find(
+    Boolean,
+  );
   if (found != null) return found;
   const message = `${pool} is no Aave v3 pool, Compound v3 market or Morpho vault, so its prices cannot be watched.`;
   throw new UnknownPoolError("POOL_UNKNOWN", message, { pool });

@@ -1,5 +1,6 @@
-import { AbiCoder, Interface, keccak256 } from "ethers";
+import { Interface } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { capIdOf } from "../../committee/pool/vault-caps.ts";
 import { VAULT_ABI, askVault } from "../../committee/pool/vault-markets.ts";
 import type { VaultMarket } from "../../committee/pool/vault-markets.ts";
 import { DeployError } from "./chain.ts";
@@ -35,7 +36,8 @@ const ABI = new Interface([
 ]);
 
 const [V1_ADAPTER, V2_ADAPTER] = ["MetaMorphoVaultAdapter", "MorphoVaultV2Adapter"] as const;
-const WHY = "steward and guardian lower the vault's caps within their policies";
+const WHY =
+  "steward and guardian lower the vault's caps within their policies, and a freeze takes idle money back";
 const WAD_PER_BPS = 10n ** 14n;
 /** Morpho's prices are loan tokens for collateral tokens, both in their smallest units, scaled by 10 to this power. */
 const PRICE_DECIMALS = 36;
@@ -152,10 +154,6 @@ export async function onMetaMorpho(
       ]),
   };
 }
-
-/** What a Vault V2 knows the cap of a collateral by. */
-const capIdOf = (asset: string): string =>
-  keccak256(AbiCoder.defaultAbiCoder().encode(["string", "address"], ["collateralToken", asset]));
 
 /** A Morpho Vault V2. */
 export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewed): Promise<Protocol> {
