@@ -9,6 +9,8 @@ import { healthChecks, showChecks } from "./health.ts";
 import { assembleHooks } from "./keeping/hooks/turns.ts";
 import type { HookTurns } from "./keeping/hooks/turns.ts";
 import { LedgerKeeper } from "./keeping/ledger-keeper.ts";
+import { assembleVaults } from "./keeping/vaults/keeper.ts";
+import type { VaultKeeper } from "./keeping/vaults/keeper.ts";
 import { Vitals } from "./keeping/vitals.ts";
 import { messageOf } from "./lib/errors.ts";
 import { startStatusServer } from "./lib/http-server.ts";
@@ -59,6 +61,7 @@ export class RunningNode {
   readonly #keeper: LedgerKeeper;
   readonly #vitals: Vitals;
   readonly #hooks: HookTurns | null;
+  readonly #vaults: VaultKeeper | null;
   readonly #proposals: ProposalKeeper | null;
   readonly #tripwires: TripwireKeeper | null;
   readonly #protection: ProtectionKeeper | null;
@@ -81,6 +84,7 @@ export class RunningNode {
     this.#keeper = new LedgerKeeper(deps);
     this.#vitals = new Vitals(deps);
     this.#hooks = assembleHooks(deps);
+    this.#vaults = assembleVaults(deps);
     this.#proposals = assembleProposals(deps, channels);
     this.#tripwires = assembleTripwires(deps, channels);
     this.#protection = assembleKeeper(deps, () => this.#tripwires?.state.alerts ?? []);
@@ -161,7 +165,10 @@ export class RunningNode {
       hooks: this.#hooks?.state ?? null,
       proposals: this.#proposals?.state ?? null,
     });
-    return [...checks, ...[this.#tripwires, this.#protection].flatMap((part) => part?.check ?? [])];
+    return [
+      ...checks,
+      ...[this.#tripwires, this.#protection, this.#vaults].flatMap((part) => part?.check ?? []),
+    ];
   }
 
   status(): object {
@@ -206,6 +213,7 @@ export class RunningNode {
       this.#keeper.close(),
       this.#vitals.close(),
       this.#hooks?.close(),
+      this.#vaults?.close(),
       this.#proposals?.close(),
       this.#tripwires?.close(),
       this.#protection?.close(),
@@ -260,6 +268,7 @@ export class RunningNode {
       this.#noteHead(head);
       this.#tripwires?.onHead(head);
       this.#protection?.onHead();
+      this.#vaults?.onHead(head);
       try {
         await this.#rounds.onHead(head, signal);
         this.#keeper.onHead(head);

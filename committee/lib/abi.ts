@@ -197,6 +197,15 @@ export const lossFeedAbi = new Interface([
   "function record()",
 ]);
 
+export const vaultAdapterAbi = new Interface([
+  "function WITHDRAW_GAS() view returns (uint256)",
+  "function loweredAt(bytes32 id) view returns (uint256)",
+  "function revokeRaise(bytes data)",
+  "function rungOf(address target, address asset) view returns (uint8)",
+  "function vault() view returns (address)",
+  "function withdrawIdle(address target, address asset) returns ((uint256 withdrawn, uint256 left, uint256 borrowable, uint256 failures) sum)",
+]);
+
 export const simulatorAbi = new Interface([
   "function ask((address target, uint256 value, bytes data)[] calls, bytes questions) returns (uint256 returned, bytes reason, bytes answers)",
 ]);

@@ -79,6 +79,11 @@ export const METRICS = {
     "Turns about steward and guardian that ended in an error, by reason code.",
     "reason",
   ),
+  breakwater_vault_calls_total: counter(
+    "Withdrawals and revocations on Morpho's vaults, by function and by what became of them: mined, failed, pending.",
+    "act",
+    "outcome",
+  ),
   breakwater_hooks_undone: gauge(
     "Acts of steward and guardian that were due after the last round and that nobody made.",
   ),

@@ -84,7 +84,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`BoundedCall`; events `MarketSkipped`, `ParameterSkipped`",
   ],
   G1: [
-    "The guardian only raises its ladder (borrowing off, LTV 0, freeze, pause). It cannot unpause, unfreeze, loosen or move funds.",
+    "The guardian only raises its ladder (borrowing off, LTV 0, freeze, pause). It cannot unpause, unfreeze or loosen. It moves no funds, except a Morpho vault's, out of a frozen market and back into that vault (M2).",
     "`PauseGuardian` and its adapters have no function that does",
   ],
   G2: [
@@ -106,6 +106,30 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   G6: [
     "Fewer than q = 2f + 1 keys alone have no effect. Whoever controls the score can tighten, freeze and pause within budgets, and never loosen before the delay.",
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
+  ],
+  M1: [
+    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while it is frozen, and at no other time.",
+    "`WithdrawingFreeze.withdrawIdle`: `NotFrozen`; event `IdleWithdrawn`",
+  ],
+  M2: [
+    "Withdrawn money goes only back into the vault, or into a market of it that has no collateral. No caller names a place, an amount or a receiver.",
+    "`_withdrawFrom` of both adapters; `WithdrawingFreeze.withdrawFrom`: `OnlySelf`",
+  ],
+  M3: [
+    "A market that fails, is empty or burns its gas stops neither the freeze nor the withdrawal from the next one. A failure is an event.",
+    "`WithdrawingFreeze`, `BoundedCall.tryCall`: event `WithdrawalFailed`",
+  ],
+  M4: [
+    "No sender gets a freeze without its withdrawal by giving little gas. A withdrawal that failed can be repeated.",
+    "`WithdrawingFreeze`: `NotEnoughGas`",
+  ],
+  M5: [
+    "A raise of a vault's cap that was submitted before Breakwater lowered it, and still waits, is revoked: on MetaMorpho at once, on a Vault V2 by the nodes. A later raise stays.",
+    "`MetaMorphoVaultAdapter._lower`; `MorphoVaultV2Adapter.revokeRaise`: `NotRevocable`; `committee/keeping/vaults/`",
+  ],
+  M6: [
+    "Nodes withdraw from a frozen market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do.",
+    "`committee/keeping/vaults/`: the check `vaults`",
   ],
   T1: [
     "A trailing cap is never set above usage plus room, and falls below that only to a limit of T3.",

@@ -58,6 +58,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   ["votesAbi", "DemoVotes", "getPastVotes getPastTotalSupply DelegateVotesChanged balanceOf decimals symbol"],
   ["feedAbi", "AggregatorV3Interface", "decimals getRoundData latestRoundData"],
   ["lossFeedAbi", "PoolLossFeed", "parts pool record"],
+  ["vaultAdapterAbi", "MorphoVaultV2Adapter", "WITHDRAW_GAS loweredAt revokeRaise rungOf vault withdrawIdle"],
   ["simulatorAbi", "IPayloadSimulator", "ask"],
   ["multicallAbi", "Multicall3", "aggregate3"],
 ];

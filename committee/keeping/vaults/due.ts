@@ -1,0 +1,149 @@
+import { Interface } from "ethers";
+import { ChainError } from "../../chain/errors.ts";
+import { NOBODY } from "../../chain/logs.ts";
+import { quantity } from "../../chain/rpc.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { guardianAbi, vaultAdapterAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { contractAt, readEach, readOptionalViews, view } from "../../market/views.ts";
+import { readRaises } from "../../pool/vault-raises.ts";
+
+/** A collateral of a Morpho vault that the guardian may freeze. */
+export interface Guarded {
+  readonly adapter: Hex;
+  readonly vault: Hex;
+  readonly asset: Hex;
+  /** False for an adapter of 0.4.0 or before. */
+  readonly canWithdraw: boolean;
+  /** On a Vault V2. MetaMorpho's adapter revokes in the transaction that lowers. */
+  readonly hasRaises: boolean;
+}
+
+/** A call of an adapter that would do something now. */
+export interface VaultCall {
+  readonly act: "withdrawIdle" | "revokeRaise";
+  readonly adapter: Hex;
+  readonly data: Hex;
+  readonly gas: bigint;
+  /** A withdrawal of so little that a stranger could make nodes pay for one in every block. */
+  readonly isSmall: boolean;
+}
+
+export interface Due {
+  readonly calls: readonly VaultCall[];
+  /** What no call mends, a sentence each. */
+  readonly problems: readonly string[];
+}
+
+type Reader = PinnedReader & { readonly reader: Rpc };
+type Withdrawal = Readonly<Record<"withdrawn" | "left" | "borrowable" | "failures", bigint>>;
+
+const VAULT_ABI = new Interface(["function totalAssets() view returns (uint256)"]);
+/** The next is tried where a place fails with the first: a MetaMorpho vault of many markets takes millions. */
+const WITHDRAW_GAS = [3_000_000n, 7_000_000n, 15_000_000n];
+/** Rung.Freeze. */
+const FREEZE = 3;
+const REVOKE_GAS = 300_000n;
+/** Less than this part of the vault is small. */
+const SMALL_PART = 10_000n;
+
+/** Those of the guardian's policies whose adapter is a vault's. */
+export async function readGuarded(guardian: Hex, ids: readonly Hex[], at: PinnedReader): Promise<Guarded[]> {
+  type Policy = Readonly<Record<"adapter" | "target" | "asset", string>>;
+  const read = async (id: Hex) => {
+    const policy = await contractAt(guardianAbi, guardian, at)<Policy>("policyOf", id);
+    const [adapter, vault, asset] = [
+      lowerHex(policy.adapter),
+      lowerHex(policy.target),
+      lowerHex(policy.asset),
+    ];
+    if (adapter === NOBODY) return [];
+    const ask = (name: string, ...args: unknown[]) => view(vaultAdapterAbi, adapter, name, args);
+    const [own, gas, lowered] = await readOptionalViews(
+      [ask("vault"), ask("WITHDRAW_GAS"), ask("loweredAt", id)],
+      at,
+    );
+    if (typeof own !== "string" || lowerHex(own) !== vault) return [];
+    return { adapter, vault, asset, canWithdraw: gas !== null, hasRaises: lowered !== null };
+  };
+  const all = (await Promise.all(ids.map(read))).flat();
+  return [...new Map(all.map((one) => [one.adapter + one.asset, one])).values()];
+}
+
+/** Null where the adapter does not say. */
+export async function isFrozen(
+  { adapter, vault, asset }: Guarded,
+  at: PinnedReader,
+): Promise<boolean | null> {
+  const [rung] = await readOptionalViews([view(vaultAdapterAbi, adapter, "rungOf", [vault, asset])], at);
+  return rung === null ? null : Number(rung) >= FREEZE;
+}
+
+/** What a call would answer behind the transactions that wait; null where it would revert. */
+async function rehearse({ adapter, data, gas }: Pick<VaultCall, "adapter" | "data" | "gas">, at: Reader) {
+  try {
+    return await at.reader.callPending({ to: adapter, data, gas: quantity(gas) }, at.signal);
+  } catch (error) {
+    if (error instanceof ChainError && error.code === "CALL_REVERTED") return null;
+    throw error;
+  }
+}
+
+/** Of a frozen collateral. */
+export async function withdrawalDue(
+  { adapter, vault, asset, canWithdraw }: Guarded,
+  at: Reader,
+): Promise<Due> {
+  const trouble = (why: string) => `${asset} is frozen on the vault ${vault}, but ${why}.`;
+  const BY_HAND = "an allocator must take the money out";
+  if (!canWithdraw)
+    return { calls: [], problems: [trouble(`its adapter is too old to withdraw: ${BY_HAND}`)] };
+  const data = vaultAdapterAbi.encodeFunctionData("withdrawIdle", [vault, asset]) as Hex;
+  let best: (Withdrawal & { readonly gas: bigint }) | undefined;
+  for (const gas of WITHDRAW_GAS) {
+    const answer = await rehearse({ adapter, data, gas }, at);
+    if (answer === null) continue;
+    const { withdrawn, left, borrowable, failures } = vaultAdapterAbi.decodeFunctionResult(
+      "withdrawIdle",
+      answer,
+    )[0] as Withdrawal;
+    if (best === undefined || failures < best.failures) best = { withdrawn, left, borrowable, failures, gas };
+    if (failures === 0n) break;
+  }
+  if (best === undefined)
+    return { calls: [], problems: [trouble(`its adapter refuses to withdraw: ${BY_HAND}`)] };
+  const { withdrawn, left, borrowable, failures, gas } = best;
+  const problems = [
+    ...(failures > 0n
+      ? [trouble(`${failures} withdrawal(s) fail: check the adapter's role, and the markets`)]
+      : []),
+    ...(borrowable > 0n
+      ? [trouble("its money can still be borrowed: give the vault an idle market with room, or reallocate")]
+      : []),
+  ];
+  if (withdrawn === 0n) return { calls: [], problems };
+  // A market that fails takes the vault's total with it.
+  const [total] = (await readOptionalViews([view(VAULT_ABI, vault, "totalAssets")], at)) as readonly (
+    bigint | null
+  )[];
+  const isSmall = withdrawn * SMALL_PART < (total ?? withdrawn + left);
+  return { calls: [{ act: "withdrawIdle", adapter, data, gas, isSmall }], problems };
+}
+
+/** The raises that were submitted before the adapter lowered their cap, and wait still. */
+export async function revocationsDue({ adapter, vault }: Guarded, at: Reader): Promise<Due> {
+  const { calls: raises, problem } = await readRaises(vault, at.reader, at.signal);
+  const tried = await readEach(
+    raises.map((raise) => view(vaultAdapterAbi, adapter, "revokeRaise", [raise])),
+    at,
+  );
+  const calls: VaultCall[] = [];
+  for (const raise of raises.filter((_, i) => tried[i]?.is !== "revert")) {
+    const data = vaultAdapterAbi.encodeFunctionData("revokeRaise", [raise]) as Hex;
+    const call = { act: "revokeRaise", adapter, data, gas: REVOKE_GAS, isSmall: false } as const;
+    if ((await rehearse(call, at)) !== null) calls.push(call);
+  }
+  return { calls, problems: problem === null ? [] : [`${problem} An earlier raise may undo a lowered cap.`] };
+}
