@@ -84,6 +84,7 @@ export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
   const blocks = hours.slice(0, at + 1).flatMap(({ incident }) => incident ?? []);
   const now = blocks.at(-1);
   if (head === null || now === undefined) return null;
+  const { vault } = now;
   const rows = blocks
     .toReversed()
     .map(({ second, feedUsd, marketUsd, isFrozen, guarded, control }) => [
@@ -105,6 +106,20 @@ export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
           </section>
         ))}
       </div>
+      {vault && (
+        <section>
+          <h2>Two Morpho vaults, the same attack</h2>
+          <Table
+            head={["USD", vault.isFrozen ? "Guarded, frozen" : "Guarded", "Left alone"]}
+            rows={[
+              ["Taken back into the vault", usd(vault.guarded.withdrawnUsd), usd(vault.control.withdrawnUsd)],
+              ["Borrowed by the attacker", usd(vault.guarded.borrowedUsd), usd(vault.control.borrowedUsd)],
+              ["Bad debt", usd(vault.guarded.badDebtUsd), usd(vault.control.badDebtUsd)],
+            ]}
+          />
+          <p class="soft">The vaults are stand-ins. They lend on the real Morpho Blue.</p>
+        </section>
+      )}
       {isOver && at === hours.length - 1 && (
         <section>
           <h2>What it saved, and what it cannot</h2>

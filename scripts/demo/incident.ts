@@ -13,6 +13,8 @@ import type { IncidentBlock, IncidentSum } from "./incident/result.ts";
 import { drawIncident, summaryOf, tellIncident } from "./incident/show.ts";
 import { pricesOf } from "./incident/stories.ts";
 import type { Story } from "./incident/stories.ts";
+import { deployVaults, VAULT_NOTE } from "./incident/vaults.ts";
+import type { Vaults } from "./incident/vaults.ts";
 import { deployWorld, PLAYED, withCaps } from "./incident/world.ts";
 import type { World } from "./incident/world.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
@@ -29,6 +31,8 @@ const NEAR_SIGN_S = 6 * BLOCK_S;
 const EARLY_STEP_S = 5 * BLOCK_S;
 /** The rest of the story is shown in so many blocks. */
 const LATER_BLOCKS = 8;
+/** A vault's oracle shows no floor, so a rule takes longer there. Until this second the blocks stay a minute apart for it. */
+const VAULT_PATIENCE_S = 1_800;
 const POLL_MS = 50;
 
 const ASSUMED =
@@ -53,7 +57,12 @@ export function incident(name: string, story: Story): Scenario<IncidentBlock, In
       stepHours: 1,
       proposals: [],
     },
-    path: { ...calm, usd, to: calm.from, notes: [...story.notes, ASSUMED] },
+    path: {
+      ...calm,
+      usd,
+      to: calm.from,
+      notes: [...story.notes, ASSUMED, ...(story.hasVaults ? [VAULT_NOTE] : [])],
+    },
     setupS: SETUP_S,
     killAfter: 0,
   };
@@ -69,6 +78,11 @@ async function play(story: Story, given: Stage<IncidentBlock>): Promise<Incident
   const breakwater = await guardMarket(stage, world.pools[0]);
   const oneTransaction = await tryAtOnce(world, breakwater, stage);
   await world.prepare();
+  if (story.hasVaults)
+    say("Deploying Morpho Blue and two stand-ins for a Vault V2: one to be guarded, one left alone.");
+  const vaults = story.hasVaults && (await deployVaults(stage, story, world, breakwater));
+  const marketId = breakwater.markets.find(({ symbol }) => symbol === PLAYED)?.marketId ?? "";
+  const marketOf = (pool: string): string => (pool === vaults?.pool ? vaults.marketId : marketId);
   for (let hours = SETUP_S / HOUR_S - 1; hours > 1; hours--) await chain.mineAt(about.from - hours * HOUR_S);
 
   const tripwires = {
@@ -84,24 +98,36 @@ async function play(story: Story, given: Stage<IncidentBlock>): Promise<Incident
   const sign = firstSignOf(story);
   for (let second: number | undefined = 0; second !== undefined;) {
     const hour = about.from + START_S + second;
-    await world.live(second, hour);
+    await world.live(second, hour, await vaults?.attackAt(second));
     const block = await chain.connection.ethers.provider.getBlockNumber();
     const markets = await readMarkets(breakwater, world.pools[0], report);
     const isFrozen = markets[PLAYED].rung >= RUNGS.indexOf("freeze");
-    const [shown] = await awaitNodes(block, isFrozen, committee, stage);
+    const vault: IncidentBlock["incident"]["vault"] = await vaults?.seenAt(second);
+    const [shown] = await awaitNodes(
+      block,
+      (pool) => isOrdered(breakwater, marketOf(pool)),
+      committee,
+      stage,
+    );
     const { feedUsd, marketUsd } = pricesOf(story, second);
     const [guarded, control] = [
       await world.positionIn(world.pools[0], second),
       await world.positionIn(world.pools[1], second),
     ];
-    const seen = { block, second, feedUsd, marketUsd, isFrozen, guarded, control };
+    const seen = { block, second, feedUsd, marketUsd, isFrozen, guarded, control, ...(vault && { vault }) };
     const prices = { ...round.prices, [PLAYED]: feedUsd };
     stage.record({ kind: "hour", ...round, hour, prices, markets, incident: seen, tripwires: shown });
-    second = nextSecond(second, story, sign, isFrozen);
+    const isVaultNext: boolean = isFrozen && vault?.isFrozen === false && second < VAULT_PATIENCE_S;
+    const hasTripped = shown?.alerts.some(({ pool, isActive }) => isActive && pool === vaults?.pool) === true;
+    second = isVaultNext
+      ? second + (hasTripped ? BLOCK_S : EARLY_STEP_S)
+      : nextSecond(second, story, sign, isFrozen);
   }
 
   const { guarded, control } = (stage.hours.at(-1) as IncidentBlock).incident;
-  const sum = { guarded, control, tripwire: await readFreeze(breakwater, stage.hours, sign), oneTransaction };
+  const tripwire = await readFreeze(breakwater, marketId, stage.hours, sign);
+  const vault = vaults && (await sumOfVaults(vaults, breakwater, stage.hours, story));
+  const sum = { guarded, control, tripwire, oneTransaction, ...(vault && { vault }) };
   const [members, reportsAccepted] = [seats.length, Number(round.accepted)];
   const counts = {
     members,
@@ -127,11 +153,11 @@ function nextSecond(
 
 /**
  * Gives the nodes the time between two blocks, and resolves with what they show then. The next block comes early if they
- * have nothing to do, or their order waits for it.
+ * have nothing to do, or their orders wait for it.
  */
 async function awaitNodes(
   block: number,
-  isFrozen: boolean,
+  isSent: (pool: string) => Promise<boolean>,
   committee: Committee,
   { about }: Stage<IncidentBlock>,
 ) {
@@ -142,11 +168,29 @@ async function awaitNodes(
     const open = states
       .flatMap((state) => state?.alerts ?? [])
       .filter((alert) => alert.isActive && !alert.isFrozen);
-    const isSent = !isFrozen && committee.hasSaid("tripwire.sent");
-    const isDone = hasLooked && (open.length === 0 || committee.alive < about.quorum || isSent);
+    const areSent = await Promise.all([...new Set(open.map(({ pool }) => pool))].map(isSent));
+    const isDone = hasLooked && (committee.alive < about.quorum || areSent.every(Boolean));
     if (isDone || performance.now() > deadline) return states;
     await delay(POLL_MS);
   }
+}
+
+/** Whether an order for this market waits for the next block. */
+async function isOrdered({ guardian }: Breakwater, marketId: string): Promise<boolean> {
+  const rungAt = async (blockTag: string) => (await guardian.preview(marketId, { blockTag })).current;
+  return (await rungAt("pending")) > (await rungAt("latest"));
+}
+
+async function sumOfVaults(
+  { marketId, suppliedUsd, seenAt }: Vaults,
+  breakwater: Breakwater,
+  blocks: readonly IncidentBlock[],
+  story: Story,
+): Promise<IncidentSum["vault"]> {
+  const { guarded, control } = await seenAt(story.market.seconds);
+  const { rule, secondsToFreeze, evidence, txHash } = await readFreeze(breakwater, marketId, blocks, 0);
+  const tripwire = { rule, secondsToFreeze, evidence, txHash };
+  return { guarded, control, suppliedUsd, savedUsd: control.badDebtUsd - guarded.badDebtUsd, tripwire };
 }
 
 /** The attack in one transaction, on the twin and on the guarded pool with its caps at work. Both are undone afterwards. */
@@ -163,22 +207,24 @@ async function tryAtOnce({ pools, atOnce }: World, { caps }: Breakwater, { chain
 /** What the chain says of the order: its block, and the rule that its evidence names. */
 async function readFreeze(
   { guardian }: Breakwater,
+  marketId: string,
   blocks: readonly IncidentBlock[],
   sign: number,
 ): Promise<IncidentSum["tripwire"]> {
-  const [event] = await guardian.queryFilter(guardian.filters.EmergencyRaised());
+  const [event] = await guardian.queryFilter(guardian.filters.EmergencyRaised(marketId));
   const [first, frozen] = [
     blocks.find(({ incident: one }) => one.second === sign),
-    blocks.find(({ incident: one }) => one.isFrozen),
+    blocks.find(({ incident: one }) => one.block >= (event?.blockNumber ?? Infinity)),
   ];
   if (event === undefined || frozen === undefined)
     return { rule: null, blocksToFreeze: null, secondsToFreeze: null, evidence: null, txHash: null };
-  const rule = evidenceIn(reasonIn((await event.getTransaction()).data))?.tripwire ?? null;
+  const { tripwire: rule = null, pool } = evidenceIn(reasonIn((await event.getTransaction()).data)) ?? {};
   return {
     rule,
     blocksToFreeze: first === undefined ? null : event.blockNumber - first.incident.block,
     secondsToFreeze: frozen.incident.second,
-    evidence: frozen.tripwires?.alerts.find((alert) => alert.rule === rule)?.sentence ?? null,
+    evidence:
+      frozen.tripwires?.alerts.find((alert) => alert.rule === rule && alert.pool === pool)?.sentence ?? null,
     txHash: event.transactionHash,
   };
 }

@@ -22,6 +22,13 @@ describe("Known losses, on the real Aave and its twin", function () {
       expect(control.badDebtUsd).to.be.above(9e6);
       expect(guarded.badDebtUsd).to.be.below(control.badDebtUsd / 10);
       expect(oneTransaction.guarded.badDebtUsd).to.be.within(1, oneTransaction.control.badDebtUsd / 5);
+      const { vault } = result;
+      expect(vault !== undefined).to.equal(name === "stuck-feed");
+      if (vault === undefined) return;
+      expect(vault.tripwire.secondsToFreeze).to.be.within(1, 1_800);
+      expect(vault.guarded).to.include({ withdrawnUsd: 13.5e6, borrowedUsd: 0 });
+      expect(vault.control).to.include({ withdrawnUsd: 0, borrowedUsd: 13.5e6 });
+      expect(vault.guarded.badDebtUsd, "earlier loans are lost all the same").to.be.above(0);
     });
   }
 });

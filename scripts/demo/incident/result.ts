@@ -4,9 +4,15 @@ import type { TripwiresState } from "../../../committee/tripwires/types.ts";
 import type { Common, Hour } from "../recording.ts";
 import { pricesOf } from "./stories.ts";
 import type { Story } from "./stories.ts";
+import type { VaultPosition } from "./vaults.ts";
 import type { Position } from "./world.ts";
 
 export const BLOCK_S = 12;
+
+interface VaultSides {
+  readonly guarded: VaultPosition;
+  readonly control: VaultPosition;
+}
 
 /** One block of an incident. `hour` is its time. */
 export interface IncidentBlock extends Hour {
@@ -19,6 +25,8 @@ export interface IncidentBlock extends Hour {
     readonly isFrozen: boolean;
     readonly guarded: Position;
     readonly control: Position;
+    /** Where the story has Morpho vaults. */
+    readonly vault?: VaultSides & { readonly isFrozen: boolean };
   };
   /** What the first node shows; undefined where it is dead. */
   readonly tripwires: TripwiresState | undefined;
@@ -41,7 +49,13 @@ export interface IncidentSum extends Pick<Common, "committee"> {
   };
   /** The same attack in one transaction: on the guarded pool with trailing caps, and on its twin. */
   readonly oneTransaction: { readonly guarded: Position; readonly control: Position };
-  /** The last two in words. */
+  /** Where the story has Morpho vaults. `suppliedUsd` is what each had in its market, `savedUsd` the gap in bad debt. */
+  readonly vault?: VaultSides & {
+    readonly suppliedUsd: number;
+    readonly savedUsd: number;
+    readonly tripwire: Omit<IncidentSum["tripwire"], "blocksToFreeze">;
+  };
+  /** All of that in words. */
   readonly summary: readonly string[];
 }
 

@@ -21,7 +21,7 @@ export function tellIncident(): Teller<IncidentBlock, Common & IncidentSum> {
       const rounds = committee.reportsAccepted + committee.reportsMissed;
       return ["", ...summary, committeeRow(line.result, rounds), `Pictures: ${files.join(", ")}`];
     }
-    const { block, second, feedUsd, marketUsd, isFrozen, guarded, control } = line.incident;
+    const { block, second, feedUsd, marketUsd, isFrozen, guarded, control, vault } = line.incident;
     const cells = [
       String(block),
       clock(second),
@@ -32,7 +32,16 @@ export function tellIncident(): Teller<IncidentBlock, Common & IncidentSum> {
     ];
     const alerts = (line.tripwires?.alerts ?? []).map(({ rule, sentence }) => `    ${rule}: ${sentence}`);
     const frozen = isFrozen ? ["    The members' order has frozen the guarded market."] : [];
-    return [...once([rowOf(WIDTHS, HEAD)]), rowOf(WIDTHS, cells), ...once([...alerts, ...frozen])];
+    const withdrawn = vault?.isFrozen
+      ? [
+          `    Their order has frozen the guarded vault, and taken ${usd(vault.guarded.withdrawnUsd)} out of its market.`,
+        ]
+      : [];
+    return [
+      ...once([rowOf(WIDTHS, HEAD)]),
+      rowOf(WIDTHS, cells),
+      ...once([...alerts, ...frozen, ...withdrawn]),
+    ];
   };
 }
 
@@ -41,6 +50,7 @@ export function summaryOf({
   control,
   tripwire,
   oneTransaction,
+  vault,
 }: Omit<IncidentSum, "summary" | "committee">): string[] {
   const { rule, blocksToFreeze, secondsToFreeze } = tripwire;
   return [
@@ -49,6 +59,23 @@ export function summaryOf({
       : `The rule ${rule ?? ""} froze the guarded market ${blocksToFreeze ?? ""} blocks after the first sign, ${secondsToFreeze} s after the start.`,
     `The guarded pool ends with ${usd(guarded.badDebtUsd)} of bad debt, its twin with ${usd(control.badDebtUsd)}. Neither had caps.`,
     `No watcher stops the same attack in one transaction. It leaves ${usd(oneTransaction.control.badDebtUsd)} of bad debt, and ${usd(oneTransaction.guarded.badDebtUsd)} with caps that trail usage.`,
+    ...(vault === undefined ? [] : vaultSummaryOf(vault)),
+  ];
+}
+
+function vaultSummaryOf({
+  guarded,
+  control,
+  suppliedUsd,
+  savedUsd,
+  tripwire,
+}: NonNullable<IncidentSum["vault"]>): string[] {
+  const { rule, secondsToFreeze } = tripwire;
+  return [
+    secondsToFreeze === null
+      ? "No order froze the guarded Morpho vault."
+      : `The rule ${rule ?? ""} froze the guarded Morpho vault ${secondsToFreeze} s after the start, and took ${usd(guarded.withdrawnUsd)} of its ${usd(suppliedUsd)} back.`,
+    `That vault ends with ${usd(guarded.badDebtUsd)} of bad debt, its twin with ${usd(control.badDebtUsd)}: ${usd(savedUsd)} are saved. Only idle money can be, and most was idle here. The vaults are stand-ins on the real Morpho Blue.`,
   ];
 }
 

@@ -18,6 +18,8 @@ export interface Story {
   readonly isDepositedBefore: boolean;
   /** From `at` on, the attacker borrows in every block as much of this as the pool allows. */
   readonly loan: { readonly usd: number; readonly at: number };
+  /** Whether two Morpho vaults meet the same attack. Their price stays, so the feed must not follow. */
+  readonly hasVaults?: true;
 }
 
 const [MINUTE, HOUR] = [60, 3_600];
@@ -39,6 +41,7 @@ const BY_NAME: Readonly<Record<string, Story>> = {
     deposit: 230e6,
     isDepositedBefore: false,
     loan: { usd: 13.5e6, at: 4 * HOUR },
+    hasVaults: true,
   },
   "pumped-feed": {
     title: "A price that is pumped, and a feed that follows it",

@@ -18,15 +18,15 @@ const EXCHANGE_USD = 50e6;
 /** Each pool has USDC of three times the story's loan, and lends one third of it to honest borrowers. */
 const LIQUIDITY_TIMES = 3;
 /** Honest users hold this share of what the attacker deposits. */
-const HONEST_SHARE = 0.1;
+export const HONEST_SHARE = 0.1;
 /** The attacker leaves this much room for rounding and interest. */
 const NEARLY = 0.999;
 const VARIABLE_RATE = 2;
 /** Far above what nodes offer: in a block the attacker comes before their order. */
 const FIRST = { maxFeePerGas: 10n ** 13n, maxPriorityFeePerGas: 10n ** 13n, gasLimit: 10_000_000n };
 
-const tokens = (count: number): bigint => BigInt(Math.floor(count)) * 10n ** 18n;
-const dollars = (usd: number): bigint => BigInt(Math.floor(usd)) * 10n ** 6n;
+export const tokens = (count: number): bigint => BigInt(Math.floor(count)) * 10n ** 18n;
+export const dollars = (usd: number): bigint => BigInt(Math.floor(usd)) * 10n ** 6n;
 
 /** The example of docs/hooks.md: room of a tenth of what is used, and at least a million dollars. It follows no score here. */
 export function withCaps(parameters: DeploymentParameters, { market }: Story): DeploymentParameters {
@@ -156,6 +156,7 @@ export async function deployWorld(site: AssetSite, story: Story) {
 
   return {
     pools,
+    actors: { run, attacker, others, played, usdc },
     /** What the nodes are told to hold the token against. */
     sources: {
       exchanges: [addressOf(exchange)],
@@ -170,16 +171,17 @@ export async function deployWorld(site: AssetSite, story: Story) {
         pools.flatMap((aave) => supply(aave, attacker, played, tokens(story.deposit))),
       );
     },
-    /** Mines one block of the story at this time. Only the guarded pool may refuse the attacker. */
-    live: async (second: number, time: number): Promise<void> => {
+    /** Mines one block of the story at this time. Only the guarded pool may refuse the attacker, who also makes these calls. */
+    live: async (second: number, time: number, calls: readonly Call[] = []): Promise<void> => {
       const world = await run(others, [...pricesAt(second), ...(second === 0 ? [mint] : [])]);
       const attack = async (aave: AaveMarket) =>
         run(attacker, second < story.loan.at ? [] : await attackOf(aave, second));
       await attack(pools[0]);
       const onTwin = await attack(pools[1]);
+      const besides = calls.length > 0 ? await run(attacker, calls) : undefined;
       await chain.mineAt(time);
       // Rejects where one has failed.
-      await Promise.all([world.wait(), onTwin.wait()]);
+      await Promise.all([world.wait(), onTwin.wait(), besides?.wait()]);
     },
     /** The whole story in one transaction, as far as the pool's caps let it go. */
     atOnce: async (aave: AaveMarket): Promise<Position> => {
