@@ -8,6 +8,8 @@ interface Props {
   readonly tripwires: TripwiresState | undefined;
 }
 
+type Named = Pick<AlertState, "name" | "pool">;
+
 const Alert = ({ name, rule, sentence, outcome, time, isActive, isFrozen, lift }: AlertState) => (
   <div
     class={isActive ? "trouble" : undefined}
@@ -33,22 +35,36 @@ const Alert = ({ name, rule, sentence, outcome, time, isActive, isFrozen, lift }
 
 const keyOf = ({ pool, asset, rule, block }: AlertState): string => `${pool} ${asset} ${rule} ${block}`;
 
-/** The rules that trip now, on every page. */
-export const TripwireAlerts = ({ tripwires }: Props) => (
+/** An asset's name, with its pool where several pools have it. */
+const nameAmong = (all: readonly Named[], { name, pool }: Named): string =>
+  all.some((one) => one.name === name && one.pool !== pool) ? `${name} in ${pool.slice(0, 6)}…` : name;
+
+/** The first rule that trips now on each asset. */
+const bannersOf = (alerts: readonly AlertState[]) =>
+  alerts.filter(
+    (alert) =>
+      alert === alerts.find((one) => one.isActive && one.pool === alert.pool && one.asset === alert.asset),
+  );
+
+const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) => (
   <>
-    {tripwires?.alerts
-      .filter(({ isActive }) => isActive)
-      .map((alert) => (
-        <Alert key={keyOf(alert)} {...alert} />
-      ))}
+    {alerts.map((alert) => (
+      <Alert key={keyOf(alert)} {...alert} name={nameAmong(assets, alert)} />
+    ))}
   </>
 );
+
+/** On every page. */
+export const TripwireAlerts = ({ tripwires }: Props) =>
+  tripwires === undefined ? null : <Alerts alerts={bannersOf(tripwires.alerts)} assets={tripwires.assets} />;
 
 /** What the tripwires watch, what they cannot see, and what they have said. */
 export function Tripwires({ tripwires }: Props) {
   if (tripwires === undefined) return null;
   const { block, problems, assets, alerts } = tripwires;
-  const alone = assets.filter(({ secondPrices }) => secondPrices === 0).map(({ name }) => name);
+  const blind = assets
+    .filter(({ isBlind, secondPrices }) => isBlind ?? secondPrices === 0)
+    .map((asset) => nameAmong(assets, asset));
   const faults = assets.flatMap(({ name, faults: own }) => own.map((fault) => `${name}: ${fault}`));
   return (
     <section style="overflow-wrap: anywhere">
@@ -56,20 +72,23 @@ export function Tripwires({ tripwires }: Props) {
       <p>
         {block === null
           ? "No block has been checked yet."
-          : `Prices and supplies of ${assets.length} assets were last checked at block ${block}.`}{" "}
-        {alone.length > 0 && `Nothing is compared with the pool's own price of ${alone.join(", ")}.`}
+          : `Prices and supplies of ${assets.length} assets were last checked at block ${block}.`}
       </p>
+      {blind.length > 0 && (
+        <p class="trouble">
+          <strong>Blind: {blind.join(", ")}.</strong> No second price is compared with the pool's own, so a
+          wrong price would not be noticed.
+        </p>
+      )}
       {[...problems, ...faults].map((sentence) => (
         <p key={sentence} class="soft">
           {sentence}
         </p>
       ))}
-      {alerts
-        .filter(({ isActive }) => !isActive)
-        .reverse()
-        .map((alert) => (
-          <Alert key={keyOf(alert)} {...alert} />
-        ))}
+      <Alerts
+        alerts={alerts.filter((alert) => !bannersOf(alerts).includes(alert)).reverse()}
+        assets={assets}
+      />
     </section>
   );
 }
@@ -110,7 +129,7 @@ export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
         <section>
           <h2>Two Morpho vaults, the same attack</h2>
           <Table
-            head={["USD", vault.isFrozen ? "Guarded, frozen" : "Guarded", "Left alone"]}
+            head={["Vault", vault.isFrozen ? "Guarded, frozen" : "Guarded", "Left alone"]}
             rows={[
               ["Taken back into the vault", usd(vault.guarded.withdrawnUsd), usd(vault.control.withdrawnUsd)],
               ["Borrowed by the attacker", usd(vault.guarded.borrowedUsd), usd(vault.control.borrowedUsd)],

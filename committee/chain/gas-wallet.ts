@@ -35,6 +35,7 @@ export function createGasWallet(
 ) {
   const address = addressOfKey(key);
   let largestGas = 0n;
+  let lastOrder: { readonly hash: string; readonly block: bigint } | undefined;
   const nextNonce = async (signal: AbortSignal) =>
     Number(await rpc.send("eth_getTransactionCount", [address, "latest"], signal));
 
@@ -116,6 +117,23 @@ export function createGasWallet(
         const nonce = await nextNonce(signal);
         const waiting = await waitingAt(nonce, signal).catch(() => null);
         return submit({ round, to, data, gas }, nonce, waiting, true, signal);
+      }),
+    /** The same for an order. Those of one block follow each other: several markets may have to be frozen at once. */
+    sendOrder: (block: bigint, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
+      inTurn(async () => {
+        const nonce = await nextNonce(signal);
+        const waiting = await waitingAt(nonce, signal).catch(() => null);
+        const follows = waiting !== null && waiting.hash === lastOrder?.hash && block === lastOrder.block;
+        const call = { round: 0n, to, data, gas };
+        const sent = await submit(
+          call,
+          follows ? waiting.nonce + 1 : nonce,
+          follows ? null : waiting,
+          true,
+          signal,
+        );
+        lastOrder = { hash: sent.hash, block };
+        return sent;
       }),
     /**
      * The same for what may wait: null, and nothing is sent, while a transaction of before does. Whatever this sends, a

@@ -14,6 +14,19 @@ export interface FeedRound {
   readonly updatedAt: bigint;
 }
 
+/**
+ * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds, of Compound v3 and of
+ * Morpho. An adapter with both of the first two has the second for its cap alone.
+ */
+export const FEED_GETTERS =
+  `ASSET_TO_USD_AGGREGATOR BASE_TO_USD_AGGREGATOR PEG_TO_BASE ASSET_TO_PEG REFERENCE_FEED underlyingPriceFeed
+  assetToBaseAggregator priceFeedA priceFeedB stETHtoETHPriceFeed stETHtoUSDPriceFeed BASE_FEED_1 BASE_FEED_2`.split(
+    /\s+/,
+  );
+
+/** Adapters read adapters, but not without end. */
+export const DEEPEST = 4;
+
 const LATEST_ROUND_DATA = feedAbi.encodeFunctionData("latestRoundData") as Hex;
 const GET_ROUND_DATA = selectorOf(feedAbi, "getRoundData");
 

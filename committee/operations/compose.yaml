@@ -4,7 +4,9 @@ services:
   # All share one network, so the node's routes stay on loopback. A network ends with the container that owns it, so
   # that one only sleeps: Prometheus must outlive a dead node to report it.
   network:
-    image: registry.k8s.io/pause:3.10
+    image: prom/prometheus:v3.5.0
+    entrypoint: [tail, -f, /dev/null]
+    init: true
     restart: unless-stopped
     read_only: true
     cap_drop: [ALL]

@@ -182,6 +182,40 @@ async function boughtBy(
   return Math.max(0, medianOf(moments.map(stoodAt)) / kept);
 }
 
+/** A walk along the ticks reads this many words of their bitmap at most. */
+const MOST_WORDS = 32;
+
+/**
+ * The price of a pool's token once `amount` of it has been sold, in units of the other; 0 where the pool does not buy that much
+ * above `lowest`. Fees are left out.
+ */
+export async function priceAfterSale(
+  pool: Hex,
+  v4: UniswapV4 | undefined,
+  { sold, amount, lowest }: Readonly<Record<"sold" | "amount" | "lowest", number>>,
+  at: PinnedReader,
+): Promise<number> {
+  const exchange = await (v4 === undefined || isHex(pool, 20) ? openV3(pool, at) : openV4(pool, v4, at));
+  const turn = sold === 0 ? 1 : -1;
+  const bottom = Math.sqrt(lowest);
+  // A swap that empties a pool can leave its price anywhere. Positions before the walk's start are missed, which understates.
+  const farthest =
+    Math.floor(Math.log(lowest) / Math.log(1.0001)) + MOST_WORDS * 256 * Number(exchange.tickSpacing);
+  const isFar = turn * Number(exchange.tick) > farthest;
+  const start = isFar ? { ...exchange, tick: BigInt(turn * farthest) } : exchange;
+  let root = isFar ? rootAt(farthest) : (Number(exchange.sqrtPrice) / 2 ** 96) ** turn;
+  let [liquidity, left] = [isFar ? 0 : Number(exchange.liquidity), amount];
+  if (root <= bottom) return 0;
+  const ticks = (await ticksBetween(start, bottom, turn, at)).toSorted((a, b) => turn * (b.tick - a.tick));
+  for (const { tick, net } of [...ticks, { tick: -turn * Infinity, net: 0 }]) {
+    const next = Math.max(bottom, Math.min(root, rootAt(turn * tick)));
+    const bought = liquidity * (1 / next - 1 / root);
+    if (bought >= left) return (1 / root + left / liquidity) ** -2;
+    [root, left, liquidity] = [next, left - bought, Math.max(0, liquidity - turn * net)];
+  }
+  return 0;
+}
+
 const rootAt = (tick: number): number => 1.0001 ** (tick / 2);
 
 /** The ends of positions between the pool's price and the price to which a sale may lower it. */

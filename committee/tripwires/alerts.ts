@@ -1,16 +1,14 @@
 import { id } from "ethers";
 import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
 import type { NodeDeps } from "../parts.ts";
-import { openNotes } from "../pool/store.ts";
-import type { Notes } from "../pool/store.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "./outbox.ts";
+import type { Fields } from "./receivers.ts";
 import type { AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
 
-interface AlertDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock" | "store" | "rpc"> {
+interface AlertDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock" | "store"> {
   readonly signal: AbortSignal;
 }
 
@@ -22,9 +20,17 @@ interface Episode {
   readonly told: Set<Outcome["kind"]>;
 }
 
+/** `answer` says why the trip needs no order. */
+export type Answered = Finding & { readonly answer?: Outcome | null };
+
 const QUIET_SECONDS = 600;
 const KEPT_ALERTS = 32;
 
+/** A pool, or one of its assets. */
+type Subject = Pick<AlertState, "pool"> & Partial<Pick<AlertState, "asset" | "name">>;
+
+const subjectKeyOf = ({ pool, asset }: Partial<Subject>): string => `${pool ?? ""} ${asset ?? ""}`;
+const nameOf = ({ pool, name }: Subject): string => (name === undefined ? pool : `the price of ${name}`);
 const keyOf = ({ watcher, asset, rule }: Finding) => id(`${watcher.plan.pool} ${asset} ${rule}`) as Hex;
 const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
 
@@ -33,62 +39,40 @@ export class Alerts {
   readonly #deps: AlertDeps;
   readonly #outbox: Outbox;
   readonly #active = new Map<Hex, Episode>();
-  /** When each episode that led to a freeze last tripped. It is stored, so that a restart forgets none. */
-  readonly #answered: Notes<number>;
-  /** The block at which each of them was seen frozen; null once that block is reorganised away. */
-  readonly #frozenAt: Notes<Pick<Block, "number" | "hash"> | null>;
+  /** Trips that an earlier run told and never saw the end of. */
+  readonly #inherited: Set<Fields>;
+  /** What has been told to be blind. */
+  readonly #blind: Set<string>;
+  /** By pool, the time of this run's first look. */
+  readonly #firstLooks = new Map<Hex, number>();
   #ended: readonly AlertState[] = [];
 
   constructor(deps: AlertDeps) {
-    const { chain } = deps.config;
     this.#deps = deps;
-    this.#answered = openNotes(deps.store, chain.oracle, "answered trips");
-    this.#frozenAt = openNotes(deps.store, chain.oracle, "blocks of freezes");
     this.#outbox = new Outbox(deps);
+    const open = this.#outbox.open.map(({ fields }) => fields);
+    this.#inherited = new Set(open.filter(({ rule }) => rule !== undefined));
+    this.#blind = new Set(open.filter(({ rule }) => rule === undefined).map(subjectKeyOf));
   }
 
   get all(): readonly AlertState[] {
     return [...this.#ended, ...[...this.#active.values()].map(({ alert }) => alert)];
   }
 
-  /** Whether the market was frozen during this episode. If the DAO lifts that, the same trip must not freeze it again. */
-  isAnswered(finding: Finding, now: number): boolean {
-    return this.#isAnswered(keyOf(finding), now);
-  }
-
-  /** Forgets the freezes whose blocks are no longer part of the chain, so that a rule that still trips orders them again. */
-  async dropReorganised(now: number): Promise<void> {
-    const { rpc, signal } = this.#deps;
-    for (const [key, block] of this.#frozenAt.all) {
-      if (block === null || !this.#isAnswered(key, now)) continue;
-      // An endpoint that does not know the block may only be behind.
-      if (((await rpc.block(block.number, signal)) ?? block).hash === block.hash) continue;
-      this.#frozenAt.put(new Map([[key, null]]));
-      const episode = this.#active.get(key);
-      if (episode === undefined) continue;
-      const outcome = `Block ${block.number}, at which the market was frozen, was reorganised away.`;
-      episode.alert = { ...episode.alert, outcome, isFrozen: false };
-      episode.told.clear();
-      this.#tell("tripwire.reorganised", episode.alert, `${episode.alert.sentence} ${outcome}`);
-    }
-  }
-
-  #isAnswered(key: Hex, now: number): boolean {
-    const isRecent = now - (this.#answered.all.get(key) ?? -Infinity) <= QUIET_SECONDS;
-    return isRecent && this.#frozenAt.all.get(key) !== null;
-  }
-
   /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */
-  see(pool: Hex, findings: readonly Finding[], now: number, marketOf: (asset: Hex) => Hex | undefined): void {
+  see(
+    pool: Hex,
+    findings: readonly Answered[],
+    now: number,
+    marketOf: (asset: Hex) => Hex | undefined,
+  ): void {
     for (const finding of findings) {
       const key = keyOf(finding);
       const episode = this.#active.get(key) ?? this.#begin(finding, now, marketOf(finding.asset));
       episode.lastAt = now;
       this.#active.set(key, episode);
-      const isDue = now - (this.#answered.all.get(key) ?? now) >= QUIET_SECONDS / 10;
-      if (isDue && (episode.alert.isFrozen || this.isAnswered(finding, now)))
-        this.#answered.put(new Map([[key, now]]));
     }
+    this.#endInherited(pool, findings, now);
     for (const [key, { alert, lastAt }] of this.#active) {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
       this.#active.delete(key);
@@ -102,32 +86,47 @@ export class Alerts {
     }
   }
 
-  conclude(finding: Finding, { kind, sentence: outcome, block }: Outcome): void {
-    const episode = this.#active.get(keyOf(finding));
-    if (episode === undefined) return;
-    const alert = (episode.alert = { ...episode.alert, outcome, isFrozen: kind === "frozen" });
-    if (block !== undefined) {
-      // The block first: a node that dies between the two must not keep a freeze that it cannot check.
-      this.#frozenAt.put(new Map([[keyOf(finding), { number: block.number, hash: block.hash }]]));
-      this.#answered.put(new Map([[keyOf(finding), episode.lastAt]]));
+  /** A trip that goes on has its own episode now. One that stays quiet is told to be over, so that pagers resolve it. */
+  #endInherited(pool: Hex, findings: readonly Finding[], now: number): void {
+    const since = this.#firstLooks.get(pool) ?? now;
+    this.#firstLooks.set(pool, since);
+    for (const fields of this.#inherited) {
+      const { asset, rule = "" } = fields;
+      const goesOn = findings.some((one) => one.asset === asset && one.rule === rule);
+      if (fields.pool !== pool || !(goesOn || now - since > QUIET_SECONDS)) continue;
+      this.#inherited.delete(fields);
+      const about = { pool, asset, rule, isActive: false };
+      if (!goesOn)
+        this.#tell("tripwire.cleared", about, `The rule ${rule} no longer trips on ${asset ?? ""}.`);
     }
-    if (kind === "signed" || episode.told.has(kind)) return;
-    episode.told.add(kind);
-    this.#deps.metrics.count("breakwater_tripwire_orders_total", { step: kind });
-    const lift = kind === "frozen" ? liftOf(alert) : "It is not frozen.";
-    this.#tell(`tripwire.${kind}`, alert, `${alert.sentence} ${outcome} ${lift}`);
   }
 
-  #begin(finding: Finding, now: number, marketId: Hex | undefined): Episode {
+  /** Notes what has come of the trips of an asset, and tells it once. */
+  conclude(pool: Hex, asset: Hex, { kind, sentence: outcome }: Outcome): void {
+    const episodes = [...this.#active.values()].filter(
+      ({ alert }) => alert.pool === pool && alert.asset === asset && alert.mode === "act",
+    );
+    for (const episode of episodes) {
+      const alert = (episode.alert = { ...episode.alert, outcome, isFrozen: kind === "frozen" });
+      if (kind === "signed" || episode.told.has(kind)) continue;
+      // A freeze that begins or ends makes the rest news again.
+      if (kind !== "refused") episode.told.clear();
+      episode.told.add(kind);
+      if (kind === "frozen" || kind === "refused")
+        this.#deps.metrics.count("breakwater_tripwire_orders_total", { step: kind });
+      const lift = kind === "frozen" ? liftOf(alert) : "It is not frozen.";
+      this.#tell(`tripwire.${kind}`, alert, `${alert.sentence} ${outcome} ${lift}`);
+    }
+  }
+
+  #begin(finding: Answered, now: number, marketId: Hex | undefined): Episode {
     const { watcher, asset, name, rule, mode, trip } = finding;
     const { metrics } = this.#deps;
     const byHand =
       marketId === undefined
         ? ""
         : ` To freeze it: npx breakwater sign-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
-    const acting = this.isAnswered(finding, now)
-      ? "It was frozen for this already."
-      : "The members are asked to freeze it.";
+    const acting = finding.answer?.sentence ?? "The members are asked to freeze it.";
     const alert: AlertState = {
       pool: watcher.plan.pool,
       asset,
@@ -139,18 +138,30 @@ export class Alerts {
       isActive: true,
       sentence: sentenceOf(rule, name, trip),
       outcome: mode === "act" ? acting : `The rule only alerts.${byHand}`,
-      isFrozen: false,
+      isFrozen: finding.answer?.kind === "frozen",
       lift: watcher.survey.liftOf(asset),
     };
     metrics.count("breakwater_tripwire_alerts_total", { rule, mode });
     metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
     this.#tell("tripwire.tripped", alert, `${alert.sentence} ${alert.outcome} ${liftOf(alert)}`);
-    return { alert, lastAt: now, told: new Set() };
+    return { alert, lastAt: now, told: new Set(finding.answer ? [finding.answer.kind] : []) };
   }
 
-  /** Says that a pool cannot be watched: silence must not pass for calm. */
-  blind(pool: Hex, reason: string): void {
-    this.#tell("tripwire.blind", { pool, reason }, `The tripwires cannot watch ${pool}. ${reason}`);
+  /** Says that a pool or one of its assets cannot be judged, once: silence must not pass for calm. */
+  blind(about: Subject, reasonOf: () => string): void {
+    if (this.#blind.has(subjectKeyOf(about))) return;
+    this.#blind.add(subjectKeyOf(about));
+    const reason = reasonOf();
+    this.#tell(
+      "tripwire.blind",
+      { ...about, reason },
+      `The tripwires cannot watch ${nameOf(about)}. ${reason}`,
+    );
+  }
+
+  sighted(about: Subject): void {
+    if (!this.#blind.delete(subjectKeyOf(about))) return;
+    this.#tell("tripwire.sighted", about, `The tripwires watch ${nameOf(about)} again.`);
   }
 
   #tell(event: string, about: object, text: string): void {

@@ -5,18 +5,20 @@ import { trueOf } from "../lib/words.ts";
 import { pastBlock } from "../market/rounds.ts";
 import { Past } from "../pool/past.ts";
 import { look } from "./look.ts";
-import type { Figures } from "./look.ts";
 import type { Seen } from "./readings.ts";
-import { RULE_NAMES, RULES, THRESHOLDS } from "./rules.ts";
+import { highOf, lowOf, RULE_NAMES, RULES, THRESHOLDS } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import { sourcesSchema, thresholdsSchema } from "./settings.ts";
-import { surveyPool } from "./survey.ts";
+import { AGREEING } from "./sources.ts";
+import type { Said } from "./sources.ts";
+import { surveyPool, withSources } from "./survey.ts";
 import type { Survey } from "./survey.ts";
 import { pin } from "./watcher.ts";
 import type { Finding, WatchDeps, Watcher } from "./watcher.ts";
 
 const amount = z.number().min(0).exactOptional();
 const source = z.union([address, hex(32, "an id")]);
+const range = z.tuple([z.number().min(0), z.number().min(0).nullable()]).readonly();
 
 const readingSchema = z.strictObject({
   block: z.int().min(0),
@@ -28,7 +30,7 @@ const readingSchema = z.strictObject({
   backing: amount,
   escrow: amount,
   others: z
-    .array(z.strictObject({ source, price: z.number().min(0) }))
+    .array(z.strictObject({ source, price: z.number().min(0), range: range.exactOptional() }))
     .max(40)
     .exactOptional(),
 });
@@ -66,7 +68,10 @@ const CITED: Readonly<Record<RuleName, readonly (keyof Cited)[]>> = {
 /** Members with the same sources who trip at the same block write the same text. */
 export function reasonOf({ watcher: { plan, survey }, asset, rule, trip }: Finding): string {
   const readings = trip.evidence.map(({ others = [], ...seen }) => {
-    const all = { ...seen, others: others.map(({ source: from, price }) => ({ source: from, price })) };
+    const all = {
+      ...seen,
+      others: others.map((one) => ({ source: one.source, price: one.price, range: one.range })),
+    };
     const cited = Object.entries(all).filter(([name]) => CITED[rule].includes(name as keyof Cited));
     return { block: seen.block, hash: seen.hash, at: seen.at, ...Object.fromEntries(cited) };
   });
@@ -120,7 +125,10 @@ const [QUOTE_TOLERANCE, TOLERANCE] = [1e-2, 1e-7];
 const differs = (cited: number, found = NaN, tolerance = TOLERANCE): boolean =>
   !(Math.abs(cited - found) <= tolerance * cited);
 
-type Found = Partial<Record<(typeof AMOUNTS)[number], number | undefined>> & Pick<Cited, "at" | "others">;
+interface Found extends Partial<Record<(typeof AMOUNTS)[number], number | undefined>> {
+  readonly at: number;
+  readonly others: readonly Pick<Said, "source" | "price" | "low" | "high">[];
+}
 
 /** The cited figures that are not what was found, a sentence each. */
 function differencesOf(cited: Cited, found: Found): string[] {
@@ -135,9 +143,14 @@ function differencesOf(cited: Cited, found: Found): string[] {
       const said = cited[name];
       return said !== undefined && differs(said, found[name]) && tell(`the ${name}`, said, found[name]);
     }),
-    ...others.map(({ source: from, price }) => {
-      const is = found.others?.find((one) => one.source === from)?.price;
-      return differs(price, is, QUOTE_TOLERANCE) && tell(`the price of ${from}`, price, is);
+    ...others.map(({ source: from, price, range: bounds }) => {
+      const is = found.others.find((one) => one.source === from);
+      if (bounds === undefined)
+        return differs(price, is?.price, QUOTE_TOLERANCE) && tell(`the price of ${from}`, price, is?.price);
+      // A range may say less than the source does. An end near the source's price is that price.
+      const [low, high, slack] = [bounds[0], bounds[1] ?? Infinity, 1 - AGREEING - QUOTE_TOLERANCE];
+      const holds = is !== undefined && is.low >= low * slack && is.high * slack <= high;
+      return !holds && `At block ${cited.block} ${from} does not bound the price by ${low} and ${high}.`;
     }),
   ]);
 }
@@ -150,26 +163,28 @@ function isRecalled({ asset, sources, lentFeed }: Evidence, cited: Cited, watche
   const isSameBacking =
     (cited.backing ?? cited.escrow) === undefined || backingOf(sources) === backingOf(own);
   if (seen?.block !== cited.block || !isSameBacking || lentFeed !== watcher.survey.lentFeed) return false;
-  return differencesOf(cited, { ...seen, others: [...(seen.others ?? [])] }).length === 0;
+  const others = (seen.others ?? []).map((one) => ({ ...one, low: lowOf(one), high: highOf(one) }));
+  return differencesOf(cited, { ...seen, others }).length === 0;
 }
 
+/** The cited readings that a node cannot confirm from its own. */
+const unrecalledOf = (evidence: Evidence, watcher?: Watcher): readonly Cited[] =>
+  evidence.readings.filter((one) => watcher === undefined || !isRecalled(evidence, one, watcher));
+
 /** Surveys the pool for the sources that the evidence names, as they were at its last block. */
-export async function surveyOf(evidence: Evidence, deps: WatchDeps): Promise<Survey> {
-  const { pool, asset, sources, lentFeed, uniswapV4, readings } = evidence;
+export async function surveyOf(evidence: Evidence, deps: WatchDeps, known?: Survey): Promise<Survey> {
+  const { pool, asset, sources, lentFeed, uniswapV4, readings, thresholds } = evidence;
   const last = await pastBlock(deps.rpc, BigInt(readings.at(-1)?.block ?? 0), deps.signal);
-  const sourcesOf = (one: Hex) => {
-    if (one !== asset) return { feeds: [], exchanges: [] };
-    // The feed that stood in for a second price may be the pool's own again.
-    return { ...sources, reference: sources.feeds[0] };
-  };
   const plan = {
     pool,
     uniswapV4,
-    sourcesOf,
+    named: () => [asset],
+    sourcesOf: (one: Hex) => (one === asset ? sources : { feeds: [], exchanges: [] }),
     lentFeedOf: () => lentFeed,
-    minDepthOf: () => THRESHOLDS.minDepthUsd,
+    minDepthOf: () => thresholds.minDepthUsd ?? THRESHOLDS.minDepthUsd,
   };
-  return surveyPool(plan, pin(last, deps));
+  const isKnown = known !== undefined && known.lentFeed === lentFeed;
+  return isKnown ? withSources(known, plan, asset, pin(last, deps)) : surveyPool(plan, pin(last, deps));
 }
 
 /**
@@ -182,11 +197,9 @@ export async function checkReadings(
   watcher?: Watcher,
 ): Promise<string[]> {
   const { rpc, signal } = deps;
-  const unknown = evidence.readings.filter(
-    (one) => watcher === undefined || !isRecalled(evidence, one, watcher),
-  );
+  const unknown = unrecalledOf(evidence, watcher);
   if (unknown.length === 0) return [];
-  const survey = await surveyOf(evidence, deps);
+  const survey = await surveyOf(evidence, deps, watcher?.survey);
   const floor = survey.assets.find(({ asset }) => asset === evidence.asset)?.floor;
   const head = await rpc.head(signal);
   const past = new Past(rpc, head, pin(head, deps));
@@ -195,18 +208,31 @@ export async function checkReadings(
     if (block.hash !== cited.hash) return [`Block ${cited.block} is ${block.hash}, not ${cited.hash}.`];
     const figures = (await look(survey, block, past.at(block.number))).figures.get(evidence.asset);
     if (figures === undefined) return [`The pool ${evidence.pool} does not list ${evidence.asset}.`];
-    return differencesOf(cited, { ...foundIn(figures), floor, at: Number(block.timestamp) });
+    const found = { ...figures, backing: figures.backing.value, others: figures.sources };
+    return differencesOf(cited, { ...found, floor, at: Number(block.timestamp) });
   };
   return (await Promise.all(unknown.map(check))).flat();
 }
 
-const foundIn = ({ price, supply, escrow, backing, feeds, reference, quotes }: Figures) => ({
-  price,
-  supply,
-  escrow,
-  backing: backing.value,
-  others: [
-    ...[...feeds, ...(reference ? [reference] : [])].map((one) => ({ ...one, price: one.value })),
-    ...quotes,
-  ],
-});
+/** Honest evidence of ten readings takes fewer requests than this. */
+const MOST_REQUESTS = 64;
+
+/** Endpoints for checking a peer's evidence: one request at a time, and few in all, so that the node's own work does not wait. */
+export function rationed(rpc: WatchDeps["rpc"]): WatchDeps["rpc"] {
+  let [left, last]: [number, Promise<unknown>] = [MOST_REQUESTS, Promise.resolve()];
+  const inTurn =
+    <Args extends unknown[], Answer>(request: (...args: Args) => Promise<Answer>) =>
+    (...args: Args): Promise<Answer> => {
+      if (left-- <= 0)
+        return Promise.reject(new Error(`Its evidence takes more than ${MOST_REQUESTS} requests to check.`));
+      const answer = last.then(() => request(...args));
+      last = answer.catch(() => undefined);
+      return answer;
+    };
+  return {
+    send: inTurn(rpc.send.bind(rpc)),
+    head: inTurn(rpc.head.bind(rpc)),
+    block: inTurn(rpc.block.bind(rpc)),
+    call: inTurn(rpc.call.bind(rpc)),
+  };
+}

@@ -2,11 +2,12 @@ import type { PoolConfig } from "../config.ts";
 import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
+import type { Call } from "../market/views.ts";
 import { openCurve } from "../pool/curve.ts";
-import { ETHER, openUniswap } from "../pool/uniswap.ts";
+import { ETHER, openUniswap, priceAfterSale } from "../pool/uniswap.ts";
 import type { Window } from "../pool/window.ts";
-import { addressAt, callOf, gaugeOf, toAddress, wordsAt } from "./gauge.ts";
-import type { Gauge } from "./gauge.ts";
+import { addressAt, callOf, toAddress, wordsAt } from "./gauge.ts";
+import type { Answers, Gauge } from "./gauge.ts";
 
 /** An asset of the lending pool, as it was when the pool was surveyed. */
 export interface Token {
@@ -17,6 +18,15 @@ export interface Token {
   readonly isEther: boolean;
 }
 
+/** One direction of an exchange pool. Amounts are whole tokens, and prices count in the other token. */
+export interface Side {
+  readonly calls: readonly Call[];
+  /** The price after a sale, if the liquidity at the present price went on; 0 without any. */
+  readonly after: (answers: Answers, amount: number) => number;
+  /** The same from the positions themselves; 0 if it is under `lowest`. Undefined where `after` is exact. */
+  readonly walk?: (amount: number, lowest: number, at: PinnedReader) => Promise<number>;
+}
+
 /** What one exchange pool says of one asset. Amounts are whole tokens. */
 export interface Quote {
   readonly source: Hex;
@@ -24,8 +34,8 @@ export interface Quote {
   readonly paidIn: Hex;
   /** What one token brings of the other. */
   readonly ratio: Gauge;
-  /** What it has at this block of the asset, and of the other: little once its liquidity has left. */
-  readonly holds: readonly [Gauge, Gauge];
+  /** Its buyers of the asset, and its buyers of the other token. */
+  readonly sides: readonly [Side, Side];
   /** What it would have bought for most of the window, down to 2 % under this ratio. */
   readonly standing: (ratio: number, window: Window, at: PinnedReader) => Promise<number>;
 }
@@ -36,24 +46,25 @@ interface Pair {
   readonly places: readonly [number, number];
 }
 
-type Gauges = Pick<Quote, "ratio" | "holds">;
-type Venue = readonly [coins: readonly (Hex | null)[], gaugesOf: (pair: Pair) => Gauges];
+type Gauges = Pick<Quote, "ratio" | "sides">;
+type Venue = readonly [coins: readonly (Hex | null)[], gaugesOf: (pair: Pair) => Gauges | Promise<Gauges>];
 
 export interface Exchanges {
   readonly tokens: readonly Token[];
   readonly uniswapV4: PoolConfig["uniswapV4"];
-  readonly minDepthUsd: number;
+  /** The sale that shows whether there is liquidity at a price. */
+  readonly saleUsd: number;
 }
 
 /** Null where the source is no exchange pool that trades the asset for another one of the lending pool. */
 export async function openQuote(
   source: Hex,
   sold: Token,
-  { tokens, uniswapV4, minDepthUsd }: Exchanges,
+  { tokens, uniswapV4, saleUsd }: Exchanges,
   at: PinnedReader,
 ): Promise<Quote | null> {
   const venue = isHex(source, 20)
-    ? ((await asCurve(source, minDepthUsd, at)) ?? (await asV3(source, at)))
+    ? ((await asCurve(source, saleUsd, at)) ?? (await asV3(source, at)))
     : await asV4(source, uniswapV4, at);
   const [coins, gaugesOf] = venue;
   const placeOf = ({ asset, isEther }: Token) =>
@@ -64,7 +75,7 @@ export async function openQuote(
   return {
     source,
     paidIn: paid.asset,
-    ...gaugesOf({ tokens: [sold, paid], places }),
+    ...(await gaugesOf({ tokens: [sold, paid], places })),
     standing: async (ratio, window, now) => {
       const exchange =
         (isHex(source, 20) ? await openCurve(source, window, now) : null) ??
@@ -80,31 +91,44 @@ const MOST_COINS = 8;
 const QUOTE_USD = 100;
 
 /** Pools of Curve number their coins with one type or the other, and not always with the same one in both functions. */
-async function asCurve(pool: Hex, minDepthUsd: number, at: PinnedReader): Promise<Venue | null> {
+async function asCurve(pool: Hex, saleUsd: number, at: PinnedReader): Promise<Venue | null> {
   const coinAt = async (place: bigint) =>
     (await addressAt(callOf(pool, "coins(uint256)", place), at)) ??
     (await addressAt(callOf(pool, "coins(int128)", place), at));
   const coins = await Promise.all(Array.from({ length: MOST_COINS }, (_, place) => coinAt(BigInt(place))));
   if (coins[0] === null) return null;
-  const gaugesOf = ({ tokens: [sold, paid], places: [i, j] }: Pair): Gauges => {
-    /** What a sale of so many whole tokens brings, divided by `per`. */
-    const sale = (from: Token, to: Token, tokens: number, per: number): Gauge => {
-      const amount = BigInt(Math.ceil(tokens * from.unit) || 0);
-      const args = (from === sold ? [i, j] : [j, i]).map(BigInt);
-      const calls = ["int128,int128", "uint256,uint256"].map((places) =>
-        callOf(pool, `get_dy(${places},uint256)`, ...args, amount),
-      );
+  const gaugesOf = async ({ tokens: [sold, paid], places: [i, j] }: Pair): Promise<Gauges> => {
+    const callsOf = (from: Token, tokens: number, types: readonly string[]) => {
+      const args = [...(from === sold ? [i, j] : [j, i]), Math.ceil(tokens * from.unit) || 0].map(BigInt);
+      return types.map((type) => callOf(pool, `get_dy(${type},${type},uint256)`, ...args));
+    };
+    const both = ["int128", "uint256"];
+    const trials = await Promise.all(
+      callsOf(paid, QUOTE_USD / paid.price, both).map((one) => wordsAt(one, at)),
+    );
+    const known = both.filter((_, place) => trials[place]?.length !== 0);
+    /** What a sale brings, in whole tokens. */
+    const sale = (from: Token, to: Token, tokens: number): Gauge => {
+      const calls = callsOf(from, tokens, known.length > 0 ? known : both);
       return {
         calls,
-        read: (answers) =>
-          (calls.map((call) => answers(call)).find((one) => one >= 0) ?? NaN) / to.unit / per,
+        read: (answers) => (calls.map((call) => answers(call)).find((one) => one >= 0) ?? NaN) / to.unit,
+      };
+    };
+    const sideOf = (from: Token, to: Token): Side => {
+      const tokens = saleUsd / from.price;
+      const [less, more] = [sale(from, to, 0.99 * tokens), sale(from, to, tokens)];
+      return {
+        calls: [...less.calls, ...more.calls],
+        after: (answers) => Math.max(0, (more.read(answers) - less.read(answers)) / (0.01 * tokens)) || 0,
       };
     };
     // A power of ten, so that members who surveyed at other prices ask for the same.
     const small = 10 ** Math.ceil(Math.log10(QUOTE_USD / sold.price));
+    const { calls, read } = sale(sold, paid, small);
     return {
-      ratio: sale(sold, paid, small, small),
-      holds: [sale(paid, sold, minDepthUsd / paid.price, 1), sale(sold, paid, minDepthUsd / sold.price, 1)],
+      ratio: { calls, read: (answers) => read(answers) / small },
+      sides: [sideOf(sold, paid), sideOf(paid, sold)],
     };
   };
   return [coins, gaugesOf];
@@ -112,25 +136,38 @@ async function asCurve(pool: Hex, minDepthUsd: number, at: PinnedReader): Promis
 
 const Q96 = 2 ** 96;
 
-/** `root` reads the square root of what a unit of the first token costs in units of the second. */
-const ratioBy = (root: Gauge, { tokens: [sold, paid], places: [place] }: Pair): Gauge => ({
-  calls: root.calls,
-  read: (answers) => (root.read(answers) ** (place === 0 ? 2 : -2) * sold.unit) / paid.unit,
-});
+/** `slot` answers the square root of what a unit of the first token costs in units of the second. */
+function uniswapGauges(
+  pool: Hex,
+  v4: Exchanges["uniswapV4"],
+  [slot, liquidity]: readonly [Call, Call],
+  { tokens: [sold, paid], places: [soldPlace, paidPlace] }: Pair,
+): Gauges {
+  const rootOf = (answers: Answers, place: number) => (answers(slot) / Q96) ** (place === 0 ? 1 : -1);
+  const sideOf = (from: Token, to: Token, place: number): Side => {
+    const scale = from.unit / to.unit;
+    return {
+      calls: [slot, liquidity],
+      after: (answers, amount) =>
+        (1 / rootOf(answers, place) + (amount * from.unit) / answers(liquidity)) ** -2 * scale || 0,
+      walk: async (amount, lowest, at) => {
+        const sale = { sold: place, amount: amount * from.unit, lowest: lowest / scale };
+        return (await priceAfterSale(pool, v4, sale, at)) * scale;
+      },
+    };
+  };
+  return {
+    ratio: { calls: [slot], read: (answers) => (rootOf(answers, soldPlace) ** 2 * sold.unit) / paid.unit },
+    sides: [sideOf(sold, paid, soldPlace), sideOf(paid, sold, paidPlace)],
+  };
+}
 
 async function asV3(pool: Hex, at: PinnedReader): Promise<Venue> {
   const coins = await Promise.all(["token0()", "token1()"].map((name) => addressAt(callOf(pool, name), at)));
-  const balanceOf = ({ asset, unit }: Token) => gaugeOf(callOf(asset, "balanceOf(address)", pool), unit);
-  return [
-    coins,
-    (pair) => ({
-      ratio: ratioBy(gaugeOf(callOf(pool, "slot0()"), Q96), pair),
-      holds: [balanceOf(pair.tokens[0]), balanceOf(pair.tokens[1])],
-    }),
-  ];
+  const calls = [callOf(pool, "slot0()"), callOf(pool, "liquidity()")] as const;
+  return [coins, (pair) => uniswapGauges(pool, undefined, calls, pair)];
 }
 
-/** A pool of version 4 has no balances of its own: the liquidity at its price stands for them. */
 async function asV4(id: Hex, v4: Exchanges["uniswapV4"], at: PinnedReader): Promise<Venue> {
   // PositionManager keeps the keys of pools under the first 25 bytes of their ids.
   const key = (BigInt(id) >> 56n) << 56n;
@@ -138,16 +175,5 @@ async function asV4(id: Hex, v4: Exchanges["uniswapV4"], at: PinnedReader): Prom
     v4 === undefined ? [] : await wordsAt(callOf(v4.positionManager, "poolKeys(bytes25)", key), at);
   const coins = words.slice(0, 2).map((word) => (word === 0n ? ETHER : toAddress(word)));
   const ask = (name: string) => callOf(v4?.stateView ?? "0x", `${name}(bytes32)`, id);
-  const [root, liquidity] = [gaugeOf(ask("getSlot0"), Q96), ask("getLiquidity")];
-  const reserveOf = ({ unit }: Token, place: number): Gauge => ({
-    calls: [liquidity, ...root.calls],
-    read: (answers) => (answers(liquidity) * root.read(answers) ** (place === 0 ? -1 : 1)) / unit,
-  });
-  return [
-    coins,
-    (pair) => ({
-      ratio: ratioBy(root, pair),
-      holds: [reserveOf(pair.tokens[0], pair.places[0]), reserveOf(pair.tokens[1], pair.places[1])],
-    }),
-  ];
+  return [coins, (pair) => uniswapGauges(id, v4, [ask("getSlot0"), ask("getLiquidity")], pair)];
 }

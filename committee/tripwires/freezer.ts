@@ -3,15 +3,16 @@ import type { Hex } from "../lib/hex.ts";
 import { addressOfKey } from "../lib/keys.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
-import { readGuardian } from "../operator/orders/guardian.ts";
-import type { GuardianView, OrderContracts } from "../operator/orders/guardian.ts";
-import { reasonHashOf, RUNGS, signOrder } from "../operator/orders/order.ts";
+import type { OrderContracts } from "../operator/orders/guardian.ts";
+import { signOrder } from "../operator/orders/order.ts";
 import type { Order } from "../operator/orders/order.ts";
 import { faultOfSignature, missingOf } from "../operator/orders/send.ts";
 import { faultsOfMember } from "../operator/orders/sign.ts";
 import { faultsOf, faultsOfDomain } from "../operator/orders/terms.ts";
 import type { NodeDeps } from "../parts.ts";
-import { checkReadings, evidenceIn, reasonOf, tripOf } from "./evidence.ts";
+import { checkReadings, evidenceIn, rationed, reasonOf, tripOf } from "./evidence.ts";
+import { findMarket, freezeOrder, isFrozen, LONGEST_VALID_SECONDS } from "./freeze-order.ts";
+import type { MarketView } from "./freeze-order.ts";
 import { Job } from "./job.ts";
 import { marketsOf } from "./plans.ts";
 import { sendInTurn } from "./send.ts";
@@ -28,18 +29,22 @@ export interface FreezerDeps extends SendDeps, Pick<NodeDeps, "reportKey" | "met
 /** The rules in the mode `act` that trip on one asset; the first is the one that this member proposes. */
 export type Findings = readonly [Finding, ...Finding[]];
 
-/** What has come of a trip so far. */
-export interface Outcome {
-  readonly kind: "signed" | "frozen" | "refused";
-  readonly sentence: string;
-  /** At which the market is frozen. */
-  readonly block?: Block;
+/** A market, and the block at which it was found frozen. */
+export interface Frozen {
+  readonly marketId: Hex;
+  readonly block: Pick<Block, "number" | "hash" | "timestamp">;
 }
 
-/** A rule orders this rung, and never a higher one. */
-const RUNG = "freeze";
-/** Signatures on a trip that has passed should not lie about for long. */
-const LONGEST_VALID_SECONDS = 600;
+/** What has come of a trip so far. */
+export interface Outcome {
+  readonly kind: "signed" | "frozen" | "refused" | "lifted" | "reorganised";
+  readonly sentence: string;
+  /** Where the freeze is news. */
+  readonly frozen?: Frozen;
+}
+
+/** Of one peer: the proposal that it had before the block, and the one that replaces it. */
+const CHECKS_A_BLOCK = 2;
 
 interface Case {
   readonly findings: Findings;
@@ -49,51 +54,27 @@ interface Case {
   readonly roster: Roster;
 }
 
-type MarketView = GuardianView & { readonly marketId: Hex };
-
-const validUntilOf = (at: number, { validity }: GuardianView): bigint =>
-  BigInt(at + Math.min(LONGEST_VALID_SECONDS, Math.floor(Number(validity) / 2)));
-
-/** An order to freeze on evidence whose last block has this time. */
-const freezeOrder = (view: MarketView, at: number, reason: string): Order => ({
-  marketId: view.marketId,
-  rung: RUNG,
-  from: view.current,
-  nonce: view.nonce,
-  validUntil: validUntilOf(at, view),
-  committeeDigest: view.committeeDigest,
-  reasonHash: reasonHashOf(reason),
-});
-
-const isFrozen = ({ current }: GuardianView): boolean => RUNGS.indexOf(current) >= RUNGS.indexOf(RUNG);
-
-/** The first of these markets that is frozen or takes an order to freeze; else why none does. */
-export async function findMarket(
-  marketIds: readonly Hex[],
-  deps: Pick<FreezerDeps, "rpc" | "contracts" | "signal">,
-): Promise<MarketView | string> {
-  const faults: string[] = [];
-  for (const marketId of marketIds) {
-    const view = {
-      ...(await readGuardian({ marketId, rung: RUNG }, { ...deps, say: () => undefined })),
-      marketId,
-    };
-    const own = faultsOf(freezeOrder(view, Number(view.block.timestamp), ""), view);
-    if (isFrozen(view) || own.length === 0) return view;
-    faults.push(own.join(" "));
-  }
-  return faults[0] ?? "The oracle lists no market of this asset, so the guardian cannot freeze it.";
-}
-
-/** Gets one asset frozen. It signs only while a rule trips on this node's own readings, whatever its peers say. */
+/**
+ * Gets one asset frozen. It signs only while a rule trips on this node's own readings, whatever its peers say.
+ *
+ * - W6 Rules never spend the last order that people have.
+ * - W7 Nothing that a peer says is waited for before an order is signed or sent.
+ */
 export class Freezer {
   readonly #deps: FreezerDeps;
-  /** The guardian is read, and each peer's proposal checked, once a block at most. */
-  #turn: { readonly hash: Hex; readonly view: MarketView | string; readonly checked: Set<number> } | null =
-    null;
+  /** The guardian is read, and a proposal checked, once a block at most. */
+  #turn: {
+    readonly hash: Hex;
+    readonly view: MarketView | string;
+    readonly checked: Map<number, readonly Hex[]>;
+  } | null = null;
   readonly #job = new Job(() => this.#work());
   #case: Case | null = null;
+  /** By peer: the checks that wait for the endpoints. */
+  readonly #checking = new Map<number, Promise<void>>();
   #repeatedAt = -Infinity;
+  /** The last block up to which a peer's pending transaction is waited for. */
+  #awaited: bigint | null = null;
   #sending: Promise<void> | null = null;
   #failure: string | null = null;
 
@@ -107,11 +88,14 @@ export class Freezer {
     const at = last?.[0].trip.evidence.at(-1)?.at ?? 0;
     const isOver = last === undefined || Number(head.timestamp) - at > LONGEST_VALID_SECONDS;
     this.#case = isOver ? null : { findings: last, isTripped: findings !== undefined, head, roster };
-    if (!isOver) this.#job.ask();
+    if (isOver) this.#awaited = null;
+    else this.#job.ask();
   }
 
   /** Resolves when nothing is being signed or sent. */
   async idle(): Promise<void> {
+    await this.#job.done;
+    await Promise.all(this.#checking.values());
     await this.#job.done;
     await this.#sending;
   }
@@ -122,8 +106,8 @@ export class Freezer {
     const failed = (error: unknown): Outcome => ({ kind: "refused", sentence: messageOf(error) });
     const outcome = await this.#act(now).catch(failed);
     if (outcome === null || signal.aborted) return;
-    if (outcome.kind === "frozen") this.#case = null;
-    for (const finding of now.findings) onOutcome(finding, outcome);
+    if (outcome.kind === "frozen") [this.#case, this.#awaited] = [null, null];
+    onOutcome(now.findings[0], outcome);
   }
 
   async #act({ findings, isTripped, head, roster }: Case): Promise<Outcome | null> {
@@ -131,7 +115,7 @@ export class Freezer {
     const { member, reportKey, book } = this.#deps;
     if (this.#turn?.hash !== head.hash) {
       const ids = marketsOf(roster.markets, watcher.plan.pool, asset).map(({ id }) => id);
-      this.#turn = { hash: head.hash, view: await findMarket(ids, this.#deps), checked: new Set([member]) };
+      this.#turn = { hash: head.hash, view: await findMarket(ids, this.#deps), checked: new Map() };
     }
     const { view, checked } = this.#turn;
     if (typeof view === "string") return { kind: "refused", sentence: view };
@@ -139,18 +123,24 @@ export class Freezer {
       return {
         kind: "frozen",
         sentence: `The market is frozen at block ${view.block.number}.`,
-        block: view.block,
+        frozen: view,
       };
     if (!isTripped) return null;
     const [fault] = faultsOfMember(member, addressOfKey(reportKey), view);
     if (fault !== undefined) return { kind: "refused", sentence: fault };
     await this.#propose(findings[0], view);
-    const unsigned = [...book.proposalsOf(view.marketId)].filter(
-      ([peer, proposal]) => !checked.has(peer) && !book.hasSigned(peer, proposal),
-    );
-    for (const [peer] of unsigned) checked.add(peer);
-    await Promise.all(unsigned.map(([peer, proposal]) => this.#signIfTrue(peer, proposal, findings, view)));
     this.#sendIfSigned(view, roster);
+    for (const [peer, proposal] of book.proposalsOf(view.marketId)) {
+      const digests = checked.get(peer) ?? [];
+      const isDone = digests.includes(proposal.digest) || digests.length >= CHECKS_A_BLOCK;
+      if (peer === member || isDone || this.#checking.has(peer) || book.hasSigned(peer, proposal)) continue;
+      checked.set(peer, [...digests, proposal.digest]);
+      const check = this.#signIfTrue(peer, proposal, findings, view).finally(() => {
+        this.#checking.delete(peer);
+        if (!this.#deps.signal.aborted) this.#job.ask();
+      });
+      this.#checking.set(peer, check);
+    }
     if (this.#failure !== null) return { kind: "refused", sentence: this.#failure };
     return {
       kind: "signed",
@@ -192,17 +182,17 @@ export class Freezer {
   /** A peer may be a block apart, so its evidence differs. It is signed if it is true on this node's own endpoints. */
   async #signIfTrue(peer: number, proposal: Proposal, findings: Findings, view: MarketView): Promise<void> {
     const { member, book, contracts, reportKey, log, metrics, signal } = this.#deps;
-    const faults = await this.#faultsOf(proposal, findings, view).catch((error: unknown) => {
-      signal.throwIfAborted();
-      return [messageOf(error)];
-    });
     const { marketId, reasonHash } = proposal.order;
-    if (faults.length > 0) {
-      const fields = { event: "tripwire.declined", marketId, peer, reason: faults.join(" ") };
-      log.info(fields, "A peer's order is not signed at this block.");
+    try {
+      const faults = await this.#faultsOf(proposal, findings, view);
+      if (faults.length > 0) throw new Error(faults.join(" "));
+      if (this.#case?.isTripped !== true) return;
+      book.sign(peer, proposal, await signOrder(contracts, proposal.order, member, reportKey, signal));
+    } catch (error) {
+      const fields = { event: "tripwire.declined", marketId, peer, reason: messageOf(error) };
+      if (!signal.aborted) log.info(fields, "A peer's order is not signed at this block.");
       return;
     }
-    book.sign(peer, proposal, await signOrder(contracts, proposal.order, member, reportKey, signal));
     metrics.count("breakwater_tripwire_orders_total", { step: "confirmed" });
     log.info(
       { event: "tripwire.confirmed", marketId, peer, reasonHash },
@@ -220,6 +210,9 @@ export class Freezer {
     const evidence = evidenceIn(reason);
     if (evidence?.pool !== watcher.plan.pool || evidence.asset !== asset || tripOf(evidence) === null)
       return ["Its reason is no evidence against this asset."];
+    // Padding would make the transaction too large to send.
+    if (/\s/.test(reason) || reason.length > 2 * JSON.stringify(evidence).length)
+      return ["Its reason is padded."];
     if (findings.every(({ rule }) => rule !== evidence.tripwire))
       return [`The rule ${evidence.tripwire} does not ask for a freeze on this node.`];
     const due = freezeOrder(view, evidence.readings.at(-1)?.at ?? 0, reason);
@@ -228,13 +221,17 @@ export class Freezer {
     const faults = [...faultsOfDomain("It", domain, contracts), ...faultsOf(order, view)];
     return faults.length > 0
       ? faults
-      : checkReadings(evidence, { rpc, multicall: contracts.multicall, signal }, watcher);
+      : checkReadings(evidence, { rpc: rationed(rpc), multicall: contracts.multicall, signal }, watcher);
   }
 
   #sendIfSigned(view: MarketView, roster: Roster): void {
     const { member, book, contracts, dryRun, signal } = this.#deps;
     if (this.#sending !== null || dryRun) return;
-    for (const proposal of book.proposalsOf(view.marketId).values()) {
+    // A faulty member may propose an order that expires before it is mined.
+    const proposals = [...book.proposalsOf(view.marketId).values()].sort((a, b) =>
+      Number(b.order.validUntil - a.order.validUntil),
+    );
+    for (const proposal of proposals) {
       const all = book.signaturesOf(proposal);
       const isOwn = all.some((one) => one.member === member);
       if (!isOwn || all.length < view.signers || faultsOf(proposal.order, view).length > 0) continue;
@@ -243,10 +240,20 @@ export class Freezer {
       );
       if (missingOf(signatures, view).length > 0) continue;
       const end = (failure: string | null) => {
-        [this.#sending, this.#failure] = [null, signal.aborted ? null : failure];
+        // While it waited for its turn, the market may have been frozen and opened, and need a new order.
+        const now = this.#turn?.view;
+        const isOutdated = typeof now === "object" && now.nonce !== view.nonce;
+        [this.#sending, this.#failure] = [null, signal.aborted || isOutdated ? null : failure];
+        if (isOutdated && !signal.aborted) this.#job.ask();
       };
-      this.#sending = sendInTurn(proposal, signatures, roster, this.#deps).then(
+      const trustsPending = this.#awaited === null || view.block.number <= this.#awaited;
+      this.#sending = sendInTurn(proposal, signatures, roster, {
+        ...this.#deps,
+        block: view.block.number,
+        trustsPending,
+      }).then(
         () => {
+          this.#awaited ??= view.block.number + 1n;
           end(null);
         },
         (error: unknown) => {

@@ -1,79 +1,118 @@
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Quote, Side } from "./exchanges.ts";
 import { ask } from "./gauge.ts";
 import type { Answers, FeedGauge, Gauge } from "./gauge.ts";
+import { agree, AGREEING } from "./sources.ts";
+import type { Said } from "./sources.ts";
+import { saleUsdOf } from "./survey.ts";
 import type { Survey, Watched } from "./survey.ts";
-
-/** What a feed said, and how many seconds before the block. */
-interface Said {
-  readonly source: Hex;
-  readonly value: number;
-  readonly age: number;
-}
-
-/** What an exchange pool paid, and what it held, both in USD at the lending pool's prices. */
-interface Paid {
-  readonly source: Hex;
-  readonly paidIn: Hex;
-  readonly ratio: number;
-  readonly price: number;
-  readonly holdsUsd: number;
-}
 
 /** All that a block says of one asset, before anybody decides what counts. NaN is unknown. */
 export interface Figures {
   readonly price: number;
-  readonly feeds: readonly Said[];
-  readonly reference: Said | undefined;
-  readonly quotes: readonly Paid[];
+  readonly sources: readonly Said[];
   readonly supply: number;
-  readonly backing: Omit<Said, "source">;
+  readonly backing: { readonly value: number; readonly age: number };
   readonly escrow: number;
 }
 
 export interface Look {
+  readonly block: Block;
   /** Whether the sequencer is down, has just come back, or does not say: feeds may be behind then. */
   readonly isSettling: boolean;
   readonly figures: ReadonlyMap<Hex, Figures>;
 }
 
-/** Reads every asset of a pool at one block. */
-export async function look(survey: Survey, { timestamp }: Block, at: PinnedReader): Promise<Look> {
+/** Whether an exchange pool's positions are worth reading. */
+export type Matters = (asset: Hex, source: Hex) => boolean;
+
+/** Reads every asset of a pool at one block. That is one request, unless an exchange pool is thin at its price or sources disagree. */
+export async function look(
+  survey: Survey,
+  block: Block,
+  at: PinnedReader,
+  matters: Matters = () => true,
+): Promise<Look> {
   const { assets, sequencer, plan } = survey;
-  const [answers, now] = [await ask(survey.requests, at), Number(timestamp)];
+  const [answers, now] = [await ask(survey.requests, at), Number(block.timestamp)];
   const prices = new Map(assets.map(({ asset, price }) => [asset, price.read(answers) || NaN]));
-  const figures = new Map(assets.map((one) => [one.asset, figuresOf(one, prices, answers, now)]));
-  if (sequencer === undefined) return { isSettling: false, figures };
+  const figuresOf = async (watched: Watched): Promise<[Hex, Figures]> => {
+    const { asset, quotes } = watched;
+    const read = readOwn(watched, answers, now);
+    const marketOf = (quote: Quote): Market => {
+      const paidPrice = prices.get(quote.paidIn) ?? NaN;
+      return { price: read.price, paidPrice, saleUsd: saleUsdOf(plan, asset) };
+    };
+    const estimates = quotes.map((quote) => estimate(quote, marketOf(quote), answers));
+    const isCalm = [...read.sources, ...estimates].every(
+      ({ price, kind }) => kind === "stand-in" || !(price > 0) || agree(price, read.price),
+    );
+    const exact = quotes.map(async (quote, i) => {
+      const said = estimates[i] as Said;
+      const isPlain = isCalm && agree(said.low, said.price) && said.high <= said.price / (1 - AGREEING);
+      return isPlain || !matters(asset, said.source) ? said : walked(said, quote, marketOf(quote), at);
+    });
+    return [asset, { ...read, sources: [...read.sources, ...(await Promise.all(exact))] }];
+  };
+  const figures = new Map(await Promise.all(assets.map(figuresOf)));
+  if (sequencer === undefined) return { block, isSettling: false, figures };
   const [isUp, since] = [answers(sequencer, 1) === 0, answers(sequencer, 2)];
-  return { isSettling: !(isUp && since > 0 && now - since > (plan.sequencer?.graceSeconds ?? 0)), figures };
+  const isSettled = isUp && since > 0 && now - since > (plan.sequencer?.graceSeconds ?? 0);
+  return { block, isSettling: !isSettled, figures };
 }
 
-function figuresOf(
-  watched: Watched,
-  prices: ReadonlyMap<Hex, number>,
-  answers: Answers,
-  now: number,
-): Figures {
-  const price = prices.get(watched.asset) ?? NaN;
+/** All but the exchange pools. */
+function readOwn(watched: Watched, answers: Answers, now: number): Figures {
+  const { feeds, reference, backing } = watched;
   const valueOf = (gauge: Gauge | undefined) => gauge?.read(answers) ?? NaN;
   const ageOf = (gauge: Gauge | FeedGauge | undefined) =>
     gauge !== undefined && "updatedAt" in gauge ? now - gauge.updatedAt(answers) : 0;
-  const said = (feed: FeedGauge): Said => ({
-    source: feed.source,
-    value: valueOf(feed) || NaN,
-    age: ageOf(feed),
-  });
+  const saidBy = (feed: FeedGauge, kind: Said["kind"]): Said => {
+    const price = valueOf(feed) || NaN;
+    return { source: feed.source, kind, price, low: price, high: price, age: ageOf(feed) };
+  };
   return {
-    price,
-    feeds: watched.feeds.map(said),
-    reference: watched.reference && said(watched.reference),
-    quotes: watched.quotes.map(({ source, paidIn, ratio: gauge, holds: [own, other] }) => {
-      const [ratio, paidPrice] = [valueOf(gauge) || NaN, prices.get(paidIn) ?? NaN];
-      const holdsUsd = (valueOf(own) * price || 0) + (valueOf(other) * paidPrice || 0);
-      return { source, paidIn, ratio, price: ratio * paidPrice, holdsUsd };
-    }),
+    price: valueOf(watched.price) || NaN,
+    sources: [
+      ...feeds.map((feed) => saidBy(feed, "feed")),
+      ...(reference ? [saidBy(reference, "stand-in")] : []),
+    ],
     supply: valueOf(watched.supply),
-    backing: { value: valueOf(watched.backing), age: ageOf(watched.backing) },
+    backing: { value: valueOf(backing), age: ageOf(backing) },
     escrow: valueOf(watched.escrow),
   };
+}
+
+/** The lending pool's prices of both tokens of an exchange pool, and the sale that tries its liquidity. USD. */
+type Market = Readonly<Record<"price" | "paidPrice" | "saleUsd", number>>;
+
+function estimate({ source, paidIn, ratio, sides }: Quote, market: Market, answers: Answers): Said {
+  const { price, paidPrice, saleUsd } = market;
+  return {
+    source,
+    kind: "exchange",
+    paidIn,
+    age: 0,
+    price: ratio.read(answers) * paidPrice || NaN,
+    low: sides[0].after(answers, saleUsd / price) * paidPrice,
+    high: paidPrice / sides[1].after(answers, saleUsd / paidPrice),
+  };
+}
+
+/** A walk ends at this share of the exchange's price or the lending pool's, whichever is lower. */
+const FARTHEST = 0.5;
+
+/** The liquidity at a price says little: a position of a few dollars, one tick wide, has as much as a deep pool. */
+async function walked(said: Said, { sides }: Quote, market: Market, at: PinnedReader): Promise<Said> {
+  const { price, paidPrice, saleUsd } = market;
+  const [sell, buy] = [sides[0].walk, sides[1].walk];
+  if (sell === undefined || buy === undefined || !(said.price * price > 0)) return said;
+  const after = async (walk: NonNullable<Side["walk"]>, amount: number, now: number, own: number) =>
+    (await walk(amount, now * (1 - AGREEING), at)) || walk(amount, FARTHEST * Math.min(now, own), at);
+  const [bid, inverse] = await Promise.all([
+    after(sell, saleUsd / price, said.price / paidPrice, price / paidPrice),
+    after(buy, saleUsd / paidPrice, paidPrice / said.price, paidPrice / price),
+  ]);
+  return { ...said, low: bid * paidPrice, high: paidPrice / inverse };
 }

@@ -21,8 +21,10 @@ export interface TripwireConfig {
 export interface WatchPlan extends Plan {
   readonly limitsOf: (asset: Hex) => Thresholds;
   readonly modeOf: (asset: Hex, rule: RuleName) => Mode;
-  /** The seconds after which a second feed, or a reserve feed, says nothing. */
-  readonly staleAfter: (feed: Hex | undefined, isReserve?: boolean) => number;
+  /** The seconds after which a second feed, or a reserve feed, says nothing, unless its heartbeat is longer. */
+  readonly staleAfter: (feed: Hex, isReserve?: boolean) => number;
+  /** Whether the configuration gives this very feed its age. */
+  readonly hasFixedAge: (feed: Hex) => boolean;
 }
 
 export const guardianOf = ({ chain, hooks }: Pick<Config, "chain" | "hooks">): Hex | undefined =>
@@ -56,6 +58,12 @@ export function planOf(
   });
   return {
     pool,
+    named: () => [
+      ...markets().flatMap(({ target, subject }) =>
+        target === pool && BigInt(subject) !== 0n ? subject : [],
+      ),
+      ...(Object.keys({ ...tripwires.assets, ...entry?.assets }) as Hex[]),
+    ],
     limitsOf,
     uniswapV4: entry?.uniswapV4,
     sequencer: feeds.sequencer,
@@ -63,8 +71,8 @@ export function planOf(
     lentFeedOf: (asset) => entry?.assets[asset]?.feed,
     modeOf: (asset, rule) => tripwires.assets[asset]?.rules[rule] ?? tripwires.rules[rule] ?? "alert",
     staleAfter: (feed, isReserve = false) =>
-      (feed && feeds.staleAfterSecondsOf[feed]) ??
-      (isReserve ? RESERVE_STALE_SECONDS : feeds.staleAfterSeconds),
+      feeds.staleAfterSecondsOf[feed] ?? (isReserve ? RESERVE_STALE_SECONDS : feeds.staleAfterSeconds),
+    hasFixedAge: (feed) => feed in feeds.staleAfterSecondsOf,
     sourcesOf: (asset) => {
       const { feeds: second = [], exchanges = [], reserveFeed, escrow } = tripwires.assets[asset] ?? {};
       const market = marketsOf(markets(), pool, asset).find(

@@ -4,6 +4,8 @@ export interface SecondPrice {
   readonly price: number;
   /** What the exchange pool has been ready to buy, USD; null for a feed. */
   readonly depthUsd: number | null;
+  /** Where it only bounds the price, as a pool that is sold out does. USD; null for no upper bound. */
+  readonly range?: readonly [low: number, high: number | null];
 }
 
 /** What was seen of one asset at one moment: a block, or a row of a replay. What is left out is unknown. */
@@ -71,28 +73,47 @@ export const priceGap: Rule = (series, limits) =>
   apart(held(series, limits), limits.wideGapBps, limits) ??
   apart(lasting(series, limits.lagSeconds, limits), limits.gapBps, limits);
 
-/** The pool's price stands still, or at its feed's floor, and the market has left it. */
+/** Interest moves a token's rate by less than this within `stuckSeconds`. */
+const ACCRUAL = 1e-5;
+
+export const isStill = (before = NaN, after = NaN): boolean => Math.abs(after / before - 1) <= ACCRUAL;
+
+/**
+ * The market has left the pool's price, which is at its feed's floor, stands still, or follows another coin by a rate. A market
+ * that stands while the pool's price moves is more likely a dead second feed, and is left to `priceGap`.
+ */
 export const stuckPrice: Rule = (series, limits) => {
   const last = held(series, limits);
-  const isFloored = last.every((one) => marketOf(one, limits) < (one.floor ?? 0));
-  const window = isFloored ? last : lasting(series, limits.stuckSeconds, limits);
-  const isStill = window.every(({ price }) => price === window[0]?.price);
-  return isStill ? apart(window, limits.stuckBps, limits) : null;
+  if (last.every((one) => marketOf(one, limits) < (one.floor ?? 0)))
+    return isStill(last[0]?.price, last.at(-1)?.price) ? apart(last, limits.stuckBps, limits) : null;
+  const window = lasting(series, limits.stuckSeconds, limits);
+  const [first, now] = [window[0], window.at(-1)];
+  if (first === undefined || now === undefined) return null;
+  const side = Math.sign(gapOf(now, limits));
+  const isApart = (one: Reading) => apart([one], limits.stuckBps, limits) && side * gapOf(one, limits) > 0;
+  if (!window.every(isApart)) return null;
+  if (isStill(first.price, now.price)) return tripOf(window, limits);
+  if (marketOf(first, limits) === marketOf(now, limits)) return null;
+  // A feed that is only late stays among the market's recent prices.
+  const late = apart(lasting(window, Math.min(limits.lagSeconds, limits.stuckSeconds), limits), 0, limits);
+  return late && { ...late, evidence: [...new Set([first, ...late.evidence])] };
 };
 
 /** The pool's price has leapt above all its recent prices. Exchanges cannot clear it: a pump moves them too. */
 export const priceJump: Rule = (series, limits) => {
   const trip = leap(series, ({ price }) => price, 1 + limits.priceJumpBps / 1e4, limits);
-  const low = trip?.evidence[0];
-  if (trip === null || low === undefined) return null;
-  const before = series.filter(({ at }) => at < low.at && at >= low.at - limits.reboundSeconds);
+  if (trip === null) return null;
+  const before = readingsBefore(series, trip, limits.reboundSeconds);
   return before.some(({ price = 0 }) => price >= trip.found) ? null : trip;
 };
 
-/** The token's supply has leapt, and its backing, where one is named, does not cover it. */
+/** The token's supply has leapt, and its backing, where one is named, does not cover it. Minting what was just redeemed is no leap. */
 export const supplyJump: Rule = (series, limits) => {
-  const trip = leap(series, ({ supply }) => supply, 1 + limits.supplyJumpBps / 1e4, limits);
+  const factor = 1 + limits.supplyJumpBps / 1e4;
+  const trip = leap(series, ({ supply }) => supply, factor, limits);
   if (trip === null || !isLarge(trip, limits)) return null;
+  const before = readingsBefore(series, trip, limits.reboundSeconds);
+  if (before.some(({ supply = 0 }) => supply * factor > trip.found)) return null;
   const isCovered = ({ supply = NaN, backing = NaN }: Reading) =>
     backing >= supply * (1 - limits.shortBps / 1e4);
   return held(series, limits).some(isCovered) ? null : trip;
@@ -122,17 +143,56 @@ export type RuleName = keyof typeof RULES;
 
 export const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
 
+/** The rules that compare the pool's price with the market's. */
+export const GAP_RULES: readonly RuleName[] = ["stuck-price", "price-gap"];
+
+export const lowOf = ({ price, range }: SecondPrice): number => range?.[0] ?? price;
+export const highOf = ({ price, range }: SecondPrice): number => (range ? (range[1] ?? Infinity) : price);
+
 /**
- * The median of the second prices that count; NaN where none does. Of two middle ones it takes what is nearest to the
- * pool's price, so most of them must disagree with the pool.
+ * The price farthest from the pool's that more sources confirm than contradict; NaN without a source. Of plain prices that
+ * is the median, and of two middle ones the nearer to the pool's. A bound has no say on prices within it.
  */
-export function marketOf({ price = NaN, others = [] }: Reading, { minDepthUsd }: Thresholds): number {
-  const prices = others
-    .filter(({ depthUsd }) => (depthUsd ?? Infinity) >= minDepthUsd)
-    .map((one) => one.price);
-  prices.sort((a, b) => a - b);
-  const [low = NaN, high = NaN] = [prices[(prices.length - 1) >> 1], prices[prices.length >> 1]];
-  return Math.min(Math.max(price, low), high);
+export function marketOf(
+  { price = NaN, others = [] }: Pick<Reading, "price" | "others">,
+  { minDepthUsd }: Thresholds,
+): number {
+  const deep = others.filter(({ depthUsd }) => (depthUsd ?? Infinity) >= minDepthUsd);
+  let market = deep.length === 0 ? NaN : price;
+  for (const one of deep) {
+    const [low, high] = [lowOf(one), highOf(one)];
+    const votes = (isFor: (other: SecondPrice) => boolean, isAgainst: (other: SecondPrice) => boolean) =>
+      deep.filter(isFor).length > deep.filter(isAgainst).length;
+    if (
+      high < Math.min(price, market) &&
+      votes(
+        (other) => highOf(other) <= high,
+        (other) => lowOf(other) > high,
+      )
+    )
+      market = high;
+    if (
+      low > Math.max(price, market) &&
+      votes(
+        (other) => lowOf(other) >= low,
+        (other) => highOf(other) < low,
+      )
+    )
+      market = low;
+  }
+  return market;
+}
+
+/** How far the market is above the pool's price, as a share of the higher one; negative where it is below. */
+export function gapOf(reading: Pick<Reading, "price" | "others">, limits: Thresholds): number {
+  const [price, market] = [reading.price ?? NaN, marketOf(reading, limits)];
+  return (market - price) / Math.max(market, price);
+}
+
+/** The readings of this many seconds before the level from which a figure leapt. */
+function readingsBefore<R extends Reading>(series: readonly R[], { evidence }: Trip, seconds: number) {
+  const level = evidence[0]?.at ?? NaN;
+  return series.filter(({ at }) => at < level && at >= level - seconds);
 }
 
 /** The last readings, which must all show the sign; none where there are too few. */
@@ -153,13 +213,16 @@ function lasting<R extends Reading>(series: readonly R[], seconds: number, limit
 
 /** Trips if every price of the pool in the window is this far from every price of the market in it. */
 function apart<R extends Reading>(window: readonly R[], bps: number, limits: Thresholds): Trip<R> | null {
-  const [first, last] = [window[0], window.at(-1)];
-  if (first === undefined || last === undefined) return null;
+  if (window.length === 0) return null;
   const isBelow = (low: readonly number[], high: readonly number[]) =>
     Math.max(...low) <= Math.min(...high) * (1 - bps / 1e4);
   const own = window.map(({ price = NaN }) => price);
   const market = window.map((one) => marketOf(one, limits));
-  if (!isBelow(own, market) && !isBelow(market, own)) return null;
+  return isBelow(own, market) || isBelow(market, own) ? tripOf(window, limits) : null;
+}
+
+function tripOf<R extends Reading>(window: readonly R[], limits: Thresholds): Trip<R> {
+  const [first, last] = [window[0], window.at(-1)] as [R, R];
   const evidence = [...new Set([first, ...held(window, limits)])];
   return { found: last.price ?? NaN, expected: marketOf(last, limits), evidence };
 }

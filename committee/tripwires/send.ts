@@ -29,13 +29,13 @@ export const calldataOf = ({ order, reason }: SignedOrder, signatures: readonly 
 
 /**
  * Waits for this member's turn among the signers, who are known to be up, and sends the order unless the market is frozen
- * by then or about to be. Resolves once the transaction is mined, or has waited two stages.
+ * by then, or about to be and `trustsPending`. Resolves once the transaction is mined, or has waited two stages.
  */
 export async function sendInTurn(
   signed: SignedOrder,
   signatures: readonly MemberSignature[],
   roster: Roster,
-  deps: SendDeps,
+  deps: SendDeps & { readonly block: bigint; readonly trustsPending: boolean },
 ): Promise<void> {
   const { rpc, wallet, clock, log, member, signal } = deps;
   const { order, domain } = signed;
@@ -43,7 +43,8 @@ export async function sendInTurn(
   const rank = signatures.filter((one) => rankOf(one.member) < rankOf(member)).length;
   if (!(await sleepUnlessAborted(clock, rank * deps.turnMs, signal))) return;
   const preview = { to: domain.guardian, data: guardianAbi.encodeFunctionData("preview", [order.marketId]) };
-  const [current] = guardianAbi.decodeFunctionResult("preview", await rpc.callPending(preview, signal));
+  const answer = await rpc.send("eth_call", [preview, deps.trustsPending ? "pending" : "latest"], signal);
+  const [current] = guardianAbi.decodeFunctionResult("preview", answer as Hex);
   if (Number(current) >= RUNGS.indexOf(order.rung)) return;
   const call = { from: wallet.address, to: domain.guardian, data: calldataOf(signed, signatures) };
   const estimate = await rpc.send("eth_estimateGas", [call, "latest"], signal).catch((error: unknown) => {
@@ -51,7 +52,7 @@ export async function sendInTurn(
     throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
   });
   const gas = (BigInt(estimate as string) * 5n) / 4n;
-  const { hash: txHash } = await wallet.send(0n, call.to, call.data, gas, signal);
+  const { hash: txHash } = await wallet.sendOrder(deps.block, call.to, call.data, gas, signal);
   const members = signatures.map((one) => one.member);
   log.info(
     { event: "tripwire.sent", marketId: order.marketId, members, txHash },

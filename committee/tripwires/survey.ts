@@ -1,7 +1,7 @@
 import type { PoolConfig } from "../config.ts";
 import type { Hex } from "../lib/hex.ts";
-import { trueOf } from "../lib/words.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
+import { DEEPEST } from "../market/feed.ts";
 import type { Call } from "../market/views.ts";
 import { createNamer } from "../pool/symbols.ts";
 import { openQuote } from "./exchanges.ts";
@@ -15,6 +15,8 @@ import type { Sources } from "./settings.ts";
 /** What to watch in one lending pool. */
 export interface Plan {
   readonly pool: Hex;
+  /** The assets that the configuration or the oracle's markets name. */
+  readonly named: () => readonly Hex[];
   /** `reference` is the feed of the asset's market, which may be the very one that the pool reads. */
   readonly sourcesOf: (asset: Hex) => Sources & { readonly reference?: Hex | undefined };
   /** The feed in USD of the asset that the pool lends. Without one, the pool is taken to count in dollars. */
@@ -24,12 +26,19 @@ export interface Plan {
   readonly sequencer?: { readonly feed: Hex; readonly graceSeconds: number } | undefined;
 }
 
+/** An exchange pool has liquidity at a price if it trades this share of the least depth there. */
+const SALE_SHARE = 0.1;
+
+export const saleUsdOf = ({ minDepthOf }: Plan, asset: Hex): number => SALE_SHARE * minDepthOf(asset);
+
 /** How one asset is read. Prices are in USD, amounts in whole tokens. */
 export interface Watched {
   readonly asset: Hex;
   /** Its symbol where that is a plain word, else its address. */
   readonly name: string;
   readonly price: Gauge;
+  /** The feed or adapter that the pool asks, where it says so. */
+  readonly feed: Hex | null;
   readonly floor: number | undefined;
   readonly feeds: readonly FeedGauge[];
   readonly reference: FeedGauge | undefined;
@@ -43,9 +52,10 @@ export interface Watched {
 }
 
 /** All that a look at one pool needs. */
-export interface Survey extends Pick<Listings, "liftOf"> {
+export interface Survey extends Pick<Listings, "liftOf" | "problems"> {
   readonly plan: Plan;
   readonly assets: readonly Watched[];
+  readonly tokens: readonly Token[];
   readonly lentFeed: Hex | undefined;
   readonly sequencer: Call | undefined;
   /** The calls of a look. An oracle that fails may use up all gas, so one that did has a request of its own. */
@@ -54,7 +64,7 @@ export interface Survey extends Pick<Listings, "liftOf"> {
 
 /** Finds out what a pool lists, and prepares the calls that read it. */
 export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> {
-  const listings = await readListings(plan.pool, at);
+  const listings = await readListings(plan.pool, at, plan.named());
   const lentFeed = listings.lent && plan.lentFeedOf(listings.lent);
   const listed = lentFeed === undefined ? listings.assets : inDollars(listings, await openFeed(lentFeed, at));
   const priced = await readPrices(listed, at);
@@ -70,8 +80,7 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
         ...listing,
         name: /^[a-z\d][\w.+₮-]*$/i.test(symbol) ? symbol : listing.asset,
         floor: lentFeed === undefined ? await readFloor(listing.feed, at) : undefined,
-        ...(await openSecondPrices(listing, token, tokens, plan, at)),
-        ...(await openAmounts(token, plan.sourcesOf(token.asset), at)),
+        ...(await openSources(token, tokens, plan, at)),
       };
     }),
   );
@@ -80,14 +89,28 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
   const requests = [[...new Set([...calls, ...sound])], ...failing];
-  return { plan, assets, lentFeed, sequencer, requests, liftOf: listings.liftOf };
+  const { liftOf, problems = [] } = listings;
+  return { plan, assets, tokens, lentFeed, sequencer, requests, liftOf, problems };
+}
+
+/** The same pool with the sources of another plan, for one asset. That takes few requests, however many assets the pool has. */
+export async function withSources(survey: Survey, plan: Plan, asset: Hex, at: PinnedReader): Promise<Survey> {
+  const { tokens } = survey;
+  const token = tokens.find((one) => one.asset === asset);
+  const opened = token && (await openSources(token, tokens, plan, at));
+  const paying = [asset, ...(opened?.quotes ?? []).map(({ paidIn }) => paidIn)];
+  const assets = survey.assets
+    .filter((one) => paying.includes(one.asset))
+    .map((one) => ({ ...one, ...(one.asset === asset ? opened : { feeds: [], quotes: [] }) }));
+  const calls = assets.flatMap((one) => [...one.price.calls, ...callsOf(one)]);
+  return { ...survey, plan, assets, sequencer: undefined, requests: [[...new Set(calls)]] };
 }
 
 const callsOf = ({ feeds, reference, quotes, supply, backing, escrow }: Watched): readonly Call[] =>
   [
     ...feeds,
     reference,
-    ...quotes.flatMap(({ ratio, holds }) => [ratio, ...holds]),
+    ...quotes.flatMap(({ ratio, sides }) => [ratio, ...sides]),
     supply,
     backing,
     escrow,
@@ -123,40 +146,34 @@ async function readToken(asset: Hex, price: number, at: PinnedReader): Promise<T
   return { asset, unit, price, isEther: deposit === "0x" };
 }
 
-/** A Chainlink aggregator takes no answer under its `minAnswer`. */
-async function readFloor(feed: Hex | null, at: PinnedReader): Promise<number | undefined> {
-  if (feed === null) return undefined;
+/** A Chainlink aggregator takes no answer under its `minAnswer`. An adapter that passes its answer on has the same floor. */
+async function readFloor(feed: Hex | null, at: PinnedReader, depth = 0): Promise<number | undefined> {
+  if (feed === null || depth > DEEPEST) return undefined;
   const aggregator = (await addressAt(callOf(feed, "aggregator()"), at)) ?? feed;
-  const [[least = 0n], unit] = await Promise.all([
+  const [[least = 0n], unit, inner] = await Promise.all([
     wordsAt(callOf(aggregator, "minAnswer()"), at),
     unitOf(feed, at),
+    // Aave's cap on a stablecoin.
+    addressAt(callOf(feed, "ASSET_TO_USD_AGGREGATOR()"), at),
   ]);
   const floor = Number(BigInt.asIntN(256, least)) / unit;
-  return floor > 0 ? floor : undefined;
+  return floor > 0 ? floor : readFloor(inner, at, depth + 1);
 }
 
-async function openSecondPrices(
-  { asset, feed: own }: Listing,
-  token: Token,
-  tokens: readonly Token[],
-  { sourcesOf, minDepthOf, uniswapV4 }: Plan,
-  at: PinnedReader,
-) {
-  const { feeds, exchanges, reference } = sourcesOf(asset);
-  const known = { tokens, uniswapV4, minDepthUsd: minDepthOf(asset) };
+async function openSources(token: Token, tokens: readonly Token[], plan: Plan, at: PinnedReader) {
+  const sources = plan.sourcesOf(token.asset);
+  const { feeds, exchanges, reference } = sources;
+  const known = { tokens, uniswapV4: plan.uniswapV4, saleUsd: saleUsdOf(plan, token.asset) };
   const quotes = await Promise.all(exchanges.map((source) => openQuote(source, token, known, at)));
-  const untraded = exchanges.filter((_, i) => quotes[i] === null);
   return {
-    feeds: await Promise.all(feeds.filter((feed) => feed !== own).map((feed) => openFeed(feed, at))),
+    feeds: await Promise.all(feeds.map((feed) => openFeed(feed, at))),
     // It may be the very feed that fails.
     reference: reference && token.price > 0 ? await openFeed(reference, at) : undefined,
     quotes: quotes.filter((quote) => quote !== null),
-    faults: trueOf([
-      own !== null && feeds.includes(own) && `The feed ${own} is the pool's own: name another one.`,
-      ...untraded.map(
-        (one) => `${one} does not trade it for another asset of the pool: name another exchange pool.`,
-      ),
-    ]),
+    faults: exchanges
+      .filter((_, i) => quotes[i] === null)
+      .map((one) => `${one} does not trade it for another asset of the pool: name another exchange pool.`),
+    ...(await openAmounts(token, sources, at)),
   };
 }
 

@@ -5,7 +5,7 @@ import type { RuleName } from "./rules.ts";
 export interface TripwiresState {
   /** The newest block that was looked at; null before the first look. */
   readonly block: number | null;
-  /** Why a pool is not watched now, a sentence each. */
+  /** Why a pool, or a part of it, is not watched now, a sentence each. */
   readonly problems: readonly string[];
   readonly assets: readonly WatchedState[];
   /** The newest last. */
@@ -19,6 +19,8 @@ export interface WatchedState {
   /** How many second feeds and exchange pools count now. */
   readonly secondPrices: number;
   readonly hasBacking: boolean;
+  /** Whether no rule can tell now that the pool's price is wrong. Earlier recordings lack it. */
+  readonly isBlind?: boolean;
   /** What cannot be read or does not count, a sentence each. */
   readonly faults: readonly string[];
 }

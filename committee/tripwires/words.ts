@@ -1,6 +1,9 @@
-import { percent } from "../lib/words.ts";
+import type { Hex } from "../lib/hex.ts";
+import { dollars, percent } from "../lib/words.ts";
 import type { Seen } from "./readings.ts";
+import { isStill } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
+import type { Flaw } from "./sources.ts";
 
 const figure = (value: number): string =>
   value.toLocaleString(
@@ -17,9 +20,13 @@ export function sentenceOf(rule: RuleName, name: string, { found, expected, evid
   const [now, due, time] = [figure(found), figure(expected), span(last.at - first.at)];
   const apart = percent((1e4 * Math.abs(found - expected)) / Math.max(found, expected));
   const floor = expected < (last.floor ?? 0) ? `, under the feed's floor of $${figure(last.floor ?? 0)}` : "";
+  const isBound = last.others?.some(({ range }) => range?.includes(expected)) === true;
+  const market = `$${due}${isBound ? (expected < found ? " or less" : " or more") : ""}`;
   const claims = {
-    "price-gap": `The pool prices ${name} at $${now} and the market at $${due}, ${apart} apart`,
-    "stuck-price": `The pool's price of ${name} has stood at $${now} for ${time} while the market is at $${due}${floor}`,
+    "price-gap": `The pool prices ${name} at $${now} and the market at ${market}, ${apart} apart`,
+    "stuck-price": isStill(first.price, last.price)
+      ? `The pool's price of ${name} has stood at $${now} for ${time} while the market is at ${market}${floor}`
+      : `The pool's price of ${name} has kept away from the market's for ${time}: $${now} against ${market}`,
     "price-jump": `The pool's price of ${name} rose from $${due} to $${now} within ${time}`,
     "supply-jump": `The supply of ${name} rose from ${due} to ${now} within ${time}`,
     "backing-short":
@@ -28,4 +35,27 @@ export function sentenceOf(rule: RuleName, name: string, { found, expected, evid
         : `The escrow of ${name} fell from ${due} to ${now} within ${time}`,
   };
   return `${claims[rule]} (blocks ${first.block} to ${last.block}).`;
+}
+
+/**
+ * Why a source does not count, or only bounds the price.
+ * @param depths of a thin exchange pool: what it has, and what it needs, USD
+ */
+export function flawInWords(
+  flaw: Flaw,
+  source: Hex,
+  [has, needs]: readonly [number, number] = [0, 0],
+): string {
+  const pool = `The exchange pool ${source}`;
+  const sentences = {
+    own: `The source ${source} is the pool's own, since its oracle reads it: name another one.`,
+    stale: `The feed ${source} is stale or gives no price.`,
+    thin: `${pool} has a standing depth of ${dollars(has)}, less than ${dollars(needs)}.`,
+    empty: `${pool} has been emptied.`,
+    "sold-out": `${pool} is sold out, so it gives only an upper bound.`,
+    "bought-out": `${pool} has none left to sell, so it gives only a lower bound.`,
+    shallow: `${pool} has little liquidity at its price, so it gives only a range.`,
+    doubted: `${pool} pays in an asset whose price is in doubt, so it gives only a range.`,
+  };
+  return sentences[flaw];
 }

@@ -2,7 +2,7 @@ import { Contract, ZeroAddress, formatUnits } from "ethers";
 import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { mapInChunks } from "../../committee/governance/votes.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { DEEPEST, FEED_GETTERS } from "../assess/chain/oracles.ts";
+import { DEEPEST, FEED_GETTERS } from "../../committee/market/feed.ts";
 import { AAVE } from "./aave-roles.ts";
 import { DeployError } from "./chain.ts";
 import type { BreakwaterInput } from "./core.ts";

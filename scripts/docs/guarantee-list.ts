@@ -1,5 +1,5 @@
 /**
- * The numbered promises of contracts/ and of a pool's score: each in one plain sentence, and the functions, checks or events that enforce it. The one
+ * The numbered promises of contracts/, of a pool's score and of the tripwires: each in one plain sentence, and the functions, checks or events that enforce it. The one
  * source of docs/guarantees.txt and of the table in docs/security.md.
  */
 export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enforcedBy: string]>> = {
@@ -252,5 +252,34 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   P7: [
     "The ledger judges a member only on the event that the member forecast: of a pool's markets it settles write-offs alone, and of a vault its own share of them.",
     "`poolScore`; `SkillLedger.settle`: `KindNotSettled`",
+  ],
+  W1: [
+    "No named second price counts that the pool's own oracle reads, through whatever adapters.",
+    "`findOwnSources` and `judgeSources` in committee/tripwires/",
+  ],
+  W2: [
+    "An exchange's price counts only with liquidity at that price. A pool that is sold out is an upper bound.",
+    "`look`, `judgeSources`",
+  ],
+  W3: [
+    "One bad source among three neither causes a freeze nor hides one. A further honest source silences no rule.",
+    "`marketOf`, `judgeSources`",
+  ],
+  W4: [
+    "A feed counts for as long as its own heartbeat says. A depeg behind an oracle that follows a rate is seen while ether moves.",
+    "`Trust.staleAfter`, `stuckPrice`",
+  ],
+  W5: ["A node that restarts judges as one that ran.", "`History`, `Trust.recallDepths`"],
+  W6: [
+    "A freeze that the DAO lifted is not ordered again for the same gap, and is ordered again when the gap widens by a rule's threshold. Rules never spend the last order that people have.",
+    "`isBeyond`, `Freezes`, `findMarket`",
+  ],
+  W7: [
+    "No faulty member's evidence delays an honest order. A signer that does not send costs one turn.",
+    "`Freezer`, `rationed`, `sendInTurn`",
+  ],
+  W8: [
+    "An asset whose price no rule can judge now is shown as blind: in `/status`, in a metric with its alert, on the page and in `doctor`.",
+    "`judgeSources`, `Watcher.isBlind`",
   ],
 };

@@ -47,7 +47,7 @@ describe("Tripwires on the page", () => {
         .and.contain(SENTENCE);
       await page.getByText("How the DAO lifts a freeze").click();
       await says(page, `setReserveFreeze(${ASSET}, false)`);
-      await says(page, "Nothing is compared with the pool's own price of DAI.");
+      await says(page, "Blind: DAI.");
       await expectUsable(page);
     });
   });

@@ -1,13 +1,12 @@
-import { createRequire } from "node:module";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { DEPTH_SLIPPAGE } from "../../committee/pool/liquidators.ts";
 import { THRESHOLDS } from "../../committee/tripwires/rules.ts";
 import { deployAaveMarket } from "../../scripts/deploy/aave-market.ts";
 import { deployDemoAssets } from "../../scripts/deploy/demo-assets.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { askChain } from "../../scripts/demo/stage/rpc.ts";
-import { aWatcher } from "../committee/tripwires/aWatchedPool.ts";
+import { aUniswapFactory } from "../committee/tripwires/aUniswapPool.ts";
+import { aWatchedPool, aWatcher } from "../committee/tripwires/aWatchedPool.ts";
 
 /** As many as Aave's largest pool has. */
 const RESERVES = 67;
@@ -25,56 +24,61 @@ async function aLargePool(connection: NetworkConnection) {
   for (const feed of Object.values(feeds))
     await (await ethers.getContractAt("ReplayFeed", feed)).push([1e8], [now]);
   const { pool } = await deployAaveMarket(connection, { id: "Large", tokens, feeds, parameters });
-  const { abi, bytecode } = createRequire(import.meta.url)(
-    "@uniswap/v3-core/artifacts/contracts/UniswapV3Factory.sol/UniswapV3Factory.json",
-  ) as { abi: object[]; bytecode: string };
-  const factory = await new ethers.ContractFactory(abi, bytecode, (await ethers.getSigners())[0]).deploy();
-  const desk = await ethers.deployContract("V3Desk");
-  const all = Object.values(tokens);
-  for (const token of all) await (await ethers.getContractAt("DemoToken", token)).mint(desk, 10n ** 28n);
+  const [uniswap, all] = [await aUniswapFactory(connection), Object.values(tokens)];
   const assets: Record<string, object> = {};
   const staleAfterSecondsOf: Record<string, number> = {};
-  /** At par, with liquidity so many ticks to each side. */
-  const anExchange = async (pair: readonly [string, string, fee: number], ticks: number): Promise<string> => {
-    await factory.getFunction("createPool")(...pair);
-    const exchange = (await factory.getFunction("getPool")(...pair)) as string;
-    await (await ethers.getContractAt(["function initialize(uint160)"], exchange)).getFunction("initialize")(
-      2n ** 96n,
-    );
-    await desk.mint(exchange, -ticks, ticks, 10n ** 26n);
-    return exchange;
-  };
-  /** What it takes to open a wide gap in a pool that has just the least depth that counts. */
-  const provoke = async (pair: readonly [string, string, number], ticks: number) => {
-    const exchange = await anExchange(pair, ticks);
-    const sell = async (price: number) =>
-      (await desk.swap.staticCall(exchange, true, BigInt(Math.sqrt(price) * 2 ** 96))).map(Number) as [
-        number,
-        number,
-      ];
-    const [[depth], [sold, paid]] = [
-      await sell(1 - DEPTH_SLIPPAGE),
-      await sell(1 - THRESHOLDS.wideGapBps / 1e4),
-    ];
-    const usdOf = (amount: number) => Math.round((THRESHOLDS.minDepthUsd * amount) / depth);
-    return { soldUsd: usdOf(sold), lostUsd: usdOf(sold + paid) };
-  };
-  const provocation = {
-    fullRange: await provoke([all[0]!, all[1]!, 500], 887_220),
-    withinTwoPercent: await provoke([all[1]!, all[2]!, 500], 200),
-  };
   for (const [i, token] of all.entries()) {
     const next = feeds[symbols[(i + 1) % RESERVES]!]!;
-    const exchange = await anExchange([token, all[(i + 1) % RESERVES]!, 3_000], 887_220);
-    assets[token] = { feeds: [next], exchanges: [exchange] };
+    const exchange = await uniswap.open(token, all[(i + 1) % RESERVES]!, 1, 3_000);
+    await exchange.add(0, Infinity, 1e6);
+    assets[token] = { feeds: [next], exchanges: [exchange.address] };
     staleAfterSecondsOf[next] = 604_800;
   }
   const multicall = await (await ethers.deployContract("Multicall3")).getAddress();
   return {
     pool: await pool.getAddress(),
     multicall,
-    provocation,
     sections: { tripwires: { assets }, feeds: { staleAfterSecondsOf } },
+  };
+}
+
+/**
+ * What makes a watcher trip on a sound asset whose only source is a pool of the least depth: the dollars that are sold, and what
+ * arbitrage takes back after each block. Where selling is not enough, the attacker also offers the fewest tokens that are.
+ */
+async function measureProvocations() {
+  const world = await aWatchedPool();
+  const [{ networkHelpers }, price] = [world.connection, 4];
+  const wrong = 0.99 * price * (1 - THRESHOLDS.wideGapBps / 1e4);
+  const provoke = async (from: number, to: number) => {
+    await world.reset();
+    const uniswap = await aUniswapFactory(world.connection);
+    const pool = await uniswap.open(world.link, world.usdc, price);
+    await pool.add(from, to, 1.02 * THRESHOLDS.minDepthUsd);
+    await uniswap.stand();
+    const [sold] = await pool.moveTo(0.99 * wrong);
+    const costWith = async (offer: number) => {
+      const before = await networkHelpers.takeSnapshot();
+      if (offer > 0) await pool.add(0.99 * wrong, wrong, offer);
+      const tripwires = { assets: { [world.link]: { exchanges: [pool.address] } } };
+      const trips = await (await aWatcher(world, { tripwires })).tripsWithin(2);
+      const [tokens, dollars] = await pool.moveTo(price);
+      await before.restore();
+      return trips.length === 0 ? null : Math.round(-tokens * price - dollars);
+    };
+    let [tooFew, enough, lostUsd] = [0, 1e6, await costWith(0)];
+    const soldUsd = Math.round(sold * price);
+    if (lostUsd !== null) return { soldUsd, lostUsd };
+    while (enough > 1.01 * tooFew) {
+      const offer = (tooFew + enough) / 2;
+      const cost = await costWith(offer);
+      [tooFew, enough, lostUsd] = cost === null ? [offer, enough, lostUsd] : [tooFew, offer, cost];
+    }
+    return { soldUsd, lostUsd };
+  };
+  return {
+    fullRange: await provoke(0, Infinity),
+    withinTwoPercent: await provoke(0.98 * price, 1.02 * price),
   };
 }
 
@@ -85,7 +89,7 @@ async function aLargePool(connection: NetworkConnection) {
 export async function measureTripwires() {
   const connection = await network.create();
   const { provider, networkHelpers } = connection;
-  const { sections, provocation, ...large } = await aLargePool(connection);
+  const { sections, ...large } = await aLargePool(connection);
   const start = await networkHelpers.time.latest();
   const mine = (block: number) => provider.request({ method: "evm_mine", params: [start + block * BLOCK_S] });
   for (let block = 1; block <= DAY_BLOCKS; block++) await mine(block);
@@ -117,7 +121,7 @@ export async function measureTripwires() {
     reserves: watched.length,
     secondPrices: watched.reduce((sum, { secondPrices }) => sum + secondPrices, 0),
     pastHours: Math.floor(timed.watcher.span / 3_600),
-    provocation,
+    provocation: await measureProvocations(),
     callsPerLook: calls,
     lookCpuMs: { p50: cpuMs[LOOKS >> 1]!, most: cpuMs.at(-1)! },
   };

@@ -5,7 +5,7 @@ import { execute } from "./contracts.ts";
 import type { Call, Place, Result } from "./contracts.ts";
 import type { Dice } from "./dice.ts";
 import { FIRST_CHANGES, GENESIS, setupAfter } from "./state.ts";
-import type { Block, Change, State } from "./state.ts";
+import type { Block, Change, FeedFaults, State } from "./state.ts";
 
 export interface Transaction extends Call {
   readonly hash: Hex;
@@ -33,8 +33,10 @@ export class Chain {
   /** Whether each canonical transaction went through. */
   readonly receipts = new Map<Hex, boolean>();
   readonly onBlock = new Set<(block: Block, mined: readonly Mined[]) => void>();
-  /** For how many more blocks the pool's price is wrong. */
+  /** For how many more blocks the pool's price is only `priced` of the market's. */
   mispricedBlocks = 0;
+  priced = 1;
+  feedFaults: FeedFaults = {};
   waiting: Transaction[] = [];
   readonly #taken = new Map<Block, readonly Transaction[]>();
   readonly #clock: VirtualClock;
@@ -50,7 +52,9 @@ export class Chain {
       scores: {},
       nonces: {},
       ladder,
-      isMispriced: false,
+      priced: 1,
+      accepted: 1,
+      feedFaults: {},
     };
     this.blocks = [{ number: 0, hash: dice.hex(32), parent: null, time: GENESIS, state }];
     this.byHash.set(this.head.hash, this.head);
@@ -124,11 +128,14 @@ export class Chain {
     const { state } = this.head;
     const { setup, ladder } = state;
     const isLifted = ladder.rung > 0 && time > ladder.since + FROZEN_SECONDS;
+    const priced = this.mispricedBlocks-- > 0 ? this.priced : 1;
     return {
       ...state,
       setup: change === undefined ? setup : setupAfter(setup.members.length, [...setup.changes, change]),
       ladder: isLifted ? { ...ladder, rung: 0 } : ladder,
-      isMispriced: this.mispricedBlocks-- > 0,
+      priced,
+      accepted: priced === 1 ? 1 : isLifted ? state.priced : state.accepted,
+      feedFaults: this.feedFaults,
     };
   }
 }

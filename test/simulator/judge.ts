@@ -4,13 +4,14 @@ import { RUNGS } from "../../committee/operator/orders/order.ts";
 import type { Observation, SignedObservation } from "../../committee/report/observation.ts";
 import { unpackScores } from "../../committee/report/scores.ts";
 import type { RoundRecord } from "../../committee/round/round.ts";
+import type { TripwiresState } from "../../committee/tripwires/types.ts";
 import type { Mined } from "./chain.ts";
 import { reportIn } from "./contracts.ts";
 import { isDeath } from "./disk.ts";
 import { bandOf } from "./member.ts";
 import type { Member } from "./member.ts";
 import { messageIn } from "./network.ts";
-import { AT, GENESIS, MIN_MODELS, modelHashOf, ROUND_SECONDS } from "./state.ts";
+import { AT, GENESIS, MIN_MODELS, modelHashOf, ROUND_SECONDS, SECOND_FEEDS } from "./state.ts";
 import type { Block, Setup, State } from "./state.ts";
 import type { World } from "./world.ts";
 
@@ -92,7 +93,7 @@ export class Judge {
    */
   endRound(round: bigint, well: readonly Member[]): { accepted: boolean; owed: boolean } {
     const { head, blocks } = this.#world.chain;
-    const { setup, scores, ladder, isMispriced } = head.state;
+    const { setup, scores, ladder } = head.state;
     const snapshot = blocks[blocks.findLastIndex(({ time }) => time < Number(round) * ROUND_SECONDS) + 1]!;
     // Whoever has signed for a block that is gone must not sign again. A new configuration voids all signatures.
     const free = well.filter(
@@ -102,9 +103,10 @@ export class Judge {
     const lacking = setup.markets.filter(({ id }) => scores[id]?.round !== round).length;
     if (owed && lacking > 0)
       this.note("report-missed", `${lacking} market(s) have no score of round ${round}.`);
-    const isOrderOwed = isMispriced && head.parent?.state.isMispriced === true && isQuorum(well, setup);
+    const isOrderOwed = showsSign(head) && isQuorum(well, setup);
     if (isOrderOwed && ladder.rung < FREEZE) this.note("order-missed", "The mispriced market is not frozen.");
     if (!Object.values(scores).some((one) => one?.round === round)) this.#checkStatus(round, well);
+    this.#checkBlindness(head, well);
     this.#configs = new Set();
     this.#said.delete(round - 3n);
     return { accepted: lacking === 0, owed };
@@ -118,6 +120,15 @@ export class Judge {
           "false-status",
           `Member ${index} calls round ${round} accepted, and the chain has none of it.`,
         );
+    }
+  }
+
+  #checkBlindness({ state, parent }: Block, well: readonly Member[]): void {
+    const isBlind = isOutage(state);
+    for (const { index, node } of parent !== null && isOutage(parent.state) === isBlind ? well : []) {
+      const { assets } = (node?.status() as { tripwires: TripwiresState }).tripwires;
+      if (assets.some((one) => one.isBlind !== isBlind))
+        this.note("false-status", `Member ${index} calls the asset ${isBlind ? "watched" : "blind"}.`);
     }
   }
 
@@ -157,7 +168,7 @@ export class Judge {
   }
 
   #see(block: Block, mined: readonly Mined[]): void {
-    const { number, hash, state, parent, time } = block;
+    const { number, hash, state, time } = block;
     this.trace.update(hash);
     this.#world.tell("block", {
       number,
@@ -165,7 +176,7 @@ export class Judge {
       mined: mined.map(({ result }) => typeof result !== "string" || result),
     });
     this.#configs.add(state.setup.configDigest);
-    if (state.isMispriced && parent?.state.isMispriced === true) this.#signAt = time;
+    if (showsSign(block)) this.#signAt = time;
     for (const { to, data, place, result } of mined) {
       if (typeof result === "string") continue;
       if (to === AT.oracle) this.#checkRange(place.state, result, data);
@@ -192,14 +203,23 @@ export class Judge {
     }
   }
 
-  #checkFreeze({ ladder }: State, time: number): void {
+  #checkFreeze({ ladder, priced, accepted }: State, time: number): void {
     this.#world.count("freezes");
     if (ladder.rung !== FREEZE)
       this.note("false-freeze", `The guardian was ordered to ${RUNGS[ladder.rung]!}.`);
     if (time > this.#signAt + EVIDENCE_SECONDS)
       this.note("false-freeze", "A market was frozen without its sign.");
+    if (accepted < 1 && priced === accepted)
+      this.note("false-freeze", "A market was frozen again for the gap that the DAO had accepted.");
   }
 }
+
+/** Whether two blocks in a row have a wider gap than the DAO has accepted. */
+const showsSign = ({ state, parent }: Block): boolean =>
+  [state, parent?.state].every((one) => one !== undefined && one.priced < one.accepted);
+
+const isOutage = ({ feedFaults }: State): boolean =>
+  SECOND_FEEDS.every((feed) => feedFaults[feed] === "down");
 
 const scoresIn = (packed: Hex) =>
   unpackScores(packed, (packed.length - 2) / 4)!.map(({ scoreBps }) => scoreBps);

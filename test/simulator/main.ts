@@ -1,7 +1,7 @@
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { oneOf, whole } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../../scripts/command-line/run.ts";
-import { FAULT_NAMES, plant } from "./planted.ts";
+import { FAULT_NAMES, FAULTS, plant } from "./planted.ts";
 
 const command = defineCommand({
   call: "npm run simulate --",
@@ -35,7 +35,7 @@ reorganise and processes that die. It stops at the first violation of a guarante
 
 await runCommand(command, () => ({
   main: async (options) => {
-    if (options.plant !== undefined) plant(options.plant);
+    if (options.plant !== undefined) plant(FAULTS[options.plant]);
     await (await import("./simulate.ts")).main(options);
   },
 }));

@@ -12,7 +12,7 @@ import { aManifest } from "../fixtures/committee/aModel.ts";
 import { Disk } from "./disk.ts";
 import { endpointOf } from "./endpoint.ts";
 import { gasKeyOf, reportKeyOf } from "./keys.ts";
-import { AT, CHAIN_ID, modelHashOf, MODELS } from "./state.ts";
+import { AT, CHAIN_ID, modelHashOf, MODELS, SECOND_FEEDS } from "./state.ts";
 import type { World } from "./world.ts";
 
 /** The least and the most that a member's model says, in bps. */
@@ -52,7 +52,7 @@ function configOf(member: number): Config {
     tripwires: {
       rules: { "price-gap": "act" },
       thresholds: { reboundSeconds: 300, jumpSeconds: 300 },
-      assets: { [AT.asset]: { feeds: [ETH] } },
+      assets: { [AT.asset]: { feeds: [...SECOND_FEEDS, AT.ownFeed] } },
     },
   });
 }

@@ -1,6 +1,9 @@
 import { registerHooks } from "node:module";
 
-/** Faults that the simulator must find: in a file of committee/, one text is replaced by another while Node loads it. */
+/** In a file of committee/, one text is replaced by another while Node loads it. */
+export type Fault = Readonly<Record<"file" | "text" | "by", string>>;
+
+/** Faults that the simulator must find. */
 export const FAULTS = {
   /** A member signs a round again after its block was reorganised away. */
   "signs-again": { file: "report/signer.ts", text: "standing !== digest", by: "false" },
@@ -27,7 +30,29 @@ export const FAULTS = {
   /** A report that was reorganised away is not sent again. */
   "forgets-report": { file: "round/round-keeper.ts", text: "await this.#watch(notes, signal);", by: "" },
   /** Nor is an order. */
-  "forgets-order": { file: "tripwires/keeper.ts", text: "await this.#alerts.dropReorganised(now);", by: "" },
+  "forgets-order": { file: "tripwires/freezes.ts", text: ".hash !== block.hash", by: ".hash === null" },
+  /** The pool's own feed counts as a second price. */
+  "counts-own-feed": { file: "tripwires/sources.ts", text: "if (said.isOwn)", by: "if (false)" },
+  /** One source outvotes two. */
+  "trusts-one-source": {
+    file: "tripwires/rules.ts",
+    text: "deep.filter(isFor).length > deep.filter(isAgainst).length",
+    by: "true",
+  },
+  /** A lifted freeze is ordered again for the same gap. */
+  "freezes-again": { file: "tripwires/freezes.ts", text: "isNew || note.accepted.at === 0", by: "true" },
+  /** It is never ordered again. */
+  "stays-lifted": {
+    file: "tripwires/freezes.ts",
+    text: "isNew || note.accepted.at === 0",
+    by: "note.accepted.at === 0",
+  },
+  /** An asset without a source passes for watched. */
+  "hides-blindness": {
+    file: "tripwires/sources.ts",
+    text: "flaws, isBlind }",
+    by: "flaws, isBlind: false }",
+  },
   /** A peer that comes back is not told what it has missed. */
   "no-catching-up": { file: "network/exchange.ts", text: "if (!book?.own) return;", by: "return;" },
 } as const;
@@ -35,8 +60,7 @@ export const FAULTS = {
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly (keyof typeof FAULTS)[];
 
 /** Call it before the node's sources are imported. Loading fails if the text is no longer there, once. */
-export function plant(name: keyof typeof FAULTS): void {
-  const { file, text, by } = FAULTS[name];
+export function plant({ file, text, by }: Fault): void {
   const url = new URL(`../../committee/${file}`, import.meta.url).href;
   registerHooks({
     load(asked, context, next) {
@@ -45,7 +69,7 @@ export function plant(name: keyof typeof FAULTS): void {
       const parts = Buffer.from(loaded.source as string)
         .toString()
         .split(text);
-      if (parts.length !== 2) throw new Error(`The fault ${name} needs "${text}" once in committee/${file}.`);
+      if (parts.length !== 2) throw new Error(`A planted fault needs "${text}" once in committee/${file}.`);
       return { ...loaded, source: parts.join(by) };
     },
   });

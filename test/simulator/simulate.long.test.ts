@@ -27,7 +27,12 @@ const FOUND_AS: Record<(typeof FAULT_NAMES)[number], readonly [Violation["kind"]
   "one-reading": ["false-freeze", 1],
   "trusts-evidence": ["false-freeze", 2],
   "forgets-report": ["false-status", 1],
-  "forgets-order": ["order-missed", 1],
+  "forgets-order": ["order-missed", 20],
+  "counts-own-feed": ["false-status", 1],
+  "trusts-one-source": ["order-missed", 1],
+  "freezes-again": ["false-freeze", 1],
+  "stays-lifted": ["order-missed", 1],
+  "hides-blindness": ["false-status", 1],
   "no-catching-up": ["report-missed", 1],
 };
 

@@ -29,7 +29,16 @@ export const AT = {
   asset: named("asset"),
   BTC: named("BTC"),
   ETH: named("ETH"),
+  /** The pool's source of the asset, and the feed behind that. */
+  adapter: named("adapter"),
+  ownFeed: named("own feed"),
 };
+
+/** The feeds that nodes hold the pool's price against. */
+export const SECOND_FEEDS = [1, 2, 3].map((place) => named(`second feed ${place}`));
+
+/** What is wrong with some of them: they revert, say a fifth of the price, or repeat the pool's. */
+export type FeedFaults = Readonly<Partial<Record<Hex, "down" | "low" | "echo">>>;
 
 export const DOMAIN = { chainId: BigInt(CHAIN_ID), oracle: AT.oracle };
 export const ORDER_DOMAIN = { chainId: CHAIN_ID, guardian: AT.guardian };
@@ -113,8 +122,10 @@ export interface State {
   readonly nonces: Readonly<Partial<Record<number, number>>>;
   /** The guardian's ladder of the watched market. */
   readonly ladder: { readonly rung: number; readonly nonce: bigint; readonly since: number };
-  /** Whether the pool's price is far under the market's. */
-  readonly isMispriced: boolean;
+  /** The pool's price as a share of the market's, and that share when the DAO lifted a freeze, until the gap closes. */
+  readonly priced: number;
+  readonly accepted: number;
+  readonly feedFaults: FeedFaults;
 }
 
 export interface Block {

@@ -1,7 +1,7 @@
 import { createDice } from "./dice.ts";
 import type { Dice } from "./dice.ts";
 import type { Member } from "./member.ts";
-import { ROUND_SECONDS } from "./state.ts";
+import { ROUND_SECONDS, SECOND_FEEDS } from "./state.ts";
 import type { Change } from "./state.ts";
 import type { World } from "./world.ts";
 
@@ -13,6 +13,8 @@ const CALM_MS = 50_000;
 const LAST_REORGANISATION_MS = 125_000;
 /** The rounds between two wrong prices: the freeze is lifted by then, and the rule has been quiet. */
 const QUIET_ROUNDS = 8;
+/** A lasting gap outlives its freeze, and may widen in the last of these rounds. */
+const LASTING_ROUNDS = 10;
 
 /** Decides what befalls a committee, round by round. */
 export class Story {
@@ -22,6 +24,7 @@ export class Story {
   /** Ends what was left broken for a whole round. */
   #repairs: (() => void)[] = [];
   #roundsSinceMispriced = 0;
+  #lastingRounds = 0;
 
   constructor(world: World, seed: number) {
     this.#dice = createDice(~seed);
@@ -38,7 +41,8 @@ export class Story {
     const { clock, chain, judge, honest, liars, round } = this.#world;
     const start = clock.now();
     for (const repair of this.#repairs.splice(0)) this.#within(TROUBLE_MS, repair);
-    chain.mispricedBlocks = 0;
+    if (--this.#lastingRounds <= 0) chain.mispricedBlocks = 0;
+    chain.feedFaults = {};
     const isTroubled = this.#planTroubles();
     chain.mine();
     // A quiet round has no blocks but those that carry something: each block costs every node a look.
@@ -80,10 +84,15 @@ export class Story {
   #planTroubles(): boolean {
     const [{ chain }, dice] = [this.#world, this.#dice];
     const isSuspended = chain.head.state.setup.members.some(({ suspended }) => suspended);
-    const isMispriced = ++this.#roundsSinceMispriced > QUIET_ROUNDS && dice.chance(0.025);
-    if (isMispriced) this.#misprice();
+    if (this.#lastingRounds > 0) this.#roundsSinceMispriced = 0;
+    const widens = this.#lastingRounds === 1 && chain.head.state.accepted < 1 && dice.chance(0.6);
+    const isMispriced = widens || (++this.#roundsSinceMispriced > QUIET_ROUNDS && dice.chance(0.025));
+    if (isMispriced) this.#misprice(widens);
+    const hasGap = isMispriced || this.#lastingRounds > 0;
+    const isFeedWrong = dice.chance(hasGap ? 0.5 : 0.03);
+    if (isFeedWrong) this.#breakFeeds();
     if (isSuspended || dice.chance(0.01)) this.#changeRoster();
-    if (!dice.chance(isMispriced ? 0.7 : 0.12)) return isMispriced;
+    if (!dice.chance(hasGap ? 0.7 : 0.12)) return hasGap || isFeedWrong;
     const troubles = [
       [0.15, this.#kill],
       [0.2, this.#dieAtWrite],
@@ -162,14 +171,27 @@ export class Story {
     });
   }
 
-  /** For one block, which must freeze nothing, or for the rest of the round. */
-  #misprice(): void {
+  /** One second feed of the three is wrong for the round, or all are down. */
+  #breakFeeds(): void {
+    const [{ chain }, dice] = [this.#world, this.#dice];
+    const fault = dice.pick(["down", "low", "echo"] as const);
+    const feeds = fault === "down" && dice.chance(0.5) ? SECOND_FEEDS : [dice.pick(SECOND_FEEDS)];
+    this.#world.count(feeds.length > 1 ? "all second feeds down" : "one second feed wrong", { fault });
+    chain.feedFaults = Object.fromEntries(feeds.map((feed) => [feed, fault]));
+  }
+
+  /** For one block, which must freeze nothing, for the rest of the round, or until after the DAO has lifted the freeze. */
+  #misprice(widens: boolean): void {
     const [{ chain, clock }, dice] = [this.#world, this.#dice];
-    const isSpike = dice.chance(0.3);
+    const how = widens
+      ? "more than accepted"
+      : dice.pick(["for one block", "for a round", "beyond a lifting"]);
     this.#roundsSinceMispriced = 0;
-    this.#world.count(isSpike ? "prices wrong for one block" : "prices wrong for a round");
+    if (how === "beyond a lifting") this.#lastingRounds = LASTING_ROUNDS;
+    this.#world.count(`prices wrong ${how}`);
     this.#within(TROUBLE_MS, () => {
-      chain.mispricedBlocks = isSpike ? 1 : Infinity;
+      chain.priced = widens ? 0.1 : 0.3;
+      chain.mispricedBlocks = how === "for one block" ? 1 : Infinity;
       chain.mine();
       clock.after(dice.between(1_000, 12_000), chain.mine.bind(chain));
     });

@@ -1,8 +1,9 @@
 // What the simulated contracts answer, through Multicall3 or alone. All else reverts.
 import { id } from "ethers";
-import { wordOf } from "../../committee/lib/abi-words.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { Cache } from "./keys.ts";
+import { aggregate3, word } from "./multicall.ts";
+import type { Word } from "./multicall.ts";
 import {
   AT,
   EMERGENCY_SECONDS,
@@ -10,18 +11,14 @@ import {
   MAX_AGE_SECONDS,
   MIN_MODELS,
   ROUND_SECONDS,
+  SECOND_FEEDS,
   WATCHED,
 } from "./state.ts";
 import type { Block, Setup } from "./state.ts";
 
-type Word = bigint | number | boolean | string;
 /** The words of the answer to a call with this first argument; null where it reverts. */
 type View = (block: Block, argument: Hex, target: Hex) => readonly Word[] | null;
 
-const word = (value: Word): string =>
-  typeof value === "string"
-    ? value.slice(2).padStart(64, "0")
-    : wordOf(typeof value === "boolean" ? Number(value) : value);
 const zeros = (count: number): number[] => new Array<number>(count).fill(0);
 const ofSetup =
   (view: (setup: Setup, argument: Hex) => readonly Word[] | null): View =>
@@ -39,9 +36,13 @@ function priceOf(feed: Hex, round: number): number {
   return Math.round((feed === AT.BTC ? 8_000 : 200) * (1 + swing) * 1e8);
 }
 
+/** The asset is worth as much as ether. */
 function roundOf(block: Block, feed: Hex, round: number): readonly Word[] | null {
-  const time = (FIRST_HOUR + round) * 3_600;
-  return round < 1 || round > newestRoundAt(block) ? null : [round, priceOf(feed, round), time, time, round];
+  const [{ priced, feedFaults }, time] = [block.state, (FIRST_HOUR + round) * 3_600];
+  const fault = feed === AT.ownFeed ? "echo" : feedFaults[feed];
+  if (fault === "down" || round < 1 || round > newestRoundAt(block)) return null;
+  const share = fault === undefined ? 1 : { echo: priced, low: 0.2 }[fault];
+  return [round, Math.round(priceOf(feed === AT.BTC ? feed : AT.ETH, round) * share), time, time, round];
 }
 
 const FEED: Record<string, View> = {
@@ -105,26 +106,24 @@ const POOL: Record<string, View> = {
   "getPriceOracle()": () => [AT.pool],
   "getReservesList()": () => [32, 1, AT.asset],
   "getAssetPrice(address)": (block) => [
-    Math.round(priceOf(AT.ETH, newestRoundAt(block)) * (block.state.isMispriced ? 0.3 : 1)),
+    Math.round(priceOf(AT.ETH, newestRoundAt(block)) * block.state.priced),
   ],
+  "getSourceOfAsset(address)": () => [AT.adapter],
 };
 
-const CONTRACTS = {
-  oracle: ORACLE,
-  committee: COMMITTEE,
-  guardian: GUARDIAN,
-  pool: POOL,
-  BTC: FEED,
-  ETH: FEED,
+const CONTRACTS: Record<Hex, Record<string, View>> = {
+  [AT.oracle]: ORACLE,
+  [AT.committee]: COMMITTEE,
+  [AT.guardian]: GUARDIAN,
+  [AT.pool]: POOL,
+  [AT.adapter]: { "ASSET_TO_USD_AGGREGATOR()": () => [AT.ownFeed] },
+  ...Object.fromEntries([AT.BTC, AT.ETH, AT.ownFeed, ...SECOND_FEEDS].map((feed) => [feed, FEED])),
 };
 
 /** By address and selector. */
 const VIEWS = new Map(
-  Object.entries(CONTRACTS).flatMap(([name, views]) =>
-    Object.entries(views).map(([signature, view]) => [
-      AT[name as keyof typeof AT] + id(signature).slice(2, 10),
-      view,
-    ]),
+  Object.entries(CONTRACTS).flatMap(([address, views]) =>
+    Object.entries(views).map(([signature, view]) => [address + id(signature).slice(2, 10), view]),
   ),
 );
 
@@ -138,24 +137,11 @@ function answerOf(block: Block, target: Hex, data: string): string | null {
   );
 }
 
-function aggregate3(block: Block, data: string): string {
-  const number = (at: number) => Number.parseInt(data.slice(at, at + 64), 16);
-  const results = Array.from({ length: number(72) }, (_, index) => {
-    const call = 136 + 2 * number(136 + 64 * index);
-    const target: Hex = `0x${data.slice(call + 24, call + 64)}`;
-    const answer = answerOf(block, target, data.slice(call + 256, call + 256 + 2 * number(call + 192)));
-    return [answer !== null, 64, (answer ?? "").length / 2].map(word).join("") + (answer ?? "");
-  });
-  let end = 32 * results.length;
-  const offsets = results.map(({ length }) => (end += length / 2) - length / 2);
-  return [32, results.length, ...offsets].map(word).join("") + results.join("");
-}
-
 const answers = new Cache<string>();
 
 /** Null where the call reverts. */
 export function read(block: Block, to: Hex, data: Hex): Hex | null {
-  const together = () => aggregate3(block, data.slice(2));
+  const together = () => aggregate3(data.slice(2), (target, asked) => answerOf(block, target, asked));
   const answer =
     to === AT.multicall ? answers.of(block.hash + data, together) : answerOf(block, to, data.slice(2));
   return answer === null ? null : `0x${answer}`;

@@ -1,6 +1,6 @@
 import { trueOf } from "../../lib/words.ts";
 import type { Roster } from "../../market/roster.ts";
-import { findMarket } from "../../tripwires/freezer.ts";
+import { findMarket } from "../../tripwires/freeze-order.ts";
 import { UnknownPoolError } from "../../tripwires/listings.ts";
 import { guardianOf, marketsOf, planOf, poolsOf } from "../../tripwires/plans.ts";
 import { RULE_NAMES } from "../../tripwires/rules.ts";
@@ -35,6 +35,8 @@ export async function diagnoseTripwires(
     };
     const watcher = await check("tripwires", open, (one) => (typeof one === "string" ? one : summaryOf(one)));
     if (!(watcher instanceof Watcher)) continue;
+    for (const problem of watcher.survey.problems ?? [])
+      await check("tripwires", () => Promise.reject(new Error(problem)));
     for (const watched of watcher.coverage()) {
       unlisted.delete(watched.asset);
       await diagnoseAsset(watched, watcher, { ...doctor, signal });
@@ -49,14 +51,15 @@ export async function diagnoseTripwires(
 function summaryOf(watcher: Watcher): string {
   const all = watcher.coverage();
   const alone = all.filter(({ secondPrices }) => secondPrices === 0).map(({ name }) => name);
+  const blind = all.filter(({ isBlind }) => isBlind).map(({ name }) => name);
   const past = `${Math.floor(watcher.span / 60)} min of their past`;
-  return `${all.length} assets of ${watcher.plan.pool}, and ${past}; without a second price: ${alone.join(", ") || "none"}`;
+  return `${all.length} assets of ${watcher.plan.pool}, and ${past}; without a second price: ${alone.join(", ") || "none"}; blind: ${blind.join(", ") || "none"}`;
 }
 
 /** A line for each asset that has sources or a market, or on which a rule trips. */
 async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Examined): Promise<void> {
   const { config, rpc, roster, check, signal } = doctor;
-  const { pool, asset, name, secondPrices, hasBacking, faults } = watched;
+  const { pool, asset, name, secondPrices, hasBacking, isBlind, faults } = watched;
   const { feeds, exchanges, reserveFeed, escrow } = watcher.plan.sourcesOf(asset);
   const ids = marketsOf(roster.markets, pool, asset).map(({ id }) => id);
   const trips = watcher.findings().filter((one) => one.asset === asset);
@@ -67,15 +70,19 @@ async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Ex
   const acts =
     guardian !== undefined && RULE_NAMES.some((rule) => watcher.plan.modeOf(asset, rule) === "act");
   await check(`tripwires of ${name}`, async () => {
-    const isWrong = watcher.survey.assets.some((one) => one.asset === asset && one.faults.length > 0);
+    const isWrong = watcher.survey.assets.some(
+      (one) => one.asset === asset && watcher.mistakesOf(one).length > 0,
+    );
     if (isMisnamed || isUnbacked || isWrong) throw new Error(faults.join(" "));
     const market = acts
       ? await findMarket(ids, { rpc, contracts: { ...config.chain, guardian }, signal })
       : null;
     return trueOf([
       `${secondPrices} second price(s), ${hasBacking ? "a" : "no"} backing.`,
+      isBlind === true && "It is blind: no rule would see a wrong price.",
       ...faults,
-      acts && secondPrices === 1 && "Whoever moves that one source can freeze the market: name another.",
+      acts && secondPrices === 1 && "Whoever moves that one source can freeze the market: name three.",
+      acts && secondPrices === 2 && "One wrong source of two hides a wrong price: name a third.",
       typeof market === "string" && `It cannot be frozen now. ${market}`,
       ...trips.map(({ rule, trip }) => `${rule} trips now. ${sentenceOf(rule, name, trip)}`),
     ]).join(" ");

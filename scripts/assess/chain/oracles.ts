@@ -4,19 +4,19 @@ import { feedAbi } from "../../../committee/lib/abi.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
+import { DEEPEST, FEED_GETTERS } from "../../../committee/market/feed.ts";
 import { readOptionalViews, view } from "../../../committee/market/views.ts";
 import type { Link } from "../subject.ts";
 import { familyOf, linkOf, seriesOf } from "../symbols.ts";
 
-/**
- * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds, of Compound v3 and of
- * Morpho. An adapter with both of the first two has the second for its cap alone.
- */
-export const FEED_GETTERS =
-  `ASSET_TO_USD_AGGREGATOR BASE_TO_USD_AGGREGATOR PEG_TO_BASE ASSET_TO_PEG REFERENCE_FEED underlyingPriceFeed
-  priceFeedA priceFeedB stETHtoETHPriceFeed stETHtoUSDPriceFeed BASE_FEED_1 BASE_FEED_2`.split(/\s+/);
-/** What they call the contract that gives an exchange rate. */
-const RATE_GETTERS = ["RATIO_PROVIDER", "PENDLE_PRINCIPAL_TOKEN", "rateProvider", "BASE_VAULT"];
+/** What price adapters call the contract that gives an exchange rate. */
+const RATE_GETTERS = [
+  "RATIO_PROVIDER",
+  "PENDLE_PRINCIPAL_TOKEN",
+  "rateProvider",
+  "ratioProvider",
+  "BASE_VAULT",
+];
 
 const ABI = new Interface([
   ...[...FEED_GETTERS, ...RATE_GETTERS].map((name) => `function ${name}() view returns (address)`),
@@ -25,9 +25,6 @@ const ABI = new Interface([
 
 /** How a feed describes itself: "ETH / USD". */
 const PAIR = /([\w.+]{1,24})\s*\/\s*(\w{1,12})/;
-
-/** Adapters read adapters, but not without end. */
-export const DEEPEST = 4;
 
 /** A feed with rounds that gives the price of `base` in `quote`. */
 export interface Leg {

@@ -43,6 +43,21 @@ export async function sourcesOf(
   return assets;
 }
 
+/** A watcher as a node has it that is told only these sources. */
+export async function watchPool(
+  entry: Pick<PoolConfig, "pool" | "assets">,
+  assets: TripwireSettings["assets"],
+  { rpc, signal, chainId, pin }: Chain,
+): Promise<Watcher> {
+  const tripwires = { rules: {}, thresholds: {}, stageMs: 0, assets };
+  const feed = UPTIME_FEEDS[chainId];
+  const sequencer = feed && { feed, graceSeconds: GRACE_SECONDS };
+  const feeds = { markets: {}, staleAfterSeconds: STALE_SECONDS, staleAfterSecondsOf: {}, sequencer };
+  const plan = planOf(entry.pool, { tripwires, pools: [entry], feeds }, () => []);
+  const { block, at } = await pin();
+  return Watcher.open(plan, block, { rpc, multicall: at.multicall, signal });
+}
+
 /** What a node's rules would say of the pool at the newest block. */
 export async function readTripwires(
   entry: Pick<PoolConfig, "pool" | "assets">,
@@ -50,17 +65,12 @@ export async function readTripwires(
   chain: Chain,
   options: Pick<AssessOptions, "second">,
 ): Promise<Tripwires> {
-  const { rpc, signal, chainId } = chain;
-  const tripwires = { rules: {}, thresholds: {}, stageMs: 0, assets: await sourcesOf(known, chain, options) };
-  const feed = UPTIME_FEEDS[chainId];
-  const sequencer = feed && { feed, graceSeconds: GRACE_SECONDS };
-  const feeds = { markets: {}, staleAfterSeconds: STALE_SECONDS, staleAfterSecondsOf: {}, sequencer };
+  const sources = await sourcesOf(known, chain, options);
   const nameOf = (asset: Hex): string => known.find(({ token }) => token === asset)?.name ?? asset;
-  const { block, at } = await chain.pin();
-  const when = { block: Number(block.number) };
+  const pinned = await chain.pin();
+  const when = { block: Number(pinned.block.number) };
   try {
-    const plan = planOf(entry.pool, { tripwires, pools: [entry], feeds }, () => []);
-    const watcher = await Watcher.open(plan, block, { rpc, multicall: at.multicall, signal });
+    const watcher = await watchPool(entry, sources, { ...chain, pin: () => Promise.resolve(pinned) });
     const all = watcher.coverage();
     return {
       ...when,
@@ -70,10 +80,11 @@ export async function readTripwires(
         rule,
         evidence: sentenceOf(rule, nameOf(asset), trip),
       })),
-      withoutSecondPrice: all
-        .filter(({ secondPrices }) => secondPrices === 0)
-        .map(({ asset }) => nameOf(asset)),
-      faults: all.flatMap(({ asset, faults }) => faults.map((fault) => `${nameOf(asset)}: ${fault}`)),
+      withoutSecondPrice: all.filter(({ isBlind }) => isBlind).map(({ asset }) => nameOf(asset)),
+      faults: [
+        ...(watcher.survey.problems ?? []),
+        ...all.flatMap(({ asset, faults }) => faults.map((fault) => `${nameOf(asset)}: ${fault}`)),
+      ],
     };
   } catch (error) {
     if (!(error instanceof BreakwaterError)) throw error;

@@ -22,6 +22,7 @@ describe("A wallet that waits for its turn", () => {
       largestGas: () => 0n,
       simulate: () => Promise.resolve(0n),
       send: () => Promise.reject(new Error("a report's way of sending would replace what waits")),
+      sendOrder: () => Promise.reject(new Error("an order's way of sending would too")),
       sendWhenIdle: () => Promise.resolve(++asked > blocks ? SENT : null),
     };
     return { heads, patient: patientWallet({ wallet, heads }), asked: () => asked };

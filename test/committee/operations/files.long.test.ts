@@ -131,7 +131,7 @@ describe("The Compose file", () => {
       .split(/^ {2}(?=\w)/m)
       .slice(1);
     expect(owner)
-      .to.match(/^network:\n +image: \S+\/pause:/)
+      .to.match(/^network:\n.*\n +entrypoint: \[tail, /)
       .and.contain("ports:");
     expect(others).to.have.length(3);
     for (const one of others)

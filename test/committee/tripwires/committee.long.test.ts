@@ -5,125 +5,33 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { toJson } from "../../../committee/lib/json.ts";
-import { createLogger } from "../../../committee/lib/logger.ts";
 import { readRoster } from "../../../committee/market/roster.ts";
 import type { RunningNode } from "../../../committee/node.ts";
 import { readCommandLine } from "../../../committee/operator/arguments.ts";
 import type { InputOf } from "../../../committee/operator/arguments.ts";
 import type { Check } from "../../../committee/operator/doctor/check.ts";
 import { diagnoseTripwires } from "../../../committee/operator/doctor/tripwires.ts";
-import {
-  readOrder,
-  reasonHashOf,
-  serialiseOrder,
-  signOrder,
-} from "../../../committee/operator/orders/order.ts";
-import type { SignedOrder } from "../../../committee/operator/orders/order.ts";
+import { reasonHashOf, serialiseOrder, signOrder } from "../../../committee/operator/orders/order.ts";
 import { verifyOrder } from "../../../committee/operator/verify-order.ts";
 import { verify } from "../../../committee/operator/verify.ts";
 import type { PageState } from "../../../committee/page/types.ts";
-import { TRIPWIRES_SUBJECT } from "../../../committee/tripwires/keeper.ts";
-import { RULE_NAMES } from "../../../committee/tripwires/rules.ts";
-import type { TripwiresState } from "../../../committee/tripwires/types.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
-import { eventually, memberConfig, startMember } from "../../fixtures/committee/aCommittee.ts";
-import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
-import { hardhatEndpoint, hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { eventually, memberConfig } from "../../fixtures/committee/aCommittee.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
-import type { MemoryHub } from "../../fixtures/committee/memoryHub.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
 import { memberKey } from "../../fixtures/deployOracle.ts";
-import { aWatchedPool, NEVER } from "./aWatchedPool.ts";
+import { NEVER } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";
-
-const FIVE = [0, 1, 2, 3, 4];
-const MARK = `@${TRIPWIRES_SUBJECT} `;
+import { FIVE, MARK, stateOf, withWatchingNodes } from "./watchingNodes.ts";
 
 describe("Nodes with tripwires", () => {
+  const { nodes, logged, proposals, made, said, section, start, mine, depeg, sent } = withWatchingNodes();
   let world: WatchedPool;
-  let chain: CommitteeChain;
-  let hub: MemoryHub;
-  let nodes: RunningNode[];
-  let logged: { event: string; member: number; reason?: string }[];
-  let proposals: SignedOrder[];
+  before(() => ({ world } = made));
 
-  before(async () => {
-    world = await aWatchedPool();
-    const { connection, oracle, committee, multicall, aave, guardian } = world;
-    const addresses = {
-      oracle: oracle.target,
-      committee: committee.target,
-      guardian: guardian.target,
-      multicall,
-    };
-    chain = {
-      connection,
-      addresses,
-      feedAddresses: [aave.feeds["WBTC"], aave.feeds["WETH"]],
-    } as unknown as CommitteeChain;
-  });
-  beforeEach(async () => {
-    [nodes, logged, proposals] = [[], [], []];
-    const overhear = (_from: number, _to: number, payload: string): undefined => {
-      const { order } = JSON.parse(payload.startsWith(MARK) ? payload.slice(MARK.length) : "{}") as {
-        order?: string;
-      };
-      if (order !== undefined) proposals.push(readOrder("a message", order));
-    };
-    hub = createMemoryHub({ clock: systemClock, fault: overhear });
-    await world.connection.ethers.provider.send("evm_setAutomine", [false]);
-  });
-  afterEach(async () => {
-    await Promise.all(nodes.map((node) => node.close()));
-    await world.reset();
-  });
-
-  const stateOf = (node: RunningNode) => (node.status() as { tripwires: TripwiresState }).tripwires;
-  const said = (event: string) =>
-    [...new Set(logged.filter((line) => line.event === event).map(({ member }) => member))].sort();
-  const section = (mode = "act", more = {}) => ({
-    rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, mode])),
-    assets: { [world.link]: { exchanges: [world.deep.address] } },
-    stageMs: 300,
-    ...more,
-  });
-  const start = async (
-    members: readonly number[],
-    tripwires: object | null = section(),
-    tamper?: Tamper,
-    more = {},
-  ) => {
-    for (const member of members) {
-      const write = (line: string) => logged.push({ ...(JSON.parse(line) as { event: string }), member });
-      const parts = {
-        log: createLogger("info", {}, { write }),
-        endpoints: [hardhatEndpoint(world.connection.provider, undefined, tamper)],
-      };
-      // The example's pool is a placeholder, which the tripwires would rightly say they cannot watch.
-      const config = { pools: [], tripwires: tripwires ?? undefined, timing: { pollMs: 50 }, ...more };
-      nodes.push(await startMember(chain, member, { hub, config, parts }));
-      if (tripwires !== null)
-        await eventually("the first look", () => said("tripwire.ready").includes(member));
-    }
-  };
-  /** Mines a block, and waits until these nodes have looked at it. */
-  const mine = async (watching = nodes): Promise<number> => {
-    await world.connection.networkHelpers.time.increase(12);
-    const block = await world.connection.ethers.provider.getBlockNumber();
-    await eventually("the looks", () => watching.every((node) => stateOf(node).block === block));
-    return block;
-  };
-  const depeg = async (watching = nodes) => {
-    await world.deep.quote(1.2);
-    const first = await mine(watching);
-    await mine(watching);
-    return first;
-  };
-  const sent = () => eventually("an order", () => said("tripwire.sent").length > 0);
   const source = () => ({ rpc: hardhatRpc(world.connection.provider), chainId: 31_337, signal: NEVER });
 
   it("freeze two blocks after the first sign with two of seven down, once, and leave evidence that verifies", async () => {
@@ -202,7 +110,7 @@ describe("Nodes with tripwires", () => {
   it("decline a peer's order for a pause, and one with false evidence, which verify refutes too", async () => {
     await start([0]);
     await depeg();
-    const peer = hub.transport(6);
+    const peer = made.hub.transport(6);
     const ignore = () => undefined;
     await peer.start({ onMessage: ignore, onConnected: ignore, onDisconnected: ignore });
     await eventually("the order, said again", async () => (await mine()) > 0 && proposals.length > 0);
@@ -307,7 +215,7 @@ describe("Nodes with tripwires", () => {
     };
     const stranger = lowerHex(world.stranger.address);
     const assets = { ...section().assets, [world.usdc]: { exchanges: [world.thin.address] }, [stranger]: {} };
-    const config = memberConfig(chain, 0, { pools: [], tripwires: section("act", { assets }) });
+    const config = memberConfig(made.chain, 0, { pools: [], tripwires: section("act", { assets }) });
     const { rpc } = source();
     const at = {
       reader: rpc,
@@ -317,8 +225,10 @@ describe("Nodes with tripwires", () => {
     };
     const roster = await readRoster(config.chain.oracle, config.chain.committee, at);
     await diagnoseTripwires({ config, rpc, roster, check }, NEVER);
-    expect(lines[0]).to.contain("without a second price: WETH, WBTC, wstETH, USDC, DAI");
-    expect(lines).to.include("ok tripwires of DAI: 0 second price(s), no backing.");
+    expect(lines[0]).to.contain("without a second price: WETH, WBTC, wstETH, USDC, DAI; blind: WETH, WBTC");
+    expect(lines).to.include(
+      "ok tripwires of DAI: 0 second price(s), no backing. It is blind: no rule would see a wrong price.",
+    );
     expect(lines.filter((line) => line.startsWith("FAIL")).join("\n")).to.match(
       /^FAIL tripwires of USDC: The exchange pool .* less than \$250,000.\nFAIL tripwires: no watched pool lists 0x/,
     );

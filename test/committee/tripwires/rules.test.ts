@@ -107,6 +107,12 @@ describe("the tripwires' rules", () => {
       expect(firstTrip(times(5, { price: 1, supply: 1e9 }))).to.deep.equal(["supply-jump", 2]);
     });
 
+    it("does not trip when what was just redeemed is minted again", () => {
+      const supplied = (supply: number) => times(3, { price: 1, supply });
+      expect(firstTrip([...supplied(5.7e7), ...supplied(1e8)])).to.equal(null);
+      expect(firstTrip([...supplied(5.7e7), ...supplied(2e8)])).to.deep.equal(["supply-jump", 5]);
+    });
+
     it("does not trip on a mint that is backed, or worth little", () => {
       expect(firstTrip(times(5, { price: 1, supply: 1e9, backing: 1e9 }))).to.equal(null);
       expect(firstTrip(times(5, { price: 1, supply: 9e5 }), times(9, { price: 1, supply: 1e3 }))).to.equal(

@@ -1,13 +1,12 @@
 import { expect } from "chai";
-import { AbiCoder, keccak256, MaxUint256 } from "ethers";
-import { createRequire } from "node:module";
+import { MaxUint256 } from "ethers";
 import { readRoster } from "../../../committee/market/roster.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { checkReadings, evidenceIn, reasonOf, tripOf } from "../../../committee/tripwires/evidence.ts";
 import { pin } from "../../../committee/tripwires/watcher.ts";
 import { sentenceOf } from "../../../committee/tripwires/words.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { aMarketOf, pushPrice } from "../pool/aMarketOf.ts";
+import { pushPrice } from "../pool/aMarketOf.ts";
 import { aWatchedPool, aWatcher, NEVER, tokens } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";
 
@@ -230,94 +229,5 @@ describe("A watcher of a lending pool", () => {
     expect(asked.map((number) => number % 8))
       .to.have.length.above(1)
       .and.to.satisfy((all: number[]) => all.every((one) => one === 0));
-  });
-
-  describe("reads the price of", () => {
-    const WIDE = [-887_220, 887_220] as const;
-    /** The square root of the second token's units for one of the first, and a liquidity of 100 million dollars a side. */
-    const rootAt = (usd: number) => Math.sqrt((usd / 1e12) ** (world.link < world.usdc ? 1 : -1));
-    const limitAt = (usd: number) => BigInt(Math.round(rootAt(usd) * 2 ** 96));
-    const LIQUIDITY = 5n * 10n ** 19n;
-    const fund = async (desk: Parameters<typeof world.token.mint>[0]) => {
-      for (const asset of [world.link, world.usdc])
-        await (await world.connection.ethers.getContractAt("DemoToken", asset)).mint(desk, 2n ** 100n);
-    };
-    const stand = () => world.connection.networkHelpers.mine(140, { interval: 120 });
-
-    it("a real pool of Uniswap v3", async () => {
-      const { ethers } = world.connection;
-      const { abi, bytecode } = createRequire(import.meta.url)(
-        "@uniswap/v3-core/artifacts/contracts/UniswapV3Factory.sol/UniswapV3Factory.json",
-      ) as { abi: object[]; bytecode: string };
-      const factory = await new ethers.ContractFactory(abi, bytecode, world.stranger).deploy();
-      await factory.getFunction("createPool")(world.link, world.usdc, 3_000);
-      const pool = (await factory.getFunction("getPool")(world.link, world.usdc, 3_000)) as string;
-      await (await ethers.getContractAt(["function initialize(uint160)"], pool)).getFunction("initialize")(
-        limitAt(4),
-      );
-      const desk = await ethers.deployContract("V3Desk");
-      await fund(desk);
-      await desk.mint(pool, ...WIDE, LIQUIDITY);
-      await stand();
-      const { watcher, tripsWithin } = await watch({ exchanges: [pool] });
-      await desk.swap(pool, world.link < world.usdc, limitAt(1));
-      expect(await tripsWithin(1)).to.deep.equal(["LINK price-gap"]);
-      expect(watcher.findings()[0]!.trip.expected).to.be.within(0.9999, 1.0001);
-    });
-
-    it("a real pool of Uniswap v4", async () => {
-      const { ethers } = world.connection;
-      const manager = await ethers.deployContract("PoolManager", [world.stranger]);
-      const [desk, views] = [
-        await ethers.deployContract("PoolDesk", [manager]),
-        await ethers.deployContract("V4Views", [manager]),
-      ];
-      const [currency0, currency1] = [world.link, world.usdc].sort() as [string, string];
-      const key = { currency0, currency1, fee: 3_000, tickSpacing: 60, hooks: ethers.ZeroAddress };
-      await fund(desk);
-      await manager.initialize(key, limitAt(4));
-      await views.keep(key);
-      await desk.modifyLiquidity(key, {
-        tickLower: WIDE[0],
-        tickUpper: WIDE[1],
-        liquidityDelta: LIQUIDITY,
-        salt: ethers.ZeroHash,
-      });
-      await stand();
-      const id = keccak256(
-        AbiCoder.defaultAbiCoder().encode(
-          ["address", "address", "uint24", "int24", "address"],
-          Object.values(key),
-        ),
-      );
-      const uniswapV4 = { positionManager: views.target, stateView: views.target };
-      const { watcher, tripsWithin } = await watch(
-        { exchanges: [id] },
-        { pools: [{ pool: world.pool, assets: {}, uniswapV4 }] },
-      );
-      await desk.swap(key, {
-        zeroForOne: world.link > world.usdc,
-        amountSpecified: -(2n ** 90n),
-        sqrtPriceLimitX96: limitAt(10),
-      });
-      expect(await tripsWithin(1)).to.deep.equal(["LINK price-gap"]);
-      expect(watcher.findings()[0]!.trip.expected).to.be.within(9.999, 10.001);
-    });
-
-    for (const protocol of ["comet", "morpho"] as const) {
-      it(`a pool of the protocol ${protocol}`, async () => {
-        const market = await aMarketOf(protocol);
-        await market.pass(7_200);
-        await market.pass(12);
-        const assets = { [market.lent.token]: { feed: market.lent.feed, depthUsd: 0 } };
-        const { watcher, tripsWithin } = await aWatcher(market, { pools: [{ pool: market.pool, assets }] });
-        await market.setPrice(700);
-        await tripsWithin(1);
-        const found = watcher
-          .findings()
-          .map(({ asset, rule, trip }) => [asset, rule, trip.expected, trip.found]);
-        expect(found).to.deep.equal([[lowerHex(market.held.token), "price-jump", 200, 700]]);
-      });
-    }
   });
 });

@@ -1,0 +1,52 @@
+import type { Hex } from "../lib/hex.ts";
+import { readGuardian } from "../operator/orders/guardian.ts";
+import type { GuardianView } from "../operator/orders/guardian.ts";
+import { reasonHashOf, RUNGS } from "../operator/orders/order.ts";
+import type { Order } from "../operator/orders/order.ts";
+import { faultsOf } from "../operator/orders/terms.ts";
+
+/** A rule orders this rung, and never a higher one. */
+const RUNG = "freeze";
+/** Signatures on a trip that has passed should not lie about for long. */
+export const LONGEST_VALID_SECONDS = 600;
+
+export type MarketView = GuardianView & { readonly marketId: Hex };
+
+const validUntilOf = (at: number, { validity }: GuardianView): bigint =>
+  BigInt(at + Math.min(LONGEST_VALID_SECONDS, Math.floor(Number(validity) / 2)));
+
+/** An order to freeze on evidence whose last block has this time. */
+export const freezeOrder = (view: MarketView, at: number, reason: string): Order => ({
+  marketId: view.marketId,
+  rung: RUNG,
+  from: view.current,
+  nonce: view.nonce,
+  validUntil: validUntilOf(at, view),
+  committeeDigest: view.committeeDigest,
+  reasonHash: reasonHashOf(reason),
+});
+
+export const isFrozen = ({ current }: GuardianView): boolean => RUNGS.indexOf(current) >= RUNGS.indexOf(RUNG);
+
+/** The first of these markets that is frozen or takes an order to freeze; else why none does. */
+export async function findMarket(
+  marketIds: readonly Hex[],
+  deps: Omit<Parameters<typeof readGuardian>[1], "say">,
+): Promise<MarketView | string> {
+  const faults: string[] = [];
+  for (const marketId of marketIds) {
+    const view = {
+      ...(await readGuardian({ marketId, rung: RUNG }, { ...deps, say: () => undefined })),
+      marketId,
+    };
+    const own = [...faultsOf(freezeOrder(view, Number(view.block.timestamp), ""), view)];
+    // Orders to pause have a budget of their own, where the policy takes them.
+    if (view.ceiling === RUNG && view.raisesLeft === 1)
+      own.push(
+        "Only one emergency order is left for this market, and that is kept for people: use sign-pause.",
+      );
+    if (isFrozen(view) || own.length === 0) return view;
+    faults.push(own.join(" "));
+  }
+  return faults[0] ?? "The oracle lists no market of this asset, so the guardian cannot freeze it.";
+}

@@ -1,0 +1,138 @@
+import { id } from "ethers";
+import type { Rpc } from "../chain/rpc.ts";
+import { guardianAbi } from "../lib/abi.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import { contractAt } from "../market/views.ts";
+import { RUNGS } from "../operator/orders/order.ts";
+import { openNotes } from "../pool/store.ts";
+import type { BorrowerStore, Notes } from "../pool/store.ts";
+import { isBeyond, narrowed, NOTHING, standing } from "./accepted.ts";
+import type { Accepted } from "./accepted.ts";
+import type { Frozen, Outcome } from "./freezer.ts";
+import type { Finding, Watcher } from "./watcher.ts";
+
+/** One asset's last freeze. */
+interface Note {
+  /** Null once the freeze is over. */
+  readonly frozen: (Frozen & { readonly standing: Accepted }) | null;
+  /** By the last lifting. */
+  readonly accepted: Accepted;
+}
+
+/** A freeze of this age is taken to be final. */
+const FINAL_SECONDS = 3_600n;
+/** How long a note of an earlier release says that a trip has had its freeze. */
+const ANSWERED_SECONDS = 600;
+/** Smaller changes of a note are stored only this often. */
+const [STORED_CHANGE, STORED_SECONDS] = [0.005, 60];
+
+const keyOf = ({ plan }: Watcher, asset: Hex) => id(`${plan.pool} ${asset}`) as Hex;
+
+const LIFTED: Outcome = {
+  kind: "lifted",
+  sentence:
+    "The DAO has lifted the freeze. It is ordered again only if things get clearly worse than they were then.",
+};
+
+/** Follows each freeze until it is lifted or reorganised away, and remembers what the DAO accepted by lifting it (W6). */
+export class Freezes {
+  readonly #notes: Notes<Note>;
+  /** Earlier releases stored only when a rule last tripped on a market that had been frozen for it. */
+  readonly #answered: Notes<number>;
+  readonly #rpc: Pick<Rpc, "block">;
+
+  constructor(oracle: Hex, rpc: Pick<Rpc, "block">, store: BorrowerStore) {
+    this.#notes = openNotes(store, oracle, "freezes");
+    this.#answered = openNotes(store, oracle, "answered trips");
+    this.#rpc = rpc;
+  }
+
+  /** Why a trip needs no order; null where it needs one. */
+  answerTo(finding: Finding): Outcome | null {
+    const { watcher, asset, rule } = finding;
+    const note = this.#notes.all.get(keyOf(watcher, asset)) ?? this.#adopt(finding);
+    if (note === undefined) return null;
+    if (note.frozen !== null)
+      return { kind: "frozen", sentence: `The market is frozen at block ${note.frozen.block.number}.` };
+    const isNew = isBeyond(
+      note.accepted,
+      finding,
+      watcher.seriesOf(asset, rule),
+      watcher.plan.limitsOf(asset),
+    );
+    return isNew || note.accepted.at === 0 ? null : LIFTED;
+  }
+
+  begin({ watcher, asset }: Finding, { marketId, block: { number, hash, timestamp } }: Frozen): void {
+    const { frozen = null, accepted = NOTHING } = this.#notes.all.get(keyOf(watcher, asset)) ?? {};
+    if (frozen !== null) return;
+    const now = standingIn(watcher, asset, accepted);
+    this.#put(watcher, asset, {
+      frozen: { marketId, block: { number, hash, timestamp }, standing: now },
+      accepted,
+    });
+  }
+
+  /** Sees to the assets of one pool. Resolves with those whose freeze has ended, and how. */
+  async follow(watcher: Watcher, guardian: Hex, head: Block, at: PinnedReader): Promise<Map<Hex, Outcome>> {
+    const ended = new Map<Hex, Outcome>();
+    const followOne = async (asset: Hex) => {
+      const note = this.#notes.all.get(keyOf(watcher, asset));
+      if (note === undefined) return;
+      const { frozen, accepted } = note;
+      if (frozen === null) {
+        const left = narrowed(accepted, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
+        if (differ(left, accepted)) this.#put(watcher, asset, { frozen, accepted: left });
+        return;
+      }
+      // The order was confirmed at a newer block than this look's.
+      if (head.number < frozen.block.number) return;
+      const [[rung], isGone] = await Promise.all([
+        contractAt(guardianAbi, guardian, at)<[bigint]>("preview", frozen.marketId),
+        this.#isReorganised(frozen.block, head, at.signal),
+      ]);
+      if (Number(rung) >= RUNGS.indexOf("freeze")) {
+        const now = standingIn(watcher, asset, frozen.standing);
+        const block = isGone
+          ? { number: head.number, hash: head.hash, timestamp: head.timestamp }
+          : frozen.block;
+        if (isGone || differ(now, frozen.standing))
+          this.#put(watcher, asset, { frozen: { ...frozen, block, standing: now }, accepted });
+        return;
+      }
+      this.#put(watcher, asset, { frozen: null, accepted: isGone ? accepted : frozen.standing });
+      const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
+      ended.set(asset, isGone ? { kind: "reorganised", sentence } : LIFTED);
+    };
+    if (this.#notes.all.size > 0)
+      await Promise.all(watcher.survey.assets.map(({ asset }) => followOne(asset)));
+    return ended;
+  }
+
+  /** An endpoint that does not know the block may only be behind. */
+  async #isReorganised(block: Frozen["block"], head: Block, signal: AbortSignal): Promise<boolean> {
+    if (head.timestamp - block.timestamp > FINAL_SECONDS) return false;
+    return ((await this.#rpc.block(block.number, signal)) ?? block).hash !== block.hash;
+  }
+
+  #adopt({ watcher, asset, rule, trip }: Finding): Note | undefined {
+    const last = this.#answered.all.get(id(`${watcher.plan.pool} ${asset} ${rule}`) as Hex) ?? -Infinity;
+    if ((trip.evidence.at(-1)?.at ?? 0) - last > ANSWERED_SECONDS) return undefined;
+    const note = { frozen: null, accepted: standingIn(watcher, asset, NOTHING) };
+    this.#put(watcher, asset, note);
+    return note;
+  }
+
+  #put(watcher: Watcher, asset: Hex, note: Note): void {
+    this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
+  }
+}
+
+const standingIn = (watcher: Watcher, asset: Hex, before: Accepted): Accepted =>
+  standing(watcher.seriesOf(asset, "price-gap"), before, watcher.plan.limitsOf(asset));
+
+const differ = (a: Accepted, b: Accepted): boolean =>
+  Math.abs(a.ratio / b.ratio - 1) > STORED_CHANGE ||
+  Math.abs(a.cover - b.cover) > STORED_CHANGE ||
+  Math.abs(a.at - b.at) >= STORED_SECONDS;
