@@ -1,7 +1,6 @@
 import { getAddress } from "ethers";
 import { z } from "zod";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
 import type { CapsParameters } from "../../deploy/caps-policy.ts";
 import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";
 import { guardianSchema, stewardSchema } from "../../deploy/policies.ts";
@@ -11,6 +10,7 @@ import { draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
 import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Choice } from "./choices.ts";
+import type { SecondPrices } from "./exchanges.ts";
 import { lendingOf } from "./lending.ts";
 import type { Reserve } from "./reserves.ts";
 
@@ -23,7 +23,7 @@ export interface Decided {
   readonly members: readonly { readonly signer: string; readonly model: string }[];
   readonly bond: Reserve;
   readonly depthOf: (reserve: Reserve) => number | undefined;
-  readonly seconds: TripwireSettings["assets"];
+  readonly seconds: SecondPrices;
   readonly withPool: boolean;
   readonly withCaps: boolean;
 }
@@ -107,7 +107,7 @@ function bondsIn({ name, priceUsd }: Reserve, example: z.infer<typeof bonds>) {
 
 function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds, withPool }: Decided): object {
   const { token, decimals, ltvBps, thresholdBps } = reserve;
-  const [depthUsd, second] = [depthOf(reserve), seconds[token]];
+  const [depthUsd, second] = [depthOf(reserve), seconds.sources[token]];
   return {
     token: getAddress(token),
     feed: price.kind === "none" ? undefined : getAddress(price.leg.feed),

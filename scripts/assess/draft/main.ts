@@ -16,6 +16,7 @@ import { AssessError } from "../subject.ts";
 import { listed, several } from "../words.ts";
 import { choose } from "./choices.ts";
 import type { Choice } from "./choices.ts";
+import { findSecondPrices } from "./exchanges.ts";
 import { fileOf } from "./file.ts";
 import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";
@@ -65,7 +66,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
   const [address, { chainId }, { block, at }] = [lowerHex(options.pool ?? ""), chain, await chain.pin()];
   if (!(await hasCode(chain.rpc, address, "latest", chain.signal)))
     throw new AssessError(`There is no contract at ${address} on chain ${chainId}: check --pool and --rpc.`);
-  const { provider, admin, reserves } = await readMarket(address, at);
+  const { pool, provider, admin, reserves } = await readMarket(address, at);
   const depths = options.depth.map(({ asset, value }) => ({
     reserve: asset === undefined ? undefined : reserveCalled(reserves, "depth", asset),
     value,
@@ -81,7 +82,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     bond: bondOf(reserves, options.bond),
     depthOf: (reserve) =>
       (depths.findLast((one) => one.reserve === reserve) ?? depths.findLast((one) => !one.reserve))?.value,
-    seconds: await sourcesOf(reserves, chain, options),
+    seconds: await findSecondPrices(pool, reserves, await sourcesOf(reserves, chain, options), chain),
     withCaps: options.caps,
     withPool: depths.length > 0,
   };
@@ -115,6 +116,23 @@ function bondOf(reserves: readonly Reserve[], named: string | undefined): Reserv
   throw new AssessError("The members' bonds need a reserve that has a price: name one with --bond.");
 }
 
+function secondsInWords(choices: readonly Choice[], { seconds }: Decided): readonly string[] {
+  const having = (least: number, most: number) =>
+    choices.flatMap(({ reserve: { name, token } }) => {
+      const count = seconds.counting.get(token) ?? 0;
+      return count >= least && count <= most ? name : [];
+    });
+  const [blind, few, enough] = [having(0, 0), having(1, 2), having(3, Infinity)];
+  return trueOf([
+    enough.length > 0 && `The tripwires have three second prices or more of ${listed(enough, 70)}.`,
+    few.length > 0 &&
+      `They have one or two of ${listed(few, 70)}: leave their rules on alert, or name more with --second.`,
+    blind.length > 0 &&
+      `No rule would see a wrong price of ${listed(blind, 70)}: these stay blind until --second names a source.`,
+    ...seconds.problems,
+  ]);
+}
+
 function inWords(file: string, choices: readonly Choice[], decided: Decided, options: AssessOptions): string {
   const width = Math.max(...choices.map(({ reserve }) => reserve.name.length));
   const roles = ["steered", "guarded", "left out"] as const;
@@ -132,6 +150,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
     main === undefined
       ? "No fall's score stops new loans: the market lends no dollars, or has no scored collateral."
       : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops new loans of ${listed(lent, 70)}.`,
+    ...secondsInWords([...steered, ...guarded], decided),
     ...trueOf([
       members.length === 0 &&
         "It has no members yet: list four to six in committee.members, or draft again with their member.json files.",

@@ -52,7 +52,7 @@ export async function readMarket(address: Hex, at: PinnedReader) {
     readCategories(pool, at),
   ]);
   const reserves = await Promise.all(known.map((one) => readReserve(one, { pool, oracle, categories }, at)));
-  return { provider: protocol.root, admin, reserves };
+  return { pool, provider: protocol.root, admin, reserves };
 }
 
 async function readCategories(pool: Hex, at: PinnedReader): Promise<Category[]> {

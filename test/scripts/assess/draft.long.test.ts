@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
+import { CURVE_ADDRESSES, FACTORIES } from "../../../scripts/assess/draft/exchanges.ts";
 import { draft } from "../../../scripts/assess/draft/main.ts";
 import { LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
 import { checkAaveMarkets } from "../../../scripts/deploy/aave-checks.ts";
@@ -8,6 +10,7 @@ import { checkBounds } from "../../../scripts/deploy/bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 import { openDeployment } from "../../../scripts/deploy/open.ts";
 import { Plan } from "../../../scripts/deploy/plan.ts";
+import { aUniswapFactory } from "../../committee/tripwires/aUniswapPool.ts";
 import { deployCore } from "../../fixtures/deployCore.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { anEndpoint } from "./anEndpoint.ts";
@@ -46,6 +49,7 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
   const folder = aFolder();
   listenToErrors();
   let core: Awaited<ReturnType<typeof deployCore>>;
+  let connection: NetworkConnection;
   let endpoint: Endpoint;
   let text: string;
   let members: string[];
@@ -57,7 +61,7 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
   const refusalOf = (name: string, ...args: string[]) => drafted(name, ...args).then(() => "drafted", String);
 
   before(async () => {
-    const connection = await network.create();
+    connection = await network.create();
     core = await deployCore(connection, { loans: 4, idleUsd: 1_000 });
     endpoint = await anEndpoint(connection.provider);
     members = ["1", "2", "3", "4"].map((digit) => {
@@ -82,6 +86,8 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
       /^GHO +guarded .*no feed that keeps rounds/m,
       /^RPL +left out +It is no collateral, and nothing of it is lent\.$/m,
       /^\S+ +left out +The oracle takes 64 markets/m,
+      /^No rule would see a wrong price of WETH, .*: these stay blind/m,
+      /^This chain has no known factory of Uniswap v3 or Curve\./m,
     ])
       expect(text).to.match(line);
   });
@@ -154,5 +160,54 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
       "--depth names DOGE, which is no reserve",
     );
     expect(() => drafted("new.json", "--json")).to.throw("--json does not go with --parameters");
+  });
+
+  it("drafts the deep pools that the factories have as second prices, and says which reserves stay blind", async () => {
+    const [{ ethers, networkHelpers }, { tokens }] = [connection, core];
+    const uniswap = await aUniswapFactory(connection);
+    const priceOf = async (symbol: string) =>
+      Number(await core.aave.oracle.getAssetPrice(tokens[symbol]!)) / 1e8;
+    const aPool = async (sold: string, paid: string, depthUsd: number, fee = 500, off = 1) => {
+      const price = (off * (await priceOf(sold))) / (await priceOf(paid));
+      const pool = await uniswap.open(tokens[sold]!, tokens[paid]!, price, fee);
+      await pool.add(0.8 * price, 1.2 * price, depthUsd / (await priceOf(paid)));
+      return pool.address;
+    };
+    const [deepest, , other] = [
+      await aPool("WETH", "USDC", 9e6),
+      await aPool("WETH", "USDC", 8e6, 3_000),
+      await aPool("WETH", "USDT", 1e6),
+    ];
+    // Each holds enough, but one is thin near its price, and the other trades where the rule would trip.
+    await aPool("LINK", "WETH", 1e5);
+    await aPool("AAVE", "WETH", 2e4, 500, 0.5);
+    const curve = await ethers.deployContract("CurvePool", [1, [tokens["WETH"]!, tokens["wstETH"]!]]);
+    const held = await Promise.all(
+      ["WETH", "wstETH"].map(async (one) => BigInt(Math.round(1e8 / (await priceOf(one)))) * 10n ** 18n),
+    );
+    await curve.fill([held[0]!, held[1]!]);
+    await (await ethers.getContractAt("DemoToken", tokens["WETH"]!)).mint(curve, held[0]!);
+    await (await ethers.getContractAt("DemoToken", tokens["wstETH"]!)).mint(curve, held[1]!);
+    const registry = await ethers.deployContract("ExchangeRegistry", [uniswap.address, curve]);
+    for (const address of [CURVE_ADDRESSES, FACTORIES[1]!])
+      await networkHelpers.setCode(address, await ethers.provider.getCode(registry));
+    await uniswap.stand();
+    await aPool("WBTC", "USDC", 9e6);
+
+    const said = (await drafted("pools.json", ...members)).text;
+    const { reserves } = readNetworkParameters(folder.path("pools.json")).parameters;
+    const named = Object.entries(reserves).flatMap(([symbol, { secondPrices }]) =>
+      secondPrices ? symbol : [],
+    );
+    expect(named).to.have.members(["WETH", "wstETH", "USDC", "USDT"]);
+    expect(reserves["WETH"]!.secondPrices!.exchanges).to.deep.equal([
+      deepest,
+      (await curve.getAddress()).toLowerCase(),
+      other,
+    ]);
+    expect(said)
+      .to.contain("three second prices or more of WETH.")
+      .and.match(/^No rule would see a wrong price of .*WBTC.*LINK/m);
+    expect(said).to.match(/^LINK: The exchange pool \S+ has a standing depth of/m);
   });
 });

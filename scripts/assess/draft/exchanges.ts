@@ -1,0 +1,146 @@
+import { messageOf } from "../../../committee/lib/errors.ts";
+import { isHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
+import { addressAt, callOf, toAddress, wordsAt } from "../../../committee/tripwires/gauge.ts";
+import { THRESHOLDS } from "../../../committee/tripwires/rules.ts";
+import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
+import type { Watcher } from "../../../committee/tripwires/watcher.ts";
+import type { Chain } from "../chain/open.ts";
+import { watchPool } from "../chain/tripwires.ts";
+import type { Reserve } from "./reserves.ts";
+
+type Sources = TripwireSettings["assets"];
+
+/** Of Uniswap v3: on Ethereum, Arbitrum, Optimism and Polygon; on Base; on BNB Chain; on Avalanche. All are tried on any chain. */
+export const FACTORIES: readonly Hex[] = [
+  "0x1f98431c8ad98523631ae4a59f267346ea31f984",
+  "0x33128a8fc17869897dce68ed026d694621f6fdfd",
+  "0xdb1d10011ad0ff90774d0c6bb92e5c5c8b4461f7",
+  "0x740b1c1de25031c31ff4fc9a62f554a55cdc1bad",
+];
+const FEES = [100n, 500n, 2_500n, 3_000n, 10_000n];
+
+/** The same on every chain. Its entry 7 is the registry of all of Curve's factories. */
+export const CURVE_ADDRESSES: Hex = "0x5ffe7fb82894076ecb99a30d6a32e969e6e35e98";
+
+/** Each reserve is paired with so many of the largest. So many of its pools are measured, and so many drafted. */
+const [PARTNERS, MEASURED, DRAFTED] = [10, 6, 3];
+
+export interface SecondPrices {
+  /** What `--second` names, and the pools that were found. */
+  readonly sources: Sources;
+  /** By token, how many of them count now. None makes it blind. */
+  readonly counting: ReadonlyMap<Hex, number>;
+  /** Why there may be more, or why a named one does not count; a sentence each. */
+  readonly problems: readonly string[];
+}
+
+/** Finds each reserve's deep exchange pools through the factories, and keeps those that a node would count now. */
+export async function findSecondPrices(
+  pool: Hex,
+  reserves: readonly Reserve[],
+  named: Sources,
+  chain: Chain,
+): Promise<SecondPrices> {
+  const problems: string[] = [];
+  try {
+    const found = await findPools(reserves, named, problems, (await chain.pin()).at);
+    const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
+    const sources = withExchanges(
+      named,
+      new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)])),
+    );
+    const counting = reserves.map(({ token }) => {
+      const own = [...(sources[token]?.feeds ?? []), ...(sources[token]?.exchanges ?? [])];
+      return [token, pricesOf(token, watcher).filter(({ source }) => own.includes(source)).length] as const;
+    });
+    for (const { asset, name, isBlind, faults } of watcher.coverage()) {
+      const isTried = named[asset] !== undefined || quotesOf(asset, watcher).length > 0;
+      if (isTried && isBlind === true)
+        problems.push(`${name}: ${faults.at(-1) ?? "Its sources give no price."}`);
+    }
+    return { sources, counting: new Map(counting), problems };
+  } catch (error) {
+    const problem = `No exchange pool was drafted, and no second price checked. ${messageOf(error)}`;
+    return { sources: named, counting: new Map(), problems: [problem] };
+  }
+}
+
+function withExchanges(named: Sources, found: ReadonlyMap<Hex, readonly Hex[]>): Sources {
+  const more = [...found].filter(([, pools]) => pools.length > 0);
+  const entries = more.map(([token, pools]) => {
+    const own = named[token] ?? { feeds: [], exchanges: [], rules: {}, thresholds: {} };
+    return [token, { ...own, exchanges: [...new Set([...own.exchanges, ...pools])] }] as const;
+  });
+  return { ...named, ...Object.fromEntries(entries) };
+}
+
+const quotesOf = (token: Hex, { survey }: Watcher) =>
+  survey.assets.find(({ asset }) => asset === token)?.quotes ?? [];
+
+const pricesOf = (token: Hex, watcher: Watcher) =>
+  (watcher.seriesOf(token, "price-gap").at(-1)?.others ?? []).filter(({ range }) => range === undefined);
+
+/** The deepest pool of each paying asset comes first: pools of one pair cannot tell which of the two has moved. */
+function bestOf(token: Hex, pools: readonly Hex[], watcher: Watcher): readonly Hex[] {
+  const paidIn = (pool: Hex) => quotesOf(token, watcher).find(({ source }) => source === pool)?.paidIn;
+  const deep = pricesOf(token, watcher)
+    .filter(({ source }) => pools.includes(source))
+    .sort((a, b) => (b.depthUsd ?? 0) - (a.depthUsd ?? 0))
+    .map(({ source }) => source);
+  const firsts = deep.filter((pool) => deep.find((one) => paidIn(one) === paidIn(pool)) === pool);
+  return [...new Set([...firsts, ...deep])].slice(0, DRAFTED);
+}
+
+/** By token, the pools that hold the most of another reserve. One that holds less than the least depth cannot have it. */
+async function findPools(reserves: readonly Reserve[], named: Sources, problems: string[], at: PinnedReader) {
+  const search = await openSearch(named, at);
+  if (search === null) {
+    problems.push(
+      "This chain has no known factory of Uniswap v3 or Curve. Name a pool with --second: its factory is searched too.",
+    );
+    return new Map<Hex, Hex[]>();
+  }
+  const priced = reserves.filter(({ priceUsd }) => priceUsd > 0);
+  const partners = priced
+    .toSorted((a, b) => b.supplied * b.priceUsd - a.supplied * a.priceUsd)
+    .slice(0, PARTNERS);
+  const held: { token: Hex; pool: Hex; usd: number }[] = [];
+  const note = async ({ token }: Reserve, paid: Reserve, pool: Hex) => {
+    const [balance = 0n] = await wordsAt(callOf(paid.token, "balanceOf(address)", pool), at);
+    held.push({ token, pool, usd: (Number(balance) / 10 ** paid.decimals) * paid.priceUsd });
+  };
+  for (const [place, partner] of partners.entries()) {
+    const others = priced.filter((one) => !partners.slice(0, place + 1).includes(one));
+    const searchPair = async (other: Reserve) => {
+      const pools = await search(other.token, partner.token);
+      await Promise.all(pools.flatMap((pool) => [note(other, partner, pool), note(partner, other, pool)]));
+    };
+    await Promise.all(others.map(searchPair));
+  }
+  const rich = held.filter(({ usd }) => usd >= THRESHOLDS.minDepthUsd).sort((a, b) => b.usd - a.usd);
+  const poolsOf = (all: typeof rich) => [...new Set(all.map(({ pool }) => pool))].slice(0, MEASURED);
+  return new Map([...Map.groupBy(rich, ({ token }) => token)].map(([token, all]) => [token, poolsOf(all)]));
+}
+
+/** Finds the pools of a pair; null where the chain has no factory to ask. */
+async function openSearch(named: Sources, at: PinnedReader) {
+  const pools = Object.values(named).flatMap(({ exchanges }) => exchanges.filter((one) => isHex(one, 20)));
+  const ofPools = await Promise.all(pools.map((pool) => addressAt(callOf(pool, "factory()"), at)));
+  const tried = [...new Set([...FACTORIES, ...ofPools])].filter((one) => one !== null);
+  const poolCall = (factory: Hex, a: Hex, b: Hex, fee: bigint) =>
+    callOf(factory, "getPool(address,address,uint24)", a, b, fee);
+  const answers = await Promise.all(tried.map((one) => wordsAt(poolCall(one, one, one, 0n), at)));
+  const factories = tried.filter((_, i) => answers[i]?.length === 1);
+  const registry = await addressAt(callOf(CURVE_ADDRESSES, "get_address(uint256)", 7n), at);
+  if (factories.length === 0 && registry === null) return null;
+  return async (a: Hex, b: Hex): Promise<readonly Hex[]> => {
+    const [ofCurve, ...ofUniswap] = await Promise.all([
+      registry === null ? [] : wordsAt(callOf(registry, "find_pools_for_coins(address,address)", a, b), at),
+      ...factories.flatMap((factory) => FEES.map((fee) => wordsAt(poolCall(factory, a, b, fee), at))),
+    ]);
+    // A list begins with its place and its length.
+    return [...ofCurve.slice(2), ...ofUniswap.flat()].filter((word) => word !== 0n).map(toAddress);
+  };
+}
