@@ -35,7 +35,8 @@ export function createGasWallet(
 ) {
   const address = addressOfKey(key);
   let largestGas = 0n;
-  let lastOrder: { readonly hash: string; readonly block: bigint } | undefined;
+  /** The newest order, and the markets of those that it waits behind. */
+  let orders: { readonly hash: string; readonly markets: readonly Hex[] } | undefined;
   const nextNonce = async (signal: AbortSignal) =>
     Number(await rpc.send("eth_getTransactionCount", [address, "latest"], signal));
 
@@ -118,12 +119,13 @@ export function createGasWallet(
         const waiting = await waitingAt(nonce, signal).catch(() => null);
         return submit({ round, to, data, gas }, nonce, waiting, true, signal);
       }),
-    /** The same for an order. Those of one block follow each other: several markets may have to be frozen at once. */
-    sendOrder: (block: bigint, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
+    /** The same for an order. It follows waiting orders of other markets; a market's second order replaces the first of them. */
+    sendOrder: (marketId: Hex, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
       inTurn(async () => {
         const nonce = await nextNonce(signal);
         const waiting = await waitingAt(nonce, signal).catch(() => null);
-        const follows = waiting !== null && waiting.hash === lastOrder?.hash && block === lastOrder.block;
+        const ahead = waiting !== null && waiting.hash === orders?.hash ? orders.markets : [];
+        const follows = waiting !== null && ahead.length > 0 && !ahead.includes(marketId);
         const call = { round: 0n, to, data, gas };
         const sent = await submit(
           call,
@@ -132,7 +134,7 @@ export function createGasWallet(
           true,
           signal,
         );
-        lastOrder = { hash: sent.hash, block };
+        orders = { hash: sent.hash, markets: [...(follows ? ahead : []), marketId] };
         return sent;
       }),
     /**

@@ -249,7 +249,6 @@ export class Freezer {
       const trustsPending = this.#awaited === null || view.block.number <= this.#awaited;
       this.#sending = sendInTurn(proposal, signatures, roster, {
         ...this.#deps,
-        block: view.block.number,
         trustsPending,
       }).then(
         () => {

@@ -35,7 +35,7 @@ export async function sendInTurn(
   signed: SignedOrder,
   signatures: readonly MemberSignature[],
   roster: Roster,
-  deps: SendDeps & { readonly block: bigint; readonly trustsPending: boolean },
+  deps: SendDeps & { readonly trustsPending: boolean },
 ): Promise<void> {
   const { rpc, wallet, clock, log, member, signal } = deps;
   const { order, domain } = signed;
@@ -52,7 +52,7 @@ export async function sendInTurn(
     throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
   });
   const gas = (BigInt(estimate as string) * 5n) / 4n;
-  const { hash: txHash } = await wallet.sendOrder(deps.block, call.to, call.data, gas, signal);
+  const { hash: txHash } = await wallet.sendOrder(order.marketId, call.to, call.data, gas, signal);
   const members = signatures.map((one) => one.member);
   log.info(
     { event: "tripwire.sent", marketId: order.marketId, members, txHash },

@@ -102,7 +102,9 @@ const setup = (options: PoolOptions = {}, chainId = 1) => {
   });
   const send = () => wallet.send(1n, `0x${"0a".repeat(20)}`, "0x01", GAS, NEVER);
   const sendWhenIdle = () => wallet.sendWhenIdle(1n, `0x${"0a".repeat(20)}`, "0x01", GAS, NEVER);
-  return { pool, send, sendWhenIdle, sent };
+  const sendOrder = (marketId: `0x${string}`) =>
+    wallet.sendOrder(marketId, `0x${"0a".repeat(20)}`, marketId, GAS, NEVER);
+  return { pool, send, sendOrder, sendWhenIdle, sent };
 };
 
 const wei = (value: bigint) => `0x${value.toString(16)}`;
@@ -146,6 +148,14 @@ describe("A gas wallet", () => {
     expect(pool.offered.map(({ nonce }) => nonce)).to.deep.equal([7, 7, 8]);
     expect(third.maxFeePerGas).to.equal(first.maxFeePerGas);
     expect(sent.map(({ hash }) => hash)).to.deep.equal(pool.offered.map(({ hash }) => hash));
+  });
+
+  it("lets orders for different markets follow each other, and replaces them when one is sent again", async () => {
+    const { sendOrder } = setup();
+    const nonces: number[] = [];
+    for (const marketId of ["0x0a", "0x0b", "0x0c", "0x0b", "0x0a"] as const)
+      nonces.push((await sendOrder(marketId)).nonce);
+    expect(nonces).to.deep.equal([7, 8, 9, 7, 8]);
   });
 
   it("sends what may wait only while nothing of before does, and goes on where that was lost", async () => {

@@ -40,8 +40,6 @@ describe("The guarantees of the tripwires, on nodes and the real Aave", () => {
   it("freeze two markets that trip together in one block, by one sender", async () => {
     const dai = lowerHex(world.aave.tokens["DAI"]!);
     const coin = await world.connection.ethers.getContractAt("DemoToken", dai);
-    await coin.mint(world.stranger, tokens(1e8), GAS);
-    for (let block = 0; block < 3; block++) await mine();
     await start(FIVE, section("act", { stageMs: 600_000 }));
     await coin.mint(world.stranger, tokens(1e10), GAS);
     await depeg();
@@ -49,6 +47,7 @@ describe("The guarantees of the tripwires, on nodes and the real Aave", () => {
       "two orders",
       () => logged.filter(({ event }) => event === "tripwire.sent").length === 2,
     );
+    expect([await isFrozen(), await isFrozen(dai)], "before their block").to.deep.equal([false, false]);
     await mine();
     expect([said("tripwire.sent").length, await isFrozen(), await isFrozen(dai)]).to.deep.equal([
       1,
