@@ -6,20 +6,40 @@ import { printable } from "./words.ts";
 
 const WIDTH = 110;
 
+/** What Markdown or a forum takes for markup. An underscore within a word and a dollar sign before a digit are none. */
+const MARKUP =
+  /[\\`*[\]<|~#@]|(?<![\p{L}\d])_|_(?![\p{L}\d])|&(?=#?\w+;)|\$(?!\d)|:(?=\/\/|[a-z_+-][\w+-]*:)|(?<=www)\./giu;
+/** What begins a quotation, a list or the line under a heading. */
+const BLOCK = /^( *)(?=>|[-+](?: |$)|[-=:][-=: ]*$)|^( *\d{1,9})(?=[.)](?: |$))/gm;
+
+/** A text that may hold anybody's names. They stay text in a terminal, and where the report is pasted as Markdown. */
+const inline = (text: string): string => printable(text).replaceAll(MARKUP, "\\$&");
+
+const unmarked = (lines: string): string => lines.replaceAll(BLOCK, "$1$2\\");
+
+const paragraph = (text: string): string => unmarked(inline(text).trimStart());
+
 /** Breaks lines between words, but not between a number and its per cent sign. */
 const wrapped = (text: string, indent = ""): string =>
-  printable(text).replaceAll(
-    new RegExp(`(?=.{${WIDTH + 1}})(.{1,${WIDTH}}) (?!%)|.+`, "g"),
-    (rest, line?: string) => (line === undefined ? rest : `${line}\n${indent}`),
+  unmarked(
+    inline(text)
+      .trimStart()
+      .replaceAll(new RegExp(`(?=.{${WIDTH + 1}})(.{1,${WIDTH}}) (?!%)|.+`, "g"), (rest, line?: string) =>
+        line === undefined ? rest : `${line}\n${indent}`,
+      ),
   );
 
 function sectionAsText({ title, lead, points = [], table: own }: Section): string {
-  const cells = (row: readonly string[]) => row.map((cell) => printable(cell).replaceAll("|", "\\|"));
   return [
     `## ${title}`,
     lead === undefined ? "" : wrapped(lead),
     points.map((point) => `- ${wrapped(point, "  ")}`).join("\n"),
-    own === undefined ? "" : table(own.head, own.rows.map(cells)),
+    own === undefined
+      ? ""
+      : table(
+          own.head,
+          own.rows.map((row) => row.map(inline)),
+        ),
   ]
     .filter((part) => part !== "")
     .join("\n\n");
@@ -28,14 +48,14 @@ function sectionAsText({ title, lead, points = [], table: own }: Section): strin
 /** The report for a terminal. It ends with the verdicts, since that is what stays on the screen. */
 export function asText(assessments: readonly Assessment[]): string {
   const reports = assessments.flatMap((one) => [
-    `# ${printable(one.pool)}`,
-    printable(one.verdict),
+    `# ${inline(one.pool)}`,
+    paragraph(one.verdict),
     ...depthsOf([one]).map((text) => wrapped(text)),
     summaryOf(one),
     ...sectionsOf(one).map(sectionAsText),
   ]);
   const depths = depthsOf(assessments).map((text) => wrapped(text));
-  return `${[...reports, "# Verdict", ...depths, ...assessments.map(({ verdict }) => printable(verdict))].join("\n\n")}\n`;
+  return `${[...reports, "# Verdict", ...depths, ...assessments.map(({ verdict }) => paragraph(verdict))].join("\n\n")}\n`;
 }
 
 /** One object: that of the pool, or for several pools their sums and the highest score, with each one's own in `pools`. */
