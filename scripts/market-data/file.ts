@@ -49,6 +49,8 @@ export function needFile(folder: string, name: string): string {
 
 /** Small enough that a wrong file is refused after little of it is read. */
 const CHUNK_BYTES = 2 ** 16;
+/** No table has a longer line, and its cells would fill the memory. */
+const LONGEST_LINE = 2 ** 20;
 
 /**
  * The text of a CSV file, packed or not, in UTF-8 or UTF-16. It comes in pieces of whole lines, which end in a line feed,
@@ -69,6 +71,10 @@ export function* readPieces(path: string): Generator<string> {
     const whole = text.lastIndexOf("\n") + 1;
     if (whole > 0) yield rest + text.slice(0, whole);
     rest = whole > 0 ? text.slice(whole) : rest + text;
+    if (rest.length > LONGEST_LINE) {
+      const message = `${path} has a line of more than a million characters, so it is no table: name a CSV file.`;
+      throw new MarketDataError("DATA_BROKEN", message, { path });
+    }
   }
   yield rest + (decoder?.decode() ?? "");
 }

@@ -43,7 +43,11 @@ export class Row {
 
   /** The cell as text; "" where it is empty or the table has no such column. */
   cell(column: string): string {
-    return this.#cells[this.#table.indexOf(column) ?? -1] ?? "";
+    return this.cellAt(this.#table.indexOf(column));
+  }
+
+  cellAt(place: number | undefined): string {
+    return place === undefined ? "" : (this.#cells[place] ?? "");
   }
 
   /** The cell as a finite number; undefined where it is empty. */
@@ -90,7 +94,7 @@ export class Table {
   readonly path: string;
   readonly columns: readonly string[];
   readonly numbers: NumberReader;
-  readonly #delimiter: string;
+  readonly delimiter: string;
   readonly #headerLine: number;
   readonly #indices = new Map<string, number | undefined>();
   readonly #moments = new Map<string, MomentReader>();
@@ -99,7 +103,7 @@ export class Table {
     this.path = path;
     this.columns = header.cells;
     this.numbers = new NumberReader(delimiter);
-    this.#delimiter = delimiter;
+    this.delimiter = delimiter;
     this.#headerLine = header.line;
   }
 
@@ -108,16 +112,21 @@ export class Table {
    * columns of a file that begins with a time instead of a header.
    */
   static open(path: string, needed: readonly string[], headless?: readonly string[]): Table {
-    const tried = DELIMITERS.map((delimiter) =>
-      headersIn(path, delimiter).map((header) => new Table(path, delimiter, header)),
-    );
+    const tried = Table.candidates(path);
     const whole = tried.flat().find((table) => needed.every((column) => table.indexOf(column) !== undefined));
     if (whole !== undefined) return whole;
     const bare = tried.map((tables) => tables.find(({ columns }) => columns.length > 1)).find(beginsWithTime);
     if (headless === undefined || bare === undefined)
       throw missing(path, needed, tried.flat(), tried[0]?.[0]?.columns.join(","));
     const cells = bare.columns.map((_, i) => headless[i] ?? `column ${i + 1}`);
-    return new Table(path, bare.#delimiter, { line: bare.#headerLine - 1, cells });
+    return new Table(path, bare.delimiter, { line: bare.#headerLine - 1, cells });
+  }
+
+  /** For each separator, the file under each of its first lines as the header. */
+  static candidates(path: string): Table[][] {
+    return DELIMITERS.map((delimiter) =>
+      headersIn(path, delimiter).map((header) => new Table(path, delimiter, header)),
+    );
   }
 
   /** Where a column stands: by its exact name, else whatever the case of its letters. */
@@ -139,7 +148,7 @@ export class Table {
   /** The rows below the header. Each call reads the file again, and keeps none of them. */
   *rows(): Generator<Row> {
     const width = this.columns.length;
-    for (const record of records(this.path, this.#delimiter)) {
+    for (const record of records(this.path, this.delimiter)) {
       if (record.line <= this.#headerLine) continue;
       const { line, cells } = record;
       if (cells.length < width || cells.slice(width).some((cell) => cell !== "")) {

@@ -1,0 +1,105 @@
+import type { Row, Table } from "../../market-data/table.ts";
+import { printable } from "../words.ts";
+import { openBook } from "./columns.ts";
+import type { Column, Layout } from "./columns.ts";
+import { tooManyBalances } from "./limits.ts";
+import { isEmpty, Numbers } from "./numbers.ts";
+import { copyOf, UnitFinder, withoutPercent } from "./units.ts";
+import type { Ratio, Unit } from "./units.ts";
+
+/** A supply is collateral on Aave. On Morpho and Compound v3 it may be what a lender has lent. */
+const SIDES = [
+  [/^collateral$/i, "collateral"],
+  [/^(?:debt|borrow(?:ed|er)?)$/i, "debt"],
+  [/^(?:suppl(?:y|ied)|deposit)$/i, "supply"],
+  [/^(?:lend(?:er)?|supplier)$/i, "lender"],
+] as const;
+
+export const sideIn = (text: string) => SIDES.find(([pattern]) => pattern.test(text))?.[1];
+
+export const cellOf = (row: Row, column: Column | undefined): string => row.cellAt(column?.place);
+
+/** What the cells of a column are, empty ones aside. */
+export interface Values {
+  readonly first: string;
+  readonly isVaried: boolean;
+}
+
+/** What only a whole book tells about each of its rows. */
+export interface Survey {
+  readonly layout: Layout;
+  readonly numbers: Numbers;
+  readonly units: Readonly<Record<Ratio, Unit | undefined>>;
+  /** Of the chain, the protocol, the health and each column that is not read. */
+  readonly values: ReadonlyMap<Column | undefined, Values>;
+  /** The pools, in small letters, that call some of their rows "collateral". */
+  readonly namingCollateral: ReadonlySet<string>;
+  /** The first of the pools that were not asked for. */
+  readonly otherPools: ReadonlySet<string>;
+  /** Reads the rows of the wanted pools again. */
+  readonly rows: () => Iterable<Row>;
+}
+
+export interface Wanted {
+  /** The pool of a book without such a column. */
+  readonly unnamed: string;
+  readonly pool: string | undefined;
+  readonly mostBalances: number;
+}
+
+const MOST_OTHER_POOLS = 1_000;
+
+/** Reads a book once without keeping its rows. Throws as soon as it has too many. */
+export function survey(path: string, wanted: Wanted): Survey {
+  const { table, layout } = openBook(path);
+  const numbers = new Numbers(table.delimiter);
+  const finders = { threshold: new UnitFinder(), bonus: new UnitFinder() };
+  const [numeric, watched] = [numericIn(layout), watchedIn(layout)];
+  const values = new Map<Column, Values>();
+  const [namingCollateral, otherPools] = [new Set<string>(), new Set<string>()];
+  const rows = () => rowsOf(table, layout, wanted, otherPools);
+  let balances = 0;
+  for (const row of rows()) {
+    balances += layout.side === undefined ? 2 : 1;
+    if (balances > wanted.mostBalances) throw tooManyBalances(path, wanted.mostBalances);
+    for (const column of numeric) numbers.show(column, withoutPercent(cellOf(row, column)));
+    for (const column of watched) note(values, column, cellOf(row, column));
+    const [side, pool] = [sideIn(cellOf(row, layout.side)), cellOf(row, layout.pool).toLowerCase()];
+    if (side === "collateral" && !namingCollateral.has(pool)) namingCollateral.add(copyOf(pool));
+    if (side === "debt") continue;
+    finders.threshold.show(cellOf(row, layout.threshold));
+    finders.bonus.show(cellOf(row, layout.bonus));
+  }
+  const unitOf = (ratio: Ratio, column = layout[ratio]) =>
+    column && finders[ratio].unitOf(ratio, (text) => numbers.read(column, text, true));
+  const units = { threshold: unitOf("threshold"), bonus: unitOf("bonus") };
+  return { layout, numbers, units, values, namingCollateral, otherPools, rows };
+}
+
+function numericIn(layout: Layout): Column[] {
+  const { collateral, debt, threshold, liquidationPrice, bonus, health, gain, share, oldBadDebt } = layout;
+  const amounts = [collateral, debt].flatMap(({ usd, price, tokens }) => [usd, price, tokens]);
+  const others = [threshold, liquidationPrice, bonus, health, gain, share, oldBadDebt, layout.poolDebt];
+  return [...new Set([...amounts, ...others])].filter((column) => column !== undefined);
+}
+
+const watchedIn = ({ chain, protocol, health, unread }: Layout): Column[] =>
+  [chain, protocol, health, ...unread].filter((column) => column !== undefined);
+
+function note(values: Map<Column, Values>, column: Column, text: string): void {
+  const known = values.get(column);
+  if (known?.isVaried === true || known?.first === text || isEmpty(text)) return;
+  values.set(column, { first: known?.first ?? copyOf(text), isVaried: known !== undefined });
+}
+
+function* rowsOf(table: Table, layout: Layout, wanted: Wanted, otherPools: Set<string>): Generator<Row> {
+  const [header, name] = [layout.debt.usd.name.toLowerCase(), wanted.pool?.toLowerCase()];
+  for (const row of table.rows()) {
+    // Files that were joined repeat their header.
+    if (cellOf(row, layout.debt.usd).toLowerCase() === header) continue;
+    const pool = layout.pool === undefined ? wanted.unnamed : cellOf(row, layout.pool);
+    // A row without a pool may be of the wanted one, and is refused later.
+    if (name === undefined || pool === "" || printable(pool).toLowerCase() === name) yield row;
+    else if (otherPools.size < MOST_OTHER_POOLS && !otherPools.has(pool)) otherPools.add(copyOf(pool));
+  }
+}
