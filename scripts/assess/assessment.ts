@@ -20,7 +20,7 @@ import { listed, usd } from "./words.ts";
  */
 export const UNKNOWN_DEPTHS_USD = { thin: 500_000, deep: 50_000_000 } as const;
 /** What a node takes unless it is told. */
-const GAS_USD = 10;
+export const GAS_USD = 10;
 const HEALTH_BANDS = [1, 1.05, 1.1, 1.25, 1.5, 2, null];
 
 type Options = Pick<AssessOptions, "depth" | "shock">;

@@ -28,6 +28,10 @@ examples' bands lose within a day, beside a fixed LTV and an EWMA.`,
     pool: { about: "how well the pool's score and three plain rules foretold its losses instead" },
     waits: { about: "the committee with longer waits before a loosening instead of other forecasters" },
     debt: { about: "how fast Aave's real debt turned over, and how it grew before each crisis, instead" },
+    outcome: {
+      value: FOLDER,
+      about: "what assess says of the real Morpho book in this folder, beside its real liquidations, instead",
+    },
     json: { about: "one JSON object on standard output, progress on standard error" },
     markdown: {
       about:
@@ -46,6 +50,9 @@ examples' bands lose within a day, beside a fixed LTV and an EWMA.`,
       );
     if (options.protected && (others.length > 0 || options.loans))
       throw new UsageError("--protected is a study of its own: name no other beside it");
+    const besides = [...others, options.loans, options.protected, options.markdown, options.later];
+    if (options.outcome !== undefined && besides.some(Boolean))
+      throw new UsageError("--outcome is a study of its own: name only --data and --json beside it");
     if (others.length > 0 && (options.loans || options.later !== undefined))
       throw new UsageError("--loans and --later are about new loans, which the other studies do not count");
     return options;

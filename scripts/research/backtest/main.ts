@@ -8,6 +8,7 @@ import { ResearchError } from "../errors.ts";
 import { groupsOf } from "./judge/compare.ts";
 import { loansReport } from "./loans/report.ts";
 import { studyLoans } from "./loans/study.ts";
+import { outcomeReport, studyOutcome } from "./outcome.ts";
 import { PLAYED_BASELINES } from "./policies.ts";
 import { judge, poolReport } from "./pool-score/report.ts";
 import { studyWindow } from "./pool-score/study.ts";
@@ -37,6 +38,11 @@ const SERIES = Object.values(HISTORY_SYMBOL);
 
 /** What a market would have lost in every crisis of a data folder, had each forecaster steered its borrowing. */
 export async function main(options: BacktestOptions): Promise<void> {
+  if (options.outcome !== undefined) {
+    const study = await studyOutcome(options.outcome, options.data);
+    console.log(options.json ? JSON.stringify(study) : outcomeReport(study));
+    return;
+  }
   if (options.loans) return judgeLoans(options);
   if (options.protected) return judgeProtection(options);
   const [models, parameters] = [readForecasters(), await readParameters(NETWORK)];
