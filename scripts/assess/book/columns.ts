@@ -86,7 +86,7 @@ export const isCalledLike = (field: Field, column: Column): boolean =>
 
 function finderIn(columns: readonly Column[]): (field: Field) => Column | undefined {
   return (field) =>
-    columns.find(({ name }) => name === field) ??
+    columns.find((column) => column.name === field && isCalledLike(field, column)) ??
     NAMES[field].split(" ").flatMap((pattern) => columns.find((column) => fits(pattern, column)) ?? [])[0];
 }
 
@@ -116,7 +116,7 @@ function byPosition(find: Find, columns: readonly Column[]): Record<Side, Found>
       asset: named ?? asset ?? beside?.symbol,
       usd,
       price: find(`${side}Price`) ?? (named === undefined && asset !== undefined ? find("price") : undefined),
-      tokens: tokens === named ? undefined : (tokens ?? beside?.column),
+      tokens: (tokens === named ? undefined : tokens) ?? beside?.column,
     };
   };
   const debt = sideOf("owed", find("owedUsd"));

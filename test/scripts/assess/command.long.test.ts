@@ -123,6 +123,26 @@ describe("npx breakwater assess", () => {
       expect(json.falls).to.have.length(12);
     });
 
+    const AS_MARKDOWN = {
+      "[x](http://a.b)": "\\[x\\](http\\://a.b)",
+      "<img src=x> &amp;": "\\<img src=x> \\&amp;",
+      "*a* _b_ `c` ~d~ $e$": "\\*a\\* \\_b\\_ \\`c\\` \\~d\\~ \\$e\\$",
+      "\\| www.a.b @all #1": "\\\\\\| www\\.a.b \\@all \\#1",
+      "- a": "\\- a",
+      "1. a": "1\\. a",
+      "USDC.e PT-sUSDE-27MAR2025 USD₮0 aave_v3 $5m": "USDC.e PT-sUSDE-27MAR2025 USD₮0 aave_v3 $5m",
+    };
+    for (const [name, text] of Object.entries(AS_MARKDOWN)) {
+      it(`keeps ${name} as text where the plain report is pasted as Markdown`, () => {
+        const whole = pools[0]!;
+        const assets = whole.assets.map((asset) => ({ ...asset, asset: name }));
+        const report = asText([{ ...whole, pool: name, verdict: name, flags: [name], assets }]);
+        expect(report.split("\n")).to.include.members([text, `- ${text}`]);
+        // Within a line, the marks of a list are harmless.
+        if (!/^[-\d]/.test(name)) expect(report).to.include(`# ${text}\n`).and.include(`| ${text} `);
+      });
+    }
+
     it("keeps a book's names as text, and writes a page that needs nothing else", () => {
       const page = asHtml(pools);
       expect(asText(pools))
