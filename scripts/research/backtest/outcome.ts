@@ -10,7 +10,7 @@ import type { Subject } from "../../assess/subject.ts";
 import { table } from "../../command-line/report.ts";
 import { needFile } from "../../market-data/file.ts";
 import { readRows } from "../../market-data/table.ts";
-import { percent, usd } from "../cells.ts";
+import { change, percent, usd } from "../cells.ts";
 import { ResearchError } from "../errors.ts";
 
 /** Morpho's market of cbBTC against USDC on Base, and the fall of 6 and 7 April 2025. */
@@ -156,6 +156,7 @@ export function outcomeReport(study: Awaited<ReturnType<typeof studyOutcome>>): 
         ["bad debt", "", usd(deep.badDebtUsd), usd(real.badDebtUsd)],
       ],
     ),
+    `Against what was liquidated, assess is off by ${change(deep.liquidatedUsd / real.liquidatedUsd - 1)}.`,
     table(
       ["assess otherwise", "liquidated", "bad debt"],
       [
