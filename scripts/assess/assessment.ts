@@ -80,7 +80,9 @@ async function hear(
     ...asset,
     priceUsd: (asset.priceUsd ?? 0) * (1 - (settingOf(options.shock, asset) ?? 0) / 100) || undefined,
   }));
-  return { pool, judgements, result: await caseOf({ depth, pool, assets, forecasters, judgements }) };
+  const result = await caseOf({ depth, pool, assets, forecasters, judgements });
+  // The pool is not kept: after a shock it is a copy of all loans.
+  return { byHealth: debtByHealth(pool), judgements, result };
 }
 
 /** Lets every member judge a pool, at each depth that is in question. */
@@ -88,7 +90,7 @@ export async function assess(subject: Subject, options: Options, committee: Comm
   const hearings: Awaited<ReturnType<typeof hear>>[] = [];
   for (const depth of depthsFor(subject, options))
     hearings.push(await hear(subject, depth, options, committee));
-  const { pool, judgements, result } = hearings.reduce((worst, one) =>
+  const { byHealth, judgements, result } = hearings.reduce((worst, one) =>
     isWorse(one.result, worst.result) ? one : worst,
   );
   const [{ debtUsd, judgedShare, standingBadDebtUsd, oldBadDebtUsd, unjudged }] = judgements;
@@ -119,7 +121,7 @@ export async function assess(subject: Subject, options: Options, committee: Comm
       pricedBy,
       oracle,
     })),
-    debtByHealth: debtByHealth(pool),
+    debtByHealth: byHealth,
     cases: hearings.map((one) => one.result),
     ...(subject.tripwires && { tripwires: subject.tripwires }),
   };

@@ -2,8 +2,7 @@ import { basename } from "node:path";
 import { trueOf } from "../../committee/lib/words.ts";
 import { AAVE_CALLS, FREE_CALLS } from "../../committee/pool/liquidators.ts";
 import { brokenAt } from "../market-data/errors.ts";
-import { MOST_ASSETS, MOST_POOLS, mostBalances } from "./book/limits.ts";
-import { tooManyAssets, tooManyPools, withAdviceForBooks } from "./book/limits.ts";
+import { MOST_ASSETS, mostBalances, tooManyAssets, withAdviceForBooks } from "./book/limits.ts";
 import { loansOf } from "./book/loans.ts";
 import type { Source } from "./book/loans.ts";
 import { notesOfColumns, notesOfRows, wayOutOfRepeats } from "./book/notes.ts";
@@ -47,7 +46,8 @@ function subjectsIn(path: string, { pool, rules }: Options, most: number): Subje
   }
   const poolOf = ({ venue }: Entry): string => venue.pool.toLowerCase();
   const pools = groupsOf(entries, poolOf);
-  if (pools.length > MOST_POOLS) throw tooManyPools(path);
+  const assets = pools.reduce((sum, rows) => sum + new Set(rows.map(symbolOf)).size, 0);
+  if (assets > MOST_ASSETS) throw tooManyAssets(path);
   const [source, ofColumns] = [{ path, wayOutOfRepeats: wayOutOfRepeats(book) }, notesOfColumns(book)];
   const subjects = pools
     .map((rows) => subjectOf(rows, source, [ofColumns, notesOfRows(remarks.get(poolOf(rows[0])))]))
@@ -62,7 +62,6 @@ function subjectsIn(path: string, { pool, rules }: Options, most: number): Subje
 function subjectOf(entries: Group, source: Source, notes: readonly Notes[]): Subject {
   const [{ venue, saved }, { path }] = [entries[0], source];
   const byAsset = groupsOf(entries, symbolOf).sort(([a], [b]) => compare(a.asset, b.asset));
-  if (byAsset.length > MOST_ASSETS) throw tooManyAssets(path, venue.pool);
   const places = new Map(byAsset.map(([first], place) => [symbolOf(first), place]));
   const { loans, ...ofLoans } = loansOf(entries, places, source);
   const isFree = entries.every((entry) => isIsolating(entry.venue.protocol));

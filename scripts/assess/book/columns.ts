@@ -174,7 +174,9 @@ function layoutOf(table: Table) {
     /** Say whether a supply is collateral. */
     switches: columns.filter(({ name }) => SWITCH.test(plainOf(name))),
   };
-  const read = new Set<unknown>([layout, collateral, debt].flatMap((one) => Object.values(one).flat()));
+  const read = new Set<unknown>(
+    [layout, collateral, debt].flatMap((one) => Object.values<unknown>({ ...one }).flat()),
+  );
   const lacks = Object.entries(needed).flatMap(([name, column]) => (column === undefined ? `"${name}"` : []));
   return { table, lacks, layout: { ...layout, unread: columns.filter((column) => !read.has(column)) } };
 }

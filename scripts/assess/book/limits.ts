@@ -4,13 +4,14 @@ import { MAX_MIB } from "../../market-data/file.ts";
 import { AssessError } from "../subject.ts";
 import { count } from "../words.ts";
 
-/** The simulated days have a column for each asset, and all reports are held until the last is made. */
-export const [MOST_ASSETS, MOST_POOLS] = [1_000, 1_000];
+/** Of all pools together. The simulated days have a column for each asset, and all reports are held until the last is made. */
+export const MOST_ASSETS = 2_000;
 
 /** Node counts this part of its heap, which holds nothing for long, on top of `--max-old-space-size`. */
 const YOUNG_MIB = 192;
-/** What the models and the program take. */
-const BASE_MIB = 62;
+/** For the program, the reports and garbage. */
+const BASE_MIB = 112;
+/** The worst case is a loan for each balance, with the longest names, copied for two shocks. */
 const BALANCES_A_MIB = 1_000;
 
 /** How many collaterals and debts this process can assess. */
@@ -27,14 +28,10 @@ export const tooManyBalances = (path: string, most: number): AssessError =>
       `${SMALLER}, or give Node more with NODE_OPTIONS=--max-old-space-size=8192.`,
   );
 
-export const tooManyPools = (path: string): AssessError =>
+export const tooManyAssets = (path: string): AssessError =>
   new AssessError(
-    `${path} has more than ${count(MOST_POOLS)} pools: name one with --pool, or call the column "market" to assess them together.`,
-  );
-
-export const tooManyAssets = (path: string, pool: string): AssessError =>
-  new AssessError(
-    `${path} has more than ${count(MOST_ASSETS)} assets in ${pool}: check that the column holds symbols, or split the book into pools.`,
+    `${path} has more than ${count(MOST_ASSETS)} assets, counted in each of its pools: name one pool with --pool, ` +
+      'call the column "market" to assess the pools together, or check that the assets are symbols.',
   );
 
 /** The reader of files advises on prices. */

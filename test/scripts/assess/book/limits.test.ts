@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { truncateSync } from "node:fs";
 import { readBook } from "../../../../scripts/assess/book.ts";
-import { MOST_ASSETS, MOST_POOLS } from "../../../../scripts/assess/book/limits.ts";
+import { MOST_ASSETS } from "../../../../scripts/assess/book/limits.ts";
 import { MAX_MIB } from "../../../../scripts/market-data/file.ts";
 import { ALL, aReader, PLAIN } from "./reading.ts";
 
@@ -25,8 +25,8 @@ describe("A large book", () => {
   });
 
   it("is refused with too many pools or assets, or with an endless line", () => {
-    expect(() => read(PLAIN, ...rows(MOST_POOLS + 1, (i) => `p${i},a,debt,USDC,5,,`))).to.throw(
-      /more than .* pools/,
+    expect(() => read(PLAIN, ...rows(MOST_ASSETS + 1, (i) => `p${i},a,debt,USDC,5,,`))).to.throw(
+      /more than .* assets/,
     );
     expect(() => read(PLAIN, ...rows(MOST_ASSETS + 1, (i) => `p,a,debt,T${i},5,,`))).to.throw(
       /more than .* assets/,
