@@ -14,7 +14,7 @@ const STEPS = [
 ];
 
 /** What runs the steps: each may use all steps, and those before it. */
-const RUNNERS = ["round", "keeping", "governance", "page", "operator"];
+const RUNNERS = ["round", "keeping", "tripwires", "protection", "governance", "page", "operator"];
 
 const FOLDERS = [...STEPS, ...RUNNERS];
 
@@ -69,6 +69,26 @@ function forbiddenIn(folder) {
   ];
 }
 
+/** Node runs the sources with types stripped; TypeChain's output is exempt, so the compiler flag cannot say it. */
+const SYNTAX = [
+  { selector: "TSEnumDeclaration", message: "Node strips types only: use a union of literals." },
+  { selector: "TSParameterProperty", message: "Node strips types only: assign the field." },
+  {
+    selector: "TSModuleDeclaration:not([declare=true])",
+    message: "Node strips types only: use a module.",
+  },
+  { selector: "ExportDefaultDeclaration", message: "Export by name." },
+  {
+    selector: ":matches(SpreadElement, JSXSpreadAttribute) > :matches(ObjectExpression, ArrayExpression)",
+    message: "List these in place.",
+  },
+];
+
+const CALL_BY_STRING = {
+  selector: "CallExpression > MemberExpression[property.name=/^(encodeFunctionData|decodeFunctionResult)$/]",
+  message: "Call through abi.at(address) of committee/lib/calls.ts, where the compiler checks the call.",
+};
+
 export default tseslint.config(
   {
     ignores: [
@@ -93,23 +113,19 @@ export default tseslint.config(
         { allowNumber: true, allowBoolean: true },
       ],
       "@typescript-eslint/no-unused-expressions": "off",
-      // Node runs the sources with types stripped; TypeChain's output is exempt, so the compiler flag cannot say it.
-      "no-restricted-syntax": [
-        "error",
-        { selector: "TSEnumDeclaration", message: "Node strips types only: use a union of literals." },
-        { selector: "TSParameterProperty", message: "Node strips types only: assign the field." },
-        {
-          selector: "TSModuleDeclaration:not([declare=true])",
-          message: "Node strips types only: use a module.",
-        },
-        { selector: "ExportDefaultDeclaration", message: "Export by name." },
-        {
-          selector:
-            ":matches(SpreadElement, JSXSpreadAttribute) > :matches(ObjectExpression, ArrayExpression)",
-          message: "List these in place.",
-        },
-      ],
+      "no-restricted-syntax": ["error", ...SYNTAX],
     },
+  },
+  {
+    files: ["{app,committee,scripts}/**/*.{ts,tsx}"],
+    // The coders themselves, calls that a user has written, and what has TypeChain's types or is frozen.
+    ignores: [
+      "committee/lib/calls.ts",
+      "scripts/deploy/plan.ts",
+      "scripts/proposals/draft-file.ts",
+      "scripts/{demo,research}/**",
+    ],
+    rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING] },
   },
   {
     // Hardhat asks for a default export here.

@@ -1,18 +1,14 @@
 import type { ComponentChildren } from "preact";
-import type {
-  BorrowerState,
-  FallChance,
-  LoanState,
-  PoolOfBorrower,
-} from "../committee/page/borrower/types.ts";
+import type { BorrowerState, FallChance, LoanState } from "../committee/page/borrower/types.ts";
 import type { PageState } from "../committee/page/types.ts";
+
+import { AAVE_WORDS } from "../committee/pool/aave/words.ts";
+import type { ProtocolWords } from "../committee/pool/protocol.ts";
 import { exactly, healthInWords, price, usd, utc, withNames } from "./format.ts";
 import { Freeze } from "./freeze.tsx";
 import { LoanVotes, isHarmless } from "./loan-votes.tsx";
 import type { Changing } from "./protect-buttons.tsx";
 import { Protection } from "./protection.tsx";
-
-const PROTOCOLS = { aave: "Aave pool", comet: "Compound market", morpho: "Morpho vault" } as const;
 
 interface BorrowerProps extends BorrowerState {
   readonly state: PageState;
@@ -26,9 +22,9 @@ export function Borrower({ address, pools, time, state, ...more }: BorrowerProps
   if (pools.length === 0) return <p>This node knows no lending pool, so it can say nothing about a loan.</p>;
   return (
     <>
-      {pools.map(({ protocol, ...inPool }) => {
+      {pools.map(({ words = AAVE_WORDS, ...inPool }) => {
         const { pool, loans } = inPool;
-        const name = withNames(`${PROTOCOLS[protocol]} ${pool}`, {});
+        const name = withNames(`${words.title} ${pool}`, {});
         if (loans === null)
           return (
             <p key={pool} class="problem">
@@ -44,7 +40,7 @@ export function Borrower({ address, pools, time, state, ...more }: BorrowerProps
             </section>
           );
         return loans.map((loan, i) => (
-          <Loan key={`${pool} ${i}`} loan={loan} name={name} protocol={protocol} state={state} isRun={isRun}>
+          <Loan key={`${pool} ${i}`} loan={loan} name={name} words={words} state={state} isRun={isRun}>
             {protection}
           </Loan>
         ));
@@ -81,7 +77,8 @@ function verdictOf(
     : ["none", "It stands now. Mind the points that are marked below."];
 }
 
-interface LoanProps extends Pick<PoolOfBorrower, "protocol"> {
+interface LoanProps {
+  readonly words: ProtocolWords;
   readonly loan: LoanState;
   readonly name: string;
   readonly state: PageState;
@@ -91,17 +88,17 @@ interface LoanProps extends Pick<PoolOfBorrower, "protocol"> {
   readonly children: ComponentChildren;
 }
 
-function Loan({ loan, name, protocol, state, isRun, children }: LoanProps) {
+function Loan({ loan, name, words, state, isRun, children }: LoanProps) {
   const { health, chance, fallBps, doubts } = loan;
   const assets = loan.assets.map((one) => ({ ...one, name: withNames(one.name, {}) }));
-  const [tone, words] = verdictOf(loan, state);
+  const [tone, verdict] = verdictOf(loan, state);
   const amounts = (side: "debtUsd" | "collateralUsd") =>
     assets.flatMap((one) => (one[side] > 0 ? `${usd(one[side])} in ${one.name}` : [])).join(" and ") ||
     "nothing";
   return (
     <article class="vote">
       <section class={`verdict ${tone}`}>
-        <h2>{words}</h2>
+        <h2>{verdict}</h2>
         {health !== null && (
           <>
             <p>
@@ -132,7 +129,7 @@ function Loan({ loan, name, protocol, state, isRun, children }: LoanProps) {
           {!isRun && <LoanVotes loan={loan} known={state.votes} />}
         </div>
         <div>
-          <Freeze assets={assets} protocol={protocol} />
+          <Freeze assets={assets} words={words} />
         </div>
       </div>
     </article>

@@ -19,6 +19,7 @@ import {
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { fragmentOf } from "./governance/proposals/decode/calls.ts";
+import { PROTOCOL_NAMES } from "./pool/protocols.ts";
 import { deleveragerSchema } from "./protection/settings.ts";
 import { tripwiresSchema } from "./tripwires/settings.ts";
 
@@ -105,7 +106,7 @@ const exchange = z.union([address, hex(32, "an id")], {
 
 const poolSchema = z.strictObject({
   pool: address,
-  protocol: z.enum(["aave", "comet", "morpho"], { error: "must be aave, comet or morpho" }).default("aave"),
+  protocol: z.enum(PROTOCOL_NAMES, { error: `must be one of ${PROTOCOL_NAMES.join(", ")}` }).default("aave"),
   fromBlock: block.default(0),
   assets: z.record(
     address,
@@ -180,7 +181,7 @@ const keysSchema = z.strictObject({
   dryRun: isTrue,
 });
 
-/** node.json. Every key is described in docs/operators.md; a test holds the two together. */
+/** node.json. Every key is described in docs/node-json.md; a test holds the two together. */
 export const configSchema = keysSchema.superRefine(checkTogether);
 
 export type Config = z.infer<typeof keysSchema>;
@@ -213,7 +214,7 @@ export function parseConfig(json: unknown, file: string, source?: JsonFile): Con
   const faults = faultsOf(parsed.error.issues, source);
   throw new ConfigError(
     "CONFIG_INVALID",
-    `The configuration ${file} cannot be used: ${faults.join("; ")}. Every key is described in docs/operators.md.`,
+    `The configuration ${file} cannot be used: ${faults.join("; ")}. Every key is described in docs/node-json.md.`,
   );
 }
 

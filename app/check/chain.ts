@@ -1,8 +1,6 @@
-import type { Interface, Result } from "ethers";
+import type { View } from "../../committee/lib/calls.ts";
 import { committeeAbi, governorAbi, oracleAbi, proposalOracleAbi } from "../../committee/lib/abi.ts";
-import { lowerHex } from "../../committee/lib/hex.ts";
 import { toSeat } from "../../committee/market/roster.ts";
-import type { SeatTuple } from "../../committee/market/roster.ts";
 import type { ReportState } from "../../committee/page/check-types.ts";
 import { fine, tallyOf, unknown, wrong } from "../../committee/page/findings.ts";
 import type { Answer } from "../../committee/page/findings.ts";
@@ -12,18 +10,7 @@ import type { VoteState } from "../../committee/page/types.ts";
 /** An `eth_call` through the voter's own wallet; null where it gives no answer. */
 export type CallChain = (to: string, data: string) => Promise<string | null>;
 
-type Ask = (abi: Interface, to: string, name: string, ...args: unknown[]) => Promise<Result | null>;
-
-const askerOf =
-  (call: CallChain): Ask =>
-  async (abi, to, name, ...args) => {
-    const answer = await call(to, abi.encodeFunctionData(name, args));
-    try {
-      return answer === null ? null : abi.decodeFunctionResult(name, answer);
-    } catch {
-      return null;
-    }
-  };
+type Ask = <Answer>(view: View<Answer>) => Promise<Answer | null>;
 
 /** Whom a check trusts that cannot ask the chain. */
 export const onTrust = (why: string, { member }: { readonly member: number }, isVote: boolean): Answer =>
@@ -37,17 +24,17 @@ export async function* checkOnChain(
   vote: VoteState | null,
   call: CallChain,
 ): AsyncGenerator<Answer> {
-  const ask = askerOf(call);
+  const ask: Ask = async (view) => view.decode(await call(view.target, view.data));
   const { oracle } = report.domain;
-  const [own] = (vote && (await ask(governorAbi, vote.governor, "riskOracle"))) ?? [];
-  if (own !== undefined && lowerHex(String(own)) !== oracle) {
-    yield wrong(`By your wallet the governor asks the oracle ${String(own)}; the report is for ${oracle}.`);
+  const own = vote && (await ask(governorAbi.at(vote.governor).riskOracle()));
+  if (own !== null && own !== oracle) {
+    yield wrong(`By your wallet the governor asks the oracle ${own}; the report is for ${oracle}.`);
     return;
   }
   yield await checkMembers(report, vote, ask);
   yield await checkStored(report, ask);
-  if (own === undefined) yield unknown(`Only this node says that ${oracle} is the right oracle.`);
-  if (vote !== null && (own !== undefined || vote.risk !== null)) yield await checkGate(vote, ask);
+  if (own === null) yield unknown(`Only this node says that ${oracle} is the right oracle.`);
+  if (vote !== null && (own !== null || vote.risk !== null)) yield await checkGate(vote, ask);
 }
 
 async function checkMembers(report: ReportState, vote: VoteState | null, ask: Ask): Promise<Answer> {
@@ -58,10 +45,10 @@ async function checkMembers(report: ReportState, vote: VoteState | null, ask: As
     observations,
     quorum,
   } = report;
-  const [committee] = (await ask(oracleAbi, oracle, "committee")) ?? [];
-  const answer = committee === undefined ? null : await ask(committeeAbi, String(committee), "configuration");
+  const committee = await ask(oracleAbi.at(oracle).committee());
+  const answer = committee && (await ask(committeeAbi.at(committee).configuration()));
   if (answer === null) return wrong(`Your wallet finds no committee behind the oracle ${oracle}.`);
-  const [seats, faults] = answer as unknown as readonly [readonly SeatTuple[], bigint];
+  const [seats, faults] = answer;
   const isSeated = observations.every(({ member }) => {
     const seat = seats[member] && toSeat(seats[member]);
     return (
@@ -72,10 +59,11 @@ async function checkMembers(report: ReportState, vote: VoteState | null, ask: As
   });
   if (isSeated && quorum === 2 * Number(faults) + 1)
     return fine(`Your wallet read the ${seats.length} members from the chain: the signers are among them.`);
-  const [digest] =
-    (await (vote === null
-      ? ask(oracleAbi, oracle, "configDigest")
-      : ask(proposalOracleAbi, oracle, "configDigest", vote.governor, vote.id))) ?? [];
+  const digest = await ask(
+    vote === null
+      ? oracleAbi.at(oracle).configDigest()
+      : proposalOracleAbi.at(oracle).configDigest(vote.governor, BigInt(vote.id)),
+  );
   return wrong(
     digest === header.configDigest
       ? "By your wallet the committee has other members than this node says."
@@ -84,9 +72,9 @@ async function checkMembers(report: ReportState, vote: VoteState | null, ask: As
 }
 
 async function checkStored(report: ReportState, ask: Ask): Promise<Answer> {
-  const [record] = (await ask(oracleAbi, report.domain.oracle, "score", report.marketId)) ?? [];
+  const [record] = (await ask(oracleAbi.at(report.domain.oracle).score(report.marketId))) ?? [];
   if (record === undefined) return unknown("Your wallet could not read the oracle's score.");
-  const { round, score, spread } = record as Readonly<Record<"round" | "score" | "spread", bigint>>;
+  const { round, score, spread } = record;
   const { scoreBps, spreadBps } = tallyOf(report);
   if (Number(round) === report.header.round && Number(score) === scoreBps && Number(spread) === spreadBps)
     return fine("By your wallet this is the oracle's newest score.");
@@ -96,17 +84,15 @@ async function checkStored(report: ReportState, ask: Ask): Promise<Answer> {
 }
 
 async function checkGate({ governor, id, risk }: VoteState, ask: Ask): Promise<Answer> {
-  type Words = Readonly<Record<string, bigint>> | undefined;
-  const gate = (await ask(governorAbi, governor, "proposalRisk", id))?.[0] as Words;
-  const bands = (await ask(governorAbi, governor, "riskSettings"))?.[0] as Words;
-  if (gate === undefined || bands === undefined)
-    return wrong("Your wallet finds no risk class at the governor.");
+  const gate = await ask(governorAbi.at(governor).proposalRisk(BigInt(id)));
+  const bands = await ask(governorAbi.at(governor).riskSettings());
+  if (gate === null || bands === null) return wrong("Your wallet finds no risk class at the governor.");
   const isSame =
     risk !== null &&
-    RISK_CLASSES[Number(gate["class"])] === risk.class &&
-    RISK_REASONS[Number(gate["reason"])] === risk.reason &&
-    Number(bands["elevatedFrom"]) === risk.elevatedFromBps &&
-    Number(bands["strictFrom"]) === risk.strictFromBps;
+    RISK_CLASSES[Number(gate.class)] === risk.class &&
+    RISK_REASONS[Number(gate.reason)] === risk.reason &&
+    Number(bands.elevatedFrom) === risk.elevatedFromBps &&
+    Number(bands.strictFrom) === risk.strictFromBps;
   return isSame
     ? fine("By your wallet the governor has this class and these bands.")
     : wrong("By your wallet the governor has another class, or other bands, than this page shows.");

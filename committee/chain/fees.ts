@@ -1,5 +1,6 @@
-import { Interface } from "ethers";
+import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
+import { answerIn } from "../market/views.ts";
 import { ChainError } from "./errors.ts";
 import type { Rpc } from "./rpc.ts";
 
@@ -128,7 +129,7 @@ function withHigherTip({ maxFeePerGas, maxPriorityFeePerGas }: Fees): Fees {
 const ARBITRUM_CHAINS = new Set([42_161, 42_170, 421_614]);
 /** Not on the chain: an endpoint answers for it. */
 const NODE_INTERFACE: Hex = "0x00000000000000000000000000000000000000c8";
-const abi = new Interface([
+const abi = new Abi([
   "function gasEstimateL1Component(address to, bool contractCreation, bytes data) payable returns (uint64 gasEstimateForL1, uint256 baseFee, uint256 l1BaseFeeEstimate)",
 ]);
 
@@ -144,11 +145,10 @@ export async function postingGas(
   signal: AbortSignal,
 ): Promise<bigint> {
   if (!ARBITRUM_CHAINS.has(chainId)) return 0n;
-  const call = {
-    to: NODE_INTERFACE,
-    data: abi.encodeFunctionData("gasEstimateL1Component", [to, false, data]),
-  };
-  const answer = (await rpc.send("eth_call", [call, "latest"], signal)) as Hex;
-  const [estimate] = abi.decodeFunctionResult("gasEstimateL1Component", answer) as unknown as [bigint];
+  const view = abi.at(NODE_INTERFACE).gasEstimateL1Component(to, false, data);
+  const [estimate] = answerIn(
+    view,
+    await rpc.send("eth_call", [{ to: view.target, data: view.data }, "latest"], signal),
+  );
   return 2n * estimate;
 }

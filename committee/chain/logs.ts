@@ -35,11 +35,16 @@ export const indexedIn = ({ topics }: RawLog): Hex[] =>
 
 interface LogStretch {
   readonly logs: readonly RawLog[];
+  readonly from: bigint;
   readonly to: bigint;
 }
 
-/** Blocks whose logs are asked for at once: what public endpoints take is a round number, and 10,000 at most. */
-const SPANS = [10_000, 5_000, 2_000, 1_000, 500, 200, 100, 50, 20, 10, 5, 2, 1];
+/** Blocks whose logs are asked for at once. Endpoints that limit them take a round number. */
+const SPANS = [1e6, 1e5, 1e4, 1_000, 100, 10, 1].flatMap((power) => [5 * power, 2 * power, power]);
+/** A reading begins with this span at most: what took longer ones for a rare event may choke on a common one. */
+const USUAL_SPAN = SPANS.indexOf(10_000);
+/** Above the usual span, it grows after a stretch with fewer logs than the first, and shrinks after one with more than the second. */
+const [FEW_LOGS, MANY_LOGS] = [2_500, 10_000];
 
 /** Contracts that one filter names. Some providers take nine. */
 const WIDTHS = [Infinity, 1_000, 100, 50, 20, 10, 9, 5, 2, 1];
@@ -61,61 +66,82 @@ const learned = new WeakMap<object, Limits>();
  * The events of contracts between two blocks, both included, in the order of the chain and as many blocks at a time as the
  * endpoints take: so whoever reads a long history keeps what came before it ended.
  */
-export async function* readStretches(
+export const readStretches = (...reading: Reading): AsyncGenerator<LogStretch> => walk("forward", ...reading);
+
+/** The same with the newest stretch first. It goes to the oldest block that the endpoints have, and rejects with their refusal there. */
+export const readStretchesBack = (...reading: Reading): AsyncGenerator<LogStretch> =>
+  walk("back", ...reading);
+
+type Reading = readonly [
   rpc: Pick<Rpc, "send">,
   query: LogQuery,
   from: bigint,
   to: bigint,
   signal: AbortSignal,
-): AsyncGenerator<LogStretch> {
-  const limits = learned.get(rpc) ?? { span: 0, width: 0, successes: 0 };
-  learned.set(rpc, limits);
-  for (let start = from; start <= to;) {
-    const stretch = await readStretch(rpc, query, [start, to], limits, signal);
+];
+type Direction = "forward" | "back";
+
+async function* walk(direction: Direction, ...[rpc, query, from, to, signal]: Reading) {
+  const limits = { span: USUAL_SPAN, width: 0, successes: 0, ...learned.get(rpc) };
+  // Each refusal doubles the number of stretches before a span above the usual one is tried again.
+  let [backOff, waiting] = [4, 0];
+  while (from <= to) {
+    const asked = limits.span;
+    const stretch = await readStretch(direction, [rpc, query, from, to, signal], limits);
+    const { length } = stretch.logs;
     limits.successes += 1;
-    if (limits.successes % PATIENCE === 0) {
-      limits.span = Math.max(0, limits.span - 1);
-      limits.width = Math.max(0, limits.width - 1);
-    }
+    const isPatient = limits.successes % PATIENCE === 0;
+    if (isPatient) limits.width = Math.max(0, limits.width - 1);
+    if (limits.span > USUAL_SPAN) limits.span -= Number(isPatient);
+    else if (limits.span > asked) waiting = backOff *= 2;
+    else if (length > MANY_LOGS) limits.span = Math.min(USUAL_SPAN, asked + 1);
+    else if (--waiting <= 0 && length < FEW_LOGS) limits.span = Math.max(0, asked - 1);
+    // Near the oldest block, spans shrink for a reason that holds for no other reading.
+    if (direction === "forward") learned.set(rpc, { ...limits, span: Math.max(USUAL_SPAN, limits.span) });
     yield stretch;
-    start = stretch.to + 1n;
+    [from, to] = direction === "forward" ? [stretch.to + 1n, to] : [from, stretch.from - 1n];
   }
 }
 
-/** The longest stretch from a block on that the endpoints take. */
+/** The longest stretch at one end of the blocks that the endpoints take. */
 async function readStretch(
-  rpc: Pick<Rpc, "send">,
-  query: LogQuery,
-  [start, to]: readonly [bigint, bigint],
+  direction: Direction,
+  [rpc, query, first, last, signal]: Reading,
   limits: Limits,
-  signal: AbortSignal,
 ): Promise<LogStretch> {
   const spanBefore = limits.span;
   let [width, isGuess] = [limits.width, false];
   for (;;) {
-    const last = start + BigInt(SPANS[limits.span] ?? 1) - 1n;
-    const end = last < to ? last : to;
+    const more = BigInt(Math.min((SPANS[limits.span] ?? 1) - 1, Number(last - first)));
+    const [from, to] = direction === "forward" ? [first, first + more] : [last - more, last];
     const groups = groupsOf(query.address, WIDTHS[width] ?? 1);
     try {
-      const filter = { ...query, fromBlock: quantity(start), toBlock: quantity(end) };
+      const filter = { ...query, fromBlock: quantity(from), toBlock: quantity(to) };
       const logs = await readGroups(rpc, filter, groups, signal);
       limits.width = Math.max(limits.width, width);
       // The addresses were at fault, so the blocks may not have been.
       if (isGuess) limits.span = spanBefore;
-      return { logs, to: end };
+      return { logs, from, to };
     } catch (error) {
-      if (signal.aborted || !isTooMuch(error)) throw error;
+      const mayBeTooOld = direction === "back" && from < to && isRefused(error);
+      // Some gateways answer a span that they never expected with an error of their own.
+      const isUnusual = more >= 10_000n && error instanceof ChainError && error.data["pauseMs"] === undefined;
+      if (signal.aborted || !(isTooMuch(error) || mayBeTooOld || isUnusual)) throw error;
       const named = [groups[0] ?? []].flat().length;
       // An endpoint that refuses a single block may mean the addresses without saying so.
-      const mayMeanThem = start === end && (error as ChainError).code === "RPC_REFUSED";
+      const mayMeanThem = from === to && isRefused(error);
       if (named > 1 && (hasTooManyAddresses(error) || mayMeanThem)) {
         width = WIDTHS.findIndex((most) => most < named);
         isGuess ||= !hasTooManyAddresses(error);
-      } else if (start === end) throw error;
-      else limits.span = SPANS.findIndex((blocks) => blocks <= end - start);
+      } else if (from === to) throw error;
+      else limits.span = SPANS.findIndex((blocks) => blocks <= more);
     }
   }
 }
+
+/** Whether an endpoint has answered, and will not give what was asked. */
+export const isRefused = (error: unknown): boolean =>
+  error instanceof ChainError && error.code === "RPC_REFUSED";
 
 /** An empty list gives no group: an endpoint would take it for every contract. */
 function groupsOf(address: LogQuery["address"], most: number): readonly LogQuery["address"][] {

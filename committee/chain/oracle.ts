@@ -1,8 +1,8 @@
 import { oracleAbi, revertsAbi } from "../lib/abi.ts";
-import { abiEncode, wordOf } from "../lib/abi-words.ts";
+import { abiEncode, encodeWord } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readMany, selectorOf, silence, wordsOf } from "../market/views.ts";
+import { readViews } from "../market/views.ts";
 import type { QuorumReport } from "../quorum/select.ts";
 import { ChainError } from "./errors.ts";
 
@@ -12,9 +12,7 @@ export interface StoredScore {
   readonly observedAt: bigint;
 }
 
-const [SCORE, SUBMIT] = [selectorOf(oracleAbi, "score"), selectorOf(oracleAbi, "submit")];
-/** The record's nine and the status. */
-const SCORE_WORDS = 10;
+const SUBMIT = oracleAbi.selectorOf("submit");
 
 /** The stored score of every market, in the order given; a market without one has round 0. Rejects with CALL_FAILED. */
 export async function readScores(
@@ -22,12 +20,16 @@ export async function readScores(
   marketIds: readonly Hex[],
   at: PinnedReader,
 ): Promise<readonly StoredScore[]> {
-  const calls = marketIds.map((id) => ({ target: oracle, data: `${SCORE}${id.slice(2)}` as Hex }));
-  return (await readMany(calls, at)).map((answer) => {
-    if (answer === null || answer.length < 2 + 64 * SCORE_WORDS) throw silence(oracle, "score()");
-    const [score = 0n, , , , , , round = 0n, observedAt = 0n] = wordsOf(answer);
-    return { scoreBps: Number(score), round, observedAt };
-  });
+  const { score } = oracleAbi.at(oracle);
+  const answers = await readViews(
+    marketIds.map((id) => score(id)),
+    at,
+  );
+  return answers.map(({ record }) => ({
+    scoreBps: Number(record.score),
+    round: record.round,
+    observedAt: record.observedAt,
+  }));
 }
 
 /** The newest round of which anything is stored; zero before the first. */
@@ -53,7 +55,7 @@ export function encodeSubmit(report: Pick<QuorumReport, "header" | "observations
     },
   );
   let end = 32 * tuples.length;
-  const offsets = tuples.map(({ length }) => wordOf((end += length / 2) - length / 2));
+  const offsets = tuples.map(({ length }) => encodeWord((end += length / 2) - length / 2));
   const head = abiEncode(
     ["uint8", "uint64", "uint64", "uint64", "bytes32", "uint64", "uint8", "uint16"],
     [32, round, observedAt, blockNumber, blockHash, marketMask, 6 * 32, tuples.length],

@@ -1,4 +1,4 @@
-import { keccakOf, wordOf } from "../lib/abi-words.ts";
+import { keccakOf, encodeWord } from "../lib/abi-words.ts";
 import { lookWithin } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
@@ -65,7 +65,7 @@ export function transmissionOrder(
   return members
     .map((member) => ({
       member,
-      key: keccakOf(configDigest + wordOf(round).slice(-16) + wordOf(member).slice(-2)),
+      key: keccakOf(configDigest + encodeWord(round).slice(-16) + encodeWord(member).slice(-2)),
     }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
     .map(({ member }) => member);

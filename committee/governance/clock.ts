@@ -4,7 +4,7 @@ import { governorAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { findSnapshotBlock, pastBlock } from "../market/rounds.ts";
-import { readOptionalViews, selectorOf, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import { dialectAbi } from "./dialects.ts";
 
 /** Blocks whose pace is taken for those to come. */
@@ -73,21 +73,17 @@ async function wordAt(call: object, { reader, blockHash, signal }: PinnedRpc): P
 /** The clock that a governor names (ERC-6372). One that names none counts the blocks that contracts see. */
 export async function readTimepoints(governor: Hex, block: Block, at: PinnedRpc): Promise<Timepoints> {
   const views = [
-    view(governorAbi, governor, "CLOCK_MODE"),
-    view(dialectAbi, governor, "clock"),
-    view(governorAbi, governor, "token"),
-  ];
-  const [mode, clock, token] = (await readOptionalViews(views, at)) as [
-    string | null,
-    bigint | null,
-    Hex | null,
-  ];
+    governorAbi.at(governor).CLOCK_MODE(),
+    dialectAbi.at(governor).clock(),
+    governorAbi.at(governor).token(),
+  ] as const;
+  const [mode, clock, token] = await readOptionalViews(views, at);
   if (mode?.startsWith("mode=timestamp")) return createTimepoints(block, true, at);
   const now = clock ?? (await wordAt({ data: BLOCK_NUMBER }, at)) ?? block.number;
   // Some clients run a call as part of the next block.
   if (now === block.number || now === block.number + 1n) return createTimepoints(block, false, at);
   const asked =
-    clock === null ? { data: BLOCK_NUMBER } : { to: token, data: selectorOf(dialectAbi, "clock") };
+    clock === null ? { data: BLOCK_NUMBER } : { to: token, data: dialectAbi.at(governor).clock().data };
   return parentTimepoints(now, asked, block, at);
 }
 

@@ -1,12 +1,12 @@
+import { NOBODY } from "../chain/logs.ts";
 import type { PinnedRpc } from "../chain/rpc.ts";
 import type { GovernorConfig } from "../config.ts";
 import { feedAbi, governorAbi, timelockAbi, votesAbi } from "../lib/abi.ts";
+import type { View } from "../lib/calls.ts";
 import { BreakwaterError } from "../lib/errors.ts";
-import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
-import type { View } from "../market/views.ts";
+import { readOptionalView, readOptionalViews } from "../market/views.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
@@ -18,15 +18,6 @@ type GovernanceErrorCode = "ORACLE_UNFIT" | "GOVERNOR_UNREADABLE" | "LOGS_INCOMP
 
 /** Proposals cannot be read, scored or reported; rounds of the markets go on. */
 export class GovernanceError extends BreakwaterError<GovernanceErrorCode> {}
-
-/** What a function answers with a number; null where the contract lacks it, or refuses. */
-export async function readNumber(
-  at: PinnedReader,
-  ...asked: Parameters<typeof view>
-): Promise<bigint | null> {
-  const [answer] = await readOptionalViews([view(...asked)], at);
-  return answer as bigint | null;
-}
 
 export interface DaoInput {
   readonly config: GovernorConfig;
@@ -46,12 +37,13 @@ export async function readDao(input: DaoInput) {
   const { config, history, block, at } = input;
   const { governor } = config;
   const ask = [
-    view(governorAbi, governor, "timelock"),
-    view(dialectAbi, governor, "proposalTimelocks", [0]),
-    view(governorAbi, governor, "token"),
-    ...["comp", "uni"].map((name) => view(bravoAbi, governor, name)),
-    view(dialectAbi, governor, "xvsVault"),
-  ];
+    governorAbi.at(governor).timelock(),
+    dialectAbi.at(governor).proposalTimelocks(0),
+    governorAbi.at(governor).token(),
+    bravoAbi.at(governor).comp(),
+    bravoAbi.at(governor).uni(),
+    dialectAbi.at(governor).xvsVault(),
+  ] as const;
   const [addresses, counting, times, why] = await Promise.all([
     readAddresses(ask, at),
     readCounting(governor, at),
@@ -67,7 +59,7 @@ export async function readDao(input: DaoInput) {
   const timelock = ofFirstType ?? single;
   const votesAt = sources.find((one) => one !== null) ?? null;
   const [staked = null] = sources.at(-1)
-    ? await readAddresses([view(dialectAbi, sources.at(-1) as Hex, "xvsAddress")], at)
+    ? await readAddresses([dialectAbi.at(sources.at(-1) as Hex).xvsAddress()], at)
     : [];
   const treasury = config.treasury.length > 0 ? config.treasury : [timelock ?? governor];
   return {
@@ -87,19 +79,18 @@ export async function readDao(input: DaoInput) {
 }
 
 /** Null for what does not answer, and for the zero address. */
-const readAddresses = async (views: readonly View[], at: PinnedReader): Promise<(Hex | null)[]> =>
-  (await readOptionalViews(views, at)).map((address) =>
-    typeof address === "string" && BigInt(address) !== 0n ? lowerHex(address) : null,
-  );
+const readAddresses = async (views: readonly View<Hex>[], at: PinnedReader): Promise<(Hex | null)[]> =>
+  (await readOptionalViews(views, at)).map((address) => (address === NOBODY ? null : address));
 
 const readDelay = async (timelock: Hex, at: PinnedReader): Promise<bigint | null> =>
-  (await readNumber(at, timelockAbi, timelock, "getMinDelay")) ?? readNumber(at, bravoAbi, timelock, "delay");
+  (await readOptionalView(timelockAbi.at(timelock).getMinDelay(), at)) ??
+  readOptionalView(bravoAbi.at(timelock).delay(), at);
 
 /** The DAO with the timelock that executes one proposal: Venus has one for each type. */
 export async function daoFor({ type }: CreatedProposal, dao: Dao): Promise<Dao> {
   if (type === undefined) return dao;
   const [timelock] = await readAddresses(
-    [view(dialectAbi, dao.config.governor, "proposalTimelocks", [type])],
+    [dialectAbi.at(dao.config.governor).proposalTimelocks(type)],
     dao.at,
   );
   return timelock == null ? dao : { ...dao, timelock, minDelay: await readDelay(timelock, dao.at) };
@@ -124,21 +115,21 @@ async function readHolding(
 ): Promise<HoldingJson | null> {
   const isEther = address === ETHER;
   const balanceOf = async (holder: Hex): Promise<bigint | null> => {
-    if (!isEther) return readNumber(at, votesAbi, address, "balanceOf", [holder]);
+    if (!isEther) return readOptionalView(votesAbi.at(address).balanceOf(holder), at);
     const { reader, blockHash, signal } = at;
     return BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
   };
   const views = [
-    view(feedAbi, feed, "latestRoundData"),
-    view(feedAbi, feed, "decimals"),
-    view(votesAbi, address, "decimals"),
-    view(votesAbi, address, "symbol"),
-  ];
+    feedAbi.at(feed).latestRoundData(),
+    feedAbi.at(feed).decimals(),
+    votesAbi.at(address).decimals(),
+    votesAbi.at(address).symbol(),
+  ] as const;
   const [balances, [round, feedDecimals, ownDecimals, symbol]] = await Promise.all([
     Promise.all(treasury.map(balanceOf)),
     readOptionalViews(views, at),
   ]);
-  const { answer = 0n } = (round ?? {}) as { readonly answer?: bigint };
+  const answer = round?.answer ?? 0n;
   const decimals = isEther ? 18n : ownDecimals;
   if (answer <= 0n || typeof feedDecimals !== "bigint" || typeof decimals !== "bigint") return null;
   if (!balances.every((balance) => balance !== null)) return null;
@@ -146,7 +137,7 @@ async function readHolding(
   const cents = (balance * answer * 100n) / 10n ** (decimals + feedDecimals);
   return {
     token: address,
-    symbol: isEther ? "ETH" : ((symbol as string | null) ?? address),
+    symbol: isEther ? "ETH" : (symbol ?? address),
     decimals: Number(decimals),
     balance: balance.toString(),
     valueUsd: Number(cents) / 100,

@@ -1,12 +1,12 @@
-import { Interface } from "ethers";
 import { governorAbi } from "../lib/abi.ts";
+import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readMany, readOptionalViews, view, wordsOf } from "../market/views.ts";
+import { readMany, readOptionalViews, wordsOf } from "../market/views.ts";
 import type { GovernorHistory } from "./governor-log.ts";
 
 /** What Governor Bravo, Compound's timelock and their tokens answer in the place of OpenZeppelin's functions. */
-export const bravoAbi = new Interface([
+export const bravoAbi = new Abi([
   "function comp() view returns (address)",
   "function uni() view returns (address)",
   "function quorumVotes() view returns (uint256)",
@@ -20,7 +20,7 @@ export const bravoAbi = new Interface([
 ]);
 
 /** What only some governors have: OpenZeppelin's extensions, Venus's vault and timelocks, Nouns' period of edits. */
-export const dialectAbi = new Interface([
+export const dialectAbi = new Abi([
   "function COUNTING_MODE() view returns (string)",
   "function clock() view returns (uint48)",
   "function proposalCount() view returns (uint256)",
@@ -39,15 +39,10 @@ export interface Count {
 }
 
 /** The votes that a governor of either kind has counted. */
-export async function readCount(governor: Hex, id: bigint | string, at: PinnedReader): Promise<Count> {
-  const views = [
-    view(governorAbi, governor, "proposalVotes", [id]),
-    view(bravoAbi, governor, "proposals", [id]),
-  ];
-  const [own, bravo] = (await readOptionalViews(views, at)) as [
-    Iterable<bigint> | null,
-    Record<"againstVotes" | "forVotes" | "abstainVotes" | "eta", bigint> | null,
-  ];
+export async function readCount(governor: Hex, proposal: bigint | string, at: PinnedReader): Promise<Count> {
+  const id = BigInt(proposal);
+  const views = [governorAbi.at(governor).proposalVotes(id), bravoAbi.at(governor).proposals(id)] as const;
+  const [own, bravo] = await readOptionalViews(views, at);
   if (own !== null || bravo === null) return { votes: own && [...own], bravoEta: null };
   return { votes: [bravo.againstVotes, bravo.forVotes, bravo.abstainVotes], bravoEta: bravo.eta };
 }
@@ -65,8 +60,8 @@ export interface Counting {
 }
 
 export async function readCounting(governor: Hex, at: PinnedReader): Promise<Counting> {
-  const views = [view(dialectAbi, governor, "COUNTING_MODE"), view(bravoAbi, governor, "quorumVotes")];
-  const [mode, bravoQuorum] = (await readOptionalViews(views, at)) as [string | null, bigint | null];
+  const views = [dialectAbi.at(governor).COUNTING_MODE(), bravoAbi.at(governor).quorumVotes()] as const;
+  const [mode, bravoQuorum] = await readOptionalViews(views, at);
   const keys = new URLSearchParams(mode ?? (bravoQuorum === null ? "" : "quorum=bravo"));
   const named = keys.get("quorum")?.replace("bravo", "for").split(",") ?? [];
   const quorumOf = SIDES.filter((side) => named.includes(side));
@@ -88,12 +83,9 @@ export async function whyUnreadable(
   at: PinnedReader,
 ): Promise<string | null> {
   const newest = proposals.at(-1);
-  const record = {
-    target: governor,
-    data: bravoAbi.encodeFunctionData("proposals", [newest?.id ?? 0]) as Hex,
-  };
+  const record = bravoAbi.at(governor).proposals(newest?.id ?? 0);
   const [[editPeriod], [answer]] = await Promise.all([
-    readOptionalViews([view(dialectAbi, governor, "proposalUpdatablePeriodInBlocks")], at),
+    readOptionalViews([dialectAbi.at(governor).proposalUpdatablePeriodInBlocks()], at),
     readMany([record], at),
   ]);
   if (hasEdits || editPeriod !== null)

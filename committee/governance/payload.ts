@@ -1,9 +1,9 @@
-import { Interface } from "ethers";
 import { ChainError } from "../chain/errors.ts";
 import { votesAbi } from "../lib/abi.ts";
+import { Abi } from "../lib/calls.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import type { Dao } from "./dao.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
@@ -169,7 +169,7 @@ async function readContracts(
   return Object.fromEntries(facts);
 }
 
-const comptrollerAbi = new Interface(["function getCompAddress() view returns (address)"]);
+const comptrollerAbi = new Abi(["function getCompAddress() view returns (address)"]);
 const MOST_ASSETS = 200;
 type Assets = NonNullable<ProposalJson["assets"]>;
 
@@ -198,9 +198,7 @@ async function readAssets(
     .filter((one) => isHex(one, 20));
   const readOne = async (named: Hex): Promise<Assets> => {
     const isPayer = payments.some(({ token, isComp }) => isComp && token === named);
-    const [pays] = isPayer
-      ? await readOptionalViews([view(comptrollerAbi, named, "getCompAddress")], at)
-      : [];
+    const [pays] = isPayer ? await readOptionalViews([comptrollerAbi.at(named).getCompAddress()], at) : [];
     const token = typeof pays === "string" ? lowerHex(pays) : named;
     const payers = payments.flatMap(({ from }) => from ?? []);
     const holders = moved.has(named) ? [...new Set([...own, ...payers])].slice(0, 16) : [];
@@ -223,15 +221,14 @@ async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Pr
   const { reader, blockHash, signal } = at;
   const ether = async (holder: Hex) =>
     BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
-  const views = [
-    view(votesAbi, token, "symbol"),
-    view(votesAbi, token, "decimals"),
-    ...holders.map((holder) => view(votesAbi, token, "balanceOf", [holder])),
-  ];
+  const { symbol: symbolOf, decimals: decimalsOf, balanceOf } = votesAbi.at(token);
   const [symbol, decimals, ...balances] =
     token === ETHER
-      ? [null, 18n, ...(await Promise.all(holders.map(ether)))]
-      : await readOptionalViews(views, at);
+      ? ([null, 18n, ...(await Promise.all(holders.map(ether)))] as const)
+      : await readOptionalViews(
+          [symbolOf(), decimalsOf(), ...holders.map((holder) => balanceOf(holder))],
+          at,
+        );
   if (typeof decimals !== "bigint" || decimals > 77n) return {};
   const held = holders.flatMap((holder, i) =>
     typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : [],

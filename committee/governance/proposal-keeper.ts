@@ -6,7 +6,7 @@ import { Turns } from "../lib/turns.ts";
 import { MarketError, PASSING } from "../market/chain-reader.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { assertCanonical, findSnapshotBlock, roundAt, waitForConfirmations } from "../market/rounds.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import type { Channels } from "../network/channels.ts";
 import type { NodeDeps } from "../parts.ts";
 import { createProposalSigner } from "../report/signer.ts";
@@ -180,11 +180,7 @@ async function runProposal(turn: ProposalTurn): Promise<void> {
 
 /** The snapshot behind the score on chain stays, so that voters can check that score. */
 async function pruneSnapshots({ live: { marketId, dao }, deps }: ProposalTurn): Promise<void> {
-  const [record] = await contractAt(
-    proposalOracleAbi,
-    deps.proposals.oracle,
-    dao.at,
-  )<[{ round: bigint }]>("score", marketId);
+  const [record] = await readView(proposalOracleAbi.at(deps.proposals.oracle).score(marketId), dao.at);
   deps.store.pruneProposalSnapshots(marketId, record.round);
 }
 

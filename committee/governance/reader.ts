@@ -4,7 +4,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readRoster } from "../market/roster.ts";
-import { readOptionalViews, readViews, view } from "../market/views.ts";
+import { readOptionalViews, readViews } from "../market/views.ts";
 import { GovernanceError } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
@@ -43,7 +43,10 @@ export async function findLive(dao: Dao, oracle: Hex): Promise<readonly LiveProp
   const { config, history, times, at } = dao;
   const { governor } = config;
   const read = async (proposal: CreatedProposal) => {
-    const views = ["state", "proposalRisk"].map((name) => view(governorAbi, governor, name, [proposal.id]));
+    const views = [
+      governorAbi.at(governor).state(proposal.id),
+      governorAbi.at(governor).proposalRisk(proposal.id),
+    ] as const;
     const [state, answer] = await readOptionalViews(views, at);
     const risk = answer as RiskState | null;
     const isOpen = risk !== null && !risk.isFinal;
@@ -51,10 +54,11 @@ export async function findLive(dao: Dao, oracle: Hex): Promise<readonly LiveProp
     return isLive ? [{ dao, proposal, isOpen, decides: canBeFixed(risk, times.now) }] : [];
   };
   const bind = async (live: Omit<LiveProposal, "marketId" | "configDigest">): Promise<LiveProposal> => {
-    const views = ["proposalMarketOf", "configDigest"].map((name) =>
-      view(proposalOracleAbi, oracle, name, [governor, live.proposal.id]),
-    );
-    const [market, digest] = (await readViews(views, at)) as [readonly [string], string];
+    const views = [
+      proposalOracleAbi.at(oracle).proposalMarketOf(governor, live.proposal.id),
+      proposalOracleAbi.at(oracle).configDigest(governor, live.proposal.id),
+    ] as const;
+    const [market, digest] = await readViews(views, at);
     return { ...live, marketId: lowerHex(market[0]), configDigest: lowerHex(digest) };
   };
   const unexecuted = history.proposals.filter(({ id }) => !history.executed.has(id));
@@ -81,19 +85,17 @@ export async function readTerms(
   const named = governors.map(({ governor }) => governor);
   const [itsCommittee, roundLength, ...registrations] = await readViews(
     [
-      view(oracleAbi, oracle, "committee"),
-      view(proposalOracleAbi, oracle, "roundLength"),
-      ...named.map((governor) => view(proposalOracleAbi, oracle, "registrationOf", [governor])),
+      oracleAbi.at(oracle).committee(),
+      proposalOracleAbi.at(oracle).roundLength(),
+      ...named.map((governor) => proposalOracleAbi.at(oracle).registrationOf(governor)),
     ],
     at,
   );
   const refuse = (why: string): never => {
     throw new GovernanceError("ORACLE_UNFIT", `The ProposalOracle ${oracle} ${why}.`, { oracle });
   };
-  if (lowerHex(itsCommittee as string) !== committee)
-    refuse(
-      `asks the committee ${String(itsCommittee)}, "chain.committee" is ${committee}: correct one of the two`,
-    );
+  if (itsCommittee !== committee)
+    refuse(`asks the committee ${itsCommittee}, "chain.committee" is ${committee}: correct one of the two`);
   if (roundLength !== roster.roundLength)
     refuse(
       `has rounds of ${String(roundLength)} s and the RiskOracle of ${roster.roundLength} s: a node scores proposals in the rounds of its markets`,

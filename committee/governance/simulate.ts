@@ -1,7 +1,8 @@
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
 import type { Block } from "../market/chain-reader.ts";
-import type { AaveBook } from "../pool/aave.ts";
+import type { AaveBook } from "../pool/aave/accounts.ts";
+import type { PoolTerms, Question } from "../pool/probes.ts";
 import { addressesIn } from "./proposals/decode/arguments.ts";
 import { decodeActions, flatten } from "./proposals/decode/calls.ts";
 import { ETHER, effectsOf } from "./proposals/effects/called.ts";
@@ -12,9 +13,8 @@ import { readEvents } from "./simulation/events.ts";
 import { compareLoans } from "./simulation/loans.ts";
 import type { BookReader, LoansEffect } from "./simulation/loans.ts";
 import { findMarkets } from "./simulation/markets.ts";
-import type { Market } from "./simulation/markets.ts";
 import { NoSimulation, openRun } from "./simulation/run.ts";
-import type { Payload, Question, Run, SimulatingReader } from "./simulation/run.ts";
+import type { Payload, Run, SimulatingReader } from "./simulation/run.ts";
 import { SLOTS, powersOf, readBalances, readChanges, readGrants } from "./simulation/watch.ts";
 import { mapInChunks } from "./votes.ts";
 
@@ -181,7 +181,7 @@ const TERMS = new Set(
 );
 
 async function readLoans(
-  markets: readonly Market[],
+  markets: readonly PoolTerms[],
   changes: NonNullable<Simulation["changes"]>,
   run: Run,
   readBook: (pool: Hex) => Promise<AaveBook | null>,

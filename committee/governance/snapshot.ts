@@ -1,9 +1,11 @@
 import { id as hashOfText } from "ethers";
 import { governorAbi, votesAbi } from "../lib/abi.ts";
+import type { View } from "../lib/calls.ts";
 import { merkleLeaf } from "../lib/merkle.ts";
-import type { view } from "../market/views.ts";
+import { readOptionalView } from "../market/views.ts";
+
 import { bravoAbi, readCount } from "./dialects.ts";
-import { GovernanceError, daoFor, readNumber } from "./dao.ts";
+import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { actionsOf, readPayload } from "./payload.ts";
@@ -82,7 +84,7 @@ async function readTiming(
   { config: { governor }, times, minDelay, at }: Dao,
 ): Promise<ProposalJson["timing"]> {
   // A late quorum moves the end that the event named.
-  const deadline = await readNumber(at, governorAbi, governor, "proposalDeadline", [id]);
+  const deadline = await readOptionalView(governorAbi.at(governor).proposalDeadline(id), at);
   const createdAt = Number(await times.timeOf(blockNumber));
   // The times of a parent chain's blocks are estimates, and may be a little early.
   const start = Math.max(createdAt, Number(await times.momentOf(voteStart)));
@@ -101,20 +103,19 @@ export async function readPower(
   dao: Dao,
 ): Promise<ProposalJson["power"]> {
   const { config, times, token, votesAt, counting, freshBlocks, at } = dao;
-  const ask = async (...asked: Parameters<typeof view>) =>
-    (await readNumber(at, ...asked))?.toString() ?? null;
+  const ask = async (view: View<bigint>) => (await readOptionalView(view, at))?.toString() ?? null;
   const settled = voteStart < times.now ? voteStart : times.now - 1n;
   const isMeasured = votesAt !== null && measured !== null;
   return {
     token,
     totalSupply:
       token &&
-      ((await ask(votesAbi, token, "getPastTotalSupply", [settled])) ??
-        (await ask(bravoAbi, token, "totalSupply"))),
+      ((await ask(votesAbi.at(token).getPastTotalSupply(settled))) ??
+        (await ask(bravoAbi.at(token).totalSupply()))),
     quorum:
       (isMeasured
-        ? await ask(governorAbi, config.governor, "quorum", [counting.hasModules ? id : voteStart])
-        : null) ?? (await ask(bravoAbi, config.governor, "quorumVotes")),
+        ? await ask(governorAbi.at(config.governor).quorum(counting.hasModules ? id : voteStart))
+        : null) ?? (await ask(bravoAbi.at(config.governor).quorumVotes())),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,
   };

@@ -6,14 +6,12 @@ import type { DuePolicy } from "../chain/transmit.ts";
 import { governorAbi, proposalOracleAbi } from "../lib/abi.ts";
 import { lookWithin } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalView } from "../market/views.ts";
 import type { QuorumReport } from "../quorum/select.ts";
 import { readTimepoints } from "./clock.ts";
 import { about } from "./observe.ts";
 import { canBeFixed } from "./reader.ts";
-import type { RiskState } from "./reader.ts";
 import type { GovernanceDeps, ProposalTurn } from "./types.ts";
 
 /** While a score can fix the class, the newest has to be there: an older one may have been observed before the vote. */
@@ -35,11 +33,9 @@ export async function submitProposal(
     wallet: patientWallet(deps),
     policyOf: () => (live.decides ? EVERY_ROUND : CHANGED),
     encode: (...[one, mask]: Parameters<typeof reportTuple>) =>
-      proposalOracleAbi.encodeFunctionData("submit", [
-        note.governor,
-        live.proposal.id,
-        reportTuple(one, mask),
-      ]) as Hex,
+      proposalOracleAbi
+        .at(deps.proposals.oracle)
+        .submit(note.governor, live.proposal.id, reportTuple(one, mask)).data,
   };
   const result = await transmit(report, roster, given, signal);
   note.outcome = result.outcome;
@@ -78,9 +74,9 @@ export async function fixProposal({ note, live, roster, deps, signal }: Proposal
   if (!live.isOpen) return;
   const isDone = async (block: Block) => {
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: block.hash, signal };
-    const [risk] = await readOptionalViews([view(governorAbi, governor, "proposalRisk", [id])], at);
+    const risk = await readOptionalView(governorAbi.at(governor).proposalRisk(id), at);
     const { now } = await readTimepoints(governor, block, at);
-    return !canBeFixed(risk as RiskState | null, now) || null;
+    return !canBeFixed(risk, now) || null;
   };
   if (await isDone(await rpc.head(signal))) return;
   const { rank } = turnOf(roster, round, config.member);
@@ -90,7 +86,7 @@ export async function fixProposal({ note, live, roster, deps, signal }: Proposal
     if (await isDone(await rpc.head(signal))) return;
   }
   if (deps.dryRun) return;
-  const data = governorAbi.encodeFunctionData("fixRisk", [id]) as Hex;
+  const data = governorAbi.at(governor).fixRisk(id).data;
   try {
     const gas = await wallet.simulate(governor, data, FIX_GAS, signal);
     const { hash: txHash } = await patientWallet(deps).send(round, governor, data, gas, signal);

@@ -3,7 +3,7 @@ import { readAllLogs, topicOf } from "../chain/logs.ts";
 import { votesAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { readNumber } from "./dao.ts";
+import { readOptionalView } from "../market/views.ts";
 import type { Dao } from "./dao.ts";
 import { SIDES, bravoAbi } from "./dialects.ts";
 import type { Counting } from "./dialects.ts";
@@ -88,8 +88,8 @@ const readPower = async (
 ): Promise<bigint | null> =>
   token === null || timepoint === null
     ? null
-    : ((await readNumber(at, votesAbi, token, "getPastVotes", [holder, timepoint])) ??
-      readNumber(at, bravoAbi, token, "getPriorVotes", [holder, timepoint]));
+    : ((await readOptionalView(votesAbi.at(token).getPastVotes(holder, timepoint), at)) ??
+      readOptionalView(bravoAbi.at(token).getPriorVotes(holder, timepoint), at));
 
 /** The second is that of Venus's vault. */
 const POWER_MOVED = [

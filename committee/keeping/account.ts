@@ -116,8 +116,7 @@ export function accountCalls(due: readonly DueRound[], look: Look): readonly Kee
 function accountCall(batch: Batch, kept: KeptRound, markets: readonly number[], target: Hex): KeepingCall {
   const observations = batch.map(({ signed }) => signed);
   const report = reportTuple({ header: kept, observations }, bitsOf(markets));
-  const args = [report, kept.committeeDigest, kept.marketsDigest];
-  const data = ledgerAbi.encodeFunctionData("account", args) as Hex;
+  const { data } = ledgerAbi.at(target).account(report, kept.committeeDigest, kept.marketsDigest);
   const [members, each] = [BigInt(batch.length), BigInt(markets.length)];
   const gas = ACCOUNT_GAS + members * GAS_PER_MEMBER + each * (GAS_PER_MARKET + members * GAS_PER_VOTE);
   const about = { round: kept.round.toString(), members: batch.length, markets: markets.length };

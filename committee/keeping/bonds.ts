@@ -4,7 +4,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import type { Member } from "../market/roster.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import type { KeepingCall } from "./types.ts";
 
 const SUSPEND_GAS = 200_000n;
@@ -14,7 +14,7 @@ export type BondState = NonNullable<Awaited<ReturnType<typeof readBond>>>;
 
 /** Where the committee's bonds are held; null where it asks for none. */
 export async function readBondsAddress(committee: Hex, at: PinnedReader): Promise<Hex | null> {
-  const address = await contractAt(committeeAbi, committee, at)<string>("bonds");
+  const address = await readView(committeeAbi.at(committee).bonds(), at);
   return address === ZeroAddress ? null : lowerHex(address);
 }
 
@@ -22,13 +22,13 @@ export async function readBondsAddress(committee: Hex, at: PinnedReader): Promis
 export async function readBond(committee: Hex, signer: Hex, now: bigint, at: PinnedReader) {
   const address = await readBondsAddress(committee, at);
   if (address === null) return null;
-  const bonds = contractAt(bondsAbi, address, at);
+  const bonds = bondsAbi.at(address);
   const [covered, bond, liable, minimum, [next, effectiveAt]] = await Promise.all([
-    bonds<boolean>("isBonded", signer),
-    bonds<bigint>("bondOf", signer),
-    bonds<bigint>("liableOf", signer),
-    bonds<bigint>("minimumBond"),
-    bonds<[bigint, bigint]>("nextMinimumBond"),
+    readView(bonds.isBonded(signer), at),
+    readView(bonds.bondOf(signer), at),
+    readView(bonds.liableOf(signer), at),
+    readView(bonds.minimumBond(), at),
+    readView(bonds.nextMinimumBond(), at),
   ]);
   return {
     covered,
@@ -49,15 +49,15 @@ export async function suspendCalls(
 ): Promise<readonly KeepingCall[]> {
   const address = await readBondsAddress(committee, at);
   if (address === null) return [];
-  const bonds = contractAt(bondsAbi, address, at);
+  const bonds = bondsAbi.at(address);
   const seated = members.filter(({ suspended }) => !suspended);
-  const covered = await Promise.all(seated.map(({ signer }) => bonds<boolean>("isBonded", signer)));
+  const covered = await Promise.all(seated.map(({ signer }) => readView(bonds.isBonded(signer), at)));
   return seated
     .filter((_, index) => !covered[index])
     .map(({ index: member }) => ({
       job: "suspend",
       target: committee,
-      data: committeeAbi.encodeFunctionData("suspendUnbonded", [member]) as Hex,
+      data: committeeAbi.at(committee).suspendUnbonded(member).data,
       gas: SUSPEND_GAS,
       about: { member },
     }));

@@ -5,7 +5,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { readRoster } from "../market/roster.ts";
 import type { Roster } from "../market/roster.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import { accountCalls, closeRounds } from "./account.ts";
 import type { DueRound } from "./account.ts";
 import { suspendCalls } from "./bonds.ts";
@@ -108,7 +108,7 @@ export function closeEpochCall(
   const isReported = reportedRound >= timestamp / roundLength;
   const isQuiet = isReported ? 2n * into >= roundLength : 4n * into >= 3n * roundLength;
   if (!isNewTerm && !(isQuiet && timestamp >= epoch.startedAt + epochLength)) return [];
-  const data = ledgerAbi.encodeFunctionData("closeEpoch") as Hex;
+  const data = ledgerAbi.at(target).closeEpoch().data;
   const gas = isNewTerm ? BEGIN_TERM_GAS : CLOSE_GAS;
   return [{ job: "close-epoch", target, data, gas, about: { epoch: epoch.index } }];
 }
@@ -123,11 +123,11 @@ async function recordCall(
   stored: readonly StoredScore[],
   at: PinnedReader,
 ): Promise<readonly KeepingCall[]> {
-  const history = contractAt(historyAbi, target, at);
-  const recorded = await Promise.all(marketIds.map((id) => history<bigint>("latestRound", id)));
+  const history = historyAbi.at(target);
+  const recorded = await Promise.all(marketIds.map((id) => readView(history.latestRound(id), at)));
   const newer = marketIds.filter((_, index) => (stored[index]?.round ?? 0n) > (recorded[index] ?? 0n));
   if (newer.length === 0) return [];
-  const data = historyAbi.encodeFunctionData("record", [newer]) as Hex;
+  const data = historyAbi.at(target).record(newer).data;
   const gas = RECORD_GAS + GAS_PER_SCORE * BigInt(newer.length);
   return [{ job: "record", target, data, gas, about: { markets: newer.length } }];
 }

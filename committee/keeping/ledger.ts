@@ -4,7 +4,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { MARKET_KIND } from "../market/roster.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import type { KeptRound } from "../store/sqlite.ts";
 import { bitsOf } from "./types.ts";
 import type { KeepingContracts, KeepingDeps } from "./types.ts";
@@ -23,20 +23,18 @@ export interface Look {
   readonly at: PinnedReader;
 }
 
-type Epoch = Readonly<Record<"index" | "configuredVersion" | "startedAt" | "termStartedAt", bigint>>;
-
 export async function readLedgerState(contracts: KeepingContracts, at: PinnedReader) {
-  const ledger = contractAt(ledgerAbi, contracts.ledger, at);
-  const oracle = contractAt(oracleAbi, contracts.oracle, at);
-  const committee = contractAt(committeeAbi, contracts.committee, at);
+  const ledger = ledgerAbi.at(contracts.ledger);
+  const oracle = oracleAbi.at(contracts.oracle);
+  const committee = committeeAbi.at(contracts.committee);
   const [epoch, epochLength, gapLimit, roundLength, maxAge, version, quorum] = await Promise.all([
-    ledger<Epoch>("epoch"),
-    ledger<bigint>("epochLength"),
-    ledger<bigint>("gapLimit"),
-    oracle<bigint>("roundLength"),
-    oracle<bigint>("maxAge"),
-    committee<bigint>("configuredVersion"),
-    committee<bigint>("quorum"),
+    readView(ledger.epoch(), at),
+    readView(ledger.epochLength(), at),
+    readView(ledger.gapLimit(), at),
+    readView(oracle.roundLength(), at),
+    readView(oracle.maxAge(), at),
+    readView(committee.configuredVersion(), at),
+    readView(committee.quorum(), at),
   ]);
   const { index, configuredVersion, startedAt, termStartedAt } = epoch;
   return {
@@ -58,18 +56,16 @@ type SettledMarket = Awaited<ReturnType<typeof readMarketSet>>[number];
 export const isWholePool = ({ kind, subject }: { kind: bigint | number; subject: string }): boolean =>
   Number(kind) === MARKET_KIND.Pool && BigInt(subject) === 0n;
 
-type EventTuple = Readonly<Record<"kind" | "horizon", bigint> & Record<"subject" | "referenceFeed", string>>;
-
 /** The markets of a set, in the order of the signed vectors. */
 export async function readMarketSet(
   contracts: Pick<KeepingContracts, "oracle">,
   marketsDigest: Hex,
   at: PinnedReader,
 ) {
-  const oracle = contractAt(oracleAbi, contracts.oracle, at);
-  const ids = [...(await oracle<Iterable<string>>("marketsAt", marketsDigest))].map(lowerHex);
+  const oracle = oracleAbi.at(contracts.oracle);
+  const ids = [...(await readView(oracle.marketsAt(marketsDigest), at))].map(lowerHex);
   const markets = ids.map(async (id) => {
-    const event = await oracle<EventTuple>("eventAt", marketsDigest, id);
+    const event = await readView(oracle.eventAt(marketsDigest, id), at);
     const isPriced = [MARKET_KIND.Collateral, MARKET_KIND.Peg].some((one) => one === Number(event.kind));
     /** The ledger settles falls of a collateral, a peg or a whole pool; of other markets the feed says nothing. */
     const settles = isPriced || isWholePool(event);
@@ -96,13 +92,13 @@ export async function readDueWindows(
     const isOver = settling.some(({ horizon }) => kept.observedAt + horizon < head.timestamp);
     if (isOver || settling.length === 0) due.push([kept, set]);
   }
-  const ledger = contractAt(ledgerAbi, contracts.ledger, at);
+  const ledger = ledgerAbi.at(contracts.ledger);
   const read = async ([kept, set]: (typeof due)[number]) => {
     const { marketsDigest, observedAt, round } = kept;
     const windows = set.map(async (market, index) => {
       const [[outcome], { members }] = await Promise.all([
-        ledger<[bigint]>("outcomeOf", marketsDigest, market.id, observedAt),
-        ledger<{ members: bigint }>("attendanceOf", state.epoch.configuredVersion, market.id, round),
+        readView(ledger.outcomeOf(marketsDigest, market.id, observedAt), at),
+        readView(ledger.attendanceOf(state.epoch.configuredVersion, market.id, round), at),
       ]);
       return {
         /** Index in the signed vectors. */
@@ -141,8 +137,8 @@ export async function readDigests(
   at: PinnedReader,
 ): Promise<DigestPair> {
   const [committeeDigest, marketsDigest] = await Promise.all([
-    contractAt(committeeAbi, committee, at)<string>("digest"),
-    contractAt(oracleAbi, oracle, at)<string>("marketsDigest"),
+    readView(committeeAbi.at(committee).digest(), at),
+    readView(oracleAbi.at(oracle).marketsDigest(), at),
   ]);
   return { committeeDigest: lowerHex(committeeDigest), marketsDigest: lowerHex(marketsDigest) };
 }
@@ -165,9 +161,8 @@ export async function readRosterAt(
   members: readonly number[],
   at: PinnedReader,
 ) {
-  type Roster = readonly [faults: bigint, seats: readonly bigint[], models: readonly string[]];
-  const ask = contractAt(committeeAbi, committee, at);
-  const [, seats, models] = await ask<Roster>("rosterAt", committeeDigest, bitsOf(members));
+  const ask = committeeAbi.at(committee);
+  const [, seats, models] = await readView(ask.rosterAt(committeeDigest, bitsOf(members)), at);
   const signerOf = (seat = 0n) => lowerHex(toBeHex(BigInt.asUintN(SIGNER_BITS, seat), 20));
   const ascending = members.toSorted((a, b) => a - b);
   return {

@@ -1,8 +1,6 @@
 import { feedAbi, lossFeedAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
 import type { Market } from "../market/roster.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import { isWholePool } from "./ledger.ts";
 import type { LedgerState, Look } from "./ledger.ts";
 import { shortId } from "./types.ts";
@@ -14,30 +12,26 @@ type LossFeed = Awaited<ReturnType<typeof readLossFeeds>>[number];
 /** Of the whole pools among the markets, those whose reference feed counts the losses of this very pool. */
 export async function readLossFeeds(markets: readonly Market[], { head, at }: Pick<Look, "head" | "at">) {
   const read = async ({ id: market, referenceFeed: address, target }: Market) => {
-    const newest = view(feedAbi, address, "latestRoundData");
-    const asked = [view(lossFeedAbi, address, "pool"), newest, view(lossFeedAbi, address, "parts")];
-    type Answers = readonly [pool: string | null, last: Round, parts: bigint | null];
-    const [pool, last, parts] = (await readOptionalViews(asked, at)) as unknown as Answers;
-    if (pool === null || lowerHex(pool) !== target || last === null || parts === null) return [];
+    const newest = feedAbi.at(address).latestRoundData();
+    const asked = [lossFeedAbi.at(address).pool(), newest, lossFeedAbi.at(address).parts()] as const;
+    const [pool, last, parts] = await readOptionalViews(asked, at);
+    if (pool === null || pool !== target || last === null || parts === null) return [];
     // A call sees what those before it in the request have written, and the chain keeps nothing of it.
-    const trial = [view(lossFeedAbi, address, "record"), newest];
-    const [, next] = (await readOptionalViews(trial, at)) as unknown as readonly [unknown, Round];
+    const trial = [lossFeedAbi.at(address).record(), newest] as const;
+    const [, next] = await readOptionalViews(trial, at);
     return {
       address,
       market,
       /** Reserves, collaterals or markets, each of which a recording reads. */
       parts,
       /** Seconds since its last round. */
-      age: head.timestamp - last[3],
+      age: head.timestamp - last.updatedAt,
       /** Whether a recording would lower it by more than a basis point: no event's threshold is less. */
-      falls: next !== null && (last[1] - next[1]) * 10_000n > last[1],
+      falls: next !== null && (last.answer - next.answer) * 10_000n > last.answer,
     };
   };
   return (await Promise.all(markets.filter(isWholePool).map(read))).flat();
 }
-
-/** What `latestRoundData` answers: id, answer, startedAt, updatedAt, answeredInRound. */
-type Round = readonly [bigint, bigint, bigint, bigint, bigint] | null;
 
 /** Of the turns, one a round, the one that is closest to half of the gap limit: the other half is for turns that fail. */
 const isOld = (age: bigint, { gapLimit, roundLength }: LedgerState): boolean =>
@@ -57,7 +51,7 @@ export const lossCalls = (feeds: readonly LossFeed[], state: LedgerState): reado
     .map(({ address, market, parts }) => ({
       job: "record-losses",
       target: address,
-      data: lossFeedAbi.encodeFunctionData("record") as Hex,
+      data: lossFeedAbi.at(address).record().data,
       gas: RECORD_GAS + GAS_PER_PART * parts,
       about: { market: shortId(market) },
     }));

@@ -8,7 +8,7 @@ import { sleepUnlessAborted } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 import type { QuorumReport } from "../quorum/select.ts";
 import { findAccepted, readCalldata } from "./accepted.ts";
@@ -128,6 +128,6 @@ export async function readMirror(
 ) {
   const { hash: blockHash } = await rpc.head(signal);
   const at = { reader: rpc, multicall, blockHash, signal };
-  const digest = await contractAt(oracleAbi, oracle, at)<string>("configDigest");
+  const digest = await readView(oracleAbi.at(oracle).configDigest(), at);
   return { stored: await readScores(oracle, marketIds, at), configDigest: lowerHex(digest) };
 }

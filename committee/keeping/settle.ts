@@ -56,8 +56,9 @@ export async function settleCalls(due: readonly RoundWindows[], look: Look): Pro
       try {
         const start = starts.get(key) ?? (await roundInForce(market.feed, observedAt, at));
         starts.set(key, start);
-        const args = [marketsDigest, market.id, observedAt, start.id, maxFeedRounds];
-        const data = ledgerAbi.encodeFunctionData("settle", args) as Hex;
+        const { data } = ledgerAbi
+          .at(contracts.ledger)
+          .settle(marketsDigest, market.id, observedAt, start.id, maxFeedRounds);
         const gas = SETTLE_GAS + GAS_PER_FEED_ROUND * roundsToWalk(start, maxFeedRounds);
         calls.push({ job: "settle", target: contracts.ledger, data, gas, about });
       } catch (error) {

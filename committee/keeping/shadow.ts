@@ -9,7 +9,7 @@ import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { feedOf, MARKET_KIND } from "../market/roster.ts";
 import type { Roster } from "../market/roster.ts";
 import type { Snapshot } from "../market/snapshot.ts";
-import { contractAt, readMany } from "../market/views.ts";
+import { readMany, readView } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 import { createScorer } from "../report/scorer.ts";
 import { packScores } from "../report/scores.ts";
@@ -55,8 +55,8 @@ const [MOST_CALLS, TRANSACTIONS] = [72, 6];
 
 /** Whether the registry behind a `ShadowLedger` has a model in shadow. */
 export async function isInShadow(shadow: Hex, modelHash: string, at: PinnedReader): Promise<boolean> {
-  const registry = await contractAt(shadowAbi, shadow, at)<Hex>("registry");
-  return contractAt(registryAbi, registry, at)<boolean>("isShadow", modelHash);
+  const registry = await readView(shadowAbi.at(shadow).registry(), at);
+  return readView(registryAbi.at(registry).isShadow(modelHash), at);
 }
 
 /**
@@ -110,9 +110,9 @@ export function createShadow(address: Hex, model: Model, node: NodeDeps) {
   async function dueOf(one: Forecast, state: LedgerState, head: Block, deps: KeepingDeps, at: PinnedReader) {
     const { observation, batchHash, r, vs } = one;
     const { round, observedAt, marketsDigest } = observation;
-    const [ledger, now] = [contractAt(ledgerAbi, deps.contracts.ledger, at), Number(head.timestamp)];
-    if ((await ledger<bigint>("witnessedAt", batchHash)) === 0n) {
-      const data = ledgerAbi.encodeFunctionData("witness", [batchHash]) as Hex;
+    const [ledger, now] = [ledgerAbi.at(deps.contracts.ledger), Number(head.timestamp)];
+    if ((await readView(ledger.witnessedAt(batchHash), at)) === 0n) {
+      const { data } = ledger.witness(batchHash);
       const witness = { job: "shadow", target: deps.contracts.ledger, data, gas: WITNESS_GAS } as const;
       if (now <= observedAt + Number(state.maxAge)) return [{ ...witness, round, about: { round } }];
       keep({ ...one, open: [] });
@@ -123,11 +123,11 @@ export function createShadow(address: Hex, model: Model, node: NodeDeps) {
     const calls = open.map(async ({ index, id, end }): Promise<Due[]> => {
       if (now <= end) return [];
       const [[outcome], { members }] = await Promise.all([
-        ledger<[bigint]>("outcomeOf", marketsDigest, id, observedAt),
-        ledger<{ members: bigint }>("attendanceOf", state.epoch.configuredVersion, id, round),
+        readView(ledger.outcomeOf(marketsDigest, id, observedAt), at),
+        readView(ledger.attendanceOf(state.epoch.configuredVersion, id, round), at),
       ]);
       if (Number(outcome) !== OUTCOME.Void && members === 0n) return [];
-      const data = shadowAbi.encodeFunctionData("account", [observation, index, r, vs]) as Hex;
+      const data = shadowAbi.at(address).account(observation, index, r, vs).data;
       return [
         { job: "shadow", target: address, data, gas: ACCOUNT_GAS, round, index, about: { round, index } },
       ];

@@ -3,7 +3,7 @@ import { ledgerAbi } from "../lib/abi.ts";
 import { lookWithin } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import { decodeMessage } from "../network/messages.ts";
 import type { RoundHeader, SignedObservation } from "../report/observation.ts";
 import type { KeptRound, StoredObservation } from "../store/sqlite.ts";
@@ -59,8 +59,8 @@ export async function witnessedOf(
   ledger: Hex,
   at: PinnedReader,
 ): Promise<readonly Batch[]> {
-  const ask = contractAt(ledgerAbi, ledger, at);
-  const times = await Promise.all(batches.map((batch) => ask<bigint>("witnessedAt", batchHash(batch))));
+  const ask = ledgerAbi.at(ledger);
+  const times = await Promise.all(batches.map((batch) => readView(ask.witnessedAt(batchHash(batch)), at)));
   return batches.filter((_, index) => {
     const time = times[index] ?? 0n;
     return time !== 0n && time <= latest;
@@ -122,7 +122,7 @@ const WITNESS_GAS = 60_000n;
 
 async function send(batch: Batch, round: bigint, deps: KeepingDeps): Promise<boolean> {
   const { ledger: target } = deps.contracts;
-  const data = ledgerAbi.encodeFunctionData("witness", [batchHash(batch)]) as Hex;
+  const data = ledgerAbi.at(target).witness(batchHash(batch)).data;
   const about = { round: round.toString(), members: membersOf(batch).join(" ") };
   const call = { job: "witness", target, data, gas: WITNESS_GAS, about } as const;
   const { outcome } = await deliver([call], round, deps);

@@ -4,7 +4,7 @@ import { isHex } from "./hex.ts";
 import type { Hex } from "./hex.ts";
 
 /** A number from 0 as the 64 digits of a word. */
-export const wordOf = (value: bigint | number): string => value.toString(16).padStart(64, "0");
+export const encodeWord = (value: bigint | number): string => value.toString(16).padStart(64, "0");
 
 function integerWord(type: string, value: unknown): string | null {
   if (typeof value !== "bigint" && !Number.isSafeInteger(value)) return null;
@@ -12,7 +12,7 @@ function integerWord(type: string, value: unknown): string | null {
   const bits = Number(type.slice(isSigned ? 3 : 4));
   const isInRange =
     bits > 0 && (isSigned ? BigInt.asIntN(bits, whole) : BigInt.asUintN(bits, whole)) === whole;
-  return isInRange ? wordOf(BigInt.asUintN(256, whole)) : null;
+  return isInRange ? encodeWord(BigInt.asUintN(256, whole)) : null;
 }
 
 /** Null for every type or value that is not of the plainest kind. */
@@ -29,8 +29,8 @@ export function abiEncode(types: readonly string[], values: readonly unknown[]):
     if (!type.endsWith("[]") || index < types.length - 1 || !Array.isArray(value))
       return plainWord(type, value);
     return [
-      wordOf(32 * types.length),
-      wordOf(value.length),
+      encodeWord(32 * types.length),
+      encodeWord(value.length),
       ...value.map((one) => plainWord(type.slice(0, -2), one)),
     ];
   });

@@ -57,7 +57,7 @@ export const moment = z
 
 type Issue = z.core.$ZodIssue;
 
-/** So many faults are named; whoever has more has another file in hand. */
+/** Errors that are named. More suggest the wrong file. */
 const MOST = 5;
 
 /**

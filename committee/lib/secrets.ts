@@ -5,7 +5,7 @@
 
 const MARK = "***";
 
-/** Words of endpoint URLs that say where something is, and not who asks. */
+/** Parts of endpoint URLs that are never credentials. */
 const PLAIN = new Set(
   [
     "api rpc jsonrpc json http https ws wss www node nodes geth erigon nethermind besu reth proxy gateway internal",

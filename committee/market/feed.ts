@@ -1,9 +1,11 @@
+import { ZeroAddress } from "ethers";
 import { feedAbi } from "../lib/abi.ts";
+import { Abi } from "../lib/calls.ts";
+import type { Call, View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
 import type { PinnedReader } from "./chain-reader.ts";
-import { readMany, readOptionalViews, selectorOf, view, wordsOf } from "./views.ts";
-import type { Call } from "./views.ts";
+import { readMany, readOptionalView } from "./views.ts";
 
 /** One round of an AggregatorV3 feed. */
 export interface FeedRound {
@@ -15,34 +17,55 @@ export interface FeedRound {
 }
 
 /**
- * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds, of Compound v3 and of
- * Morpho. An adapter with both of the first two has the second for its cap alone.
+ * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds and of the
+ * other protocols in pool/. An adapter with both of the first two has the second for its cap alone.
  */
-export const FEED_GETTERS =
-  `ASSET_TO_USD_AGGREGATOR BASE_TO_USD_AGGREGATOR PEG_TO_BASE ASSET_TO_PEG REFERENCE_FEED underlyingPriceFeed
-  assetToBaseAggregator priceFeedA priceFeedB stETHtoETHPriceFeed stETHtoUSDPriceFeed BASE_FEED_1 BASE_FEED_2`.split(
-    /\s+/,
-  );
+const feedGettersAbi = new Abi([
+  "function ASSET_TO_USD_AGGREGATOR() view returns (address)",
+  "function BASE_TO_USD_AGGREGATOR() view returns (address)",
+  "function PEG_TO_BASE() view returns (address)",
+  "function ASSET_TO_PEG() view returns (address)",
+  "function REFERENCE_FEED() view returns (address)",
+  "function underlyingPriceFeed() view returns (address)",
+  "function assetToBaseAggregator() view returns (address)",
+  "function priceFeedA() view returns (address)",
+  "function priceFeedB() view returns (address)",
+  "function stETHtoETHPriceFeed() view returns (address)",
+  "function stETHtoUSDPriceFeed() view returns (address)",
+  "function BASE_FEED_1() view returns (address)",
+  "function BASE_FEED_2() view returns (address)",
+]);
+
+export const innerFeedsOf = (adapter: string): readonly View<Hex>[] =>
+  Object.values(feedGettersAbi.at(adapter)).map((getter) => getter());
+
+/** What feeds and adapters have besides their rounds. */
+export const aggregatorAbi = new Abi([
+  "function ASSET_TO_USD_AGGREGATOR() view returns (address)",
+  "function aggregator() view returns (address)",
+  "function description() view returns (string)",
+  "function latestAnswer() view returns (int256)",
+  "function minAnswer() view returns (int256)",
+]);
 
 /** Adapters read adapters, but not without end. */
 export const DEEPEST = 4;
 
-const LATEST_ROUND_DATA = feedAbi.encodeFunctionData("latestRoundData") as Hex;
-const GET_ROUND_DATA = selectorOf(feedAbi, "getRoundData");
+export const latestRoundCall = (feed: Hex): Call => feedAbi.at(feed).latestRoundData();
 
-export function latestRoundCall(feed: Hex): Call {
-  return { target: feed, data: LATEST_ROUND_DATA };
-}
+const { decode } = feedAbi.at(ZeroAddress).latestRoundData();
 
-/** Five words: id, answer, startedAt, updatedAt, answeredInRound. Null when the call failed or nothing was written. */
+/** Null when the call failed or nothing was written. */
 export function decodeRound(data: Hex | null): FeedRound | null {
-  const [id = 0n, answer = 0n, , updatedAt = 0n] = data?.length === 2 + 5 * 64 ? wordsOf(data) : [];
-  return updatedAt === 0n ? null : { id, answer: BigInt.asIntN(256, answer), updatedAt };
+  const round = decode(data);
+  return round === null || round.updatedAt === 0n
+    ? null
+    : { id: round.id, answer: round.answer, updatedAt: round.updatedAt };
 }
 
 /** How many decimals a feed has; a contract that cannot say is not a feed. */
 export async function readDecimals(feed: Hex, at: PinnedReader): Promise<number> {
-  const [decimals] = await readOptionalViews([view(feedAbi, feed, "decimals")], at);
+  const decimals = await readOptionalView(feedAbi.at(feed).decimals(), at);
   if (typeof decimals === "bigint" && decimals <= 36n) return Number(decimals);
   throw new MarketError(
     "FEED_UNUSABLE",
@@ -57,9 +80,7 @@ export type ReadRounds = (ids: readonly bigint[]) => Promise<readonly (FeedRound
 export const roundsOf =
   (feed: Hex, at: PinnedReader): ReadRounds =>
   async (ids) => {
-    const calls = ids.map((id): Call => {
-      const word = id.toString(16).padStart(64, "0");
-      return { target: feed, data: `${GET_ROUND_DATA}${word}` as Hex };
-    });
+    const { getRoundData } = feedAbi.at(feed);
+    const calls = ids.map((id) => getRoundData(BigInt.asUintN(80, id)));
     return (await readMany(calls, at)).map(decodeRound);
   };

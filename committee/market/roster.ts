@@ -4,7 +4,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
 import type { PinnedReader } from "./chain-reader.ts";
-import { readViews, view } from "./views.ts";
+import { readViews } from "./views.ts";
 
 /** MarketKind in contracts/types/MarketId.sol. */
 export const MARKET_KIND = { Collateral: 0, Peg: 1, Liquidity: 2, Proposal: 3, Pool: 4 } as const;
@@ -70,40 +70,41 @@ export interface Roster extends Voters {
 }
 
 export function configDigestCall(oracle: Hex): { target: Hex; data: Hex } {
-  return { target: oracle, data: oracleAbi.encodeFunctionData("configDigest") as Hex };
+  return { target: oracle, data: oracleAbi.at(oracle).configDigest().data };
 }
 
 /** Reads markets, members and bounds at one block. */
 export async function readRoster(oracle: Hex, committee: Hex, at: PinnedReader): Promise<Roster> {
-  const heads = ["configDigest", "roundLength", "maxAge", "marketIds"].map((name) =>
-    view(oracleAbi, oracle, name),
-  );
+  const heads = [
+    oracleAbi.at(oracle).configDigest(),
+    oracleAbi.at(oracle).roundLength(),
+    oracleAbi.at(oracle).maxAge(),
+    oracleAbi.at(oracle).marketIds(),
+  ] as const;
   const [digest, roundLength, maxAge, listed] = await readViews(heads, at);
   const ids = [...(listed as Iterable<string>)].map(lowerHex);
   if (ids.length === 0) {
     throw new MarketError("NO_MARKETS", `The oracle ${oracle} lists no markets yet.`, { oracle });
   }
-  const views = ids.map((id) => view(oracleAbi, oracle, "marketOf", [id]));
+  const views = ids.map((id) => oracleAbi.at(oracle).marketOf(id));
   const markets = await readViews(views, at);
   return {
     ...(await readSeats(committee, at)),
-    configDigest: lowerHex(digest as string),
-    roundLength: roundLength as bigint,
-    maxAge: maxAge as bigint,
+    configDigest: lowerHex(digest),
+    roundLength,
+    maxAge,
     markets: ids.map((id, index) => toMarket(id, markets[index] as MarketTuple)),
   };
 }
 
 /** Reads the committee alone: an emergency hangs on no other contract. */
 export async function readSeats(committee: Hex, at: PinnedReader): Promise<Seats> {
-  const names = ["faults", "quorum", "minModels", "minOperators", "memberCount"];
-  const heads = names.map((name) => view(committeeAbi, committee, name));
+  const ask = committeeAbi.at(committee);
+  const heads = [ask.faults(), ask.quorum(), ask.minModels(), ask.minOperators(), ask.memberCount()];
   const figures = (await readViews(heads, at)).map(Number);
   const [faults = 0, quorum = 0, minModels = 0, minOperators = 0, count = 0] = figures;
-  const seats = Array.from({ length: count }, (_, index) =>
-    view(committeeAbi, committee, "memberAt", [index]),
-  );
-  const members = (await readViews(seats, at)) as readonly MemberTuple[];
+  const seats = Array.from({ length: count }, (_, index) => ask.memberAt(index));
+  const members = await readViews(seats, at);
   return {
     members: members.map(({ config, suspended }, index) => ({ index, suspended, ...toSeat(config) })),
     faults,
@@ -138,11 +139,6 @@ function toMarket(id: Hex, market: MarketTuple): Market {
     referenceFeed: lowerHex(market.referenceFeed),
     subject: lowerHex(`0x${market.subject.slice(-40)}`),
   };
-}
-
-interface MemberTuple {
-  readonly config: SeatTuple;
-  readonly suspended: boolean;
 }
 
 export type SeatTuple = Readonly<Record<"signer" | "operator" | "modelHash", string>> & {

@@ -1,3 +1,4 @@
+import type { PoolConfig } from "../config.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { memoised } from "../lib/memo.ts";
@@ -11,7 +12,16 @@ import { extendHistory, readHistory } from "./history.ts";
 import type { FeedHistory } from "./history.ts";
 import { readMany, wordsOf } from "./views.ts";
 import { configDigestCall } from "./roster.ts";
-import type { PoolReading } from "../pool/reader.ts";
+import type { PoolBook } from "../pool/reader.ts";
+
+export interface PoolReading {
+  readonly config: PoolConfig;
+  /** Null where the pool could not be read: then its markets abstain, and the others do not wait. */
+  readonly book: PoolBook | null;
+  /** What can be sold of each of the book's assets, USD. */
+  readonly depthsUsd: readonly number[];
+  readonly problem?: string;
+}
 
 /** Where the state of a rollup's sequencer stands, and how long after its return prices are still taken for stale. */
 interface SequencerWatch {

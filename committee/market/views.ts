@@ -1,79 +1,70 @@
-import type { Interface, Result } from "ethers";
 import { multicallAbi } from "../lib/abi.ts";
+import type { AnswerOf, Call, View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
 import type { PinnedReader } from "./chain-reader.ts";
-
-/** One function of one contract, to be read with others in a single request. */
-export interface View {
-  readonly target: Hex;
-  readonly abi: Interface;
-  readonly name: string;
-  readonly args: readonly unknown[];
-}
-
-export const view = (abi: Interface, target: Hex, name: string, args: readonly unknown[] = []): View => ({
-  abi,
-  target,
-  name,
-  args,
-});
 
 /**
  * What came of one view. Silence is a call that succeeds without the result that its function has: there is no code, or a
  * fallback function ran. A function without a result cannot show silence: ask its contract something else as well.
  */
-export type Read =
-  | { readonly is: "answer"; readonly value: unknown }
+export type Read<Answer> =
+  | { readonly is: "answer"; readonly value: Answer }
   | { readonly is: "revert"; readonly reason: Hex }
   | { readonly is: "silence" };
 
-/** What came of every view, in order. A function with one result gives it unwrapped. */
-export async function readEach(views: readonly View[], at: PinnedReader): Promise<readonly Read[]> {
-  const calls = views.map(({ target, abi, name, args }) => ({
-    target,
-    data: abi.encodeFunctionData(name, args) as Hex,
-  }));
-  const results = await callMany(calls, at);
-  return views.map(({ abi, name }, index): Read => {
-    const { ok, data } = results[index] as CallResult;
+type Views = readonly View[] | [];
+
+/** Null for each view that is not answered. */
+export type Answers<Asked extends Views> = {
+  -readonly [Place in keyof Asked]: AnswerOf<Asked[Place]> | null;
+};
+
+/** What came of every view, in order. Views that are read side by side share their requests. */
+export async function readEach<Asked extends Views>(views: Asked, at: PinnedReader) {
+  const reads = (await callMany(views, at)).map(({ ok, data }, index): Read<unknown> => {
     if (!ok) return { is: "revert", reason: data };
-    if (abi.getFunction(name)?.outputs.length === 0) return { is: "answer", value: [] };
-    try {
-      const result: Result = abi.decodeFunctionResult(name, data);
-      return { is: "answer", value: result.length === 1 ? (result[0] as unknown) : result };
-    } catch {
-      return { is: "silence" };
-    }
+    const value = (views[index] as View).decode(data);
+    return value === null ? { is: "silence" } : { is: "answer", value };
   });
+  return reads as { -readonly [Place in keyof Asked]: Read<AnswerOf<Asked[Place]>> };
+}
+
+/** For functions that a contract may lack: null for a revert and for silence. Null means unknown, never zero or no. */
+export async function readOptionalViews<Asked extends Views>(views: Asked, at: PinnedReader) {
+  const answers = (await readMany(views, at)).map((answer, index) => (views[index] as View).decode(answer));
+  return answers as Answers<Asked>;
 }
 
 /** What every view answers. Rejects with CALL_FAILED if one reverts or is silent. */
-export async function readViews(views: readonly View[], at: PinnedReader): Promise<readonly unknown[]> {
-  const answers = await readOptionalViews(views, at);
-  const failed = views.find((_, index) => answers[index] === null);
-  if (failed === undefined) return answers;
-  throw silence(failed.target, `${failed.name}()`);
+export async function readViews<Asked extends Views>(views: Asked, at: PinnedReader) {
+  const answers: readonly unknown[] = await readOptionalViews(views, at);
+  const failed = views[answers.indexOf(null)];
+  if (failed !== undefined) throw silence(failed);
+  return answers as { -readonly [Place in keyof Asked]: AnswerOf<Asked[Place]> };
 }
 
-/** One contract at a block: what a function of it answers, as above. What is asked side by side shares its requests. */
-export const contractAt =
-  (abi: Interface, target: Hex, at: PinnedReader) =>
-  async <Answer>(name: string, ...args: readonly unknown[]): Promise<Answer> =>
-    (await readViews([view(abi, target, name, args)], at))[0] as Answer;
-
-/** For functions that a contract may lack: null for a revert and for silence. Null means unknown, never zero or no. */
-export async function readOptionalViews(
-  views: readonly View[],
+export const readOptionalView = async <Answer>(
+  view: View<Answer>,
   at: PinnedReader,
-): Promise<readonly unknown[]> {
-  return (await readEach(views, at)).map((read) => (read.is === "answer" ? read.value : null));
+): Promise<Answer | null> => view.decode((await readMany([view], at))[0]);
+
+export const readView = async <Answer>(view: View<Answer>, at: PinnedReader): Promise<Answer> =>
+  answerIn(view, (await readMany([view], at))[0]);
+
+/** For a view that was sent in another way. Throws CALL_FAILED. */
+export function answerIn<Answer>(view: View<Answer>, answer: unknown): Answer {
+  const value = view.decode(typeof answer === "string" ? answer : null);
+  if (value === null) throw silence(view);
+  return value;
 }
 
-export interface Call {
-  readonly target: Hex;
-  readonly data: Hex;
-}
+export const silence = ({ target, name }: Pick<View, "target" | "name">) =>
+  new MarketError(
+    "CALL_FAILED",
+    `${target} does not answer ${name}(): check the addresses in the configuration.`,
+    { target, name: `${name}()` },
+  );
 
 /** Few enough for the gas limit that endpoints put on one eth_call, enough to read a history in a few requests. */
 const MOST_CALLS = 300;
@@ -123,37 +114,12 @@ function openBatch(at: PinnedReader): Batch {
   return batch;
 }
 
-export const selectorOf = (abi: Interface, name: string): string => abi.getFunction(name)?.selector ?? "";
-
-/**
- * The words that a function answers to arguments of a word each: for the many thousands of questions about a pool's accounts,
- * since the coder of ethers hashes every address for its checksum. Rejects with CALL_FAILED.
- */
-export async function readWords(
-  target: Hex,
-  selector: string,
-  words: readonly Hex[],
-  at: PinnedReader,
-): Promise<readonly bigint[]> {
-  const data = `${selector}${words.map((one) => one.slice(2).padStart(WORD, "0")).join("")}` as Hex;
-  const [answer = null] = await readMany([{ target, data }], at);
-  if (answer === null || answer === "0x") throw silence(target, selector);
-  return wordsOf(answer);
-}
-
-export const silence = (target: Hex, name: string) =>
-  new MarketError(
-    "CALL_FAILED",
-    `${target} does not answer ${name}: check the addresses in the configuration.`,
-    { target, name },
-  );
-
 export const wordsOf = (data: Hex): bigint[] =>
   Array.from({ length: (data.length - 2) / WORD }, (_, i) =>
     BigInt(`0x${data.slice(2 + i * WORD, 2 + (i + 1) * WORD)}`),
   );
 
-const SELECTOR = multicallAbi.getFunction("aggregate3")?.selector ?? "";
+const SELECTOR = multicallAbi.selectorOf("aggregate3");
 const WORD = 64;
 const word = (value: number) => value.toString(16).padStart(WORD, "0");
 

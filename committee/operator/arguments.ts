@@ -7,7 +7,7 @@ import type { Hex } from "../lib/hex.ts";
 const NODE = "npx breakwater";
 
 const CONFIG = {
-  config: { value: FILE, required: true, about: "node.json; docs/operators.md describes every key" },
+  config: { value: FILE, required: true, about: "node.json; docs/node-json.md has every key" },
 } as const;
 
 const PARENT = {

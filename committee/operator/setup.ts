@@ -1,5 +1,6 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { getAddress } from "ethers";
 import { z } from "zod";
 import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
@@ -15,7 +16,7 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import { readSeats } from "../market/roster.ts";
 import type { Member } from "../market/roster.ts";
 import { UPTIME_FEEDS } from "../market/snapshot.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import { RULE_NAMES } from "../tripwires/rules.ts";
 import type { InputOf } from "./arguments.ts";
 import { MEMBER_FILE, PASSWORD_FILE, readForm, readMember, refuse } from "./keys.ts";
@@ -193,7 +194,7 @@ async function missingBond(committee: Hex, signer: Hex, now: bigint, at: PinnedR
     readBond(committee, signer, now, at),
   ]);
   if (bonds === null || state === null || state.covered) return "";
-  const token = await contractAt(bondsAbi, bonds, at)<string>("token");
+  const token = getAddress(await readView(bondsAbi.at(bonds).token(), at));
   const { bond, minimum, next } = state;
   const amount = (next !== null && next.minimum > minimum ? next.minimum : minimum) - bond;
   return `

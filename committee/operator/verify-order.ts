@@ -11,7 +11,7 @@ import type { Evidence } from "../tripwires/evidence.ts";
 import { THRESHOLDS } from "../tripwires/rules.ts";
 import { sentenceOf } from "../tripwires/words.ts";
 import type { WatchDeps } from "../tripwires/watcher.ts";
-import { readOrder, reasonHashOf, RUNGS } from "./orders/order.ts";
+import { readOrder, reasonHashOf, RUNGS } from "../keeping/orders/order.ts";
 import { MULTICALL } from "./setup.ts";
 
 interface Source {

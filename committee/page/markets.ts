@@ -1,13 +1,13 @@
 import { NOBODY } from "../chain/logs.ts";
 import type { Config } from "../config.ts";
 import { feedAbi, guardianAbi, oracleAbi, stewardAbi, votesAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
+import type { Said } from "../lib/calls.ts";
 import { sentence } from "../lib/words.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { toPrice } from "../market/closes.ts";
 import { feedOf } from "../market/roster.ts";
 import type { Market, Roster } from "../market/roster.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import { decodeMessage } from "../network/messages.ts";
 import { unpackScores } from "../report/scores.ts";
 import type { PoolReport } from "../scores/pool/report.ts";
@@ -19,17 +19,12 @@ import type { MarketState, PoolState, ScoreState } from "./types.ts";
 
 const STATUSES = [null, "stale", "degraded", "fresh"] as const;
 
-interface ScoreTuple {
-  readonly score: bigint;
-  readonly spread: bigint;
-  readonly contributors: bigint;
-  readonly observedAt: bigint;
-}
-
 /** What `score(marketId)` of an oracle answers; null where it has none. */
-export function toScore(answer: unknown): ScoreState | null {
+export function toScore(
+  answer: Said<ReturnType<typeof oracleAbi.at>["score"]> | undefined,
+): ScoreState | null {
   if (answer === null || answer === undefined) return null;
-  const [record, number] = answer as readonly [ScoreTuple, bigint];
+  const [record, number] = answer;
   const status = STATUSES[Number(number)] ?? null;
   if (status === null) return null;
   return {
@@ -60,35 +55,37 @@ export function readMarkets(
     const { id, subject, target, thresholdBps: fallBps, horizonSeconds } = market;
     const feed = feedOf(market, feeds);
     const views = [
-      view(oracleAbi, chain.oracle, "score", [id]),
-      view(votesAbi, subject, "symbol"),
-      ...["latestRoundData", "decimals"].map((name) => view(feedAbi, feed, name)),
-      ...["preview", "policyOf"].map((name) => view(stewardAbi, steward, name, [id])),
-      ...["preview", "policyOf"].map((name) => view(guardianAbi, guardian, name, [id])),
-    ];
+      oracleAbi.at(chain.oracle).score(id),
+      votesAbi.at(subject).symbol(),
+      feedAbi.at(feed).latestRoundData(),
+      feedAbi.at(feed).decimals(),
+      stewardAbi.at(steward).preview(id),
+      stewardAbi.at(steward).policyOf(id),
+      guardianAbi.at(guardian).preview(id),
+      guardianAbi.at(guardian).policyOf(id),
+    ] as const;
     const [score, symbol, latest, decimals, preview, policy, ladder, guard] = await readOptionalViews(
       views,
       at,
     );
-    const answer = (latest as { readonly answer: bigint } | null)?.answer;
+    const answer = latest?.answer;
     const { pool, attribution } = round?.scores.find(({ marketId }) => marketId === id) ?? {};
     return {
       id,
       fallBps,
       horizonSeconds,
       ...eventOf(market),
-      name: typeof symbol === "string" ? symbol : target,
+      name: symbol ?? target,
       pool: pool ? await toPool(pool, at) : null,
       score: toScore(score),
       members: said.map(({ member, scores }) => ({ member, scoreBps: scores[i]?.scoreBps ?? null })),
       ...(attribution
         ? { movedBy: attribution.attributions.toSorted((a, b) => Math.abs(b.bps) - Math.abs(a.bps)) }
         : {}),
-      priceUsd:
-        answer === undefined || typeof decimals !== "bigint" ? null : toPrice(answer, Number(decimals)),
-      ...limitsOf(preview as Preview | null, policy as Policy | null),
-      ...alarmOf(policy as Policy | null, guard as Guard | null),
-      rung: ladder === null ? null : (RUNGS[Number((ladder as readonly bigint[])[0])] ?? null),
+      priceUsd: answer === undefined || decimals === null ? null : toPrice(answer, Number(decimals)),
+      ...limitsOf(preview, policy),
+      ...alarmOf(policy, guard),
+      rung: ladder === null ? null : (RUNGS[Number(ladder[0])] ?? null),
     };
   };
   return Promise.all(markets.map(read));
@@ -108,10 +105,10 @@ async function toPool(report: PoolReport, at: PinnedReader): Promise<PoolState> 
   const { debtUsd, badDebtUsd, falls, judgedShare = 1, flags = [] } = report;
   const assets = [...new Set(falls.flatMap(({ asset }) => asset ?? []))];
   const symbols = await readOptionalViews(
-    assets.map((asset) => view(votesAbi, asset as Hex, "symbol")),
+    assets.map((asset) => votesAbi.at(asset).symbol()),
     at,
   );
-  const nameOf = (asset: string): string => (symbols[assets.indexOf(asset)] as string | null) ?? asset;
+  const nameOf = (asset: string): string => symbols[assets.indexOf(asset)] ?? asset;
   return {
     debtUsd,
     badDebtUsd,
@@ -136,7 +133,7 @@ export const saidIn = (round: bigint, markets: number, store: MarketsDeps["store
   });
 
 /** As the steward answers; its first parameter is the LTV. */
-type Preview = readonly [outlooks: readonly { readonly current: bigint }[]];
+type Preview = readonly [outlooks: readonly { readonly current: bigint }[], ...unknown[]];
 interface Policy {
   readonly bands: readonly { readonly enter: bigint }[];
   readonly rules: readonly { readonly anchor: bigint }[];

@@ -1,16 +1,16 @@
-import type { Interface } from "ethers";
 import { readAllLogs } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { readSubmissions, toReport } from "../keeping/accepted.ts";
 import type { AcceptedReport, Submission } from "../keeping/accepted.ts";
 import { committeeAbi, oracleAbi, proposalOracleAbi } from "../lib/abi.ts";
+import type { View } from "../lib/calls.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { toSeat } from "../market/roster.ts";
-import type { SeatTuple } from "../market/roster.ts";
 import { findSnapshotBlock } from "../market/rounds.ts";
+import { answerIn } from "../market/views.ts";
 import { domainSeparator } from "../report/observation.ts";
 import type { ReportState, StoredState } from "./check-types.ts";
 
@@ -38,7 +38,7 @@ interface Receipt {
 
 /** The round of a market's newest score. */
 export async function newestRoundOf(marketId: Hex, source: ReportSource): Promise<bigint> {
-  const { round } = await askOracle<{ readonly round: bigint }>("score", source, marketId);
+  const { round } = (await askOracle(oracleAbi.at(source.oracle).score(marketId), source))[0];
   return round === 0n ? refuse("There is no score to check yet.") : round;
 }
 
@@ -48,8 +48,8 @@ export async function blocksOf(
   source: ReportSource,
 ): Promise<{ readonly from: bigint; readonly to: bigint }> {
   const { rpc, signal } = source;
-  const length = await askOracle<bigint>("roundLength", source);
-  const end = (round + 1n) * length + (await askOracle<bigint>("maxAge", source));
+  const length = await askOracle(oracleAbi.at(source.oracle).roundLength(), source);
+  const end = (round + 1n) * length + (await askOracle(oracleAbi.at(source.oracle).maxAge(), source));
   const head = await rpc.head(signal);
   if (round * length > head.timestamp)
     return refuse(`Round ${round} has not begun: the newest is ${head.timestamp / length}.`);
@@ -98,7 +98,12 @@ export async function readReports(txHash: Hex, source: ReportSource): Promise<re
       return refuse(
         `The transaction ${txHash} does not hold its report, which ${sentTo} put together: the signatures cannot be read back.`,
       );
-    const seats = await readSeats(report, receipt, submission, abi, source);
+    const about = submission.about as readonly [governor: Hex, proposalId: bigint];
+    const digest =
+      abi === oracleAbi
+        ? oracleAbi.at(oracle).configDigest()
+        : proposalOracleAbi.at(oracle).configDigest(...about);
+    const seats = await readSeats(report, receipt, digest, source);
     reports.push(...marketsOf(one, submission).map((market) => ({ ...way, ...seats, ...market })));
   }
   return reports;
@@ -161,21 +166,17 @@ export function unpackStored(packed: bigint): StoredState {
 }
 
 /** What one function answers in the state after a block; these few are not worth a multicall, whose address nobody need know. */
-async function ask(
-  { rpc, oracle, signal }: ReportSource,
-  abi: Interface,
-  name: string,
-  { to = oracle, args = [], blockHash }: { to?: Hex; args?: readonly unknown[]; blockHash: Hex },
-): Promise<readonly unknown[]> {
-  const answer = await rpc.call(to, abi.encodeFunctionData(name, args) as Hex, blockHash, signal);
-  return abi.decodeFunctionResult(name, answer);
-}
+const ask = async <Answer>(
+  view: View<Answer>,
+  blockHash: Hex,
+  { rpc, signal }: ReportSource,
+): Promise<Answer> => answerIn(view, await rpc.call(view.target, view.data, blockHash, signal));
 
-/** One number or text that an oracle answers at the newest block. */
-async function askOracle<Answer>(name: string, source: ReportSource, ...args: unknown[]): Promise<Answer> {
+/** What an oracle answers at the newest block. */
+async function askOracle<Answer>(view: View<Answer>, source: ReportSource): Promise<Answer> {
   const { hash: blockHash } = await source.rpc.head(source.signal);
   try {
-    return (await ask(source, oracleAbi, name, { args, blockHash }))[0] as Answer;
+    return await ask(view, blockHash, source);
   } catch (error) {
     source.signal.throwIfAborted();
     const { oracle, chainId } = source;
@@ -186,7 +187,7 @@ async function askOracle<Answer>(name: string, source: ReportSource, ...args: un
 /** Under which of the two names members sign for this oracle. */
 async function readDomainName(source: ReportSource): Promise<ReportState["domain"]["name"]> {
   const { oracle } = source;
-  const separator = await askOracle<string>("domainSeparator", source);
+  const separator = await askOracle(oracleAbi.at(oracle).domainSeparator(), source);
   const names = ["Breakwater RiskOracle", "Breakwater ProposalOracle"] as const;
   const chainId = BigInt(source.chainId);
   return (
@@ -197,15 +198,11 @@ async function readDomainName(source: ReportSource): Promise<ReportState["domain
   );
 }
 
-/** What Committee.configuration() answers first. */
-type Configuration = readonly [readonly SeatTuple[], faults: bigint, minModels: bigint, minOperators: bigint];
-
 /** The committee that a report was signed under: the present one, or the one that stood at the report's block. */
 async function readSeats(
   { configDigest, reportedIn }: AcceptedReport,
   receipt: Receipt,
-  { about: args }: Submission,
-  abi: Interface,
+  digestView: View<Hex>,
   source: ReportSource,
 ): Promise<Pick<ReportState, "members" | "quorum" | "minModels" | "minOperators">> {
   const { rpc, signal } = source;
@@ -214,12 +211,13 @@ async function readSeats(
   let problem = "";
   for (const blockHash of [newest.hash, reportedIn, ...(before === null ? [] : [before.hash])]) {
     try {
-      const [digest] = await ask(source, abi, "configDigest", { args, blockHash });
-      if (digest !== configDigest) continue;
-      const [committee] = await ask(source, oracleAbi, "committee", { blockHash });
-      const to = lowerHex(String(committee));
-      const answer = await ask(source, committeeAbi, "configuration", { to, blockHash });
-      const [members, faults, minModels, minOperators] = answer as unknown as Configuration;
+      if ((await ask(digestView, blockHash, source)) !== configDigest) continue;
+      const committee = await ask(oracleAbi.at(source.oracle).committee(), blockHash, source);
+      const [members, faults, minModels, minOperators] = await ask(
+        committeeAbi.at(committee).configuration(),
+        blockHash,
+        source,
+      );
       return {
         members: members.map(toSeat),
         quorum: 2 * Number(faults) + 1,

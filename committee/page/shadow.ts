@@ -3,7 +3,7 @@ import { shadowAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
-import { contractAt } from "../market/views.ts";
+import { readView } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 import type { ShadowState } from "./shadow-types.ts";
 
@@ -18,10 +18,9 @@ export async function readShadow(
 ): Promise<ShadowState | undefined> {
   const address = config.ledger?.shadow?.address;
   if (address === undefined || model === undefined) return undefined;
-  const ask = contractAt(shadowAbi, address, at);
+  const ask = shadowAbi.at(address);
   const records = members.map(async ({ index, signer }) => {
-    type Kept = Readonly<Record<"events" | "loss" | "committeeLoss", bigint>>;
-    const { events, loss, committeeLoss } = await ask<Kept>("recordOf", model.sha256, signer);
+    const { events, loss, committeeLoss } = await readView(ask.recordOf(model.sha256, signer), at);
     if (events === 0n) return [];
     const mean = (sum: bigint): number => Number(sum) / Number(events) / ONE;
     return {

@@ -5,7 +5,7 @@ import { messageOf } from "../lib/errors.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 import type { RoundRecord } from "../round/round.ts";
 import type { Store } from "../store/sqlite.ts";
@@ -149,10 +149,8 @@ export async function readCommittee(
   const heard = Array.from({ length: round === null ? 0 : ROUNDS }, (_, back) =>
     store.observationsOf((round?.round ?? 0n) - BigInt(back)).map(({ member }) => member),
   ).filter((seats) => seats.length > 0);
-  const views = members.map(({ signer }) =>
-    view(ledgerAbi, ledger?.address ?? NOBODY, "standingOf", [signer]),
-  );
-  const standings = (await readOptionalViews(views, at)) as readonly (Standing | null)[];
+  const views = members.map(({ signer }) => ledgerAbi.at(ledger?.address ?? NOBODY).standingOf(signer));
+  const standings = await readOptionalViews(views, at);
   return {
     members: members.filter(({ suspended }) => !suspended).length,
     needed: quorum,

@@ -8,11 +8,11 @@ import { accountOf } from "../governance/proposals/effects/list.ts";
 import type { ProposalSnapshot } from "../governance/proposals/snapshot.ts";
 import { sum } from "../governance/proposals/tally.ts";
 import { conditionAbi, governorAbi, oracleAbi, votesAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
+
 import type { Hex } from "../lib/hex.ts";
 import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readEach, readOptionalViews, silence, view } from "../market/views.ts";
+import { readEach, readOptionalViews, silence } from "../market/views.ts";
 import { SCORE_KINDS } from "../scores/table.ts";
 import { toScore } from "./markets.ts";
 import { RISK_CLASSES, RISK_REASONS, VOTE_STATES } from "./types.ts";
@@ -85,22 +85,24 @@ export async function readVote(
   at: PinnedReader,
   oracle?: Hex,
 ): Promise<VoteState | null> {
-  const { id, governor, tally, token } = vote;
+  const { governor, tally, token } = vote;
+  const id = BigInt(vote.id);
   const views = [
-    ...["state", "proposalDeadline", "proposalRisk", "proposalEta"].map((name) =>
-      view(governorAbi, governor, name, [id]),
-    ),
-    view(votesAbi, token ?? governor, "decimals"),
-  ];
-  const [[state, deadline, risk, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
+    governorAbi.at(governor).state(id),
+    governorAbi.at(governor).proposalDeadline(id),
+    governorAbi.at(governor).proposalRisk(id),
+    governorAbi.at(governor).proposalEta(id),
+    votesAbi.at(token ?? governor).decimals(),
+  ] as const;
+  const [[state, deadline, gate, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
     readOptionalViews(views, at),
     readCount(governor, id, at),
     readConditions(snapshot, at, oracle),
   ]);
-  if (typeof state !== "bigint") return null;
+  if (state === null) return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
-  const gate = risk as RiskTuple | null;
-  if (gate === null && bands !== null) throw silence(governor, "proposalRisk()");
+
+  if (gate === null && bands !== null) throw silence(views[2]);
   return {
     ...vote,
     conditions,
@@ -120,7 +122,7 @@ export async function readVote(
       decimals: typeof decimals === "bigint" ? Number(decimals) : TOKEN_DECIMALS,
     },
     risk: gate && riskOf(gate, bands),
-    steps: stepsOf(snapshot, timelock !== null || bravoEta !== null, bravoEta !== null),
+    steps: stepsOf(snapshot, governor, timelock !== null || bravoEta !== null, bravoEta !== null),
     executableAt: Number(eta ?? bravoEta) || null,
   };
 }
@@ -137,25 +139,25 @@ export async function readConditions(
   const read = conditions.map(async ({ target, subject, after, call }) => {
     const marketId = subject as Hex;
     const asked = [
-      view(conditionAbi, target, "oracle"),
-      view(conditionAbi, target, "requireScoreBelow", call?.args ?? []),
-    ];
+      conditionAbi.at(target).oracle(),
+      conditionAbi
+        .at(target)
+        .requireScoreBelow(marketId, BigInt(after ?? 0), BigInt(String(call?.args?.[2] ?? 0))),
+    ] as const;
     const [named, check] = await readEach(asked, at);
-    const oracle = named?.is === "answer" ? lowerHex(named.value as string) : null;
+    const oracle = named.is === "answer" ? named.value : null;
     const source = trusted ?? oracle;
-    const ofMarket = source
-      ? ["score", "marketOf"].map((name) => view(oracleAbi, source, name, [marketId]))
+    const ask = source && oracleAbi.at(source);
+    const [answer, market] = ask
+      ? await readOptionalViews([ask.score(marketId), ask.marketOf(marketId)], at)
       : [];
-    const [answer, market] = await readOptionalViews(ofMarket, at);
-    const kind = market
-      ? SCORE_KINDS.get(Number((market as { readonly kind: bigint }).kind))?.name
-      : undefined;
+    const kind = market ? SCORE_KINDS.get(Number(market.kind))?.name : undefined;
     const score = toScore(answer);
     const [belowBps, nowBps] = [
       Number(after),
       score?.status === "fresh" ? score.scoreBps + score.spreadBps : null,
     ];
-    const passes = check?.is === "answer";
+    const passes = check.is === "answer";
     const [fault] = trueOf([
       oracle === null && `${target} names no oracle`,
       oracle !== source && `${target} asks ${oracle ?? ""}, which is not this committee's oracle`,
@@ -177,16 +179,21 @@ export async function readConditions(
 
 function stepsOf(
   snapshot: ProposalSnapshot,
+  governor: Hex,
   hasTimelock: boolean,
   isBravo: boolean,
 ): NonNullable<VoteState["steps"]> | null {
   const { id, actions, description, accounts, assets } = snapshot;
   if (actions === null || description === null) return null;
   const values = actions.map(({ value }) => value);
-  const args = isBravo
-    ? [id]
-    : [actions.map(({ target }) => target), values, actions.map(calldataOf), hashOfText(description)];
-  const encode = (name: string) => (isBravo ? bravoAbi : governorAbi).encodeFunctionData(name, args) as Hex;
+  const calls = [
+    actions.map(({ target }) => target),
+    values,
+    actions.map(calldataOf),
+    hashOfText(description),
+  ] as const;
+  const encode = (step: "queue" | "execute") =>
+    (isBravo ? bravoAbi.at(governor)[step](BigInt(id)) : governorAbi.at(governor)[step](...calls)).data;
   // Bravo passes the calls' ether on from whoever executes. OpenZeppelin's timelock pays what it has.
   const held = isBravo || accounts === null ? 0n : (assets[ETHER]?.balances[accounts.executor] ?? 0n);
   const value = sum(values) > held ? sum(values) - held : 0n;
@@ -211,7 +218,7 @@ interface Bands {
 
 /** What all of a governor's votes have in common. */
 export async function readGovernor(governor: Hex, block: Block, at: PinnedRpc) {
-  const views = ["riskSettings", "timelock"].map((name) => view(governorAbi, governor, name));
+  const views = [governorAbi.at(governor).riskSettings(), governorAbi.at(governor).timelock()] as const;
   const [[bands, timelock], times, counting] = await Promise.all([
     readOptionalViews(views, at),
     readTimepoints(governor, block, at),
@@ -220,8 +227,8 @@ export async function readGovernor(governor: Hex, block: Block, at: PinnedRpc) {
   return {
     times,
     counting,
-    timelock: typeof timelock === "string" ? lowerHex(timelock) : null,
-    bands: bands as Bands | null,
+    timelock,
+    bands,
   };
 }
 

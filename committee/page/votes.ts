@@ -6,7 +6,7 @@ import { proposalOracleAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { MARKET_KIND, marketIdOf } from "../market/roster.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 import { toScore } from "./markets.ts";
 import type { MarketState, VoteState } from "./types.ts";
@@ -59,7 +59,7 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
       governors.set(vote.governor, governor);
       const [live, [score]] = await Promise.all([
         governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle)),
-        readOptionalViews([view(proposalOracleAbi, proposals.oracle, "score", [vote.marketId])], at),
+        readOptionalViews([proposalOracleAbi.at(proposals.oracle).score(vote.marketId)], at),
       ]);
       return live && { ...live, score: toScore(score), names: { ...marketNames, ...vote.names } };
     };

@@ -1,23 +1,29 @@
-import { Interface } from "ethers";
 import { ChainError } from "../chain/errors.ts";
-import { lowerHex } from "../lib/hex.ts";
+import { Abi } from "../lib/calls.ts";
+import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "../market/chain-reader.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
+import { readOptionalViews } from "../market/views.ts";
 import { DEPTH_SLIPPAGE } from "./liquidators.ts";
 import { medianOf } from "./past.ts";
 import type { Window } from "./window.ts";
 
-/** Pools number their coins with one type or the other. */
-const ABIS = ["int128", "uint256"].map(
-  (place) =>
-    new Interface([
-      `function coins(${place} place) view returns (address)`,
-      `function get_dy(${place} sold, ${place} paid, uint256 amount) view returns (uint256)`,
-    ]),
-);
-const MOST_COINS = 8;
+/** Pools number their coins with one type or the other, and not always with the same one in both functions. */
+export const CURVE_ABIS = [
+  new Abi([
+    "function coins(int128 place) view returns (address)",
+    "function get_dy(int128 sold, int128 paid, uint256 amount) view returns (uint256)",
+  ]),
+  new Abi([
+    "function coins(uint256 place) view returns (address)",
+    "function get_dy(uint256 sold, uint256 paid, uint256 amount) view returns (uint256)",
+  ]),
+] as const;
+export const MOST_COINS = 8;
+
+type CurvePool = ReturnType<(typeof CURVE_ABIS)[number]["at"]>;
+type Pair = readonly [sold: number, paid: number];
 
 /** Quotes for less are not precise enough where a token has few decimals. */
 const LEAST_USD = 1_000;
@@ -29,25 +35,27 @@ const SALES = 32;
  * events of one form, so it is asked at the window's moments, and the median answer counts.
  */
 export async function openCurve(pool: Hex, { moments, recent }: Window, now: PinnedReader) {
-  const ask = async (name: string, args: readonly (readonly unknown[])[], at: PinnedReader) => {
-    const views = (abi: Interface) => args.map((one) => view(abi, pool, name, one));
-    const [old = [], later = []] = await Promise.all(ABIS.map((abi) => readOptionalViews(views(abi), at)));
+  const ask = async <Answer>(viewsOf: (contract: CurvePool) => readonly View<Answer>[], at: PinnedReader) => {
+    const [old = [], later = []] = await Promise.all(
+      CURVE_ABIS.map((abi) => readOptionalViews(viewsOf(abi.at(pool)), at)),
+    );
     return old.map((answer, i) => answer ?? later[i] ?? NaN);
   };
-  const places = Array.from({ length: MOST_COINS }, (_, place) => [place]);
-  const coins = (await ask("coins", places, now)).filter((coin) => typeof coin === "string");
+  const places = Array.from({ length: MOST_COINS }, (_, place) => place);
+  const coins = (await ask(({ coins: coinAt }) => places.map((place) => coinAt(place)), now)).filter(
+    (coin) => typeof coin === "string",
+  );
   if (coins.length === 0) return null;
 
   /** What a coin's smallest unit brings once so much has been sold: NaN where the pool does not buy that much. */
-  const pricesAfter = async (sales: readonly number[], pair: readonly number[], at: PinnedReader) => {
+  const pricesAfter = async (sales: readonly number[], pair: Pair, at: PinnedReader) => {
     const amounts = sales.flatMap((sale) => [sale, sale * 1.01]).map((amount) => BigInt(Math.round(amount)));
-    const orders = amounts.map((amount) => [...pair, amount]);
-    const quotes = await ask("get_dy", orders, at);
+    const quotes = await ask(({ get_dy: quote }) => amounts.map((amount) => quote(...pair, amount)), at);
     const added = (row: readonly unknown[], i: number) => Number(row[2 * i + 1]) - Number(row[2 * i]);
     return sales.map((_, i) => added(quotes, i) / added(amounts, i));
   };
   /** How much the pool buys at a block until it pays this share of what it paid at first. */
-  const boughtAt = async (at: PinnedReader, pair: readonly number[], least: number, share: number) => {
+  const boughtAt = async (at: PinnedReader, pair: Pair, least: number, share: number) => {
     let bought = 0;
     let full: number | undefined;
     for (const factor of [2, 2 ** (1 / SALES)]) {
@@ -63,7 +71,7 @@ export async function openCurve(pool: Hex, { moments, recent }: Window, now: Pin
   };
 
   const buys = async (sold: number, paid: number, price: number, unitsPerUsd: number): Promise<number> => {
-    const [pair, least] = [[sold, paid], LEAST_USD * unitsPerUsd];
+    const [pair, least] = [[sold, paid] as const, LEAST_USD * unitsPerUsd];
     try {
       const firsts = await Promise.all(recent.map(({ at }) => pricesAfter([least], pair, at)));
       const paidNow = medianOf(firsts.flat().filter((one) => one > 0));
@@ -77,5 +85,5 @@ export async function openCurve(pool: Hex, { moments, recent }: Window, now: Pin
       throw new MarketError("CALL_FAILED", message, { pool }, error);
     }
   };
-  return { tokens: coins.map(lowerHex), buys };
+  return { tokens: coins, buys };
 }

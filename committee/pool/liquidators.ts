@@ -16,7 +16,7 @@ export const AAVE_CALLS: CallRules = {
   wholeBelowUsd: 2_000,
   leastLeftUsd: 1_050,
 };
-/** Morpho Blue, and Compound v3 where it sells what it absorbed, let everybody take as much as he likes. */
+/** For protocols that let a liquidator take any part of a loan. */
 export const FREE_CALLS: CallRules = {
   closeFactor: 1,
   wholeBelowHealth: 1,

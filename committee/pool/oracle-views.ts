@@ -1,9 +1,9 @@
 import { ChainError } from "../chain/errors.ts";
 import { feedAbi } from "../lib/abi.ts";
+import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, view } from "../market/views.ts";
-import type { View } from "../market/views.ts";
+import { readOptionalView } from "../market/views.ts";
 
 /** For each pinned reader a twin, whose requests hold nothing but questions for prices. */
 const twins = new WeakMap<PinnedReader, PinnedReader>();
@@ -13,21 +13,21 @@ const twins = new WeakMap<PinnedReader, PinnedReader>();
  * does when it divides by 0, and so take along the other calls of its request. So prices have requests of their own, and one
  * that fails is asked again alone.
  */
-export async function askOracle<Answer>(question: View, at: PinnedReader): Promise<Answer | null> {
+export async function askOracle<Answer>(question: View<Answer>, at: PinnedReader): Promise<Answer | null> {
   const twin = twins.get(at) ?? { ...at };
   twins.set(at, twin);
-  const [together] = await readOptionalViews([question], twin).catch((error: unknown) => {
-    if (error instanceof ChainError && ["CALL_REVERTED", "RPC_REFUSED"].includes(error.code)) return [null];
+  const together = await readOptionalView(question, twin).catch((error: unknown) => {
+    if (error instanceof ChainError && ["CALL_REVERTED", "RPC_REFUSED"].includes(error.code)) return null;
     throw error;
   });
-  return (together ?? (await readOptionalViews([question], { ...at }))[0]) as Answer | null;
+  return together ?? readOptionalView(question, { ...at });
 }
 
 /** What a feed says at a block, with eight decimals; 0 where it says nothing, or nothing above 0. */
 export async function readPrice(feed: Hex, at: PinnedReader): Promise<bigint> {
   const [decimals, latest] = await Promise.all([
-    askOracle<bigint>(view(feedAbi, feed, "decimals"), at),
-    askOracle<{ readonly answer: bigint }>(view(feedAbi, feed, "latestRoundData"), at),
+    askOracle(feedAbi.at(feed).decimals(), at),
+    askOracle(feedAbi.at(feed).latestRoundData(), at),
   ]);
   if (decimals === null || latest === null || latest.answer <= 0n) return 0n;
   return (latest.answer * 10n ** 8n) / 10n ** decimals;

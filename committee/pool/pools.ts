@@ -9,12 +9,10 @@ import { toJson } from "../lib/json.ts";
 import type { Logger } from "../lib/logger.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
 import type { Block } from "../market/chain-reader.ts";
-import type { Snapshot, SnapshotTaker } from "../market/snapshot.ts";
-import { openAave } from "./aave-survey.ts";
-import { openComet } from "./comet.ts";
+import type { PoolReading, Snapshot, SnapshotTaker } from "../market/snapshot.ts";
 import { readDepths } from "./depth.ts";
-import { openVault } from "./morpho.ts";
-import type { BorrowerStore, OpenPool, PoolBook, PoolReading, Priced, Progress } from "./reader.ts";
+import { PROTOCOLS } from "./protocols.ts";
+import type { BorrowerStore, OpenPool, PoolBook, Priced, Progress } from "./reader.ts";
 import { usedBy } from "./loan.ts";
 import { nameOf } from "./symbols.ts";
 import { Turns, isTimeout } from "./turns.ts";
@@ -83,12 +81,6 @@ export interface PoolReaderDeps {
   readonly clock?: Clock;
 }
 
-export const PROTOCOLS: Readonly<Record<PoolConfig["protocol"], OpenPool>> = {
-  aave: openAave,
-  comet: openComet,
-  morpho: openVault,
-};
-
 /** Follows each pool of the configuration. Whoever asks for the same pool at the same time waits in turn. */
 export function createPoolReaders(deps: PoolReaderDeps): readonly PoolReader[] {
   const { config, rpc, log, clock = systemClock } = deps;
@@ -118,7 +110,7 @@ function readerOf(entry: PoolConfig, { config, rpc, store, log }: PoolReaderDeps
   return async (block, signal) => {
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: block.hash, signal };
     try {
-      reader ??= PROTOCOLS[protocol]({ config: entry, rpc, store, onProgress });
+      reader ??= PROTOCOLS[protocol].openLoans({ config: entry, rpc, store, onProgress });
       const book = await reader.read(block, at);
       if (book.disagreeing.length > 0) {
         const fields = { event: "pool.disagreed", pool, borrowers: book.disagreeing };

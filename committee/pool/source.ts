@@ -2,18 +2,19 @@ import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { dollars } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import { createBookReader } from "./bookkeeper.ts";
 import { AS_SAID, pricesAt } from "./last-prices.ts";
 import type { LastPrice, PriceOf } from "./last-prices.ts";
 import { usdIn, usedBy } from "./loan.ts";
 import { DAY, keepSighting, sightingOf, withOldBadDebt } from "./old-bad-debt.ts";
 import type { DayBefore, Loans, Sighting } from "./old-bad-debt.ts";
 import { Past } from "./past.ts";
-import { createBookReader } from "./reader.ts";
+
 import type { Book, PoolBook, PoolDeps, Survey } from "./reader.ts";
 import { openNotes } from "./store.ts";
 import { createNamer, nameOf } from "./symbols.ts";
 
-/** One book of loans on chain: an Aave pool, a Comet, or a market of Morpho Blue. */
+/** One book of loans on chain: a pool, or one of the markets that a vault lends in. */
 export interface Source<Pool, Account> {
   /** What it is stored under. */
   readonly id: Hex;
@@ -41,7 +42,17 @@ export function followSource<Pool, Account>(
   { config, ...deps }: PoolDeps,
 ): SourceReader {
   const [{ id, survey }, fromBlock] = [source, BigInt(config.fromBlock)];
-  const reader = createBookReader({ ...deps, survey, pool: id, fromBlock });
+  const isEnough = (book: Book<Pool, Account>) => {
+    const valued = source.value(book, AS_SAID);
+    return valued.assets.every(({ price }) => price > 0n) && missingIn(valued) === 0;
+  };
+  const reader = createBookReader({
+    ...deps,
+    survey,
+    pool: id,
+    fromBlock,
+    isEnough: deps.search && isEnough,
+  });
   const lastPrices = openNotes<LastPrice>(deps.store, id, "last prices");
   const sightings = openNotes<Sighting>(deps.store, id, "bad debt");
   const name = createNamer();
@@ -59,7 +70,8 @@ export function followSource<Pool, Account>(
     },
     async read(block, at, past = new Past(deps.rpc, block, at)) {
       const [time, prices] = [Number(block.timestamp), pricesAt(lastPrices, block.timestamp)];
-      const book = source.value(await reader.read(block, at), prices.priceOf);
+      const found = await reader.read(block, at);
+      const book = source.value(found, prices.priceOf);
       prices.keep();
       const missingUsd = missingIn(book);
       keepSighting(sightings, sightingOf(book, time, missingUsd));
@@ -70,7 +82,9 @@ export function followSource<Pool, Account>(
       const doubts = doubtsOfPrices({ assets, loans }, prices.assumed, block);
       if (missingUsd === 0) return { ...book, assets, loans, doubts };
       const disagreeing = [...new Set([...book.disagreeing, id])];
-      return { ...book, assets, loans, disagreeing, doubts: [...doubts, doubtOfTotal(id, missingUsd, book)] };
+      const debt = `${dollars(missingUsd)} of the ${dollars(book.totalDebtUsd)} owed to ${id}`;
+      doubts.push(doubtOfTotal(debt, found.oldestLogs, deps.search?.wayOut));
+      return { ...book, assets, loans, disagreeing, doubts };
     },
   };
 }
@@ -81,8 +95,16 @@ function missingIn({ loans, totalDebtUsd }: ValuedBook): number {
   return usd > Math.max(DUST_USD, DUST_SHARE * totalDebtUsd) ? usd : 0;
 }
 
-const doubtOfTotal = (id: Hex, missingUsd: number, { totalDebtUsd }: ValuedBook): string =>
-  `The borrowers of ${dollars(missingUsd)} of the ${dollars(totalDebtUsd)} owed to ${id} were not found: if that lasts, set "fromBlock" to a block before the first loan.`;
+function doubtOfTotal(debt: string, oldestLogs: bigint | undefined, wayOut: string | undefined): string {
+  const [cause, way] =
+    oldestLogs === undefined
+      ? ["", 'if that lasts, set "fromBlock" to a block before the first loan']
+      : [
+          `, and the endpoint has no logs before block ${oldestLogs}`,
+          "add an endpoint that has, and restart the node",
+        ];
+  return `The borrowers of ${debt} were not found${cause}: ${wayOut ?? way}.`;
+}
 
 function doubtsOfPrices({ assets, loans }: Loans, assumed: ReadonlyMap<Hex, bigint>, now: Block): string[] {
   const used = usedBy(loans, ["collateral", "debt"]);

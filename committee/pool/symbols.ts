@@ -1,15 +1,15 @@
-import { AbiCoder, getBytes, id } from "ethers";
+import { AbiCoder, getBytes } from "ethers";
 import type { Hex } from "../lib/hex.ts";
+import { tokenAbi } from "../lib/token.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readMany } from "../market/views.ts";
 import type { Priced } from "./reader.ts";
 
-const SYMBOL = id("symbol()").slice(0, 10) as Hex;
 const MOST_LETTERS = 32;
 
 /** What a token calls itself; undefined if it has no symbol. */
 export async function readSymbol(token: Hex, at: PinnedReader): Promise<string | undefined> {
-  const [answer] = await readMany([{ target: token, data: SYMBOL }], at);
+  const [answer] = await readMany([tokenAbi.at(token).symbol()], at);
   return textOf(answer ?? "0x") || undefined;
 }
 

@@ -1,13 +1,13 @@
-import { Interface } from "ethers";
 import type { LogDescription } from "ethers";
 import { topicOf } from "../chain/logs.ts";
 import type { LogQuery } from "../chain/logs.ts";
-import { isHex, lowerHex } from "../lib/hex.ts";
+import { Abi } from "../lib/calls.ts";
+import type { View } from "../lib/calls.ts";
+import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "../market/chain-reader.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { readViews, view } from "../market/views.ts";
-import type { View } from "../market/views.ts";
+import { readView, readViews } from "../market/views.ts";
 import { DEPTH_SLIPPAGE } from "./liquidators.ts";
 import type { PoolConfig } from "../config.ts";
 import { medianOf } from "./past.ts";
@@ -17,10 +17,11 @@ import type { BlockReader, Window } from "./window.ts";
 export const ETHER: Hex = `0x${"ee".repeat(20)}`;
 
 /** What is read of a pool of version 3, and of StateView and PositionManager for one of version 4. */
-const ABI = new Interface([
+export const uniswapAbi = new Abi([
   "event Burn(address indexed owner, int24 indexed tickLower, int24 indexed tickUpper, uint128 amount, uint256 amount0, uint256 amount1)",
   "event Mint(address sender, address indexed owner, int24 indexed tickLower, int24 indexed tickUpper, uint128 amount, uint256 amount0, uint256 amount1)",
   "event ModifyLiquidity(bytes32 indexed id, address indexed sender, int24 tickLower, int24 tickUpper, int256 amount, bytes32 salt)",
+  "function factory() view returns (address)",
   "function fee() view returns (uint24)",
   "function getLiquidity(bytes32 id) view returns (uint128)",
   "function getSlot0(bytes32 id) view returns (uint160 sqrtPrice, int24 tick, uint24 protocolFee, uint24 fee)",
@@ -51,14 +52,12 @@ interface Exchange {
   readonly tick: bigint;
   readonly liquidity: bigint;
   /** Which of 256 ticks bound a position. */
-  readonly bitmapAt: (word: number) => View;
+  readonly bitmapAt: (word: number) => View<bigint>;
   /** How liquidity changes where the price rises through a tick. */
-  readonly changeAt: (tick: number) => View;
+  readonly changeAt: (tick: number) => View<{ readonly net: bigint }>;
   /** Finds every change of a position. */
   readonly changes: LogQuery;
 }
-
-type Slot = Pick<Exchange, "sqrtPrice" | "tick">;
 
 /**
  * A pool of version 3 by its address, or of version 4 by its id. It is taken at the recent block with the median price, so
@@ -85,48 +84,45 @@ export async function openUniswap(pool: Hex, v4: UniswapV4 | undefined, window: 
   };
 }
 
-type AnswersOfV3 = [Hex, Hex, bigint, bigint, Slot, bigint];
-
 async function openV3(pool: Hex, at: PinnedReader): Promise<Exchange> {
-  const ask = (name: string, ...args: readonly unknown[]) => view(ABI, pool, name, args);
-  const names = ["token0", "token1", "fee", "tickSpacing", "slot0", "liquidity"];
-  const views = names.map((name) => ask(name));
-  const [token0, token1, fee, tickSpacing, slot, liquidity] = (await readViews(views, at)) as AnswersOfV3;
+  const v3 = uniswapAbi.at(pool);
+  const [token0, token1, fee, tickSpacing, slot, liquidity] = await readViews(
+    [v3.token0(), v3.token1(), v3.fee(), v3.tickSpacing(), v3.slot0(), v3.liquidity()],
+    at,
+  );
   return {
-    tokens: [lowerHex(token0), lowerHex(token1)],
+    tokens: [token0, token1],
     fee,
     tickSpacing,
     sqrtPrice: slot.sqrtPrice,
     tick: slot.tick,
     liquidity,
-    bitmapAt: (word) => ask("tickBitmap", word),
-    changeAt: (tick) => ask("ticks", tick),
-    changes: { address: pool, topics: [[topicOf(ABI, "Mint"), topicOf(ABI, "Burn")]] },
+    bitmapAt: v3.tickBitmap,
+    changeAt: v3.ticks,
+    changes: { address: pool, topics: [[topicOf(uniswapAbi, "Mint"), topicOf(uniswapAbi, "Burn")]] },
   };
 }
 
-type PoolKey = Readonly<Record<"token0" | "token1", Hex>> & Pick<Exchange, "tickSpacing">;
-type AnswersOfV4 = [PoolKey, Hex, Slot & Pick<Exchange, "fee">, bigint];
+/** PositionManager keeps the keys of pools under the first 25 bytes of their ids. */
+export const poolKeyOf = (id: Hex, { positionManager }: UniswapV4) =>
+  uniswapAbi.at(positionManager).poolKeys(id.slice(0, 52));
 
-async function openV4(
-  id: Hex,
-  { positionManager, stateView }: UniswapV4,
-  at: PinnedReader,
-): Promise<Exchange> {
-  const ask = (name: string, ...args: readonly unknown[]) => view(ABI, stateView, name, [id, ...args]);
-  const views = [
-    // PositionManager keeps the keys of pools under the first 25 bytes of their ids.
-    view(ABI, positionManager, "poolKeys", [id.slice(0, 52)]),
-    view(ABI, positionManager, "poolManager"),
-    ask("getSlot0"),
-    ask("getLiquidity"),
-  ];
-  const [key, manager, slot, liquidity] = (await readViews(views, at)) as AnswersOfV4;
+async function openV4(id: Hex, v4: UniswapV4, at: PinnedReader): Promise<Exchange> {
+  const [{ positionManager }, state] = [v4, uniswapAbi.at(v4.stateView)];
+  const [key, manager, slot, liquidity] = await readViews(
+    [
+      poolKeyOf(id, v4),
+      uniswapAbi.at(positionManager).poolManager(),
+      state.getSlot0(id),
+      state.getLiquidity(id),
+    ],
+    at,
+  );
   if (key.tickSpacing === 0n) {
     const message = `${positionManager} knows no Uniswap v4 pool ${id}: correct "soldIn" in the configuration.`;
     throw new MarketError("CALL_FAILED", message, { id });
   }
-  const tokenOf = (currency: Hex): Hex => (BigInt(currency) === 0n ? ETHER : lowerHex(currency));
+  const tokenOf = (currency: Hex): Hex => (BigInt(currency) === 0n ? ETHER : currency);
   return {
     tokens: [tokenOf(key.token0), tokenOf(key.token1)],
     fee: slot.fee,
@@ -134,9 +130,9 @@ async function openV4(
     sqrtPrice: slot.sqrtPrice,
     tick: slot.tick,
     liquidity,
-    bitmapAt: (word) => ask("getTickBitmap", word),
-    changeAt: (tick) => ask("getTickLiquidity", tick),
-    changes: { address: manager, topics: [topicOf(ABI, "ModifyLiquidity"), id] },
+    bitmapAt: (word) => state.getTickBitmap(id, word),
+    changeAt: (tick) => state.getTickLiquidity(id, tick),
+    changes: { address: manager, topics: [topicOf(uniswapAbi, "ModifyLiquidity"), id] },
   };
 }
 
@@ -168,7 +164,7 @@ async function boughtBy(
     standing -= turn * net * share(-Infinity, turn * tick);
   }
   const changes = (await logsOf(exchange.changes)).map((log) => {
-    const { name, args } = ABI.parseLog(log) as LogDescription;
+    const { name, args } = uniswapAbi.parseLog(log) as LogDescription;
     const ends = [turn * Number(args["tickLower"]), turn * Number(args["tickUpper"])];
     const liquidity = (name === "Burn" ? -1 : 1) * Number(args["amount"]);
     return { block: BigInt(log.blockNumber), added: liquidity * share(Math.min(...ends), Math.max(...ends)) };
@@ -232,12 +228,15 @@ async function ticksBetween(
   const wordOf = (tick: number): number => Math.floor(tick / spacing / 256);
   const words = Array.from({ length: wordOf(last) - wordOf(first) + 1 }, (_, i) => wordOf(first) + i);
   const readWord = async (word: number) => {
-    const [bits] = (await readViews([bitmapAt(word)], at)) as [bigint];
+    const bits = await readView(bitmapAt(word), at);
     const ticks = Array.from({ length: 256 }, (_, bit) => (word * 256 + bit) * spacing).filter(
       (tick, bit) => (bits >> BigInt(bit)) % 2n === 1n && tick >= first && tick <= last,
     );
-    const changes = await readViews(ticks.map(changeAt), at);
-    return ticks.map((tick, i) => ({ tick, net: Number((changes[i] as { readonly net: bigint }).net) }));
+    const changes = await readViews(
+      ticks.map((tick) => changeAt(tick)),
+      at,
+    );
+    return ticks.map((tick, i) => ({ tick, net: Number(changes[i]?.net) }));
   };
   return (await Promise.all(words.map(readWord))).flat();
 }

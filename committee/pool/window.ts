@@ -4,7 +4,7 @@ import type { LogQuery, RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { Past, recentBlocks } from "./past.ts";
-import { settledBefore } from "./reader.ts";
+import { settledBefore } from "./bookkeeper.ts";
 
 /** Liquidity counts if it stood for most of this time. */
 const SECONDS = 10_800;

@@ -1,11 +1,11 @@
-import { Interface } from "ethers";
 import { postingGas, readFees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Config } from "../config.ts";
+import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { decodeRound, latestRoundCall } from "../market/feed.ts";
-import { contractAt, readMany } from "../market/views.ts";
+import { readMany, readView } from "../market/views.ts";
 import { readPrice } from "../pool/oracle-views.ts";
 import type { Priced } from "../pool/reader.ts";
 import { ProtectionError } from "./purse.ts";
@@ -17,7 +17,7 @@ const PAID_IN_ETHER = new Set([
 /** Optimism, Base and their test chains charge for posting a transaction to Ethereum, beside its gas. */
 const OP_CHAINS = new Set([10, 8_453, 11_155_420, 84_532]);
 const OP_ORACLE: Hex = "0x420000000000000000000000000000000000000f";
-const opAbi = new Interface(["function getL1FeeUpperBound(uint256 unsignedTxSize) view returns (uint256)"]);
+const opAbi = new Abi(["function getL1FeeUpperBound(uint256 unsignedTxSize) view returns (uint256)"]);
 /** None of the keeper's transactions has more bytes, or more calldata. */
 const [TRANSACTION_BYTES, CALLDATA] = [256, `0x${"ff".repeat(164)}`] as const;
 
@@ -53,9 +53,7 @@ export async function readCost(
     readMany([latestRoundCall(feed)], at),
     readFees(chainId, rpc, at.signal),
     postingGas(chainId, feed, CALLDATA, rpc, at.signal),
-    OP_CHAINS.has(chainId)
-      ? contractAt(opAbi, OP_ORACLE, at)<bigint>("getL1FeeUpperBound", TRANSACTION_BYTES)
-      : 0n,
+    OP_CHAINS.has(chainId) ? readView(opAbi.at(OP_ORACLE).getL1FeeUpperBound(TRANSACTION_BYTES), at) : 0n,
   ]);
   const age = now - Number(decodeRound(latest)?.updatedAt ?? 0);
   if (price === 0n || age > (config.feeds.staleAfterSecondsOf[feed] ?? STALE_SECONDS))

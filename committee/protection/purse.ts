@@ -3,13 +3,13 @@ import { deleveragerAbi } from "../lib/abi.ts";
 import { BreakwaterError } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import { tokenAbi } from "../lib/token.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { contractAt, readOptionalViews, view } from "../market/views.ts";
-import { decodeConfiguration } from "../pool/aave-survey.ts";
+import { readOptionalViews, readView } from "../market/views.ts";
+import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../pool/aave/abi.ts";
 import { askOracle } from "../pool/oracle-views.ts";
 import type { Priced } from "../pool/reader.ts";
 import { createNamer } from "../pool/symbols.ts";
-import { aaveAbi } from "./contract.ts";
 import type { Contracts } from "./watchlist.ts";
 
 type ProtectionErrorCode = "NO_DELEVERAGER" | "NO_GAS_PRICE" | "KEEPER_SHARES_ACCOUNT" | "NOT_REPAID";
@@ -35,7 +35,11 @@ export interface Served extends Contracts {
 
 /** Rejects with a sentence where the address is no deleverager. */
 export async function readServed(deleverager: Hex, at: PinnedReader): Promise<Served> {
-  const views = ["pool", "provider", "borrowerCount"].map((name) => view(deleveragerAbi, deleverager, name));
+  const views = [
+    deleveragerAbi.at(deleverager).pool(),
+    deleveragerAbi.at(deleverager).provider(),
+    deleveragerAbi.at(deleverager).borrowerCount(),
+  ] as const;
   const [pool, provider, count] = await readOptionalViews(views, at);
   if (typeof pool === "string" && typeof provider === "string" && count !== null)
     return { deleverager, pool: lowerHex(pool), provider: lowerHex(provider) };
@@ -52,11 +56,11 @@ export function createPurseReader(account: Hex) {
   const name = createNamer();
   return async (served: Served, at: PinnedReader): Promise<readonly Stock[]> => {
     const [count, oracle] = await Promise.all([
-      contractAt(aaveAbi, served.pool, at)<bigint>("getReservesCount"),
-      contractAt(aaveAbi, served.provider, at)<Hex>("getPriceOracle"),
+      readView(poolAbi.at(served.pool).getReservesCount(), at),
+      readView(providerAbi.at(served.provider).getPriceOracle(), at),
     ]);
     const [unit, ...stocks] = await Promise.all([
-      contractAt(aaveAbi, oracle, at)<bigint>("BASE_CURRENCY_UNIT"),
+      readView(priceOracleAbi.at(oracle).BASE_CURRENCY_UNIT(), at),
       ...Array.from({ length: Number(count) }, (_, id) => readStock(id, { ...served, oracle, account }, at)),
     ]);
     if (unit !== DOLLAR)
@@ -75,20 +79,20 @@ async function readStock(
   { pool, deleverager, oracle, account }: Served & Readonly<Record<"oracle" | "account", Hex>>,
   at: PinnedReader,
 ): Promise<Stock> {
-  const ask = contractAt(aaveAbi, pool, at);
-  const asset = lowerHex(await ask<string>("getReserveAddressById", id));
+  const ask = poolAbi.at(pool);
+  const asset = lowerHex(await readView(ask.getReserveAddressById(id), at));
   const [configuration, aToken, price] = await Promise.all([
-    ask<bigint>("getConfiguration", asset),
-    ask<Hex>("getReserveAToken", asset),
-    askOracle<bigint>(view(aaveAbi, oracle, "getAssetPrice", [asset]), at),
+    readView(ask.getConfiguration(asset), at),
+    readView(ask.getReserveAToken(asset), at),
+    askOracle(priceOracleAbi.at(oracle).getAssetPrice(asset), at),
   ]);
   const views = [
-    view(aaveAbi, asset, "balanceOf", [account]),
-    view(aaveAbi, asset, "allowance", [account, deleverager]),
-    view(aaveAbi, aToken, "balanceOf", [account]),
-  ];
-  const [balance, allowance, supplied] = (await readOptionalViews(views, at)) as readonly (bigint | null)[];
-  const { unit } = decodeConfiguration(configuration);
+    tokenAbi.at(asset).balanceOf(account),
+    tokenAbi.at(asset).allowance(account, deleverager),
+    tokenAbi.at(aToken).balanceOf(account),
+  ] as const;
+  const [balance, allowance, supplied] = await readOptionalViews(views, at);
+  const unit = 10n ** decodeConfiguration(configuration).decimals;
   const held = { balance: balance ?? 0n, allowance: allowance ?? 0n, supplied: supplied ?? 0n };
   return { id, asset, unit, price: price ?? 0n, ...held };
 }

@@ -2,9 +2,10 @@ import { readFees, refusalOf } from "../chain/fees.ts";
 import { waitForReceipt } from "../chain/gas-wallet.ts";
 import type { GasWallet, ReceiptDeps } from "../chain/gas-wallet.ts";
 import type { Rpc } from "../chain/rpc.ts";
+import type { Call } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
-import type { Call } from "../market/views.ts";
+
 import type { Store } from "../store/sqlite.ts";
 import { ProtectionError } from "./purse.ts";
 

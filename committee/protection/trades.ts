@@ -1,8 +1,10 @@
 import { MaxUint256 } from "ethers";
 import { deleveragerAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
+import { tokenAbi } from "../lib/token.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { aaveAbi, callsOf, readQuotes } from "./contract.ts";
+import { poolAbi } from "../pool/aave/abi.ts";
+import { readQuotes } from "./contract.ts";
 import { leastTaken } from "./cost.ts";
 import type { CostOf, Trade } from "./cost.ts";
 import { ProtectionError, valueOf } from "./purse.ts";
@@ -93,7 +95,7 @@ export function worthwhile(chances: readonly Chance[], desk: Desk): readonly Cha
 export async function approve(chance: Chance, { deleverager, at }: Desk, sender: Sender): Promise<boolean> {
   const amounts = approvalsFor(chance);
   for (const amount of amounts) {
-    const call = callsOf(aaveAbi, chance.debt.asset, "approve")(deleverager, amount);
+    const call = tokenAbi.at(chance.debt.asset).approve(deleverager, amount);
     await sender.send(call, await sender.estimate(call, at.signal), at.signal);
   }
   return amounts.length > 0;
@@ -108,13 +110,9 @@ export async function repay(chance: Chance, desk: Desk, sender: Sender): Promise
       `${debt.symbol ?? debt.asset} has not taken the keeper's approval.`,
     );
   const callWith = (minTaken: bigint) =>
-    callsOf(deleveragerAbi, desk.deleverager, "deleverage")(
-      loan.borrower,
-      collateral.asset,
-      debt.asset,
-      repaid,
-      minTaken,
-    );
+    deleveragerAbi
+      .at(desk.deleverager)
+      .deleverage([loan.borrower, collateral.asset, debt.asset, repaid, minTaken]);
   const gas = await sender.estimate(callWith(1n), desk.at.signal);
   const minTaken = breakEven(chance, gas, desk);
   return minTaken === null ? null : sender.send(callWith(minTaken), gas, desk.at.signal);
@@ -125,6 +123,6 @@ export const isWorthWithdrawing = (stock: Stock, { costOf }: Desk): boolean =>
   valueOf(stock.supplied, stock) > costOf(WITHDRAW_GAS, 1);
 
 export async function withdraw({ asset }: Stock, to: Hex, { pool, at }: Desk, sender: Sender): Promise<Hex> {
-  const call = callsOf(aaveAbi, pool, "withdraw")(asset, MaxUint256, to);
+  const call = poolAbi.at(pool).withdraw(asset, MaxUint256, to);
   return sender.send(call, await sender.estimate(call, at.signal), at.signal);
 }

@@ -1,8 +1,9 @@
 import { deleveragerAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { contractAt, readWords, selectorOf } from "../market/views.ts";
-import { aaveAbi, addressIn, callsOf, readApart, termsIn } from "./contract.ts";
+import { readView } from "../market/views.ts";
+import { poolAbi } from "../pool/aave/abi.ts";
+import { readApart, termsIn } from "./contract.ts";
 import type { Terms } from "./terms.ts";
 
 /** A loan whose health is below its highest trigger. */
@@ -52,43 +53,46 @@ export class Watchlist {
     const resting = [...this.#idle].filter((one) => all.has(one)).slice(IDLE_IN_A_LOOK);
     const idle = new Set(resting);
     const asked = [...all].filter((one) => !idle.has(one));
-    const ask = async (borrowers: readonly Hex[], call: ReturnType<typeof callsOf>, size: number) =>
-      readApart(
-        borrowers.map((one) => call(one)),
-        size,
-        at,
-      );
-
-    const accounts = await ask(asked, callsOf(aaveAbi, pool, "getUserAccountData"), ACCOUNTS_AT_ONCE);
+    const { getUserAccountData, getUserConfiguration } = poolAbi.at(pool);
+    const accounts = await readApart(
+      asked.map((one) => getUserAccountData(one)),
+      ACCOUNTS_AT_ONCE,
+      at,
+    );
     const weak = asked.flatMap((borrower, i) => {
-      const [, debt = 0n, , , , health = 0n] = accounts[i] ?? [];
+      const { debt = 0n, health = 0n } = accounts[i] ?? {};
       if (debt < LEAST_DEBT) idle.add(borrower);
       return debt >= LEAST_DEBT && health >= WAD && health < MAX_TRIGGER ? { borrower, health, debt } : [];
     });
-    const owners = weak.map(({ borrower }) => borrower);
-    const words = await ask(owners, callsOf(deleveragerAbi, deleverager, "termsOf"), TERMS_AT_ONCE);
+    const allTerms = await readApart(
+      weak.map(({ borrower }) => deleveragerAbi.at(deleverager).termsOf(borrower)),
+      TERMS_AT_ONCE,
+      at,
+    );
     const near = weak.flatMap(({ borrower, health, debt }, i) => {
-      const terms = termsIn(words[i] ?? []);
+      const terms = termsIn(allTerms[i] ?? null);
       if (terms !== null && terms.expiry >= now && debt * BigInt(terms.maxFeeBps) >= this.leastFee * ONE_BPS)
         return health < BigInt(terms.highTriggerBps) * WAD_PER_BPS ? { borrower, terms } : [];
       idle.add(borrower);
       return [];
     });
-    const nearOwners = near.map(({ borrower }) => borrower);
-    const flags = await ask(nearOwners, callsOf(aaveAbi, pool, "getUserConfiguration"), TERMS_AT_ONCE);
+    const flags = await readApart(
+      near.map(({ borrower }) => getUserConfiguration(borrower)),
+      TERMS_AT_ONCE,
+      at,
+    );
     this.#idle = idle;
-    return near.map((loan, i) => ({ ...loan, flags: flags[i]?.[0] ?? 0n }));
+    return near.map((loan, i) => ({ ...loan, flags: flags[i] ?? 0n }));
   }
 }
 
 async function readBorrowers(deleverager: Hex, at: PinnedReader): Promise<ReadonlySet<Hex>> {
-  const count = await contractAt(deleveragerAbi, deleverager, at)<bigint>("borrowerCount");
-  const selector = selectorOf(deleveragerAbi, "borrowers");
+  const count = await readView(deleveragerAbi.at(deleverager).borrowerCount(), at);
+
   const all = new Set<Hex>();
   for (let start = 0n; start < count; start += BORROWERS_AT_ONCE) {
-    const range = [start, start + BORROWERS_AT_ONCE].map((index): Hex => `0x${index.toString(16)}`);
-    // Offset and length come first.
-    for (const word of (await readWords(deleverager, selector, range, at)).slice(2)) all.add(addressIn(word));
+    const some = deleveragerAbi.at(deleverager).borrowers(start, start + BORROWERS_AT_ONCE);
+    for (const borrower of await readView(some, at)) all.add(borrower);
   }
   return all;
 }

@@ -11,7 +11,7 @@ import { createSnapshotTaker } from "../market/snapshot.ts";
 import type { SnapshotTaker } from "../market/snapshot.ts";
 import { createPoolReaders, withPools } from "../pool/pools.ts";
 import type { PoolReader, PoolReaderDeps } from "../pool/pools.ts";
-import { createReserveReader } from "../pool/reserves.ts";
+import { createReserveReader } from "../pool/aave/liquidity.ts";
 import { createScorer } from "../report/scorer.ts";
 import type { Scorer } from "../report/scorer.ts";
 import { readsOf } from "../scores/table.ts";

@@ -8,7 +8,7 @@ import { abstain } from "./kind.ts";
 import type { Forecaster, ForecastReport, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 
 /** What a forecaster is given for one market. */
-export interface Sight extends Omit<ForecastReport, "forecaster"> {
+export interface ForecasterInput extends Omit<ForecastReport, "forecaster"> {
   readonly inputs: readonly number[];
   readonly degraded: boolean;
 }
@@ -21,13 +21,13 @@ interface Forecast extends Pick<ScoreKind, "name" | "describe" | "reads"> {
   /** Where its skill over three days ends before the grid does. */
   readonly mostInThreeDaysBps?: number;
   /** Whether the event has come already: that needs no forecast. */
-  readonly stands?: (sight: Sight, thresholdBps: number) => boolean;
-  readonly see: (market: Market, round: ScoringRound) => Sight | string;
+  readonly stands?: (sight: ForecasterInput, thresholdBps: number) => boolean;
+  readonly see: (market: Market, round: ScoringRound) => ForecasterInput | string;
   /** The same from what a member signed. */
   readonly seeAgain: (
     signed: ForecastReport & { readonly feed: string },
     prices: Pick<Forecaster, "closesOf">,
-  ) => Sight | string;
+  ) => ForecasterInput | string;
 }
 
 const DAY = 86_400;
@@ -68,7 +68,7 @@ export function forecastKind(kind: Forecast): ScoreKind {
 
 const scoreOf = (
   { stands, gridBps }: Forecast,
-  sight: Sight,
+  sight: ForecasterInput,
   row: ArrayLike<number>,
   thresholdBps: number,
 ): number =>

@@ -7,8 +7,8 @@ import type { ModelManifest } from "../inference/manifest.ts";
 import type { Model } from "../inference/model.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Market } from "../market/roster.ts";
-import type { Snapshot } from "../market/snapshot.ts";
-import type { PoolReading } from "../pool/reader.ts";
+import type { PoolReading, Snapshot } from "../market/snapshot.ts";
+
 import type { MarketScore } from "../report/scores.ts";
 import type { PoolReport } from "./pool/report.ts";
 

@@ -1,6 +1,6 @@
 import { percent } from "../lib/words.ts";
 import { forecastKind } from "./forecast.ts";
-import type { Sight } from "./forecast.ts";
+import type { ForecasterInput } from "./forecast.ts";
 
 /** Shares of a reserve that are not lent out, in bps. */
 export const RESERVE_GRID_BPS = [1_00, 2_00, 5_00, 10_00] as const;
@@ -12,7 +12,7 @@ export const RESERVE_INPUTS = ["the day's peak utilisation", "its mean change in
  * What the forecaster of reserves reads, or why it has nothing to say.
  * @param hours the free share in bps in each of the last 24 hours, oldest first
  */
-export function seeReserve(hours: readonly (number | null)[]): Sight | string {
+export function seeReserve(hours: readonly (number | null)[]): ForecasterInput | string {
   const now = hours.at(-1) ?? null;
   if (now === null) return "the reserve's present state is unknown";
   const known = hours.filter((free) => free !== null);

@@ -1,6 +1,6 @@
 import { percent } from "../lib/words.ts";
 import { forecastKind } from "./forecast.ts";
-import type { Sight } from "./forecast.ts";
+import type { ForecasterInput } from "./forecast.ts";
 
 /** Falls in bps. Smaller ones are a feed's rounding, and of larger ones the data has a handful. */
 export const PEG_GRID_BPS = [50, 1_00, 2_00, 5_00, 10_00] as const;
@@ -25,7 +25,7 @@ const known = (closes: readonly (number | null)[]): number[] => closes.filter((c
 const inWords = (bps: number): string => `${(bps / 100).toFixed(2)} %`;
 
 /** What the forecaster of pegs reads of hourly closes, oldest first; or why it has nothing to say. */
-export function seePeg(closes: readonly (number | null)[]): Sight | string {
+export function seePeg(closes: readonly (number | null)[]): ForecasterInput | string {
   const [month = [], week = [], day = []] = [PEG_HOURS, WEEK, 24].map((hours) => known(closes.slice(-hours)));
   const price = closes.at(-1) ?? null;
   if (price === null) return "the feed has no price for this hour";

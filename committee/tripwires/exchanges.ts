@@ -1,13 +1,14 @@
+import { NOBODY } from "../chain/logs.ts";
 import type { PoolConfig } from "../config.ts";
+import type { Call, View } from "../lib/calls.ts";
 import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import type { Call } from "../market/views.ts";
-import { openCurve } from "../pool/curve.ts";
-import { ETHER, openUniswap, priceAfterSale } from "../pool/uniswap.ts";
+import { CURVE_ABIS, MOST_COINS, openCurve } from "../pool/curve.ts";
+import { ETHER, openUniswap, poolKeyOf, priceAfterSale, uniswapAbi } from "../pool/uniswap.ts";
 import type { Window } from "../pool/window.ts";
-import { addressAt, callOf, toAddress, wordsAt } from "./gauge.ts";
-import type { Answers, Gauge } from "./gauge.ts";
+import { addressAt, answerAt, numberOf } from "../pool/gauge.ts";
+import type { Answers, Gauge } from "../pool/gauge.ts";
 
 /** An asset of the lending pool, as it was when the pool was surveyed. */
 export interface Token {
@@ -86,33 +87,31 @@ export async function openQuote(
   };
 }
 
-const MOST_COINS = 8;
 /** A smaller sale has too few digits where a token has few decimals. */
 const QUOTE_USD = 100;
 
-/** Pools of Curve number their coins with one type or the other, and not always with the same one in both functions. */
 async function asCurve(pool: Hex, saleUsd: number, at: PinnedReader): Promise<Venue | null> {
+  const both = [CURVE_ABIS[0].at(pool), CURVE_ABIS[1].at(pool)] as const;
   const coinAt = async (place: bigint) =>
-    (await addressAt(callOf(pool, "coins(uint256)", place), at)) ??
-    (await addressAt(callOf(pool, "coins(int128)", place), at));
+    (await addressAt(both[1].coins(place), at)) ?? (await addressAt(both[0].coins(place), at));
   const coins = await Promise.all(Array.from({ length: MOST_COINS }, (_, place) => coinAt(BigInt(place))));
   if (coins[0] === null) return null;
   const gaugesOf = async ({ tokens: [sold, paid], places: [i, j] }: Pair): Promise<Gauges> => {
-    const callsOf = (from: Token, tokens: number, types: readonly string[]) => {
-      const args = [...(from === sold ? [i, j] : [j, i]), Math.ceil(tokens * from.unit) || 0].map(BigInt);
-      return types.map((type) => callOf(pool, `get_dy(${type},${type},uint256)`, ...args));
+    const callsOf = (from: Token, tokens: number, forms: readonly (typeof both)[number][]) => {
+      const amount = BigInt(Math.ceil(tokens * from.unit) || 0);
+      return forms.map(({ get_dy: quote }) => (from === sold ? quote(i, j, amount) : quote(j, i, amount)));
     };
-    const both = ["int128", "uint256"];
     const trials = await Promise.all(
-      callsOf(paid, QUOTE_USD / paid.price, both).map((one) => wordsAt(one, at)),
+      callsOf(paid, QUOTE_USD / paid.price, both).map((one) => answerAt(one, at)),
     );
-    const known = both.filter((_, place) => trials[place]?.length !== 0);
+    const known = both.filter((_, place) => trials[place] !== null);
     /** What a sale brings, in whole tokens. */
     const sale = (from: Token, to: Token, tokens: number): Gauge => {
       const calls = callsOf(from, tokens, known.length > 0 ? known : both);
       return {
         calls,
-        read: (answers) => (calls.map((call) => answers(call)).find((one) => one >= 0) ?? NaN) / to.unit,
+        read: (answers) =>
+          (calls.map((call) => numberOf(answers(call))).find((one) => one >= 0) ?? NaN) / to.unit,
       };
     };
     const sideOf = (from: Token, to: Token): Side => {
@@ -140,16 +139,17 @@ const Q96 = 2 ** 96;
 function uniswapGauges(
   pool: Hex,
   v4: Exchanges["uniswapV4"],
-  [slot, liquidity]: readonly [Call, Call],
+  [slot, liquidity]: readonly [View<{ readonly sqrtPrice: bigint }>, View<bigint>],
   { tokens: [sold, paid], places: [soldPlace, paidPlace] }: Pair,
 ): Gauges {
-  const rootOf = (answers: Answers, place: number) => (answers(slot) / Q96) ** (place === 0 ? 1 : -1);
+  const rootOf = (answers: Answers, place: number) =>
+    (numberOf(answers(slot)?.sqrtPrice) / Q96) ** (place === 0 ? 1 : -1);
   const sideOf = (from: Token, to: Token, place: number): Side => {
     const scale = from.unit / to.unit;
     return {
       calls: [slot, liquidity],
       after: (answers, amount) =>
-        (1 / rootOf(answers, place) + (amount * from.unit) / answers(liquidity)) ** -2 * scale || 0,
+        (1 / rootOf(answers, place) + (amount * from.unit) / numberOf(answers(liquidity))) ** -2 * scale || 0,
       walk: async (amount, lowest, at) => {
         const sale = { sold: place, amount: amount * from.unit, lowest: lowest / scale };
         return (await priceAfterSale(pool, v4, sale, at)) * scale;
@@ -163,17 +163,15 @@ function uniswapGauges(
 }
 
 async function asV3(pool: Hex, at: PinnedReader): Promise<Venue> {
-  const coins = await Promise.all(["token0()", "token1()"].map((name) => addressAt(callOf(pool, name), at)));
-  const calls = [callOf(pool, "slot0()"), callOf(pool, "liquidity()")] as const;
+  const v3 = uniswapAbi.at(pool);
+  const coins = await Promise.all([addressAt(v3.token0(), at), addressAt(v3.token1(), at)]);
+  const calls = [v3.slot0(), v3.liquidity()] as const;
   return [coins, (pair) => uniswapGauges(pool, undefined, calls, pair)];
 }
 
 async function asV4(id: Hex, v4: Exchanges["uniswapV4"], at: PinnedReader): Promise<Venue> {
-  // PositionManager keeps the keys of pools under the first 25 bytes of their ids.
-  const key = (BigInt(id) >> 56n) << 56n;
-  const words =
-    v4 === undefined ? [] : await wordsAt(callOf(v4.positionManager, "poolKeys(bytes25)", key), at);
-  const coins = words.slice(0, 2).map((word) => (word === 0n ? ETHER : toAddress(word)));
-  const ask = (name: string) => callOf(v4?.stateView ?? "0x", `${name}(bytes32)`, id);
-  return [coins, (pair) => uniswapGauges(id, v4, [ask("getSlot0"), ask("getLiquidity")], pair)];
+  const key = v4 && (await answerAt(poolKeyOf(id, v4), at));
+  const coins = key ? [key.token0, key.token1].map((coin) => (coin === NOBODY ? ETHER : coin)) : [];
+  const state = uniswapAbi.at(v4?.stateView ?? NOBODY);
+  return [coins, (pair) => uniswapGauges(id, v4, [state.getSlot0(id), state.getLiquidity(id)], pair)];
 }

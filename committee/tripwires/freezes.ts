@@ -3,8 +3,8 @@ import type { Rpc } from "../chain/rpc.ts";
 import { guardianAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { contractAt } from "../market/views.ts";
-import { RUNGS } from "../operator/orders/order.ts";
+import { readView } from "../market/views.ts";
+import { RUNGS } from "../keeping/orders/order.ts";
 import { openNotes } from "../pool/store.ts";
 import type { BorrowerStore, Notes } from "../pool/store.ts";
 import { isBeyond, narrowed, NOTHING, standing } from "./accepted.ts";
@@ -89,7 +89,7 @@ export class Freezes {
       // The order was confirmed at a newer block than this look's.
       if (head.number < frozen.block.number) return;
       const [[rung], isGone] = await Promise.all([
-        contractAt(guardianAbi, guardian, at)<[bigint]>("preview", frozen.marketId),
+        readView(guardianAbi.at(guardian).preview(frozen.marketId), at),
         this.#isReorganised(frozen.block, head, at.signal),
       ]);
       if (Number(rung) >= RUNGS.indexOf("freeze")) {

@@ -1,8 +1,8 @@
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import type { Quote, Side } from "./exchanges.ts";
-import { ask } from "./gauge.ts";
-import type { Answers, FeedGauge, Gauge } from "./gauge.ts";
+import { ask, numberOf } from "../pool/gauge.ts";
+import type { Answers, FeedGauge, Gauge } from "../pool/gauge.ts";
 import { agree, AGREEING } from "./sources.ts";
 import type { Said } from "./sources.ts";
 import { saleUsdOf } from "./survey.ts";
@@ -57,7 +57,8 @@ export async function look(
   };
   const figures = new Map(await Promise.all(assets.map(figuresOf)));
   if (sequencer === undefined) return { block, isSettling: false, figures };
-  const [isUp, since] = [answers(sequencer, 1) === 0, answers(sequencer, 2)];
+  const status = answers(sequencer);
+  const [isUp, since] = [status?.answer === 0n, numberOf(status?.startedAt)];
   const isSettled = isUp && since > 0 && now - since > (plan.sequencer?.graceSeconds ?? 0);
   return { block, isSettling: !isSettled, figures };
 }

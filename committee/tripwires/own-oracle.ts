@@ -1,12 +1,12 @@
 import { ChainError } from "../chain/errors.ts";
 import type { Rpc } from "../chain/rpc.ts";
+import type { Call } from "../lib/calls.ts";
 import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { DEEPEST, FEED_GETTERS } from "../market/feed.ts";
+import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../market/feed.ts";
 import { wordsOf } from "../market/views.ts";
-import type { Call } from "../market/views.ts";
-import { addressAt, callOf } from "./gauge.ts";
+import { addressAt } from "../pool/gauge.ts";
 import type { Watched } from "./survey.ts";
 
 /** The named sources of an asset that the lending pool's oracle reads. */
@@ -23,8 +23,8 @@ interface Tree {
 }
 
 async function treeOf(feed: Hex, at: PinnedReader, depth = 0): Promise<Tree> {
-  const getters = depth > DEEPEST ? [] : ["aggregator", ...FEED_GETTERS];
-  const named = await Promise.all(getters.map((name) => addressAt(callOf(feed, `${name}()`), at)));
+  const getters = depth > DEEPEST ? [] : [aggregatorAbi.at(feed).aggregator(), ...innerFeedsOf(feed)];
+  const named = await Promise.all(getters.map((getter) => addressAt(getter, at)));
   const inner = [...new Set(named)].filter((one) => one !== null && one !== feed) as Hex[];
   return { feed, inner: await Promise.all(inner.map((one) => treeOf(one, at, depth + 1))) };
 }

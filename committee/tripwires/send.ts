@@ -6,8 +6,9 @@ import { guardianAbi } from "../lib/abi.ts";
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Roster } from "../market/roster.ts";
-import { orderTuple, refusal, RUNGS } from "../operator/orders/order.ts";
-import type { MemberSignature, SignedOrder } from "../operator/orders/order.ts";
+import { orderTuple, refusal, RUNGS } from "../keeping/orders/order.ts";
+import type { MemberSignature, SignedOrder } from "../keeping/orders/order.ts";
+import { answerIn } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
 
 export interface SendDeps extends Pick<
@@ -21,9 +22,12 @@ export interface SendDeps extends Pick<
 }
 
 /** The reason follows the arguments, where the guardian ignores it: so the chain keeps the evidence beside its hash. */
-export const calldataOf = ({ order, reason }: SignedOrder, signatures: readonly MemberSignature[]): Hex =>
+export const calldataOf = (
+  { domain, order, reason }: SignedOrder,
+  signatures: readonly MemberSignature[],
+): Hex =>
   concat([
-    guardianAbi.encodeFunctionData("emergencyRaise", [orderTuple(order), signatures]),
+    guardianAbi.at(domain.guardian).emergencyRaise(orderTuple(order), signatures).data,
     toUtf8Bytes(reason),
   ]) as Hex;
 
@@ -42,9 +46,9 @@ export async function sendInTurn(
   const rankOf = (one: number) => turnOf(roster, order.nonce, one).rank;
   const rank = signatures.filter((one) => rankOf(one.member) < rankOf(member)).length;
   if (!(await sleepUnlessAborted(clock, rank * deps.turnMs, signal))) return;
-  const preview = { to: domain.guardian, data: guardianAbi.encodeFunctionData("preview", [order.marketId]) };
-  const answer = await rpc.send("eth_call", [preview, deps.trustsPending ? "pending" : "latest"], signal);
-  const [current] = guardianAbi.decodeFunctionResult("preview", answer as Hex);
+  const preview = guardianAbi.at(domain.guardian).preview(order.marketId);
+  const asked = [{ to: preview.target, data: preview.data }, deps.trustsPending ? "pending" : "latest"];
+  const [current] = answerIn(preview, await rpc.send("eth_call", asked, signal));
   if (Number(current) >= RUNGS.indexOf(order.rung)) return;
   const call = { from: wallet.address, to: domain.guardian, data: calldataOf(signed, signatures) };
   const estimate = await rpc.send("eth_estimateGas", [call, "latest"], signal).catch((error: unknown) => {

@@ -2,8 +2,8 @@ import { z } from "zod";
 import type { Hex } from "../lib/hex.ts";
 import { hex } from "../lib/schema.ts";
 import type { Transport } from "../network/transport.ts";
-import { orderDigest, readOrder, serialiseOrder } from "../operator/orders/order.ts";
-import type { MemberSignature, SignedOrder } from "../operator/orders/order.ts";
+import { orderDigest, readOrder, serialiseOrder } from "../keeping/orders/order.ts";
+import type { MemberSignature, SignedOrder } from "../keeping/orders/order.ts";
 
 const word = hex(32, "a word");
 

@@ -1,15 +1,18 @@
 import type { PoolConfig } from "../config.ts";
+import { feedAbi } from "../lib/abi.ts";
+import { Abi } from "../lib/calls.ts";
+import type { Call, View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
+import { tokenAbi } from "../lib/token.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
-import { DEEPEST } from "../market/feed.ts";
-import type { Call } from "../market/views.ts";
+import { aggregatorAbi, DEEPEST } from "../market/feed.ts";
+import type { Listing, Listings } from "../pool/protocol.ts";
 import { createNamer } from "../pool/symbols.ts";
 import { openQuote } from "./exchanges.ts";
 import type { Quote, Token } from "./exchanges.ts";
-import { addressAt, answerAt, ask, callOf, gaugeOf, openFeed, unitOf, wordsAt } from "./gauge.ts";
-import type { FeedGauge, Gauge } from "./gauge.ts";
+import { addressAt, answerAt, ask, gaugeOf, openFeed, unitOf } from "../pool/gauge.ts";
+import type { FeedGauge, Gauge } from "../pool/gauge.ts";
 import { readListings } from "./listings.ts";
-import type { Listing, Listings } from "./listings.ts";
 import type { Sources } from "./settings.ts";
 
 /** What to watch in one lending pool. */
@@ -57,7 +60,7 @@ export interface Survey extends Pick<Listings, "liftOf" | "problems"> {
   readonly assets: readonly Watched[];
   readonly tokens: readonly Token[];
   readonly lentFeed: Hex | undefined;
-  readonly sequencer: Call | undefined;
+  readonly sequencer: View<Readonly<Record<"answer" | "startedAt", bigint>>> | undefined;
   /** The calls of a look. An oracle that fails may use up all gas, so one that did has a request of its own. */
   readonly requests: readonly (readonly Call[])[];
 }
@@ -84,7 +87,7 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
       };
     }),
   );
-  const sequencer = plan.sequencer && callOf(plan.sequencer.feed, "latestRoundData()");
+  const sequencer = plan.sequencer && feedAbi.at(plan.sequencer.feed).latestRoundData();
   const failing = priced.filter(([, price]) => !(price > 0)).map(([{ price }]) => price.calls);
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
@@ -140,23 +143,34 @@ async function readPrices(listed: readonly Listing[], at: PinnedReader) {
   );
 }
 
+const wrapperAbi = new Abi([
+  "function asset() view returns (address)",
+  "function deposit() payable",
+  "function stETH() view returns (address)",
+]);
+
+const isDepositTaken = (token: Hex): View<boolean> => ({
+  ...wrapperAbi.at(token).deposit(),
+  decode: (answer) => answer === "0x",
+});
+
 async function readToken(asset: Hex, price: number, at: PinnedReader): Promise<Token> {
   // Wrapped ether is the asset that takes a deposit of ether, even of none.
-  const [unit, deposit] = await Promise.all([unitOf(asset, at), answerAt(callOf(asset, "deposit()"), at)]);
-  return { asset, unit, price, isEther: deposit === "0x" };
+  const [unit, deposit] = await Promise.all([unitOf(asset, at), answerAt(isDepositTaken(asset), at)]);
+  return { asset, unit, price, isEther: deposit === true };
 }
 
 /** A Chainlink aggregator takes no answer under its `minAnswer`. An adapter that passes its answer on has the same floor. */
 async function readFloor(feed: Hex | null, at: PinnedReader, depth = 0): Promise<number | undefined> {
   if (feed === null || depth > DEEPEST) return undefined;
-  const aggregator = (await addressAt(callOf(feed, "aggregator()"), at)) ?? feed;
-  const [[least = 0n], unit, inner] = await Promise.all([
-    wordsAt(callOf(aggregator, "minAnswer()"), at),
+  const aggregator = (await addressAt(aggregatorAbi.at(feed).aggregator(), at)) ?? feed;
+  const [least, unit, inner] = await Promise.all([
+    answerAt(aggregatorAbi.at(aggregator).minAnswer(), at),
     unitOf(feed, at),
     // Aave's cap on a stablecoin.
-    addressAt(callOf(feed, "ASSET_TO_USD_AGGREGATOR()"), at),
+    addressAt(aggregatorAbi.at(feed).ASSET_TO_USD_AGGREGATOR(), at),
   ]);
-  const floor = Number(BigInt.asIntN(256, least)) / unit;
+  const floor = Number(least ?? 0n) / unit;
   return floor > 0 ? floor : readFloor(inner, at, depth + 1);
 }
 
@@ -179,7 +193,9 @@ async function openSources(token: Token, tokens: readonly Token[], plan: Plan, a
 
 /** Vault shares (ERC-4626), wstETH and wrapped ether are minted by whoever deposits. */
 async function isWrapper({ asset, isEther }: Token, at: PinnedReader): Promise<boolean> {
-  const held = await Promise.all(["asset()", "stETH()"].map((name) => addressAt(callOf(asset, name), at)));
+  const held = await Promise.all(
+    [wrapperAbi.at(asset).asset(), wrapperAbi.at(asset).stETH()].map((view) => addressAt(view, at)),
+  );
   return isEther || held.some((one) => one !== null);
 }
 
@@ -187,12 +203,12 @@ async function openAmounts(token: Token, { reserveFeed, escrow }: Sources, at: P
   const { asset, unit } = token;
   const heldToken = escrow?.token ?? asset;
   const held =
-    escrow && gaugeOf(callOf(heldToken, "balanceOf(address)", escrow.holder), await unitOf(heldToken, at));
+    escrow && gaugeOf(tokenAbi.at(heldToken).balanceOf(escrow.holder), await unitOf(heldToken, at));
   const backing =
     (reserveFeed && (await openFeed(reserveFeed, at))) ?? (heldToken === asset ? undefined : held);
   const isWatched = backing !== undefined || !(await isWrapper(token, at));
   return {
-    supply: isWatched ? gaugeOf(callOf(asset, "totalSupply()"), unit) : undefined,
+    supply: isWatched ? gaugeOf(tokenAbi.at(asset).totalSupply(), unit) : undefined,
     backing,
     escrow: heldToken === asset ? held : undefined,
   };

@@ -6,13 +6,13 @@ import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { HOUR, hourOf, LEARNED_HOURS, learnStaleAfter } from "../market/closes.ts";
 import { decodeRound, latestRoundCall, roundsOf } from "../market/feed.ts";
 import { readHistory } from "../market/history.ts";
+import { readMany } from "../market/views.ts";
 import { Past } from "../pool/past.ts";
 import { openNotes } from "../pool/store.ts";
 import type { BorrowerStore, Notes } from "../pool/store.ts";
 import { openWindow } from "../pool/window.ts";
 import type { KeptLogs, Window } from "../pool/window.ts";
 import type { Quote } from "./exchanges.ts";
-import { answerAt } from "./gauge.ts";
 import { look } from "./look.ts";
 import type { Look } from "./look.ts";
 import { findOwnSources } from "./own-oracle.ts";
@@ -161,7 +161,7 @@ export class Trust {
   /** As for a market's feed. A feed that keeps no rounds has the usual age. */
   async #learnHeartbeat(feed: Hex, now: bigint, at: PinnedReader): Promise<void> {
     try {
-      const newest = decodeRound(await answerAt(latestRoundCall(feed), at));
+      const newest = decodeRound((await readMany([latestRoundCall(feed)], at))[0] ?? null);
       const window = { firstHour: hourOf(now) - LEARNED_HOURS * HOUR, now };
       const { rounds } = await readHistory({ feed, decimals: 0 }, newest, window, roundsOf(feed, at));
       const staleAfter = Number(learnStaleAfter(rounds, hourOf(now), BigInt(this.#plan.staleAfter(feed))));

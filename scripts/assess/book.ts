@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { trueOf } from "../../committee/lib/words.ts";
 import { AAVE_CALLS, FREE_CALLS } from "../../committee/pool/liquidators.ts";
+import type { CallRules } from "../../committee/pool/liquidators.ts";
 import { brokenAt } from "../market-data/errors.ts";
 import { MOST_ASSETS, mostBalances, tooManyAssets, withAdviceForBooks } from "./book/limits.ts";
 import { loansOf } from "./book/loans.ts";
@@ -10,7 +11,7 @@ import type { Notes } from "./book/notes.ts";
 import { groupsOf, readEntries, symbolOf } from "./book/rows.ts";
 import type { Entry, Group } from "./book/rows.ts";
 import { survey } from "./book/survey.ts";
-import { isIsolating } from "./book/venues.ts";
+import { protocolOf } from "./book/venues.ts";
 import type { AssessOptions } from "./command.ts";
 import { AssessError, compare, inOrder } from "./subject.ts";
 import type { Asset, Subject } from "./subject.ts";
@@ -36,8 +37,9 @@ export function readBook(path: string, options: Options, most = mostBalances()):
 
 function subjectsIn(path: string, { pool, rules }: Options, most: number): Subject[] {
   const unnamed = printable(basename(path)).replace(/(?:\.(?:csv|tsv|txt|gz|zip))+$/i, "");
+  const protocol = protocolOf(rules);
   const book = survey(path, { unnamed, pool, mostBalances: most });
-  const { entries, remarks } = readEntries(book, unnamed, rules);
+  const { entries, remarks } = readEntries(book, unnamed, protocol);
   if (entries.length === 0 && remarks.size === 0 && book.otherPools.size > 0) {
     const names = listed([...book.otherPools].map(printable));
     throw new AssessError(
@@ -64,14 +66,15 @@ function subjectOf(entries: Group, source: Source, notes: readonly Notes[]): Sub
   const byAsset = groupsOf(entries, symbolOf).sort(([a], [b]) => compare(a.asset, b.asset));
   const places = new Map(byAsset.map(([first], place) => [symbolOf(first), place]));
   const { loans, ...ofLoans } = loansOf(entries, places, source);
-  const isFree = entries.every((entry) => isIsolating(entry.venue.protocol));
-  const all = [...notes, ofLoans, notesOfTerms(entries, isFree)];
+  const isSame = entries.every((entry) => entry.venue.protocol?.calls === venue.protocol?.calls);
+  const calls = (isSame ? venue.protocol?.calls : undefined) ?? AAVE_CALLS;
+  const all = [...notes, ofLoans, notesOfTerms(entries, calls)];
   return inOrder({
     name: venue.pool,
     origin: `The loans are those of ${printable(basename(path))}, taken as they stand.`,
     assets: byAsset.map((rows) => assetOf(rows, path)),
     loans,
-    calls: isFree ? FREE_CALLS : AAVE_CALLS,
+    calls,
     totalDebtUsd: saved?.poolDebtUsd,
     flags: [
       ...printable(saved?.poolFlags ?? "")
@@ -83,20 +86,24 @@ function subjectOf(entries: Group, source: Source, notes: readonly Notes[]): Sub
   });
 }
 
-function notesOfTerms(entries: Group, isFree: boolean): Notes {
+function notesOfTerms(entries: Group, calls: CallRules): Notes {
   const held = entries.filter(({ side }) => side === "collateral");
   const withoutBonus = held.filter(({ bonus }) => bonus === undefined);
-  const isMorpho = ({ venue }: Entry): boolean => venue.protocol === "morpho";
-  const rules = isFree
-    ? "A liquidator may repay a whole loan at once, as on Morpho and Compound v3"
-    : "Loans are liquidated by the rules of Aave v3, where all of a borrower's collateral in a market backs all debt there";
+  const hasFormula = ({ venue }: Entry): boolean => venue.protocol?.bonusOf !== undefined;
+  const rules =
+    calls === AAVE_CALLS
+      ? "Loans are liquidated by the rules of Aave v3, where all of a borrower's collateral in a market backs all debt there"
+      : calls === FREE_CALLS
+        ? "A liquidator may repay a whole loan at once"
+        : "Loans are liquidated by the rules of their protocol";
   return {
     flags: trueOf([
-      !withoutBonus.every(isMorpho) && "Some collateral has no liquidation bonus in the book; 5 % is taken.",
+      !withoutBonus.every(hasFormula) &&
+        "Some collateral has no liquidation bonus in the book; 5 % is taken.",
     ]),
     assumptions: trueOf([
       `${rules}; --rules changes that.`,
-      withoutBonus.some(isMorpho) &&
+      withoutBonus.some(hasFormula) &&
         "Where the book has no liquidation bonus, it follows from the threshold, as on Morpho.",
       held.every(({ saved }) => saved?.gain === undefined) &&
         "The protocol takes no share of the liquidation bonus.",

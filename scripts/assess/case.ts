@@ -29,7 +29,7 @@ const medianOf = (values: readonly number[]): number => committeeOf(values).scor
 
 export const debtOf = (loan: Loan): number => usdIn(loan.debt) * (loan.share ?? 1);
 
-export interface Hearing {
+export interface MemberJudgements {
   readonly depth: Case["depth"];
   readonly pool: Pool;
   /** Those of the pool, in its order. */
@@ -40,8 +40,8 @@ export interface Hearing {
 }
 
 /** What the members' judgements of one pool come to. */
-export async function caseOf(hearing: Hearing): Promise<Case> {
-  const { depth, pool, forecasters, judgements } = hearing;
+export async function caseOf(judged: MemberJudgements): Promise<Case> {
+  const { depth, pool, forecasters, judgements } = judged;
   const [{ debtUsd, judgedShare }] = judgements;
   const prospects = judgements.map(({ forecast }) => forecast.pool);
   const scoresAt = (share: number, chance = chanceOfLoss) =>
@@ -51,7 +51,7 @@ export async function caseOf(hearing: Hearing): Promise<Case> {
   const middle = judgements.toSorted(
     (a, b) => a.forecast.pool.badDebtUsd.expected - b.forecast.pool.badDebtUsd.expected,
   );
-  const collaterals = await Promise.all(pool.assets.map((_, asset) => collateralOf(hearing, asset)));
+  const collaterals = await Promise.all(pool.assets.map((_, asset) => collateralOf(judged, asset)));
   return {
     depth,
     ...outlook,
@@ -80,7 +80,7 @@ function outlookOf(prospects: readonly Prospect[], debtUsd: number, isJudged: bo
 
 /** Nothing for an asset that no loan holds. */
 async function collateralOf(
-  { pool, assets, forecasters, judgements }: Hearing,
+  { pool, assets, forecasters, judgements }: MemberJudgements,
   place: number,
 ): Promise<Collateral[]> {
   const held = pool.loans.flatMap(({ collateral }) => collateral.filter(({ asset }) => asset === place));

@@ -85,7 +85,7 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     example: { about: "take a made-up book, in a reconstructed crash" },
     pool: {
       value: text("POOL", "an address or a name"),
-      about: "an Aave v3 pool, a Compound v3 market or a Morpho vault; in a book, its name (default all)",
+      about: "the address of a lending pool; in a book, its name (default all)",
     },
     data: { value: FOLDER, about: "hourly prices; with --rpc they replace the chain's feeds" },
     at: { value: TIME, about: "the hour whose forecast is used, UTC (default the newest)" },
@@ -98,8 +98,8 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     oracle: { value: ORACLE, repeats: true, about: "whether linked assets are priced by market or by rate" },
     follows: { value: FOLLOWS, repeats: true, about: "link an asset to ETH, BTC, dollar or another series" },
     rules: {
-      value: oneOf("RULES", ["aave", "comet", "morpho"]),
-      about: "how a book's loans are liquidated: aave, comet or morpho (default by the pool's name)",
+      value: text("RULES", "a protocol"),
+      about: "whose rules a book's loans follow, such as aave or morpho (default by the pool's name)",
     },
     html: { value: FILE, about: "write one self-contained report with charts" },
     json: { about: "one JSON object on standard output instead of tables" },
@@ -111,7 +111,12 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
       repeats: true,
       about: "a second price for the tripwires: a feed in USD or an exchange pool",
     },
-    "from-block": { value: whole(0, Infinity), about: "where the search for borrowers begins" },
+    borrowers: {
+      value: FILE,
+      repeats: true,
+      about: "a list of the pool's borrowers, which spares the search for them",
+    },
+    "from-block": { value: whole(0, Infinity), about: "the oldest block that is searched for borrowers" },
     multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
     cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps what was read from a chain" },
     parameters: { value: FILE, about: "draft the parameters of a deployment into this new file" },
@@ -138,13 +143,15 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     );
     if (rpc === undefined && (ofChain ?? feed) !== undefined)
       throw new UsageError(`--${ofChain ?? "feed"} goes with --rpc only`);
-    if (rpc === undefined && values.second.length > 0) throw new UsageError("--second goes with --rpc only");
+    const repeated = (["second", "borrowers"] as const).find((name) => values[name].length > 0);
+    if (rpc === undefined && repeated !== undefined)
+      throw new UsageError(`--${repeated} goes with --rpc only`);
     return { ...values, members };
   },
 });
 
 const OF_DRAFT = ["dao", "brake", "bond", "caps"];
-const OF_REPORT = "at shock oracle follows html json save-book save-data from-block".split(" ");
+const OF_REPORT = "at shock oracle follows html json save-book save-data from-block borrowers".split(" ");
 
 /** A draft reads no loans and writes no report: an option of the one is refused with the other. */
 function checkDraft(values: Readonly<Record<string, unknown>>, [member]: readonly string[]): void {

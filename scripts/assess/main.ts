@@ -12,7 +12,7 @@ import { asHtml } from "./html.ts";
 import { checkSettings, seriesIn, withOptions, withPrices } from "./links.ts";
 import { examplePrices, forecastersOf, readPrices } from "./prices.ts";
 import type { Prices } from "./prices.ts";
-import { startProgress } from "./progress.ts";
+import { say, startProgress } from "./progress.ts";
 import type { Subject } from "./subject.ts";
 import { asJson, asText } from "./text.ts";
 import type { Assessment } from "./types.ts";
@@ -65,7 +65,10 @@ async function read(options: AssessOptions): Promise<{ pools: readonly Subject[]
   if (rpc !== undefined) {
     // A book needs nothing of what reads a chain.
     const { readChain } = await import("./chain/read.ts");
-    const { pool, prices } = await readChain(rpc, options);
+    const { pool, prices } = await readChain(rpc, options, async (found) => {
+      const [first] = await assessAll([withPrices(found.pool, found.prices, options)], found.prices, options);
+      say(printable(`On the loans found so far: ${first?.verdict ?? ""}`));
+    });
     return { pools: [pool], prices };
   }
   const pools = readBook(book ?? EXAMPLE, options).map((pool) => ({

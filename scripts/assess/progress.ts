@@ -5,17 +5,21 @@ const QUIET_MS = 5_000;
 
 export const say = (line: string): void => void process.stderr.write(`${line}\n`);
 
+/** The pace is that of the last half minute: an endpoint may begin quickly, and limit requests later. */
+const PACE_MS = 30_000;
+
 /**
- * Tells on standard error how far a long piece of work is, and how long the rest takes at the pace so far. The returned
+ * Tells on standard error how far a long piece of work is, and how long the rest takes at the present pace. The returned
  * function takes the units of work that are left, and what to say.
  */
 export function startProgress(total: number, write = say, now = () => performance.now()) {
-  const begun = now();
-  let said = begun;
+  let said = [{ time: now(), left: total }];
   return (left: number, words: string): void => {
     const time = now();
-    if (time - said < QUIET_MS || left <= 0 || left >= total) return;
-    said = time;
-    write(`${words}; about ${duration(((time - begun) * left) / (total - left))} left.`);
+    const [since] = said;
+    if (since === undefined || time - (said.at(-1)?.time ?? 0) < QUIET_MS || left <= 0 || left >= since.left)
+      return;
+    said = [...said.filter((one) => time - one.time < PACE_MS), { time, left }];
+    write(`${words}; about ${duration(((time - since.time) * left) / (since.left - left))} left.`);
   };
 }

@@ -25,6 +25,7 @@ export interface Asset extends Link, Pick<PoolAsset, "name" | "hasPrice"> {
   readonly bufferBps?: number | undefined;
   /** The feeds behind its oracle, in words. */
   readonly oracle?: string | undefined;
+  readonly isOracleUnknown?: boolean | undefined;
 }
 
 /** A pool as it was read from a chain or a book, before depths and shocks. */

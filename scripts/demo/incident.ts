@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { RUNGS } from "../../committee/operator/orders/order.ts";
+import { RUNGS } from "../../committee/keeping/orders/order.ts";
 import { evidenceIn, reasonIn } from "../../committee/tripwires/evidence.ts";
 import { RULE_NAMES } from "../../committee/tripwires/rules.ts";
 import type { Breakwater } from "../deploy/breakwater.ts";

@@ -1,12 +1,14 @@
-import { Contract, ZeroAddress, formatUnits } from "ethers";
+import { ZeroAddress, formatUnits } from "ethers";
+import { feedAbi } from "../../committee/lib/abi.ts";
+import { decodeConfiguration } from "../../committee/pool/aave/abi.ts";
 import type { AaveOracle, PoolInstance } from "../../types/ethers-contracts/index.ts";
 import { mapInChunks } from "../../committee/governance/votes.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { DEEPEST, FEED_GETTERS } from "../../committee/market/feed.ts";
+import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../committee/market/feed.ts";
 import { AAVE } from "./aave-roles.ts";
 import { DeployError } from "./chain.ts";
 import type { BreakwaterInput } from "./core.ts";
-import { isRefusal, newestAnswer } from "./listings.ts";
+import { answerOf, newestAnswer } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
 import type { Plan } from "./plan.ts";
 import type { StewardPolicy } from "./policies.ts";
@@ -27,18 +29,17 @@ export async function checkAaveMarkets(
     const { symbol, asset, steward, event } = market;
     const { decimals, ltvBps, liquidationThresholdBps } = parameters.reserves[symbol] ?? {};
     const [configuration] = await aave.pool.getConfiguration(asset);
-    const field = (first: bigint, bits: number): number =>
-      Number(BigInt.asUintN(bits, configuration >> first));
-    if (field(56n, 1) === 0)
+    const terms = decodeConfiguration(configuration);
+    if (terms.active === 0n)
       throw new DeployError(
         `${asset} is no active reserve of this market: correct reserves.${symbol}.token.`,
       );
-    if (field(48n, 8) !== decimals)
-      throw new DeployError(`${symbol} has ${field(48n, 8)} decimals: correct reserves.${symbol}.decimals.`);
+    if (Number(terms.decimals) !== decimals)
+      throw new DeployError(`${symbol} has ${terms.decimals} decimals: correct reserves.${symbol}.decimals.`);
     if (event.kind !== MARKET_KIND.Liquidity) await checkFeed(plan, oracle, market);
     if (steward === null) continue;
     await checkEModes(aave.pool, market, steward.eModes, bitmaps);
-    const [ltv, threshold] = [field(0n, 16), field(16n, 16)];
+    const [ltv, threshold] = [Number(terms.ltv), Number(terms.threshold)];
     if (ltv === ltvBps && threshold === liquidationThresholdBps) continue;
     throw new DeployError(
       `${symbol} has an LTV of ${ltv} and a threshold of ${threshold} bps on this market, the parameters say ${String(ltvBps)} ` +
@@ -61,26 +62,15 @@ async function checkFeed(plan: Plan, oracle: AaveOracle, { symbol, asset, feed, 
   );
 }
 
-/** What a contract answers, or null if it lacks the function. */
-const ask = <Answer>(plan: Plan, address: string, name: string, type: string): Promise<Answer | null> =>
-  (
-    new Contract(address, [`function ${name}() view returns (${type})`], plan.provider).getFunction(
-      name,
-    )() as Promise<Answer>
-  ).catch((error: unknown) => {
-    if (isRefusal(error)) return null;
-    throw error;
-  });
-
 /** The prices of the feeds and adapters that an adapter reads. */
 async function pricesBehind(plan: Plan, source: string, depth = 0): Promise<number[]> {
-  const named = await Promise.all(FEED_GETTERS.map((name) => ask<string>(plan, source, name, "address")));
+  const named = await Promise.all(innerFeedsOf(source).map((getter) => answerOf(plan, getter)));
   const prices: number[] = [];
   for (const inner of named) {
     if (inner === null || inner === ZeroAddress || depth > DEEPEST) continue;
     const [answer, decimals] = await Promise.all([
-      ask<bigint>(plan, inner, "latestAnswer", "int256"),
-      ask<bigint>(plan, inner, "decimals", "uint8"),
+      answerOf(plan, aggregatorAbi.at(inner).latestAnswer()),
+      answerOf(plan, feedAbi.at(inner).decimals()),
     ]);
     if (answer !== null && decimals !== null) prices.push(Number(formatUnits(answer, decimals)));
     prices.push(...(await pricesBehind(plan, inner, depth + 1)));

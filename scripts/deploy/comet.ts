@@ -1,9 +1,12 @@
-import { Interface, ZeroAddress, keccak256 } from "ethers";
+import { getAddress, ZeroAddress, keccak256 } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
 import { DeployError } from "./chain.ts";
 import { differencesOf } from "./differences.ts";
 import type { CoreContracts } from "./core.ts";
 import {
+  addressFrom,
   answerOf,
+  orNull,
   checkDecimals,
   checkPrice,
   grantOf,
@@ -19,7 +22,7 @@ import type { Plan, Step } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
 
 /** What is asked of Compound's contracts: no build of them is needed for it. */
-const ABI = new Interface([
+const ABI = new Abi([
   "function baseToken() view returns (address)",
   "function baseTokenPriceFeed() view returns (address)",
   "function checker() view returns (address)",
@@ -34,6 +37,7 @@ const ABI = new Interface([
   "function marketAdminPermissionChecker() view returns (address)",
   "function owner() view returns (address)",
   "function pauseGuardian() view returns (address)",
+  "function setAdmission(address admin, bool isAdmitted)",
   "function setMarketAdminPermissionChecker(address checker)",
   "function setPauseGuardian(address comet, address pauseGuardian)",
 ]);
@@ -61,25 +65,28 @@ async function openMarket(reader: Plan, addresses: CometAddresses, reviewed: Rev
   const comet = named(reader, addresses.market, ABI, "comet.market", "market of Compound v3");
   const configurator = named(reader, addresses.configurator, ABI, "comet.configurator", "Configurator");
   const proxyAdmin = named(reader, addresses.proxyAdmin, ABI, "comet.proxyAdmin", "proxy admin");
-  const lent = lentReserve(reviewed, await comet.ask("baseToken"));
-  const factory = await configurator.ask("factory", addresses.market);
+  const lent = lentReserve(reviewed, await comet.askAddress(ABI.at(addresses.market).baseToken()));
+  const factory = await configurator.askAddress(ABI.at(addresses.configurator).factory(addresses.market));
   if (factory === ZeroAddress)
     throw new ParametersError(
       `comet.configurator does not know the market ${addresses.market}: correct one of the two.`,
     );
   const permits =
-    (await answerOf<string>(configurator.contract, "marketAdminPermissionChecker")) ?? ZeroAddress;
+    (await addressFrom(reader, ABI.at(addresses.configurator).marketAdminPermissionChecker())) ?? ZeroAddress;
   if (permits === ZeroAddress && Object.keys(reviewed.parameters.steward).length > 0)
     throw new ParametersError(
       'This Configurator knows no market admin, the role that the steward needs: leave "steward" empty.',
     );
-  const [admin, owner] = [await configurator.ask("governor"), await proxyAdmin.ask("owner")];
+  const [admin, owner] = [
+    await configurator.askAddress(ABI.at(addresses.configurator).governor()),
+    await proxyAdmin.askAddress(ABI.at(addresses.proxyAdmin).owner()),
+  ];
   if (admin !== owner)
     throw new ParametersError(
       `comet.proxyAdmin belongs to ${owner}, the Configurator to ${admin}: correct one of the two.`,
     );
   /** Compound's own permission contract, where a `CometMarketAdmins` stands before it already. */
-  const behind = await answerOf<string>(reader.connect(permits, ABI), "checker");
+  const behind = await addressFrom(reader, ABI.at(permits).checker());
   return {
     reader,
     addresses,
@@ -105,14 +112,12 @@ export async function onComet(
 ): Promise<Protocol> {
   const market = await openMarket(reader, addresses, reviewed);
   const { comet, configurator, proxyAdmin, admin } = market;
-  const stopsBorrowers = (await answerOf(comet.contract, "isBorrowersWithdrawPaused")) !== null;
+  const stopsBorrowers =
+    (await answerOf(reader, ABI.at(addresses.market).isBorrowersWithdrawPaused())) !== null;
   requireOffered(reviewed, NAME, stopsBorrowers ? ["borrowOff", "freeze", "pause"] : ["freeze", "pause"]);
-  const pauser = await comet.ask("pauseGuardian");
+  const pauser = await comet.askAddress(ABI.at(addresses.market).pauseGuardian());
   const standing = reader.at(PAUSER, pauser);
-  const [multisig, obeys] = [
-    await answerOf<string>(standing, "multisig"),
-    await answerOf<string>(standing, "guardian"),
-  ];
+  const [multisig, obeys] = [await orNull(standing.multisig()), await orNull(standing.guardian())];
   if (multisig === null && pauser !== addresses.pauseGuardian)
     throw new ParametersError(
       `The market's pause guardian is ${pauser}: review that, then correct comet.pauseGuardian.`,
@@ -139,7 +144,8 @@ export async function onComet(
       const [writes, pauses] = usesOf(reviewed);
       const [first = ZeroAddress] = Object.values(reviewed.tokens);
       const bits = await reader.at(WRITER, addressOf(collateralAdapter)).adjustable(addresses.market, first);
-      const isPauser = (await comet.ask("pauseGuardian")) === addressOf(pauseAdapter);
+      const isPauser =
+        (await comet.askAddress(ABI.at(addresses.market).pauseGuardian())) === addressOf(pauseAdapter);
       return [
         ...differencesOf(writes, bits !== 0n, "collateral adapter.market admin"),
         ...differencesOf(pauses, isPauser, "pause adapter.pause guardian"),
@@ -191,17 +197,19 @@ function createAdapters(
 }
 
 function admissionSteps(plan: Plan, market: Market, adapter: string): readonly Step[] {
-  const { admin, configurator, proxyAdmin, permits, behind } = market;
+  const { reader, admin, addresses, permits, behind } = market;
   const admins = plan.create(ADMINS, [behind ?? permits]);
   const why = "Compound's own permission contract admits one market admin, who stays";
   return [
-    ...Object.entries({ Configurator: configurator, "proxy admin": proxyAdmin }).map(([name, { contract }]) =>
-      grantOf(
-        [`Let the ${name} admit several market admins`, why],
-        admin,
-        [contract, "setMarketAdminPermissionChecker", addressOf(admins)],
-        async () => (await answerOf(contract, "marketAdminPermissionChecker")) === addressOf(admins),
-      ),
+    ...Object.entries({ Configurator: addresses.configurator, "proxy admin": addresses.proxyAdmin }).map(
+      ([name, address]) =>
+        grantOf(
+          [`Let the ${name} admit several market admins`, why],
+          admin,
+          ABI.at(address).setMarketAdminPermissionChecker(addressOf(admins)),
+          async () =>
+            (await addressFrom(reader, ABI.at(address).marketAdminPermissionChecker())) === addressOf(admins),
+        ),
     ),
     grantOf(
       [
@@ -209,19 +217,18 @@ function admissionSteps(plan: Plan, market: Market, adapter: string): readonly S
         "the steward changes borrow factors and supply caps within its policies",
       ],
       admin,
-      [admins, "setAdmission", adapter, true],
+      ABI.at(addressOf(admins)).setAdmission(adapter, true),
       () => admins.isAdmitted(adapter),
     ),
   ];
 }
 
-function pauserSteps(
-  { admin, addresses, comet, configurator, proxyAdmin }: Market,
-  adapter: string,
-): readonly Step[] {
+function pauserSteps({ admin, addresses, comet, configurator }: Market, adapter: string): readonly Step[] {
   const staged = async () =>
-    (await configurator.ask<{ readonly pauseGuardian: string }>("getConfiguration", addresses.market))
-      .pauseGuardian;
+    getAddress(
+      (await configurator.ask(ABI.at(addresses.configurator).getConfiguration(addresses.market)))
+        .pauseGuardian,
+    );
   return [
     grantOf(
       [
@@ -229,7 +236,7 @@ function pauserSteps(
         `the guardian closes the market when its policy asks for it, and ${addresses.pauseGuardian} goes on through the adapter`,
       ],
       admin,
-      [configurator.contract, "setPauseGuardian", addresses.market, adapter],
+      ABI.at(addresses.configurator).setPauseGuardian(addresses.market, adapter),
       async () => (await staged()) === adapter,
     ),
     grantOf(
@@ -238,8 +245,8 @@ function pauserSteps(
         "that brings the pause guardian into force, with all else that is staged in the Configurator",
       ],
       admin,
-      [proxyAdmin.contract, "deployAndUpgradeTo", addresses.configurator, addresses.market],
-      async () => (await comet.ask("pauseGuardian")) === adapter,
+      ABI.at(addresses.proxyAdmin).deployAndUpgradeTo(addresses.configurator, addresses.market),
+      async () => (await comet.askAddress(ABI.at(addresses.market).pauseGuardian())) === adapter,
       UPGRADE_GAS,
     ),
   ];
@@ -247,17 +254,16 @@ function pauserSteps(
 
 async function checkMarkets({ reader, reviewed, comet, lent }: Market, markets: readonly CollateralMarket[]) {
   await checkDecimals(reader, reviewed);
+  const ask = ABI.at(addressOf(comet.contract));
   for (const market of markets) {
     const { symbol, asset, steward } = market;
-    type Info = { readonly priceFeed: string } & Readonly<Record<"borrowFactor" | "liquidateFactor", bigint>>;
-    const info = await answerOf<Info>(comet.contract, "getAssetInfoByAddress", asset);
+    const info = await answerOf(reader, ask.getAssetInfoByAddress(asset));
     if (info === null)
       throw new DeployError(
         `${symbol} is no collateral of this market: correct reserves.${symbol}.token, or remove its policies.`,
       );
-    const [own, base] = [info.priceFeed, await comet.ask("baseTokenPriceFeed")];
-    const inLent =
-      Number(await comet.ask<bigint>("getPrice", own)) / Number(await comet.ask<bigint>("getPrice", base));
+    const [own, base] = [info.priceFeed, await comet.ask(ask.baseTokenPriceFeed())];
+    const inLent = Number(await comet.ask(ask.getPrice(own))) / Number(await comet.ask(ask.getPrice(base)));
     await checkPrice(reader, market, lent, inLent);
     const [ltv, threshold] = [
       Number(info.borrowFactor / FACTOR_PER_BPS),

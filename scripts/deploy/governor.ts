@@ -1,16 +1,16 @@
-import { Interface, id as hashOfText } from "ethers";
-import type { BaseContract } from "ethers";
+import { id as hashOfText } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
 import { differencesOf } from "./differences.ts";
 import type { CoreContracts, Governed, GovernedContracts } from "./core.ts";
 import type { GovernanceParameters } from "./governance-parameters.ts";
 import { createGovernor, termsOf } from "./governance.ts";
-import { answerOf, named, newestAnswer } from "./listings.ts";
+import { answerOf, named, newestAnswer, orNull } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Call, Plan } from "./plan.ts";
 
-const TOKEN = new Interface([
+const TOKEN = new Abi([
   "function CLOCK_MODE() view returns (string)",
   "function decimals() view returns (uint8)",
   "function getVotes(address account) view returns (uint256)",
@@ -22,16 +22,17 @@ type Governance = GovernanceParameters & Readonly<Record<"token" | "treasuryFeed
 /** Checks `governance` of the parameters against the chain; resolves with what plans the governor, and with notices. */
 export async function openGovernance(reader: Plan, governance: Governance, reviewed: NetworkParameters) {
   const { token, treasuryFeed, votes } = governance;
-  const { contract, ask } = named(reader, token, TOKEN, "governance.token", "token that counts votes");
-  await ask("getVotes", token);
-  const [decimals, supply] = [Number(await ask<bigint>("decimals")), await ask<bigint>("totalSupply")];
+  const { ask } = named(reader, token, TOKEN, "governance.token", "token that counts votes");
+  const its = TOKEN.at(token);
+  await ask(its.getVotes(token));
+  const [decimals, supply] = [Number(await ask(its.decimals())), await ask(its.totalSupply())];
   if (supply === 0n || supply < termsOf(governance, decimals).votes.proposalThreshold) {
     throw new ParametersError(
       "governance.token has too few tokens for anybody to propose: mint them, or lower governance.votes.proposalThreshold.",
     );
   }
   await newestAnswer(reader, treasuryFeed, "governance.treasuryFeed");
-  const countsBlocks = (await answerOf(contract, "CLOCK_MODE")) !== "mode=timestamp";
+  const countsBlocks = (await answerOf(reader, its.CLOCK_MODE())) !== "mode=timestamp";
   const notices = [
     ...(countsBlocks
       ? [`governance.token counts blocks, so a vote lasts ${votes.votingPeriod} blocks, not seconds.`]
@@ -81,9 +82,8 @@ function governedBy(
         : ["its proposals are not scored"]),
     ],
     changes: async () => {
-      const [version = 0n] =
-        (await answerOf<readonly bigint[]>(proposalOracle, "registrationOf", address)) ?? [];
-      const stands = (await answerOf(governor, "timelock")) !== null;
+      const [version = 0n] = (await orNull(proposalOracle.registrationOf(address))) ?? [];
+      const stands = (await orNull(governor.timelock())) !== null;
       const found = await Promise.all(
         settings.map(async (one) => (stands && (await one.differences()).length > 0 ? one.call : [])),
       );
@@ -103,30 +103,52 @@ function settingsOf(
   { governor, proposalOracle, exemptTargets }: Contracts,
   { votes, settings }: ReturnType<typeof termsOf>,
 ): readonly Setting[] {
-  const contract: BaseContract = governor;
-  const setting = (
-    key: string,
-    reviewed: unknown,
-    getter: string,
-    setter: string,
-    ...first: unknown[]
-  ): Setting => ({
-    differences: async () => differencesOf(reviewed, await contract.getFunction(getter)(...first), key),
-    call: {
-      to: addressOf(governor),
-      data: contract.interface.encodeFunctionData(setter, [...first, reviewed]),
-    },
+  const setting = (key: string, reviewed: unknown, read: () => Promise<unknown>, call: Call): Setting => ({
+    differences: async () => differencesOf(reviewed, await read(), key),
+    call,
   });
+  const { votingDelay, votingPeriod, proposalThreshold, quorumPercent, voteExtension } = votes;
+  const oracle = addressOf(proposalOracle);
   return [
-    setting("votingDelay", votes.votingDelay, "votingDelay", "setVotingDelay"),
-    setting("votingPeriod", votes.votingPeriod, "votingPeriod", "setVotingPeriod"),
-    setting("proposalThreshold", votes.proposalThreshold, "proposalThreshold", "setProposalThreshold"),
-    setting("quorumPercent", votes.quorumPercent, "quorumNumerator()", "updateQuorumNumerator"),
-    setting("voteExtension", votes.voteExtension, "lateQuorumVoteExtension", "setLateQuorumVoteExtension"),
-    setting("risk", settings, "riskSettings", "setRiskSettings"),
-    setting("oracle", addressOf(proposalOracle), "riskOracle", "setRiskOracle"),
+    setting(
+      "votingDelay",
+      votingDelay,
+      () => governor.votingDelay(),
+      callOf(governor, "setVotingDelay", [votingDelay]),
+    ),
+    setting(
+      "votingPeriod",
+      votingPeriod,
+      () => governor.votingPeriod(),
+      callOf(governor, "setVotingPeriod", [votingPeriod]),
+    ),
+    setting(
+      "proposalThreshold",
+      proposalThreshold,
+      () => governor.proposalThreshold(),
+      callOf(governor, "setProposalThreshold", [proposalThreshold]),
+    ),
+    setting(
+      "quorumPercent",
+      quorumPercent,
+      () => governor["quorumNumerator()"](),
+      callOf(governor, "updateQuorumNumerator", [quorumPercent]),
+    ),
+    setting(
+      "voteExtension",
+      voteExtension,
+      () => governor.lateQuorumVoteExtension(),
+      callOf(governor, "setLateQuorumVoteExtension", [voteExtension]),
+    ),
+    setting("risk", settings, () => governor.riskSettings(), callOf(governor, "setRiskSettings", [settings])),
+    setting("oracle", oracle, () => governor.riskOracle(), callOf(governor, "setRiskOracle", [oracle])),
     ...exemptTargets.map((target) =>
-      setting(`exempt ${target}`, true, "isExemptTarget", "setExemptTarget", target),
+      setting(
+        `exempt ${target}`,
+        true,
+        () => governor.isExemptTarget(target),
+        callOf(governor, "setExemptTarget", [target, true]),
+      ),
     ),
   ];
 }

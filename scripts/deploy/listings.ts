@@ -1,11 +1,14 @@
-import { Interface, formatUnits, isError } from "ethers";
-import type { BaseContract } from "ethers";
+import { formatUnits, getAddress, isError } from "ethers";
+import type { Interface } from "ethers";
+import type { View } from "../../committee/lib/calls.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { tokenAbi } from "../../committee/lib/token.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { DeployError } from "./chain.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { ParametersError } from "./parameters.ts";
 import type { AddressBySymbol, MarketParameters } from "./parameters.ts";
-import { addressOf, stepOf } from "./plan.ts";
+import { stepOf } from "./plan.ts";
 import type { Plan, Step } from "./plan.ts";
 import type { GuardianParameters } from "./policies.ts";
 
@@ -21,24 +24,36 @@ export interface Reviewed {
 export const isRefusal = (error: unknown): boolean =>
   isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION");
 
-/** What a contract answers; null if it lacks the function, or refuses. */
-export const answerOf = <Answer>(contract: BaseContract, name: string, ...args: unknown[]) =>
-  (contract.getFunction(name).staticCall(...args) as Promise<Answer>).catch((error: unknown) => {
+/** Null where a contract lacks the function, or refuses. */
+export const orNull = <Answer>(answer: Promise<Answer>): Promise<Answer | null> =>
+  answer.catch((error: unknown) => {
     if (isRefusal(error)) return null;
     throw error;
   });
 
+export const answerOf = async <Answer>({ provider }: Plan, view: View<Answer>): Promise<Answer | null> =>
+  view.decode(await orNull(provider.call({ to: view.target, data: view.data })));
+
+/** With its checksum, as a plan has addresses. */
+export async function addressFrom(reader: Plan, view: View<Hex>): Promise<string | null> {
+  const address = await answerOf(reader, view);
+  return address && getAddress(address);
+}
+
 /** A contract that the parameters name under `key`. `ask` refuses the file where it does not answer as `what`. */
 export function named(reader: Plan, address: string, abi: Interface, key: string, what: string) {
-  const contract = reader.connect(address, abi);
-  const ask = async <Answer = string>(name: string, ...args: unknown[]): Promise<Answer> => {
-    const answer = await answerOf<Answer>(contract, name, ...args);
+  const ask = async <Answer>(view: View<Answer>): Promise<Answer> => {
+    const answer = await answerOf(reader, view);
     if (answer !== null) return answer;
     throw new ParametersError(
-      `${key} (${address}) is no ${what} on this chain, for it lacks ${name}(): correct it.`,
+      `${key} (${address}) is no ${what} on this chain, for it lacks ${view.name}(): correct it.`,
     );
   };
-  return { contract, ask };
+  return {
+    contract: reader.connect(address, abi),
+    ask,
+    askAddress: async (view: View<Hex>) => getAddress(await ask(view)),
+  };
 }
 
 export type Named = ReturnType<typeof named>;
@@ -47,12 +62,11 @@ export type Named = ReturnType<typeof named>;
 export function grantOf(
   [title, reason]: readonly [string, string],
   by: string,
-  [contract, name, ...args]: readonly [BaseContract, string, ...unknown[]],
+  { target: to, data }: { readonly target: string; readonly data: string },
   isDone: () => Promise<boolean>,
   gas = 60_000,
 ): Step {
-  const call = { to: addressOf(contract), data: contract.interface.encodeFunctionData(name, args) };
-  return { ...stepOf(title, by, call, gas, isDone), reason };
+  return { ...stepOf(title, by, { to, data }, gas, isDone), reason };
 }
 
 type Rung = keyof GuardianParameters["rungs"];
@@ -92,13 +106,10 @@ export function lentReserve({ parameters, tokens, feeds }: Reviewed, token: stri
 
 type Lent = ReturnType<typeof lentReserve>;
 
-const TOKEN = new Interface(["function decimals() view returns (uint8)"]);
-
 /** Refuses a reserve whose token has other decimals than the parameters say: caps and bonds are in whole tokens. */
 export async function checkDecimals(reader: Plan, { parameters, tokens }: Reviewed): Promise<void> {
   for (const [symbol, { decimals }] of Object.entries(parameters.reserves)) {
-    const token = reader.connect(tokens[symbol] ?? "", TOKEN);
-    const live = await answerOf<bigint>(token, "decimals");
+    const live = await answerOf(reader, tokenAbi.at(tokens[symbol] ?? "").decimals());
     if (live === null)
       throw new DeployError(`reserves.${symbol}.token is no token on this chain: correct it.`);
     if (live !== BigInt(decimals))
@@ -114,7 +125,7 @@ export async function newestAnswer(plan: Plan, feed: string, key: string): Promi
     const [round, answer, , updatedAt] = await contract.latestRoundData();
     await contract.getRoundData(round);
     // Some adapters answer every round, also the next, with their present price.
-    const next = await answerOf<readonly bigint[]>(contract, "getRoundData", round + 1n);
+    const next = await orNull(contract.getRoundData(round + 1n));
     if (updatedAt === 0n || next?.[3] === updatedAt) throw new DeployError(refusal);
     return Number(formatUnits(answer, await contract.decimals()));
   } catch (error) {

@@ -1,14 +1,15 @@
-import { Interface, concat, id as hashOfText, toBeHex } from "ethers";
+import { concat, id as hashOfText, toBeHex } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
 import { LIST_MARKETS, readChanges } from "./changes.ts";
 import { eventsOf } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
-import { answerOf } from "./listings.ts";
+import { addressFrom } from "./listings.ts";
 import { addressOf, callOf, openSteps, stepOf } from "./plan.ts";
 import type { Call, Step } from "./plan.ts";
 import { argumentsOf, operationOf } from "./timelock.ts";
 import type { Batch } from "./timelock.ts";
 
-/** The way from a deployment whose timelock is closed to what its file says. */
+/** Steps that update a live deployment to what its file says. */
 export interface LivePlan {
   /** What can be sent now, in order. */
   readonly steps: readonly Step[];
@@ -65,14 +66,14 @@ async function proposerOf(input: CheckInput, preferred: readonly (string | undef
   return addressOf(timelock);
 }
 
-const GOVERNOR = new Interface([
+const GOVERNOR = new Abi([
   "function timelock() view returns (address)",
   "function relay(address target, uint256 value, bytes data)",
 ]);
 
 /** A governor schedules nothing by itself: its proposals hold the calls that the timelock then makes. */
 const isGovernor = async ({ plan, breakwater }: CheckInput, account: string): Promise<boolean> =>
-  (await answerOf(plan.connect(account, GOVERNOR), "timelock")) === addressOf(breakwater.timelock);
+  (await addressFrom(plan, GOVERNOR.at(account).timelock())) === addressOf(breakwater.timelock);
 
 type Timed = Batch & Awaited<ReturnType<typeof operationFor>>;
 
@@ -120,7 +121,7 @@ function cancelStep(
   const cancel = callOf(timelock, "cancel", [operation]);
   const relayed: Call = {
     to: proposer,
-    data: GOVERNOR.encodeFunctionData("relay", [cancel.to, 0, cancel.data]),
+    data: GOVERNOR.at(proposer).relay(cancel.to, 0, cancel.data).data,
   };
   const title = "Cancel an operation that the file no longer has";
   return stepOf(title, byVote ? cancel.to : proposer, byVote ? relayed : cancel, SCHEDULE_GAS, never);

@@ -1,8 +1,8 @@
-import { Interface } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import { capIdOf } from "../../committee/pool/vault-caps.ts";
-import { VAULT_ABI, askVault } from "../../committee/pool/vault-markets.ts";
-import type { VaultMarket } from "../../committee/pool/vault-markets.ts";
+import { marketOracleAbi, vaultAbi } from "../../committee/pool/morpho/abi.ts";
+import { capIdOf } from "../../committee/pool/morpho/caps.ts";
+import { askVault } from "../../committee/pool/morpho/vault.ts";
+import type { VaultMarket } from "../../committee/pool/morpho/vault.ts";
 import { DeployError } from "./chain.ts";
 import { differencesOf } from "./differences.ts";
 import {
@@ -12,6 +12,7 @@ import {
   grantOf,
   lentReserve,
   named,
+  orNull,
   requireOffered,
 } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
@@ -21,19 +22,6 @@ import type { AddressBySymbol } from "./parameters.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 import type { EventsOf, Protocol } from "./protocol.ts";
-
-/** What is asked of Morpho's vaults and oracles: no build of them is needed for it. */
-const ABI = new Interface([
-  "event Submit(bytes4 indexed selector, bytes data, uint256 executableAt)",
-  "function absoluteCap(bytes32 id) view returns (uint256)",
-  "function config(bytes32 id) view returns (uint184 cap, bool, uint64)",
-  "function curator() view returns (address)",
-  "function isSentinel(address account) view returns (bool)",
-  "function owner() view returns (address)",
-  "function price() view returns (uint256)",
-  "function setCurator(address curator)",
-  "function setIsSentinel(address account, bool isSentinel)",
-]);
 
 const [V1_ADAPTER, V2_ADAPTER] = ["MetaMorphoVaultAdapter", "MorphoVaultV2Adapter"] as const;
 const WHY =
@@ -46,18 +34,17 @@ const PRICE_DECIMALS = 36;
 async function openVault(reader: Plan, address: string, version: 1 | 2, reviewed: Reviewed) {
   const [key, what] =
     version === 1 ? ["metaMorpho", "MetaMorpho vault"] : ["morphoVaultV2", "Morpho Vault V2"];
-  const state = await askVault(lowerHex(address), (target, name, ...args) =>
-    answerOf(reader.connect(target, VAULT_ABI), name, ...args),
-  );
+  const state = await askVault(lowerHex(address), (view) => answerOf(reader, view));
   if (state?.version !== version)
     throw new ParametersError(`${key}.vault (${address}) is no ${what} on this chain: correct it.`);
   requireOffered(reviewed, `a ${what}`, ["freeze"]);
-  const { contract, ask } = named(reader, address, ABI, `${key}.vault`, what);
+  const calls = vaultAbi.at(address);
+  const { contract, ask, askAddress } = named(reader, address, vaultAbi, `${key}.vault`, what);
   const lent = lentReserve(reviewed, state.token);
   const common = {
     name: "the vault",
     address,
-    admin: await ask("owner"),
+    admin: await askAddress(calls.owner()),
     contracts: { Vault: contract },
     target: address,
     tokens: reviewed.tokens,
@@ -66,7 +53,7 @@ async function openVault(reader: Plan, address: string, version: 1 | 2, reviewed
     reader: "morpho",
     capDecimals: lent.decimals,
   } as const;
-  return { reader, reviewed, state, contract, ask, lent, common };
+  return { reader, reviewed, state, calls, ask, askAddress, lent, common };
 }
 
 type Vault = Awaited<ReturnType<typeof openVault>>;
@@ -80,7 +67,7 @@ async function checkCollateral(
 ): Promise<void> {
   const { symbol, steward } = market;
   const { decimals = 0, liquidationThresholdBps } = reviewed.parameters.reserves[symbol] ?? {};
-  const price = own[0] && (await answerOf<bigint>(reader.connect(own[0].oracle, ABI), "price"));
+  const price = own[0] && (await answerOf(reader, marketOracleAbi.at(own[0].oracle).price()));
   const unit = 10 ** (PRICE_DECIMALS + lent.decimals - decimals);
   await checkPrice(reader, market, lent, typeof price === "bigint" ? Number(price) / unit : null);
   if (steward === null) return;
@@ -103,9 +90,9 @@ export async function onMetaMorpho(
   reviewed: Reviewed,
 ): Promise<Protocol> {
   const vault = await openVault(reader, address, 1, reviewed);
-  const { state, contract, ask, common } = vault;
-  const curator = await ask("curator");
-  const obeys = await answerOf<string>(reader.at(V1_ADAPTER, curator), "steward");
+  const { state, calls, ask, askAddress, common } = vault;
+  const curator = await askAddress(calls.curator());
+  const obeys = await orNull(reader.at(V1_ADAPTER, curator).steward());
   const listedOf = (symbol: string): VaultMarket => {
     const collateral = reviewed.tokens[symbol]?.toLowerCase();
     const listed = state.markets.find((one) => one.id === ids[symbol] && one.collateral === collateral);
@@ -128,8 +115,8 @@ export async function onMetaMorpho(
       const grant = grantOf(
         ["Make the adapter the vault's curator", `${WHY}. It takes the place of ${curator}`],
         common.admin,
-        [contract, "setCurator", addressOf(adapter)],
-        async () => (await ask("curator")) === addressOf(adapter),
+        calls.setCurator(addressOf(adapter)),
+        async () => (await askAddress(calls.curator())) === addressOf(adapter),
       );
       const replaces = obeys === addressOf(steward);
       return { collateralAdapter: adapter, pauseAdapter: adapter, grants: [{ ...grant, replaces }] };
@@ -139,12 +126,12 @@ export async function onMetaMorpho(
       Object.keys(ids).forEach(listedOf);
       for (const market of markets) {
         const listed = listedOf(market.symbol);
-        const { cap } = await ask<{ readonly cap: bigint }>("config", listed.id);
+        const { cap } = await ask(calls.config(listed.id));
         await checkCollateral(vault, market, [listed], cap);
       }
     },
     checkRoles: async ({ pauseAdapter }) =>
-      differencesOf(addressOf(pauseAdapter), await ask("curator"), "the curator"),
+      differencesOf(addressOf(pauseAdapter), await askAddress(calls.curator()), "the curator"),
     advice: () =>
       Promise.resolve([
         "On a MetaMorpho vault a cap of 0 does not protect against an overpriced feed: docs/hooks.md says what else to do.",
@@ -158,7 +145,7 @@ export async function onMetaMorpho(
 /** A Morpho Vault V2. */
 export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewed): Promise<Protocol> {
   const vault = await openVault(reader, address, 2, reviewed);
-  const { state, contract, ask, common } = vault;
+  const { state, calls, ask, common } = vault;
   return {
     ...common,
     lossFeed: "MorphoVaultV2LossFeed",
@@ -167,8 +154,8 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
       const grant = grantOf(
         ["Make the adapter a sentinel of the vault", WHY],
         common.admin,
-        [contract, "setIsSentinel", addressOf(adapter), true],
-        () => ask<boolean>("isSentinel", addressOf(adapter)),
+        calls.setIsSentinel(addressOf(adapter), true),
+        () => ask(calls.isSentinel(addressOf(adapter))),
       );
       return { collateralAdapter: adapter, pauseAdapter: adapter, grants: [grant] };
     },
@@ -176,7 +163,7 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
       await checkDecimals(reader, reviewed);
       for (const market of markets) {
         const { symbol, asset } = market;
-        const cap = await ask<bigint>("absoluteCap", capIdOf(asset));
+        const cap = await ask(calls.absoluteCap(capIdOf(asset)));
         if (cap === 0n)
           throw new DeployError(
             `The vault may not lend against ${symbol}: correct reserves.${symbol}.token, or remove its policies.`,
@@ -186,7 +173,7 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
       }
     },
     checkRoles: async ({ pauseAdapter }, eventsOf) => [
-      ...differencesOf(true, await ask("isSentinel", addressOf(pauseAdapter)), "adapter.sentinel"),
+      ...differencesOf(true, await ask(calls.isSentinel(addressOf(pauseAdapter))), "adapter.sentinel"),
       ...(await revocableRaises(vault, addressOf(pauseAdapter), eventsOf)),
     ],
     advice: () => {
@@ -203,8 +190,8 @@ async function revocableRaises({ reader, common }: Vault, address: string, event
   const adapter = reader.at(V2_ADAPTER, address);
   const logs = await eventsOf(common.address, "Submit(bytes4,bytes,uint256)");
   const found: string[] = [];
-  for (const data of new Set(logs.map((log) => String(ABI.parseLog(log)?.args["data"])))) {
-    if ((await answerOf(adapter, "revokeRaise", data)) === null) continue;
+  for (const data of new Set(logs.map((log) => String(vaultAbi.parseLog(log)?.args["data"])))) {
+    if ((await orNull(adapter.revokeRaise.staticCall(data))) === null) continue;
     const call = callOf(adapter, "revokeRaise", [data]);
     found.push(
       `an earlier raise would undo a lowered cap, and anybody revokes it by sending ${call.data} to ${call.to}`,

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Interface, isError } from "ethers";
 import type { ParamType } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
 import type { TimelockController } from "../../types/ethers-contracts/index.ts";
 import { GAS, NoSimulation, openRun } from "../../committee/governance/simulation/run.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -70,11 +71,11 @@ const show = (value: unknown, type: ParamType, names: Names): string => {
   return name === undefined ? String(value) : `${String(value)} (${name})`;
 };
 
-const GOVERNOR = new Interface([
+const GOVERNOR = new Abi([
   "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
 ]);
 /** Of Aave's governance v3. An action is a plain call by the executor of level 1, with its selector in `callData`. */
-const PAYLOADS_CONTROLLER = new Interface([
+const PAYLOADS_CONTROLLER = new Abi([
   "function createPayload((address target, bool withDelegateCall, uint8 accessLevel, uint256 value, string signature, bytes callData)[] actions) returns (uint40)",
 ]);
 const DESCRIPTION = "Let Breakwater act on this market within its reviewed policies.";
@@ -157,12 +158,12 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     calls: steps.map(({ to, data, title, reason }) => ({ to, value: "0", data, title, reason })),
     governor: {
       address: input.governor,
-      propose: GOVERNOR.encodeFunctionData("propose", [targets, values, payloads, DESCRIPTION]),
+      propose: GOVERNOR.at(executor).propose(targets, values, payloads, DESCRIPTION).data,
     },
     aave: {
-      createPayload: PAYLOADS_CONTROLLER.encodeFunctionData("createPayload", [
-        steps.map(({ to, data }) => [to, false, 1, 0, "", data]),
-      ]),
+      createPayload: PAYLOADS_CONTROLLER.at(executor).createPayload(
+        steps.map(({ to, data }) => [to, false, 1, 0, "", data] as const),
+      ).data,
     },
     ...(delay === null ? {} : { timelock: { scheduleBatch, executeBatch } }),
   };

@@ -1,5 +1,6 @@
 import type { BaseContract } from "ethers";
 import type { RawLog } from "../../committee/chain/logs.ts";
+import type { ProtocolName } from "../../committee/pool/protocols.ts";
 import type { Adapters, LendingMarket } from "./core.ts";
 import type { CollateralMarket } from "./markets.ts";
 import type { KnownContract, RenewedContract } from "./plan.ts";
@@ -23,7 +24,7 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   /** Its contracts that a proposal may call, by the names under which people read of them. */
   readonly contracts: Readonly<Record<string, BaseContract>>;
   /** `protocol` of its pool in node.json, where that is not Aave's. */
-  readonly reader?: "comet" | "morpho";
+  readonly reader?: ProtocolName;
   /** Contracts that stand otherwise than the record says: one that is shared with others, or an adapter that must be replaced. */
   revise?(
     recorded: Readonly<Record<string, KnownContract>>,

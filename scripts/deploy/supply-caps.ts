@@ -1,5 +1,6 @@
-import { bonusOf } from "../../committee/pool/aave.ts";
-import { decodeConfiguration } from "../../committee/pool/aave-survey.ts";
+import { decodeConfiguration } from "../../committee/pool/aave/abi.ts";
+import { bonusOf } from "../../committee/pool/aave/accounts.ts";
+import { termsIn } from "../../committee/pool/aave/loans.ts";
 import { absorbedUsd } from "../../committee/pool/liquidators.ts";
 import type { AaveOracle } from "../../types/ethers-contracts/index.ts";
 import { AAVE } from "./aave-roles.ts";
@@ -38,11 +39,11 @@ export const excessiveCaps = async (plan: Plan, { aave, parameters }: Input): Pr
       const asset = aave.tokens[symbol];
       if (depthUsd === undefined || asset === undefined) return [];
       const [packed] = await aave.pool.getConfiguration(asset);
-      const terms = decodeConfiguration(packed);
+      const terms = termsIn(packed);
       if (terms.thresholdBps === 0n) return [];
       const priceUsd = Number(await oracle.getAssetPrice(asset)) / 1e8;
       const fitting = fittingCap(terms, depthUsd, priceUsd, hours);
-      const cap = Number(BigInt.asUintN(36, packed >> 116n));
+      const cap = Number(decodeConfiguration(packed).supplyCap);
       // A trailing cap may reach its ceiling, and the steward brings a cap back to its anchor. On Aave 0 is no limit.
       const most =
         parameters.caps?.[symbol]?.supply?.ceilingTokens ??
@@ -63,13 +64,8 @@ export const limitingCaps = async ({ aave, parameters }: Input): Promise<readonl
   const found = await Promise.all(
     Object.entries(parameters.caps ?? {}).map(async ([symbol, rules]) => {
       const [packed] = await aave.pool.getConfiguration(aave.tokens[symbol] ?? "");
-      return (
-        [
-          ["supply", 116n],
-          ["borrow", 80n],
-        ] as const
-      ).flatMap(([side, bit]) => {
-        const cap = Number(BigInt.asUintN(36, packed >> bit));
+      return (["supply", "borrow"] as const).flatMap((side) => {
+        const cap = Number(decodeConfiguration(packed)[`${side}Cap`]);
         if (cap === 0 || cap >= (rules[side]?.ceilingTokens ?? 0)) return [];
         return `The ${side} cap of ${symbol} is ${cap.toLocaleString("en")}, below its ceiling. It will not trail above that until an admin of the market writes a higher one.`;
       });

@@ -68,6 +68,6 @@ function rowOf({ title, gated, ungated }: ProposalResult): readonly string[] {
 }
 
 const lossLine = (name: string, { losses, ratio }: DaoResult): string =>
-  `- ${name} the treasury lost ${lostInWords(losses)}; the market lends ${percent(ratio.ltvBps)} against WETH at the end.`;
+  `- ${name} the treasury lost ${lostInWords(losses)}; the pool lends ${percent(ratio.ltvBps)} against WETH at the end.`;
 
 if (import.meta.main) await runCommand(command, () => ({ main }));

@@ -84,7 +84,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`BoundedCall`; events `MarketSkipped`, `ParameterSkipped`",
   ],
   G1: [
-    "The guardian only raises its ladder (borrowing off, LTV 0, freeze, pause). It cannot unpause, unfreeze or loosen. It moves no funds, except a Morpho vault's, out of a frozen market and back into that vault (M2).",
+    "The guardian only raises its ladder (borrowing off, LTV 0, freeze, pause). It cannot unpause, unfreeze or loosen. It moves no funds, except a Morpho vault's, out of a frozen Blue market and back into that vault (M2).",
     "`PauseGuardian` and its adapters have no function that does",
   ],
   G2: [
@@ -108,15 +108,15 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
   ],
   M1: [
-    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while it is frozen, and at no other time.",
+    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle one has room. Anyone can repeat that while it is frozen, and at no other time.",
     "`WithdrawingFreeze.withdrawIdle`: `NotFrozen`; event `IdleWithdrawn`",
   ],
   M2: [
-    "Withdrawn money goes only back into the vault, or into a market of it that has no collateral. No caller names a place, an amount or a receiver.",
+    "Withdrawn money goes only back into the vault, or into a Blue market of it that has no collateral. No caller names a place, an amount or a receiver.",
     "`_withdrawFrom` of both adapters; `WithdrawingFreeze.withdrawFrom`: `OnlySelf`",
   ],
   M3: [
-    "A market that fails, is empty or burns its gas stops neither the freeze nor the withdrawal from the next one. A failure is an event.",
+    "A Blue market that fails, is empty or burns its gas stops neither the freeze nor the withdrawal from the next one. A failure is an event.",
     "`WithdrawingFreeze`, `BoundedCall.tryCall`: event `WithdrawalFailed`",
   ],
   M4: [
@@ -128,7 +128,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`MetaMorphoVaultAdapter._lower`; `MorphoVaultV2Adapter.revokeRaise`: `NotRevocable`; `committee/keeping/vaults/`",
   ],
   M6: [
-    "Nodes withdraw from a frozen market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do.",
+    "Nodes withdraw from a frozen Blue market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do.",
     "`committee/keeping/vaults/`: the check `vaults`",
   ],
   T1: [
@@ -247,7 +247,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "An asset that is unknown, stale or without a price never silences a pool. It is flagged if a loan uses it, and ignored if none does. The report says which share of the pool's own total was judged.",
     "`coverageOf`, `judgePool`",
   ],
-  P5: ["A vault is judged by its own share of each market.", "`Loan.share`"],
+  P5: ["A vault is judged by its own share of each Blue market.", "`Loan.share`"],
   P6: ["A pool that is slow to read costs no other market its round.", "`withPools`"],
   P7: [
     "The ledger judges a member only on the event that the member forecast: of a pool's markets it settles write-offs alone, and of a vault its own share of them.",

@@ -1,14 +1,15 @@
-import type { Interface } from "ethers";
 import type { ProposalAction } from "../../committee/governance/proposals/snapshot.ts";
 import { conditionAbi, oracleAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Call } from "../../committee/lib/calls.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../committee/market/chain-reader.ts";
 import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { contractAt, readOptionalViews, view } from "../../committee/market/views.ts";
+import { readOptionalView, readOptionalViews, readView } from "../../committee/market/views.ts";
+import { poolAbi, providerAbi } from "../../committee/pool/aave/abi.ts";
 import { readSymbol } from "../../committee/pool/symbols.ts";
 import { printable } from "../assess/words.ts";
-import { AAVE, planReserve } from "./reserve.ts";
+import { planReserve } from "./reserve.ts";
 import type { Expectation } from "./reserve.ts";
 import { ReviewError } from "./reviewer.ts";
 import type { Wish } from "./wishes.ts";
@@ -30,11 +31,11 @@ interface Plan extends Calls {
   readonly expected: readonly Expectation[];
 }
 
-const act = (target: Hex, abi: Interface, name: string, args: readonly unknown[]): ProposalAction => ({
+const act = ({ target, data }: Call): ProposalAction => ({
   target: lowerHex(target),
   value: 0n,
   signature: null,
-  calldata: abi.encodeFunctionData(name, args) as Hex,
+  calldata: data,
   encoding: "selector",
   delegatecall: false,
 });
@@ -47,25 +48,21 @@ export async function callsFor(
   at: PinnedReader,
 ): Promise<Plan> {
   const [provider, list] = await readOptionalViews(
-    ["ADDRESSES_PROVIDER", "getReservesList"].map((name) => view(AAVE, pool, name)),
+    [poolAbi.at(pool).ADDRESSES_PROVIDER(), poolAbi.at(pool).getReservesList()],
     at,
   );
   if (provider === null || list === null)
     throw new ReviewError(`There is no Aave v3 pool at ${pool}: check --pool and --rpc.`);
-  const assets = [...(list as Hex[])].map(lowerHex);
+
   const reserves = await Promise.all(
-    assets.map(async (asset) => ({ asset, symbol: (await readSymbol(asset, at)) ?? asset })),
+    list.map(async (asset) => ({ asset, symbol: (await readSymbol(asset, at)) ?? asset })),
   );
-  const configurator = await contractAt(AAVE, provider as Hex, at)<Hex>("getPoolConfigurator");
+  const configurator = await readView(providerAbi.at(provider).getPoolConfigurator(), at);
   const byAsset = Map.groupBy(wishes, ({ asset, place }) => find(asset, place, reserves).asset);
   const plans = await Promise.all(
-    [...byAsset].map(([asset, own]) =>
-      planReserve(own, { pool, configurator: lowerHex(configurator), asset }, at),
-    ),
+    [...byAsset].map(([asset, own]) => planReserve(own, { pool, configurator, asset }, at)),
   );
-  const made = plans.flatMap(({ steps }) =>
-    steps.map(([name, ...args]) => act(configurator, AAVE, name, args)),
-  );
+  const made = plans.flatMap(({ steps }) => steps.map(act));
   const { actions, names } = await conditionsOf(wishes, reserves, pool, condition, at);
   return { actions: [...actions, ...made], names, expected: plans.flatMap(({ expected }) => expected) };
 }
@@ -95,23 +92,20 @@ async function conditionsOf(
   if (asked[0] === undefined) return { actions: [], names: {} };
   if (contract === undefined)
     throw new ReviewError(`${asked[0].place} has a condition: name the ScoreCondition with --condition.`);
-  const [address] = await readOptionalViews([view(conditionAbi, contract, "oracle")], at);
-  if (typeof address !== "string")
+  const address = await readOptionalView(conditionAbi.at(contract).oracle(), at);
+  if (address === null)
     throw new ReviewError(`There is no ScoreCondition at ${contract}: check --condition.`);
-  const oracle = contractAt(oracleAbi, lowerHex(address), at);
-  const [ids, roundLength] = await Promise.all([oracle<Hex[]>("marketIds"), oracle<bigint>("roundLength")]);
-  const markets = await Promise.all(
-    [...ids].map((id) => oracle<{ kind: bigint; target: Hex; subject: Hex }>("marketOf", id)),
-  );
+  const oracle = oracleAbi.at(address);
+  const [ids, roundLength] = await Promise.all([
+    readView(oracle.marketIds(), at),
+    readView(oracle.roundLength(), at),
+  ]);
+  const markets = await Promise.all(ids.map((id) => readView(oracle.marketOf(id), at)));
   const bounds = asked.map(({ asset: written, belowBps, place }) => {
     const { asset, symbol } = find(written, place, reserves);
     const id = ids.find((_, i) => {
       const { kind, target, subject } = markets[i] ?? {};
-      return (
-        Number(kind) === MARKET_KIND.Collateral &&
-        target?.toLowerCase() === pool &&
-        subject?.endsWith(asset.slice(2))
-      );
+      return Number(kind) === MARKET_KIND.Collateral && target === pool && subject?.endsWith(asset.slice(2));
     });
     if (id === undefined)
       throw new ReviewError(
@@ -121,7 +115,7 @@ async function conditionsOf(
     return {
       id,
       symbol,
-      action: act(contract, conditionAbi, "requireScoreBelow", [id, belowBps, 2n * roundLength]),
+      action: act(conditionAbi.at(contract).requireScoreBelow(id, belowBps, 2n * roundLength)),
     };
   });
   return {

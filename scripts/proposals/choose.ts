@@ -1,9 +1,9 @@
 import type { Dao } from "../../committee/governance/dao.ts";
-import { readNumber } from "../../committee/governance/dao.ts";
+
 import { dialectAbi } from "../../committee/governance/dialects.ts";
 import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
-import { readOptionalViews, view } from "../../committee/market/views.ts";
+import { readOptionalView, readOptionalViews } from "../../committee/market/views.ts";
 import { VOTE_STATES } from "../../committee/page/types.ts";
 import { ReviewError } from "./reviewer.ts";
 
@@ -22,7 +22,7 @@ const isOver = (state: unknown): boolean =>
 
 const statesOf = (ids: readonly bigint[], { config, at }: Dao): Promise<readonly unknown[]> =>
   readOptionalViews(
-    ids.map((id) => view(governorAbi, config.governor, "state", [id])),
+    ids.map((id) => governorAbi.at(config.governor).state(id)),
     at,
   );
 
@@ -44,7 +44,7 @@ export async function choose(
       waiting.map((one) => one.id),
       dao,
     ),
-    readNumber(at, dialectAbi, governor, "proposalCount"),
+    readOptionalView(dialectAbi.at(governor).proposalCount(), at),
   ]);
   const chosen = waiting.filter((_, i) => !isOver(states[i]));
   const unfound = await findOthers(count ?? 0n, dao);
@@ -99,7 +99,7 @@ async function findOthers(count: bigint, dao: Dao): Promise<{ id: bigint; state:
     (_, i) => count - BigInt(i),
   );
   const listed = await readOptionalViews(
-    numbers.map((index) => view(dialectAbi, config.governor, "proposalDetailsAt", [index])),
+    numbers.map((index) => dialectAbi.at(config.governor).proposalDetailsAt(index)),
     at,
   );
   const found = new Set(history.proposals.map(({ id }) => id));

@@ -3,12 +3,13 @@ import { join } from "node:path";
 import { computeAddress } from "ethers";
 import type { SigningKey } from "ethers";
 import { bravoAbi } from "../../committee/governance/dialects.ts";
-import { readNumber } from "../../committee/governance/dao.ts";
+
 import type { Dao } from "../../committee/governance/dao.ts";
 import { reasonOf } from "../../committee/governance/proposals/score.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
+import { readOptionalView } from "../../committee/market/views.ts";
 import { RISK_CLASSES } from "../../committee/page/types.ts";
 import { openChain } from "../assess/chain/open.ts";
 import { claimFile } from "../command-line/claim.ts";
@@ -89,11 +90,12 @@ async function proposalFor(draft: Draft, { config: { governor }, at }: Dao): Pro
     calls.map(() => 0),
     calls.map(({ data }) => data),
   ];
-  const isBravo = (await readNumber(at, bravoAbi, governor, "quorumVotes")) !== null;
-  const data = isBravo
-    ? bravoAbi.encodeFunctionData("propose", [targets, values, calls.map(() => ""), datas, draft.description])
-    : governorAbi.encodeFunctionData("propose", [targets, values, datas, draft.description]);
-  return { to: governor, data: data as Hex };
+  const isBravo = (await readOptionalView(bravoAbi.at(governor).quorumVotes(), at)) !== null;
+  const [signatures, description] = [calls.map(() => ""), draft.description ?? ""];
+  const { data } = isBravo
+    ? bravoAbi.at(governor).propose(targets, values, signatures, datas, description)
+    : governorAbi.at(governor).propose(targets, values, datas, description);
+  return { to: governor, data };
 }
 
 interface Written {

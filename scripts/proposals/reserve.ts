@@ -1,34 +1,31 @@
-import { Interface } from "ethers";
 import type { Dao } from "../../committee/governance/dao.ts";
 import { PARAMETERS } from "../../committee/governance/proposals/effects/parameters.ts";
 import { readAround } from "../../committee/governance/simulate.ts";
-import { CONFIGURATION, EMODES, RESERVE_ID } from "../../committee/governance/simulation/markets.ts";
-import { question, wordOf } from "../../committee/governance/simulation/run.ts";
-import type { Question } from "../../committee/governance/simulation/run.ts";
+import { mapView } from "../../committee/lib/calls.ts";
+import type { Call } from "../../committee/lib/calls.ts";
+import {
+  configuratorAbi,
+  decodeConfiguration,
+  EMODES,
+  hasReserve,
+  poolAbi,
+} from "../../committee/pool/aave/abi.ts";
+import type { Configuration } from "../../committee/pool/aave/abi.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../committee/market/chain-reader.ts";
-import { readMany, silence } from "../../committee/market/views.ts";
+import { readOptionalViews, silence } from "../../committee/market/views.ts";
+import type { Question } from "../../committee/pool/probes.ts";
 import { ReviewError } from "./reviewer.ts";
 import type { Draft } from "./reviewer.ts";
 import type { Wish } from "./wishes.ts";
 
-export const AAVE = new Interface([
-  "function ADDRESSES_PROVIDER() view returns (address)",
-  "function getPoolConfigurator() view returns (address)",
-  "function getReservesList() view returns (address[])",
-  "function configureReserveAsCollateral(address asset, uint256 ltv, uint256 threshold, uint256 bonus)",
-  "function setAssetLtvzeroInEMode(address asset, uint8 eMode, bool isZero)",
-  "function setBorrowCap(address asset, uint256 cap)",
-  "function setReserveFactor(address asset, uint256 share)",
-  "function setReserveFreeze(address asset, bool frozen)",
-  "function setReserveLtvzero(address asset, bool isZero)",
-  "function setSupplyCap(address asset, uint256 cap)",
-]);
-const SETTERS = { borrowCap: "setBorrowCap", reserveFactor: "setReserveFactor", supplyCap: "setSupplyCap" };
+const SETTERS = {
+  borrowCap: "setBorrowCap",
+  reserveFactor: "setReserveFactor",
+  supplyCap: "setSupplyCap",
+} as const;
 
 type Place = Readonly<Record<"pool" | "configurator" | "asset", Hex>>;
-/** A function of the configurator and its arguments. */
-type Step = readonly [name: string, ...args: unknown[]];
 
 /** One value that a reserve must have after the calls. */
 export interface Expectation {
@@ -40,12 +37,9 @@ export interface Expectation {
   readonly read: (answers: readonly (Hex | null)[]) => bigint | null;
 }
 
-const questionsOf = ({ pool, configurator, asset }: Place): Question[] => [
-  question(pool, "getConfiguration(address)", asset),
-  question(configurator, "getPendingLtv(address)", asset),
-];
-const closedIn = (pool: Hex, eMode: number): Question =>
-  question(pool, "getEModeCategoryLtvzeroBitmap(uint8)", eMode);
+const questionsOf = ({ pool, configurator, asset }: Place) =>
+  [poolAbi.at(pool).getConfiguration(asset), configuratorAbi.at(configurator).getPendingLtv(asset)] as const;
+const closedIn = (pool: Hex, eMode: number) => poolAbi.at(pool).getEModeCategoryLtvzeroBitmap(eMode);
 
 /**
  * A freeze sets a reserve's LTV to 0, parks the old one, and closes the reserve's eModes to new loans. From Aave v3.6 on an
@@ -53,23 +47,19 @@ const closedIn = (pool: Hex, eMode: number): Question =>
  */
 async function readReserve(place: Place, at: PinnedReader) {
   const { pool, asset } = place;
-  const [packed = null, parked, data, ...bitmaps] = await readMany(
-    [
-      ...questionsOf(place),
-      question(pool, "getReserveData(address)", asset),
-      ...EMODES.map((id) => closedIn(pool, id)),
-    ],
+  const questions = questionsOf(place);
+  const [packed, parked, data, ...bitmaps] = await readOptionalViews(
+    [...questions, poolAbi.at(pool).getReserveData(asset), ...EMODES.map((id) => closedIn(pool, id))],
     at,
   );
-  const id = wordOf(data, RESERVE_ID);
-  if (wordOf(packed) === null || id === null) throw silence(pool, "getConfiguration()");
-  const field = (name: keyof typeof CONFIGURATION): bigint => CONFIGURATION[name](packed) ?? 0n;
-  const isClosed = (bitmap: Hex | null | undefined): boolean => ((wordOf(bitmap) ?? 0n) >> id) % 2n === 1n;
+  if (packed === null || data === null) throw silence(questions[0]);
+  const now = decodeConfiguration(packed);
+  const isClosed = (bitmap: bigint | null | undefined): boolean => hasReserve(bitmap ?? 0n, data.id);
   return {
-    field,
+    now,
     isClosed,
-    isFrozen: field("frozen") === 1n,
-    parked: field("ltv") === 0n ? (wordOf(parked) ?? 0n) : 0n,
+    isFrozen: now.frozen === 1n,
+    parked: now.ltv === 0n ? (parked ?? 0n) : 0n,
     closed: EMODES.filter((_, i) => isClosed(bitmaps[i])),
   };
 }
@@ -109,34 +99,35 @@ export async function planReserve(wishes: readonly Wish[], place: Place, at: Pin
   const wished: Wished = Object.fromEntries(wishes.map((wish) => [wish.parameter, wish]));
   refuseImpossible(wishes, wished, reserve);
   const { asset } = place;
-  const { field, parked, isFrozen, closed } = reserve;
+  const { now, parked, isFrozen, closed } = reserve;
   const { ltv, threshold, bonus, frozen, restored } = wished;
   // Aave sets the three together: those that no line names keep their value, and a parked LTV stays parked.
   const terms = {
-    ltv: ltv?.value ?? field("ltv") + parked,
-    threshold: threshold?.value ?? field("threshold"),
-    bonus: bonus ? 100_00n + bonus.value : field("bonus"),
+    ltv: ltv?.value ?? now.ltv + parked,
+    threshold: threshold?.value ?? now.threshold,
+    bonus: bonus ? 100_00n + bonus.value : now.bonus,
   };
   const line = ltv ?? threshold ?? bonus;
   if (line && terms.ltv > terms.threshold)
     throw new ReviewError(
       `${line.place} leaves the ${ltv || parked === 0n ? "" : "parked "}LTV at ${Number(terms.ltv) / 100} %, above the liquidation threshold of ${Number(terms.threshold) / 100} %: change both.`,
     );
-  const when = (holds: unknown, ...step: Step): Step[] => (holds ? [step] : []);
+  const configurator = configuratorAbi.at(place.configurator);
+  const when = (holds: unknown, call: Call): Call[] => (holds ? [call] : []);
   const staysParked = parked > 0n && !ltv && !restored;
-  const unfreeze = when(frozen?.value === 0n, "setReserveFreeze", asset, false);
-  const steps: Step[] = [
+  const unfreeze = when(frozen?.value === 0n, configurator.setReserveFreeze(asset, false));
+  const steps = [
     ...(staysParked ? [] : unfreeze),
-    ...when(line, "configureReserveAsCollateral", asset, terms.ltv, terms.threshold, terms.bonus),
+    ...when(line, configurator.configureReserveAsCollateral(asset, terms.ltv, terms.threshold, terms.bonus)),
     ...(staysParked ? unfreeze : []),
-    ...when(line && staysParked && !isFrozen, "setReserveLtvzero", asset, true),
-    ...when(!line && restored && parked > 0n, "setReserveLtvzero", asset, false),
-    ...closed.flatMap((eMode) => when(restored, "setAssetLtvzeroInEMode", asset, eMode, false)),
+    ...when(line && staysParked && !isFrozen, configurator.setReserveLtvzero(asset, true)),
+    ...when(!line && restored && parked > 0n, configurator.setReserveLtvzero(asset, false)),
+    ...closed.flatMap((eMode) => when(restored, configurator.setAssetLtvzeroInEMode(asset, eMode, false))),
     ...Object.entries(SETTERS).flatMap(([name, setter]) => {
       const wish = wished[name as keyof typeof SETTERS];
-      return when(wish, setter, asset, wish?.value);
+      return wish ? configurator[setter](asset, wish.value) : [];
     }),
-    ...when(frozen?.value === 1n, "setReserveFreeze", asset, true),
+    ...when(frozen?.value === 1n, configurator.setReserveFreeze(asset, true)),
   ];
   return { steps, expected: expectationsOf(wishes, terms, reserve, place) };
 }
@@ -149,15 +140,20 @@ function expectationsOf(
 ): Expectation[] {
   const questions = questionsOf(place);
   const endsFrozen = isFrozen !== wishes.some(({ parameter }) => parameter === "frozen");
-  const inForce: Expectation["read"] = ([packed = null]) => CONFIGURATION.ltv(packed);
+  const fieldOf =
+    (name: keyof Configuration): Expectation["read"] =>
+    ([answer]) =>
+      mapView(questions[0], (packed) => decodeConfiguration(packed)[name]).decode(answer);
+  const inForce = fieldOf("ltv");
   const inForceOrParked: Expectation["read"] = (answers) =>
-    inForce(answers) || (wordOf(answers[1]) ?? inForce(answers));
+    inForce(answers) || (questions[1].decode(answers[1]) ?? inForce(answers));
   return wishes.flatMap(({ place: line, parameter, value }): Expectation[] => {
     const own = { place: line, questions };
     const ltv = { ...own, what: "ltv", value: terms.ltv, read: endsFrozen ? inForceOrParked : inForce };
     if (parameter === "ltv") return [ltv];
     if (parameter === "restored") {
-      const read: Expectation["read"] = ([bitmap]) => (bitmap == null ? null : BigInt(isClosed(bitmap)));
+      const read: Expectation["read"] = ([answer]) =>
+        mapView(closedIn(place.pool, 0), (bitmap) => BigInt(isClosed(bitmap))).decode(answer);
       return [
         ltv,
         ...closed.map((id) => ({
@@ -169,7 +165,7 @@ function expectationsOf(
         })),
       ];
     }
-    const read: Expectation["read"] = ([packed = null]) => CONFIGURATION[parameter](packed);
+    const read = fieldOf(parameter);
     const asked = { ...own, what: parameter, value: parameter === "bonus" ? terms.bonus : value, read };
     // Pools before v3.1 lose nothing to a freeze, and later ones park it.
     return [asked, { ...ltv, read: inForceOrParked }];

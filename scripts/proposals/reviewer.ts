@@ -18,7 +18,7 @@ import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { MARKET_KIND, marketIdOf } from "../../committee/market/roster.ts";
-import { readOptionalViews, view } from "../../committee/market/views.ts";
+import { readOptionalView } from "../../committee/market/views.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { readConditions, readGovernor, readVote, voteOf } from "../../committee/page/vote.ts";
 import type { Governor } from "../../committee/page/vote.ts";
@@ -127,7 +127,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     await log?.read(await rpc.head(signal), signal);
     const { block, at: pinned } = await chain.pin();
     const at = { ...pinned, reader: rpc };
-    const [name] = await readOptionalViews([view(governorAbi, governor, "name")], at);
+    const name = await readOptionalView(governorAbi.at(governor).name(), at);
     const history = (await log?.read(block, signal)) ?? historyOf([]);
     const config: GovernorConfig = {
       governor,

@@ -4,10 +4,10 @@ import { z } from "zod";
 import type { FunctionCache } from "../../committee/governance/published.ts";
 import type { BookReader } from "../../committee/governance/simulation/loans.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import type { AaveBook } from "../../committee/pool/aave.ts";
+import type { AaveBook } from "../../committee/pool/aave/accounts.ts";
 import { readLoans } from "../assess/chain/loans.ts";
 import type { Chain } from "../assess/chain/open.ts";
-import { findProtocol } from "../assess/chain/protocol.ts";
+import { requirePool } from "../assess/chain/protocol.ts";
 import { say } from "../assess/progress.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { SHORT_CHAIN } from "./events.ts";
@@ -16,18 +16,30 @@ import { SHORT_CHAIN } from "./events.ts";
 export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): BookReader {
   const known = new Map<string, Promise<AaveBook | null>>();
   const read = async (pool: Hex, head: bigint): Promise<AaveBook | null> => {
-    const protocol = await findProtocol(pool, (await chain.pin()).at).catch(() => null);
-    if (protocol?.name !== "aave") return null;
+    const found = await requirePool(pool, (await chain.pin()).at).catch(() => null);
+    if (found?.protocol !== "aave") return null;
     if (!loans && head >= SHORT_CHAIN) {
       say(
         `Add --loans to see what becomes of the loans of ${pool}. The first search for its borrowers can take an hour.`,
       );
       return null;
     }
-    const { book } = await readLoans({ pool, assets: {} }, protocol, chain, {
-      cache,
-      "from-block": undefined,
+    const options = { cache, "from-block": undefined };
+    const otherWays = "name another endpoint, or leave out --loans";
+    const { book } = await readLoans({
+      pool: { pool, assets: {} },
+      found,
+      chain,
+      listed: [],
+      options,
+      otherWays,
     });
+    if (book.disagreeing.includes(pool)) {
+      say(
+        `The loans of ${pool} were not checked, since those that were found do not add up to its debt: ${otherWays}.`,
+      );
+      return null;
+    }
     return book.sources.get(pool) as AaveBook;
   };
   return (pool, { hash, number }) => {

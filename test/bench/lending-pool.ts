@@ -3,8 +3,8 @@ import type { Rpc } from "../../committee/chain/rpc.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { uniformFrom } from "../../committee/lib/random.ts";
 import type { Block } from "../../committee/market/chain-reader.ts";
-import { accountData } from "../../committee/pool/aave.ts";
-import type { AavePool, Account } from "../../committee/pool/aave.ts";
+import { accountData } from "../../committee/pool/aave/accounts.ts";
+import type { AavePool, Account } from "../../committee/pool/aave/accounts.ts";
 
 /** The first reserves are collateral, the others are owed. */
 export const COLLATERALS = 20;

@@ -8,6 +8,7 @@ import { runCommand } from "../../scripts/command-line/run.ts";
 const PARTS = [
   "caps",
   "draws",
+  "endpoints",
   "governance",
   "growth",
   "hooks",
@@ -34,7 +35,7 @@ only what that part costs: ${PARTS.join(", ")}.`,
     rounds: { value: whole(1, 100_000), about: "with the part round or growth: how many are timed" },
     beside: {
       value: FOLDER,
-      about: "with the part round: also time the nodes of this clone, in turn with ours",
+      about: "with the part round or endpoints: also measure this clone",
     },
   },
   words: "[PART]",
@@ -45,7 +46,8 @@ only what that part costs: ${PARTS.join(", ")}.`,
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
     if (markdown !== undefined && part !== "report") throw new UsageError("--markdown needs the part report");
     if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
-    if (beside !== undefined && part !== "round") throw new UsageError("--beside needs the part round");
+    if (beside !== undefined && part !== "round" && part !== "endpoints")
+      throw new UsageError("--beside needs the part round or endpoints");
     if (beside !== undefined && !existsSync(join(beside, "committee/main.ts")))
       throw new UsageError(`--beside needs a clone of Breakwater: ${beside} has no committee/main.ts`);
     if (rounds !== undefined && part !== "round" && part !== "growth")

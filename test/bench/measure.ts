@@ -2,6 +2,7 @@
 // to another.
 import { measureCaps } from "./caps.ts";
 import { measureDraws } from "./draws.ts";
+import { measureEndpoints } from "./endpoints.ts";
 import { measureGovernanceGas } from "./governance.ts";
 import { measureHookGas } from "./hooks.ts";
 import { measureLedgerGas } from "./ledger.ts";
@@ -24,6 +25,7 @@ interface Input {
 const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
   caps: measureCaps,
   draws: measureDraws,
+  endpoints: () => measureEndpoints(beside),
   governance: measureGovernanceGas,
   growth: () => measureGrowth(rounds),
   hooks: measureHookGas,

@@ -6,7 +6,7 @@ import { z } from "zod";
 import { ConfigError, configSchema, loadConfig, parseConfig } from "../../committee/config.ts";
 import { rawConfig } from "../fixtures/committee/aConfig.ts";
 
-const MANUAL = readFileSync(new URL("../../docs/operators.md", import.meta.url), "utf8");
+const MANUAL = readFileSync(new URL("../../docs/node-json.md", import.meta.url), "utf8");
 
 const messageOf = (raw: unknown): string => {
   try {
@@ -38,7 +38,7 @@ describe("Node configuration", () => {
     expect(config.store).to.equal("/etc/breakwater/breakwater-0.sqlite");
   });
 
-  it("describes every key in docs/operators.md", () => {
+  it("describes every key in docs/node-json.md", () => {
     const keys = keysOf(z.toJSONSchema(configSchema, { io: "input", unrepresentable: "any" }));
     const documented = new Set(Array.from(MANUAL.matchAll(/^\| `([^`]+)` +\|/gm), (row) => row[1]));
     expect(keys).to.include.members(["chain.rpcUrls", "transport.peers.publicKey", "timing.stageMs"]);
@@ -111,7 +111,7 @@ describe("Node configuration", () => {
     it(`refuses ${what} in a sentence that names the key`, () => {
       const message = messageOf(rawConfig(overrides));
       expect(message).to.include(sentence);
-      expect(message).to.include("node.json").and.to.include("docs/operators.md");
+      expect(message).to.include("node.json").and.to.include("docs/node-json.md");
     });
   }
 

@@ -8,7 +8,7 @@ import { describeRevert, isOnlyEarly, readScores } from "../../committee/chain/o
 import { createRpc } from "../../committee/chain/rpc.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { readSubmissions } from "../../committee/keeping/accepted.ts";
-import { wordOf } from "../../committee/lib/abi-words.ts";
+import { encodeWord } from "../../committee/lib/abi-words.ts";
 import { multicallAbi, revertsAbi } from "../../committee/lib/abi.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
@@ -21,7 +21,7 @@ const signal = new AbortController().signal;
 const [hash, address] = [HEADER.blockHash, DOMAIN.oracle];
 const pinned = (reader: Rpc) => ({ reader, multicall: address, blockHash: hash, signal });
 const answerOf = (words: number) => {
-  const results = [[true, `0x${wordOf(7).repeat(words)}`]];
+  const results = [[true, `0x${encodeWord(7).repeat(words)}`]];
   return multicallAbi.encodeFunctionResult("aggregate3", [results]);
 };
 

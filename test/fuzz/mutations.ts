@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { wordOf } from "../../committee/lib/abi-words.ts";
+import { encodeWord } from "../../committee/lib/abi-words.ts";
 import { createDice } from "../simulator/dice.ts";
 import type { Dice } from "../simulator/dice.ts";
 
@@ -25,7 +25,7 @@ export async function fuzz<Input>(
 }
 
 const ODD_WORDS = [0n, 1n, 31n, 32n, 64n, 2n ** 31n, 2n ** 53n, 2n ** 64n, 2n ** 255n, 2n ** 256n - 1n].map(
-  wordOf,
+  encodeWord,
 );
 
 const ODD_VALUES: readonly unknown[] = [
@@ -63,7 +63,7 @@ export function mutateBytes(dice: Dice, hex: string, skip = 0): `0x${string}` {
       digits + dice.hex(dice.between(1, 40)).slice(2),
       digits.slice(0, byte) + dice.hex(1).slice(2) + digits.slice(byte + 2),
       digits.slice(0, word) + dice.pick(ODD_WORDS) + digits.slice(word + 64),
-      digits.slice(0, word) + wordOf(32 * dice.between(0, 40)) + digits.slice(word + 64),
+      digits.slice(0, word) + encodeWord(32 * dice.between(0, 40)) + digits.slice(word + 64),
     ]);
   }
   return `0x${digits}`;

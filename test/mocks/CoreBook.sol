@@ -40,7 +40,6 @@ contract CoreBook {
 
     ICorePool private immutable _pool;
     address private immutable _template = address(new DemoAccount());
-    address[] private _borrowers;
 
     constructor(ICorePool pool) {
         _pool = pool;
@@ -54,14 +53,10 @@ contract CoreBook {
         for (uint256 i = 0; i < openings.length; ++i) _open(openings[i]);
     }
 
-    function borrowers() external view returns (address[] memory) {
-        return _borrowers;
-    }
-
     function _open(Opening calldata opening) private {
         DemoAccount account = DemoAccount(Clones.clone(_template));
         account.setDriver(address(this));
-        _borrowers.push(address(account));
+
         if (opening.eMode != 0) account.execute(address(_pool), abi.encodeCall(_pool.setUserEMode, (opening.eMode)));
         for (uint256 i = 0; i < opening.collateral.length; ++i) {
             Amount calldata held = opening.collateral[i];

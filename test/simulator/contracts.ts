@@ -1,9 +1,9 @@
 // RiskOracle.submit and PauseGuardian.emergencyRaise, rule by rule. replay.ts holds them to the real contracts.
 import { guardianAbi, oracleAbi, revertsAbi } from "../../committee/lib/abi.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { selectorOf } from "../../committee/market/views.ts";
-import { orderDigest, RUNGS } from "../../committee/operator/orders/order.ts";
-import type { MemberSignature, Order } from "../../committee/operator/orders/order.ts";
+
+import { orderDigest, RUNGS } from "../../committee/keeping/orders/order.ts";
+import type { MemberSignature, Order } from "../../committee/keeping/orders/order.ts";
 import { countVotes } from "../../committee/quorum/aggregate.ts";
 import { observationDigest } from "../../committee/report/observation.ts";
 import { unpackScores } from "../../committee/report/scores.ts";
@@ -28,7 +28,7 @@ export interface Place {
 /** The state after a transaction, or the name of the error with which it reverts. */
 export type Result = State | string;
 
-const [SUBMIT, RAISE] = [selectorOf(oracleAbi, "submit"), selectorOf(guardianAbi, "emergencyRaise")];
+const [SUBMIT, RAISE] = [oracleAbi.selectorOf("submit"), guardianAbi.selectorOf("emergencyRaise")];
 
 export const isTransaction = (data: string): boolean => data.startsWith(SUBMIT) || data.startsWith(RAISE);
 

@@ -4,8 +4,8 @@ import {
   readOrder,
   reasonHashOf,
   serialiseOrder,
-} from "../../committee/operator/orders/order.ts";
-import type { MemberSignature, Order, SignedOrder } from "../../committee/operator/orders/order.ts";
+} from "../../committee/keeping/orders/order.ts";
+import type { MemberSignature, Order, SignedOrder } from "../../committee/keeping/orders/order.ts";
 import { TRIPWIRES_SUBJECT } from "../../committee/tripwires/keeper.ts";
 import { calldataOf } from "../../committee/tripwires/send.ts";
 import { reportKeyOf } from "./keys.ts";

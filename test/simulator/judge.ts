@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { RUNGS } from "../../committee/operator/orders/order.ts";
+import { RUNGS } from "../../committee/keeping/orders/order.ts";
 import type { Observation, SignedObservation } from "../../committee/report/observation.ts";
 import { unpackScores } from "../../committee/report/scores.ts";
 import type { RoundRecord } from "../../committee/round/round.ts";

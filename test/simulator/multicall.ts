@@ -1,4 +1,4 @@
-import { wordOf } from "../../committee/lib/abi-words.ts";
+import { encodeWord } from "../../committee/lib/abi-words.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 
 export type Word = bigint | number | boolean | string;
@@ -6,7 +6,7 @@ export type Word = bigint | number | boolean | string;
 export const word = (value: Word): string =>
   typeof value === "string"
     ? value.slice(2).padStart(64, "0")
-    : wordOf(typeof value === "boolean" ? Number(value) : value);
+    : encodeWord(typeof value === "boolean" ? Number(value) : value);
 
 /** What Multicall3 answers. Data and answers are without 0x; null is a revert. */
 export function aggregate3(data: string, answerOf: (target: Hex, data: string) => string | null): string {

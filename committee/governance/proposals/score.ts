@@ -165,7 +165,7 @@ export function describeSimulation({ simulation }: Pick<ProposalSnapshot, "simul
   return said;
 }
 
-/** A revert's own words where they are short and plain: whoever wrote the payload wrote them. */
+/** A revert's text, if it is short and plain. It is untrusted: the proposer may have written it. */
 export function reasonOf(data: Hex): string {
   if (data.length < 10) return "without a reason";
   const text = data.startsWith(ERROR_STRING) ? textOf(data) : null;

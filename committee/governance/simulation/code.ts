@@ -4,8 +4,9 @@ import { isRebuild } from "../proposals/effects/called.ts";
 import type { Effect } from "../proposals/effects/called.ts";
 import { toAddress } from "../proposals/effects/observed.ts";
 import type { Change, Simulation } from "../proposals/snapshot.ts";
-import { codeIn, question, wordOf } from "./run.ts";
+import { codeIn, decodeWord } from "./run.ts";
 import type { Run } from "./run.ts";
+import { powersAbi } from "./watch.ts";
 
 const [PUSH1, PUSH20, PUSH32] = [0x60, 0x73, 0x7f];
 
@@ -53,7 +54,7 @@ export async function readRebuilt(
       before && after
         ? [await codeIn(toAddress(before), run.before), await codeIn(toAddress(after), run.after)]
         : [];
-    const governors = await run.before(own.map(({ to }) => question(to ?? target, "governor()")));
+    const governors = await run.before(own.map(({ to }) => powersAbi.at(to ?? target).governor()));
     rebuilt.push({
       target,
       // Only the last of several implementations was seen.
@@ -62,7 +63,7 @@ export async function readRebuilt(
         next != null &&
         withoutImmutables(old) === withoutImmutables(next) &&
         new Set(own.map(({ to }) => to)).size === 1,
-      isGoverned: governors.every((answer) => wordOf(answer) === BigInt(run.executor)),
+      isGoverned: governors.every((answer) => decodeWord(answer) === BigInt(run.executor)),
     });
   }
   return rebuilt;

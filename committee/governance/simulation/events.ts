@@ -6,7 +6,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { ETHER } from "../proposals/effects/called.ts";
 import { toAddress } from "../proposals/effects/observed.ts";
 import type { Change } from "../proposals/snapshot.ts";
-import { GAS, toWord, wordOf } from "./run.ts";
+import { GAS, toWord, decodeWord } from "./run.ts";
 import type { Run, SimulatingReader } from "./run.ts";
 
 interface Log {
@@ -107,7 +107,7 @@ export async function readEvents(
   const changes = done
     .flatMap(({ logs = [] }) => logs)
     .flatMap(({ address, topics: [topic = "0x", ...indexed], data }) => {
-      const rest = [0, 1, 2].flatMap((index) => wordOf(data, index) ?? []);
+      const rest = [0, 1, 2].flatMap((index) => decodeWord(data, index) ?? []);
       const told = READERS.get(lowerHex(topic))?.([...indexed.map(BigInt), ...rest], accounts);
       return told ? { target: lowerHex(address) === ETHER_LOG ? ETHER : lowerHex(address), ...told } : [];
     });

@@ -1,18 +1,20 @@
+import { NOBODY } from "../../chain/logs.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block } from "../../market/chain-reader.ts";
-import { accountData, collateralValue, isDue } from "../../pool/aave.ts";
-import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave.ts";
+import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
+import { accountData, collateralValue, isDue } from "../../pool/aave/accounts.ts";
+import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave/accounts.ts";
 import type { PoolReader } from "../../pool/pools.ts";
-import { toAddress } from "../proposals/effects/observed.ts";
+import { answersOf, withMuchGas } from "../../pool/probes.ts";
+import type { Ask } from "../../pool/probes.ts";
 import type { Simulation } from "../proposals/snapshot.ts";
-import { NoSimulation, openRun, question, wordOf } from "./run.ts";
+import { NoSimulation, openRun } from "./run.ts";
 import type { Payload, Run } from "./run.ts";
 
 export type LoansEffect = NonNullable<Simulation["loans"]>[number];
 
 const DOLLAR = 1e8;
-const PRICE_GAS = 1_000_000;
 
 /** A pool whose reserves and modes say how much may be lent against them, too. */
 interface Rules extends AavePool {
@@ -93,43 +95,40 @@ export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise
   };
 }
 
-async function readRules(pool: Hex, { pool: rules }: AaveBook, ask: Run["before"]): Promise<Rules | null> {
-  const addressAt = async (target: Hex, name: string) =>
-    toAddress(wordOf((await ask([question(target, name)]))[0]) ?? 0n);
-  const oracle = await addressAt(await addressAt(pool, "ADDRESSES_PROVIDER()"), "getPriceOracle()");
-  const ofAssets = await ask(
+async function readRules(address: Hex, { pool: rules }: AaveBook, ask: Ask): Promise<Rules | null> {
+  const [pool, ids] = [poolAbi.at(address), [...rules.eModes.keys()]];
+  const [provider] = await answersOf([pool.ADDRESSES_PROVIDER()], ask);
+  const [oracle] = await answersOf([providerAbi.at(provider ?? NOBODY).getPriceOracle()], ask);
+  const prices = priceOracleAbi.at(oracle ?? NOBODY);
+  const ofAssets = await answersOf(
     rules.reserves.flatMap(({ asset }) => [
-      question(pool, "getConfiguration(address)", asset),
-      { ...question(oracle, "getAssetPrice(address)", asset), gas: PRICE_GAS },
+      pool.getConfiguration(asset),
+      withMuchGas(prices.getAssetPrice(asset)),
     ]),
+    ask,
   );
-  const parts = ["CollateralConfig", "CollateralBitmap", "LtvzeroBitmap"];
-  const ofModes = await ask(
-    [...rules.eModes.keys()].flatMap((id) =>
-      parts.map((part) => question(pool, `getEModeCategory${part}(uint8)`, id)),
-    ),
+  const terms = await answersOf(
+    ids.map((id) => pool.getEModeCategoryCollateralConfig(id)),
+    ask,
+  );
+  const bitmaps = await answersOf(
+    ids.flatMap((id) => [pool.getEModeCategoryCollateralBitmap(id), pool.getEModeCategoryLtvzeroBitmap(id)]),
+    ask,
   );
   // A reserve that had no price has none to lose, and pools before v3.6 lack the last bitmap.
   const isUnread =
     rules.reserves.some(
       ({ price }, i) => price > 0n && (ofAssets[2 * i] == null || ofAssets[2 * i + 1] == null),
-    ) || ofModes.some((answer, i) => answer === null && i % 3 < 2);
+    ) || ids.some((_, i) => terms[i] == null || bitmaps[2 * i] == null);
   if (isUnread) return null;
   const reserves = rules.reserves.map((reserve, i) => {
-    const [packed, price] = [wordOf(ofAssets[2 * i]) ?? 0n, wordOf(ofAssets[2 * i + 1]) ?? 0n];
-    return {
-      ...reserve,
-      price,
-      ltvBps: BigInt.asUintN(16, packed),
-      thresholdBps: BigInt.asUintN(16, packed >> 16n),
-    };
+    const { ltv, threshold } = decodeConfiguration(ofAssets[2 * i] ?? 0n);
+    return { ...reserve, price: ofAssets[2 * i + 1] ?? 0n, ltvBps: ltv, thresholdBps: threshold };
   });
   const eModes = [...rules.eModes].map(([id, mode], i) => {
-    const read = (part: number, index = 0): bigint => wordOf(ofModes[3 * i + part], index) ?? 0n;
-    return [
-      id,
-      { ...mode, ltvBps: read(0), thresholdBps: read(0, 1), collateral: read(1), ltvZero: read(2) },
-    ] as const;
+    const { ltv: ltvBps = 0n, threshold: thresholdBps = 0n } = terms[i] ?? {};
+    const [collateral, ltvZero] = [bitmaps[2 * i] ?? 0n, bitmaps[2 * i + 1] ?? 0n];
+    return [id, { ...mode, ltvBps, thresholdBps, collateral, ltvZero }] as const;
   });
   return { reserves, eModes: new Map(eModes) };
 }

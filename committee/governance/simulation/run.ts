@@ -2,10 +2,13 @@ import { id as hashOfText } from "ethers";
 import { ChainError } from "../../chain/errors.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
-import { simulatorAbi } from "../../lib/abi.ts";
+import { conditionAbi, simulatorAbi } from "../../lib/abi.ts";
 import { PAYLOAD_SIMULATOR_CODE } from "../../lib/bytecode.ts";
+import type { View } from "../../lib/calls.ts";
 import { BreakwaterError, messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
+
+import type { Ask, Question } from "../../pool/probes.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
 import type { ProposalAction } from "../proposals/snapshot.ts";
 import { sum } from "../proposals/tally.ts";
@@ -33,32 +36,19 @@ export type SimulatingReader = Pick<PinnedRpc, "reader" | "blockHash" | "signal"
 /** The endpoint does not simulate, or not in time. After any other failure it is asked again. */
 export class NoSimulation extends BreakwaterError<"REFUSED" | "TOO_LONG"> {}
 
-export interface Question {
-  readonly target: Hex;
-  readonly data: Hex;
-  readonly gas?: number;
-}
-
 /** Several times what a rebasing token behind a proxy needs. */
 const QUESTION_GAS = 200_000;
 
 export const toWord = (value: string | number | bigint): string =>
   (typeof value === "string" ? value.slice(2) : value.toString(16)).padStart(64, "0");
 
-const selectors = new Map<string, string>();
-
-/** A function whose arguments take a word each. */
-export function question(target: Hex, signature: string, ...args: (string | number | bigint)[]): Question {
-  const selector = selectors.get(signature) ?? hashOfText(signature).slice(0, 10);
-  selectors.set(signature, selector);
-  return { target, data: `${selector}${args.map(toWord).join("")}` as Hex };
-}
-
 const READ_SLOT = hashOfText("breakwater.simulation.slot");
 
 /** A storage slot of one of a run's `proxies`. */
-export const slotOf = (target: Hex, slot: string): Question => ({
+export const slotOf = (target: Hex, slot: string): View<bigint> => ({
   target,
+  name: "slot",
+  decode: (answer) => decodeWord(answer as Hex | null),
   data: `${READ_SLOT}${toWord(slot)}` as Hex,
 });
 
@@ -79,12 +69,12 @@ const CODE_CHUNK = 4_096;
 const CODE_READER_CODE: Hex = "0x61100060203560206000353c6000353b6000526110206000f3";
 
 /** The code at an address on one side of a run; null if it was not read. */
-export async function codeIn(address: Hex, ask: Run["before"]): Promise<Hex | null> {
+export async function codeIn(address: Hex, ask: Ask): Promise<Hex | null> {
   const chunk = (i: number): Question => ({
     target: CODE_READER,
     data: `0x${toWord(address)}${toWord(i * CODE_CHUNK)}`,
   });
-  const size = wordOf((await ask([chunk(0)]))[0]);
+  const size = decodeWord((await ask([chunk(0)]))[0]);
   if (size === null) return null;
   const chunks = await ask(Array.from({ length: Math.ceil(Number(size) / CODE_CHUNK) }, (_, i) => chunk(i)));
   if (chunks.includes(null)) return null;
@@ -105,10 +95,9 @@ export interface Run {
   readonly skipped: readonly number[];
   readonly unmet: readonly number[];
   readonly reverts: { readonly action: number; readonly reason: Hex } | null;
-  /** Null for a question that reverts or gets no answer. */
-  readonly before: (questions: readonly Question[]) => Promise<readonly (Hex | null)[]>;
+  readonly before: Ask;
   /** The same; only if nothing reverts. */
-  readonly after: Run["before"];
+  readonly after: Ask;
 }
 
 interface Call {
@@ -118,7 +107,7 @@ interface Call {
   readonly data: Hex;
 }
 
-const CONDITION = question(CALLER, "requireScoreBelow(bytes32,uint16,uint32)").data;
+const CONDITION = conditionAbi.selectorOf("requireScoreBelow");
 /** Each costs a run of its own. */
 const MOST_UNMET = 8;
 
@@ -236,7 +225,7 @@ async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingRe
     ({ target, data, gas = QUESTION_GAS }) =>
       `${target.slice(2)}${digits(gas, 4)}${digits(data.length / 2 - 1, 2)}${data.slice(2)}`,
   );
-  const data = simulatorAbi.encodeFunctionData("ask", [asked.calls, `0x${packed.join("")}`]);
+  const { data, decode } = simulatorAbi.at(asked.executor).ask(asked.calls, `0x${packed.join("")}`);
   const call = { from: CALLER, to: asked.executor, data, gas: quantity(asked.gas), gasPrice: "0x0" };
   const answer = await reader
     .send("eth_call", [call, { blockHash }, asked.overrides], signal)
@@ -245,15 +234,10 @@ async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingRe
       if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
       throw new NoSimulation(error.code === "RPC_TIMEOUT" ? "TOO_LONG" : "REFUSED", messageOf(error));
     });
-  try {
-    const [returned, reason, answers] = simulatorAbi.decodeFunctionResult(
-      "ask",
-      answer as Hex,
-    ) as unknown as [bigint, Hex, Hex];
-    return { returned: Number(returned), reason, answers: unpack(answers) };
-  } catch {
-    throw new NoSimulation("REFUSED", "it answers as if there were no override");
-  }
+  const result = decode(answer as Hex);
+  if (result === null) throw new NoSimulation("REFUSED", "it answers as if there were no override");
+  const [returned, reason, answers] = result;
+  return { returned: Number(returned), reason, answers: unpack(answers) };
 }
 
 function unpack(packed: Hex): (Hex | null)[] {
@@ -267,7 +251,7 @@ function unpack(packed: Hex): (Hex | null)[] {
 }
 
 /** One word of an answer; null if there is none. */
-export const wordOf = (answer: Hex | null | undefined, index = 0): bigint | null =>
+export const decodeWord = (answer: Hex | null | undefined, index = 0): bigint | null =>
   answer == null || answer.length < 2 + 64 * (index + 1)
     ? null
     : BigInt(`0x${answer.slice(2 + 64 * index, 2 + 64 * (index + 1))}`);

@@ -1,32 +1,56 @@
+import { ZeroHash } from "ethers";
+import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import { itself, probe } from "../../pool/probes.ts";
+import type { Field, Probe, Question } from "../../pool/probes.ts";
 import { ROLES } from "../proposals/decode/functions.ts";
 import { ETHER } from "../proposals/effects/called.ts";
 import { keyOf } from "../proposals/effects/observed.ts";
 import type { Change, Simulation } from "../proposals/snapshot.ts";
-import { probe, word } from "./markets.ts";
-import type { Field, Probe } from "./markets.ts";
-import { question, slotOf, toWord, wordOf } from "./run.ts";
-import type { Question, Run } from "./run.ts";
+import { slotOf, toWord, decodeWord } from "./run.ts";
+import type { Run } from "./run.ts";
 
-/** Getters that contracts have for who rules them and how. */
+/** Getters that contracts have for who rules them and how. Any word counts as an answer, since any contract may have these names. */
+export const powersAbi = new Abi([
+  "function owner() view returns (uint256)",
+  "function pendingOwner() view returns (uint256)",
+  "function admin() view returns (uint256)",
+  "function pendingAdmin() view returns (uint256)",
+  "function guardian() view returns (uint256)",
+  "function pauseGuardian() view returns (uint256)",
+  "function governor() view returns (uint256)",
+  "function minter() view returns (uint256)",
+  "function riskOracle() view returns (uint256)",
+  "function implementation() view returns (uint256)",
+  "function comptrollerImplementation() view returns (uint256)",
+  "function oracle() view returns (uint256)",
+  "function getMinDelay() view returns (uint256)",
+  "function delay() view returns (uint256)",
+  "function votingDelay() view returns (uint256)",
+  "function votingPeriod() view returns (uint256)",
+  "function proposalThreshold() view returns (uint256)",
+  "function hasRole(bytes32 role, address holder) view returns (uint256)",
+]);
+
 const GETTERS = {
-  "owner()": "owner",
-  "pendingOwner()": "pending owner",
-  "admin()": "admin",
-  "pendingAdmin()": "pending admin",
-  "guardian()": "guardian",
-  "pauseGuardian()": "guardian",
-  "governor()": "governor",
-  "minter()": "minter",
-  "riskOracle()": "source of scores",
-  "implementation()": "implementation",
-  "comptrollerImplementation()": "implementation",
-  "oracle()": "price oracle",
-  "getMinDelay()": "delay",
-  "delay()": "delay",
-  "votingDelay()": "votingDelay",
-  "votingPeriod()": "votingPeriod",
-  "proposalThreshold()": "proposalThreshold",
+  owner: "owner",
+  pendingOwner: "pending owner",
+  admin: "admin",
+  pendingAdmin: "pending admin",
+  guardian: "guardian",
+  pauseGuardian: "guardian",
+  governor: "governor",
+  minter: "minter",
+  riskOracle: "source of scores",
+  implementation: "implementation",
+  comptrollerImplementation: "implementation",
+  oracle: "price oracle",
+  getMinDelay: "delay",
+  delay: "delay",
+  votingDelay: "votingDelay",
+  votingPeriod: "votingPeriod",
+  proposalThreshold: "proposalThreshold",
 };
 
 /** ERC-1967. A proxy has the first in its code. */
@@ -37,10 +61,10 @@ export const SLOTS = {
 
 export const powersOf = (contract: Hex, isProxy: boolean): Probe[] => [
   ...Object.entries(GETTERS).map(([name, what]) =>
-    probe(question(contract, name), contract, null, { [what]: word() }),
+    probe(powersAbi.at(contract)[name as keyof typeof GETTERS](), contract, null, { [what]: itself }),
   ),
   ...Object.entries(isProxy ? SLOTS : {}).map(([what, slot]) =>
-    probe(slotOf(contract, slot), contract, null, { [what]: word() }),
+    probe(slotOf(contract, slot), contract, null, { [what]: itself }),
   ),
 ];
 
@@ -64,9 +88,7 @@ export async function readChanges(
 }
 
 export const balanceOf = (token: Hex, holder: Hex): Question =>
-  token === ETHER
-    ? { target: ETHER, data: `0x${toWord(holder)}` }
-    : question(token, "balanceOf(address)", holder);
+  token === ETHER ? { target: ETHER, data: `0x${toWord(holder)}` } : tokenAbi.at(token).balanceOf(holder);
 
 /** The holders' balances that change, and the tokens that they hold. */
 export async function readBalances(
@@ -78,7 +100,7 @@ export async function readBalances(
   const questions = pairs.map(([token, holder]) => balanceOf(token, holder));
   const [old, next] = [await run.before(questions), await run.after(questions)];
   const all = pairs.flatMap(([token, holder], i) => {
-    const [read, after] = [wordOf(old[i]), wordOf(next[i])];
+    const [read, after] = [decodeWord(old[i]), decodeWord(next[i])];
     const brought = token === ETHER && holder === run.executor ? run.brought : 0n;
     return read === null ? [] : { token, holder, before: read - brought, after };
   });
@@ -97,20 +119,19 @@ export async function readGrants(
   gainers: readonly Hex[],
   run: Run,
 ): Promise<Change[]> {
-  const hasRole = (contract: Hex, role: string, holder: Hex) =>
-    question(contract, "hasRole(bytes32,address)", role, holder);
-  const answers = await run.before(contracts.map((one) => hasRole(one, "0x00", ETHER)));
+  const hasRole = (contract: Hex, role: string, holder: Hex) => powersAbi.at(contract).hasRole(role, holder);
+  const answers = await run.before(contracts.map((one) => hasRole(one, ZeroHash, ETHER)));
   const roles = contracts
     .filter((_, i) => answers[i] != null)
     .flatMap((contract) =>
       [...ROLES.keys()].flatMap((role) =>
-        gainers.map((to) => probe(hasRole(contract, role, to), contract, `${role} ${to}`, { role: word() })),
+        gainers.map((to) => probe(hasRole(contract, role, to), contract, `${role} ${to}`, { role: itself })),
       ),
     );
   const allowances = held.flatMap(([token, holder]) =>
     gainers.map((to) =>
-      probe(question(token, "allowance(address,address)", holder, to), token, `${holder} ${to}`, {
-        allowance: word(),
+      probe(tokenAbi.at(token).allowance(holder, to), token, `${holder} ${to}`, {
+        allowance: itself,
       }),
     ),
   );
@@ -118,7 +139,7 @@ export async function readGrants(
   const all = [...roles, ...allowances];
   const next = await run.after(all);
   const changes = await readChanges(
-    all.filter((_, i) => wordOf(next[i])),
+    all.filter((_, i) => decodeWord(next[i])),
     () => false,
     run,
   );

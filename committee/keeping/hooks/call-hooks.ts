@@ -6,7 +6,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { actionOf } from "./actions.ts";
 import type { HookAction } from "./actions.ts";
-import { ACTS, actsDue, capActsDue, cappedAssets, contractOf } from "./due.ts";
+import { ACTS, actsDue, callOf, capActsDue, cappedAssets, contractOf } from "./due.ts";
 import type { Act, DueAct, HookDeps } from "./due.ts";
 
 /** An act that stays undone, and why. */
@@ -101,10 +101,9 @@ const MOST_EXECUTION_GAS = 1n << 24n;
 
 /** Halves the batch until the call goes through; `refusal` says why the contract takes it not even for one market. */
 async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contracts, signal }: HookDeps) {
-  const { abi, target } = contractOf(act, contracts);
   for (let count = Math.min(all.length, MOST_MARKETS); ; count = Math.ceil(count / 2)) {
     const marketIds = all.slice(0, count);
-    const data = abi.encodeFunctionData(act, [marketIds]) as Hex;
+    const { target, data } = callOf(act, marketIds, contracts);
     const usual = GUARD_GAS + MARKET_GAS * BigInt(count);
     let refusal = "";
     for (const gas of usual < maxGas && maxGas <= MOST_EXECUTION_GAS ? [usual, maxGas] : [maxGas]) {

@@ -1,4 +1,7 @@
-import type { Result } from "ethers";
+import type { capsAbi } from "../../lib/abi.ts";
+import type { Said } from "../../lib/calls.ts";
+
+type Caps = ReturnType<typeof capsAbi.at>;
 
 /** ITrailingCaps.Outlook, with the `refillBps` of its rule. */
 export type CapSight = Readonly<
@@ -6,14 +9,15 @@ export type CapSight = Readonly<
 >;
 
 /** What `preview` and `policyOf` of TrailingCaps say of an asset's two caps; null where one of them reverts. */
-export function capSights([preview, policy]: readonly (Result | null)[]): readonly CapSight[] | null {
-  if (!preview || !policy) return null;
-  const [outlooks] = preview as unknown as [readonly Result[]];
-  const [{ supply, borrow }] = policy as unknown as [Record<"supply" | "borrow", { refillBps: bigint }>];
-  return outlooks.map((outlook, index) => ({
-    ...(outlook.toObject() as CapSight),
-    refillBps: (index === 0 ? supply : borrow).refillBps,
-  }));
+export function capSights(
+  outlooks: Said<Caps["preview"]>,
+  policy: Said<Caps["policyOf"]>,
+): readonly CapSight[] | null {
+  if (!outlooks || !policy) return null;
+  return outlooks.map(({ cap, next, used, room, limit, reason }, index) => {
+    const { refillBps } = index === 0 ? policy.supply : policy.borrow;
+    return { cap, next, used, room, limit, reason, refillBps };
+  });
 }
 
 /** ITrailingCaps.Reason. */

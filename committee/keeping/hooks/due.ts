@@ -1,11 +1,12 @@
-import type { Result } from "ethers";
 import type { GasWallet, ReceiptDeps } from "../../chain/gas-wallet.ts";
 import { readAllLogs } from "../../chain/logs.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { capsAbi, guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
+import type { Call, Said, View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { decodeResults, encodeAggregate3 } from "../../market/views.ts";
+import { answerIn, decodeResults, encodeAggregate3 } from "../../market/views.ts";
+import type { Answers } from "../../market/views.ts";
 import { capSights, isWorthACall } from "./caps.ts";
 import type { Subject } from "./actions.ts";
 
@@ -28,6 +29,13 @@ export interface HookContracts {
   readonly caps?: Hex | null;
   readonly oracle: Hex;
   readonly multicall: Hex;
+}
+
+/** The call of an act for some markets. */
+export function callOf(act: Act, marketIds: readonly Hex[], contracts: HookContracts): Call {
+  const { target } = contractOf(act, contracts);
+  if (act === "trigger") return guardianAbi.at(target).trigger(marketIds);
+  return act === "update" ? capsAbi.at(target).update(marketIds) : stewardAbi.at(target)[act](marketIds);
 }
 
 /** Whom an act is asked of. */
@@ -74,15 +82,20 @@ export interface DueAct {
 export async function cappedAssets({ rpc, contracts, signal }: LookDeps): Promise<readonly Hex[]> {
   const { caps = null } = contracts;
   if (caps === null) return [];
-  const answer = await rpc.callPending({ to: caps, data: capsAbi.encodeFunctionData("marketIds") }, signal);
-  const [ids] = capsAbi.decodeFunctionResult("marketIds", answer);
-  return [...(ids as readonly Hex[])];
+  const listing = capsAbi.at(caps).marketIds();
+  return answerIn(listing, await rpc.callPending({ to: caps, data: listing.data }, signal));
 }
 
 /** What `update` would do for one of them now, where that is worth a transaction. */
 export async function capActsDue(marketId: Hex, deps: LookDeps): Promise<readonly DueAct[]> {
-  const { before, after } = await rehearse("update", marketId, ["preview", "policyOf"], deps);
-  const [standing, then] = [capSights(before), capSights(after)];
+  const caps = capsAbi.at(contractOf("update", deps.contracts).target);
+  const { before, after } = await rehearse(
+    "update",
+    marketId,
+    [caps.preview(marketId), caps.policyOf(marketId)],
+    deps,
+  );
+  const [standing, then] = [capSights(...before), capSights(...after)];
   const due = (refusal: string | null) => [{ act: "update" as const, marketId, refusal }];
   if (standing === null || then === null) return due(UNREADABLE);
   if (!standing.some(isWorthACall)) return [];
@@ -132,7 +145,12 @@ const PROMISES: Readonly<Record<Exclude<Act, "trigger" | "update">, (sight: Stew
  */
 async function stewardActsDue(marketId: Hex, deps: LookDeps): Promise<readonly Due[]> {
   // `baselinesOf` changes where somebody else wrote a value. Stewards of earlier releases lack it: it reverts both times.
-  const views = ["preview", "stateOf", "baselinesOf"];
+  const steward = stewardAbi.at(contractOf("tighten", deps.contracts).target);
+  const views = [
+    steward.preview(marketId),
+    steward.stateOf(marketId),
+    steward.baselinesOf(marketId),
+  ] as const;
   const tightening = await rehearse("tighten", marketId, views, deps);
   const [before, then] = [stewardSight(tightening.before), stewardSight(tightening.after)];
   if (tightening.before[1] === null) return []; // It has no policy for this market.
@@ -154,22 +172,29 @@ async function stewardActsDue(marketId: Hex, deps: LookDeps): Promise<readonly D
   return due;
 }
 
+type Steward = ReturnType<typeof stewardAbi.at>;
+type Guardian = ReturnType<typeof guardianAbi.at>;
+
 /** What the steward's views say of one market. */
-function stewardSight([preview, state]: readonly (Result | null)[]) {
+function stewardSight([preview, state]: readonly [
+  Said<Steward["preview"]>,
+  Said<Steward["stateOf"]>,
+  unknown,
+]) {
   if (!preview || !state) return null;
-  type Outlook = Readonly<Record<"move" | "reason", bigint>>;
-  const [outlooks, closing, opening] = preview as unknown as [readonly Outlook[], bigint, bigint];
+  const [outlooks, closing, opening] = preview;
   /** Rounds in a row above the band that the slow parameters follow; from when a queued opening may be executed, or 0. */
-  const [{ row, eModesOpenAt }] = state as unknown as [Readonly<Record<"row" | "eModesOpenAt", bigint>>];
+  const { row, eModesOpenAt } = state;
   return { outlooks, closing, opening, row, eModesOpenAt };
 }
 
 /** Whether the steward was asked about a market since the block that its score speaks of: each call leaves an event. */
 async function isLookedAt(marketId: Hex, { rpc, contracts, signal }: LookDeps): Promise<boolean> {
-  const data = oracleAbi.encodeFunctionData("score", [marketId]);
-  const answer = await rpc.callPending({ to: contracts.oracle, data }, signal);
-  const [score] = oracleAbi.decodeFunctionResult("score", answer);
-  const { blockNumber } = score as { readonly blockNumber: bigint };
+  const score = oracleAbi.at(contracts.oracle).score(marketId);
+  const [{ blockNumber }] = answerIn(
+    score,
+    await rpc.callPending({ to: score.target, data: score.data }, signal),
+  );
   const query = { address: contractOf("tighten", contracts).target, topics: [null, marketId] };
   const newest = BigInt((await rpc.send("eth_blockNumber", [], signal)) as string);
   return (await readAllLogs(rpc, query, blockNumber, newest, signal)).length > 0;
@@ -193,7 +218,10 @@ const HELD = new Map<bigint, string>([
  * or keep the authority that ends when no round is counted for long.
  */
 async function guardianActsDue(marketId: Hex, deps: LookDeps): Promise<readonly Due[]> {
-  const views = ["preview", "stateOf", "authorityUntil", "policyOf"];
+  const { preview, stateOf, authorityUntil, policyOf } = guardianAbi.at(
+    contractOf("trigger", deps.contracts).target,
+  );
+  const views = [preview(marketId), stateOf(marketId), authorityUntil(marketId), policyOf(marketId)] as const;
   const rehearsal = await rehearse("trigger", marketId, views, deps);
   const [before, after] = [guardianSight(rehearsal.before), guardianSight(rehearsal.after)];
   if (before === null || after === null) return [["trigger", UNREADABLE]];
@@ -211,13 +239,15 @@ async function guardianActsDue(marketId: Hex, deps: LookDeps): Promise<readonly 
 }
 
 /** What the guardian's views say of one market. */
-function guardianSight([preview, state, authority, policy]: readonly (Result | null)[]) {
-  if (!preview || !state || !authority || !policy) return null;
-  const [current, , reason] = preview as unknown as [bigint, bigint, bigint];
-  const { lastRound, spent } = state as unknown as { lastRound: bigint; spent: readonly boolean[] };
-  const [{ silence }] = policy as unknown as [{ silence: bigint }];
-  const [authorityUntil] = authority as unknown as [bigint];
-  return { current, reason, lastRound, silence, authorityUntil, spent: [...spent].join() };
+function guardianSight([preview, state, authorityUntil, policy]: readonly [
+  Said<Guardian["preview"]>,
+  Said<Guardian["stateOf"]>,
+  bigint | null,
+  Said<Guardian["policyOf"]>,
+]) {
+  if (!preview || !state || authorityUntil === null || !policy) return null;
+  const [[current, , reason], { lastRound, spent }, { silence }] = [preview, state, policy];
+  return { current, reason, lastRound, silence, authorityUntil, spent: spent.join() };
 }
 
 /**
@@ -231,24 +261,19 @@ const GAS = 1n << 24n;
  * previews alone show neither that a round must be counted nor that the protocol will refuse. Resolves with what the
  * contract says before the call and behind it, by view, null for one that reverts; and whether any of it changes.
  */
-async function rehearse(
+async function rehearse<Views extends readonly View[] | []>(
   act: Act,
   marketId: Hex,
-  views: readonly string[],
+  views: Views,
   { rpc, contracts, signal }: LookDeps,
 ) {
   const { multicall } = contracts;
-  const { abi, target } = contractOf(act, contracts);
-  const looks = views.map((name) => ({ target, data: abi.encodeFunctionData(name, [marketId]) as Hex }));
-  const call = { target, data: abi.encodeFunctionData(act, [[marketId]]) as Hex };
-  const data = encodeAggregate3([...looks, call, ...looks]);
+  const data = encodeAggregate3([...views, callOf(act, [marketId], contracts), ...views]);
   const answer = await rpc.callPending({ to: multicall, data, gas: quantity(GAS) }, signal);
   const results = decodeResults(answer, 2 * views.length + 1, { multicall, blockHash: "0x" });
   const [before, after] = [results.slice(0, views.length), results.slice(views.length + 1)];
   const decode = (said: typeof results) =>
-    said.map(({ ok, data: words }, index) =>
-      ok && words !== "0x" ? abi.decodeFunctionResult(views[index] ?? "", words) : null,
-    );
+    said.map(({ ok, data: words }, index) => (ok ? views[index]?.decode(words) : null)) as Answers<Views>;
   const changes = before.some(({ data: words }, index) => words !== after[index]?.data);
   const standing = decode(before);
   return { before: standing, after: changes ? decode(after) : standing, changes };

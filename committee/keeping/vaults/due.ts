@@ -1,14 +1,13 @@
-import { Interface } from "ethers";
 import { ChainError } from "../../chain/errors.ts";
 import { NOBODY } from "../../chain/logs.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { guardianAbi, vaultAdapterAbi } from "../../lib/abi.ts";
-import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../market/chain-reader.ts";
-import { contractAt, readEach, readOptionalViews, view } from "../../market/views.ts";
-import { readRaises } from "../../pool/vault-raises.ts";
+import { readEach, readOptionalView, readOptionalViews, readView } from "../../market/views.ts";
+import { vaultAbi } from "../../pool/morpho/abi.ts";
+import { readRaises } from "../../pool/morpho/raises.ts";
 
 /** A collateral of a Morpho vault that the guardian may freeze. */
 export interface Guarded {
@@ -40,7 +39,6 @@ export interface Due {
 type Reader = PinnedReader & { readonly reader: Rpc };
 type Withdrawal = Readonly<Record<"withdrawn" | "left" | "borrowable" | "failures", bigint>>;
 
-const VAULT_ABI = new Interface(["function totalAssets() view returns (uint256)"]);
 /** The next is tried where a place fails with the first: a MetaMorpho vault of many markets takes millions. */
 const WITHDRAW_GAS = [3_000_000n, 7_000_000n, 15_000_000n];
 /** Rung.Freeze. */
@@ -51,21 +49,15 @@ const SMALL_PART = 10_000n;
 
 /** Those of the guardian's policies whose adapter is a vault's. */
 export async function readGuarded(guardian: Hex, ids: readonly Hex[], at: PinnedReader): Promise<Guarded[]> {
-  type Policy = Readonly<Record<"adapter" | "target" | "asset", string>>;
   const read = async (id: Hex) => {
-    const policy = await contractAt(guardianAbi, guardian, at)<Policy>("policyOf", id);
-    const [adapter, vault, asset] = [
-      lowerHex(policy.adapter),
-      lowerHex(policy.target),
-      lowerHex(policy.asset),
-    ];
+    const { adapter, target: vault, asset } = await readView(guardianAbi.at(guardian).policyOf(id), at);
     if (adapter === NOBODY) return [];
-    const ask = (name: string, ...args: unknown[]) => view(vaultAdapterAbi, adapter, name, args);
+    const ask = vaultAdapterAbi.at(adapter);
     const [own, gas, lowered] = await readOptionalViews(
-      [ask("vault"), ask("WITHDRAW_GAS"), ask("loweredAt", id)],
+      [ask.vault(), ask.WITHDRAW_GAS(), ask.loweredAt(id)],
       at,
     );
-    if (typeof own !== "string" || lowerHex(own) !== vault) return [];
+    if (own !== vault) return [];
     return { adapter, vault, asset, canWithdraw: gas !== null, hasRaises: lowered !== null };
   };
   const all = (await Promise.all(ids.map(read))).flat();
@@ -77,7 +69,7 @@ export async function isFrozen(
   { adapter, vault, asset }: Guarded,
   at: PinnedReader,
 ): Promise<boolean | null> {
-  const [rung] = await readOptionalViews([view(vaultAdapterAbi, adapter, "rungOf", [vault, asset])], at);
+  const rung = await readOptionalView(vaultAdapterAbi.at(adapter).rungOf(vault, asset), at);
   return rung === null ? null : Number(rung) >= FREEZE;
 }
 
@@ -100,15 +92,12 @@ export async function withdrawalDue(
   const BY_HAND = "an allocator must take the money out";
   if (!canWithdraw)
     return { calls: [], problems: [trouble(`its adapter is too old to withdraw: ${BY_HAND}`)] };
-  const data = vaultAdapterAbi.encodeFunctionData("withdrawIdle", [vault, asset]) as Hex;
+  const { data, decode } = vaultAdapterAbi.at(adapter).withdrawIdle(vault, asset);
   let best: (Withdrawal & { readonly gas: bigint }) | undefined;
   for (const gas of WITHDRAW_GAS) {
-    const answer = await rehearse({ adapter, data, gas }, at);
+    const answer = decode(await rehearse({ adapter, data, gas }, at));
     if (answer === null) continue;
-    const { withdrawn, left, borrowable, failures } = vaultAdapterAbi.decodeFunctionResult(
-      "withdrawIdle",
-      answer,
-    )[0] as Withdrawal;
+    const { withdrawn, left, borrowable, failures } = answer;
     if (best === undefined || failures < best.failures) best = { withdrawn, left, borrowable, failures, gas };
     if (failures === 0n) break;
   }
@@ -125,9 +114,7 @@ export async function withdrawalDue(
   ];
   if (withdrawn === 0n) return { calls: [], problems };
   // A market that fails takes the vault's total with it.
-  const [total] = (await readOptionalViews([view(VAULT_ABI, vault, "totalAssets")], at)) as readonly (
-    bigint | null
-  )[];
+  const total = await readOptionalView(vaultAbi.at(vault).totalAssets(), at);
   const isSmall = withdrawn * SMALL_PART < (total ?? withdrawn + left);
   return { calls: [{ act: "withdrawIdle", adapter, data, gas, isSmall }], problems };
 }
@@ -136,12 +123,12 @@ export async function withdrawalDue(
 export async function revocationsDue({ adapter, vault }: Guarded, at: Reader): Promise<Due> {
   const { calls: raises, problem } = await readRaises(vault, at.reader, at.signal);
   const tried = await readEach(
-    raises.map((raise) => view(vaultAdapterAbi, adapter, "revokeRaise", [raise])),
+    raises.map((raise) => vaultAdapterAbi.at(adapter).revokeRaise(raise)),
     at,
   );
   const calls: VaultCall[] = [];
   for (const raise of raises.filter((_, i) => tried[i]?.is !== "revert")) {
-    const data = vaultAdapterAbi.encodeFunctionData("revokeRaise", [raise]) as Hex;
+    const data = vaultAdapterAbi.at(adapter).revokeRaise(raise).data;
     const call = { act: "revokeRaise", adapter, data, gas: REVOKE_GAS, isSmall: false } as const;
     if ((await rehearse(call, at)) !== null) calls.push(call);
   }

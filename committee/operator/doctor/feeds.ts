@@ -6,7 +6,7 @@ import { silentLogger } from "../../lib/logger.ts";
 import { roundAt } from "../../market/rounds.ts";
 import { UPTIME_FEEDS } from "../../market/snapshot.ts";
 import type { BorrowerStore } from "../../pool/reader.ts";
-import { NO_RESERVE } from "../../pool/reserves.ts";
+import { NO_RESERVE } from "../../pool/aave/liquidity.ts";
 import { createContextKeeper } from "../../round/context.ts";
 import { NO_FORECASTERS } from "../../scores/forecast.ts";
 import { whyUnsupported } from "../../scores/table.ts";

@@ -7,7 +7,7 @@ import { stewardAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import { openCheckedKey } from "../../chain/open-key.ts";
 import type { Roster } from "../../market/roster.ts";
-import { contractAt } from "../../market/views.ts";
+import { readView } from "../../market/views.ts";
 import { moneyOf } from "./check.ts";
 import type { Doctor } from "./check.ts";
 
@@ -55,7 +55,7 @@ async function assertListening(
   const at = pinnedAt({ rpc, contracts, signal }, await rpc.head(signal));
   for (const [key, target] of Object.entries({ steward, guardian, caps })) {
     if (target === null) continue;
-    const followed = await contractAt(stewardAbi, target, at)<string>("oracle");
+    const followed = await readView(stewardAbi.at(target).oracle(), at);
     if (lowerHex(followed) === oracle) continue;
     throw new Error(
       `${target} follows the oracle ${followed}, "chain.oracle" is ${oracle}: correct "hooks.${key}"`,

@@ -19,7 +19,7 @@ import { trueOf } from "../../lib/words.ts";
 import type { Block, PinnedReader } from "../../market/chain-reader.ts";
 import type { Roster } from "../../market/roster.ts";
 import { findSnapshotBlock } from "../../market/rounds.ts";
-import { contractAt } from "../../market/views.ts";
+import { readView } from "../../market/views.ts";
 import { withRpc } from "../open-rpc.ts";
 import { moneyOf } from "./check.ts";
 import type { Doctor } from "./check.ts";
@@ -103,12 +103,12 @@ async function assertKept(
   const windows = older.reports
     .filter(({ configDigest }) => configDigest === roster.configDigest)
     .filter(({ observedAt }) => observedAt + horizon + gapLimit < head.timestamp)
-    .flatMap(({ observedAt }) => settled.map((market) => [marketsDigest, market.id, observedAt]));
-  const ask = contractAt(ledgerAbi, ledger, at);
-  const outcomes = await Promise.all(windows.map((window) => ask<[bigint]>("outcomeOf", ...window)));
+    .flatMap(({ observedAt }) => settled.map((market) => [marketsDigest, market.id, observedAt] as const));
+  const ask = ledgerAbi.at(ledger);
+  const outcomes = await Promise.all(windows.map((window) => readView(ask.outcomeOf(...window), at)));
   const unsettled = outcomes.filter(([outcome]) => Number(outcome) === OUTCOME.Unsettled).length;
-  const roles = contractAt(committeeAbi, committee, at);
-  const mayWeigh = await roles<boolean>("hasRole", id("WEIGHER_ROLE"), ledger);
+  const roles = committeeAbi.at(committee);
+  const mayWeigh = await readView(roles.hasRole(id("WEIGHER_ROLE"), ledger), at);
   const problems = trueOf([
     !mayWeigh &&
       'the ledger may not move weights: the DAO must grant it WEIGHER_ROLE, or "ledger.address" is wrong',

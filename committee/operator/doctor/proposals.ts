@@ -9,7 +9,7 @@ import { governorAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalViews, view } from "../../market/views.ts";
+import { readOptionalView } from "../../market/views.ts";
 
 /** Checks what the scoring of proposals rests on: the oracle, its committee, and every governor as the node would read it. */
 export async function diagnoseProposals({ config, rpc, check }: Doctor, signal: AbortSignal): Promise<void> {
@@ -40,7 +40,7 @@ async function assertFit({ chain }: Config, proposals: ProposalsConfig, at: Pinn
 
 /** A governor without a gate listens to nobody, and its proposals may be scored all the same. */
 async function assertListens({ governor }: GovernorConfig, oracle: Hex, at: PinnedReader): Promise<void> {
-  const [listensTo] = await readOptionalViews([view(governorAbi, governor, "riskOracle")], at);
+  const listensTo = await readOptionalView(governorAbi.at(governor).riskOracle(), at);
   if (typeof listensTo !== "string" || lowerHex(listensTo) === oracle) return;
   throw new Error(
     `new proposals of ${governor} listen to ${lowerHex(listensTo)}, "proposals.oracle" is ${oracle}: correct one of the two`,

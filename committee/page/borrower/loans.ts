@@ -4,12 +4,11 @@ import { messageOf } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
-import { PROTOCOLS } from "../../pool/pools.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
 import { positionOf } from "./position.ts";
 import type { Position } from "./position.ts";
 import { readProtection } from "./protection.ts";
-import { QUESTIONS } from "./protocols.ts";
 import type { BorrowerState, LoanState, PoolOfBorrower } from "./types.ts";
 
 /** The block that an answer is read at. */
@@ -44,7 +43,7 @@ export function createPoolReader<Moment extends AtBlock>(
   judge: Judge<Moment>,
 ) {
   const { pool, protocol } = config;
-  const reader = PROTOCOLS[protocol]({ rpc, config, store: NO_STORE, onProgress: () => undefined });
+  const reader = PROTOCOLS[protocol].openLoans({ rpc, config, store: NO_STORE, onProgress: () => undefined });
   const unread = (error: unknown): null => {
     log?.warn({ event: "page.unread", pool, reason: messageOf(error) }, "The page could not read a loan.");
     return null;
@@ -58,7 +57,7 @@ export function createPoolReader<Moment extends AtBlock>(
       const position = positionOf(loan, priced);
       const assets = position.assets.map(async (one) => ({
         ...one,
-        stopped: await QUESTIONS[protocol].stopOf(pool, one.asset, moment.at),
+        stopped: await PROTOCOLS[protocol].stopOf(pool, one.asset, moment.at),
       }));
       return { loan, priced, state: { ...position, ...tell(position), assets: await Promise.all(assets) } };
     });

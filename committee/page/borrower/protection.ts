@@ -1,12 +1,14 @@
 import { MaxUint256 } from "ethers";
 import { deleveragerAbi, oracleAbi } from "../../lib/abi.ts";
-import { lowerHex } from "../../lib/hex.ts";
+
 import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
 import type { PinnedReader } from "../../market/chain-reader.ts";
-import { contractAt, readOptionalViews, readWords, selectorOf, view } from "../../market/views.ts";
+import { readOptionalView, readView, readViews } from "../../market/views.ts";
+import { poolAbi } from "../../pool/aave/abi.ts";
 import type { Held, Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
-import { aaveAbi, readQuotes, termsIn } from "../../protection/contract.ts";
+import { readQuotes, termsIn } from "../../protection/contract.ts";
 import { suggestBounds } from "../../protection/terms.ts";
 import type { Terms } from "../../protection/terms.ts";
 import { looksLikeDollar } from "../../scores/pool/configured.ts";
@@ -48,12 +50,11 @@ export async function readProtection(
   found: Found | undefined,
 ): Promise<ProtectionState | undefined> {
   const { deleverager, pool, user, at } = question;
-  const [served, words] = await Promise.all([
-    contractAt(deleveragerAbi, deleverager, at)<string>("pool"),
-    readWords(deleverager, selectorOf(deleveragerAbi, "termsOf"), [user], at),
-  ]);
-  if (lowerHex(served) !== pool) return undefined;
-  const terms = termsIn(words);
+  const ask = deleveragerAbi.at(deleverager);
+  const [served, said] = await readViews([ask.pool(), ask.termsOf(user)], at);
+  if (served !== pool) return undefined;
+  const terms = termsIn(said);
+
   const none = { deleverager, terms, outlook: null, offer: null };
   if (found === undefined) return { ...none, obstacles: [] };
   const { loan, priced, state } = found;
@@ -78,23 +79,21 @@ export async function readProtection(
 async function readCollateral(held: Held, token: Priced, question: Question): Promise<Collateral> {
   const { deleverager, pool, user, at } = question;
   const [aToken, score] = await Promise.all([
-    contractAt(aaveAbi, pool, at)<string>("getReserveAToken", token.asset).then(lowerHex),
+    readView(poolAbi.at(pool).getReserveAToken(token.asset), at),
     readScore(token, question),
   ]);
-  const allowance = await contractAt(aaveAbi, aToken, at)<bigint>("allowance", user, deleverager);
+  const allowance = await readView(tokenAbi.at(aToken).allowance(user, deleverager), at);
   return { held, token, aToken, score, allowedUsd: Number((allowance * token.price) / token.unit) / 1e8 };
 }
 
 async function readScore(token: Priced, { deleverager, at }: Question): Promise<Takeable["score"]> {
-  const ask = contractAt(deleveragerAbi, deleverager, at);
+  const ask = deleveragerAbi.at(deleverager);
   const [oracle, [marketId, calm, alarm]] = await Promise.all([
-    ask<Hex>("oracle"),
-    ask<readonly [Hex, bigint, bigint]>("policyOf", token.asset),
+    readView(ask.oracle(), at),
+    readView(ask.policyOf(token.asset), at),
   ]);
   if (BigInt(marketId) === 0n) return null;
-  const [said] = (await readOptionalViews([view(oracleAbi, oracle, "score", [marketId])], at)) as [
-    readonly [{ readonly score: bigint }, bigint] | null,
-  ];
+  const said = await readOptionalView(oracleAbi.at(oracle).score(marketId), at);
   const scoreBps = said === null || said[1] < DEGRADED ? null : Number(said[0].score);
   return { name: nameOf(token), calmBps: Number(calm), alarmBps: Number(alarm), scoreBps };
 }
@@ -104,8 +103,8 @@ const obstacleOf = (reason: Obstacle["reason"], names: readonly string[]): Obsta
 
 /** What stands in the way whatever the terms are. A quote gives only its first reason. */
 async function readStops({ assets, health }: LoanState, { deleverager, at }: Question): Promise<Obstacle[]> {
-  const ask = contractAt(deleveragerAbi, deleverager, at);
-  const disabled = await Promise.all(assets.map(({ asset }) => ask<boolean>("isDisabled", asset)));
+  const ask = deleveragerAbi.at(deleverager);
+  const disabled = await Promise.all(assets.map(({ asset }) => readView(ask.isDisabled(asset), at)));
   const stopped = assets.filter(
     (one, i) => disabled[i] || one.stopped === "frozen" || one.stopped === "paused",
   );

@@ -4,6 +4,7 @@ import { isHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { MARKET_KIND, feedOf } from "../../market/roster.ts";
 import type { NodeDeps } from "../../parts.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import { refuse } from "../report.ts";
 import type { PageState, VoteState } from "../types.ts";
 import { chanceOfLoan } from "./chance.ts";
@@ -76,7 +77,10 @@ export function createBorrowerReader(
             address,
             time: now.time,
             block: now.block,
-            pools: await Promise.all(pools.map((read) => read(address, now))),
+            pools: (await Promise.all(pools.map((read) => read(address, now)))).map((pool) => ({
+              ...pool,
+              words: PROTOCOLS[pool.protocol].words,
+            })),
           },
       );
     answers.set(address, answer);
@@ -133,12 +137,12 @@ function judgeOf(entry: PoolConfig, deps: BorrowerDeps, readForecasts: ForecastR
   };
 }
 
-/** Compound and Morpho count in the asset that they lend. */
+/** Some pools count in the asset that they lend. */
 const doubtOfUnit = ({ assets }: Position, { protocol, assets: named }: PoolConfig): string[] =>
   assets
     .filter(
       ({ asset, debtUsd, isDollar }) =>
-        protocol !== "aave" && debtUsd > 0 && !isDollar && !named[asset]?.feed,
+        !PROTOCOLS[protocol].countsInUsd && debtUsd > 0 && !isDollar && !named[asset]?.feed,
     )
     .map(
       ({ name }) =>

@@ -1,5 +1,6 @@
 import type { PoolConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
+import type { Health, ProtocolWords, Stop } from "../../pool/protocol.ts";
 import type { Reason } from "../../protection/reasons.ts";
 import type { Bounds, ScoreRange, Terms } from "../../protection/terms.ts";
 
@@ -14,6 +15,8 @@ export interface BorrowerState {
 }
 
 export interface PoolOfBorrower extends Pick<PoolConfig, "pool" | "protocol"> {
+  /** Absent in recordings, which are of Aave. */
+  readonly words?: ProtocolWords;
   /** Null where the pool could not be read. A vault may hold several loans of one address. */
   readonly loans: readonly LoanState[] | null;
   /** Absent where the pool has no deleverager that this node knows; null where it could not be read. */
@@ -44,7 +47,7 @@ export interface LoanAsset {
   /** The price at which the loan has health 1 while all other prices stay; null where there is none. */
   readonly liquidationPriceUsd: number | null;
   /** What the pool has stopped, by whomever; null where it does not say. */
-  readonly stopped: "none" | "ltv-zero" | "frozen" | "paused" | null;
+  readonly stopped: Stop | "none" | null;
 }
 
 export interface FallChance {
@@ -63,7 +66,7 @@ export interface FallChance {
 export interface VoteOnLoan {
   readonly marketId: Hex;
   /** Null where it was not simulated. A figure is null where the pool does not give it. */
-  readonly after: { readonly isDue: boolean; readonly health: number | null } | null;
+  readonly after: Health | null;
 }
 
 /** What the deleverager does, or could do, for an address's loan. */

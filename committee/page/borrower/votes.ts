@@ -3,9 +3,9 @@ import type { PoolConfig } from "../../config.ts";
 import { parseSnapshot } from "../../governance/proposals/snapshot.ts";
 import { payloadOf, readAround } from "../../governance/simulate.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { Store } from "../../store/sqlite.ts";
 import type { VoteState } from "../types.ts";
-import { QUESTIONS } from "./protocols.ts";
 import type { VoteOnLoan } from "./types.ts";
 
 const UNDER_WAY: readonly VoteState["state"][] = ["queued", "succeeded", "active", "pending", "unknown"];
@@ -20,15 +20,15 @@ export async function votesOnLoan(
   { store }: { readonly store: Pick<Store, "proposalScore"> },
   at: PinnedRpc,
 ): Promise<readonly VoteOnLoan[]> {
-  const { health } = QUESTIONS[protocol];
+  const health = PROTOCOLS[protocol].healthOf?.(pool, user);
   const simulate = async (marketId: Hex): Promise<VoteOnLoan["after"]> => {
     const kept = store.proposalScore(marketId);
     const snapshot = kept && parseSnapshot(JSON.parse(kept.snapshot));
     // What the round could not simulate may take longer than an endpoint allows.
     const payload = snapshot?.simulation ? payloadOf(snapshot) : null;
-    if (health === null || payload === null) return null;
-    const [answer] = (await readAround(payload, [health.ask(pool, user)], at)) ?? [];
-    return answer?.after == null ? null : health.read(answer.after);
+    if (health === undefined || payload === null) return null;
+    const [answer] = (await readAround(payload, [health], at)) ?? [];
+    return health.decode(answer?.after);
   };
   const effects: VoteOnLoan[] = [];
   for (const { marketId } of UNDER_WAY.flatMap((state) => votes.filter((vote) => vote.state === state))) {

@@ -17,6 +17,9 @@ contract SimpleLender {
         bool frozen;
     }
 
+    /// @notice An account's collateral or debt has changed.
+    event Changed(address indexed account);
+
     error Frozen(address asset);
     error Healthy(address account);
     error NotAdmin(address caller);
@@ -27,6 +30,8 @@ contract SimpleLender {
 
     IERC20 public immutable base;
     address public immutable owner;
+    uint256 public totalDebt;
+    address[] private _assets;
     mapping(address account => bool) public isRiskAdmin;
     mapping(address asset => Terms) private _terms;
     mapping(address account => mapping(address asset => uint256)) public collateralOf;
@@ -49,6 +54,7 @@ contract SimpleLender {
     }
 
     function list(address asset, Terms calldata newTerms) external onlyRiskAdmin {
+        if (_terms[asset].feed == address(0)) _assets.push(asset);
         _terms[asset] = newTerms;
     }
 
@@ -67,10 +73,12 @@ contract SimpleLender {
         uint256 held = IERC20(asset).balanceOf(address(this));
         if (held > _terms[asset].supplyCap) revert TooMuch(held, _terms[asset].supplyCap);
         collateralOf[msg.sender][asset] += amount;
+        emit Changed(msg.sender);
     }
 
     function withdraw(address asset, uint256 amount) external {
         collateralOf[msg.sender][asset] -= amount;
+        emit Changed(msg.sender);
         _requireCovered(msg.sender, asset);
         IERC20(asset).transfer(msg.sender, amount);
     }
@@ -78,6 +86,8 @@ contract SimpleLender {
     function borrow(address asset, uint256 amount) external {
         if (_terms[asset].frozen) revert Frozen(asset);
         debtOf[msg.sender][asset] += amount;
+        totalDebt += amount;
+        emit Changed(msg.sender);
         _requireCovered(msg.sender, asset);
         base.transfer(msg.sender, amount);
     }
@@ -85,21 +95,35 @@ contract SimpleLender {
     function repay(address asset, uint256 amount) external {
         base.transferFrom(msg.sender, address(this), amount);
         debtOf[msg.sender][asset] -= amount;
+        totalDebt -= amount;
+        emit Changed(msg.sender);
     }
 
     function liquidate(address account, address asset) external {
         uint256 debt = debtOf[account][asset];
         if (debt <= _worth(account, asset, _terms[asset].liquidationThresholdBps)) revert Healthy(account);
-        uint256 seized = (((debt * 1e8) / _price(asset)) * LIQUIDATION_BONUS_BPS) / 100_00;
+        uint256 seized = (((debt * 1e8) / priceOf(asset)) * LIQUIDATION_BONUS_BPS) / 100_00;
         if (seized > collateralOf[account][asset]) seized = collateralOf[account][asset];
         base.transferFrom(msg.sender, address(this), debt);
         debtOf[account][asset] = 0;
         collateralOf[account][asset] -= seized;
+        totalDebt -= debt;
+        emit Changed(account);
         IERC20(asset).transfer(msg.sender, seized);
     }
 
     function termsOf(address asset) external view returns (Terms memory) {
         return _terms[asset];
+    }
+
+    function assets() external view returns (address[] memory) {
+        return _assets;
+    }
+
+    /// @notice In the base token, with eight decimals.
+    function priceOf(address asset) public view returns (uint256) {
+        (, int256 price, , , ) = AggregatorV3Interface(_terms[asset].feed).latestRoundData();
+        return uint256(price);
     }
 
     function _requireCovered(address account, address asset) private view {
@@ -109,11 +133,6 @@ contract SimpleLender {
 
     /// @dev Part of a collateral's value in the base token.
     function _worth(address account, address asset, uint256 bps) private view returns (uint256) {
-        return (((collateralOf[account][asset] * _price(asset)) / 1e8) * bps) / 100_00;
-    }
-
-    function _price(address asset) private view returns (uint256) {
-        (, int256 price, , , ) = AggregatorV3Interface(_terms[asset].feed).latestRoundData();
-        return uint256(price);
+        return (((collateralOf[account][asset] * priceOf(asset)) / 1e8) * bps) / 100_00;
     }
 }

@@ -6,7 +6,6 @@ import { accountOf, byBorrower, namesReserves, withoutRepeats } from "./markets.
 import type { Notes } from "./notes.ts";
 import { symbolOf, USUAL_BONUS } from "./rows.ts";
 import type { Entry, Group } from "./rows.ts";
-import { isIsolating } from "./venues.ts";
 
 /** A book is read over several blocks, so its health factors may be off by this share. */
 const HEALTH_TOLERANCE = 0.01;
@@ -18,9 +17,6 @@ export interface Source {
   /** What to do about two rows for one balance. */
   readonly wayOutOfRepeats: string;
 }
-
-/** Morpho Blue's liquidation incentive factor, with the cursor and the cap of its `ConstantsLib`. */
-const morphoBonus = (lltv: number): number => Math.min(1.15, 1 / (1 - 0.3 * (1 - lltv)));
 
 const isOwed = ({ side, usd }: Entry): boolean => side === "debt" && usd !== 0;
 
@@ -54,20 +50,20 @@ export function loansOf(
   const reserves =
     areReserves &&
     "Each market of the book has one asset, so it is taken for a reserve, and a borrower's rows stay one loan.";
-  const isSurelyAave = entries.every(({ venue }) => venue.protocol === "aave" || isIsolating(venue.protocol));
+  const isProtocolKnown = entries.every(({ venue }) => venue.protocol !== undefined);
   return {
     loans,
     flags: trueOf([
       counts.repeats > 0 && `The book repeats ${several(counts.repeats, "row")}; each is counted once.`,
       counts.byOrder > 0 &&
         `For ${several(counts.byOrder, "borrower")} in several markets, only the order of the rows says which collateral backs which debt; a column "market" makes it sure.`,
-      !isSurelyAave && reserves,
+      !isProtocolKnown && reserves,
       bare.length > 0 &&
         `The book has no collateral for ${several(bare.length, "loan")}, with ${usd(debtOf(bare))} of debt.`,
       health.flag(),
     ]),
     assumptions: trueOf([
-      isSurelyAave && reserves,
+      isProtocolKnown && reserves,
       counts.apart > 0 &&
         `Loans in different markets do not cover each other, and are kept apart for ${several(counts.apart, "borrower")}.`,
       counts.idle > 0 && `Left out for having no debt: ${several(counts.idle, "account")}.`,
@@ -84,7 +80,7 @@ function loanOf(rows: Group, borrower: string, places: ReadonlyMap<string, numbe
   const balanceOf = (entry: Entry) => ({ asset: places.get(symbolOf(entry)) ?? -1, usd: entry.usd ?? 0 });
   const heldOf = (entry: Entry): Held => {
     const [{ asset, usd }, { threshold, venue, saved }] = [balanceOf(entry), entry];
-    const bonus = entry.bonus ?? (venue.protocol === "morpho" ? morphoBonus(threshold) : USUAL_BONUS);
+    const bonus = entry.bonus ?? venue.protocol?.bonusOf?.(threshold) ?? USUAL_BONUS;
     return { asset, usd, threshold, bonus, gain: Math.min(bonus, saved?.gain ?? bonus) };
   };
   return {

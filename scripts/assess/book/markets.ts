@@ -59,14 +59,18 @@ export function accountOf(rows: Group, areReserves: boolean, path: string): Acco
 
 const isDebt = ({ side }: Entry): boolean => side === "debt";
 
-/** A market of Compound v3 lends one asset. One of Morpho also takes one collateral, at one threshold. */
+/** An isolated market lends one asset. One of a pair also takes one collateral, at one threshold. */
 function isOneLoan(rows: Group): boolean {
   const { protocol } = rows[0].venue;
   if (!isIsolating(protocol)) return true;
   const balances = rows.filter(({ usd }) => usd !== 0);
   const owed = new Set(balances.filter(isDebt).map(symbolOf));
   const held = new Set(balances.filter((entry) => !isDebt(entry)).map(termsOf));
-  return owed.size === 0 || held.size === 0 || (owed.size === 1 && (protocol === "comet" || held.size === 1));
+  return (
+    owed.size === 0 ||
+    held.size === 0 ||
+    (owed.size === 1 && (protocol?.loans === "by-debt" || held.size === 1))
+  );
 }
 
 const termsOf = (entry: Entry): string => `${symbolOf(entry)} ${entry.threshold}`;
@@ -95,7 +99,7 @@ function byOrder(rows: readonly Entry[]): Group[] | undefined {
 /** Two loans with the terms of one market are two readings of one loan. */
 function withoutTwins(loans: readonly Group[]): Group[] {
   const marketOf = (rows: Group): string => {
-    const own = rows[0].venue.protocol === "comet" ? rows.filter(isDebt) : rows;
+    const own = rows[0].venue.protocol?.loans === "by-debt" ? rows.filter(isDebt) : rows;
     return [...new Set(own.map(termsOf))].sort().join();
   };
   return [...Map.groupBy(loans, marketOf)]
@@ -103,12 +107,11 @@ function withoutTwins(loans: readonly Group[]): Group[] {
     .map(([, twins]) => twins.flat().sort((a, b) => a.line - b.line) as unknown as Group);
 }
 
-function refuse([{ line, borrower, venue }]: Group, path: string): never {
-  const protocol = venue.protocol === "comet" ? "Compound v3" : "Morpho";
+function refuse([{ line, borrower }]: Group, path: string): never {
   throw brokenAt(
     path,
     line,
-    `borrower ${borrower} is in several markets of ${protocol}, which do not cover each other, and the rows do not say which collateral ` +
+    `borrower ${borrower} is in several isolated markets, which do not cover each other, and the rows do not say which collateral ` +
       'backs which debt; name the market of each row in a column "market", or say --rules aave if all collateral backs all debt',
   );
 }

@@ -1,3 +1,4 @@
+import type { Protocol } from "../../../committee/pool/protocol.ts";
 import type { Row } from "../../market-data/table.ts";
 import { printable } from "../words.ts";
 import { Cells, wrong } from "./cells.ts";
@@ -6,7 +7,7 @@ import { isDash, isEmpty } from "./numbers.ts";
 import { cellOf, sideIn } from "./survey.ts";
 import type { Survey } from "./survey.ts";
 import { isIsolating, venueReader } from "./venues.ts";
-import type { Protocol, Venue } from "./venues.ts";
+import type { Venue } from "./venues.ts";
 
 /** One balance of a book. Ratios are fractions, whatever unit the file has. */
 export interface Entry {
@@ -59,7 +60,7 @@ export type Remark = "switchedOff" | "lent" | "supplyCounted" | "switchEmpty" | 
 export type Remarks = ReadonlyMap<string, Partial<Record<Remark, number>>>;
 
 /** The balances of a book. Throws with file, line and way out. */
-export function readEntries(survey: Survey, unnamed: string, rules: Protocol) {
+export function readEntries(survey: Survey, unnamed: string, rules: Protocol | undefined) {
   const reader = new EntryReader(survey, unnamed, rules);
   const entries: Entry[] = [];
   for (const row of survey.rows()) entries.push(...reader.entriesOf(row));
@@ -74,7 +75,7 @@ class EntryReader {
   readonly #venueOf: (row: Row) => Venue;
   readonly #isSaved: boolean;
 
-  constructor(survey: Survey, unnamed: string, rules: Protocol) {
+  constructor(survey: Survey, unnamed: string, rules: Protocol | undefined) {
     const { gain, share, oldBadDebt, follows, buffer, poolDebt, poolFlags } = survey.layout;
     this.#layout = survey.layout;
     this.#namingCollateral = survey.namingCollateral;
@@ -205,8 +206,12 @@ class EntryReader {
     const { markets, side, collateral, debt, threshold } = this.#layout;
     const names = markets.map((column) => cellOf(row, column)).filter((name) => !isEmpty(name));
     const isPair = side === undefined && collateral.asset !== debt.asset;
-    const terms = { aave: [], comet: [debt.asset], morpho: [collateral.asset, debt.asset, threshold] };
-    const own = isPair ? terms[protocol ?? (names.length > 0 ? "aave" : "morpho")] : [];
+    const terms = {
+      shared: [],
+      "by-debt": [debt.asset],
+      "by-pair": [collateral.asset, debt.asset, threshold],
+    };
+    const own = isPair ? terms[protocol?.loans ?? (names.length > 0 ? "shared" : "by-pair")] : [];
     const implied = own.map((term) => (typeof term === "string" ? term : cellOf(row, term)));
     return [...names, ...implied].join(" ").toLowerCase();
   }

@@ -7,7 +7,7 @@ import { isEmpty, Numbers } from "./numbers.ts";
 import { copyOf, UnitFinder, withoutPercent } from "./units.ts";
 import type { Ratio, Unit } from "./units.ts";
 
-/** A supply is collateral on Aave. On Morpho and Compound v3 it may be what a lender has lent. */
+/** A supply is collateral on Aave. Where loans are isolated it may be what a lender has lent. */
 const SIDES = [
   [/^collateral$/i, "collateral"],
   [/^(?:debt|borrow(?:ed|er)?)$/i, "debt"],

@@ -1,39 +1,49 @@
+import { UsageError } from "../../../committee/lib/command-line/command.ts";
+import type { Protocol } from "../../../committee/pool/protocol.ts";
+import { PROTOCOL_NAMES, PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { Row } from "../../market-data/table.ts";
-import type { AssessOptions } from "../command.ts";
+
 import type { Cells } from "./cells.ts";
 import { plainOf } from "./columns.ts";
 import type { Layout } from "./columns.ts";
 import { cellOf } from "./survey.ts";
 import { copyOf } from "./units.ts";
 
-/** Undefined where nothing in a book tells. */
-export type Protocol = AssessOptions["rules"];
-
 /** A pool on one chain under one protocol. No loan spans two. */
 export interface Venue {
   readonly pool: string;
-  readonly protocol: Protocol;
+  /** Undefined where nothing in a book tells. */
+  readonly protocol: Protocol | undefined;
   readonly key: string;
 }
 
 /** Whether it keeps the loans of one address in markets that do not cover each other. */
-export const isIsolating = (protocol: Protocol): boolean => protocol === "morpho" || protocol === "comet";
+export const isIsolating = (protocol: Protocol | undefined): boolean =>
+  (protocol?.loans ?? "shared") !== "shared";
 
-const PROTOCOLS = [
-  [/morpho/i, "morpho"],
-  [/comet|compound.?(?:v?3|iii)/i, "comet"],
-  [/aave|spark/i, "aave"],
-] as const;
-
-const protocolIn = (text: string): Protocol => PROTOCOLS.find(([pattern]) => pattern.test(text))?.[1];
-
-/** Some names of columns belong to one protocol. */
-function protocolOfHeader({ threshold, markets }: Layout): Protocol {
-  const names = [threshold, ...markets].map((column) => plainOf(column?.name ?? "")).join(" ");
-  return /lltv|uniquekey/.test(names) ? "morpho" : protocolIn(names);
+/** The protocol that `--rules` names. */
+export function protocolOf(rules: string | undefined): Protocol | undefined {
+  const name = PROTOCOL_NAMES.find((one) => one === rules);
+  if (name === undefined && rules !== undefined)
+    throw new UsageError(`--rules must be one of ${PROTOCOL_NAMES.join(", ")}.`);
+  return name && PROTOCOLS[name];
 }
 
-export function venueReader(layout: Layout, cells: Cells, unnamed: string, rules: Protocol) {
+/** Of several in one name, such as "morpho_spark_dai", the last in the table counts. */
+const protocolIn = (text: string): Protocol | undefined =>
+  protocolOf(
+    PROTOCOL_NAMES.findLast(
+      (name) => text.toLowerCase().includes(name.toLowerCase()) || PROTOCOLS[name].otherNames?.test(text),
+    ),
+  );
+
+/** Some names of columns belong to one protocol. */
+function protocolOfHeader({ threshold, markets }: Layout): Protocol | undefined {
+  const names = [threshold, ...markets].map((column) => plainOf(column?.name ?? "")).join(" ");
+  return /lltv|uniquekey/.test(names) ? PROTOCOLS.morpho : protocolIn(names);
+}
+
+export function venueReader(layout: Layout, cells: Cells, unnamed: string, rules: Protocol | undefined) {
   const [venues, ofHeader] = [new Map<string, Venue>(), protocolOfHeader(layout)];
   return (row: Row): Venue => {
     const pool = layout.pool === undefined ? unnamed : cells.name(row, layout.pool);

@@ -5,26 +5,25 @@ import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
 import { pastBlock } from "../../../committee/market/rounds.ts";
-import { settledBefore } from "../../../committee/pool/reader.ts";
+import { settledBefore } from "../../../committee/pool/bookkeeper.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { Store } from "../../../committee/store/sqlite.ts";
 import { AssessError } from "../subject.ts";
 import type { Chain } from "./open.ts";
 
-/** Where a search for borrowers began, and whether a person named that block. */
-const startSchema = z.object({ block: z.int().min(0), isNamed: z.boolean() });
-/** What the stored borrowers rest on: their search, and the newest block that the reader takes for settled. */
-const anchorSchema = z.object({ start: startSchema, number: z.int().min(0), hash: z.string() });
+/** What the stored borrowers rest on: the newest block that the reader takes for settled. */
+const anchorSchema = z.object({ number: z.int().min(0), hash: z.string() });
 
-export type Start = z.infer<typeof startSchema>;
 type Anchor = z.infer<typeof anchorSchema>;
 
 export interface Cache {
   readonly store: Store;
-  /** Where the stored search began; undefined if nothing is stored. */
-  readonly start: Start | undefined;
+  /** The block of the last reading; undefined if nothing is stored. */
+  readonly upTo: number | undefined;
   /** To be called before anything of this block is stored. */
-  readonly anchor: (start: Start, head: Block) => Promise<void>;
+  readonly anchor: (head: Block) => Promise<void>;
+  /** Lets the next run begin anew. */
+  readonly drop: () => void;
 }
 
 /**
@@ -36,9 +35,9 @@ export async function openCache(folder: string, pool: Hex, { chainId, rpc, signa
   const path = join(folder, `${chainId}-${pool}`);
   const known = readAnchor(`${path}.json`);
   const holds = known !== undefined && (await rpc.block(BigInt(known.number), signal))?.hash === known.hash;
-  const anchor = async (start: Start, { number }: Block): Promise<void> => {
+  const anchor = async ({ number }: Block): Promise<void> => {
     const settled = await pastBlock(rpc, settledBefore(number), signal);
-    const next: Anchor = { start, number: Number(settled.number), hash: settled.hash };
+    const next: Anchor = { number: Number(settled.number), hash: settled.hash };
     writeFileSync(`${path}.json`, JSON.stringify(next));
   };
   try {
@@ -47,8 +46,11 @@ export async function openCache(folder: string, pool: Hex, { chainId, rpc, signa
       for (const end of [".json", ".sqlite", ".sqlite-wal"]) rmSync(`${path}${end}`, { force: true });
     return {
       store: openSqliteStore(`${path}.sqlite`),
-      start: holds ? known.start : undefined,
+      upTo: holds ? known.number : undefined,
       anchor,
+      drop: () => {
+        rmSync(`${path}.json`, { force: true });
+      },
     };
   } catch (error) {
     const isTaken = (error as { readonly code?: unknown }).code === "STORE_LOCKED";

@@ -6,7 +6,7 @@ import { findSnapshotBlock } from "../../../committee/market/rounds.ts";
 import { id } from "ethers";
 import { hasCode } from "./open.ts";
 import type { Chain } from "./open.ts";
-import type { Protocol } from "./protocol.ts";
+import type { KnownPool } from "./protocol.ts";
 
 /** A chain of so few blocks is searched whole in about one request. */
 const SHORT_CHAIN = 10_000n;
@@ -16,7 +16,7 @@ const FIRST_EVENTS = ["OwnershipTransferred(address,address)", "Upgraded(address
   (event) => id(event),
 );
 
-type Root = Pick<Protocol, "root" | "notBefore">;
+type Root = Pick<KnownPool, "root" | "notBefore">;
 type Way = (protocol: Root, head: Block, chain: Pick<Chain, "rpc" | "signal">) => Promise<bigint | null>;
 
 async function firstEvent(
@@ -45,7 +45,7 @@ const byCode: Way = async (protocol, head, chain) => {
 const byEvent: Way = (protocol, head, chain) => firstEvent(protocol, 0n, head.number, chain);
 
 /** Needs only the blocks' times. */
-const byDate: Way = async ({ notBefore }, head, { rpc, signal }) =>
+const byDate: Way = async ({ notBefore = 0 }, head, { rpc, signal }) =>
   head.timestamp < BigInt(notBefore)
     ? 0n
     : (await findSnapshotBlock(rpc, head, BigInt(notBefore), signal)).number;

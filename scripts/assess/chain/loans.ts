@@ -1,44 +1,82 @@
 import { ChainError } from "../../../committee/chain/errors.ts";
-import { readStretches } from "../../../committee/chain/logs.ts";
-import type { Rpc } from "../../../committee/chain/rpc.ts";
-import type { PoolConfig } from "../../../committee/config.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
-import { openAave } from "../../../committee/pool/aave-survey.ts";
-import { openComet } from "../../../committee/pool/comet.ts";
-import { openVault } from "../../../committee/pool/morpho.ts";
-import type { PoolBook, Progress } from "../../../committee/pool/reader.ts";
+import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
+import type { PoolBook, PoolDeps, Search } from "../../../committee/pool/reader.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { AssessOptions } from "../command.ts";
-import { say, startProgress } from "../progress.ts";
+import { say } from "../progress.ts";
 import { AssessError } from "../subject.ts";
-import { count, duration, several } from "../words.ts";
+import { several } from "../words.ts";
 import { openCache } from "./cache.ts";
+import type { Cache } from "./cache.ts";
 import { findFirstBlock } from "./first-block.ts";
 import type { Chain } from "./open.ts";
-import type { Protocol } from "./protocol.ts";
+import type { KnownPool } from "./protocol.ts";
+import { createTeller, planSearch } from "./search.ts";
 
 /** Readings in a row that may fail without having found anything new. */
 const TRIES = 2;
-/** A request reads 300 answers, and an account takes about five. */
-const ACCOUNTS_A_REQUEST = 60;
-
-const PROTOCOLS = { aave: openAave, comet: openComet, morpho: openVault };
-
-type Options = Pick<AssessOptions, "cache" | "from-block">;
+/** A search pauses for a first verdict after this time, and then each time it has run four times as long. */
+const [FIRST_VERDICT_MS, LONGER] = [15_000, 4];
 
 export interface Reading {
   readonly book: PoolBook;
   readonly block: Block;
-  readonly fromBlock: number;
+  /** Why no search could complete the list of borrowers. */
+  readonly whyNoSearch?: string;
 }
 
-/** Finds and reads a pool's loans at the newest block, going on from what the cache holds. */
-export async function readLoans(
-  pool: Pick<PoolConfig, "pool" | "assets">,
-  protocol: Protocol,
-  chain: Chain,
-  options: Options,
-): Promise<Reading> {
+export interface LoansInput {
+  readonly pool: Omit<PoolDeps["config"], "fromBlock">;
+  readonly found: KnownPool;
+  readonly chain: Chain;
+  readonly listed: readonly Hex[];
+  readonly options: Pick<AssessOptions, "cache" | "from-block">;
+  /** Gets the loans that a long search has found so far. */
+  readonly onPause?: (reading: Reading) => Promise<void>;
+  /** What the user can do where a search cannot find all borrowers. */
+  readonly otherWays: string;
+  readonly now?: () => number;
+}
+
+/** A pool's loans at the newest block: of the listed borrowers, and of those whom a search finds if debt is missing then. */
+export async function readLoans(input: LoansInput): Promise<Reading> {
+  if (input.listed.length === 0) return searchLoans(input);
+  const byList = await readListed(input);
+  if (incompleteIn(byList).length === 0) return byList;
+  say("The listed borrowers do not owe all of the pool's debt.");
+  const listed = [...byList.book.sources.values()].flatMap(({ accounts }) => [...accounts.keys()]);
+  return searchLoans({ ...input, listed }).catch((error: unknown) => {
+    if (!(error instanceof AssessError)) throw error;
+    return { ...byList, whyNoSearch: error.message };
+  });
+}
+
+/** The books whose loans do not add up to their total debt. */
+const incompleteIn = ({ book }: Reading) => book.disagreeing.flatMap((one) => book.sources.get(one) ?? []);
+
+async function readListed(input: LoansInput): Promise<Reading> {
+  const { listed } = input;
+  say(`Reading the loans of ${several(listed.length, "listed account")}.`);
+  const store = openSqliteStore(":memory:");
+  try {
+    const read = readerOf(
+      input,
+      input.options["from-block"] ?? 0,
+      { store },
+      "Try again, or with another endpoint.",
+    );
+    return await read({ listed, isListOnly: true, goesOn: () => false, wayOut: "add them to --borrowers" });
+  } finally {
+    store.close();
+  }
+}
+
+/** Goes on from what the cache holds. */
+async function searchLoans(input: LoansInput): Promise<Reading> {
+  const { pool, found, chain, listed, options, otherWays, now = () => performance.now() } = input;
   const { block: head } = await chain.pin();
   const wanted = options["from-block"];
   if (wanted !== undefined && wanted > head.number)
@@ -47,112 +85,73 @@ export async function readLoans(
     );
   const cache = await openCache(options.cache, pool.pool, chain);
   try {
-    const stored = cache.start;
-    // A block that was named for an earlier run may have been too late.
-    const first =
-      wanted ??
-      (stored?.isNamed === false ? stored.block : Number(await findFirstBlock(protocol, head, chain)));
-    const start =
-      stored !== undefined && stored.block <= first
-        ? stored
-        : { block: first, isNamed: wanted !== undefined };
-    const fromBlock = start.block;
-    const config: PoolConfig = { ...pool, protocol: protocol.name, fromBlock, gasUsd: 0 };
-    if (start !== stored) say(await estimate(protocol, BigInt(fromBlock), head, chain));
-    else say(`Going on from what ${options.cache} holds of this pool.`);
-    const read = async (onProgress: (progress: Progress) => void) => {
-      const { block, at } = await chain.pin();
-      await cache.anchor(start, block);
-      const { store } = cache;
-      const book = await PROTOCOLS[protocol.name]({ config, rpc: chain.rpc, store, onProgress }).read(
-        block,
-        at,
-      );
-      return { book, block, fromBlock };
+    if (cache.upTo !== undefined) {
+      say(`Going on from what ${options.cache} holds of this pool.`);
+      await planSearch(found.root, Number(head.number) - cache.upTo, head, chain, otherWays);
+    }
+    const fromBlock = wanted ?? Number(await findFirstBlock(found, head, chain));
+    const read = readerOf(
+      input,
+      fromBlock,
+      cache,
+      `What was read is kept in ${options.cache}: try again, or ${otherWays}.`,
+    );
+    const wayOut =
+      wanted === undefined ? otherWays : "list them with --borrowers, or name an earlier --from-block";
+    // A first reading searches nothing, and learns how many blocks are left.
+    let blocks = 0;
+    const count = (left: number) => {
+      blocks += left;
+      return false;
     };
-    const reading = await persist(read, options.cache);
+    let reading = await read({ listed: [], wayOut, goesOn: count });
+    if (blocks > 0) say(await planSearch(found.root, blocks, head, chain, otherWays));
+    for (let [isPaused, ms] = [blocks > 0, FIRST_VERDICT_MS]; isPaused; ms *= LONGER) {
+      const pause = { at: now() + ms, hasCome: false };
+      reading = await read({ listed, wayOut, goesOn: () => !(pause.hasCome ||= now() > pause.at) });
+      isPaused = pause.hasCome;
+      if (isPaused && reading.book.loans.length > 0) await input.onPause?.(reading);
+    }
     // If stored accounts were at fault, the reader has forgotten them, and reads them again.
-    return reading.book.disagreeing.length === 0 ? reading : await persist(read, options.cache);
+    if (reading.book.disagreeing.length > 0) reading = await read({ listed, wayOut, goesOn: () => true });
+    // Some endpoints answer for pruned blocks with no logs. Another endpoint must not take these blocks for searched.
+    if (wanted === undefined && incompleteIn(reading).some(({ oldestLogs }) => oldestLogs === undefined))
+      cache.drop();
+    return reading;
   } finally {
     cache.store.close();
   }
 }
 
-/** What the search for borrowers takes, by the first stretch of blocks that the endpoint serves. */
-async function estimate(
-  { root, searches }: Protocol,
-  from: bigint,
-  head: Block,
-  { rpc, signal }: Chain,
-): Promise<string> {
-  let lastMs = 0;
-  const timed: Pick<Rpc, "send"> = {
-    send: (...request) => {
-      const begun = performance.now();
-      return rpc.send(...request).finally(() => (lastMs = performance.now() - begun));
-    },
-  };
-  const nothing = { address: root, topics: [`0x${"0".repeat(64)}`] };
-  const first = await readStretches(timed, nothing, from, head.number, signal).next();
-  const span = first.done === true ? 1 : Number(first.value.to - from) + 1;
-  const requests = searches * Math.ceil((Number(head.number - from) + 1) / span);
-  return (
-    `Searching blocks ${count(Number(from))} to ${count(Number(head.number))} for borrowers, ${count(span)} at a time: ` +
-    `at least ${several(requests, "request")} and ${duration(requests * lastMs)}, then one request for every ${ACCOUNTS_A_REQUEST} borrowers. ` +
-    "If you interrupt it, the next run goes on from there."
-  );
-}
-
 /**
- * Reads again at a newer block for as long as that gets further. A search can take hours, and most endpoints forget the state
- * of its block within minutes.
+ * Reads at the newest block, and again at a newer one for as long as that gets further: a search can take hours, and most
+ * endpoints forget the state of a block within minutes.
  */
-async function persist(
-  read: (onProgress: (progress: Progress) => void) => Promise<Reading>,
-  folder: string,
-): Promise<Reading> {
-  let furthest: Progress | undefined;
-  for (let failures = 0; ;) {
-    const [tell, before] = [createTeller(), furthest];
-    try {
-      return await read((progress) => {
-        tell((furthest = progress));
-      });
-    } catch (error) {
-      if (!(error instanceof ChainError)) throw error;
-      failures = workIn(furthest) < workIn(before) ? 0 : failures + 1;
-      const reason = messageOf(error).replace(/\.$/, "");
-      if (failures >= TRIES)
-        throw new AssessError(
-          `${reason}. What was read is kept in ${folder}: try again, or with another endpoint.`,
-          error,
-        );
-      say(`${reason}. Going on at the newest block.`);
+function readerOf(
+  { pool, found, chain }: LoansInput,
+  fromBlock: number,
+  { store, anchor }: Pick<Cache, "store"> & Partial<Cache>,
+  advice: string,
+) {
+  const tell = createTeller();
+  let failures = 0;
+  const onProgress: PoolDeps["onProgress"] = (progress) => {
+    failures = -1;
+    tell(progress);
+  };
+  return async (search: Search): Promise<Reading> => {
+    for (failures = 0; ;) {
+      try {
+        const { block, at } = await chain.pin();
+        await anchor?.(block);
+        const deps = { config: { ...pool, fromBlock }, rpc: chain.rpc, store, onProgress, search };
+        return { book: await PROTOCOLS[found.protocol].openLoans(deps).read(block, at), block };
+      } catch (error) {
+        if (!(error instanceof ChainError)) throw error;
+        const reason = messageOf(error).replace(/\.$/, "");
+        if (++failures >= TRIES) throw new AssessError(`${reason}. ${advice}`, error);
+        say(`${reason}. Going on at the newest block.`);
+      }
     }
-  }
-}
-
-/** Falls as a reading gets further: the search comes before all accounts. */
-const workIn = (progress: Progress | undefined): number =>
-  progress === undefined
-    ? Infinity
-    : progress.blocksLeft > 0
-      ? 1e12 + progress.blocksLeft
-      : progress.accountsLeft;
-
-/** Tells of the search and of the accounts, each at its own pace. A vault begins anew with each market. */
-function createTeller(): (progress: Progress) => void {
-  let phase: { isSearch: boolean; left: number; tell: ReturnType<typeof startProgress> } | undefined;
-  return ({ borrowers, blocksLeft, accountsLeft }) => {
-    const isSearch = blocksLeft > 0;
-    const left = isSearch ? blocksLeft : accountsLeft;
-    const tell = phase?.isSearch === isSearch && left <= phase.left ? phase.tell : startProgress(left);
-    phase = { isSearch, left, tell };
-    tell(
-      left,
-      isSearch
-        ? `${several(borrowers, "account")} found, ${several(left, "block")} to search`
-        : `${several(left, "account")} to read`,
-    );
   };
 }

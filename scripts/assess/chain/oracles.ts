@@ -1,26 +1,23 @@
-import { Interface } from "ethers";
 import { NOBODY } from "../../../committee/chain/logs.ts";
 import { feedAbi } from "../../../committee/lib/abi.ts";
+import { Abi } from "../../../committee/lib/calls.ts";
+import type { View } from "../../../committee/lib/calls.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { trueOf } from "../../../committee/lib/words.ts";
 import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { DEEPEST, FEED_GETTERS } from "../../../committee/market/feed.ts";
-import { readOptionalViews, view } from "../../../committee/market/views.ts";
+import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../../committee/market/feed.ts";
+import { readOptionalView, readOptionalViews } from "../../../committee/market/views.ts";
 import type { Link } from "../subject.ts";
 import { familyOf, linkOf, seriesOf } from "../symbols.ts";
 
 /** What price adapters call the contract that gives an exchange rate. */
-const RATE_GETTERS = [
-  "RATIO_PROVIDER",
-  "PENDLE_PRINCIPAL_TOKEN",
-  "rateProvider",
-  "ratioProvider",
-  "BASE_VAULT",
-];
-
-const ABI = new Interface([
-  ...[...FEED_GETTERS, ...RATE_GETTERS].map((name) => `function ${name}() view returns (address)`),
-  "function description() view returns (string)",
+const rateGettersAbi = new Abi([
+  "function RATIO_PROVIDER() view returns (address)",
+  "function PENDLE_PRINCIPAL_TOKEN() view returns (address)",
+  "function rateProvider() view returns (address)",
+  "function ratioProvider() view returns (address)",
+  "function BASE_VAULT() view returns (address)",
 ]);
 
 /** How a feed describes itself: "ETH / USD". */
@@ -38,9 +35,11 @@ export interface Oracle {
   readonly legs: readonly Leg[];
   /** Whether an exchange rate or a formula is part of it. */
   readonly hasRate: boolean;
+  /** Whether a part of it is neither a plain feed nor an adapter whose inputs were found. */
+  readonly isUnknown?: boolean;
 }
 
-const NOTHING: Oracle = { legs: [], hasRate: false };
+const NOTHING: Oracle = { legs: [], hasRate: false, isUnknown: true };
 
 /**
  * Follows a source of prices down to the feeds that it reads.
@@ -53,28 +52,32 @@ export async function readOracle(
   depth = 0,
 ): Promise<Oracle> {
   if (source === null || depth > DEEPEST) return NOTHING;
-  const addressesOf = async (getters: readonly string[]) => {
-    const answers = await readOptionalViews(
-      getters.map((name) => view(ABI, source, name)),
-      at,
+  const addressesOf = async (getters: readonly View<Hex>[]) =>
+    (await readOptionalViews(getters, at)).flatMap((answer) =>
+      answer === null || answer === NOBODY ? [] : answer,
     );
-    return answers.filter((answer) => answer !== null && answer !== NOBODY) as Hex[];
-  };
   const [feeds, rates, [description, round]] = await Promise.all([
-    addressesOf(FEED_GETTERS),
-    addressesOf(RATE_GETTERS),
-    readOptionalViews([view(ABI, source, "description"), view(feedAbi, source, "latestRoundData")], at),
+    addressesOf(innerFeedsOf(source)),
+    addressesOf(Object.values(rateGettersAbi.at(source)).map((getter) => getter())),
+    readOptionalViews([aggregatorAbi.at(source).description(), feedAbi.at(source).latestRoundData()], at),
   ]);
   const words = typeof description === "string" ? description.slice(0, 200) : "";
   const isRate = /\b(?:exchange|redemption).?rate|\bfixed\b|fundamental|\bnav\b/i.test(words);
   const inner = await Promise.all(feeds.map((feed) => readOracle(feed, at, "", depth + 1)));
-  const [, base, quote] = PAIR.exec(words) ?? PAIR.exec(unnamed) ?? [];
+  const [pair, base, quote] = PAIR.exec(words) ?? PAIR.exec(unnamed) ?? [];
   const isLeg = feeds.length === 0 && !isRate && round !== null && base !== undefined && quote !== undefined;
+  const hasRate = isRate || rates.length > 0;
+  // An adapter of an unknown make describes itself like a feed, but says more, or keeps no rounds.
+  const isPlain =
+    isLeg &&
+    [pair, ""].includes(words.trim()) &&
+    (await readOptionalView(feedAbi.at(source).getRoundData(round.id), at)) !== null;
   return {
     legs: isLeg
       ? [{ feed: lowerHex(source), base, quote: quote.toUpperCase() }]
       : inner.flatMap(({ legs }) => legs),
-    hasRate: isRate || rates.length > 0 || inner.some(({ hasRate }) => hasRate),
+    hasRate: hasRate || inner.some((one) => one.hasRate),
+    isUnknown: feeds.length === 0 ? !isPlain && !hasRate : inner.some((one) => one.isUnknown),
   };
 }
 
@@ -101,6 +104,9 @@ export function linkBehind(oracle: Oracle, symbol: string, priceUsd: number | un
   return { follows, pricedBy: isLinked ? "rate" : undefined, knownBy: "oracle" };
 }
 
-export const oracleInWords = ({ legs, hasRate }: Oracle): string | undefined =>
-  [...legs.map(({ base, quote }) => `${base}/${quote}`), ...(hasRate ? ["a set rate"] : [])].join(", ") ||
-  undefined;
+export const oracleInWords = ({ legs, hasRate, isUnknown }: Oracle): string | undefined =>
+  trueOf([
+    ...legs.map(({ base, quote }) => `${base}/${quote}`),
+    hasRate && "a set rate",
+    isUnknown === true && legs.length > 0 && "not understood",
+  ]).join(", ") || undefined;

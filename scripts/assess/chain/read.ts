@@ -3,9 +3,10 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
 import type { Block, PinnedReader } from "../../../committee/market/chain-reader.ts";
-import type { Account } from "../../../committee/pool/aave.ts";
+import type { Account } from "../../../committee/pool/aave/accounts.ts";
+import { usedBy } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
-import { createNamer } from "../../../committee/pool/symbols.ts";
+
 import { DOLLAR } from "../../../committee/scores/pool/types.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
@@ -17,42 +18,48 @@ import { AssessError, inOrder } from "../subject.ts";
 import type { Asset, Subject } from "../subject.ts";
 import { familyOf, seriesOf } from "../symbols.ts";
 import { count, listed, moment } from "../words.ts";
+import { readBorrowers } from "./borrowers.ts";
 import { candidatesOf, openHistory } from "./history.ts";
 import type { Found } from "./history.ts";
 import { readLoans } from "./loans.ts";
 import type { Reading } from "./loans.ts";
 import { hasCode, openChain } from "./open.ts";
 import type { Chain } from "./open.ts";
-import { linkBehind, oracleInWords, readOracle } from "./oracles.ts";
-import type { Oracle } from "./oracles.ts";
-import { findProtocol } from "./protocol.ts";
-import type { Listing, Protocol } from "./protocol.ts";
+import { linkBehind, oracleInWords } from "./oracles.ts";
+import { readListings, requirePool } from "./protocol.ts";
+import type { Known, KnownPool } from "./protocol.ts";
 import { readTripwires } from "./tripwires.ts";
 
 /** Prices that are older than the loans by more are flagged. */
 const FRESH_S = 6 * HOUR_S;
 
-/** An asset of the pool with what stands behind its price. */
-export interface Known extends Listing {
-  readonly name: string;
-  readonly symbol: string;
-  readonly oracle: Oracle;
-}
+const OTHER_WAYS =
+  "list the borrowers with --borrowers, name another endpoint, or judge only recent borrowers with --from-block (docs/assess.md)";
 
 /** What is found out about a pool before its loans are read. */
 interface Survey {
   readonly chain: Chain;
   readonly pool: Hex;
-  readonly protocol: Protocol;
+  readonly found: KnownPool;
   readonly known: readonly Known[];
   readonly options: AssessOptions;
 }
 
-/** A pool's loans and the prices behind them. Whatever can be refused is refused before the long search for borrowers. */
+interface PoolWithPrices {
+  readonly pool: Subject;
+  readonly prices: Prices;
+}
+
+/**
+ * A pool's loans and the prices behind them. Whatever can be refused is refused before the long search for borrowers.
+ * @param onPause gets what a long search has found so far
+ */
 export async function readChain(
   url: string,
   options: AssessOptions,
-): Promise<{ pool: Subject; prices: Prices }> {
+  onPause?: (found: PoolWithPrices) => Promise<void>,
+): Promise<PoolWithPrices> {
+  const borrowers = readBorrowers(options.borrowers);
   const chain = await openChain(url, options.multicall);
   try {
     const [pool, { block, at }] = [lowerHex(options.pool ?? ""), await chain.pin()];
@@ -60,8 +67,8 @@ export async function readChain(
       throw new AssessError(
         `There is no contract at ${pool} on chain ${chain.chainId}: check --pool and --rpc.`,
       );
-    const protocol = await findProtocol(pool, at);
-    const survey = { chain, pool, protocol, options, known: await readListings(protocol, at) };
+    const found = await requirePool(pool, at);
+    const survey = { chain, pool, found, options, known: await readListings(found, at) };
     checkSettings(
       survey.known.map((one) => assetOf(one, undefined, options)),
       options,
@@ -69,35 +76,21 @@ export async function readChain(
     await pricesOf([], survey, block);
     const { assets, assumptions } = await lentAssetOf(survey, block, at);
     const tripwires = await readTripwires({ pool, assets }, survey.known, chain, options);
-    const reading = await readLoans({ pool, assets }, protocol, chain, options);
-    const found = subjectOf(reading, survey, assumptions);
     const trips = (tripwires.trips ?? []).map(
       ({ rule, evidence }) => `The tripwire ${rule} trips. ${evidence}`,
     );
-    const subject = { ...found, tripwires, flags: [...trips, ...found.flags] };
-    return { pool: subject, prices: await pricesOf(seriesIn(subject.assets), survey, reading.block) };
+    const withPrices = async (reading: Reading) => {
+      const loans = subjectOf(reading, survey, assumptions);
+      const subject = { ...loans, tripwires, flags: [...trips, ...loans.flags] };
+      return { pool: subject, prices: await pricesOf(seriesIn(subject.assets), survey, reading.block) };
+    };
+    const input = { pool: { pool, assets }, found, chain, listed: borrowers, options, otherWays: OTHER_WAYS };
+    return await withPrices(
+      await readLoans({ ...input, onPause: async (reading) => onPause?.(await withPrices(reading)) }),
+    );
   } finally {
     chain.rpc.close();
   }
-}
-
-/** A symbol is anybody's text. One that is no plain word, or that an earlier token has, gives way to the address. */
-export async function readListings(
-  { name: protocol, listings }: Protocol,
-  at: PinnedReader,
-): Promise<Known[]> {
-  const distinct = listings.filter(({ token }, i) => listings.findIndex((one) => one.token === token) === i);
-  const tokens = distinct.map(({ token }) => ({ asset: token, price: 0n, unit: 1n }));
-  const symbols = (await createNamer()(tokens, at)).map(({ symbol }) => symbol);
-  const known = distinct.map(async (listing, i) => {
-    const symbol = symbols[i] ?? "";
-    const isFirst = symbols.findIndex((one) => one?.toLowerCase() === symbol.toLowerCase()) === i;
-    const isPlain = /^[a-z\d][\w.+₮-]{0,31}$/i.test(symbol);
-    const name = isPlain ? `${symbol}${isFirst ? "" : `-${listing.token.slice(2, 10)}`}` : listing.token;
-    const oracle = await readOracle(listing.source, at, protocol === "aave" ? `${name} / USD` : "");
-    return { ...listing, symbol, name, oracle };
-  });
-  return Promise.all(known);
 }
 
 const assetOf = (
@@ -113,6 +106,7 @@ const assetOf = (
       priceUsd,
       bufferBps,
       oracle: oracleInWords(oracle),
+      isOracleUnknown: oracle.isUnknown,
       ...linkBehind(oracle, symbol, priceUsd),
     },
     options,
@@ -133,11 +127,15 @@ const historyOf = ({ known, chain, options }: Survey, hour: number, at: PinnedRe
 
 /** Some markets and vaults count in the asset that they lend. The reader then needs that asset's price in dollars. */
 async function lentAssetOf(survey: Survey, block: Block, at: PinnedReader) {
-  const { protocol, known, options } = survey;
+  const {
+    found: { lent: lentToken, assets: listings },
+    known,
+    options,
+  } = survey;
   const assets: PoolConfig["assets"] = {};
-  const lent = known.find(({ token }) => token === protocol.lent);
+  const lent = known.find(({ token }) => token === lentToken);
   const countsInDollars =
-    protocol.name === "comet" && lent?.oracle.legs.some(({ quote }) => quote === "USD") === true;
+    listings[0]?.feed !== null && lent?.oracle.legs.some(({ quote }) => quote === "USD") === true;
   if (lent === undefined || countsInDollars) return { assets, assumptions: [] };
   const { follows, pricedBy } = assetOf(lent, undefined, options);
   if (follows === DOLLAR) return { assets, assumptions: [`One ${lent.name} is taken for one dollar.`] };
@@ -161,19 +159,26 @@ async function lentAssetOf(survey: Survey, block: Block, at: PinnedReader) {
 }
 
 function subjectOf(
-  { book, block, fromBlock }: Reading,
+  { book, block, whyNoSearch }: Reading,
   survey: Survey,
   assumptions: readonly string[],
 ): Subject {
-  const { chain, pool, protocol, known, options } = survey;
+  const {
+    chain,
+    pool,
+    found: { protocol, title },
+    known,
+    options,
+  } = survey;
+  const doubts = trueOf([...(book.doubts ?? []), whyNoSearch ?? false]);
   if (book.loans.length === 0) {
-    const way = fromBlock === 0 ? "check --pool" : "check --pool, or name an earlier --from-block";
+    const none = `No loan of the ${title} at ${pool} was found`;
     throw new AssessError(
-      `No loan of the ${protocol.title} at ${pool} was found since block ${count(fromBlock)}: ${way}.`,
+      doubts.length === 0 ? `${none}, and it counts no debt: check --pool.` : `${none}. ${doubts.join(" ")}`,
     );
   }
   const assets = book.assets.map(({ asset: token, price }, i) => {
-    const unlisted = { token, source: null, name: token, symbol: "", oracle: { legs: [], hasRate: false } };
+    const unlisted = { token, name: token, symbol: "", oracle: { legs: [], hasRate: false } };
     const asset = assetOf(
       known.find((one) => one.token === token) ?? unlisted,
       Number(price) / 1e8 || undefined,
@@ -183,17 +188,21 @@ function subjectOf(
     const isAgain = book.assets.findIndex((one) => one.asset === token) < i;
     return isAgain ? { ...asset, name: `${asset.name} (2)` } : asset;
   });
-  const accounts = (protocol.name === "aave" ? book.sources.get(pool)?.accounts : undefined) ?? [];
+  const eModes = [...(book.sources.get(pool)?.accounts ?? [])].flatMap(([borrower, account]) => {
+    const { eMode } = account as Partial<Account>;
+    return eMode === undefined ? [] : [[borrower, eMode] as const];
+  });
   const differing = book.disagreeing.filter((one) => !book.sources.has(one));
-  const doubts = (book.doubts ?? []).map((doubt) => doubt.replace(`"fromBlock"`, "--from-block"));
+  const used = usedBy(book.loans, ["collateral", "debt"]);
+  const unknown = assets.filter((asset, i) => used.has(i) && asset.isOracleUnknown).map(({ name }) => name);
   return inOrder({
-    name: `${protocol.name}_${pool.slice(0, 8)}`,
-    origin: `The loans are those of the ${protocol.title} ${pool} on chain ${chain.chainId} at block ${count(Number(block.number))}, ${moment(Number(block.timestamp))}.`,
+    name: `${protocol}_${pool.slice(0, 8)}`,
+    origin: `The loans are those of the ${title} ${pool} on chain ${chain.chainId} at block ${count(Number(block.number))}, ${moment(Number(block.timestamp))}.`,
     assets,
     loans: asSaved(book.loans),
     calls: book.calls,
     totalDebtUsd: book.totalDebtUsd,
-    eModes: new Map([...accounts].map(([borrower, account]) => [borrower, (account as Account).eMode])),
+    eModes: new Map(eModes),
     flags: trueOf([
       ...doubts,
       differing.length > 0 &&
@@ -202,7 +211,11 @@ function subjectOf(
         doubts.length === 0 &&
         "The loans do not add up to the pool's own total.",
     ]),
-    assumptions: [`Borrowers were searched from block ${count(fromBlock)} on.`, ...assumptions],
+    assumptions: trueOf([
+      unknown.length > 0 &&
+        `The oracle of ${listed(unknown, 70)} was not understood. What it follows is assumed from its description or the asset's symbol; --follows and --oracle change that.`,
+      ...assumptions,
+    ]),
   });
 }
 

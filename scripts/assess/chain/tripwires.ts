@@ -1,8 +1,9 @@
+import { feedAbi } from "../../../committee/lib/abi.ts";
 import { BreakwaterError } from "../../../committee/lib/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { UPTIME_FEEDS } from "../../../committee/market/snapshot.ts";
-import { callOf, wordsAt } from "../../../committee/tripwires/gauge.ts";
+import { answerAt } from "../../../committee/pool/gauge.ts";
 import { planOf } from "../../../committee/tripwires/plans.ts";
 import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
 import { Watcher } from "../../../committee/tripwires/watcher.ts";
@@ -36,7 +37,7 @@ export async function sourcesOf(
       const names = listed(known.map(({ name }) => name));
       throw new AssessError(`--second names ${asset}, and the pool's assets are ${names}: name one of them.`);
     }
-    const isFeed = (await wordsAt(callOf(value, "latestRoundData()"), at)).length > 0;
+    const isFeed = (await answerAt(feedAbi.at(value).latestRoundData(), at)) !== null;
     const own = (assets[found.token] ??= { feeds: [], exchanges: [], rules: {}, thresholds: {} });
     own[isFeed ? "feeds" : "exchanges"].push(lowerHex(value));
   }

@@ -1,8 +1,11 @@
+import { Abi } from "../../../committee/lib/calls.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { isHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { tokenAbi } from "../../../committee/lib/token.ts";
 import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { addressAt, callOf, toAddress, wordsAt } from "../../../committee/tripwires/gauge.ts";
+import { addressAt, answerAt } from "../../../committee/pool/gauge.ts";
+import { uniswapAbi } from "../../../committee/pool/uniswap.ts";
 import { THRESHOLDS } from "../../../committee/tripwires/rules.ts";
 import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
 import type { Watcher } from "../../../committee/tripwires/watcher.ts";
@@ -19,6 +22,11 @@ export const FACTORIES: readonly Hex[] = [
   "0xdb1d10011ad0ff90774d0c6bb92e5c5c8b4461f7",
   "0x740b1c1de25031c31ff4fc9a62f554a55cdc1bad",
 ];
+const registriesAbi = new Abi([
+  "function find_pools_for_coins(address a, address b) view returns (address[])",
+  "function getPool(address a, address b, uint24 fee) view returns (address)",
+  "function get_address(uint256 id) view returns (address)",
+]);
 const FEES = [100n, 500n, 2_500n, 3_000n, 10_000n];
 
 /** The same on every chain. Its entry 7 is the registry of all of Curve's factories. */
@@ -108,7 +116,7 @@ async function findPools(reserves: readonly Reserve[], named: Sources, problems:
     .slice(0, PARTNERS);
   const held: { token: Hex; pool: Hex; usd: number }[] = [];
   const note = async ({ token }: Reserve, paid: Reserve, pool: Hex) => {
-    const [balance = 0n] = await wordsAt(callOf(paid.token, "balanceOf(address)", pool), at);
+    const balance = await answerAt(tokenAbi.at(paid.token).balanceOf(pool), at);
     held.push({ token, pool, usd: (Number(balance) / 10 ** paid.decimals) * paid.priceUsd });
   };
   for (const [place, partner] of partners.entries()) {
@@ -127,20 +135,19 @@ async function findPools(reserves: readonly Reserve[], named: Sources, problems:
 /** Finds the pools of a pair; null where the chain has no factory to ask. */
 async function openSearch(named: Sources, at: PinnedReader) {
   const pools = Object.values(named).flatMap(({ exchanges }) => exchanges.filter((one) => isHex(one, 20)));
-  const ofPools = await Promise.all(pools.map((pool) => addressAt(callOf(pool, "factory()"), at)));
+  const ofPools = await Promise.all(pools.map((pool) => addressAt(uniswapAbi.at(pool).factory(), at)));
   const tried = [...new Set([...FACTORIES, ...ofPools])].filter((one) => one !== null);
-  const poolCall = (factory: Hex, a: Hex, b: Hex, fee: bigint) =>
-    callOf(factory, "getPool(address,address,uint24)", a, b, fee);
-  const answers = await Promise.all(tried.map((one) => wordsAt(poolCall(one, one, one, 0n), at)));
-  const factories = tried.filter((_, i) => answers[i]?.length === 1);
-  const registry = await addressAt(callOf(CURVE_ADDRESSES, "get_address(uint256)", 7n), at);
+  const answers = await Promise.all(
+    tried.map((one) => answerAt(registriesAbi.at(one).getPool(one, one, 0), at)),
+  );
+  const factories = tried.filter((_, i) => answers[i] !== null).map((one) => registriesAbi.at(one));
+  const registry = await addressAt(registriesAbi.at(CURVE_ADDRESSES).get_address(7), at);
   if (factories.length === 0 && registry === null) return null;
   return async (a: Hex, b: Hex): Promise<readonly Hex[]> => {
     const [ofCurve, ...ofUniswap] = await Promise.all([
-      registry === null ? [] : wordsAt(callOf(registry, "find_pools_for_coins(address,address)", a, b), at),
-      ...factories.flatMap((factory) => FEES.map((fee) => wordsAt(poolCall(factory, a, b, fee), at))),
+      registry === null ? null : answerAt(registriesAbi.at(registry).find_pools_for_coins(a, b), at),
+      ...factories.flatMap(({ getPool }) => FEES.map((fee) => addressAt(getPool(a, b, fee), at))),
     ]);
-    // A list begins with its place and its length.
-    return [...ofCurve.slice(2), ...ofUniswap.flat()].filter((word) => word !== 0n).map(toAddress);
+    return [...(ofCurve ?? []), ...ofUniswap].filter((pool) => pool !== null);
   };
 }

@@ -1,5 +1,5 @@
 import { AbiCoder, keccak256, MaxUint256 } from "ethers";
-import { RUNGS } from "../../../committee/operator/orders/order.ts";
+import { RUNGS } from "../../../committee/keeping/orders/order.ts";
 import { MARKET_KIND } from "../../../committee/market/roster.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { assetMarketId } from "../../deploy/markets.ts";

@@ -22,7 +22,7 @@ export interface CommitteeInput {
   readonly multicall: string;
   /** Left away, no node keeps a ledger. */
   readonly ledger?: Breakwater["ledger"];
-  /** Sections of node.json (docs/operators.md); left away, no node scores proposals, or pools. */
+  /** Sections of node.json (docs/node-json.md); left away, no node scores proposals, or pools. */
   readonly proposals?: object;
   readonly pools?: readonly object[];
   /** The section of a member that has tripwires, and the guardian that their orders go to. */
@@ -157,7 +157,7 @@ export async function startCommittee(input: CommitteeInput) {
   };
 }
 
-/** A member's node.json, as docs/operators.md has it. */
+/** A member's node.json, as docs/node-json.md has it. */
 function configOf({ index, name, model, peer, httpPort, pagePort }: Member, input: CommitteeInput): object {
   const { chain, members, breakwater, panel, multicall, ledger, proposals, pools } = input;
   const isKeeper = index === KEEPER;

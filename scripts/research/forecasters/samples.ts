@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { ForecasterName } from "../../../committee/inference/forecasters.ts";
-import { RESERVE_HOURS } from "../../../committee/pool/reserves.ts";
-import type { Sight } from "../../../committee/scores/forecast.ts";
+import { RESERVE_HOURS } from "../../../committee/pool/aave/liquidity.ts";
+import type { ForecasterInput } from "../../../committee/scores/forecast.ts";
 import { RESERVE_GRID_BPS, RESERVE_INPUTS, seeReserve } from "../../../committee/scores/liquidity.ts";
 import { PEG_GRID_BPS, PEG_HOURS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
@@ -31,7 +31,7 @@ export interface Sample {
 
 /** A series as a forecaster sees it. `worst` is in the unit of the grid. */
 interface Path {
-  readonly see: (hour: number) => Sight | string;
+  readonly see: (hour: number) => ForecasterInput | string;
   readonly worst: (hours: number) => ArrayLike<number>;
   readonly now: (hour: number) => number;
 }

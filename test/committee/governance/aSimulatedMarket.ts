@@ -6,7 +6,7 @@ import { createSimulator } from "../../../committee/governance/simulate.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { AaveBook } from "../../../committee/pool/aave.ts";
+import type { AaveBook } from "../../../committee/pool/aave/accounts.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER } from "./aChainOfLogs.ts";

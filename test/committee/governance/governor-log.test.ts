@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ChainError } from "../../../committee/chain/errors.ts";
-import { readAllLogs } from "../../../committee/chain/logs.ts";
+import { readAllLogs, readStretchesBack } from "../../../committee/chain/logs.ts";
 import { isBefore, createGovernorLog } from "../../../committee/governance/governor-log.ts";
 import { pastOf, proposerOf } from "../../../committee/governance/votes.ts";
 import { GOVERNOR, NEVER, aChainOfLogs, created, executed, voted } from "./aChainOfLogs.ts";
@@ -20,10 +20,35 @@ describe("Logs of a contract", () => {
     expect(narrow.asked).to.deep.equal(["0-99", "0-49", "50-99"]);
   });
 
-  it("are asked for ten thousand blocks at a time", async () => {
-    const chain = aChainOfLogs([created(9_999, 1n), created(10_000, 2n), created(20_001, 3n)]);
-    expect(await readAllLogs(chain.rpc, FILTER, 0n, 20_001n, NEVER)).to.have.length(3);
-    expect(chain.asked).to.deep.equal(["0-9999", "10000-19999", "20000-20001"]);
+  it("are asked for in growing spans, which begin at ten thousand blocks in each reading", async () => {
+    const chain = aChainOfLogs([created(9_999, 1n), created(10_000, 2n), created(80_000, 3n)]);
+    for (let reading = 0; reading < 2; reading++) {
+      expect(await readAllLogs(chain.rpc, FILTER, 0n, 80_000n, NEVER)).to.have.length(3);
+      expect(chain.asked.splice(0)).to.deep.equal(["0-9999", "10000-29999", "30000-79999", "80000-80000"]);
+    }
+  });
+
+  it("are seldom asked for in a span that the endpoint has refused", async () => {
+    const chain = aChainOfLogs([], 10_000);
+    await readAllLogs(chain.rpc, FILTER, 0n, 9_999_999n, NEVER);
+    expect(chain.asked.length).to.be.within(1_001, 1_010);
+  });
+
+  it("are read newest first without a gap, down to the oldest block that the endpoint has", async () => {
+    const { rpc } = aChainOfLogs([]);
+    const send: typeof rpc.send = (method, params) =>
+      Number((params[0] as { readonly fromBlock: string }).fromBlock) < 123_457
+        ? Promise.reject(new ChainError("RPC_REFUSED", "pruned", { tooMuch: false }))
+        : rpc.send(method, params);
+    let oldest = 1_000_001n;
+    const read = async () => {
+      for await (const { from, to } of readStretchesBack({ send }, FILTER, 0n, 1_000_000n, NEVER)) {
+        expect(to).to.equal(oldest - 1n);
+        oldest = from;
+      }
+    };
+    expect(await read().catch((caught: unknown) => caught)).to.have.property("message", "pruned");
+    expect(oldest).to.equal(123_457n);
   });
 
   it("are refused for good where a single block is, or the endpoint fails otherwise", async () => {
@@ -100,7 +125,7 @@ describe("A governor's log", () => {
     rpc.send = chain.rpc.send;
     const { proposals } = await log.read(chain.blockOf(35_010n), NEVER);
     expect(proposals.map(({ id }) => id)).to.deep.equal([1n, 2n, 3n]);
-    expect(chain.asked).to.deep.equal(["0-9999", "10000-19999", "20000-29999", "30000-35010"]);
+    expect(chain.asked).to.deep.equal(["0-9999", "10000-29999", "30000-35010"]);
   });
 
   it("reads everything again after a reorg, and for an earlier block", async () => {

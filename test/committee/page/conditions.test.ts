@@ -6,7 +6,7 @@ import { conditionAbi } from "../../../committee/lib/abi.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { conditionInWords } from "../../../committee/lib/words.ts";
-import { readEach, view } from "../../../committee/market/views.ts";
+import { readEach } from "../../../committee/market/views.ts";
 import { readConditions } from "../../../committee/page/vote.ts";
 import { STATUS, aScore } from "../../fixtures/aScore.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
@@ -14,7 +14,7 @@ import { NEVER } from "../governance/aChainOfLogs.ts";
 
 const { ethers, networkHelpers, provider } = await network.create();
 const MARKET = id("market");
-const ARGS = [MARKET, 43_00, 7_200];
+const ARGS = [MARKET, 43_00, 7_200] as const;
 const calldata = conditionAbi.encodeFunctionData("requireScoreBelow", ARGS);
 
 async function aCondition() {
@@ -51,9 +51,9 @@ describe("A read of a contract", () => {
   it("tells an answer, a revert and silence apart, also of a function without a result", async () => {
     const { condition, say, pin } = await load();
     const views = [
-      view(conditionAbi, condition, "requireScoreBelow", ARGS),
-      view(conditionAbi, `0x${"c0".repeat(20)}`, "oracle"),
-    ];
+      conditionAbi.at(condition).requireScoreBelow(...ARGS),
+      conditionAbi.at(`0x${"c0".repeat(20)}`).oracle(),
+    ] as const;
     const kinds = async () => (await readEach(views, await pin())).map((read) => read.is);
     expect(await kinds()).to.deep.equal(["revert", "silence"]);
     await say(0);

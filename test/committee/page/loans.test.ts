@@ -3,7 +3,7 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { effectOnLoans } from "../../../committee/page/loans.ts";
 import type { LoansState } from "../../../committee/page/types.ts";
-import { toPoolBook } from "../../../committee/pool/aave-survey.ts";
+import { toPoolBook } from "../../../committee/pool/aave/loans.ts";
 import { NEVER, aLendingPool } from "../pool/aLendingPool.ts";
 
 describe("A proposal's effect on the loans of a real Aave market", function () {

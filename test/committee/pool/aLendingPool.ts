@@ -2,8 +2,8 @@ import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/types"
 import { network } from "hardhat";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { surveyAave } from "../../../committee/pool/aave-survey.ts";
-import { createBookReader } from "../../../committee/pool/reader.ts";
+import { surveyAave } from "../../../committee/pool/aave/loans.ts";
+import { createBookReader } from "../../../committee/pool/bookkeeper.ts";
 import type { BorrowerStore } from "../../../committee/pool/reader.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { deployAave } from "../../fixtures/deployAave.ts";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { accountData, isDue, loansOf } from "../../../committee/pool/aave.ts";
+import { accountData, isDue, loansOf } from "../../../committee/pool/aave/accounts.ts";
 import { seizableUsd } from "../../../committee/pool/liquidators.ts";
 import { Simulation } from "../../../committee/scores/pool/simulate.ts";
 import { aLendingPool } from "./aLendingPool.ts";

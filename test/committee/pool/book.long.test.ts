@@ -5,7 +5,8 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { SnapshotTaker } from "../../../committee/market/snapshot.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders, withPools } from "../../../committee/pool/pools.ts";
-import type { PoolReading } from "../../../committee/pool/reader.ts";
+import type { PoolReading } from "../../../committee/market/snapshot.ts";
+import { openNotes } from "../../../committee/pool/store.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { aLendingPool, NEVER, units } from "./aLendingPool.ts";
 
@@ -56,6 +57,16 @@ describe("A pool's book", () => {
 
     store.saveBorrowers(pool, new Map([[lowerHex(second!.address), null]]), settled.upTo);
     expect((await read(openReader())).accounts).to.deep.equal(after.accounts);
+  });
+
+  it("finishes a search from the first block that an earlier release has begun", async () => {
+    const { aave, connection, read, openReader, store } = await aLendingPool();
+    const pool = lowerHex(await aave.pool.getAddress());
+    await connection.networkHelpers.mine(200);
+    openNotes<bigint>(store, pool, "first block").put(new Map([[pool, 0n]]));
+    store.saveBorrowers(pool, new Map(), 5n);
+    const { accounts, disagreeing } = await read(openReader());
+    expect([accounts.size, disagreeing]).to.deep.equal([7, []]);
   });
 
   it("goes back to an earlier block, and on again", async () => {

@@ -16,7 +16,7 @@ import type { Model } from "../../../committee/inference/model.ts";
 import { MARKET_KIND } from "../../../committee/market/roster.ts";
 import type { Market } from "../../../committee/market/roster.ts";
 import type { ScoringRound } from "../../../committee/scores/kind.ts";
-import type { Sight } from "../../../committee/scores/forecast.ts";
+import type { ForecasterInput } from "../../../committee/scores/forecast.ts";
 import {
   RESERVE_GRID_BPS,
   RESERVE_INPUTS,
@@ -78,9 +78,9 @@ describe("A member's file with forecasters", () => {
   });
 
   const ofPeg = (closes: readonly (number | null)[]) =>
-    model.forecast!("peg", (seePeg(closes) as Sight).inputs);
+    model.forecast!("peg", (seePeg(closes) as ForecasterInput).inputs);
   const ofReserve = (hours: readonly number[]) =>
-    model.forecast!("reserve", (seeReserve(hours) as Sight).inputs);
+    model.forecast!("reserve", (seeReserve(hours) as ForecasterInput).inputs);
 
   it("gives a deeper fall no higher chance, and a slipping peg a higher one, whatever the peg is", async () => {
     const [calm, slipping] = [await ofPeg(held(1)), await ofPeg([...held(1), 0.995, 0.98])];

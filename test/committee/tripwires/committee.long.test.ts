@@ -13,7 +13,7 @@ import { readCommandLine } from "../../../committee/operator/arguments.ts";
 import type { InputOf } from "../../../committee/operator/arguments.ts";
 import type { Check } from "../../../committee/operator/doctor/check.ts";
 import { diagnoseTripwires } from "../../../committee/operator/doctor/tripwires.ts";
-import { reasonHashOf, serialiseOrder, signOrder } from "../../../committee/operator/orders/order.ts";
+import { reasonHashOf, serialiseOrder, signOrder } from "../../../committee/keeping/orders/order.ts";
 import { verifyOrder } from "../../../committee/operator/verify-order.ts";
 import { verify } from "../../../committee/operator/verify.ts";
 import type { PageState } from "../../../committee/page/types.ts";

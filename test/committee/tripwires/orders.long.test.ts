@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { reasonHashOf, serialiseOrder, signOrder } from "../../../committee/operator/orders/order.ts";
+import { reasonHashOf, serialiseOrder, signOrder } from "../../../committee/keeping/orders/order.ts";
 import { openNotes } from "../../../committee/pool/store.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";

@@ -1,8 +1,8 @@
 import { systemClock } from "../../../committee/lib/clock.ts";
 import { createLogger } from "../../../committee/lib/logger.ts";
 import type { RunningNode } from "../../../committee/node.ts";
-import { readOrder } from "../../../committee/operator/orders/order.ts";
-import type { SignedOrder } from "../../../committee/operator/orders/order.ts";
+import { readOrder } from "../../../committee/keeping/orders/order.ts";
+import type { SignedOrder } from "../../../committee/keeping/orders/order.ts";
 import type { Store } from "../../../committee/store/sqlite.ts";
 import { TRIPWIRES_SUBJECT } from "../../../committee/tripwires/keeper.ts";
 import { RULE_NAMES } from "../../../committee/tripwires/rules.ts";

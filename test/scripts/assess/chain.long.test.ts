@@ -1,17 +1,13 @@
 import { expect } from "chai";
+import { toQuantity } from "ethers";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { findFirstBlock } from "../../../scripts/assess/chain/first-block.ts";
-import { linkBehind } from "../../../scripts/assess/chain/oracles.ts";
+
 import { readChain } from "../../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../../scripts/assess/files.ts";
 import { examplePrices } from "../../../scripts/assess/prices.ts";
-import { NEVER } from "../../committee/pool/aLendingPool.ts";
 import { pushPrice } from "../../committee/pool/aMarketOf.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { anEndpoint } from "./anEndpoint.ts";
 import type { Endpoint, Request } from "./anEndpoint.ts";
@@ -161,7 +157,7 @@ describe("npx breakwater assess on a chain", () => {
     expect(await refusalOf(...on(address), "--feed", `ETH=${address}`)).to.match(
       /has no rounds of ETH.*: correct --feed/,
     );
-    const { debtUsd, judgedShare, flags } = await assessOne(
+    const { debtUsd, judgedShare, flags, assumptions } = await assessOne(
       ...on(address),
       ...inEther,
       "--feed",
@@ -169,23 +165,62 @@ describe("npx breakwater assess on a chain", () => {
     );
     expect([Math.round(debtUsd), judgedShare]).to.deep.equal([2_000_000, 1]);
     expect(flags.join(" ")).to.include("BTC has too little history");
+    expect(assumptions.join(" ")).to.match(/The oracle of .*stETH.* was not understood/);
   });
 
   it("says how many requests a search takes, and goes on where a broken one ended", async () => {
     const pool = await serve([15_000n, 3_000n, 4_000n]);
+    let isDown = false;
     const tooLong = (request: Request) =>
       Number(filterOf(request).toBlock) - Number(filterOf(request).fromBlock) >= 100;
     endpoint.refuse = (request) =>
       isSearch(request) &&
       (tooLong(request)
         ? "block range too large"
-        : Number(filterOf(request).fromBlock) >= 2_000 && "history is pruned");
+        : (isDown ||= Number(filterOf(request).fromBlock) < 1_500) && "history is pruned");
     expect(await refusalOf(...withData(pool))).to.match(/history is pruned\. What was read is kept in/);
-    expect(said.join("")).to.match(/100 at a time: at least 31 requests/);
+    expect(said.join("")).to.match(/: 31 requests at 100 blocks each/);
+
+    const isSearched = (request: Request) => {
+      const { fromBlock, toBlock } = filterOf(request);
+      return (
+        JSON.stringify(request).includes(pool.toLowerCase().slice(2)) &&
+        !JSON.stringify(request).includes("0".repeat(64)) &&
+        Number(toBlock) > 1_700 &&
+        Number(fromBlock) < 2_700
+      );
+    };
+    endpoint.refuse = (request) => isSearch(request) && isSearched(request) && "asked again";
+    expect(await debtsIn(pool)).to.deep.equal([3_000, 4_000, 15_000]);
+  });
+
+  it("searches no further back than the oldest borrower, and says so where the endpoint's logs end before that", async () => {
+    const { connection, address: pool, borrow } = await aMarket([]);
+    for (const [i, owed] of [15_000n, 5_000n].entries()) {
+      await connection.networkHelpers.mine(3_000, { interval: 0 });
+      await borrow(await connection.ethers.provider.getSigner(2 + i), { weth: 100n, owed });
+    }
+    await connection.networkHelpers.mine(200, { interval: 0 });
+    endpoint.provider = connection.provider;
+    const fromOf = (request: Request) => Number(filterOf(request).fromBlock);
+    endpoint.refuse = (request) =>
+      isSearch(request) && fromOf(request) < 4_321 && "pruned history unavailable";
+    const { judgedShare, flags } = await assessOne(...withData(pool), "--depth", "1m");
+    expectNearly(judgedShare, 0.25, 0.001);
+    expect(flags.join(" ")).to.include(
+      "the endpoint has no logs before block 4321: list the borrowers with --borrowers",
+    );
 
     endpoint.refuse = (request) =>
-      isSearch(request) && Number(filterOf(request).fromBlock) < 1_900 && "asked again";
-    expect(await debtsIn(pool)).to.deep.equal([3_000, 4_000, 15_000]);
+      isSearch(request) &&
+      Number(filterOf(request).toBlock) - fromOf(request) >= 100 &&
+      "block range too large";
+    const before = endpoint.asked.length;
+    expect(await debtsIn(pool)).to.deep.equal([5_000, 15_000]);
+    const served = endpoint.asked
+      .slice(before)
+      .filter((one) => isSearch(one) && endpoint.refuse(one) === false);
+    expect(Math.min(...served.map(fromOf))).to.be.within(2_500, 3_100);
   });
 
   it("goes on at a newer block when the endpoint has forgotten the state during the search", async () => {
@@ -202,6 +237,26 @@ describe("npx breakwater assess on a chain", () => {
     const from = endpoint.asked.length;
     expect(await debtsIn(pool)).to.deep.equal([15_000]);
     expect(said.join("")).to.include("Going on at the newest block");
+  });
+
+  it("flags the debt that an endpoint hides by answering with no logs, and searches again with the next one", async () => {
+    const pool = await serve([15_000n, 5_000n]);
+    const whole = endpoint.provider;
+    const request = (call: Request) =>
+      isSearch(call)
+        ? whole.request({
+            ...call,
+            params: [
+              { ...filterOf(call), fromBlock: toQuantity(Math.max(500, Number(filterOf(call).fromBlock))) },
+            ],
+          })
+        : whole.request(call);
+    endpoint.provider = { request } as unknown as typeof whole;
+    const { loans, flags } = await read(...withData(pool));
+    expect(loans).to.have.length(1);
+    expect(flags.join(" ")).to.include("were not found");
+    endpoint.provider = whole;
+    expect(await debtsIn(pool)).to.deep.equal([5_000, 15_000]);
   });
 
   it("drops its cache when a chain with the same id and addresses was started anew", async () => {
@@ -240,62 +295,4 @@ describe("npx breakwater assess on a chain", () => {
       /cannot be asked eth_chainId.* Check that --rpc/,
     );
   });
-});
-
-describe("The first block of a pool", () => {
-  it("is found by its code, else by its first event, else by the protocol's age", async () => {
-    const connection = await network.create();
-    const { ethers, networkHelpers, provider } = connection;
-    await networkHelpers.mine(20_000);
-    const notBefore = await networkHelpers.time.latest();
-    await networkHelpers.mine(5_000);
-    const root = lowerHex(
-      await (await ethers.deployContract("Morpho", [`0x${"11".repeat(20)}`])).getAddress(),
-    );
-    await networkHelpers.mine(5_000);
-    const find = async (tamper: Tamper) => {
-      const rpc = hardhatRpc(provider, 31_337, tamper);
-      return findFirstBlock({ root, notBefore }, await rpc.head(NEVER), { rpc, signal: NEVER });
-    };
-    const isPruned = (method: string, params: readonly unknown[]) =>
-      method === "eth_getCode" && Number(params[1]) < 29_000;
-    const isLong = (method: string, params: readonly unknown[]) =>
-      method === "eth_getLogs" && filterOf({ method, params }).fromBlock === "0x0";
-    // Hardhat keeps no state of blocks that it mines in bulk.
-    const archive: Tamper = (method, params) =>
-      method === "eth_getCode" ? (Number(params[1]) > 25_000 ? "0x60" : "0x") : undefined;
-    expect(await find((...request) => (isLong(...request) ? [] : archive(...request)))).to.equal(25_001n);
-    expect(await find((...request) => (isPruned(...request) ? "0x" : undefined))).to.equal(25_001n);
-    expect(
-      await find((...request) => (isPruned(...request) ? "0x" : isLong(...request) ? [] : undefined)),
-    ).to.equal(20_000n);
-  });
-});
-
-describe("The link behind an oracle", () => {
-  const CASES: readonly (readonly [
-    symbol: string,
-    pairs: string,
-    hasRate: boolean,
-    follows: string | null,
-    pricedBy?: string,
-  ])[] = [
-    ["MKR", "ETH/USD MKR/ETH", false, "MKR"],
-    ["wstETH", "stETH/USD", true, "ETH", "market"],
-    ["wstETH", "", true, "ETH", "rate"],
-    ["sAVAX", "AVAX/USD", true, "AVAX", "rate"],
-    ["EURC", "EURC/USD EUR/USD", false, "EURC"],
-    ["USDC", "LINK/USD", false, "LINK"],
-    ["VAULT7", "ETH/USD", true, "ETH", "rate"],
-  ];
-  for (const [symbol, pairs, hasRate, follows, pricedBy] of CASES) {
-    it(`lets ${symbol} on ${pairs || "no feed"} follow ${follows ?? "nothing"}`, () => {
-      const legs = [...pairs.matchAll(/(\w+)\/(\w+)/g)].map(([, base = "", quote = ""]) => ({
-        feed: lowerHex("0x"),
-        base,
-        quote,
-      }));
-      expect(linkBehind({ legs, hasRate }, symbol, 1)).to.include({ follows, pricedBy });
-    });
-  }
 });

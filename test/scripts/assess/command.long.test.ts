@@ -205,4 +205,19 @@ describe("npx breakwater assess", () => {
     }
     expect(lines).to.deep.equal(["98 to read; about 5 min left.", "96 to read; about 5 min left."]);
   });
+
+  it("follows the pace when an endpoint slows down", () => {
+    const lines: string[] = [];
+    let now = 0;
+    const tell = startProgress(
+      10_000,
+      (line) => lines.push(line),
+      () => now,
+    );
+    for (let left = 1_000; left >= 900; left -= 10) {
+      now += 10_000;
+      tell(left, "On");
+    }
+    expect([lines[0], lines.at(-1)]).to.deep.equal(["On; about 2 s left.", "On; about 15 min left."]);
+  });
 });

@@ -8,7 +8,7 @@ const [WETH, WBTC] = ["collateral,WETH,100,0.86,1.04", "collateral,WBTC,300,0.86
 const [USDC, USDT] = ["debt,USDC,85,,", "debt,USDT,30,,"];
 const APART = ["a: WBTC 300 / USDT 30", "a (2): WETH 100 / USDC 85"];
 const JOINED = ["a: WBTC 300 + WETH 100 / USDC 85 + USDT 30"];
-const UNCLEAR = /line 2: borrower a is in several markets .* in a column "market"/;
+const UNCLEAR = /line 2: borrower a is in several isolated markets.* in a column "market"/;
 
 const of = (pool: string, ...rows: readonly string[]) => rows.map((row) => `${pool},a,${row}`);
 

@@ -165,6 +165,7 @@ describe("The arguments of npm run backtest", () => {
       events: false,
       waits: false,
       debt: false,
+      outcome: undefined,
       json: true,
       markdown: false,
     });

@@ -1,55 +1,25 @@
-import { Interface } from "ethers";
-import { NOBODY, indexedIn, topicOf } from "../chain/logs.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
-import type { PriceOf } from "./last-prices.ts";
-import { FREE_CALLS } from "./liquidators.ts";
-import { askOracle, readPrice } from "./oracle-views.ts";
-import { usdOf } from "./reader.ts";
-import type { Book, OpenPool, Priced, Survey } from "./reader.ts";
-import type { Held } from "./loan.ts";
-import { followSource } from "./source.ts";
-import type { ValuedBook } from "./source.ts";
-
-const COMET = new Interface([
-  "event AbsorbDebt(address indexed absorber, address indexed borrower, uint256 basePaidOut, uint256 usdValue)",
-  "event Supply(address indexed from, address indexed dst, uint256 amount)",
-  "event SupplyCollateral(address indexed from, address indexed dst, address indexed asset, uint256 amount)",
-  "event Transfer(address indexed from, address indexed to, uint256 amount)",
-  "event TransferCollateral(address indexed from, address indexed to, address indexed asset, uint256 amount)",
-  "event Withdraw(address indexed src, address indexed to, uint256 amount)",
-  "event WithdrawCollateral(address indexed src, address indexed to, address indexed asset, uint256 amount)",
-  "function accrueAccount(address account)",
-  "function baseScale() view returns (uint256)",
-  "function baseToken() view returns (address)",
-  "function baseTokenPriceFeed() view returns (address)",
-  "function borrowBalanceOf(address account) view returns (uint256)",
-  "function collateralBalanceOf(address account, address asset) view returns (uint128)",
-  "function getAssetInfo(uint8 i) view returns (uint8, address asset, address priceFeed, uint64 scale, uint64, uint64 liquidateCollateralFactor, uint64 liquidationFactor, uint128)",
-  "function getPrice(address priceFeed) view returns (uint256)",
-  "function isLiquidatable(address account) view returns (bool)",
-  "function numAssets() view returns (uint8)",
-  "function storeFrontPriceFactor() view returns (uint256)",
-  "function totalsBasic() view returns (uint64, uint64 baseBorrowIndex, uint64, uint64, uint104, uint104 totalBorrowBase, uint40, uint8)",
-  "function userBasic(address account) view returns (int104 principal, uint64, uint64, uint16 assetsIn, uint8 moreAssetsIn)",
-]);
+import { NOBODY, indexedIn, topicOf } from "../../chain/logs.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { readOptionalViews, readView, readViews } from "../../market/views.ts";
+import type { PriceOf } from "../last-prices.ts";
+import { FREE_CALLS } from "../liquidators.ts";
+import { askOracle, readPrice } from "../oracle-views.ts";
+import { usdOf } from "../reader.ts";
+import type { Book, OpenPool, Priced, Survey } from "../reader.ts";
+import type { Held } from "../loan.ts";
+import { followSource } from "../source.ts";
+import type { ValuedBook } from "../source.ts";
+import { cometAbi } from "./abi.ts";
 
 /** Nobody owes who has not had collateral. */
-const BORROWING = ["SupplyCollateral", "TransferCollateral"].map((event) => topicOf(COMET, event));
+const BORROWING = ["SupplyCollateral", "TransferCollateral"].map((event) => topicOf(cometAbi, event));
 const CHANGES = ["AbsorbDebt", "Supply", "Transfer", "Withdraw", "WithdrawCollateral"].map((event) =>
-  topicOf(COMET, event),
+  topicOf(cometAbi, event),
 );
-const [BASIC, COLLATERAL] = [selectorOf(COMET, "userBasic"), selectorOf(COMET, "collateralBalanceOf")];
 
 const INDEX_SCALE = 10n ** 15n;
 const FACTOR_SCALE = 10n ** 18n;
-
-interface AssetInfo extends Record<"scale" | "liquidateCollateralFactor" | "liquidationFactor", bigint> {
-  readonly asset: Hex;
-  readonly priceFeed: Hex;
-}
 
 interface Collateral extends Priced {
   /** Both with 18 decimals: the loan to value at which an account is absorbed, and the share of the price that buyers pay. */
@@ -91,45 +61,47 @@ export const openComet: OpenPool = (deps) => {
 };
 
 async function readTerms(pool: Hex, at: PinnedReader): Promise<Omit<Terms, "baseUsd">> {
-  const ask = (name: string, ...args: readonly unknown[]) => view(COMET, pool, name, args);
-  const [asset, feed, unit, storeFront, count] = (await readViews(
-    ["baseToken", "baseTokenPriceFeed", "baseScale", "storeFrontPriceFactor", "numAssets"].map((name) =>
-      ask(name),
-    ),
+  const comet = cometAbi.at(pool);
+  const [asset, feed, unit, storeFront, count] = await readViews(
+    [
+      comet.baseToken(),
+      comet.baseTokenPriceFeed(),
+      comet.baseScale(),
+      comet.storeFrontPriceFactor(),
+      comet.numAssets(),
+    ],
     at,
-  )) as [Hex, Hex, bigint, bigint, bigint];
-  const readPriceOf = async (priceFeed: Hex) =>
-    (await askOracle<bigint>(ask("getPrice", priceFeed), at)) ?? 0n;
+  );
+  const readPriceOf = async (priceFeed: Hex) => (await askOracle(comet.getPrice(priceFeed), at)) ?? 0n;
   const readCollateral = async (place: number): Promise<Collateral> => {
-    const [info] = (await readViews([ask("getAssetInfo", place)], at)) as [AssetInfo];
+    const info = await readView(comet.getAssetInfo(place), at);
     return {
-      asset: lowerHex(info.asset),
+      asset: info.asset,
       unit: info.scale,
       price: await readPriceOf(info.priceFeed),
-      liquidateFactor: info.liquidateCollateralFactor,
+      liquidateFactor: info.liquidateFactor,
       saleFactor: FACTOR_SCALE - (storeFront * (FACTOR_SCALE - info.liquidationFactor)) / FACTOR_SCALE,
     };
   };
   const places = Array.from({ length: Number(count) }, (_, place) => place);
   return {
-    base: { asset: lowerHex(asset), unit, price: await readPriceOf(feed) },
+    base: { asset, unit, price: await readPriceOf(feed) },
     collateral: await Promise.all(places.map(readCollateral)),
   };
 }
 
 function surveyMarket(pool: Hex, terms: Terms, at: PinnedReader): Survey<Market, Account> {
-  const ask = (name: string, ...args: readonly unknown[]) => view(COMET, pool, name, args);
+  const comet = cometAbi.at(pool);
   // In the same call the market's answers have the interest up to the block.
-  const accrue = ask("accrueAccount", NOBODY);
+  const accrue = comet.accrueAccount(NOBODY);
   const readAccount = async (user: Hex): Promise<Account | null> => {
-    const [word = 0n, , , assetsIn = 0n, moreAssetsIn = 0n] = await readWords(pool, BASIC, [user], at);
-    const principal = -BigInt.asIntN(256, word);
+    const { principal: balance, assetsIn, moreAssetsIn } = await readView(comet.userBasic(user), at);
+    const principal = -balance;
     if (principal <= 0n) return null;
     const bitmap = assetsIn | (moreAssetsIn << 16n);
     const balances = terms.collateral.map(async ({ asset }, id) => {
       if ((bitmap >> BigInt(id)) % 2n === 0n) return 0n;
-      const [balance = 0n] = await readWords(pool, COLLATERAL, [user, asset], at);
-      return balance;
+      return readView(comet.collateralBalanceOf(user, asset), at);
     });
     return { principal, held: await Promise.all(balances) };
   };
@@ -139,17 +111,14 @@ function surveyMarket(pool: Hex, terms: Terms, at: PinnedReader): Survey<Market,
     namedIn: indexedIn,
     readAccount,
     readPool: async () => {
-      const [, totals] = (await readViews([accrue, ask("totalsBasic")], at)) as [
-        unknown,
-        { baseBorrowIndex: bigint; totalBorrowBase: bigint },
-      ];
+      const [, totals] = await readViews([accrue, comet.totalsBasic()], at);
       return { ...terms, borrowIndex: totals.baseBorrowIndex, principal: totals.totalBorrowBase };
     },
     agrees: async (market, user, account) => {
       // The market reverts for an account that it cannot value.
       const prices = [market.base, ...market.collateral.filter((_, id) => (account.held[id] ?? 0n) > 0n)];
       if (prices.some(({ price }) => price === 0n)) return true;
-      const questions = [accrue, ask("borrowBalanceOf", user), ask("isLiquidatable", user)];
+      const questions = [accrue, comet.borrowBalanceOf(user), comet.isLiquidatable(user)] as const;
       const [, owed, isDue] = await readOptionalViews(questions, at);
       return owed === owedBy(account, market) && isDue === isLiquidatable(account, market);
     },

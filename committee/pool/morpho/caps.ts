@@ -1,12 +1,13 @@
 import { AbiCoder, keccak256 } from "ethers";
-import { NOBODY } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { contractAt } from "../market/views.ts";
-import type { VaultMarket } from "./vault-markets.ts";
-import { CAPS_ABI, readRaises } from "./vault-raises.ts";
+import { NOBODY } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { readView } from "../../market/views.ts";
+import { vaultAbi } from "./abi.ts";
+import type { VaultMarket } from "./vault.ts";
+import { readRaises } from "./raises.ts";
 
 /** What a Vault V2 may lend against, whether it does or not. */
 export interface Capped {
@@ -29,7 +30,7 @@ export const capIdOf = (asset: string): string =>
 /** The collateral or market whose cap a call raises; none for another cap. A curator may submit any bytes. */
 function subjectOf(call: Hex): { id: string; collateral: Hex; oracle?: Hex }[] {
   try {
-    const idData = CAPS_ABI.decodeFunctionData("increaseAbsoluteCap", call)[0] as Hex;
+    const idData = vaultAbi.decodeFunctionData("increaseAbsoluteCap", call)[0] as Hex;
     const [id, [kind, address]] = [keccak256(idData), coder.decode(OF_COLLATERAL, idData)];
     if (kind === "collateralToken") return [{ id, collateral: lowerHex(String(address)) }];
     if (kind !== "this/marketParams") return [];
@@ -52,7 +53,7 @@ export async function readCapped(vault: Hex, at: PinnedReader, named: readonly H
   const subjects = calls.flatMap(subjectOf).filter(({ collateral }) => collateral !== NOBODY);
   const assets = [...new Set([...named, ...subjects.map(({ collateral }) => collateral)])];
   const ids = [...new Set([...assets.map(capIdOf), ...subjects.map(({ id }) => id)])];
-  const caps = await Promise.all(ids.map((id) => contractAt(CAPS_ABI, vault, at)<bigint>("absoluteCap", id)));
+  const caps = await Promise.all(ids.map((id) => readView(vaultAbi.at(vault).absoluteCap(id), at)));
   const open = new Set(ids.filter((_, i) => caps[i] !== 0n));
   const collaterals = assets.filter((asset) => open.has(capIdOf(asset)));
   const isWatched = (asset: Hex): boolean => collaterals.includes(asset) || named.includes(asset);

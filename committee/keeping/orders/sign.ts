@@ -76,7 +76,7 @@ async function assertSameDigest(
   { rpc, contracts, signal }: OrderDeps,
   { block }: GuardianView,
 ): Promise<void> {
-  const data = guardianAbi.encodeFunctionData("orderDigest", [orderTuple(order)]) as Hex;
+  const data = guardianAbi.at(contracts.guardian).orderDigest(orderTuple(order)).data;
   const found = lowerHex(await rpc.call(contracts.guardian, data, block.hash, signal));
   const own = orderDigest(contracts, order);
   if (found === own) return;

@@ -1,17 +1,11 @@
-import { Interface, zeroPadBytes } from "ethers";
-import { readStretches, topicOf } from "../chain/logs.ts";
-import type { RawLog } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import { selectorOf } from "../market/views.ts";
+import { zeroPadBytes } from "ethers";
+import { readStretches, topicOf } from "../../chain/logs.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
 
-export const CAPS_ABI = new Interface([
-  "event Constructor(address indexed owner, address indexed asset)",
-  "event Submit(bytes4 indexed selector, bytes data, uint256 executableAt)",
-  "function absoluteCap(bytes32 id) view returns (uint256)",
-  "function increaseAbsoluteCap(bytes idData, uint256 cap)",
-]);
+import { vaultAbi } from "./abi.ts";
 
 /** Every raise of a cap that a Vault V2's curator has submitted, whatever came of it. No cap exists without one. */
 export interface Raises {
@@ -23,8 +17,8 @@ export interface Raises {
 
 type Reader = Pick<Rpc, "send" | "head">;
 
-const [CREATED, SUBMITTED] = [topicOf(CAPS_ABI, "Constructor"), topicOf(CAPS_ABI, "Submit")];
-const RAISE = zeroPadBytes(selectorOf(CAPS_ABI, "increaseAbsoluteCap"), 32);
+const [CREATED, SUBMITTED] = [topicOf(vaultAbi, "Constructor"), topicOf(vaultAbi, "Submit")];
+const RAISE = zeroPadBytes(vaultAbi.selectorOf("increaseAbsoluteCap"), 32);
 /** The search goes back so many blocks at a time: recent raises matter most, and nobody tells how old the vault is. */
 const STEP_BLOCKS = 10_000n;
 /** So many of the newest blocks are searched again: they may have been replaced, or an endpoint lagged. */
@@ -99,7 +93,7 @@ class Search {
   #note(log: RawLog): void {
     if (log.topics[0] === CREATED) this.#hasSeenCreation = true;
     else if (log.topics[1] === RAISE)
-      this.#calls.add(CAPS_ABI.decodeEventLog("Submit", log.data)["data"] as Hex);
+      this.#calls.add(vaultAbi.decodeEventLog("Submit", log.data)["data"] as Hex);
   }
 }
 

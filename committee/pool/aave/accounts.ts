@@ -1,6 +1,6 @@
-import type { Hex } from "../lib/hex.ts";
-import type { Book } from "./reader.ts";
-import type { Loan } from "./loan.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Book } from "../reader.ts";
+import type { Loan } from "../loan.ts";
 
 /**
  * Aave v3.6's arithmetic of accounts, in its own integers and rounding (GenericLogic, TokenMath). Values are in the pool's

@@ -1,30 +1,21 @@
-import { Interface, zeroPadValue } from "ethers";
-import { readAllLogs, topicOf } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { withDeadline } from "../lib/clock.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Logger } from "../lib/logger.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { HOUR, hourOf } from "../market/closes.ts";
-import type { Market } from "../market/roster.ts";
-import { findSnapshotBlock } from "../market/rounds.ts";
-import type { ReserveHours, SnapshotTaker } from "../market/snapshot.ts";
-import { readOptionalViews, view, wordsOf } from "../market/views.ts";
-import type { PoolBudget } from "./pools.ts";
-
-const abi = new Interface([
-  "function getReserveData(address asset) view returns ((uint256 configuration, uint128, uint128 liquidityRate, uint128, uint128, uint128, uint40 updatedAt, uint16, address aToken, address, address debtToken))",
-  "function getVirtualUnderlyingBalance(address asset) view returns (uint256)",
-  "function totalSupply() view returns (uint256)",
-  "function balanceOf(address holder) view returns (uint256)",
-  "event ReserveDataUpdated(address indexed reserve, uint256 liquidityRate, uint256, uint256 borrowRate, uint256, uint256)",
-]);
+import { zeroPadValue } from "ethers";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { withDeadline } from "../../lib/clock.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import type { Block, PinnedReader } from "../../market/chain-reader.ts";
+import { HOUR, hourOf } from "../../market/closes.ts";
+import type { Market } from "../../market/roster.ts";
+import { findSnapshotBlock } from "../../market/rounds.ts";
+import type { ReserveHours, SnapshotTaker } from "../../market/snapshot.ts";
+import { readOptionalViews, wordsOf } from "../../market/views.ts";
+import type { PoolBudget } from "../pools.ts";
+import { decodeConfiguration, poolAbi } from "./abi.ts";
 
 type Reserve = Pick<Market, "id" | "target" | "subject">;
-type ReserveData = Readonly<
-  Record<"configuration" | "liquidityRate" | "updatedAt", bigint> & Record<"aToken" | "debtToken", Hex>
->;
 
 /** Why a Liquidity market of anything else gets no score. */
 export const NO_RESERVE =
@@ -35,15 +26,16 @@ export const RESERVE_HOURS = 24;
 
 /** The share of a reserve that is not lent out, in bps, beside what Aave keeps of it; or why there is none. */
 async function readNow({ target, subject }: Reserve, at: PinnedReader) {
-  const views = ["getReserveData", "getVirtualUnderlyingBalance"].map((name) =>
-    view(abi, target, name, [subject]),
-  );
-  const [data, virtual] = (await readOptionalViews(views, at)) as [ReserveData | null, bigint | null];
+  const views = [
+    poolAbi.at(target).getReserveData(subject),
+    poolAbi.at(target).getVirtualUnderlyingBalance(subject),
+  ] as const;
+  const [data, virtual] = await readOptionalViews(views, at);
   if (data === null || BigInt(data.aToken) === 0n) return NO_RESERVE;
-  const [debt, held] = (await readOptionalViews(
-    [view(abi, data.debtToken, "totalSupply"), view(abi, subject, "balanceOf", [data.aToken])],
+  const [debt, held] = await readOptionalViews(
+    [tokenAbi.at(data.debtToken).totalSupply(), tokenAbi.at(subject).balanceOf(data.aToken)],
     at,
-  )) as [bigint | null, bigint | null];
+  );
   // From v3.1 on, tokens that were merely sent to the reserve cannot be withdrawn.
   const free = virtual ?? held;
   if (debt === null || free === null) return NO_RESERVE;
@@ -75,10 +67,10 @@ async function readPast(
   // The state at the first block was written before it.
   const query = {
     address: reserve.target,
-    topics: [topicOf(abi, "ReserveDataUpdated"), zeroPadValue(reserve.subject, 32)],
+    topics: [topicOf(poolAbi, "ReserveDataUpdated"), zeroPadValue(reserve.subject, 32)],
   };
   const logs = await readAllLogs(rpc, query, first > span ? first - span - 1n : 0n, block.number, signal);
-  const paidBps = 10_000 - Number(BigInt.asUintN(16, data.configuration >> 64n));
+  const paidBps = 10_000 - Number(decodeConfiguration(data.configuration).reserveFactor);
   return Array.from({ length: count }, (_, hour) => {
     const number = first + (span * BigInt(hour)) / BigInt(count);
     const last = logs.findLast(({ blockNumber }) => BigInt(blockNumber) <= number);

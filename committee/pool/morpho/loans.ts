@@ -1,48 +1,30 @@
-import { Interface } from "ethers";
-import { topicOf } from "../chain/logs.ts";
-import type { RawLog } from "../chain/logs.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import { MarketError } from "../market/chain-reader.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, readViews, readWords, selectorOf, view } from "../market/views.ts";
-import type { PriceOf } from "./last-prices.ts";
-import { FREE_CALLS } from "./liquidators.ts";
-import { askOracle, readPrice } from "./oracle-views.ts";
-import { Past } from "./past.ts";
-import { usdOf } from "./reader.ts";
-import type { Book, OpenPool, PoolBook, PoolDeps, Priced, Survey } from "./reader.ts";
-import { followSource } from "./source.ts";
-import type { SourceReader, ValuedBook } from "./source.ts";
-import { readVault } from "./vault-markets.ts";
-import type { Vault } from "./vault-markets.ts";
-import { readShares } from "./vault-share.ts";
-
-/**
- * A Morpho vault's loans: everybody who owes one of the Morpho Blue markets that it may lend to. Each market has a book of
- * its own, so that one that the vault takes on is searched when it does.
- */
-const ABI = new Interface([
-  "event Borrow(bytes32 indexed id, address caller, address indexed onBehalf, address indexed receiver, uint256 assets, uint256 shares)",
-  "event Liquidate(bytes32 indexed id, address indexed caller, address indexed borrower, uint256 repaidAssets, uint256 repaidShares, uint256 seizedAssets, uint256 badDebtAssets, uint256 badDebtShares)",
-  "event Repay(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets, uint256 shares)",
-  "event SupplyCollateral(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets)",
-  "event WithdrawCollateral(bytes32 indexed id, address caller, address indexed onBehalf, address indexed receiver, uint256 assets)",
-  "function accrueInterest((address loanToken, address collateralToken, address oracle, address irm, uint256 lltv) params)",
-  "function decimals() view returns (uint8)",
-  "function idToMarketParams(bytes32 id) view returns (address loanToken, address collateralToken, address oracle, address irm, uint256 lltv)",
-  "function market(bytes32 id) view returns (uint128, uint128, uint128 owedAssets, uint128 owedShares, uint128, uint128)",
-  "function position(bytes32 id, address user) view returns (uint256 supplyShares, uint128 borrowShares, uint128 collateral)",
-  "function price() view returns (uint256)",
-]);
+import { topicOf } from "../../chain/logs.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import { MarketError } from "../../market/chain-reader.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { readOptionalView, readView, readViews } from "../../market/views.ts";
+import type { PriceOf } from "../last-prices.ts";
+import { FREE_CALLS } from "../liquidators.ts";
+import { askOracle, readPrice } from "../oracle-views.ts";
+import { Past } from "../past.ts";
+import { usdOf } from "../reader.ts";
+import type { Book, OpenPool, PoolBook, PoolDeps, Priced, Survey } from "../reader.ts";
+import { followSource } from "../source.ts";
+import type { SourceReader, ValuedBook } from "../source.ts";
+import { blueAbi, marketOracleAbi, PRICE_SCALE } from "./abi.ts";
+import { readVault } from "./vault.ts";
+import type { Vault } from "./vault.ts";
+import { readShares } from "./share.ts";
 
 const WAD = 10n ** 18n;
-/** Morpho's prices are loan tokens for collateral tokens, both in their smallest units, scaled by this. */
-const PRICE_SCALE = 10n ** 36n;
+
 /** Its SharesMathLib counts these as if they were in every market. */
 const [VIRTUAL_ASSETS, VIRTUAL_SHARES] = [1n, 1_000_000n];
-/** The incentive is 1 / (1 - 0.3 (1 - LLTV)), at most 1.15 (its ConstantsLib). */
-const [CURSOR, MOST_INCENTIVE] = [0.3, 1.15];
+/** Its liquidation incentive, with the cursor and the cap of its ConstantsLib. */
+export const bonusOf = (lltv: number): number => Math.min(1.15, 1 / (1 - 0.3 * (1 - lltv)));
 
 interface Market {
   /** Its price is in USD with eight decimals, 0 where its feed fails. */
@@ -59,6 +41,10 @@ interface Position {
   readonly shares: bigint;
 }
 
+/**
+ * A Morpho vault's loans: everybody who owes one of the Morpho Blue markets that it may lend to. Each market has a book of
+ * its own, so that one that the vault takes on is searched when it does.
+ */
 export const openVault: OpenPool = (deps) => {
   const { config, rpc } = deps;
   const readers = new Map<Hex, SourceReader>();
@@ -82,8 +68,9 @@ export const openVault: OpenPool = (deps) => {
       const shares = await readShares(vault, block, rpc, at);
       const past = new Past(rpc, block, at);
       const markets: SharedBook[] = [];
-      // A market in which the vault has nothing is followed too, so that no search holds up the round in which it lends there.
+      // A node follows a market in which the vault has nothing too, so that no search holds up the round in which it lends there.
       for (const [i, { id }] of vault.markets.entries()) {
+        if (deps.search !== undefined && shares[i] === 0) continue;
         const reader = readers.get(id) ?? follow(morpho, token, id);
         readers.set(id, reader);
         markets.push({ ...(await reader.read(block, at, past)), share: shares[i] ?? 0 });
@@ -144,17 +131,16 @@ async function requireVault(pool: Hex, at: PinnedReader): Promise<Vault> {
 /** What the token that is lent is worth: a dollar where the configuration names no feed. */
 async function readLent(asset: Hex, { assets }: PoolDeps["config"], at: PinnedReader): Promise<Priced> {
   const feed = assets[asset]?.feed;
-  const [[decimals], price] = await Promise.all([
-    readViews([view(ABI, asset, "decimals")], at),
+  const [decimals, price] = await Promise.all([
+    readView(tokenAbi.at(asset).decimals(), at),
     feed === undefined ? 10n ** 8n : readPrice(feed, at),
   ]);
-  return { asset, unit: 10n ** (decimals as bigint), price };
+  return { asset, unit: 10n ** decimals, price };
 }
 
 const CHANGES = ["Borrow", "Liquidate", "Repay", "SupplyCollateral", "WithdrawCollateral"].map((event) =>
-  topicOf(ABI, event),
+  topicOf(blueAbi, event),
 );
-const POSITION = selectorOf(ABI, "position");
 
 function surveyMarket(
   morpho: Hex,
@@ -162,12 +148,13 @@ function surveyMarket(
   readLoan: () => Promise<Priced>,
   at: PinnedReader,
 ): Survey<Market, Position> {
+  const blue = blueAbi.at(morpho);
   return {
-    borrowing: { address: morpho, topics: [topicOf(ABI, "Borrow"), id] },
+    borrowing: { address: morpho, topics: [topicOf(blueAbi, "Borrow"), id] },
     changing: { address: morpho, topics: [CHANGES, id] },
     namedIn: ({ topics }: RawLog) => topics.slice(2).map((word) => lowerHex(`0x${word.slice(-40)}`)),
     readAccount: async (user) => {
-      const [, shares = 0n, collateral = 0n] = await readWords(morpho, POSITION, [id, user], at);
+      const { owedShares: shares, collateral } = await readView(blue.position(id, user), at);
       return shares === 0n ? null : { collateral, shares };
     },
     readPool: async () => {
@@ -181,22 +168,18 @@ function surveyMarket(
 }
 
 async function readMarket(morpho: Hex, id: Hex, at: PinnedReader): Promise<Omit<Market, "loan">> {
-  const [params] = (await readViews([view(ABI, morpho, "idToMarketParams", [id])], at)) as [
-    { collateralToken: Hex; oracle: Hex; lltv: bigint; toArray: () => unknown[] },
-  ];
-  const [[, { owedAssets, owedShares }], price, [decimals]] = (await Promise.all([
+  const blue = blueAbi.at(morpho);
+  const params = await readView(blue.idToMarketParams(id), at);
+  const [[, { owedAssets, owedShares }], price, decimals] = await Promise.all([
     // In the same call the market's totals have the interest up to the block.
-    readViews(
-      [view(ABI, morpho, "accrueInterest", [params.toArray()]), view(ABI, morpho, "market", [id])],
-      at,
-    ),
-    askOracle(view(ABI, params.oracle, "price"), at),
-    readOptionalViews([view(ABI, params.collateralToken, "decimals")], at),
-  ])) as [[unknown, Pick<Market, "owedAssets" | "owedShares">], bigint | null, [bigint | null]];
+    readViews([blue.accrueInterest(params), blue.market(id)], at),
+    askOracle(marketOracleAbi.at(params.oracle).price(), at),
+    readOptionalView(tokenAbi.at(params.collateralToken).decimals(), at),
+  ]);
   // The oracle prices the smallest unit, so no value depends on the decimals.
   const collateral = {
-    asset: lowerHex(params.collateralToken),
-    unit: 10n ** (decimals ?? 18n),
+    asset: params.collateralToken,
+    unit: 10n ** BigInt.asUintN(8, decimals ?? 18n),
     price: price ?? 0n,
   };
   return { collateral, lltv: params.lltv, owedAssets, owedShares };
@@ -209,7 +192,7 @@ function toPoolBook(id: Hex, book: Book<Market, Position>, priceOf: PriceOf): Va
   const inLent = priceOf(collateral.asset, collateral.price, "oracle");
   const held = { ...collateral, price: (inLent * collateral.unit * lent.price) / PRICE_SCALE / lent.unit };
   const threshold = Number(lltv) / Number(WAD);
-  const bonus = Math.min(MOST_INCENTIVE, 1 / (1 - CURSOR * (1 - threshold)));
+  const bonus = bonusOf(threshold);
   const owedFor = (shares: bigint): number =>
     usdOf((shares * (owedAssets + VIRTUAL_ASSETS)) / (owedShares + VIRTUAL_SHARES), lent);
   return {

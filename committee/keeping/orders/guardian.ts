@@ -1,11 +1,11 @@
 import type { Rpc } from "../../chain/rpc.ts";
 import { committeeAbi, guardianAbi, oracleAbi } from "../../lib/abi.ts";
-import { pinnedAt } from "../../keeping/types.ts";
+import { pinnedAt } from "../types.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../market/chain-reader.ts";
 import { marketIdOf, readSeats } from "../../market/roster.ts";
-import { contractAt, readOptionalViews, view } from "../../market/views.ts";
+import { readOptionalView, readOptionalViews, readView } from "../../market/views.ts";
 import { refusal, RUNGS } from "./order.ts";
 import type { Order, OrderDomain, Rung } from "./order.ts";
 
@@ -51,30 +51,24 @@ export async function readGuardian(
 
 const rungAt = (index: bigint): Rung => RUNGS[Number(index)] ?? "none";
 
-interface Policy {
-  readonly adapter: string;
-  readonly budgetPeriod: bigint;
-  readonly emergency: Readonly<Record<"ceiling" | "signers" | "operators" | "budget" | "validity", bigint>>;
-}
-
 async function readLadder(
   { guardian, committee }: OrderContracts,
   marketId: Hex,
   rung: Rung,
   at: PinnedReader,
 ) {
-  const ask = contractAt(guardianAbi, guardian, at);
+  const ask = guardianAbi.at(guardian);
   const [trusted, policy, [enabled], [current], [nonce, raisesLeft], authorityUntil] = await Promise.all([
-    ask<string>("committee"),
-    ask<Policy>("policyOf", marketId),
-    ask<[boolean]>("stateOf", marketId),
-    ask<[bigint]>("preview", marketId),
-    ask<[bigint, bigint]>("emergencyStateOf", marketId),
-    ask<bigint>("authorityUntil", marketId),
+    readView(ask.committee(), at),
+    readView(ask.policyOf(marketId), at),
+    readView(ask.stateOf(marketId), at),
+    readView(ask.preview(marketId), at),
+    readView(ask.emergencyStateOf(marketId), at),
+    readView(ask.authorityUntil(marketId), at),
   ]);
   // A guardian of an earlier release has one budget for all rungs.
-  const [ordersLeft] = await readOptionalViews(
-    [view(guardianAbi, guardian, "ordersLeft", [marketId, RUNGS.indexOf(rung)])],
+  const ordersLeft = await readOptionalView(
+    guardianAbi.at(guardian).ordersLeft(marketId, RUNGS.indexOf(rung)),
     at,
   );
   const found = lowerHex(trusted);
@@ -100,7 +94,7 @@ async function readLadder(
  * another stopped.
  */
 async function readMarket({ chainId, oracle }: OrderContracts, marketId: Hex, at: PinnedReader) {
-  const [found] = await readOptionalViews([view(oracleAbi, oracle, "marketOf", [marketId])], at);
+  const found = await readOptionalView(oracleAbi.at(oracle).marketOf(marketId), at);
   if (found === null) throw refusal([`The oracle ${oracle} lists no market ${marketId}.`]);
   const { kind, target, subject, threshold, horizon } = found as Readonly<
     Record<"target" | "subject", string> & Record<"kind" | "threshold" | "horizon", bigint>
@@ -119,13 +113,13 @@ async function readMarket({ chainId, oracle }: OrderContracts, marketId: Hex, at
  */
 async function readElectorate({ committee }: OrderContracts, madeUnder: Hex | undefined, at: PinnedReader) {
   const { members, quorum, minOperators } = await readSeats(committee, at);
-  const committeeDigest = lowerHex(await contractAt(committeeAbi, committee, at)<string>("digest"));
+  const committeeDigest = lowerHex(await readView(committeeAbi.at(committee).digest(), at));
   // `roster` reverts for a member whose signature does not count. A committee of before `onlyWeightsMovedSince` does not
   // answer that: its guardian takes orders of the present digest only.
   const [onlyWeightsMoved, ...seats] = await readOptionalViews(
     [
-      view(committeeAbi, committee, "onlyWeightsMovedSince", [madeUnder ?? committeeDigest]),
-      ...members.map(({ index }) => view(committeeAbi, committee, "roster", [1n << BigInt(index)])),
+      committeeAbi.at(committee).onlyWeightsMovedSince(madeUnder ?? committeeDigest),
+      ...members.map(({ index }) => committeeAbi.at(committee).roster(1n << BigInt(index))),
     ],
     at,
   );

@@ -51,7 +51,7 @@ async function submit(
   deps: SendDeps,
 ): Promise<Hex | null> {
   const { rpc, contracts, gasKey, dryRun, say, signal } = deps;
-  const data = guardianAbi.encodeFunctionData("emergencyRaise", [orderTuple(order), signatures]) as Hex;
+  const data = guardianAbi.at(contracts.guardian).emergencyRaise(orderTuple(order), signatures).data;
   const from = addressOfKey(gasKey);
   const call = { from, to: contracts.guardian, data };
   try {

@@ -1,19 +1,13 @@
-import { Interface } from "ethers";
-import { readAllLogs, topicOf } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readViews, view, wordsOf } from "../market/views.ts";
-import { medianOf, recentBlocks } from "./past.ts";
-import type { Lender, Vault, VaultMarket } from "./vault-markets.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block, PinnedReader } from "../../market/chain-reader.ts";
+import { readViews, wordsOf } from "../../market/views.ts";
+import { medianOf, recentBlocks } from "../past.ts";
+import { blueAbi } from "./abi.ts";
+import type { Lender, Vault, VaultMarket } from "./vault.ts";
 
-const ABI = new Interface([
-  "event Supply(bytes32 indexed id, address indexed caller, address indexed onBehalf, uint256 assets, uint256 shares)",
-  "event Withdraw(bytes32 indexed id, address caller, address indexed onBehalf, address indexed receiver, uint256 assets, uint256 shares)",
-  "function market(bytes32 id) view returns (uint128 lentAssets, uint128 lentShares, uint128 owedAssets, uint128, uint128, uint128)",
-  "function position(bytes32 id, address user) view returns (uint256 lentShares, uint128, uint128)",
-]);
-const [SUPPLY, WITHDRAW] = [topicOf(ABI, "Supply"), topicOf(ABI, "Withdraw")];
+const [SUPPLY, WITHDRAW] = [topicOf(blueAbi, "Supply"), topicOf(blueAbi, "Withdraw")];
 
 /** A market with less of all that the vault is owed is none of its markets: anybody can give it a wei in any. */
 const DUST = 1e-6;
@@ -53,9 +47,9 @@ export async function readShares(
     return { id, block: BigInt(blockNumber), lender: BigInt(lender), shares: added };
   });
   const readMarket = async ({ id, lenders }: VaultMarket) => {
-    const positions = lenders.map(({ address }) => view(ABI, morpho, "position", [id, address]));
-    const views = [view(ABI, morpho, "market", [id]), ...positions];
-    const [totals, ...own] = (await readViews(views, at)) as [Totals, ...Pick<Totals, "lentShares">[]];
+    const positions = lenders.map(({ address }) => blueAbi.at(morpho).position(id, address));
+
+    const [totals, ...own] = await readViews([blueAbi.at(morpho).market(id), ...positions], at);
     const holdings = lenders.map((lender, i) => ({ ...lender, shares: own[i]?.lentShares ?? 0n }));
     const inMarket = moves.filter((move) => move.id === id);
     const share = shareIn(totals, holdings, inMarket, blocks);

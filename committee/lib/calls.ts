@@ -1,0 +1,198 @@
+import type { ParseAbi } from "abitype";
+import { FunctionFragment, Interface } from "ethers";
+import type { ParamType } from "ethers";
+import type { Hex } from "./hex.ts";
+
+/** Calldata for a contract. */
+export interface Call {
+  readonly target: Hex;
+  readonly data: Hex;
+}
+
+/** A call of one function, which knows what the function returns. */
+export interface View<Answer = unknown> extends Call {
+  readonly name: string;
+  /** Null for an answer that is missing, or is none of this function. */
+  readonly decode: (answer: string | null | undefined) => Answer | null;
+}
+
+export type AnswerOf<Asked> = Asked extends View<infer Answer> ? Answer : never;
+
+/** What a function of `abi.at` answers, or null. */
+export type Said<Function> = Function extends (...args: never) => View<infer Answer> ? Answer | null : never;
+
+/** The same call with another reading of its answer. */
+export const mapView = <From, To>(view: View<From>, map: (answer: From) => To): View<To> => ({
+  ...view,
+  decode: (data) => {
+    const answer = view.decode(data);
+    return answer === null ? null : map(answer);
+  },
+});
+
+interface Parameter {
+  readonly type: string;
+  readonly name?: string | undefined;
+  readonly components?: readonly Parameter[];
+}
+
+type ItemOf<P, Type extends string> = P extends {
+  readonly components: infer Parts extends readonly Parameter[];
+}
+  ? { readonly type: Type; readonly components: Parts }
+  : { readonly type: Type };
+type ByName<Ps extends readonly Parameter[], Side extends keyof Both<Parameter>> = {
+  readonly [
+    P in Ps[number] as P extends { readonly name: infer Name extends string } ? Name : never
+  ]: Both<P>[Side];
+};
+type ByPlace<Ps extends readonly Parameter[], Side extends keyof Both<Parameter>> = {
+  readonly [Place in keyof Ps]: Both<Ps[Place]>[Side];
+};
+
+/** What a parameter takes as an argument, and what it is as a result. */
+type Both<P extends Parameter> = P["type"] extends `${infer Item}[${string}]`
+  ? { in: readonly Both<ItemOf<P, Item>>["in"][]; out: readonly Both<ItemOf<P, Item>>["out"][] }
+  : P extends { readonly components: infer Parts extends readonly Parameter[] }
+    ? { in: ByName<Parts, "in"> | ByPlace<Parts, "in">; out: ByName<Parts, "out"> & ByPlace<Parts, "out"> }
+    : P["type"] extends `${"u" | ""}int${string}`
+      ? { in: bigint | number; out: bigint }
+      : P["type"] extends "bool"
+        ? { in: boolean; out: boolean }
+        : P["type"] extends "string"
+          ? { in: string; out: string }
+          : { in: string; out: Hex };
+
+type ResultOf<Ps extends readonly Parameter[]> = Ps extends readonly [infer Only extends Parameter]
+  ? Both<Only>["out"]
+  : ByName<Ps, "out"> & ByPlace<Ps, "out">;
+
+interface Declared {
+  readonly type: "function";
+  readonly name: string;
+  readonly inputs: readonly Parameter[];
+  readonly outputs: readonly Parameter[];
+}
+
+type Functions<
+  Signatures extends readonly string[],
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- its successor is a whole client library, and this is types only
+  Parsed = ParseAbi<Signatures>,
+> = Parsed extends readonly unknown[]
+  ? {
+      readonly [F in Extract<Parsed[number], Declared> as F["name"]]: (
+        ...args: Extract<ByPlace<F["inputs"], "in">, readonly unknown[]>
+      ) => View<ResultOf<F["outputs"]>>;
+    }
+  : never;
+
+/**
+ * A contract's interface from its signatures. `abi.at(address).balanceOf(holder)` is the one way to make a call: the compiler
+ * checks its name, its arguments and its result. market/views.ts reads calls; a transaction takes their `data`.
+ *
+ * One result comes alone; several, and structs, by place and by name. Integers are bigints, and addresses are in lower case.
+ */
+export class Abi<const Signatures extends readonly string[]> extends Interface {
+  #coders: readonly Coder[] | undefined;
+
+  // eslint-disable-next-line @typescript-eslint/no-useless-constructor -- the compiler takes the signatures from here
+  constructor(signatures: Signatures) {
+    super(signatures);
+  }
+
+  at(address: string): Functions<Signatures> {
+    this.#coders ??= this.fragments.flatMap((one) =>
+      FunctionFragment.isFragment(one) ? coderOf(this, one) : [],
+    );
+    const target = address as Hex;
+    const functions: Record<string, (...args: readonly unknown[]) => View> = {};
+    for (const { name, encode, decode } of this.#coders)
+      functions[name] = (...args) => ({ target, data: encode(args), name, decode });
+    return functions as unknown as Functions<Signatures>;
+  }
+
+  /** The first four bytes of a function's calls. */
+  selectorOf(name: keyof Functions<Signatures> & string): string {
+    return this.getFunction(name)?.selector ?? "";
+  }
+}
+
+type Coder = ReturnType<typeof coderOf>;
+
+const WORD = 64;
+
+/** Integers, addresses and flags are coded by hand: ethers hashes every address for its checksum, and a pool has thousands. */
+function coderOf(abi: Interface, fragment: FunctionFragment) {
+  const { name, selector, inputs, outputs } = fragment;
+  const encode = (args: readonly unknown[]): Hex => {
+    const words = inputs.map((input, place) => encodeWord(input, args[place]));
+    return (words.includes(null) ? abi.encodeFunctionData(fragment, args) : selector + words.join("")) as Hex;
+  };
+  const decoders = outputs.map(wordDecoderOf);
+  const valuesIn = (answer: string): readonly unknown[] => {
+    if (!decoders.every((one) => one !== undefined)) {
+      const result: readonly unknown[] = abi.decodeFunctionResult(fragment, answer);
+      return outputs.map((output, place) => plainOf(output, result[place]));
+    }
+    if (answer.length < 2 + WORD * outputs.length || (outputs.length > 0 && (answer.length - 2) % WORD !== 0))
+      throw new RangeError("The answer is too short.");
+    return decoders.map((decoder, place) => decoder(answer.slice(2 + WORD * place, 2 + WORD * (place + 1))));
+  };
+  const decode: View["decode"] = (answer) => {
+    if (answer === null || answer === undefined) return null;
+    try {
+      const values = valuesIn(answer);
+      return values.length === 1 ? values[0] : named(values, outputs);
+    } catch {
+      return null;
+    }
+  };
+  return { name, encode, decode };
+}
+
+/** Null for what ethers must code, or refuse. */
+function encodeWord({ type }: ParamType, value: unknown): string | null {
+  if (typeof value === "string") {
+    const digits = { address: 40, bytes32: WORD }[type];
+    return value.length - 2 === digits && /^0x[\da-f]+$/.test(value)
+      ? value.slice(2).padStart(WORD, "0")
+      : null;
+  }
+  if (!type.startsWith("uint") || !(typeof value === "bigint" || Number.isSafeInteger(value))) return null;
+  const integer = BigInt(value as bigint | number);
+  return integer === BigInt.asUintN(Number(type.slice(4)), integer)
+    ? integer.toString(16).padStart(WORD, "0")
+    : null;
+}
+
+/** Undefined for a type that takes more than a word. */
+function wordDecoderOf({ type }: ParamType): ((word: string) => unknown) | undefined {
+  const [, kind, size] = /^(u?int|bytes(?=\d)|address|bool)(\d*)$/.exec(type) ?? [];
+  if (kind === "uint") return (word) => BigInt.asUintN(Number(size), BigInt(`0x${word}`));
+  if (kind === "int") return (word) => BigInt.asIntN(Number(size), BigInt(`0x${word}`));
+  if (kind === "bytes") return (word) => `0x${word.slice(0, 2 * Number(size)).toLowerCase()}`;
+  if (kind === "bool") return (word) => BigInt(`0x${word}`) !== 0n;
+  if (kind !== "address") return undefined;
+  return (word) => {
+    if (!word.startsWith("0".repeat(24))) throw new RangeError("The word is no address.");
+    return `0x${word.slice(24).toLowerCase()}`;
+  };
+}
+
+/** What ethers has decoded, as plain lists. */
+function plainOf(type: ParamType, value: unknown): unknown {
+  const items = value as readonly unknown[];
+  if (type.isArray()) return Array.from(items, (item) => plainOf(type.arrayChildren, item));
+  if (type.isTuple())
+    return named(
+      type.components.map((part, place) => plainOf(part, items[place])),
+      type.components,
+    );
+  return type.type === "address" ? (value as string).toLowerCase() : value;
+}
+
+function named(values: readonly unknown[], types: readonly ParamType[]): readonly unknown[] {
+  for (const [place, { name }] of types.entries())
+    if (name !== "" && name !== "length") Object.defineProperty(values, name, { value: values[place] });
+  return values;
+}

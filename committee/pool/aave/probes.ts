@@ -1,0 +1,113 @@
+import type { Hex } from "../../lib/hex.ts";
+import { answersOf, bothAnswersOf, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
+import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
+import { somebody } from "../protocol.ts";
+import {
+  configuratorAbi,
+  decodeConfiguration,
+  EMODES,
+  hasReserve,
+  poolAbi,
+  priceOracleAbi,
+  providerAbi,
+  strategyAbi,
+} from "./abi.ts";
+import type { Configuration } from "./abi.ts";
+
+export const findAaveTerms: FindTerms = async (contracts, sides, codeOf) => {
+  const views = contracts.flatMap((one) => [
+    poolAbi.at(one).ADDRESSES_PROVIDER(),
+    providerAbi.at(one).getPoolConfigurator(),
+  ]);
+  const answers = (await answersOf(views, sides.before)).map(somebody);
+  const providers = new Set(contracts.flatMap((one, i) => answers[2 * i] ?? (answers[2 * i + 1] ? one : [])));
+  const found = [...providers].slice(0, MOST_POOLS).map((provider) => readTerms(provider, sides, codeOf));
+  return (await Promise.all(found)).filter((terms) => terms !== null);
+};
+
+/** Every field of a reserve's configuration that can change. */
+const CONFIGURED = Object.fromEntries(
+  (Object.keys(decodeConfiguration(0n)) as (keyof Configuration)[])
+    .filter((name) => name !== "decimals")
+    .map((name) => [name, (packed: bigint) => decodeConfiguration(packed)[name]]),
+);
+
+/** A pool by its addresses provider. Null if that is none, or claims contracts that do not belong to it. */
+async function readTerms(
+  address: Hex,
+  sides: Sides,
+  codeOf: Parameters<FindTerms>[2],
+): Promise<PoolTerms | null> {
+  const provider = providerAbi.at(address);
+  const [old, next] = await bothAnswersOf(
+    [provider.getPool(), provider.getPoolConfigurator(), provider.getPriceOracle(), provider.getACLManager()],
+    sides,
+  );
+  const [poolAddress, configurator, oracle, acl] = old.map(somebody);
+  if (!poolAddress || !configurator || !oracle || !acl) return null;
+  // The provider is the admin of both proxies, and stands in their code.
+  for (const proxy of [poolAddress, configurator])
+    if (!(await codeOf(proxy)).includes(address.slice(2))) return null;
+  const [pool, prices] = [poolAbi.at(poolAddress), priceOracleAbi.at(oracle)];
+  const listing = withMuchGas(pool.getReservesList());
+  const assets = [...new Set((await bothAnswersOf([listing], sides)).flatMap(([list]) => list ?? []))];
+  const [strategy] = (await answersOf([pool.RESERVE_INTEREST_RATE_STRATEGY()], sides.before)).map(somebody);
+  const modes = await bothAnswersOf(EMODES.map(pool.getEModeCategoryCollateralConfig), sides);
+  const [, reserves] = await bothAnswersOf(
+    assets.map((asset) => pool.getReserveData(asset)),
+    sides,
+  );
+  // An oracle that is replaced is an effect itself; a price is that of the one that stays.
+  const keepsOracle = (somebody(next[2] ?? null) ?? oracle) === oracle;
+  const ofAsset = (asset: Hex): Probe[] => [
+    probe(pool.getConfiguration(asset), configurator, asset, CONFIGURED),
+    probe(configuratorAbi.at(configurator).getPendingLtv(asset), configurator, asset, { parkedLtv: itself }),
+    probe(prices.getSourceOfAsset(asset), oracle, asset, { "price source": itself }),
+    ...(keepsOracle
+      ? [probe(withMuchGas(prices.getAssetPrice(asset)), oracle, asset, { price: itself })]
+      : []),
+    ...(strategy
+      ? [
+          probe(strategyAbi.at(strategy).getInterestRateDataBps(asset), configurator, asset, {
+            optimalUse: (rates) => rates.optimalUse,
+            baseRate: (rates) => rates.baseRate,
+            slope: (rates) => rates.slope,
+            steepSlope: (rates) => rates.steepSlope,
+          }),
+        ]
+      : []),
+  ];
+  const ofEMode = (id: number): Probe[] => [
+    probe(pool.getEModeCategoryCollateralConfig(id), configurator, `eMode ${id}`, {
+      ltv: (terms) => terms.ltv,
+      threshold: (terms) => terms.threshold,
+      bonus: (terms) => terms.bonus,
+    }),
+    probe(pool.getIsEModeCategoryIsolated(id), configurator, `eMode ${id}`, { isolatedEMode: itself }),
+    ...Object.entries({
+      eModeCollateral: pool.getEModeCategoryCollateralBitmap(id),
+      eModeBorrowable: pool.getEModeCategoryBorrowableBitmap(id),
+      eModeLtvZero: pool.getEModeCategoryLtvzeroBitmap(id),
+    }).map(([what, view]) => ({
+      ...view,
+      fields: assets.flatMap((asset, i) => {
+        const isIn = (bitmap: bigint) => hasReserve(bitmap, reserves[i]?.id ?? BigInt(i));
+        return probe(view, configurator, `${asset} in eMode ${id}`, { [what]: isIn }).fields;
+      }),
+    })),
+  ];
+  const listed = assets.map((asset) => ({
+    target: configurator,
+    what: "listed",
+    subject: asset,
+    read: (answer: Hex | null) => (answer?.includes(asset.slice(2)) ? 1n : 0n),
+  }));
+  const probes = [
+    { ...listing, fields: listed },
+    probe(provider.getPriceOracle(), address, null, { "price oracle": itself }),
+    probe(provider.getACLManager(), address, null, { admin: itself }),
+    ...assets.flatMap(ofAsset),
+    ...EMODES.filter((id) => modes.some((side) => side[id - 1]?.threshold)).flatMap(ofEMode),
+  ];
+  return { pool: poolAddress, probes, parts: [address, poolAddress, configurator, oracle, acl] };
+}

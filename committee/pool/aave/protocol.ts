@@ -1,0 +1,77 @@
+import { mapView } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { readOptionalView } from "../../market/views.ts";
+import { addressAt, answerAt, gaugeOf } from "../gauge.ts";
+import { AAVE_CALLS } from "../liquidators.ts";
+import { bufferOf } from "../protocol.ts";
+import type { Listing, Listings, Protocol } from "../protocol.ts";
+import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "./abi.ts";
+import { openAave } from "./loans.ts";
+import { findAaveTerms } from "./probes.ts";
+import { AAVE_WORDS } from "./words.ts";
+
+const WAD = 10n ** 18n;
+
+export const aave: Protocol = {
+  words: AAVE_WORDS,
+  list,
+  openLoans: openAave,
+  calls: AAVE_CALLS,
+  loans: "shared",
+  otherNames: /spark/i,
+  countsInUsd: true,
+  async stopOf(pool, asset, at) {
+    const packed = await readOptionalView(poolAbi.at(pool).getConfiguration(asset), at);
+    if (packed === null) return null;
+    const { paused, frozen, ltv, threshold } = decodeConfiguration(packed);
+    if (paused) return "paused";
+    if (frozen) return "frozen";
+    return ltv === 0n && threshold > 0n ? "ltv-zero" : "none";
+  },
+  healthOf: (pool, borrower) =>
+    mapView(poolAbi.at(pool).getUserAccountData(borrower), ({ health }) => ({
+      isDue: health < WAD,
+      health: Number(health) / Number(WAD),
+    })),
+  findTerms: findAaveTerms,
+};
+
+async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {
+  const pool = poolAbi.at(address);
+  const [root, reserves] = await Promise.all([
+    addressAt(pool.ADDRESSES_PROVIDER(), at),
+    answerAt(pool.getReservesList(), at),
+  ]);
+  if (root === null || reserves === null) return null;
+  const [oracle, configurator] = await Promise.all([
+    addressAt(providerAbi.at(root).getPriceOracle(), at),
+    addressAt(providerAbi.at(root).getPoolConfigurator(), at),
+  ]);
+  if (oracle === null) return null;
+  const prices = priceOracleAbi.at(oracle);
+  const assets = reserves.map(async (asset): Promise<Listing> => {
+    const [feed, packed] = await Promise.all([
+      addressAt(prices.getSourceOfAsset(asset), at),
+      answerAt(pool.getConfiguration(asset), at),
+    ]);
+    const { ltv, threshold } = decodeConfiguration(packed ?? 0n);
+    return {
+      asset,
+      feed,
+      price: gaugeOf(prices.getAssetPrice(asset), 1e8),
+      bufferBps: bufferOf(ltv, threshold),
+    };
+  });
+  return {
+    assets: await Promise.all(assets),
+    root,
+    notBefore: Date.UTC(2022, 0) / 1_000,
+    liftOf: (asset) => [
+      `setReserveFreeze(${asset}, false) on the PoolConfigurator ${configurator ?? ""}`,
+      `setReserveLtvzero(${asset}, false) if it was collateral`,
+      `setAssetLtvzeroInEMode(${asset}, CATEGORY, false) for each of its eMode categories`,
+      `setReserveBorrowing(${asset}, true) if it could be borrowed`,
+    ],
+  };
+}

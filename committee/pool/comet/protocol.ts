@@ -1,0 +1,67 @@
+import { mapView } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { readOptionalViews, readView } from "../../market/views.ts";
+import { addressAt, answerAt, gaugeOf } from "../gauge.ts";
+import { FREE_CALLS } from "../liquidators.ts";
+import { bufferOf } from "../protocol.ts";
+import type { Listing, Listings, Protocol } from "../protocol.ts";
+import { cometAbi } from "./abi.ts";
+import { openComet } from "./loans.ts";
+import { findCometTerms } from "./probes.ts";
+
+export const comet: Protocol = {
+  words: {
+    title: "Compound v3 market",
+    stops: {
+      frozen: "You can repay and add collateral. You cannot withdraw or borrow anything. Liquidations go on.",
+      paused: "You cannot repay or add collateral. Interest goes on.",
+    },
+  },
+  list,
+  openLoans: openComet,
+  calls: FREE_CALLS,
+  loans: "by-debt",
+  otherNames: /compound.?(?:v?3|iii)/i,
+  countsInUsd: false,
+  async stopOf(pool, _, at) {
+    const market = cometAbi.at(pool);
+    const [supply, withdraw] = await readOptionalViews(
+      [market.isSupplyPaused(), market.isWithdrawPaused()],
+      at,
+    );
+    if (supply === null || withdraw === null) return null;
+    return supply ? "paused" : withdraw ? "frozen" : "none";
+  },
+  healthOf: (pool, borrower) =>
+    mapView(cometAbi.at(pool).isLiquidatable(borrower), (isDue) => ({ isDue, health: null })),
+  findTerms: findCometTerms,
+};
+
+async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
+  const market = cometAbi.at(pool);
+  const [lent, lentFeed, count] = await Promise.all([
+    addressAt(market.baseToken(), at),
+    addressAt(market.baseTokenPriceFeed(), at),
+    answerAt(market.numAssets(), at),
+  ]);
+  if (lent === null || lentFeed === null || count === null) return null;
+  const listing = (asset: Hex, feed: Hex): Listing => ({
+    asset,
+    feed,
+    price: gaugeOf(market.getPrice(feed), 1e8),
+  });
+  const collaterals = Array.from({ length: Number(count) }, async (_, place) => {
+    const { asset, priceFeed, borrowFactor, liquidateFactor } = await readView(
+      market.getAssetInfo(place),
+      at,
+    );
+    return { ...listing(asset, priceFeed), bufferBps: bufferOf(borrowFactor, liquidateFactor) };
+  });
+  return {
+    lent,
+    assets: [listing(lent, lentFeed), ...(await Promise.all(collaterals))],
+    notBefore: Date.UTC(2022, 6) / 1_000,
+    liftOf: () => [`pause(false, false, false, false, false) on the market ${pool}`],
+  };
+}

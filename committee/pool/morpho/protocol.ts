@@ -1,0 +1,76 @@
+import { NOBODY } from "../../chain/logs.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { addressAt, gaugeOf, unitOf } from "../gauge.ts";
+import type { Gauge } from "../gauge.ts";
+import { FREE_CALLS } from "../liquidators.ts";
+import type { Listing, Listings, Protocol } from "../protocol.ts";
+import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
+import { readCapped } from "./caps.ts";
+import { bonusOf, openVault } from "./loans.ts";
+import { readVault } from "./vault.ts";
+
+export const morpho: Protocol = {
+  words: { title: "Morpho vault", stops: {} },
+  list,
+  openLoans: openVault,
+  calls: FREE_CALLS,
+  loans: "by-pair",
+  bonusOf,
+  countsInUsd: false,
+  // Nobody can stop a market of Morpho Blue.
+  stopOf: () => Promise.resolve("none"),
+};
+
+/** A MetaMorpho vault lists every market that has a cap. */
+const ALL_LISTED = { collaterals: [], markets: [], problems: [] };
+
+/** A Vault V2's named collaterals are listed if they have a cap, also while none of their markets is known: without a price. */
+async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promise<Listings | null> {
+  const found = await readVault(vault, at);
+  if (found === null) return null;
+  const { token: lent, version } = found;
+  const lentUnit = await unitOf(lent, at);
+  const capped = version === 2 ? await readCapped(vault, at, named) : ALL_LISTED;
+  const markets = [...found.markets, ...capped.markets];
+  const assets = new Set([...markets.map(({ collateral }) => collateral), ...capped.collaterals]);
+  const collaterals = [...assets].map(async (asset): Promise<Listing> => {
+    const unit = (Number(PRICE_SCALE) * lentUnit) / (await unitOf(asset, at));
+    const oracles = [
+      ...new Set(markets.flatMap(({ collateral, oracle }) => (collateral === asset ? oracle : []))),
+    ];
+    const gauges = oracles.map((oracle) => gaugeOf(marketOracleAbi.at(oracle).price(), unit));
+    // Markets of one collateral have oracles of their own. The highest price lends the most.
+    const read: Gauge["read"] = (answers) =>
+      gauges.length === 0 ? NaN : Math.max(...gauges.map((gauge) => gauge.read(answers) || 0));
+    return { asset, feed: oracles[0] ?? null, price: { calls: gauges.flatMap(({ calls }) => calls), read } };
+  });
+  const quotes = found.markets.map(({ oracle }) => addressAt(marketOracleAbi.at(oracle).QUOTE_FEED_1(), at));
+  const [listed, lentFeeds] = await Promise.all([Promise.all(collaterals), Promise.all(quotes)]);
+  return {
+    lent,
+    lentFeed: lentFeeds.find((one) => one !== null) ?? null,
+    assets: [{ asset: lent, feed: null, price: { calls: [], read: () => 1 } }, ...listed],
+    title: version === 1 ? "MetaMorpho vault" : "Morpho Vault V2",
+    problems: [
+      ...capped.problems,
+      ...found.unread.map(
+        (route) => `The vault ${vault} lends through ${route}, whose collaterals are unknown.`,
+      ),
+    ],
+    root: found.morpho === NOBODY ? vault : found.morpho,
+    notBefore: Date.UTC(2023, 10) / 1_000,
+
+    liftOf: (asset) =>
+      version === 2
+        ? [
+            `submit increaseAbsoluteCap(abi.encode("collateralToken", ${asset}), CAP) on the vault ${vault}, as its curator`,
+            "that same call once the vault's timelock has passed",
+          ]
+        : [
+            `submitCap(MARKET, CAP) on the vault ${vault} for the market of ${asset}`,
+            "acceptCap(MARKET) once the vault's timelock has passed",
+            "setSupplyQueue with that market in it",
+          ],
+  };
+}

@@ -1,0 +1,92 @@
+import type { Call, View } from "../lib/calls.ts";
+import type { Hex } from "../lib/hex.ts";
+
+/** A call that is made before and after a proposal's calls. */
+export interface Question extends Call {
+  readonly gas?: number;
+}
+
+/** Null for a question that reverts or gets no answer. */
+export type Ask = (questions: readonly Question[]) => Promise<readonly (Hex | null)[]>;
+
+/** The chain before a proposal's calls, and after them unless one reverts. */
+export interface Sides {
+  readonly before: Ask;
+  readonly after: Ask;
+  readonly reverts: object | null;
+}
+
+/** One parameter in the answer to a question. */
+export interface Field {
+  readonly target: Hex;
+  readonly what: string;
+  readonly subject: string | null;
+  readonly read: (answer: Hex | null) => bigint | null;
+}
+
+export interface Probe extends Question {
+  readonly fields: readonly Field[];
+}
+
+/** A lending pool, by the contract that holds its loans, and how its terms are read. */
+export interface PoolTerms {
+  readonly pool: Hex;
+  readonly probes: readonly Probe[];
+  /** Its other contracts, whose owners and roles are watched too. */
+  readonly parts: readonly Hex[];
+}
+
+/** The pools that some contracts are, or belong to; those of the first contracts first. */
+export type FindTerms = (
+  contracts: readonly Hex[],
+  sides: Sides,
+  codeOf: (address: Hex) => Promise<Hex>,
+) => Promise<readonly PoolTerms[]>;
+
+/** Pools of each protocol that one proposal's simulation looks at. */
+export const MOST_POOLS = 6;
+
+type Figure = bigint | boolean | Hex;
+
+export const probe = <Answer>(
+  { decode, ...question }: View<Answer> & Question,
+  target: Hex,
+  subject: string | null,
+  readers: Readonly<Record<string, (answer: Answer) => Figure>>,
+): Probe => ({
+  ...question,
+  fields: Object.entries(readers).map(([what, readerOf]) => ({
+    target,
+    what,
+    subject,
+    read: (data) => {
+      const answer = decode(data);
+      return answer === null ? null : BigInt(readerOf(answer));
+    },
+  })),
+});
+
+export const itself = (answer: Figure): Figure => answer;
+
+/** A share with 18 decimals, in bps. */
+export const inBps = (share: bigint): bigint => share / 10n ** 14n;
+
+/** For a price that passes through several adapters, or a list of 128 assets. */
+export const withMuchGas = <Asked extends Call>(call: Asked) => ({ ...call, gas: 1_000_000 });
+
+export async function answersOf<Answer>(
+  views: readonly View<Answer>[],
+  ask: Ask,
+): Promise<(Answer | null)[]> {
+  const answers = await ask(views);
+  return views.map((view, i) => view.decode(answers[i]));
+}
+
+/** Before and after; the second is the first where the calls revert. */
+export async function bothAnswersOf<Answer>(
+  views: readonly View<Answer>[],
+  { before, after, reverts }: Sides,
+) {
+  const old = await answersOf(views, before);
+  return [old, reverts === null ? await answersOf(views, after) : old] as const;
+}

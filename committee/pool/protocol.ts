@@ -1,0 +1,82 @@
+import { NOBODY } from "../chain/logs.ts";
+import type { View } from "../lib/calls.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { PinnedReader } from "../market/chain-reader.ts";
+import type { Gauge } from "./gauge.ts";
+import type { CallRules } from "./liquidators.ts";
+import type { FindTerms } from "./probes.ts";
+import type { OpenPool } from "./reader.ts";
+
+/** All that nodes and commands know of a lending protocol. Each has a folder here, and a row in protocols.ts. */
+export interface Protocol {
+  readonly words: ProtocolWords;
+  /** Finds out whether a contract is a pool of this protocol, and what it lists; null if it is none. */
+  readonly list: (pool: Hex, at: PinnedReader, named: readonly Hex[]) => Promise<Listings | null>;
+  readonly openLoans: OpenPool;
+  /** What one liquidation may take. */
+  readonly calls: CallRules;
+  /** What a loan is: all that an address holds and owes in a pool, all in one lent asset, or one collateral and one debt. */
+  readonly loans: "shared" | "by-debt" | "by-pair";
+  /** What a book of loans may call the protocol, besides its name in the table. */
+  readonly otherNames?: RegExp;
+  /** The liquidation bonus, if it follows from the threshold: for books that have none. */
+  readonly bonusOf?: (threshold: number) => number;
+  /** False where a pool's prices may count in the asset that it lends. */
+  readonly countsInUsd: boolean;
+  /** What the pool has stopped of an asset; null where it does not say. */
+  readonly stopOf: (pool: Hex, asset: Hex, at: PinnedReader) => Promise<Stop | "none" | null>;
+  /** Whether the pool would let a loan be liquidated. Without it the page cannot say what a proposal does to a loan. */
+  readonly healthOf?: (pool: Hex, borrower: Hex) => View<Health>;
+  /** Without it `review` and the nodes see no change of this protocol's terms when they simulate a proposal. */
+  readonly findTerms?: FindTerms;
+}
+
+export interface ProtocolWords {
+  /** Such as "Aave v3 pool". */
+  readonly title: string;
+  /** What each stop leaves a borrower. */
+  readonly stops: Readonly<Partial<Record<Stop, string>>>;
+}
+
+export type Stop = "ltv-zero" | "frozen" | "paused";
+
+export interface Health {
+  readonly isDue: boolean;
+  /** Null where the pool gives no figure. */
+  readonly health: number | null;
+}
+
+/** What a pool says of itself before any loan is read. */
+export interface Listings {
+  readonly assets: readonly Listing[];
+  /** The one asset that the pool lends; it is the first of `assets`. */
+  readonly lent?: Hex;
+  /** A feed of that asset, where the pool reads one without having a price for it. */
+  readonly lentFeed?: Hex | null;
+  /** Where it is more exact than the protocol's. */
+  readonly title?: string;
+  /** The calls with which the DAO lifts a freeze of an asset. */
+  readonly liftOf: (asset: Hex) => readonly string[];
+  /** Why the pool may have assets that are not listed here, a sentence each. */
+  readonly problems?: readonly string[];
+  /** A contract that is older than every loan, if not the pool. */
+  readonly root?: Hex;
+  /** Before this moment the protocol was on no public chain, unix seconds. */
+  readonly notBefore?: number;
+}
+
+export interface Listing {
+  readonly asset: Hex;
+  /** The price that the pool itself uses, in the unit that it counts in. */
+  readonly price: Gauge;
+  /** The feed, adapter or oracle that the pool asks for that price; null if it does not say. */
+  readonly feed: Hex | null;
+  /** The fall that makes a new loan at the highest LTV liquidatable. */
+  readonly bufferBps?: number | undefined;
+}
+
+export const bufferOf = (ltv: bigint, threshold: bigint): number | undefined =>
+  ltv > 0n && ltv < threshold ? Number(10_000n - (10_000n * ltv) / threshold) : undefined;
+
+/** Null for the zero address too. */
+export const somebody = (address: Hex | null): Hex | null => (address === NOBODY ? null : address);

@@ -1,0 +1,60 @@
+import { expect } from "chai";
+import { getAddress, MaxUint256 } from "ethers";
+import { Abi } from "../../../committee/lib/calls.ts";
+import type { View } from "../../../committee/lib/calls.ts";
+
+const abi = new Abi([
+  "function balanceOf(address holder) view returns (uint256)",
+  "function words(uint8 small, bytes32 id, int24 tick, bool flag) view returns (int24 tick, address owner, bool flag, bytes4 selector)",
+  "function lists(address[] holders) view returns ((address asset, uint128 cap)[] caps, string name)",
+]);
+const [ADDRESS, ID] = [`0x${"ab".repeat(20)}`, `0x${"cd".repeat(32)}`];
+const contract = abi.at(ADDRESS);
+
+describe("A typed call", () => {
+  it("is refused by the compiler for a wrong name, argument or result", () => {
+    // The type check fails where one of these lines compiles.
+    /* eslint-disable @typescript-eslint/no-unsafe-call, @typescript-eslint/no-unsafe-return */
+    // @ts-expect-error -- no such function
+    expect(() => contract.balanceOff(ADDRESS)).to.throw(TypeError);
+    // @ts-expect-error -- an argument is missing
+    expect(() => contract.balanceOf()).to.throw();
+    // @ts-expect-error -- a number is no address
+    expect(() => contract.balanceOf(1n)).to.throw("address");
+    // @ts-expect-error -- it answers a number
+    const view: View<string> = contract.balanceOf(ADDRESS);
+    // @ts-expect-error -- no such result
+    expect(contract.words(1, ID, 0, true).decode(`0x${"0".repeat(256)}`)?.tock).to.equal(undefined);
+    /* eslint-enable */
+    expect(view.name).to.equal("balanceOf");
+  });
+
+  it("has the calldata of ethers' coder, and refuses what that refuses", () => {
+    for (const holder of [ADDRESS, getAddress(ADDRESS)])
+      expect(contract.balanceOf(holder).data).to.equal(abi.encodeFunctionData("balanceOf", [holder]));
+    expect(contract.words(255, ID, -3, true).data).to.equal(
+      abi.encodeFunctionData("words", [255, ID, -3, true]),
+    );
+    expect(contract.lists([ADDRESS]).data).to.equal(abi.encodeFunctionData("lists", [[ADDRESS]]));
+    expect(() => contract.words(256, ID, 0, true)).to.throw("out-of-bounds");
+    expect(() => contract.balanceOf(ADDRESS.slice(0, -2))).to.throw("address");
+  });
+
+  it("reads what ethers' coder writes, by place and by name", () => {
+    const words = contract
+      .words(0, ID, 0, false)
+      .decode(abi.encodeFunctionResult("words", [-887_272, ADDRESS, true, "0x12345678"]));
+    expect(words).to.deep.equal([-887_272n, ADDRESS, true, "0x12345678"]);
+    expect([words?.tick, words?.owner]).to.deep.equal([-887_272n, ADDRESS]);
+    const lists = contract.lists([]).decode(abi.encodeFunctionResult("lists", [[[ADDRESS, 5]], "a"]));
+    expect([lists?.caps[0]?.asset, lists?.caps[0]?.cap, lists?.name]).to.deep.equal([ADDRESS, 5n, "a"]);
+    expect(contract.balanceOf(ADDRESS).decode(`0x${"f".repeat(64)}`)).to.equal(MaxUint256);
+  });
+
+  it("reads no answer as null, never as zero", () => {
+    const views = [contract.balanceOf(ADDRESS), contract.words(0, ID, 0, false), contract.lists([])];
+    for (const answer of [null, "0x", "0x00"])
+      expect(views.map(({ decode }) => decode(answer))).to.deep.equal([null, null, null]);
+    expect(views[1]!.decode(`0x${"f".repeat(256)}`), "a word that is no address").to.equal(null);
+  });
+});
