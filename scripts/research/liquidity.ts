@@ -8,7 +8,7 @@ const command = defineCommand({
 prints what its liquidity lost and how much was traded.`,
   options: {
     data: { value: FOLDER, required: true, about: "must hold the prices of stablecoins" },
-    markdown: { about: "also write a row for each week into docs/liquidity.md" },
+    markdown: { about: "also write a row for each week into docs/results.md" },
   },
   example: "--data data",
   read: (values) => values,

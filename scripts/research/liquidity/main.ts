@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { withBlock } from "../../docs/block.ts";
 import { liquidityReport } from "./report.ts";
 
-const PAGE = join(import.meta.dirname, "..", "..", "..", "docs", "liquidity.md");
+const PAGE = join(import.meta.dirname, "..", "..", "..", "docs", "results.md");
 
 interface LiquidityOptions {
   readonly data: string;
-  /** Also write the summary into docs/liquidity.md. */
+  /** Also write the summary into docs/results.md. */
   readonly markdown: boolean;
 }
 

@@ -35,7 +35,7 @@ export async function liquidityReport(folder: string) {
   return {
     /** Every strategy in every week. */
     tables: sections.join("\n\n"),
-    /** A row a week and range, as docs/liquidity.md holds them. */
+    /** A row a week and range, as docs/results.md holds them. */
     summary: table(SUMMARY_HEAD, summary),
   };
 }
