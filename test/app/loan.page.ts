@@ -50,7 +50,7 @@ describe("Is my loan safe?", () => {
     ] as const;
     let answer = aBorrower([]);
     return visit({ path: `loan/${BORROWER}`, routes: routesOf(() => answer) }, async (page) => {
-      await says(page, "This address owes nothing in the Aave pool");
+      await says(page, "This address owes nothing in the Aave v3 pool");
       for (const [loans, text, green] of cases) {
         answer = aBorrower(loans);
         await page.getByRole("button", { name: "Look" }).click();

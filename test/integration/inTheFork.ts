@@ -4,6 +4,8 @@ import { parseEther, zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import { systemClock } from "../../committee/lib/clock.ts";
 import { ALL_COLLATERAL, MARKET_KIND } from "../../committee/market/roster.ts";
+import { readPage } from "../../committee/operator/evidence.ts";
+import type { BorrowerState } from "../../committee/page/borrower/types.ts";
 import { deploySimpleLender } from "../../docs/example/test/worlds.ts";
 import { savePrices } from "../../scripts/assess/files.ts";
 import { examplePrices } from "../../scripts/assess/prices.ts";
@@ -42,7 +44,7 @@ describe("SimpleLender in a fork", function () {
   const folder = aFolder();
   listenToErrors();
 
-  it("gets a pool's score from real nodes, which rises when its collateral falls", async () => {
+  it("gets a pool's score from real nodes, which rises when its collateral falls, and shows a loan on their page", async () => {
     const { connection, target, asset, feed } = await aLender();
     const chain = await deployCommitteeChain(connection);
     const referenceFeed = chain.feedAddresses[1]!;
@@ -54,9 +56,16 @@ describe("SimpleLender in a fork", function () {
     const pools = [
       { pool: target, protocol: "simpleLender", assets: { [asset]: { feed: referenceFeed, depthUsd: 0 } } },
     ];
+    const home = { ...chain.addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined };
+    const withPage = { chain: home, page: { listen: "127.0.0.1:0" } };
     const hub = createMemoryHub({ clock: systemClock });
     const nodes = await Promise.all(
-      [0, 1, 2, 3, 4].map((member) => startMember(chain, member, { hub, config: { pools } })),
+      [0, 1, 2, 3, 4].map((member) =>
+        startMember(chain, member, {
+          hub,
+          config: { pools, ...(member === 0 && withPage) },
+        }),
+      ),
     );
     const nextScore = async () => {
       const round = await beginNextHour(chain);
@@ -66,6 +75,15 @@ describe("SimpleLender in a fork", function () {
     };
     try {
       expect(await nextScore()).to.be.below(5_00);
+      const borrower = await connection.ethers.provider.getSigner(10);
+      const shown = await readPage<BorrowerState>(
+        `http://${nodes[0]!.pageAddress!}`,
+        `/api/loan?address=${borrower.address}`,
+      );
+      expect([shown.pools[0]?.words?.title, shown.pools[0]?.loans?.length]).to.deep.equal([
+        "SimpleLender pool",
+        1,
+      ]);
       await feed.setPrice(100e8);
       expect(await nextScore()).to.be.above(90_00);
     } finally {

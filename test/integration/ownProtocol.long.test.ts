@@ -36,6 +36,7 @@ describe("A fork's own protocol", function () {
     const fork = mkdtempSync(join(tmpdir(), "breakwater-fork-"));
     try {
       for (const name of [
+        "app",
         "committee",
         "scripts",
         "test",
@@ -58,6 +59,7 @@ describe("A fork's own protocol", function () {
       const { status, stdout, stderr } = spawnSync(process.execPath, ["node_modules/.bin/hardhat", ...args], {
         cwd: fork,
         encoding: "utf8",
+        timeout: 280_000,
       });
       expect(status, stdout + stderr).to.equal(0);
       expect(stdout).to.include("3 passing");
