@@ -128,21 +128,27 @@ function coderOf(abi: Interface, fragment: FunctionFragment) {
     const words = inputs.map((input, place) => encodeWord(input, args[place]));
     return (words.includes(null) ? abi.encodeFunctionData(fragment, args) : selector + words.join("")) as Hex;
   };
-  const decoders = outputs.map(wordDecoderOf);
+  const decodeFixed = fixedDecoderOf(outputs);
   const valuesIn = (answer: string): readonly unknown[] => {
-    if (!decoders.every((one) => one !== undefined)) {
+    if (decodeFixed === undefined) {
       const result: readonly unknown[] = abi.decodeFunctionResult(fragment, answer);
-      return outputs.map((output, place) => plainOf(output, result[place]));
+      return named(
+        outputs.map((output, place) => plainOf(output, result[place])),
+        outputs,
+      );
     }
-    if (answer.length < 2 + WORD * outputs.length || (outputs.length > 0 && (answer.length - 2) % WORD !== 0))
-      throw new RangeError("The answer is too short.");
-    return decoders.map((decoder, place) => decoder(answer.slice(2 + WORD * place, 2 + WORD * (place + 1))));
+    let end = 2;
+    return decodeFixed(() => {
+      if ((end += WORD) > answer.length || (answer.length - 2) % WORD !== 0)
+        throw new RangeError("The answer is too short.");
+      return answer.slice(end - WORD, end);
+    });
   };
   const decode: View["decode"] = (answer) => {
     if (answer === null || answer === undefined) return null;
     try {
       const values = valuesIn(answer);
-      return values.length === 1 ? values[0] : named(values, outputs);
+      return values.length === 1 ? values[0] : values;
     } catch {
       return null;
     }
@@ -163,6 +169,23 @@ function encodeWord({ type }: ParamType, value: unknown): string | null {
   return integer === BigInt.asUintN(Number(type.slice(4)), integer)
     ? integer.toString(16).padStart(WORD, "0")
     : null;
+}
+
+/** Reads words and structs of words, in the order that `next` gives them. Undefined if a type holds a list or a text. */
+function fixedDecoderOf(
+  types: readonly ParamType[],
+): ((next: () => string) => readonly unknown[]) | undefined {
+  const decoders = types.map((type): ((next: () => string) => unknown) | undefined => {
+    if (type.isTuple()) return fixedDecoderOf(type.components);
+    const decodeWord = wordDecoderOf(type);
+    return decodeWord && ((next) => decodeWord(next()));
+  });
+  if (!decoders.every((one) => one !== undefined)) return undefined;
+  return (next) =>
+    named(
+      decoders.map((decode) => decode(next)),
+      types,
+    );
 }
 
 /** Undefined for a type that takes more than a word. */

@@ -7,6 +7,7 @@ const abi = new Abi([
   "function balanceOf(address holder) view returns (uint256)",
   "function words(uint8 small, bytes32 id, int24 tick, bool flag) view returns (int24 tick, address owner, bool flag, bytes4 selector)",
   "function lists(address[] holders) view returns ((address asset, uint128 cap)[] caps, string name)",
+  "function record() view returns ((uint16 score, (address by, bool isLate) sent) record, uint8 status)",
 ]);
 const [ADDRESS, ID] = [`0x${"ab".repeat(20)}`, `0x${"cd".repeat(32)}`];
 const contract = abi.at(ADDRESS);
@@ -49,6 +50,14 @@ describe("A typed call", () => {
     const lists = contract.lists([]).decode(abi.encodeFunctionResult("lists", [[[ADDRESS, 5]], "a"]));
     expect([lists?.caps[0]?.asset, lists?.caps[0]?.cap, lists?.name]).to.deep.equal([ADDRESS, 5n, "a"]);
     expect(contract.balanceOf(ADDRESS).decode(`0x${"f".repeat(64)}`)).to.equal(MaxUint256);
+  });
+
+  it("reads structs within structs, and refuses one that breaks off", () => {
+    const answer = abi.encodeFunctionResult("record", [[7, [ADDRESS, true]], 2]);
+    const said = contract.record().decode(answer);
+    expect(said).to.deep.equal([[7n, [ADDRESS, true]], 2n]);
+    expect([said?.record.sent.by, said?.status]).to.deep.equal([ADDRESS, 2n]);
+    expect(contract.record().decode(answer.slice(0, -64))).to.equal(null);
   });
 
   it("reads no answer as null, never as zero", () => {
