@@ -106,7 +106,13 @@ describe("Breakwater on all of an Aave with the reserves of Ethereum Core", func
   });
 
   it("is drafted, deployed and checked without an edit, and guards every reserve that backs a loan", async () => {
-    const second = ["--second", `WBTC=${core.feeds["BTC/USD"]!}`];
+    const { ethers, networkHelpers } = connection;
+    const feed = await ethers.deployContract("ReplayFeed", ["WBTC / USD", 8, (await ethers.getSigners())[0]]);
+    await feed.push(
+      [await core.aave.oracle.getAssetPrice(core.tokens["WBTC"]!)],
+      [await networkHelpers.time.latest()],
+    );
+    const second = ["--second", `WBTC=${await feed.getAddress()}`];
     await run(
       "assess",
       ...rpc,
@@ -124,7 +130,6 @@ describe("Breakwater on all of an Aave with the reserves of Ethereum Core", func
     );
     expect(await run("check", ...file)).to.match(/Everything is live as it was reviewed\.\n$/);
 
-    const { ethers } = connection;
     const ids = await (await ethers.getContractAt("RiskOracle", addressOf("RiskOracle"))).marketIds();
     const symbolsOf = async (name: "PauseGuardian" | "CollateralSteward") => {
       const hook = await ethers.getContractAt(name as "PauseGuardian", addressOf(name));

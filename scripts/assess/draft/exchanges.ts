@@ -63,12 +63,16 @@ export async function findSecondPrices(
       const own = [...(sources[token]?.feeds ?? []), ...(sources[token]?.exchanges ?? [])];
       return [token, pricesOf(token, watcher).filter(({ source }) => own.includes(source)).length] as const;
     });
+    const mistakes = watcher.survey.assets
+      .filter(({ asset }) => named[asset] !== undefined)
+      .flatMap((one) => watcher.mistakesOf(one).map((mistake) => `${one.name}: ${mistake}`));
+    problems.push(...mistakes);
     for (const { asset, name, isBlind, faults } of watcher.coverage()) {
       const isTried = named[asset] !== undefined || quotesOf(asset, watcher).length > 0;
       if (isTried && isBlind === true)
         problems.push(`${name}: ${faults.at(-1) ?? "Its sources give no price."}`);
     }
-    return { sources, counting: new Map(counting), problems };
+    return { sources, counting: new Map(counting), problems: [...new Set(problems)] };
   } catch (error) {
     const problem = `No exchange pool was drafted, and no second price checked. ${messageOf(error)}`;
     return { sources: named, counting: new Map(), problems: [problem] };

@@ -209,5 +209,11 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
       .to.contain("three second prices or more of WETH.")
       .and.match(/^No rule would see a wrong price of .*WBTC.*LINK/m);
     expect(said).to.match(/^LINK: The exchange pool \S+ has a standing depth of/m);
+
+    // Beside pools that count, the oracle's own feed would be refused only by a node's `doctor`, after the deployment.
+    const own = ["--second", `WETH=${core.feeds["ETH/USD"]!}`];
+    expect((await drafted("own.json", ...own, ...members)).text).to.match(
+      /^WETH: The source \S+ is the pool's own/m,
+    );
   });
 });
