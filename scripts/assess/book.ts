@@ -2,6 +2,7 @@ import { basename } from "node:path";
 import { trueOf } from "../../committee/lib/words.ts";
 import { AAVE_CALLS, FREE_CALLS } from "../../committee/pool/liquidators.ts";
 import type { CallRules } from "../../committee/pool/liquidators.ts";
+import { printable } from "../command-line/terminal.ts";
 import { brokenAt } from "../market-data/errors.ts";
 import { MOST_ASSETS, mostBalances, tooManyAssets, withAdviceForBooks } from "./book/limits.ts";
 import { loansOf } from "./book/loans.ts";
@@ -16,7 +17,7 @@ import type { AssessOptions } from "./command.ts";
 import { AssessError, compare, inOrder } from "./subject.ts";
 import type { Asset, Subject } from "./subject.ts";
 import { linkOf, seriesOf } from "./symbols.ts";
-import { listed, printable } from "./words.ts";
+import { listed } from "./words.ts";
 
 /** Between the sentences in the column `pool_flags`. */
 export const FLAG_SEPARATOR = " | ";

@@ -1,3 +1,4 @@
+import { printable } from "../command-line/terminal.ts";
 import { fallCharts, healthChart, lossChart } from "./charts.ts";
 import type { Chart } from "./charts.ts";
 import { depthsOf, sectionsOf, summaryOf } from "./sections.ts";
@@ -5,7 +6,7 @@ import type { Section } from "./sections.ts";
 import type { Assessment } from "./types.ts";
 import { chance, levelOf } from "./verdict.ts";
 import type { Level } from "./verdict.ts";
-import { printable, share, usd } from "./words.ts";
+import { share, usd } from "./words.ts";
 
 const LEVELS: Readonly<Record<Level, string>> = {
   danger: "High risk",

@@ -4,6 +4,7 @@ import { setFlagsFromString } from "node:v8";
 import { modelFolder, modelNames } from "../../committee/inference/manifest.ts";
 import { loadModel } from "../../committee/inference/model.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { printable, say, startProgress } from "../command-line/terminal.ts";
 import { assess, depthsFor } from "./assessment.ts";
 import { readBook } from "./book.ts";
 import type { AssessOptions } from "./command.ts";
@@ -12,11 +13,9 @@ import { asHtml } from "./html.ts";
 import { checkSettings, seriesIn, withOptions, withPrices } from "./links.ts";
 import { examplePrices, forecastersOf, readPrices } from "./prices.ts";
 import type { Prices } from "./prices.ts";
-import { say, startProgress } from "./progress.ts";
 import type { Subject } from "./subject.ts";
 import { asJson, asText } from "./text.ts";
 import type { Assessment } from "./types.ts";
-import { printable } from "./words.ts";
 
 const EXAMPLE = join(import.meta.dirname, "example.csv");
 

@@ -1,9 +1,10 @@
 import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
+import { duration } from "../command-line/terminal.ts";
 import { UNKNOWN_DEPTHS_USD } from "./assessment.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
 import { chance, fallInWords, sameFallIn } from "./verdict.ts";
-import { count, duration, listed, moment, several, share, tokens, usd } from "./words.ts";
+import { count, listed, moment, several, share, tokens, usd } from "./words.ts";
 
 /** One part of a report, for the terminal and the page alike. Its texts may hold anybody's names. */
 export interface Section {

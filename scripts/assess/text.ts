@@ -1,8 +1,8 @@
 import { table } from "../command-line/report.ts";
+import { printable } from "../command-line/terminal.ts";
 import { depthsOf, sectionsOf, summaryOf } from "./sections.ts";
 import type { Section } from "./sections.ts";
 import type { Assessment } from "./types.ts";
-import { printable } from "./words.ts";
 
 const WIDTH = 110;
 

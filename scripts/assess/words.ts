@@ -30,16 +30,6 @@ export function listed(names: readonly string[], most = 12): string {
   return new Intl.ListFormat("en-GB").format(shown);
 }
 
-/** Somebody's text without what would steer a terminal, turn the line round or hide in it. */
-export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, "\uFFFD");
-
 /** `2023-06-19 12:00 UTC` of unix seconds. */
 export const moment = (seconds: number): string =>
   `${new Date(seconds * 1_000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
-
-/** `40 s`, `12 min`, `3.5 h`. */
-export function duration(ms: number): string {
-  const seconds = Math.ceil(ms / 1_000);
-  if (seconds < 100) return `${seconds} s`;
-  return seconds < 6_000 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3_600).toFixed(1)} h`;
-}

@@ -8,7 +8,7 @@ import { MARKET_KIND } from "../../committee/market/roster.ts";
 import { readOptionalView, readOptionalViews, readView } from "../../committee/market/views.ts";
 import { poolAbi, providerAbi } from "../../committee/pool/aave/abi.ts";
 import { readSymbol } from "../../committee/pool/symbols.ts";
-import { printable } from "../assess/words.ts";
+import { printable } from "../command-line/terminal.ts";
 import { planReserve } from "./reserve.ts";
 import type { Expectation } from "./reserve.ts";
 import { ReviewError } from "./reviewer.ts";

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address, faultsOf } from "../../committee/lib/schema.ts";
-import { printable } from "../assess/words.ts";
+import { printable } from "../command-line/terminal.ts";
 import { ReviewError } from "./reviewer.ts";
 import type { Draft } from "./reviewer.ts";
 import { builderValue } from "./safe-values.ts";

@@ -8,9 +8,9 @@ import { quantity } from "../../committee/chain/rpc.ts";
 import { SETTLED_BLOCKS, createGovernorLog } from "../../committee/governance/governor-log.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { pastBlock } from "../../committee/market/rounds.ts";
-import { hasCode } from "../assess/chain/open.ts";
-import type { Chain } from "../assess/chain/open.ts";
-import { say, startProgress } from "../assess/progress.ts";
+import { hasCode } from "../command-line/chain.ts";
+import type { Chain } from "../command-line/chain.ts";
+import { say, startProgress } from "../command-line/terminal.ts";
 import type { ReadingOptions } from "./commands.ts";
 
 /** A chain of so few blocks is searched whole without asking. */

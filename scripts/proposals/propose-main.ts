@@ -11,7 +11,7 @@ import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { readOptionalView } from "../../committee/market/views.ts";
 import { RISK_CLASSES } from "../../committee/page/types.ts";
-import { openChain } from "../assess/chain/open.ts";
+import { openChain } from "../command-line/chain.ts";
 import { claimFile } from "../command-line/claim.ts";
 import * as sending from "../deploy/chain.ts";
 import { forSafe } from "../deploy/safe-file.ts";

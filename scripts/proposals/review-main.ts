@@ -1,9 +1,9 @@
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/market/chain-reader.ts";
 import type { PageState } from "../../committee/page/types.ts";
-import { openChain } from "../assess/chain/open.ts";
-import type { Chain } from "../assess/chain/open.ts";
-import { say } from "../assess/progress.ts";
+import { openChain } from "../command-line/chain.ts";
+import type { Chain } from "../command-line/chain.ts";
+import { say } from "../command-line/terminal.ts";
 import { choose } from "./choose.ts";
 import type { ReviewOptions } from "./commands.ts";
 import { readDraftFile } from "./draft-file.ts";

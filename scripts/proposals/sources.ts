@@ -6,9 +6,9 @@ import type { BookReader } from "../../committee/governance/simulation/loans.ts"
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { AaveBook } from "../../committee/pool/aave/accounts.ts";
 import { readLoans } from "../assess/chain/loans.ts";
-import type { Chain } from "../assess/chain/open.ts";
 import { requirePool } from "../assess/chain/protocol.ts";
-import { say } from "../assess/progress.ts";
+import type { Chain } from "../command-line/chain.ts";
+import { say } from "../command-line/terminal.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { SHORT_CHAIN } from "./events.ts";
 

@@ -1,5 +1,5 @@
 import { conditionInWords, percent, sentence, usd, withRiskNames } from "../../committee/lib/words.ts";
-import { printable } from "../assess/words.ts";
+import { printable } from "../command-line/terminal.ts";
 import type { Review } from "./reviewer.ts";
 
 /** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */

@@ -1,5 +1,5 @@
 import { readTextFile } from "../../committee/lib/text-file.ts";
-import { printable } from "../assess/words.ts";
+import { printable } from "../command-line/terminal.ts";
 import { ReviewError } from "./reviewer.ts";
 
 /** What a line may change, by its words. Shares are in per cent, caps in whole tokens. */

@@ -1,6 +1,6 @@
+import { printable } from "../../command-line/terminal.ts";
 import type { MarketDataError } from "../../market-data/errors.ts";
 import type { Row } from "../../market-data/table.ts";
-import { printable } from "../words.ts";
 import type { Column } from "./columns.ts";
 import { isDash, isEmpty } from "./numbers.ts";
 import { cellOf } from "./survey.ts";

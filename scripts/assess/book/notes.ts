@@ -1,5 +1,6 @@
 import { trueOf } from "../../../committee/lib/words.ts";
-import { listed, printable, several } from "../words.ts";
+import { printable } from "../../command-line/terminal.ts";
+import { listed, several } from "../words.ts";
 import { isCalledLike, plainOf } from "./columns.ts";
 import type { Column } from "./columns.ts";
 import type { Remark } from "./rows.ts";

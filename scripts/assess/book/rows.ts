@@ -1,6 +1,6 @@
 import type { Protocol } from "../../../committee/pool/protocol.ts";
+import { printable } from "../../command-line/terminal.ts";
 import type { Row } from "../../market-data/table.ts";
-import { printable } from "../words.ts";
 import { Cells, wrong } from "./cells.ts";
 import type { BalanceColumns, Layout, Side } from "./columns.ts";
 import { isDash, isEmpty } from "./numbers.ts";

@@ -1,5 +1,5 @@
+import { printable } from "../../command-line/terminal.ts";
 import type { Row, Table } from "../../market-data/table.ts";
-import { printable } from "../words.ts";
 import { openBook } from "./columns.ts";
 import type { Column, Layout } from "./columns.ts";
 import { tooManyBalances } from "./limits.ts";

@@ -8,8 +8,8 @@ import { pastBlock } from "../../../committee/market/rounds.ts";
 import { settledBefore } from "../../../committee/pool/bookkeeper.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { Store } from "../../../committee/store/sqlite.ts";
+import type { Chain } from "../../command-line/chain.ts";
 import { AssessError } from "../subject.ts";
-import type { Chain } from "./open.ts";
 
 /** What the stored borrowers rest on: the newest block that the reader takes for settled. */
 const anchorSchema = z.object({ number: z.int().min(0), hash: z.string() });

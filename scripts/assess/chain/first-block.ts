@@ -4,8 +4,8 @@ import { quantity } from "../../../committee/chain/rpc.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
 import { findSnapshotBlock } from "../../../committee/market/rounds.ts";
 import { id } from "ethers";
-import { hasCode } from "./open.ts";
-import type { Chain } from "./open.ts";
+import { hasCode } from "../../command-line/chain.ts";
+import type { Chain } from "../../command-line/chain.ts";
 import type { KnownPool } from "./protocol.ts";
 
 /** A chain of so few blocks is searched whole in about one request. */

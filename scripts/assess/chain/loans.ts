@@ -5,14 +5,14 @@ import type { Block } from "../../../committee/market/chain-reader.ts";
 import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { PoolBook, PoolDeps, Search } from "../../../committee/pool/reader.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import type { Chain } from "../../command-line/chain.ts";
+import { say } from "../../command-line/terminal.ts";
 import type { AssessOptions } from "../command.ts";
-import { say } from "../progress.ts";
 import { AssessError } from "../subject.ts";
 import { several } from "../words.ts";
 import { openCache } from "./cache.ts";
 import type { Cache } from "./cache.ts";
 import { findFirstBlock } from "./first-block.ts";
-import type { Chain } from "./open.ts";
 import type { KnownPool } from "./protocol.ts";
 import { createTeller, planSearch } from "./search.ts";
 

@@ -8,6 +8,8 @@ import { usedBy } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
 
 import { DOLLAR } from "../../../committee/scores/pool/types.ts";
+import { hasCode, openChain } from "../../command-line/chain.ts";
+import type { Chain } from "../../command-line/chain.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
 import type { AssessOptions } from "../command.ts";
@@ -23,8 +25,6 @@ import { candidatesOf, openHistory } from "./history.ts";
 import type { Found } from "./history.ts";
 import { readLoans } from "./loans.ts";
 import type { Reading } from "./loans.ts";
-import { hasCode, openChain } from "./open.ts";
-import type { Chain } from "./open.ts";
 import { linkBehind, oracleInWords } from "./oracles.ts";
 import { readListings, requirePool } from "./protocol.ts";
 import type { Known, KnownPool } from "./protocol.ts";

@@ -3,10 +3,10 @@ import { isRefused, readStretchesBack } from "../../../committee/chain/logs.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
 import type { Progress } from "../../../committee/pool/reader.ts";
-import { startProgress } from "../progress.ts";
+import type { Chain } from "../../command-line/chain.ts";
+import { startProgress } from "../../command-line/terminal.ts";
 import { AssessError } from "../subject.ts";
 import { count, several } from "../words.ts";
-import type { Chain } from "./open.ts";
 
 /** Requests for logs that one run may plan: hours at a free key's pace, and more than some keys allow in a day. */
 const MOST_REQUESTS = 30_000;

@@ -9,11 +9,11 @@ import type { TripwireSettings } from "../../../committee/tripwires/settings.ts"
 import { Watcher } from "../../../committee/tripwires/watcher.ts";
 import { sentenceOf } from "../../../committee/tripwires/words.ts";
 import type { PoolConfig } from "../../../committee/config.ts";
+import type { Chain } from "../../command-line/chain.ts";
 import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../subject.ts";
 import type { Tripwires } from "../types.ts";
 import { listed } from "../words.ts";
-import type { Chain } from "./open.ts";
 
 interface Named {
   readonly token: Hex;

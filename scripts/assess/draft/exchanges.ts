@@ -9,7 +9,7 @@ import { uniswapAbi } from "../../../committee/pool/uniswap.ts";
 import { THRESHOLDS } from "../../../committee/tripwires/rules.ts";
 import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
 import type { Watcher } from "../../../committee/tripwires/watcher.ts";
-import type { Chain } from "../chain/open.ts";
+import type { Chain } from "../../command-line/chain.ts";
 import { watchPool } from "../chain/tripwires.ts";
 import type { Reserve } from "./reserves.ts";
 

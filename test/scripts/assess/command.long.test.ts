@@ -6,9 +6,9 @@ import { promisify } from "node:util";
 import { savePrices, saveReport } from "../../../scripts/assess/files.ts";
 import { asHtml } from "../../../scripts/assess/html.ts";
 import { examplePrices } from "../../../scripts/assess/prices.ts";
-import { startProgress } from "../../../scripts/assess/progress.ts";
 import { asJson, asText } from "../../../scripts/assess/text.ts";
 import type { Assessment } from "../../../scripts/assess/types.ts";
+import { startProgress } from "../../../scripts/command-line/terminal.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { aFolder, assessAll, assessOne, HEADER, listenToErrors, optionsOf, refusalOf } from "./assessing.ts";
 

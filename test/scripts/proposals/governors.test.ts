@@ -7,7 +7,7 @@ import { network } from "hardhat";
 import { tallyInWords } from "../../../app/count.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Chain } from "../../../scripts/assess/chain/open.ts";
+import type { Chain } from "../../../scripts/command-line/chain.ts";
 import { choose } from "../../../scripts/proposals/choose.ts";
 import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
 import { asText } from "../../../scripts/proposals/text.ts";

@@ -1,4 +1,12 @@
-import { duration } from "./words.ts";
+/** Somebody's text without what would steer a terminal, turn the line round or hide in it. */
+export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, "\uFFFD");
+
+/** `40 s`, `12 min`, `3.5 h`. */
+export function duration(ms: number): string {
+  const seconds = Math.ceil(ms / 1_000);
+  if (seconds < 100) return `${seconds} s`;
+  return seconds < 6_000 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3_600).toFixed(1)} h`;
+}
 
 /** Work that ends sooner says nothing. A log file gets a line as often. */
 const QUIET_MS = 5_000;

@@ -1,21 +1,25 @@
-import { openEndpoint } from "../../../committee/chain/endpoint.ts";
-import { ChainError } from "../../../committee/chain/errors.ts";
-
-import type { Rpc } from "../../../committee/chain/rpc.ts";
-import { MULTICALL_CODE } from "../../../committee/lib/bytecode.ts";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { hostOf } from "../../../committee/lib/secrets.ts";
-import type { Block, PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { decodeResults, encodeAggregate3 } from "../../../committee/market/views.ts";
-import { openRpc } from "../../../committee/operator/open-rpc.ts";
-import { AssessError } from "../subject.ts";
+import { openEndpoint } from "../../committee/chain/endpoint.ts";
+import { ChainError } from "../../committee/chain/errors.ts";
+import type { Rpc } from "../../committee/chain/rpc.ts";
+import { MULTICALL_CODE } from "../../committee/lib/bytecode.ts";
+import { BreakwaterError, messageOf } from "../../committee/lib/errors.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { hostOf } from "../../committee/lib/secrets.ts";
+import type { Block, PinnedReader } from "../../committee/market/chain-reader.ts";
+import { decodeResults, encodeAggregate3 } from "../../committee/market/views.ts";
+import { openRpc } from "../../committee/operator/open-rpc.ts";
 
 /** Where Multicall3 stands on public chains. */
 const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
 /** The first question is short. Later ones read hundreds of accounts. */
 const [FIRST_TIMEOUT_MS, TIMEOUT_MS] = [10_000, 60_000];
+
+class EndpointError extends BreakwaterError<"UNUSABLE_ENDPOINT"> {
+  constructor(message: string, cause?: unknown) {
+    super("UNUSABLE_ENDPOINT", message, {}, cause);
+  }
+}
 
 /** An endpoint that has answered, with a way to ask it many things in one call. */
 export interface Chain {
@@ -35,7 +39,7 @@ export async function openChain(url: string, named: Hex | undefined): Promise<Ch
     const multicall = lowerHex(named ?? MULTICALL);
     const isThere = await hasCode(plain, multicall, "latest", signal);
     if (!isThere && named !== undefined)
-      throw new AssessError(
+      throw new EndpointError(
         `There is no contract at ${named} on chain ${chainId}: correct --multicall, or leave it out.`,
       );
     const rpc = isThere ? plain : withMulticall(plain);
@@ -52,15 +56,15 @@ export async function openChain(url: string, named: Hex | undefined): Promise<Ch
 }
 
 async function chainIdOf(url: string, signal: AbortSignal): Promise<number> {
-  if (!URL.canParse(url)) throw new AssessError("--rpc is no URL: correct it.");
+  if (!URL.canParse(url)) throw new EndpointError("--rpc is no URL: correct it.");
   const endpoint = openEndpoint(url, FIRST_TIMEOUT_MS);
   try {
     const chainId = Number(await endpoint.send("eth_chainId", [], signal));
     if (Number.isSafeInteger(chainId) && chainId > 0) return chainId;
-    throw new AssessError(`${hostOf(url)} answers eth_chainId with no chain's id`);
+    throw new EndpointError(`${hostOf(url)} answers eth_chainId with no chain's id`);
   } catch (error) {
     const reason = messageOf(error).replaceAll(/\s+/g, " ").replace(/\.$/, "");
-    throw new AssessError(`${reason}. Check that --rpc is the URL of a JSON-RPC endpoint.`, error);
+    throw new EndpointError(`${reason}. Check that --rpc is the URL of a JSON-RPC endpoint.`, error);
   } finally {
     endpoint.close();
   }
@@ -104,7 +108,7 @@ async function checkMulticall(at: PinnedReader, isThere: boolean): Promise<void>
     const why = isThere
       ? `The contract at ${multicall} is no Multicall3`
       : "The chain has no Multicall3, and its endpoint takes no state override";
-    throw new AssessError(
+    throw new EndpointError(
       `${why}: deploy one (github.com/mds1/multicall3) and name it with --multicall.`,
       error,
     );
