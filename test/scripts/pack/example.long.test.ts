@@ -5,7 +5,6 @@ import { expect } from "chai";
 import { INSTALL, installExample } from "../../../scripts/pack/example.ts";
 import { main as pack } from "../../../scripts/pack/main.ts";
 import type { Project } from "../../../scripts/pack/project.ts";
-import { read } from "../../../scripts/pack/sources.ts";
 
 const STRICT = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
 
@@ -51,9 +50,7 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
 
   it("deploys with timelock and bonds through the package breakwater, which finds the project's own adapter", () => {
     project.run("Install breakwater", "npm", ...INSTALL, tarball("breakwater-[0-9]*.tgz"));
-    const [, script = ""] =
-      /`deploy\.js`:\n\n```js\n([\s\S]*?)```/.exec(read("docs/your-own-market.md")) ?? [];
-    project.write({ "deploy.js": script });
+
     expect(project.run("Deploy", "hardhat", "run", "deploy.js")).to.match(/RiskOracle: 0x\w{40}/);
   });
 
