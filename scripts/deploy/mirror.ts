@@ -45,9 +45,7 @@ export type HomeConfiguration = Awaited<ReturnType<typeof homeConfiguration>>;
 
 /** IRiskOracle.Market, for every market of the home's present set, in its order. */
 export const homeMarkets = async ({ oracle }: Pick<Home, "oracle">) => {
-  const markets = await Promise.all(
-    (await oracle.marketIds()).map((marketId) => oracle.getFunction("marketOf")(marketId)),
-  );
+  const markets = await Promise.all((await oracle.marketIds()).map((marketId) => oracle.marketOf(marketId)));
   return markets.map(eventOf);
 };
 
