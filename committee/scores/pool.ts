@@ -8,7 +8,7 @@ import type { Market } from "../market/roster.ts";
 import { abstain } from "./kind.ts";
 import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 import { toPool } from "./pool/configured.ts";
-import { chanceOfLoss, chanceOfWriteOff } from "./pool/forecast.ts";
+import { chanceOfLoss, chanceOfWriteOff, ownDebtOf } from "./pool/forecast.ts";
 import { fallsOf, forecastPool, judgePool } from "./pool/judge.ts";
 import { PATHS } from "./pool/paths.ts";
 import { reasonsOf, reportOf, summaryOf } from "./pool/report.ts";
@@ -124,6 +124,9 @@ function scoreOf(market: Market, { pool, inputs, poolHash, judgement, falls }: O
   if (gap !== undefined && scoreBps === 0) return abstain(market, `${subject} cannot be judged: ${gap.why}`);
   if (judgement.judgedShare === 0 && scoreBps === 0 && prospect !== judgement.forecast.pool)
     return abstain(market, `no loan could be judged: ${judgement.flags.join(" ")}`);
+  const foundUsd = pool.loans.reduce((sum, loan) => sum + ownDebtOf(loan), 0);
+  if (scoreBps === 0 && foundUsd < judgement.debtUsd / 2)
+    return abstain(market, `most of the debt was not found: ${judgement.flags.join(" ")}`);
   const limitUsd = limitOf(judgement, market.thresholdBps);
   // Few write-offs must not read as calm while loans are under water and nobody buys their collateral.
   const isUnsold = subject === WRITE_OFFS && scoreBps < 50_00 && chanceOfLoss(prospect, limitUsd) >= 0.5;

@@ -127,6 +127,17 @@ describe("A pool's score", () => {
     expect(sunk).to.include({ scoreBps: 100_00, degraded: true });
   });
 
+  it("is no 0 % where most of the debt was not found, and counts a loss among the loans that were", async () => {
+    const subjects = [ALL_COLLATERAL, WRITE_OFFS, addressOf("WETH")];
+    const scoresWith = async (totalDebtUsd: number, ...loans: readonly Loan[]) =>
+      (await scoresOf({ ...aBook(...loans), totalDebtUsd }, subjects, CALM)).map(({ scoreBps }) => scoreBps);
+    const sound = aLoan("WETH", "USDC", 10);
+    expect(await scoresWith(1e6), "none found").to.deep.equal([null, null, null]);
+    expect(await scoresWith(2.1e6, sound), "under half").to.deep.equal([null, null, null]);
+    expect(await scoresWith(1.9e6, sound), "over half").to.deep.equal([0, 0, 0]);
+    expect((await scoresWith(2.1e6, aLoan("WETH", "USDC", 0.9)))[0]).to.equal(100_00);
+  });
+
   it("is an abstention with its reason where the pool is unread, unnamed or lacks the collateral", async () => {
     const all = [
       await scoresOf(null, [WRITE_OFFS]),
