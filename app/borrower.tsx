@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { BorrowerState, FallChance, LoanState } from "../committee/page/borrower/types.ts";
 import type { PageState } from "../committee/page/types.ts";
-
 import { AAVE_WORDS } from "../committee/pool/aave/words.ts";
 import type { ProtocolWords } from "../committee/pool/protocol.ts";
 import { exactly, healthInWords, price, usd, utc, withNames } from "./format.ts";

@@ -111,8 +111,8 @@ function Worth({ worth, warnings, otherwise }: Run["result"] & { readonly otherw
 /** For a recording that does not say what it was worth. */
 const savedInWords = (guarded: number, alone: number): string =>
   guarded < alone
-    ? `The guarded market ends with ${percent((1 - guarded / alone) * 10_000)} less bad debt.`
-    : "The guarded market ends with no less bad debt.";
+    ? `The guarded pool ends with ${percent((1 - guarded / alone) * 10_000)} less bad debt.`
+    : "The guarded pool ends with no less bad debt.";
 
 interface SideCardProps extends Side {
   readonly name: string;

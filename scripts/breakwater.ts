@@ -19,10 +19,10 @@ const COMMANDS: Readonly<
   explain: ["says why a market has its score", () => import("../committee/main.ts"), "explain"],
   "sign-pause": ["signs an emergency order", () => import("../committee/main.ts"), "sign-pause"],
   "send-pause": ["submits a signed emergency order", () => import("../committee/main.ts"), "send-pause"],
-  deploy: ["deploys Breakwater on a lending market", () => import("./deploy.ts")],
+  deploy: ["deploys Breakwater on a lending pool", () => import("./deploy.ts")],
   check: ["compares a live deployment with its parameters", () => import("./deploy-check.ts")],
-  market: ["puts a test market on a local chain", () => import("./deploy-market.ts")],
-  hours: ["lets hours pass on the test market", () => import("./deploy-hours.ts")],
+  market: ["puts a test pool on a local chain", () => import("./deploy-market.ts")],
+  hours: ["lets hours pass on the test pool", () => import("./deploy-hours.ts")],
 };
 
 function help(): string {

@@ -21,7 +21,6 @@ import { createPublished } from "./published.ts";
 import { createSimulator } from "./simulate.ts";
 import { createBookReader } from "./simulation/loans.ts";
 import { fixProposal, submitProposal } from "./submit.ts";
-
 import { noteOf } from "./types.ts";
 import type { GovernanceDeps, ProposalNote, ProposalTurn } from "./types.ts";
 

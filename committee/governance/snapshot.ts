@@ -3,7 +3,6 @@ import { governorAbi, votesAbi } from "../lib/abi.ts";
 import type { View } from "../lib/calls.ts";
 import { merkleLeaf } from "../lib/merkle.ts";
 import { readOptionalView } from "../market/views.ts";
-
 import { bravoAbi, readCount } from "./dialects.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";

@@ -8,7 +8,6 @@ import { accountOf } from "../governance/proposals/effects/list.ts";
 import type { ProposalSnapshot } from "../governance/proposals/snapshot.ts";
 import { sum } from "../governance/proposals/tally.ts";
 import { conditionAbi, governorAbi, oracleAbi, votesAbi } from "../lib/abi.ts";
-
 import type { Hex } from "../lib/hex.ts";
 import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";

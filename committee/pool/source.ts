@@ -9,7 +9,6 @@ import { usdIn, usedBy } from "./loan.ts";
 import { DAY, keepSighting, sightingOf, withOldBadDebt } from "./old-bad-debt.ts";
 import type { DayBefore, Loans, Sighting } from "./old-bad-debt.ts";
 import { Past } from "./past.ts";
-
 import type { Book, PoolBook, PoolDeps, Survey } from "./reader.ts";
 import { openNotes } from "./store.ts";
 import { createNamer, nameOf } from "./symbols.ts";

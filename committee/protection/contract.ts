@@ -1,6 +1,5 @@
 import { ChainError } from "../chain/errors.ts";
 import { deleveragerAbi } from "../lib/abi.ts";
-
 import type { Said, View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";

@@ -5,7 +5,6 @@ import type { Rpc } from "../chain/rpc.ts";
 import type { Call } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
-
 import type { Store } from "../store/sqlite.ts";
 import { ProtectionError } from "./purse.ts";
 

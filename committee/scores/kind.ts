@@ -8,7 +8,6 @@ import type { Model } from "../inference/model.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Market } from "../market/roster.ts";
 import type { PoolReading, Snapshot } from "../market/snapshot.ts";
-
 import type { MarketScore } from "../report/scores.ts";
 import type { PoolReport } from "./pool/report.ts";
 

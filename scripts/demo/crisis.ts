@@ -132,7 +132,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const markets = await deployMarkets(stage, plot, protection);
   const [guarded, control] = markets;
   const { aave } = guarded.pool;
-  say("Deploying Breakwater onto the guarded market.");
+  say("Deploying Breakwater onto the guarded pool.");
   const breakwater = await guardMarket(leavingLoops(stage), aave, [addressOf(control.pool.aave.pool)]);
   const { ledger, oracle, deleverager } = breakwater;
   if (deleverager === null) throw new Error("The demo's parameters have no deleverager.");
@@ -148,7 +148,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
       tripwiresOf: (isKeeper) => (isKeeper ? {} : undefined),
     },
     async () => {
-      say(`Opening ${people.residents.length} loans in both markets.`);
+      say(`Opening ${people.residents.length} loans in both pools.`);
       await openLoans(stage, markets, people);
     },
   );
@@ -234,7 +234,7 @@ export async function deployMarkets(
   ofGuarded: Protection,
 ): Promise<Markets> {
   const { chain, parameters, tokens, feeds, say } = site;
-  say("Deploying Aave v3.6 twice: one market to be guarded, one left alone.");
+  say("Deploying Aave v3.6 twice: one pool to be guarded, one left alone.");
   const deploy = async (id: string, protection: Protection) => {
     const aave = await deployAaveMarket(chain.connection, { id, tokens, feeds, parameters });
     const prices = pricesAt(path, path.from - 1);

@@ -72,9 +72,9 @@ export function incident(name: string, story: Story): Scenario<IncidentBlock, In
 async function play(story: Story, given: Stage<IncidentBlock>): Promise<IncidentSum> {
   const stage = { ...given, parameters: withCaps(given.parameters, story) };
   const { chain, say, about, assets, seats } = stage;
-  say("Deploying Aave v3.6 twice: one market to be guarded, one left alone.");
+  say("Deploying Aave v3.6 twice: one pool to be guarded, one left alone.");
   const world = await deployWorld(stage, story);
-  say("Deploying Breakwater onto the guarded market.");
+  say("Deploying Breakwater onto the guarded pool.");
   const breakwater = await guardMarket(stage, world.pools[0]);
   const oneTransaction = await tryAtOnce(world, breakwater, stage);
   await world.prepare();

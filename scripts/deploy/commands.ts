@@ -103,12 +103,12 @@ function moveOf(words: string): readonly [symbol: string, percent: number] {
 
 export const hoursCommand = defineCommand({
   call: "npx breakwater hours",
-  about: `Lets hours pass on the test market of npx breakwater market, and shows each price, score and LTV. SYMBOL=PERCENT moves a
+  about: `Lets hours pass on the test pool of npx breakwater market, and shows each price, score and LTV. SYMBOL=PERCENT moves a
 price by that much an hour; the others have calm hours.`,
   options: {
     parameters,
     rpc,
-    key: { about: "who made the test market: keystore://FILE or file://FILE", value: KEY, required: true },
+    key: { about: "who made the test pool: keystore://FILE or file://FILE", value: KEY, required: true },
     "password-file": passwordFile,
     hours: { about: "how many", value: whole(1, 1_000), default: "1" },
   },

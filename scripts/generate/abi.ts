@@ -1,6 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { Interface } from "ethers";
-
 import { readArtifact } from "../deploy/artifacts.ts";
 
 const TARGET = new URL("../../committee/lib/abi.ts", import.meta.url);

@@ -1,5 +1,4 @@
 import type { Dao } from "../../committee/governance/dao.ts";
-
 import { dialectAbi } from "../../committee/governance/dialects.ts";
 import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { computeAddress } from "ethers";
 import type { SigningKey } from "ethers";
 import { bravoAbi } from "../../committee/governance/dialects.ts";
-
 import type { Dao } from "../../committee/governance/dao.ts";
 import { reasonOf } from "../../committee/governance/proposals/score.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";

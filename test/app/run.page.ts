@@ -23,7 +23,7 @@ describe("The page of a run", () => {
       await says(page, "WETH, lowered the LTV");
       await expectUsable(page);
       told = lines.length;
-      await says(page, "The guarded market ends with 41 % less bad debt.");
+      await says(page, "The guarded pool ends with 41 % less bad debt.");
       await page.getByRole("slider").fill("0");
       await page.getByText("Nothing yet: the risk has not asked for it.").waitFor();
       await page.getByRole("slider").fill("18");

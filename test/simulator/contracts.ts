@@ -1,7 +1,6 @@
 // RiskOracle.submit and PauseGuardian.emergencyRaise, rule by rule. replay.ts holds them to the real contracts.
 import { guardianAbi, oracleAbi, revertsAbi } from "../../committee/lib/abi.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-
 import { orderDigest, RUNGS } from "../../committee/keeping/orders/order.ts";
 import type { MemberSignature, Order } from "../../committee/keeping/orders/order.ts";
 import { countVotes } from "../../committee/quorum/aggregate.ts";

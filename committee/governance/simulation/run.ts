@@ -7,7 +7,6 @@ import { PAYLOAD_SIMULATOR_CODE } from "../../lib/bytecode.ts";
 import type { View } from "../../lib/calls.ts";
 import { BreakwaterError, messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-
 import type { Ask, Question } from "../../pool/probes.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
 import type { ProposalAction } from "../proposals/snapshot.ts";

@@ -1,6 +1,5 @@
 import { MaxUint256 } from "ethers";
 import { deleveragerAbi, oracleAbi } from "../../lib/abi.ts";
-
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import type { PinnedReader } from "../../market/chain-reader.ts";

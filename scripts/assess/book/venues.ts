@@ -2,7 +2,6 @@ import { UsageError } from "../../../committee/lib/command-line/command.ts";
 import type { Protocol } from "../../../committee/pool/protocol.ts";
 import { PROTOCOL_NAMES, PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { Row } from "../../market-data/table.ts";
-
 import type { Cells } from "./cells.ts";
 import { plainOf } from "./columns.ts";
 import type { Layout } from "./columns.ts";

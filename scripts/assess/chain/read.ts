@@ -6,7 +6,6 @@ import type { Block, PinnedReader } from "../../../committee/market/chain-reader
 import type { Account } from "../../../committee/pool/aave/accounts.ts";
 import { usedBy } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
-
 import { DOLLAR } from "../../../committee/scores/pool/types.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";

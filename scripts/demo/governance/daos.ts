@@ -119,7 +119,7 @@ export async function deployDaos(stage: AssetSite, terms: GovernanceParameters) 
   const treasuryFeed = await deployFeed("Example DAO treasury / USD");
   const voteFeed = await deployFeed("VOTE / USD");
 
-  say("Deploying Aave v3.6 twice: one market for the gated DAO, one for its twin.");
+  say("Deploying Aave v3.6 twice: one pool for the gated DAO, one for its twin.");
   const market = await deployAaveMarket(connection, {
     id: "Gated",
     tokens: { ...tokens, VOTE: token },

@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { toQuantity } from "ethers";
 import { network } from "hardhat";
-
 import { readChain } from "../../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../../scripts/assess/files.ts";
 import { examplePrices } from "../../../scripts/assess/prices.ts";
