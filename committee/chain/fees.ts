@@ -70,13 +70,14 @@ function toWei(value: unknown): bigint | null {
 }
 
 /** What an endpoint's answer to a transaction comes to, whichever client is behind it. */
-export type Refusal = "known" | "too low" | "no money" | "over a cap";
+export type Refusal = "known" | "too low" | "tip too low" | "no money" | "over a cap" | "other";
 
 /** Geth's and Erigon's words, Nethermind's, Besu's, Hardhat's. */
 const WORDS: readonly (readonly [Refusal, RegExp])[] = [
   ["known", /already ?known|known transaction|already imported/i],
   ["no money", /insufficient ?(funds|balance)|enough funds|exceeds account balance/i],
   ["over a cap", /exceeds the configured cap/i],
+  ["tip too low", /(?<!replacement )transaction underpriced|tip cap.*minimum|below (configured )?minimum/i],
   [
     "too low",
     /underpriced|replacement ?(transaction|not ?allowed)|fee ?too ?low|less than block base fee|price (below|supplied is too low)/i,
@@ -87,42 +88,6 @@ const WORDS: readonly (readonly [Refusal, RegExp])[] = [
 export function refusalOf(error: unknown): Refusal | null {
   if (!(error instanceof ChainError)) return null;
   return WORDS.find(([, words]) => words.test(error.message))?.[0] ?? null;
-}
-
-/** Each doubles at least: a price 250 times the first is found. */
-const STEPS = 8;
-
-/**
- * Finds a price for a nonce at which a transaction of unknown price waits already: first by a higher ceiling, which costs
- * nothing while the base fee stays below it, and then by a higher tip. `offer` resolves to null once it is taken. Resolves
- * to the last refusal where nothing that the account can pay is enough.
- */
-export async function outbid(
-  refused: Fees,
-  offer: (fees: Fees) => Promise<Refusal | null>,
-): Promise<Refusal | null> {
-  let fees = refused;
-  let refusal: Refusal | null = "too low";
-  for (const raise of [withHigherCeiling, withHigherTip]) {
-    for (let step = 0; step < STEPS; step++) {
-      const next = raise(fees);
-      refusal = await offer(next);
-      if (refusal === null) return null;
-      if (refusal !== "too low") break;
-      fees = next;
-    }
-  }
-  return refusal;
-}
-
-function withHigherCeiling(fees: Fees): Fees {
-  const more = above(fees);
-  return { ...more, maxFeePerGas: 2n * more.maxFeePerGas };
-}
-
-function withHigherTip({ maxFeePerGas, maxPriorityFeePerGas }: Fees): Fees {
-  const tip = 2n * maxPriorityFeePerGas;
-  return { maxFeePerGas: maxFeePerGas > tip ? maxFeePerGas : tip, maxPriorityFeePerGas: tip };
 }
 
 /** Arbitrum One, Nova and Sepolia. */
@@ -139,13 +104,13 @@ const abi = new Abi([
  */
 export async function postingGas(
   chainId: number,
-  to: Hex,
+  to: Hex | null,
   data: Hex,
   rpc: Pick<Rpc, "send">,
   signal: AbortSignal,
 ): Promise<bigint> {
   if (!ARBITRUM_CHAINS.has(chainId)) return 0n;
-  const view = abi.at(NODE_INTERFACE).gasEstimateL1Component(to, false, data);
+  const view = abi.at(NODE_INTERFACE).gasEstimateL1Component(to ?? NODE_INTERFACE, to === null, data);
   const [estimate] = answerIn(
     view,
     await rpc.send("eth_call", [{ to: view.target, data: view.data }, "latest"], signal),

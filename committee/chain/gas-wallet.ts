@@ -1,89 +1,37 @@
-import { formatEther, Transaction } from "ethers";
 import { withDeadline } from "../lib/clock.ts";
-import type { Clock, Pulse } from "../lib/clock.ts";
-import { keccakOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
-import { addressOfKey, signTransaction } from "../lib/keys.ts";
 import type { Key } from "../lib/keys.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { SentTransaction, Store } from "../store/sqlite.ts";
+import type { SentTransaction } from "../store/sqlite.ts";
 import { ChainError } from "./errors.ts";
-import { above, higher, outbid, postingGas, readFees, refusalOf } from "./fees.ts";
-import type { Fees, Refusal } from "./fees.ts";
+import { postingGas } from "./fees.ts";
+import type { Fees } from "./fees.ts";
+import { HOME_LANE } from "./nonces.ts";
+import type { SentStore, UsedNonce, WalletCall } from "./nonces.ts";
+import { Outbox } from "./outbox.ts";
+import { readReceipt } from "./receipts.ts";
 import { quantity } from "./rpc.ts";
 import type { Rpc } from "./rpc.ts";
+import type { ReceiptDeps } from "./send.ts";
+
+export type { ReceiptDeps };
 
 /** What was sent and may still be waiting. */
 export type SentRecord = SentTransaction;
 
 export type GasWallet = ReturnType<typeof createGasWallet>;
 
-interface Call {
-  readonly round: bigint;
-  readonly to: Hex;
-  readonly data: Hex;
-  readonly gas: bigint;
+interface Pricing {
+  readonly mostWeiPerGas?: bigint | undefined;
+  readonly fees?: Fees | undefined;
 }
 
-/** Pays for reports with a key of its own. `lane` tells its account on its chain from the others in the store. */
-export function createGasWallet(
-  key: Key,
-  chainId: number,
-  rpc: Rpc,
-  store: Pick<Store, "recordSent" | "lastSent">,
-  lane = "home",
-) {
-  const address = addressOfKey(key);
-  let largestGas = 0n;
-  /** The newest order, and the markets of those that it waits behind. */
-  let orders: { readonly hash: string; readonly markets: readonly Hex[] } | undefined;
-  const nextNonce = async (signal: AbortSignal) =>
-    Number(await rpc.send("eth_getTransactionCount", [address, "latest"], signal));
-
-  /** The newest of before, if it waits at this nonce: one that was refused or lost sets no price for the next. */
-  const waitingAt = async (nonce: number, signal: AbortSignal): Promise<SentRecord | null> => {
-    const before = store.lastSent(lane);
-    if (before === null || before.nonce < nonce) return null;
-    return (await rpc.send("eth_getTransactionByHash", [before.hash], signal)) === null ? null : before;
-  };
-
-  /** Signs for one price after another until one is taken; only the first where nothing may be displaced. */
-  const submit = async (
-    { round, to, data, gas }: Call,
-    nonce: number,
-    waiting: SentRecord | null,
-    mayDisplace: boolean,
-    signal: AbortSignal,
-  ): Promise<SentRecord> => {
-    const gasLimit = gas + (await postingGas(chainId, to, data, rpc, signal));
-    if (gasLimit > largestGas) largestGas = gasLimit;
-    const market = await readFees(chainId, rpc, signal);
-    const first = waiting === null ? market : higher(market, above(waiting));
-    let sent: SentRecord = { round, nonce, hash: "0x", ...first };
-    let refused: unknown;
-    const offer = async (fees: Fees): Promise<Refusal | null> => {
-      const transaction = Transaction.from({ type: 2, chainId, nonce, to, data, gasLimit, ...fees });
-      transaction.signature = await signTransaction(key, transaction, signal);
-      const { serialized } = transaction;
-      sent = { round, nonce, hash: keccakOf(serialized), ...fees };
-      store.recordSent(sent, lane);
-      try {
-        await rpc.send("eth_sendRawTransaction", [serialized], signal);
-      } catch (error) {
-        refused = error;
-        const refusal = refusalOf(error);
-        if (refusal === null) throw error;
-        return refusal === "known" ? null : refusal;
-      }
-      return null;
-    };
-    let refusal = await offer(first);
-    if (refusal === "too low" && mayDisplace) refusal = await outbid(first, offer);
-    if (refusal === null) return sent;
-    // It waits still, and the next price follows from it.
-    if (waiting !== null) store.recordSent(waiting, lane);
-    throw refusal === "no money" ? moneyError(address, gasLimit * sent.maxFeePerGas, refused) : refused;
-  };
+/**
+ * Pays for transactions with a key of its own. `lane` tells its account on its chain from the others in the store. It only
+ * sends: `sendAndWait` also sees a transaction into a block.
+ */
+export function createGasWallet(key: Key, chainId: number, rpc: Rpc, store: SentStore, lane = HOME_LANE) {
+  const outbox = new Outbox({ key, chainId, rpc, store, lane });
+  const { address } = outbox;
 
   /** One at a time: two that read the same nonce would replace each other unawares. */
   let last: Promise<unknown> = Promise.resolve();
@@ -93,10 +41,20 @@ export function createGasWallet(
     return turn;
   };
 
+  const submit = (
+    call: WalletCall,
+    fees: Fees | undefined,
+    signal: AbortSignal,
+  ): Promise<SentRecord | null> => inTurn(() => outbox.send(call, fees, signal));
+
+  /** An order or a report without a stated worth always finds a nonce and a price. */
+  const submitUrgent = (call: WalletCall, signal: AbortSignal) =>
+    submit(call, undefined, signal) as Promise<SentRecord>;
+
   return {
     address,
     /** The highest gas limit that it has wanted to pay for. */
-    largestGas: (): bigint => largestGas,
+    largestGas: (): bigint => outbox.largestGas,
     /**
      * Simulates on the pending state. Resolves with gas that is enough: `gas`, or more where the chain's rules ask for more.
      * Rejects with CALL_REVERTED.
@@ -112,41 +70,33 @@ export function createGasWallet(
         return (5n * BigInt((await rpc.send("eth_estimateGas", [call, "pending"], signal)) as string)) / 4n;
       }
     },
-    /** Signs, records and sends; one that is still waiting is replaced at a higher fee, never stacked upon. */
+    /** Signs, records and sends. Null, and nothing is sent, where the call's priority or worth says so. */
+    submit,
+    /** Sends a report. It replaces what waits, but goes behind an order. */
     send: (round: bigint, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
-      inTurn(async () => {
-        const nonce = await nextNonce(signal);
-        const waiting = await waitingAt(nonce, signal).catch(() => null);
-        return submit({ round, to, data, gas }, nonce, waiting, true, signal);
-      }),
-    /** The same for an order. It follows waiting orders of other markets; a market's second order replaces the first of them. */
+      submitUrgent({ round, to, data, gas, priority: "report" }, signal),
+    /** The same for an order. It replaces only an order for the same market. */
     sendOrder: (marketId: Hex, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
-      inTurn(async () => {
-        const nonce = await nextNonce(signal);
-        const waiting = await waitingAt(nonce, signal).catch(() => null);
-        const ahead = waiting !== null && waiting.hash === orders?.hash ? orders.markets : [];
-        const follows = waiting !== null && ahead.length > 0 && !ahead.includes(marketId);
-        const call = { round: 0n, to, data, gas };
-        const sent = await submit(
-          call,
-          follows ? waiting.nonce + 1 : nonce,
-          follows ? null : waiting,
-          true,
-          signal,
-        );
-        orders = { hash: sent.hash, markets: [...(follows ? ahead : []), marketId] };
-        return sent;
-      }),
-    /**
-     * The same for what may wait: null, and nothing is sent, while a transaction of before does. Whatever this sends, a
-     * report replaces.
-     */
-    sendWhenIdle: (round: bigint, to: Hex, data: Hex, gas: bigint, signal: AbortSignal) =>
-      inTurn(async () => {
-        const nonce = await nextNonce(signal);
-        if ((await waitingAt(nonce, signal)) !== null) return null;
-        return submit({ round, to, data, gas }, nonce, null, false, signal);
-      }),
+      submitUrgent({ round: 0n, to, data, gas, priority: "order", marketId }, signal),
+    /** The same for what may wait: null while a transaction of before does. Whatever this sends, a report replaces. */
+    sendWhenIdle: (
+      round: bigint,
+      to: Hex | null,
+      data: Hex,
+      gas: bigint,
+      signal: AbortSignal,
+      pricing: Pricing = {},
+    ) =>
+      submit(
+        { round, to, data, gas, priority: "idle", mostWeiPerGas: pricing.mostWeiPerGas },
+        pricing.fees,
+        signal,
+      ),
+    /** What was sent with a nonce, until a later transaction finds the nonce used up. */
+    find: (nonce: number): UsedNonce | undefined => outbox.find(nonce),
+    /** Raises the tip of a waiting transaction, and of those ahead of it that nobody waits for. */
+    push: (own: UsedNonce | null, signal: AbortSignal): Promise<void> =>
+      inTurn(() => outbox.push(own, signal)),
   };
 }
 
@@ -163,28 +113,8 @@ export async function readOutcome(
   rpc: Pick<Rpc, "send">,
   signal: AbortSignal,
 ): Promise<boolean | null> {
-  const receipt = (await rpc.send("eth_getTransactionReceipt", [hash], signal).catch((error: unknown) => {
-    if (error instanceof ChainError && /indexing/i.test(error.message)) return null;
-    throw error;
-  })) as { readonly status?: string } | null;
-  return receipt && receipt.status === "0x1";
-}
-
-function moneyError(address: Hex, most: bigint, cause: unknown): ChainError {
-  return new ChainError(
-    "NO_GAS_MONEY",
-    `The gas account ${address} cannot pay for a transaction, which may cost ${formatEther(most)}: send it some of the chain's currency.`,
-    { address },
-    cause,
-  );
-}
-
-export interface ReceiptDeps {
-  readonly rpc: Pick<Rpc, "send">;
-  readonly clock: Clock;
-  readonly heads: Pulse<Block>;
-  readonly pollMs: number;
-  readonly stageMs: number;
+  const receipt = await readReceipt(hash as Hex, rpc, signal);
+  return receipt && receipt.outcome === "mined";
 }
 
 /** A block comes within some seconds, however short the stages are. */

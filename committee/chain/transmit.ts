@@ -7,11 +7,11 @@ import type { Block } from "../market/chain-reader.ts";
 import type { Voters } from "../market/roster.ts";
 import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
 import { ChainError } from "./errors.ts";
-import { waitForReceipt } from "./gas-wallet.ts";
-import type { GasWallet, ReceiptDeps } from "./gas-wallet.ts";
 import { encodeSubmit, isOnlyEarly, readScores, revertIn } from "./oracle.ts";
 import type { StoredScore } from "./oracle.ts";
 import type { Rpc } from "./rpc.ts";
+import { sendAndWait, sendPatiently, UNTIL_CALLED_OFF_MS } from "./send.ts";
+import type { Outgoing, SendDeps } from "./send.ts";
 
 /** When a market's score is worth a report: moved by so much, or this old. Two zeros: every round. */
 export interface DuePolicy {
@@ -85,10 +85,9 @@ export function turnOf(
   return { rank: rank < 0 ? active.length : rank, members: active.length };
 }
 
-interface TransmitDeps extends ReceiptDeps {
+interface TransmitDeps extends SendDeps {
   readonly member: number;
   readonly rpc: Rpc;
-  readonly wallet: GasWallet;
   readonly oracle: Hex;
   readonly multicall: Hex;
   readonly log: Logger;
@@ -96,6 +95,8 @@ interface TransmitDeps extends ReceiptDeps {
   readonly policyOf: (marketId: Hex) => DuePolicy;
   /** Calldata for an oracle that takes its reports otherwise than RiskOracle does. */
   readonly encode?: typeof encodeSubmit;
+  /** Whether it waits until the account is free, and replaces nothing. */
+  readonly isPatient?: boolean;
 }
 
 export type TransmitResult =
@@ -132,9 +133,15 @@ export async function transmit(
     const usual = gasLimit(report.observations.length, markets.length);
     try {
       const gas = (await wallet.simulate(oracle, data, usual, signal).catch(throwUnlessEarly)) ?? usual;
-      const { hash, nonce } = await wallet.send(round, oracle, data, gas, signal);
-      log.info({ event: "report.sent", round: round.toString(), txHash: hash, nonce }, "Report sent.");
-      if (await waitForReceipt(hash, deps, signal)) return { outcome: "accepted", by: "self", txHash: hash };
+      const onSent: Outgoing["onSent"] = ({ hash, nonce }) => {
+        log.info({ event: "report.sent", round: round.toString(), txHash: hash, nonce }, "Report sent.");
+      };
+
+      const call = { to: oracle, data, gas, round, onSent };
+      const result = deps.isPatient
+        ? await sendPatiently({ ...call, priority: "idle" }, UNTIL_CALLED_OFF_MS, deps, signal)
+        : await sendAndWait({ ...call, priority: "report" }, deps, signal);
+      if (result.outcome === "mined") return { outcome: "accepted", by: "self", txHash: result.txHash };
     } catch (error) {
       signal.throwIfAborted();
       const revert = revertIn(error);

@@ -1,6 +1,5 @@
-import { waitForReceipt } from "../chain/gas-wallet.ts";
-import type { GasWallet, SentRecord } from "../chain/gas-wallet.ts";
 import { reportTuple, revertIn } from "../chain/oracle.ts";
+import { sendPatiently, UNTIL_CALLED_OFF_MS } from "../chain/send.ts";
 import { transmit, turnOf } from "../chain/transmit.ts";
 import type { DuePolicy } from "../chain/transmit.ts";
 import { governorAbi, proposalOracleAbi } from "../lib/abi.ts";
@@ -12,7 +11,7 @@ import type { QuorumReport } from "../quorum/select.ts";
 import { readTimepoints } from "./clock.ts";
 import { about } from "./observe.ts";
 import { canBeFixed } from "./reader.ts";
-import type { GovernanceDeps, ProposalTurn } from "./types.ts";
+import type { ProposalTurn } from "./types.ts";
 
 /** While a score can fix the class, the newest has to be there: an older one may have been observed before the vote. */
 const EVERY_ROUND: DuePolicy = { deviationBps: 0, maxAgeSeconds: 0 };
@@ -30,7 +29,8 @@ export async function submitProposal(
     member: config.member,
     multicall: config.chain.multicall,
     oracle: proposals.oracle,
-    wallet: patientWallet(deps),
+    // A round's report goes first, and is replaced by nothing from here.
+    isPatient: true,
     policyOf: () => (live.decides ? EVERY_ROUND : CHANGED),
     encode: (...[one, mask]: Parameters<typeof reportTuple>) =>
       proposalOracleAbi
@@ -43,21 +43,6 @@ export async function submitProposal(
   note.txHash = result.txHash ?? null;
   const fields = { event: "proposal.accepted", ...about(note), by: result.by, txHash: result.txHash };
   log.info(fields, "Report of a proposal accepted.");
-}
-
-/** A wallet that waits until nothing of before does: a round's report goes first, and is replaced by nothing from here. */
-export function patientWallet({ wallet, heads }: Pick<GovernanceDeps, "wallet" | "heads">): GasWallet {
-  return {
-    ...wallet,
-    send: async (round, to, data, gas, signal): Promise<SentRecord> => {
-      for (;;) {
-        const sent = await wallet.sendWhenIdle(round, to, data, gas, signal);
-        if (sent !== null) return sent;
-        await heads.next(signal);
-        signal.throwIfAborted();
-      }
-    },
-  };
 }
 
 /** One oracle read, one slot written, one event. */
@@ -89,8 +74,12 @@ export async function fixProposal({ note, live, roster, deps, signal }: Proposal
   const data = governorAbi.at(governor).fixRisk(id).data;
   try {
     const gas = await wallet.simulate(governor, data, FIX_GAS, signal);
-    const { hash: txHash } = await patientWallet(deps).send(round, governor, data, gas, signal);
-    const mined = await waitForReceipt(txHash, deps, signal);
+    const call = { to: governor, data, gas, round, priority: "idle" } as const;
+    const result = await sendPatiently(call, UNTIL_CALLED_OFF_MS, deps, signal);
+    if (result.outcome === "busy") return;
+
+    const { txHash } = result;
+    const mined = result.outcome === "pending" ? null : result.outcome === "mined";
     deps.metrics.count("breakwater_proposals_fixed_total");
     const fields = { ...about(note), txHash };
     if (mined === true) log.info({ event: "proposal.fixed", ...fields }, "The class of a proposal is fixed.");

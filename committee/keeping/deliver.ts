@@ -1,11 +1,12 @@
-import { mayLackGas, waitForReceipt } from "../chain/gas-wallet.ts";
+import { mayLackGas } from "../chain/gas-wallet.ts";
 import { describeRevert } from "../chain/oracle.ts";
 import { quantity } from "../chain/rpc.ts";
+import { sendAndWait } from "../chain/send.ts";
 import { decodeResults, encodeAggregate3 } from "../market/views.ts";
 import type { KeepingCall, KeepingDeps } from "./types.ts";
 
 interface Delivery {
-  readonly outcome: "nothing" | "mined" | "pending" | "busy" | "dry-run";
+  readonly outcome: "nothing" | "mined" | "reverted" | "pending" | "busy" | "dry-run";
   readonly sent: readonly KeepingCall[];
   /** Calls that the chain would not have. */
   readonly refused: number;
@@ -27,7 +28,7 @@ export async function deliver(
   round: bigint,
   deps: KeepingDeps,
 ): Promise<Delivery> {
-  const { wallet, metrics, log, contracts, signal } = deps;
+  const { metrics, log, contracts, signal } = deps;
   const fitting = fit(calls, deps.maxGas);
   const { accepted, times } =
     fitting.length === 0 ? { accepted: [], times: 1n } : await simulate(fitting, deps);
@@ -42,13 +43,21 @@ export async function deliver(
   if (deps.dryRun) return { outcome: "dry-run", sent: accepted, refused };
   const together = { target: contracts.multicall, data: encodeAggregate3(accepted) };
   const { target, data } = accepted.length === 1 ? first : together;
-  const sent = await wallet.sendWhenIdle(round, target, data, timesGas(accepted, times), signal);
-  if (sent === null) return { outcome: "busy", sent: [], refused };
-  for (const { job } of accepted) metrics.count("breakwater_keeping_calls_total", { job, outcome: "sent" });
-  metrics.count("breakwater_keeping_transactions_total");
-  const outcome = (await waitForReceipt(sent.hash, deps, signal)) === null ? "pending" : "mined";
+  const onSent = (): void => {
+    for (const { job } of accepted) metrics.count("breakwater_keeping_calls_total", { job, outcome: "sent" });
+    metrics.count("breakwater_keeping_transactions_total");
+  };
+
+  const gas = timesGas(accepted, times);
+  const result = await sendAndWait({ to: target, data, gas, round, priority: "idle", onSent }, deps, signal);
+  if (result.outcome === "busy") return { outcome: "busy", sent: [], refused };
+
+  const { outcome, txHash } = result;
   const jobs = accepted.map(({ job, about }) => ({ job, ...about }));
-  log.info({ event: "keeping.sent", txHash: sent.hash, outcome, jobs }, "The ledger was kept.");
+  const fields = { event: "keeping.sent", txHash, outcome, jobs };
+  if (outcome === "reverted") log.warn(fields, "The transaction for the ledger reverted.");
+  else
+    log.info(fields, outcome === "mined" ? "The ledger was kept." : "The transaction for the ledger waits.");
   return { outcome, sent: accepted, refused };
 }
 

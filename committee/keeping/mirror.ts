@@ -1,6 +1,6 @@
-import { waitForReceipt } from "../chain/gas-wallet.ts";
 import { encodeSubmit, newestRound, readScores, revertIn } from "../chain/oracle.ts";
 import type { Rpc } from "../chain/rpc.ts";
+import { sendAndWait } from "../chain/send.ts";
 import { gasLimit } from "../chain/transmit.ts";
 import type { MirrorConfig } from "../config.ts";
 import { oracleAbi } from "../lib/abi.ts";
@@ -88,8 +88,11 @@ async function relay({ round, blockNumber, marketIds, rank }: RelayInput, deps: 
     return { outcome: "refused", reason };
   }
   if (deps.dryRun) return { outcome: "dry-run" };
-  const { hash: txHash } = await wallet.send(round, mirror.oracle, data, gas, signal);
-  const mined = await waitForReceipt(txHash, deps, signal);
+  const result = await sendAndWait({ to: mirror.oracle, data, gas, round, priority: "report" }, deps, signal);
+  if (result.outcome === "busy") return { outcome: "failed", reason: "the gas account is busy" };
+
+  const { txHash } = result;
+  const mined = result.outcome === "pending" ? null : result.outcome === "mined";
   const fields = { event: "mirror.relayed", chainId: mirror.chainId, round: round.toString(), txHash };
   log.info({ ...fields, mined }, "Report relayed.");
   return mined === false

@@ -64,8 +64,12 @@ export type Pulse<T> = ReturnType<typeof createPulse<T>>;
 
 export function createPulse<T>() {
   let waiting = new Set<(value: T) => void>();
+  let count = 0;
   return {
+    /** How often it has happened. */
+    count: (): number => count,
     fire: (value: T): void => {
+      count += 1;
       if (waiting.size === 0) return;
       const told = waiting;
       waiting = new Set();

@@ -30,6 +30,14 @@ export interface SentTransaction {
   readonly maxPriorityFeePerGas: bigint;
 }
 
+const toSent = (row: Readonly<Record<string, unknown>>): SentTransaction => ({
+  round: row["round"] as bigint,
+  nonce: Number(row["nonce"]),
+  hash: row["hash"] as Hex,
+  maxFeePerGas: BigInt(String(row["max_fee"])),
+  maxPriorityFeePerGas: BigInt(String(row["max_priority_fee"])),
+});
+
 export interface StoredObservation {
   readonly round: bigint;
   readonly member: number;
@@ -209,15 +217,11 @@ export function openSqliteStore(file: string) {
     /** The newest transaction sent in a lane, whatever became of it. */
     lastSent(lane: string): SentTransaction | null {
       const [row] = rows("SELECT * FROM sent WHERE lane = ? ORDER BY id DESC LIMIT 1", lane);
-      if (row === undefined) return null;
-      return {
-        round: row["round"] as bigint,
-        nonce: Number(row["nonce"]),
-        hash: row["hash"] as Hex,
-        maxFeePerGas: BigInt(String(row["max_fee"])),
-        maxPriorityFeePerGas: BigInt(String(row["max_priority_fee"])),
-      };
+      return row === undefined ? null : toSent(row);
     },
+    /** Every version that was signed with one nonce in a lane, the oldest first. */
+    sentAt: (lane: string, nonce: number): SentTransaction[] =>
+      rows("SELECT * FROM sent WHERE lane = ? AND nonce = ? ORDER BY id", lane, nonce).map(toSent),
     /**
      * Keeps a verified observation of any member. A second, different one of the same member and round is kept beside
      * the first, as evidence of equivocation.

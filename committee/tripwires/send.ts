@@ -1,6 +1,7 @@
 import { concat, toUtf8Bytes } from "ethers";
-import { waitForReceipt } from "../chain/gas-wallet.ts";
 import { revertIn } from "../chain/oracle.ts";
+import { sendAndWait } from "../chain/send.ts";
+import type { Outgoing } from "../chain/send.ts";
 import { turnOf } from "../chain/transmit.ts";
 import { guardianAbi } from "../lib/abi.ts";
 import { sleepUnlessAborted } from "../lib/clock.ts";
@@ -33,7 +34,8 @@ export const calldataOf = (
 
 /**
  * Waits for this member's turn among the signers, who are known to be up, and sends the order unless the market is frozen
- * by then, or about to be and `trustsPending`. Resolves once the transaction is mined, or has waited two stages.
+ * by then, or about to be and `trustsPending`. Resolves once the transaction is mined, or has waited two stages; rejects
+ * where it has reverted and nobody else has frozen the market.
  */
 export async function sendInTurn(
   signed: SignedOrder,
@@ -47,20 +49,26 @@ export async function sendInTurn(
   const rank = signatures.filter((one) => rankOf(one.member) < rankOf(member)).length;
   if (!(await sleepUnlessAborted(clock, rank * deps.turnMs, signal))) return;
   const preview = guardianAbi.at(domain.guardian).preview(order.marketId);
-  const asked = [{ to: preview.target, data: preview.data }, deps.trustsPending ? "pending" : "latest"];
-  const [current] = answerIn(preview, await rpc.send("eth_call", asked, signal));
-  if (Number(current) >= RUNGS.indexOf(order.rung)) return;
+  const isRaised = async (tag: "pending" | "latest"): Promise<boolean> => {
+    const asked = [{ to: preview.target, data: preview.data }, tag];
+    const [current] = answerIn(preview, await rpc.send("eth_call", asked, signal));
+    return Number(current) >= RUNGS.indexOf(order.rung);
+  };
+  if (await isRaised(deps.trustsPending ? "pending" : "latest")) return;
   const call = { from: wallet.address, to: domain.guardian, data: calldataOf(signed, signatures) };
   const estimate = await rpc.send("eth_estimateGas", [call, "latest"], signal).catch((error: unknown) => {
     const why = revertIn(error);
     throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
   });
   const gas = (BigInt(estimate as string) * 5n) / 4n;
-  const { hash: txHash } = await wallet.sendOrder(order.marketId, call.to, call.data, gas, signal);
+  const { marketId } = order;
   const members = signatures.map((one) => one.member);
-  log.info(
-    { event: "tripwire.sent", marketId: order.marketId, members, txHash },
-    "The order to freeze is sent.",
-  );
-  await waitForReceipt(txHash, { ...deps, stageMs: 2 * deps.stageMs }, signal);
+  const onSent: Outgoing["onSent"] = ({ hash: txHash }) => {
+    log.info({ event: "tripwire.sent", marketId, members, txHash }, "The order to freeze is sent.");
+  };
+
+  const outgoing = { to: call.to, data: call.data, gas, priority: "order", marketId, onSent } as const;
+  const result = await sendAndWait(outgoing, { ...deps, stageMs: 2 * deps.stageMs }, signal);
+  if (result.outcome === "reverted" && !(await isRaised("latest")))
+    throw refusal([`Transaction ${result.txHash} was mined and reverted.`]);
 }

@@ -144,7 +144,7 @@ export function createSender(
           await ask("eth_sendRawTransaction", [signed]);
         } catch (error) {
           const refusal = refusalOf(error);
-          if (refusal === "too low") continue;
+          if (refusal === "too low" || refusal === "tip too low") continue;
           if (refusal === "no money") {
             throw new DeployError(`${wallet.address} cannot pay for "${title}": send it currency.`, error);
           }

@@ -1,8 +1,7 @@
-import { waitForReceipt } from "../../chain/gas-wallet.ts";
 import { revertIn } from "../../chain/oracle.ts";
+import type { ReceiptLog } from "../../chain/receipts.ts";
 import { quantity } from "../../chain/rpc.ts";
 import { messageOf } from "../../lib/errors.ts";
-import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { actionOf } from "./actions.ts";
 import type { HookAction } from "./actions.ts";
@@ -72,13 +71,15 @@ async function sendBatch(act: Act, all: readonly Hex[], round: bigint, deps: Hoo
   const batch = { act, marketIds, actions: [] };
   if (refusal !== null) return { ...batch, outcome: "refused", reason: refusal };
   try {
-    const sent = await deps.send(round, contractOf(act, deps.contracts).target, data, gas, deps.signal);
-    if (sent === null) return { ...batch, outcome: "stopped", reason: BUSY };
-    const txHash = sent.hash;
-    const succeeded = await waitForReceipt(txHash, deps, deps.signal);
-    if (succeeded === null) return { ...batch, outcome: "stopped", txHash, reason: NOT_MINED };
-    if (!succeeded) return { ...batch, outcome: "refused", txHash, reason: "the transaction failed" };
-    return { ...batch, outcome: "mined", txHash, actions: await readActions(act, txHash, deps) };
+    const to = contractOf(act, deps.contracts).target;
+    const sent = await deps.send({ round, to, data, gas }, deps.signal);
+    if (sent.outcome === "busy") return { ...batch, outcome: "stopped", reason: BUSY };
+
+    const { txHash } = sent;
+    if (sent.outcome === "pending") return { ...batch, outcome: "stopped", txHash, reason: NOT_MINED };
+    if (sent.outcome === "reverted")
+      return { ...batch, outcome: "refused", txHash, reason: "the transaction failed" };
+    return { ...batch, outcome: "mined", txHash, actions: listActions(act, sent.logs, deps) };
   } catch (error) {
     deps.signal.throwIfAborted();
     return { ...batch, outcome: "stopped", reason: messageOf(error) };
@@ -121,16 +122,13 @@ async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contra
   }
 }
 
-async function readActions(
+function listActions(
   act: Act,
-  txHash: Hex,
-  { rpc, contracts, signal, subjectOf }: HookDeps,
-): Promise<readonly HookAction[]> {
-  const receipt = (await rpc.send("eth_getTransactionReceipt", [txHash], signal)) as {
-    readonly logs: readonly { address: string; topics: readonly string[]; data: string }[];
-  } | null;
+  logs: readonly ReceiptLog[],
+  { contracts, subjectOf }: HookDeps,
+): readonly HookAction[] {
   const { by, target } = contractOf(act, contracts);
-  return (receipt?.logs ?? [])
-    .filter(({ address }) => lowerHex(address) === target)
+  return logs
+    .filter(({ address }) => address === target)
     .flatMap((log) => actionOf(log, by, subjectOf) ?? []);
 }

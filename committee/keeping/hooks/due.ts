@@ -1,9 +1,10 @@
-import type { GasWallet, ReceiptDeps } from "../../chain/gas-wallet.ts";
 import { readAllLogs } from "../../chain/logs.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { Rpc } from "../../chain/rpc.ts";
+import type { Outgoing, SendResult } from "../../chain/send.ts";
 import { capsAbi, guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
 import type { Call, Said, View } from "../../lib/calls.ts";
+import type { Clock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { answerIn, decodeResults, encodeAggregate3 } from "../../market/views.ts";
 import type { Answers } from "../../market/views.ts";
@@ -51,15 +52,16 @@ export function contractOf(act: Act, { steward, guardian, caps = null }: HookCon
 }
 
 /** What the calls of the hooks are given. */
-export interface HookDeps extends ReceiptDeps {
+export interface HookDeps {
+  readonly clock: Clock;
   /** Calls all of it off. */
   readonly signal: AbortSignal;
   readonly contracts: HookContracts;
   readonly rpc: Pick<Rpc, "send" | "callPending">;
   /** Whoever pays. */
   readonly address: Hex;
-  /** Signs and sends; null, and nothing is sent, while another transaction of the account waits. */
-  readonly send: GasWallet["sendWhenIdle"];
+  /** Sends from that account, and waits for the receipt. */
+  readonly send: (call: Omit<Outgoing, "priority">, signal: AbortSignal) => Promise<SendResult>;
   /** Bound on one transaction. */
   readonly maxGas: bigint;
   readonly dryRun: boolean;

@@ -1,7 +1,8 @@
 import { createGasWallet } from "../../chain/gas-wallet.ts";
+import { sendAndWait, sendPatiently } from "../../chain/send.ts";
 import { turnOf } from "../../chain/transmit.ts";
 import type { Config } from "../../config.ts";
-import { lookWithin, sleepUnlessAborted } from "../../lib/clock.ts";
+import { sleepUnlessAborted } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import type { Metrics } from "../../lib/metrics.ts";
@@ -136,11 +137,10 @@ export function assembleHooks(deps: NodeDeps): HookTurns | null {
    * Right after a round the reports' account often has a transaction of its own on the way, such as the witness: it is
    * waited for, one stage at most.
    */
-  const sendInTime: HookDeps["send"] = async (...call) => {
-    const send = () => reporting.sendWhenIdle(...call);
-    return (await send()) ?? lookWithin(stageMs, deps, send, call[4]);
-  };
-  const send: HookDeps["send"] = wallet === reporting ? sendInTime : (...call) => wallet.send(...call);
+  const send: HookDeps["send"] = (call, signal) =>
+    wallet === reporting
+      ? sendPatiently({ ...call, priority: "idle" }, stageMs, deps, signal)
+      : sendAndWait({ ...call, priority: "report" }, { ...deps, wallet }, signal);
   const contracts = hookContracts(config);
   const subjectOf: HookDeps["subjectOf"] = (marketId) => {
     const market = contexts.current?.roster.markets.find(({ id }) => id === marketId);

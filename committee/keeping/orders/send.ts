@@ -1,7 +1,7 @@
-import { createGasWallet, waitForReceipt } from "../../chain/gas-wallet.ts";
-import type { SentRecord } from "../../chain/gas-wallet.ts";
+import { createGasWallet } from "../../chain/gas-wallet.ts";
 import { revertIn } from "../../chain/oracle.ts";
 import { quantity } from "../../chain/rpc.ts";
+import { sendAndWait } from "../../chain/send.ts";
 import { guardianAbi } from "../../lib/abi.ts";
 import { createPulse } from "../../lib/clock.ts";
 import type { Clock } from "../../lib/clock.ts";
@@ -29,7 +29,7 @@ export interface SendDeps extends OrderDeps {
 /** Most gas for the call besides the adapter's own bound; the simulation on the pending state may use it all. */
 const SIMULATED_GAS = 10_000_000n;
 
-/** Each at a fee an eighth above the one before: the last is at more than 2.5 times the first. */
+/** Each at a fee at least an eighth above the one before: the last is at more than 2.5 times the first. */
 const ATTEMPTS = 9;
 
 /**
@@ -65,7 +65,7 @@ async function submit(
     return null;
   }
   const estimate = BigInt((await rpc.send("eth_estimateGas", [call, "pending"], signal)) as string);
-  const hash = await sendUntilMined(data, (estimate * 5n) / 4n, deps);
+  const hash = await sendUntilMined(order.marketId, data, (estimate * 5n) / 4n, deps);
   const { current } = await readGuardian(order, deps);
   say(`Transaction ${hash} is mined; the market stands at ${current} now.`);
   return hash;
@@ -75,24 +75,20 @@ async function submit(
  * Sends, and sends again at a higher fee while nothing is mined. The node itself may have a transaction waiting from the
  * same account: the wallet displaces it.
  */
-async function sendUntilMined(data: Hex, gas: bigint, deps: SendDeps): Promise<Hex> {
+async function sendUntilMined(marketId: Hex, data: Hex, gas: bigint, deps: SendDeps): Promise<Hex> {
   const { rpc, contracts, gasKey, clock, pollMs, stageMs, signal } = deps;
-  const sent: SentRecord[] = [];
   const wallet = createGasWallet(gasKey, contracts.chainId, rpc, {
-    recordSent: (record) => {
-      sent.push(record);
-    },
-    lastSent: () => sent.at(-1) ?? null,
+    recordSent: () => undefined,
+    lastSent: () => null,
   });
-  const waiting = { rpc, clock, heads: createPulse<Block>(), pollMs };
+  const sending = { rpc, wallet, clock, heads: createPulse<Block>(), pollMs, stageMs };
+  const order = { to: contracts.guardian, data, gas, priority: "order", marketId } as const;
+
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    await wallet.send(0n, contracts.guardian, data, gas, signal);
-    // The newest is given a stage; one of before may have been mined in its place.
-    for (const [age, { hash }] of sent.toReversed().entries()) {
-      const succeeded = await waitForReceipt(hash, { ...waiting, stageMs: age === 0 ? stageMs : 0 }, signal);
-      if (succeeded === true) return hash;
-      if (succeeded === false) throw refusal([`Transaction ${hash} was mined and reverted.`]);
-    }
+    const result = await sendAndWait(order, sending, signal);
+    if (result.outcome === "mined") return result.txHash;
+    if (result.outcome === "reverted")
+      throw refusal([`Transaction ${result.txHash} was mined and reverted.`]);
   }
   throw new OrderError(
     "ORDER_NOT_MINED",

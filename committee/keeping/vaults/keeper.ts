@@ -1,4 +1,4 @@
-import { waitForReceipt } from "../../chain/gas-wallet.ts";
+import { sendAndWait } from "../../chain/send.ts";
 import { turnOf } from "../../chain/transmit.ts";
 import type { Config } from "../../config.ts";
 import { createPulse, sleepUnlessAborted, withDeadline } from "../../lib/clock.ts";
@@ -147,14 +147,15 @@ export class VaultKeeper {
   }
 
   async #send({ act, adapter, data, gas }: VaultCall, round: bigint) {
-    const [{ wallet, log, metrics }, { signal }] = [this.#deps, this.#stop];
-    const sent = await wallet.sendWhenIdle(round, adapter, data, gas, signal);
-    if (sent === null) return "busy";
-    const went = await waitForReceipt(sent.hash, this.#deps, signal);
-    const outcome = went === null ? "pending" : went ? "mined" : "failed";
+    const { log, metrics } = this.#deps;
+    const call = { to: adapter, data, gas, round, priority: "idle" } as const;
+    const sent = await sendAndWait(call, this.#deps, this.#stop.signal);
+    if (sent.outcome === "busy") return "busy";
+
+    const outcome = sent.outcome === "reverted" ? "failed" : sent.outcome;
     metrics.count("breakwater_vault_calls_total", { act, outcome });
     log.info(
-      { event: "vault.called", act, adapter, outcome, txHash: sent.hash },
+      { event: "vault.called", act, adapter, outcome, txHash: sent.txHash },
       "A vault's adapter was called.",
     );
     return outcome;

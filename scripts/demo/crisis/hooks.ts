@@ -1,7 +1,8 @@
+import { readReceipt } from "../../../committee/chain/receipts.ts";
 import type { Subject } from "../../../committee/keeping/hooks/actions.ts";
 import { callHooks } from "../../../committee/keeping/hooks/call-hooks.ts";
 import type { HookDeps } from "../../../committee/keeping/hooks/due.ts";
-import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
+import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
@@ -12,7 +13,6 @@ import type { Action } from "./result.ts";
 
 type Contracts = Pick<Breakwater, "steward" | "guardian" | "oracle" | "markets" | "pools">;
 
-const TIMEOUT_MS = 60_000;
 const MAX_GAS = 15_000_000n;
 
 /**
@@ -42,15 +42,16 @@ export async function createHookCaller(
       },
     },
     address: lowerHex(anyone.address),
-    send: async (round, to, data, gasLimit) => {
+    send: async ({ to, data, gas: gasLimit }, signal) => {
       await stamp();
-      const { hash, nonce } = await anyone.sendTransaction({ to, data, gasLimit });
-      return { round, nonce, hash: hash as Hex, maxFeePerGas: 0n, maxPriorityFeePerGas: 0n };
+      const sent = await anyone.sendTransaction({ to, data, gasLimit });
+      const txHash = sent.hash as Hex;
+      const receipt = await readReceipt(txHash, hooks.rpc, signal);
+      return receipt
+        ? { ...receipt, isEarlierCall: false }
+        : { outcome: "pending", txHash, hashes: [txHash] };
     },
     clock: systemClock,
-    heads: createPulse(),
-    pollMs: 20,
-    stageMs: TIMEOUT_MS,
     maxGas: MAX_GAS,
     dryRun: false,
     signal: new AbortController().signal,

@@ -150,12 +150,12 @@ describe("A gas wallet", () => {
     expect(sent.map(({ hash }) => hash)).to.deep.equal(pool.offered.map(({ hash }) => hash));
   });
 
-  it("lets orders for different markets follow each other, and replaces them when one is sent again", async () => {
+  it("lets orders for different markets follow each other, and replaces only its own when one is sent again", async () => {
     const { sendOrder } = setup();
     const nonces: number[] = [];
     for (const marketId of ["0x0a", "0x0b", "0x0c", "0x0b", "0x0a"] as const)
       nonces.push((await sendOrder(marketId)).nonce);
-    expect(nonces).to.deep.equal([7, 8, 9, 7, 8]);
+    expect(nonces).to.deep.equal([7, 8, 9, 8, 7]);
   });
 
   it("sends what may wait only while nothing of before does, and goes on where that was lost", async () => {
@@ -235,6 +235,9 @@ describe("What clients say of a transaction that they do not take", () => {
       "max fee per gas less than block base fee: address 0x0a",
       "ReplacementNotAllowed",
       "FeeTooLow, MaxFeePerGas too low",
+    ],
+    "tip too low": [
+      "transaction underpriced: gas tip cap 0, minimum needed 1",
       "Gas price below configured minimum gas price",
     ],
     "no money": [

@@ -218,9 +218,9 @@ describe("A pass over the hooks", function () {
     const { scores, pass } = await networkHelpers.loadFixture(fixture);
     await scores([90_00, 90_00, 90_00]);
     const limits: bigint[] = [];
-    const send: HookDeps["send"] = (_round, _to, _data, gas) => {
+    const send: HookDeps["send"] = ({ gas }) => {
       limits.push(gas);
-      return Promise.resolve(null);
+      return Promise.resolve({ outcome: "busy" });
     };
     await pass({ send });
     await pass({ send, maxGas: 60_000_000n });

@@ -1,0 +1,106 @@
+import { lowerHex } from "../lib/hex.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { SentTransaction, Store } from "../store/sqlite.ts";
+import type { Fees } from "./fees.ts";
+import type { Rpc } from "./rpc.ts";
+
+/**
+ * What a transaction does about one of the same account that waits.
+ * - `order`, `report`: takes its nonce, unless it is an order: then it goes behind it.
+ * - `replace`: the same, at a tip that is raised as for a transaction that was not mined.
+ * - `idle`: is not sent.
+ */
+export type Priority = "order" | "report" | "replace" | "idle";
+
+export interface WalletCall {
+  readonly round: bigint;
+  /** Null creates a contract. */
+  readonly to: Hex | null;
+  readonly data: Hex;
+  readonly gas: bigint;
+  readonly priority: Priority;
+  readonly marketId?: Hex | undefined;
+  readonly mostWeiPerGas?: bigint | undefined;
+}
+
+/** One signed transaction. Of one from before a restart, the call and the bytes may be unknown. */
+export interface Version {
+  readonly sent: SentTransaction;
+  readonly call: WalletCall | null;
+  readonly serialized: string | null;
+}
+
+/** All that was sent with one nonce. Any of the versions may be the one that is mined. */
+export interface UsedNonce {
+  readonly nonce: number;
+  readonly versions: Version[];
+  newest: Version;
+  /** How often it was sent again because it was not mined. */
+  pushes: number;
+  /** How many callers wait for it, and raise its tip. */
+  watchers: number;
+}
+
+export type SentStore = Pick<Store, "recordSent" | "lastSent"> & Partial<Pick<Store, "sentAt">>;
+
+/** The lane of the account that sends reports and orders. */
+export const HOME_LANE = "home";
+
+/** What is recorded behind an offer that was refused, so that it sets no price after a restart. */
+export const NO_FEES: Fees = { maxFeePerGas: 0n, maxPriorityFeePerGas: 0n };
+
+interface ShownTransaction {
+  readonly from?: string;
+  readonly to?: Hex;
+  readonly input?: Hex;
+  readonly gas?: string;
+}
+
+export async function readTransaction(
+  hash: Hex,
+  rpc: Pick<Rpc, "send">,
+  signal: AbortSignal,
+): Promise<ShownTransaction | null> {
+  return (await rpc.send("eth_getTransactionByHash", [hash], signal)) as ShownTransaction | null;
+}
+
+interface Account {
+  readonly address: Hex;
+  readonly lane: string;
+  readonly store: SentStore;
+  readonly rpc: Pick<Rpc, "send">;
+}
+
+/** What an earlier process has left waiting, from the account's next nonce on. */
+export async function recallNonces(
+  next: number,
+  account: Account,
+  signal: AbortSignal,
+): Promise<UsedNonce[]> {
+  const { address, lane, store, rpc } = account;
+  const recalled: UsedNonce[] = [];
+
+  for (let nonce = next; ; nonce++) {
+    const last = store.lastSent(lane);
+    const records = store.sentAt?.(lane, nonce) ?? (last?.nonce === nonce ? [last] : []);
+    const sent = records.at(-1);
+    if (sent === undefined || sent.maxFeePerGas === 0n) return recalled;
+
+    const shown = await readTransaction(sent.hash, rpc, signal);
+    const isOfEarlierKey = shown?.from !== undefined && lowerHex(shown.from) !== lowerHex(address);
+    if (isOfEarlierKey) return recalled;
+
+    const newest: Version = { sent, call: recallCall(sent, shown, lane), serialized: null };
+    const earlier = records.slice(0, -1).map((record) => ({ sent: record, call: null, serialized: null }));
+    recalled.push({ nonce, versions: [...earlier, newest], newest, pushes: 0, watchers: 0 });
+    if (newest.call?.priority !== "order") return recalled;
+  }
+}
+
+/** Of all that the reporting account sends, only an order belongs to no round. */
+function recallCall(sent: SentTransaction, shown: ShownTransaction | null, lane: string): WalletCall | null {
+  if (shown?.input === undefined || shown.gas === undefined) return null;
+
+  const priority = lane === HOME_LANE && sent.round === 0n ? "order" : "replace";
+  return { round: sent.round, to: shown.to ?? null, data: shown.input, gas: BigInt(shown.gas), priority };
+}

@@ -1,0 +1,266 @@
+import { formatEther, Transaction } from "ethers";
+import { keccakOf } from "../lib/abi-words.ts";
+import type { Hex } from "../lib/hex.ts";
+import { addressOfKey, signTransaction } from "../lib/keys.ts";
+import type { Key } from "../lib/keys.ts";
+import type { SentTransaction } from "../store/sqlite.ts";
+import { bidAgain, bidFirst, findPrice, findTipLimit } from "./bids.ts";
+import { ChainError } from "./errors.ts";
+import { above, higher, postingGas, readFees, refusalOf } from "./fees.ts";
+import type { Fees, Refusal } from "./fees.ts";
+import { NO_FEES, readTransaction, recallNonces } from "./nonces.ts";
+import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
+import { readReceipt } from "./receipts.ts";
+import type { Rpc } from "./rpc.ts";
+
+export interface OutboxDeps {
+  readonly key: Key;
+  readonly chainId: number;
+  readonly rpc: Rpc;
+  readonly store: SentStore;
+  readonly lane: string;
+}
+
+/**
+ * A private mempool drops an order that would revert, for example because another member was first. An order that was sent
+ * again so often, and that the endpoint does not show, no longer holds up what is behind it.
+ */
+const MOST_UNSEEN_PUSHES = 20;
+
+const NONCE_IS_USED = /nonce too low|nonce has already been used|OldNonce/i;
+
+/**
+ * The transactions of one account that are not known to be mined. Its methods must not overlap.
+ *
+ * - No transaction takes the nonce of a waiting order, except a later order for the same market.
+ * - With `mostWeiPerGas`, base fee and tip together never exceed it when the transaction is signed.
+ * - Every version is recorded before it is sent.
+ */
+export class Outbox {
+  readonly address: Hex;
+  /** The highest gas limit that it has wanted to pay for. */
+  largestGas = 0n;
+  readonly #deps: OutboxDeps;
+  readonly #used = new Map<number, UsedNonce>();
+  #hasRecalled = false;
+  /** The tip that the last replaced transaction came to. It fades with each that needs no raise. */
+  #recentTip = 0n;
+
+  constructor(deps: OutboxDeps) {
+    this.address = addressOfKey(deps.key);
+    this.#deps = deps;
+  }
+
+  find(nonce: number): UsedNonce | undefined {
+    return this.#used.get(nonce);
+  }
+
+  /** Resolves with null, and sends nothing, where the call's priority or worth says so. */
+  async send(
+    call: WalletCall,
+    known: Fees | undefined,
+    signal: AbortSignal,
+  ): Promise<SentTransaction | null> {
+    const { chainId, rpc } = this.#deps;
+    const nonce = await this.#chooseNonce(call, signal);
+    if (nonce === null) return null;
+
+    const market = known ?? (await readFees(chainId, rpc, signal));
+    const fees = await this.#choosePrice(call, this.#used.get(nonce), market, signal);
+    if (fees === null) return null;
+
+    try {
+      return await this.#submit(call, nonce, fees, market, signal);
+    } catch (error) {
+      const refusal = refusalOf(error);
+      const waiting = this.#used.get(nonce);
+      // A lost transaction must not keep the price beyond the account's means.
+      if (refusal === "no money" && waiting !== undefined && !(await this.#isShown(waiting, signal)))
+        this.#used.delete(nonce);
+
+      const isOvertaken = error instanceof ChainError && NONCE_IS_USED.test(error.message);
+      if (call.priority === "replace" && (refusal === "too low" || isOvertaken)) return null;
+      throw error;
+    }
+  }
+
+  /** Sends again, for more, what waits and nobody watches, up to `own`; and `own`, if nobody else watches it. */
+  async push(own: UsedNonce | null, signal: AbortSignal): Promise<void> {
+    const { chainId, rpc } = this.#deps;
+    const stuck = [...this.#used.values()].filter((used) =>
+      used === own ? used.watchers <= 1 : used.watchers === 0 && used.nonce < (own?.nonce ?? Infinity),
+    );
+    if (stuck.length === 0) return;
+
+    const market = await readFees(chainId, rpc, signal);
+    for (const used of stuck) {
+      const { call, sent } = used.newest;
+      const fees = call && bidAgain(sent, market, call.mostWeiPerGas);
+      used.pushes += 1;
+
+      // The refusal of a raise changes nothing: the version before waits still, or has just been mined.
+      const raised =
+        call && fees && (await this.#submit(call, used.nonce, fees, market, signal).catch(() => null));
+      if (raised === null) await this.#repeat(used, signal);
+      signal.throwIfAborted();
+    }
+  }
+
+  async #chooseNonce(call: WalletCall, signal: AbortSignal): Promise<number | null> {
+    for (let nonce = await this.#readNextNonce(signal); ; nonce++) {
+      const used = this.#used.get(nonce);
+      if (used === undefined) return nonce;
+
+      const isHeld = await this.#isHeldByOrder(used, signal);
+      if (call.priority === "idle")
+        return isHeld || used.watchers > 0 || (await this.#isShown(used, signal)) ? null : nonce;
+
+      const isSameOrder = call.priority === "order" && call.marketId === used.newest.call?.marketId;
+      if (!isHeld || isSameOrder) return nonce;
+    }
+  }
+
+  async #readNextNonce(signal: AbortSignal): Promise<number> {
+    const { rpc } = this.#deps;
+    const next = Number(await rpc.send("eth_getTransactionCount", [this.address, "latest"], signal));
+
+    if (!this.#hasRecalled) {
+      const recalled = await recallNonces(next, { ...this.#deps, address: this.address }, signal);
+      for (const used of recalled) this.#used.set(used.nonce, used);
+      this.#hasRecalled = true;
+    }
+
+    for (const { nonce, versions, newest } of this.#used.values()) {
+      if (nonce >= next) continue;
+      this.#recentTip =
+        versions.length > 1 ? newest.sent.maxPriorityFeePerGas : (this.#recentTip * 15n) / 16n;
+      this.#used.delete(nonce);
+    }
+    return next;
+  }
+
+  async #choosePrice(
+    { priority, mostWeiPerGas }: WalletCall,
+    used: UsedNonce | undefined,
+    market: Fees,
+    signal: AbortSignal,
+  ): Promise<Fees | null> {
+    const first = bidFirst(market, priority === "replace" ? this.#recentTip : 0n, mostWeiPerGas);
+    if (used === undefined || first === null) return first;
+
+    const { sent, serialized } = used.newest;
+    if (priority === "replace") {
+      const raised = bidAgain(sent, market, mostWeiPerGas);
+      if (raised !== null) return raised;
+      if (serialized === null) return (await this.#isShown(used, signal)) ? null : first;
+
+      await this.#repeat(used, signal);
+      return null;
+    }
+
+    const replacing = higher(first, above(sent));
+    if (replacing.maxPriorityFeePerGas <= findTipLimit(market, mostWeiPerGas)) return replacing;
+    // What is lost sets no price beyond the limit.
+    if (!(await this.#isShown(used, signal))) return first;
+    return mostWeiPerGas === undefined ? replacing : null;
+  }
+
+  async #submit(
+    call: WalletCall,
+    nonce: number,
+    first: Fees,
+    market: Fees,
+    signal: AbortSignal,
+  ): Promise<SentTransaction> {
+    const { key, chainId, rpc, store, lane } = this.#deps;
+    const { round, to, data, mostWeiPerGas } = call;
+    const gasLimit = call.gas + (await postingGas(chainId, to, data, rpc, signal));
+    if (gasLimit > this.largestGas) this.largestGas = gasLimit;
+
+    let sent: SentTransaction = { round, nonce, hash: "0x", ...first };
+    const errors = new Map<Refusal, unknown>();
+    const offer = async (fees: Fees): Promise<Refusal | null> => {
+      const transaction = Transaction.from({ type: 2, chainId, nonce, to, data, gasLimit, ...fees });
+      transaction.signature = await signTransaction(key, transaction, signal);
+      const { serialized } = transaction;
+      sent = { round, nonce, hash: keccakOf(serialized), ...fees };
+      store.recordSent(sent, lane);
+
+      const error = await this.#broadcast({ sent, call, serialized }, signal);
+      if (error === null) return null;
+
+      const refusal = refusalOf(error) ?? "other";
+      errors.set(refusal, error);
+      return refusal;
+    };
+
+    const refusal = await findPrice(first, offer, {
+      market,
+      mostWeiPerGas,
+      mayDisplace: call.priority !== "idle",
+    });
+    if (refusal === null) return sent;
+
+    store.recordSent(this.#used.get(nonce)?.newest.sent ?? { ...sent, ...NO_FEES }, lane);
+    const refused = errors.get(refusal);
+    throw refusal === "no money"
+      ? describeLackOfMoney(this.address, gasLimit * sent.maxFeePerGas, refused)
+      : refused;
+  }
+
+  /** Resolves with the endpoint's error; null where it has taken the transaction. */
+  async #broadcast(version: Version, signal: AbortSignal): Promise<unknown> {
+    const { rpc } = this.#deps;
+    try {
+      await rpc.send("eth_sendRawTransaction", [version.serialized], signal);
+    } catch (error) {
+      const code = error instanceof ChainError ? error.code : null;
+      // A development chain mines at once, and answers a transaction that reverts with an error.
+      const isMined =
+        code === "CALL_REVERTED" && (await readReceipt(version.sent.hash, rpc, signal)) !== null;
+
+      if (!isMined && refusalOf(error) !== "known") {
+        // Without an answer, it may have arrived.
+        if (code !== "RPC_REFUSED" && code !== "CALL_REVERTED") this.#remember(version);
+        return error;
+      }
+    }
+
+    this.#remember(version);
+    return null;
+  }
+
+  #remember(version: Version): void {
+    const { nonce } = version.sent;
+    const used = this.#used.get(nonce) ?? { nonce, versions: [], newest: version, pushes: 0, watchers: 0 };
+    if (used.newest.call !== version.call) used.pushes = 0;
+
+    used.versions.push(version);
+    used.newest = version;
+    this.#used.set(nonce, used);
+  }
+
+  /** Sends the same bytes again, in case they were lost. An endpoint that has them refuses, which does no harm. */
+  async #repeat({ newest }: UsedNonce, signal: AbortSignal): Promise<void> {
+    if (newest.serialized === null) return;
+    await this.#deps.rpc.send("eth_sendRawTransaction", [newest.serialized], signal).catch(() => null);
+  }
+
+  async #isShown({ newest }: UsedNonce, signal: AbortSignal): Promise<boolean> {
+    return (await readTransaction(newest.sent.hash, this.#deps.rpc, signal)) !== null;
+  }
+
+  async #isHeldByOrder(used: UsedNonce, signal: AbortSignal): Promise<boolean> {
+    if (used.newest.call?.priority !== "order") return false;
+    return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
+  }
+}
+
+function describeLackOfMoney(address: Hex, most: bigint, cause: unknown): ChainError {
+  return new ChainError(
+    "NO_GAS_MONEY",
+    `The gas account ${address} cannot pay for a transaction, which may cost ${formatEther(most)}: send it some of the chain's currency.`,
+    { address },
+    cause,
+  );
+}
