@@ -9,10 +9,15 @@ import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/Reentrancy
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
 import {IDeleverageKeeper, IDeleverager} from "./interfaces/IDeleverager.sol";
+import {IDeleveragerDust} from "./interfaces/IDeleveragerDust.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
+import {IAaveCollateralSwitch} from "./interfaces/aave/IAaveCollateralSwitch.sol";
+import {IAaveDebt} from "./interfaces/aave/IAaveDebt.sol";
 import {IAaveLoans} from "./interfaces/aave/IAaveLoans.sol";
 import {IAavePoolAddressesProvider} from "./interfaces/aave/IAavePoolAddressesProvider.sol";
+import {AaveReserve} from "./libraries/adapters/AaveReserve.sol";
 import {AaveLoan} from "./libraries/deleverager/AaveLoan.sol";
+import {Dust} from "./libraries/deleverager/Dust.sol";
 import {Repayment} from "./libraries/deleverager/Repayment.sol";
 import {ScoreReader} from "./libraries/liquidity/ScoreReader.sol";
 import {requireInRange} from "./libraries/shared/InRange.sol";
@@ -21,7 +26,8 @@ import {MarketId} from "./types/MarketId.sol";
 
 /// @title Deleverager
 /// @notice A collateral ratio for loans that stand. A borrower on Aave v3 sets terms. Below their trigger anybody may repay
-/// a part of the loan, and gets collateral worth that plus a fee, which is less than a liquidation would cost.
+/// a part of the loan, and gets collateral worth that plus a fee. For each dollar repaid, the fee is less than a
+/// liquidation's bonus.
 ///
 /// Time model: block timestamps for the expiry of terms; the oracle's `maxAge` for scores.
 ///
@@ -34,16 +40,29 @@ import {MarketId} from "./types/MarketId.sol";
 ///   rounding. The fee rises as health falls, and is at most the borrower's largest fee and below the liquidation bonus.
 /// - D4 Each call leaves the loan healthier, and no sequence of calls takes it past the target.
 /// - D5 The contract needs no role in the pool, never swaps, and keeps no token and no allowance that a call brings.
-/// - D6 Nothing is repaid while an asset of the loan is frozen, paused or disabled, or while the pool gives borrowers a
-///   grace period, as it does after a sequencer's outage.
+/// - D6 Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's
+///   grace period or its sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel.
+/// - D7 As the borrower's position manager, which it need not be, it only switches off dust with an LTV of 0, and only
+///   within a repayment.
 ///
 /// Reads the score without its spread, so that doubt costs no fee. Degraded scores count: a crisis looks unfamiliar.
 ///
 /// Trusts: the pool and its price oracle. Whoever sets the score at will, and the holder of CONFIGURATOR_ROLE, can choose
 /// the trigger between a borrower's bounds and nothing else.
-contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
+contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, ReentrancyGuardTransient {
+    using AaveReserve for uint256;
+    using Dust for Dust.Prices;
     using EnumerableSet for EnumerableSet.AddressSet;
     using SafeERC20 for IERC20;
+
+    /// @dev What `flashDeleverage` hands to the pool's callback.
+    struct Flash {
+        Request request;
+        Quote offer;
+        uint256 toSwitchOff;
+        address keeper;
+        bytes data;
+    }
 
     /// @notice Held by a TimelockController: sets policies.
     bytes32 public constant CONFIGURATOR_ROLE = keccak256("CONFIGURATOR_ROLE");
@@ -53,6 +72,8 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
     uint256 public constant MAX_TRIGGER = 200_00;
     uint256 public constant MAX_FEE = 10_00;
     uint256 private constant VARIABLE_RATE = 2;
+    /// @dev Aave's rounding would swallow a repayment of fewer base units, of the token or of the pool's base currency.
+    uint256 private constant LEAST_UNITS = 100;
 
     IAavePoolAddressesProvider public immutable provider;
     IAaveLoans public immutable pool;
@@ -62,6 +83,7 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
     mapping(address borrower => Terms) private _terms;
     mapping(address asset => Policy) private _policies;
     mapping(address asset => bool) public override isDisabled;
+    Dust.Prices private _prices;
 
     /// @param admin The DAO's timelock: holds every role, and alone grants them.
     /// @param brake May disable besides the admin; zero for none.
@@ -74,6 +96,9 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         _grantRole(CONFIGURATOR_ROLE, admin);
         _grantRole(DISABLER_ROLE, admin);
         if (brake != address(0)) _grantRole(DISABLER_ROLE, brake);
+
+        address[] memory assets = IAaveDebt(address(pool)).getReservesList();
+        for (uint256 i = 0; i < assets.length; ++i) _prices.note(address(newProvider), assets[i]);
     }
 
     function protect(Terms calldata terms, Permit[] calldata permits) external override nonReentrant {
@@ -88,6 +113,8 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         // Effect:
         _borrowers.add(msg.sender);
         _terms[msg.sender] = terms;
+        _notePrices(terms.collaterals);
+        _notePrices(terms.debts);
         emit Protected(msg.sender, terms);
 
         // Interaction:
@@ -101,11 +128,11 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
     }
 
     function deleverage(Request calldata request) external override nonReentrant returns (uint256, uint256) {
-        Quote memory offer = _accept(request);
+        (Quote memory offer, uint256 toSwitchOff) = _accept(request);
 
         // Interaction:
         IERC20(request.debt).safeTransferFrom(msg.sender, address(this), offer.repaid);
-        _exchange(request, offer, msg.sender);
+        _exchange(request, offer, toSwitchOff, msg.sender);
         return (offer.repaid, offer.taken);
     }
 
@@ -113,14 +140,14 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         Request calldata request,
         bytes calldata data
     ) external override nonReentrant returns (uint256, uint256) {
-        Quote memory offer = _accept(request);
+        (Quote memory offer, uint256 toSwitchOff) = _accept(request);
 
         // Interaction: Aave lets collateral leave only after the repayment, so somebody has to advance it.
         pool.flashLoanSimple(
             address(this),
             request.debt,
             offer.repaid,
-            abi.encode(request, offer, msg.sender, data),
+            abi.encode(Flash(request, offer, toSwitchOff, msg.sender, data)),
             0
         );
         return (offer.repaid, offer.taken);
@@ -136,16 +163,19 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
     ) external returns (bool) {
         // Check:
         if (msg.sender != address(pool) || initiator != address(this)) revert ForeignFlashLoan(msg.sender, initiator);
-        (Request memory request, Quote memory offer, address keeper, bytes memory data) = abi.decode(
-            params,
-            (Request, Quote, address, bytes)
-        );
+        Flash memory flash = abi.decode(params, (Flash));
 
         // Interaction: the loan is settled and checked before the keeper's code runs.
-        _exchange(request, offer, keeper);
+        _exchange(flash.request, flash.offer, flash.toSwitchOff, flash.keeper);
         uint256 owed = amount + premium;
-        IDeleverageKeeper(keeper).onDeleverage(request.collateral, offer.taken, asset, owed, data);
-        IERC20(asset).safeTransferFrom(keeper, address(this), owed);
+        IDeleverageKeeper(flash.keeper).onDeleverage(
+            flash.request.collateral,
+            flash.offer.taken,
+            asset,
+            owed,
+            flash.data
+        );
+        IERC20(asset).safeTransferFrom(flash.keeper, address(this), owed);
         IERC20(asset).forceApprove(address(pool), owed);
         return true;
     }
@@ -162,6 +192,8 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         // Effect:
         _policies[asset] = policy;
         isDisabled[asset] = false;
+        delete _prices.highest[asset];
+        _prices.note(address(provider), asset);
         emit PolicySet(asset, policy);
     }
 
@@ -192,33 +224,29 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         address collateral,
         address debt,
         uint256 maxRepay
-    ) public view override returns (Quote memory offer) {
-        Terms storage terms = _terms[borrower];
-        if (terms.expiry == 0) return _refused(offer, Reason.NoTerms);
-        Repayment.Loan memory loan;
-        (, loan.debtValue, , , , loan.health) = pool.getUserAccountData(borrower);
-        offer.health = loan.health;
-        offer.trigger = triggerOf(collateral, terms.lowTrigger, terms.highTrigger);
-        // Safe cast: at most 240_00.
-        offer.target = uint16(Repayment.targetOf(offer.trigger));
+    ) external view override returns (Quote memory offer) {
+        (offer, ) = _quote(Request(borrower, collateral, debt, maxRepay, 0));
+    }
 
-        if (block.timestamp > terms.expiry) return _refused(offer, Reason.Expired);
-        if (!_has(terms.collaterals, collateral) || !_has(terms.debts, debt)) return _refused(offer, Reason.NotCovered);
-        offer.reason = AaveLoan.read(
-            AaveLoan.Pair(pool, address(provider), borrower, collateral, debt),
-            loan,
-            isDisabled
-        );
-        if (offer.reason != Reason.None) return offer;
-        if (loan.health < Repayment.WAD) return _refused(offer, Reason.Liquidatable);
-        if (loan.health >= offer.trigger * Repayment.WAD_PER_BPS) return _refused(offer, Reason.Healthy);
+    function isDust(
+        address borrower,
+        address[] calldata assets,
+        uint16 lowTrigger
+    ) external view override returns (bool) {
+        uint256 asked = 0;
+        for (uint256 i = 0; i < assets.length; ++i) {
+            _aTokenOf(assets[i]);
+            (, , , , , , , uint16 id) = pool.getReserveData(assets[i]);
+            asked |= (Dust.OWED | Dust.PLEDGED) << (2 * id);
+        }
 
-        loan.debt.most = Math.min(loan.debt.most, maxRepay);
-        uint256 fee = Repayment.feeOf(loan, offer.trigger, terms.maxFee.toUint());
-        (uint256 repaid, uint256 taken) = Repayment.amountsOf(loan, offer.target, fee);
-        if (taken == 0) return _refused(offer, Reason.Dust);
-        // Safe cast: at most `maxFee`.
-        (offer.fee, offer.repaid, offer.taken) = (Bps.wrap(uint16(fee)), repaid, taken);
+        (, uint256 debtValue, , , , ) = pool.getUserAccountData(borrower);
+        Dust.Loan memory loan = Dust.Loan(pool, address(provider), borrower, debtValue, lowTrigger);
+        return _prices.covers(loan, asked & pool.getUserConfiguration(borrower));
+    }
+
+    function highestPriceOf(address asset) external view override returns (uint256) {
+        return _prices.highest[asset];
     }
 
     function triggerOf(address collateral, uint16 low, uint16 high) public view override returns (uint16) {
@@ -235,10 +263,11 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
     }
 
     /// @dev The contract holds `offer.repaid` of the debt asset.
-    function _exchange(Request memory request, Quote memory offer, address keeper) private {
+    function _exchange(Request memory request, Quote memory offer, uint256 toSwitchOff, address keeper) private {
         // Interaction:
         IERC20(request.debt).forceApprove(address(pool), offer.repaid);
         pool.repay(request.debt, offer.repaid, VARIABLE_RATE, request.borrower);
+        _switchOff(request.borrower, toSwitchOff);
         IERC20(_aTokenOf(request.collateral)).safeTransferFrom(request.borrower, keeper, offer.taken);
 
         // Check:
@@ -257,6 +286,27 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         });
     }
 
+    /// @param collaterals In the form of a user's configuration.
+    function _switchOff(address borrower, uint256 collaterals) private {
+        for (uint16 id = 0; collaterals != 0; (collaterals, id) = (collaterals >> 2, id + 1)) {
+            if (collaterals & Dust.PLEDGED == 0) continue;
+
+            address asset = pool.getReserveAddressById(id);
+            IAaveCollateralSwitch(address(pool)).setUserUseReserveAsCollateralOnBehalfOf(asset, false, borrower);
+            emit DustSwitchedOff(borrower, asset);
+        }
+    }
+
+    /// @dev A stopped asset's price is in doubt, and must not become its first one on record.
+    function _notePrices(address[] calldata assets) private {
+        for (uint256 i = 0; i < assets.length; ++i) {
+            uint256 configuration = pool.getConfiguration(assets[i]);
+            if (configuration.isFrozen() || configuration.isPaused() || isDisabled[assets[i]]) continue;
+
+            _prices.note(address(provider), assets[i]);
+        }
+    }
+
     function _permit(Permit calldata permit) private {
         address aToken = _aTokenOf(permit.asset);
         if (IERC20(aToken).allowance(msg.sender, address(this)) == permit.value) return;
@@ -271,10 +321,55 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         );
     }
 
-    function _accept(Request calldata request) private view returns (Quote memory offer) {
-        offer = quote(request.borrower, request.collateral, request.debt, request.maxRepay);
+    function _accept(Request calldata request) private view returns (Quote memory offer, uint256 toSwitchOff) {
+        (offer, toSwitchOff) = _quote(request);
         if (offer.reason != Reason.None) revert NothingToRepay(offer.reason);
         if (offer.taken < request.minTaken) revert TooLittleTaken(offer.taken, request.minTaken);
+    }
+
+    function _quote(Request memory request) private view returns (Quote memory offer, uint256 toSwitchOff) {
+        Terms storage terms = _terms[request.borrower];
+        if (terms.expiry == 0) return _refused(offer, Reason.NoTerms);
+        Repayment.Loan memory loan;
+        (, loan.debtValue, , , , loan.health) = pool.getUserAccountData(request.borrower);
+        offer.health = loan.health;
+        offer.trigger = triggerOf(request.collateral, terms.lowTrigger, terms.highTrigger);
+        // Safe cast: at most 240_00.
+        offer.target = uint16(Repayment.targetOf(offer.trigger));
+
+        if (block.timestamp > terms.expiry) return _refused(offer, Reason.Expired);
+        if (!_has(terms.collaterals, request.collateral) || !_has(terms.debts, request.debt)) {
+            return _refused(offer, Reason.NotCovered);
+        }
+        (offer.reason, toSwitchOff) = AaveLoan.read(
+            AaveLoan.Pair(
+                pool,
+                address(provider),
+                request.borrower,
+                request.collateral,
+                request.debt,
+                terms.lowTrigger
+            ),
+            loan,
+            isDisabled,
+            _prices
+        );
+        if (offer.reason != Reason.None) return (offer, 0);
+        if (loan.health < Repayment.WAD) return _refused(offer, Reason.Liquidatable);
+        if (loan.health >= offer.trigger * Repayment.WAD_PER_BPS) return _refused(offer, Reason.Healthy);
+
+        loan.debt.most = Math.min(loan.debt.most, request.maxRepay);
+        uint256 fee = Repayment.feeOf(loan, offer.trigger, terms.maxFee.toUint());
+        (uint256 repaid, uint256 taken) = Repayment.amountsOf(loan, offer.target, fee);
+        if (taken == 0) return _refused(offer, Reason.Dust);
+        // The keeper pays a little more for a collateral's last wei, which could otherwise never be taken.
+        if (taken == loan.collateral.most) repaid = Math.max(repaid, _leastRepayment(loan.debt));
+        // Safe cast: at most `maxFee`.
+        (offer.fee, offer.repaid, offer.taken) = (Bps.wrap(uint16(fee)), repaid, taken);
+    }
+
+    function _leastRepayment(Repayment.Side memory debt) private pure returns (uint256) {
+        return Math.min(debt.most, LEAST_UNITS * Math.ceilDiv(debt.unit, debt.price));
     }
 
     function _checkAssets(bytes32 field, address[] calldata assets) private view {
@@ -293,8 +388,8 @@ contract Deleverager is IDeleverager, AccessControl, ReentrancyGuardTransient {
         return false;
     }
 
-    function _refused(Quote memory offer, Reason reason) private pure returns (Quote memory) {
+    function _refused(Quote memory offer, Reason reason) private pure returns (Quote memory, uint256) {
         offer.reason = reason;
-        return offer;
+        return (offer, 0);
     }
 }

@@ -126,6 +126,7 @@ export const deleveragerAbi = new Abi([
   "function borrowers(uint256 start, uint256 end) view returns (address[])",
   "function deleverage((address borrower, address collateral, address debt, uint256 maxRepay, uint256 minTaken) request) returns (uint256, uint256)",
   "function isDisabled(address asset) view returns (bool)",
+  "function isDust(address borrower, address[] assets, uint16 lowTrigger) view returns (bool)",
   "function oracle() view returns (address)",
   "function policyOf(address asset) view returns ((bytes32 marketId, uint16 calm, uint16 alarm))",
   "function pool() view returns (address)",
@@ -135,6 +136,16 @@ export const deleveragerAbi = new Abi([
   "function revoke()",
   "function termsOf(address borrower) view returns ((address[] collaterals, address[] debts, uint16 lowTrigger, uint16 highTrigger, uint16 maxFee, uint40 expiry))",
   "function triggerOf(address collateral, uint16 low, uint16 high) view returns (uint16)",
+]);
+
+export const executorAbi = new Abi([
+  "error TooLittleGain(int256 gain, int256 minGain)",
+  "event LoanRepaid(address indexed borrower, address indexed debt, int256 gain)",
+  "function deleverager() view returns (address)",
+  "function owner() view returns (address)",
+  "function pool() view returns (address)",
+  "function repayLoans((address borrower, address debt, uint256 minDebt, bool usesCapital, int256 minGain, uint256 gasLimit, (address collateral, uint256 maxRepay, uint256 minTaken, uint8 disposal, bytes path)[] steps)[] orders) returns ((uint8 outcome, int256 gain, uint256 gasUsed, bytes reason)[] results)",
+  "function router() view returns (address)",
 ]);
 
 export const proposalOracleAbi = new Abi([

@@ -5,6 +5,7 @@ import { address, integer, keyUri } from "../lib/schema.ts";
 export const deleveragerSchema = z.strictObject({
   address,
   keeper: keyUri.optional(),
+  router: address.optional(),
   gasFeed: address.optional(),
   sellingCostBps: integer(0, 1_000, "basis points").default(30),
 });

@@ -12,6 +12,7 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   ],
   ["caps", "caps that trail usage on Aave", "{TrailingCaps,adapters/AaveV3Cap*}", "with `caps`"],
   ["deleverager", "repays a part of loans on Aave", "Deleverager", "with `deleverager`"],
+  ["executor", "a keeper's flash loans and sales", "KeeperExecutor", "by each keeper"],
   [
     "readers",
     "history, facades, a record of models in shadow",

@@ -41,8 +41,9 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "deleveragerAbi",
     "Deleverager",
-    "Deleveraged borrowerCount borrowers deleverage isDisabled oracle policyOf pool protect provider quote revoke termsOf triggerOf",
+    "Deleveraged borrowerCount borrowers deleverage isDisabled isDust oracle policyOf pool protect provider quote revoke termsOf triggerOf",
   ],
+  ["executorAbi", "KeeperExecutor", "LoanRepaid TooLittleGain deleverager owner pool repayLoans router"],
   [
     "proposalOracleAbi",
     "IProposalOracle",

@@ -17,6 +17,10 @@ export const PAYLOAD_SIMULATOR_CODE =
 /** Put at Multicall3's address for one call, on a chain that lacks it. */
 export const MULTICALL_CODE =
   "${withoutMetadata(readArtifact("Multicall3").deployedBytecode)}";
+
+/** What a keeper creates its executor with, before the constructor's arguments. */
+export const EXECUTOR_CREATION_CODE =
+  "${readArtifact("KeeperExecutor").bytecode}";
 `;
 
 if (import.meta.main) {

@@ -259,11 +259,11 @@ describe("Deleverager.triggerOf", () => {
 });
 
 describe("Deleverager, when a price may be wrong or borrowers cannot act", () => {
-  it("D6: stops while any asset of the loan is frozen, paused or disabled, and for no other asset", async () => {
+  it("D6: stops while more than dust of any asset of the loan is frozen, paused or disabled, and for no other asset", async () => {
     const { aave, deleverager, borrower, tokens, supply, borrow, setPrice, quote } = await setUp();
     await setPrice("WETH", 200);
-    await supply(borrower, "LINK", 1);
-    await borrow(borrower, "DAI", 1);
+    await supply(borrower, "LINK", 30);
+    await borrow(borrower, "DAI", 120);
     await setPrice("WETH", 130);
     const stops = [
       (asset: string) => aave.configurator.setReserveFreeze(asset, true),

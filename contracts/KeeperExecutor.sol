@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.37;
+
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {IDeleverager} from "./interfaces/IDeleverager.sol";
+import {IKeeperExecutor} from "./interfaces/IKeeperExecutor.sol";
+import {IAaveLoans} from "./interfaces/aave/IAaveLoans.sol";
+
+/// @notice How a supplier takes an asset out of an Aave v3 pool.
+interface IAaveWithdrawals {
+    function withdraw(address asset, uint256 amount, address to) external returns (uint256);
+}
+
+/// @notice The part of Uniswap's SwapRouter02 that sells an exact amount.
+interface ISwapRouter02 {
+    struct ExactInputParams {
+        bytes path;
+        address recipient;
+        uint256 amountIn;
+        uint256 amountOutMinimum;
+    }
+
+    function exactInput(ExactInputParams calldata params) external payable returns (uint256 amountOut);
+}
+
+/// @title KeeperExecutor
+/// @notice Lets a keeper without capital repay a batch of loans. For each loan it takes a flash loan from the pool, repays
+/// through the deleverager, withdraws the collateral, sells it, and pays the flash loan back. A keeper creates its own.
+///
+/// Time model: none. An order that is mined late is judged at that block's prices.
+///
+/// Guarantees
+/// - E1 Only the owner gives orders, and only an order of the owner moves the owner's tokens.
+/// - E2 An order leaves the owner at least its `minGain`, or changes nothing. So a sandwich or a rival costs gas at most.
+/// - E3 An order that fails or burns its gas blocks no other, and one that a rival has served is skipped for little gas.
+/// - E4 The contract keeps no token and no aToken that an order brings.
+///
+/// Trusts: the pool, the deleverager and the router, which have unlimited allowances on its empty balances.
+contract KeeperExecutor is IKeeperExecutor {
+    using SafeCast for uint256;
+    using SafeERC20 for IERC20;
+
+    /// @dev Enough to pass over the remaining orders of a batch, and to return the results.
+    uint256 private constant GAS_RESERVE = 100_000;
+
+    address public immutable owner;
+    IDeleverager public immutable deleverager;
+    IAaveLoans public immutable pool;
+    /// @notice Zero for a keeper that only repays with its own capital.
+    ISwapRouter02 public immutable router;
+
+    /// @dev How the flash loan's callback hands the gain to `executeOrder`.
+    int256 private transient _flashGain;
+
+    constructor(IDeleverager newDeleverager, IAaveLoans newPool, ISwapRouter02 newRouter) {
+        owner = msg.sender;
+        deleverager = newDeleverager;
+        pool = newPool;
+        router = newRouter;
+    }
+
+    /// @inheritdoc IKeeperExecutor
+    function repayLoans(Order[] calldata orders) external override returns (Result[] memory results) {
+        // Check:
+        if (msg.sender != owner) revert NotAllowed(msg.sender);
+
+        // Interaction:
+        results = new Result[](orders.length);
+        for (uint256 i = 0; i < orders.length; ++i) {
+            uint256 gasBefore = gasleft();
+            // A call gets at most 63/64 of the gas that is left.
+            if (gasBefore < (orders[i].gasLimit * 64) / 63 + GAS_RESERVE) continue;
+
+            _try(orders[i], results[i]);
+            results[i].gasUsed = gasBefore - gasleft();
+        }
+    }
+
+    /// @notice This contract's own call within `repayLoans`, so that an order can revert alone.
+    function executeOrder(Order calldata order) external returns (int256 gain) {
+        // Check:
+        if (msg.sender != address(this)) revert NotAllowed(msg.sender);
+
+        uint256 advance = 0;
+        for (uint256 i = 0; i < order.steps.length; ++i) advance += order.steps[i].maxRepay;
+
+        // Interaction:
+        if (order.usesCapital) {
+            IERC20(order.debt).safeTransferFrom(owner, address(this), advance);
+            gain = _runSteps(order, advance);
+        } else {
+            pool.flashLoanSimple(address(this), order.debt, advance, abi.encode(order), 0);
+            gain = _flashGain;
+        }
+
+        _sweep(order.debt);
+        emit LoanRepaid(order.borrower, order.debt, gain);
+    }
+
+    /// @notice The pool's call within `executeOrder`.
+    function executeOperation(
+        address asset,
+        uint256 amount,
+        uint256 premium,
+        address initiator,
+        bytes calldata params
+    ) external returns (bool) {
+        // Check:
+        if (msg.sender != address(pool)) revert NotAllowed(msg.sender);
+        if (initiator != address(this)) revert NotAllowed(initiator);
+
+        // Interaction:
+        _flashGain = _runSteps(abi.decode(params, (Order)), amount + premium);
+        _allow(asset, address(pool), amount + premium);
+        return true;
+    }
+
+    function _try(Order calldata order, Result memory result) private {
+        address debtToken = pool.getReserveVariableDebtToken(order.debt);
+        if (debtToken == address(0) || IERC20(debtToken).balanceOf(order.borrower) < order.minDebt) {
+            result.outcome = Outcome.Skipped;
+            return;
+        }
+
+        try this.executeOrder{gas: order.gasLimit}(order) returns (int256 gain) {
+            result.outcome = Outcome.Repaid;
+            result.gain = gain;
+        } catch (bytes memory reason) {
+            result.outcome = Outcome.Failed;
+            result.reason = reason;
+        }
+    }
+
+    /// @param owed What has to go back to whoever advanced the debt asset.
+    function _runSteps(Order memory order, uint256 owed) private returns (int256 gain) {
+        // Interaction:
+        _allow(order.debt, address(deleverager), owed);
+        for (uint256 i = 0; i < order.steps.length; ++i) {
+            Step memory step = order.steps[i];
+            deleverager.deleverage(
+                IDeleverager.Request({
+                    borrower: order.borrower,
+                    collateral: step.collateral,
+                    debt: order.debt,
+                    maxRepay: step.maxRepay,
+                    minTaken: step.minTaken
+                })
+            );
+            _dispose(step, order.debt);
+        }
+
+        // Check:
+        gain = IERC20(order.debt).balanceOf(address(this)).toInt256() - owed.toInt256();
+        if (gain < order.minGain) revert TooLittleGain(gain, order.minGain);
+    }
+
+    function _dispose(Step memory step, address debt) private {
+        if (step.disposal == Disposal.Transfer) return _sweep(pool.getReserveAToken(step.collateral));
+
+        address receiver = step.disposal == Disposal.Withdraw ? owner : address(this);
+        uint256 amount = IAaveWithdrawals(address(pool)).withdraw(step.collateral, type(uint256).max, receiver);
+        if (step.disposal == Disposal.Withdraw || step.collateral == debt) return;
+
+        // The order's `minGain` bounds the price of all its sales together.
+        _allow(step.collateral, address(router), amount);
+        router.exactInput(
+            ISwapRouter02.ExactInputParams({
+                path: step.path,
+                recipient: address(this),
+                amountIn: amount,
+                amountOutMinimum: 0
+            })
+        );
+
+        // A pool that runs out of liquidity takes only a part.
+        _sweep(step.collateral);
+    }
+
+    function _allow(address token, address spender, uint256 amount) private {
+        if (IERC20(token).allowance(address(this), spender) < amount) {
+            IERC20(token).forceApprove(spender, type(uint256).max);
+        }
+    }
+
+    function _sweep(address token) private {
+        uint256 balance = IERC20(token).balanceOf(address(this));
+        if (balance > 0) IERC20(token).safeTransfer(owner, balance);
+    }
+}
