@@ -61,7 +61,11 @@ export class Mempool {
     const done = result.finally(() => (sender.isDone = true));
     done.catch(() => undefined);
 
-    for (await settle(); !sender.isDone; await settle()) this.mine();
+    await settle();
+    while (!sender.isDone) {
+      this.mine();
+      await settle();
+    }
     return done;
   }
 

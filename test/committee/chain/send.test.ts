@@ -2,12 +2,11 @@ import { expect } from "chai";
 import { readFees } from "../../../committee/chain/fees.ts";
 import { sendAndWait, sendPatiently, UNTIL_CALLED_OFF_MS } from "../../../committee/chain/send.ts";
 import type { Outgoing, SendDeps, SendResult } from "../../../committee/chain/send.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { GWEI, Mempool, settle } from "./aMempool.ts";
 
 const { signal } = new AbortController();
-const CALL = { to: `0x${"0a".repeat(20)}` as Hex, gas: 100_000n };
+const CALL = { to: `0x${"0a".repeat(20)}`, gas: 100_000n } as const;
 const REPORT: Outgoing = { ...CALL, data: "0x01", round: 1n, priority: "report" };
 const ORDER: Outgoing = { ...CALL, data: "0x02", priority: "order", marketId: "0xaa" };
 const CHORE: Outgoing = { ...CALL, data: "0x03", round: 1n, priority: "idle" };
