@@ -1,3 +1,5 @@
+import { NO_ENDPOINT, describeOldHead, showResults, toChecks } from "./chain-health.ts";
+import type { ChainHealth, Problems } from "./chain-health.ts";
 import { bondAdvice, isBondSafe } from "./keeping/bonds.ts";
 import { shortId } from "./keeping/types.ts";
 import type { HooksState } from "./keeping/hooks/turns.ts";
@@ -10,19 +12,13 @@ import { trueOf } from "./lib/words.ts";
 import type { ProposalsState } from "./governance/proposal-keeper.ts";
 import type { RoundRecord } from "./round/round.ts";
 
-export interface HealthInput {
-  readonly started: boolean;
-  readonly healthyEndpoints: number;
-  readonly endpoints: number;
+export interface HealthInput extends ChainHealth {
   readonly connectedPeers: number;
   /** Peers in whose name another key was shown than the listed one. */
   readonly strangers?: readonly number[];
   readonly vitals?: VitalsState;
   readonly quorum: number;
   readonly lastRound: RoundRecord | null;
-  /** Milliseconds since the head was last read. */
-  readonly headAgeMs: number;
-  readonly headMaxAgeMs: number;
   readonly membership: string | null;
   readonly keeping: KeepingState;
   /** Null, or left away, where the node calls no steward and no guardian. */
@@ -33,9 +29,6 @@ export interface HealthInput {
 
 /** A reason may be a whole sentence already. */
 const ended = (reason: string): string => reason.replace(/\.?$/, ".");
-
-/** What is wrong by the name of its check, with what to do about it; false where all is well. */
-type Problems = Readonly<Record<string, string | false>>;
 
 /** The named checks behind /readyz, each with what to do when it fails. */
 export function healthChecks(input: HealthInput): readonly HealthCheck[] {
@@ -48,13 +41,11 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
     membership: input.membership ?? false,
     endpoints:
       healthyEndpoints === 0
-        ? `No RPC endpoint answers: check "chain.rpcUrls".`
+        ? NO_ENDPOINT
         : endpoints > 1 &&
           healthyEndpoints === 1 &&
           `1 of ${endpoints} RPC endpoints answer. Rounds go on, but no second endpoint confirms the blocks that they are read at: check "chain.rpcUrls".`,
-    head:
-      input.headAgeMs > input.headMaxAgeMs &&
-      "No endpoint has answered with a block for a while: check the chain's endpoints.",
+    head: describeOldHead(input),
     peers:
       connectedPeers < quorum - 1 &&
       `${connectedPeers} peers are connected, a quorum needs ${quorum - 1}: ask the other operators, check "transport.peers" and the firewall.`,
@@ -73,9 +64,7 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
     ...(input.hooks ? { hooks: problemOfHooks(input.hooks) } : {}),
     ...(input.proposals === null ? {} : { proposals: problemOfProposals(input.proposals) }),
   };
-  return Object.entries(problems).map(([name, advice]) =>
-    advice === false ? { name, ok: true } : { name, ok: false, advice },
-  );
+  return toChecks(problems);
 }
 
 /** What the checks find, as metrics: an alert can then name every cause that /readyz knows. */
@@ -84,7 +73,7 @@ export function showChecks(
   { strangers = [], lastRound }: Pick<HealthInput, "strangers" | "lastRound">,
   metrics: Metrics,
 ): void {
-  for (const { name, ok } of checks) metrics.set("breakwater_check_ok", Number(ok), { check: name });
+  showResults(checks, metrics);
   metrics.reset("breakwater_peer_unexpected_key");
   for (const member of strangers)
     metrics.set("breakwater_peer_unexpected_key", 1, { member: String(member) });

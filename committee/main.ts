@@ -1,10 +1,11 @@
 import { setFlagsFromString } from "node:v8";
-import type { Config } from "./config.ts";
+import type { NodeConfig } from "./config.ts";
 import { asksForHelp, endWithReader } from "./lib/command-line/command.ts";
 import { messageOf } from "./lib/errors.ts";
 import { readVersion } from "./lib/version.ts";
 import { helpFor, readCommandLine } from "./operator/arguments.ts";
-import type { Arguments } from "./operator/arguments.ts";
+import type { Arguments, InputOf } from "./operator/arguments.ts";
+import type { RunningNode } from "./running-node.ts";
 
 const EXIT_UNEXPECTED = 1;
 const EXIT_DIFFERENT = 1;
@@ -48,21 +49,57 @@ async function execute(args: Arguments): Promise<boolean> {
       return (await import("./operator/explain.ts")).explain(args, print);
   }
   // Before the packages are loaded: the heap would grow while they are, and never shrink.
-  if (args.command === "run") for (const flag of SMALL_HEAP) setFlagsFromString(flag);
-  const config = (await import("./config.ts")).loadConfig(args.config);
+  if (args.command === "run" || args.command === "keeper")
+    for (const flag of SMALL_HEAP) setFlagsFromString(flag);
+  if (args.command === "keeper") {
+    await run(() => startKeeper(args), args.exitWhenStdinCloses);
+    return true;
+  }
+
+  const { loadConfig, requireSeat } = await import("./config.ts");
+  const config = loadConfig(args.config);
   switch (args.command) {
     case "doctor":
-      return (await import("./operator/doctor/doctor.ts")).diagnose(config, args.testAlert);
+      return (await import("./operator/doctor/doctor.ts")).diagnose(
+        requireSeat(config, args.command),
+        args.testAlert,
+      );
     case "sign-pause":
-      await (await import("./operator/orders/commands.ts")).runSignPause(config, args);
+      await (
+        await import("./operator/orders/commands.ts")
+      ).runSignPause(requireSeat(config, args.command), args);
       return true;
     case "send-pause":
-      await (await import("./operator/orders/commands.ts")).runSendPause(config, args);
+      await (
+        await import("./operator/orders/commands.ts")
+      ).runSendPause(requireSeat(config, args.command), args);
       return true;
     case "run":
-      await run(config, args.exitWhenStdinCloses);
+      await run(() => startConfigured(config), args.exitWhenStdinCloses);
       return true;
   }
+}
+
+/** Only a member loads the model's runtime and the peer network. */
+async function startConfigured(config: NodeConfig): Promise<RunningNode> {
+  if ("member" in config) {
+    const { startNode } = await import("./node.ts");
+    const { openParts } = await import("./parts.ts");
+    return startNode(config, await openParts(config));
+  }
+
+  const { startSeatlessNode } = await import("./seatless.ts");
+  const { openChainParts } = await import("./chain-parts.ts");
+  return startSeatlessNode(config, await openChainParts(config));
+}
+
+async function startKeeper(input: InputOf<"keeper">): Promise<RunningNode> {
+  const { explainPortInUse, prepareKeeper } = await import("./operator/keeper.ts");
+  const { startSeatlessNode } = await import("./seatless.ts");
+  const { openChainParts } = await import("./chain-parts.ts");
+
+  const { config, key } = await prepareKeeper(input);
+  return startSeatlessNode(config, await openChainParts(config, key)).catch(explainPortInUse);
 }
 
 /** Strangers wrote some of the words: none may steer the terminal. */
@@ -70,12 +107,10 @@ function print(text: string): void {
   process.stdout.write(`${text.replaceAll(/[^\P{C}\n]/gu, "?")}\n`);
 }
 
-async function run(config: Config, exitWhenStdinCloses: boolean): Promise<void> {
+async function run(start: () => Promise<RunningNode>, exitWhenStdinCloses: boolean): Promise<void> {
   (await import("./lib/fast-crypto.ts")).useFastCrypto();
-  const { startNode } = await import("./node.ts");
-  const { openParts } = await import("./parts.ts");
   const stopped = askedToStop(exitWhenStdinCloses);
-  const starting = openParts(config).then((parts) => startNode(config, parts));
+  const starting = start();
   const first = await Promise.race([starting, stopped]);
   if (first !== undefined) await stopped;
   // A node that still starts is waited for only as long as a stop may take.

@@ -8,6 +8,7 @@ type ChainErrorCode =
   | "CALL_REVERTED"
   | "NO_AGREEMENT"
   | "WRONG_MEMBER"
+  | "NO_MULTICALL"
   | "NO_GAS_MONEY";
 
 /** The chain cannot be read, or refuses what was sent. */

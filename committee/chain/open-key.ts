@@ -1,4 +1,4 @@
-import type { Config } from "../config.ts";
+import type { NodeConfig } from "../config.ts";
 import { lowerHex } from "../lib/hex.ts";
 import { RemoteKey } from "../lib/keys.ts";
 import type { Key } from "../lib/keys.ts";
@@ -10,7 +10,7 @@ import { openEndpoint } from "./endpoint.ts";
 export async function openKey(
   what: string,
   uri: string,
-  { keys, timing }: Pick<Config, "keys" | "timing">,
+  { keys, timing }: Pick<NodeConfig, "keys" | "timing">,
 ): Promise<Key> {
   if (!uri.startsWith(SIGNER_SCHEME)) return loadSigningKey(what, uri, keys.passwordFile);
   const address = lowerHex(uri.slice(SIGNER_SCHEME.length));

@@ -1,17 +1,13 @@
 import { defineCommand, helpOf, readArguments, UsageError } from "../lib/command-line/command.ts";
-import { ADDRESS, DAY, FILE, FOLDER, MARKET, oneOf, text, whole } from "../lib/command-line/values.ts";
+import { ADDRESS, DAY, FILE, MARKET, oneOf, text, whole } from "../lib/command-line/values.ts";
 import type { ValueKind } from "../lib/command-line/values.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-
-const NODE = "npx breakwater";
+import { KEY_FILE, NODE, PARENT, SOCKET, URLS } from "./options.ts";
+import { config, keys } from "./setup-arguments.ts";
 
 const CONFIG = {
   config: { value: FILE, required: true, about: "node.json; docs/node-json.md has every key" },
-} as const;
-
-const PARENT = {
-  "exit-when-stdin-closes": { about: "end with the parent that holds the standard input" },
 } as const;
 
 const REASON = text("TEXT", "a sentence that says why", /\S/);
@@ -34,27 +30,11 @@ const TIME: ValueKind<bigint> = {
   },
 };
 
-const SOCKET: ValueKind<string> = {
-  name: "HOST:PORT",
-  expected: "a host and a port such as node.example.org:7101",
-  parse: (words) => (Number(/^[^\s/]+:(\d{1,5})$/.exec(words)?.[1]) < 2 ** 16 ? words : undefined),
-};
-
-/** Their paths hold keys. */
-const URLS: ValueKind<readonly string[]> = {
-  name: "URL,URL",
-  expected: "http://, https://, ws:// or wss:// URLs with commas between them",
-  isSecret: true,
-  parse: (words) => {
-    const urls = words.split(",").map((url) => url.trim());
-    return urls.every((url) => /^(https?|wss?):\/\/\S+$/.test(url)) ? urls : undefined;
-  },
-};
-
 const run = defineCommand({
   call: NODE,
-  about: `Runs a node of the committee until SIGINT or SIGTERM. Other commands, each with its own --help:
+  about: `Runs a node until SIGINT or SIGTERM: a member of a committee, or a node without a seat. Other commands, each with its own --help:
 
+  ${NODE} keeper      repays protected loans; needs no node.json
   ${NODE} keys        makes the keys of a new node
   ${NODE} config      writes node.json for a deployment
   ${NODE} doctor      checks keys, model, chain, roster and peers, then ends
@@ -68,6 +48,44 @@ node may not run as it is configured, or the order is refused.`,
   options: { ...CONFIG, ...PARENT },
   example: "--config node.json",
   read: ({ config, "exit-when-stdin-closes": exitWhenStdinCloses }) => ({ config, exitWhenStdinCloses }),
+});
+
+const keeper = defineCommand({
+  call: `${NODE} keeper`,
+  about: `Repays the loans that a deleverager protects, and earns their fees, until SIGINT or SIGTERM. It needs no seat in a committee and
+no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" makes.`,
+  options: {
+    rpc: { value: URLS, required: true, about: "endpoints of the chain, the preferred one first" },
+    deleverager: { value: ADDRESS, required: true, about: "the Deleverager contract" },
+    key: {
+      value: KEY_FILE,
+      required: true,
+      about: "a keystore, or a file with a private key in hexadecimal digits",
+    },
+    "password-file": { value: FILE, about: "opens the keystore (default password.txt beside it)" },
+    router: { value: ADDRESS, about: "Uniswap v3's router, where it is not the chain's usual one" },
+    status: {
+      value: SOCKET,
+      about: "serves /livez, /readyz, /status and /metrics (default a free port of 127.0.0.1)",
+    },
+    page: { value: SOCKET, about: 'serves the page "My loan" to borrowers' },
+    store: { value: FILE, about: "remembers what was sent across restarts (default no file)" },
+    "poll-ms": {
+      value: whole(10, 60_000),
+      default: "1000",
+      about: "how often the newest block is asked for",
+    },
+    "dry-run": { about: "look and simulate, and send nothing" },
+    ...PARENT,
+  },
+  example: "--rpc wss://rpc.example --deleverager 0x... --key keys/keeper.json",
+  read: ({
+    "password-file": passwordFile,
+    "poll-ms": pollMs,
+    "dry-run": dryRun,
+    "exit-when-stdin-closes": exitWhenStdinCloses,
+    ...named
+  }) => ({ ...named, passwordFile, pollMs, dryRun, exitWhenStdinCloses }),
 });
 
 const doctor = defineCommand({
@@ -124,59 +142,6 @@ const sendPause = defineCommand({
     if (files.length === 0) throw new UsageError("No file with a signed order is named");
     return { config, files, dryRun };
   },
-});
-
-const keys = defineCommand({
-  call: `${NODE} keys`,
-  about: `Makes the keys of a new node: report key and gas key as keystores with a random password, and the transport key. Also
-writes member.json, which is public, for the DAO and the other operators.`,
-  options: {
-    out: { value: FOLDER, required: true, about: "a new folder" },
-    address: { value: SOCKET, about: "where the other members reach the node" },
-    rotate: { value: FOLDER, about: "make a new report key only, and keep the other keys of this folder" },
-    "password-file": {
-      value: FILE,
-      about: "a password that is kept elsewhere (default a new one, beside the keys)",
-    },
-  },
-  example: "--out keys --address node.example.org:7101",
-  read: ({ out, address, rotate, "password-file": passwordFile }) => {
-    if (address === undefined && rotate === undefined) throw new UsageError("--address is missing");
-    return {
-      out,
-      address,
-      ...(rotate === undefined ? {} : { rotate }),
-      ...(passwordFile && { passwordFile }),
-    };
-  },
-});
-
-const config = defineCommand({
-  call: `${NODE} config`,
-  about: `Writes node.json for a committee that is deployed. Each MEMBER is the member.json of another member. As long as the node
-has no seat, it says how to deposit the bond that the DAO asks for.`,
-  options: {
-    deployment: { value: FILE, required: true, about: "deployment.json, which npx breakwater deploy writes" },
-    keys: { value: FOLDER, required: true, about: "the folder that the command keys has made" },
-    rpc: { value: URLS, required: true, about: "endpoints of the chain, better two than one" },
-    model: {
-      value: FOLDER,
-      about: "the folder of the member's model (default the one that the committee lists)",
-    },
-    "password-file": {
-      value: FILE,
-      about: "where the node finds the keystores' password (default beside them)",
-    },
-    out: { value: FILE, default: "node.json", about: "a new file" },
-  },
-  words: "MEMBER...",
-  example:
-    "--deployment deployments/ethereum/deployment.json --keys keys --rpc https://one.example,https://two.example members/*.json",
-  read: ({ "password-file": passwordFile, ...values }, members) => ({
-    ...values,
-    members,
-    ...(passwordFile && { passwordFile }),
-  }),
 });
 
 const JSON_SWITCH = { about: "the same as JSON" } as const;
@@ -270,6 +235,7 @@ read from the chain, else from the node.`,
 
 const COMMANDS = {
   run,
+  keeper,
   keys,
   config,
   doctor,

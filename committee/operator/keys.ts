@@ -18,6 +18,7 @@ export const refuse = (message: string): never => {
 };
 
 export const MEMBER_FILE = "member.json";
+const KEEPER_FILE = "keeper.json";
 export const PASSWORD_FILE = "password.txt";
 
 /** What the other members and the DAO need to know of a member. Nothing in it is secret. */
@@ -54,6 +55,7 @@ function openKeyFolder(out: string) {
 export async function makeKeys({
   out,
   address: reachedAt,
+  keeper,
   rotate,
   passwordFile,
 }: InputOf<"keys">): Promise<string> {
@@ -62,6 +64,7 @@ export async function makeKeys({
     passwordFile === undefined ? randomBytes(24).toString("base64url") : readPassword(passwordFile);
   const write = openKeyFolder(out);
   if (passwordFile === undefined) write(PASSWORD_FILE, `${password}\n`);
+  if (keeper) return makeKeeperKey(out, password, write, passwordFile);
   const [report, gas] = [Wallet.createRandom(), Wallet.createRandom()];
   write("report.json", await report.encrypt(password));
   write("gas.json", await gas.encrypt(password));
@@ -79,6 +82,23 @@ and transport.pem is not encrypted.
 ${join(out, MEMBER_FILE)} is public: give it to the DAO and to the other operators.
 The node signs as ${report.address} and pays gas from ${gas.address}.
 Next, with the DAO's deployment.json: npx breakwater config --help
+`;
+}
+
+async function makeKeeperKey(
+  out: string,
+  password: string,
+  write: ReturnType<typeof openKeyFolder>,
+  passwordFile?: string,
+): Promise<string> {
+  const wallet = Wallet.createRandom();
+  write(KEEPER_FILE, await wallet.encrypt(password));
+
+  const file = join(out, KEEPER_FILE);
+  const opened = passwordFile === undefined ? "" : ` --password-file ${passwordFile}`;
+  return `The keeper's key is in ${file}, and ${passwordFile ?? join(out, PASSWORD_FILE)} opens it. Keep a copy of both.
+Send gas money to its account, ${wallet.address}. Its gains arrive there too.
+Next: npx breakwater keeper --rpc URL --deleverager ADDRESS --key ${file}${opened}
 `;
 }
 

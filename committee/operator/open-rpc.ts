@@ -2,7 +2,17 @@ import { openEndpoint } from "../chain/endpoint.ts";
 import { createRpc } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { systemClock } from "../lib/clock.ts";
+import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { silentLogger } from "../lib/logger.ts";
+import { hostOf } from "../lib/secrets.ts";
+
+const FIRST_TIMEOUT_MS = 10_000;
+
+export class EndpointError extends BreakwaterError<"UNUSABLE_ENDPOINT"> {
+  constructor(message: string, cause?: unknown) {
+    super("UNUSABLE_ENDPOINT", message, {}, cause);
+  }
+}
 
 interface ChainAt {
   readonly chainId: number;
@@ -39,4 +49,28 @@ export async function withRpc<T>(
   } finally {
     rpc.close();
   }
+}
+
+/** The chain that the endpoint of --rpc serves. Rejects with a sentence where it does not answer. */
+export async function readChainId(url: string, signal: AbortSignal): Promise<number> {
+  if (!URL.canParse(url)) throw new EndpointError("--rpc is no URL: correct it.");
+  const endpoint = openEndpoint(url, FIRST_TIMEOUT_MS);
+  try {
+    const chainId = Number(await endpoint.send("eth_chainId", [], signal));
+    if (Number.isSafeInteger(chainId) && chainId > 0) return chainId;
+    throw new EndpointError(`${hostOf(url)} answers eth_chainId with no chain's id`);
+  } catch (error) {
+    const reason = messageOf(error).replaceAll(/\s+/g, " ").replace(/\.$/, "");
+    throw new EndpointError(`${reason}. Check that --rpc is the URL of a JSON-RPC endpoint.`, error);
+  } finally {
+    endpoint.close();
+  }
+}
+
+/** The same of several endpoints, by the first that answers. */
+export async function findChainId(urls: readonly string[]): Promise<number> {
+  const { signal } = new AbortController();
+  return Promise.any(urls.map((url) => readChainId(url, signal))).catch((error: unknown) => {
+    throw (error as AggregateError).errors[0];
+  });
 }

@@ -2,6 +2,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { getAddress } from "ethers";
 import { z } from "zod";
+import { MULTICALL } from "../chain/multicall.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
 import type { Config } from "../config.ts";
@@ -21,9 +22,6 @@ import { RULE_NAMES } from "../tripwires/rules.ts";
 import type { InputOf } from "./arguments.ts";
 import { MEMBER_FILE, PASSWORD_FILE, readForm, readMember, refuse } from "./keys.ts";
 import { withRpc } from "./open-rpc.ts";
-
-/** On every chain that docs/operators.md lists, and on the local chain of `npx breakwater market`. */
-export const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
 
 /** The first members keep the ledger: one is enough, and a second stands in for it. */
 const KEEPERS = 2;

@@ -1,3 +1,4 @@
+import { MULTICALL } from "../chain/multicall.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { guardianAbi } from "../lib/abi.ts";
 import { MULTICALL_CODE } from "../lib/bytecode.ts";
@@ -12,7 +13,6 @@ import { THRESHOLDS } from "../tripwires/rules.ts";
 import { sentenceOf } from "../tripwires/words.ts";
 import type { WatchDeps } from "../tripwires/watcher.ts";
 import { readOrder, reasonHashOf, RUNGS } from "../keeping/orders/order.ts";
-import { MULTICALL } from "./setup.ts";
 
 interface Source {
   readonly rpc: Rpc;

@@ -1,5 +1,6 @@
 import { addressOfKey } from "../lib/keys.ts";
 import type { Key } from "../lib/keys.ts";
+import type { ChainDeps } from "../chain-parts.ts";
 import type { NodeDeps } from "../parts.ts";
 import { gasFeedOf } from "./cost.ts";
 import { ProtectionKeeper } from "./keeper.ts";
@@ -17,8 +18,11 @@ export function assertOwnAccount(key: Key, others: readonly (Key | null)[]): voi
 }
 
 /** Null unless the configuration names a keeper's key. */
-export function assembleKeeper(deps: NodeDeps, alerts: KeeperDeps["alerts"]): ProtectionKeeper | null {
-  const { config, keeperKey: key, gasKey, hooksKey, reportKey } = deps;
+export function assembleKeeper(
+  deps: ChainDeps & Partial<Pick<NodeDeps, "gasKey" | "hooksKey" | "reportKey">>,
+  alerts: KeeperDeps["alerts"],
+): ProtectionKeeper | null {
+  const { config, keeperKey: key, gasKey = null, hooksKey = null, reportKey = null } = deps;
   if (config.deleverager?.keeper === undefined || key === undefined) return null;
   assertOwnAccount(key, [gasKey, hooksKey, reportKey]);
   gasFeedOf(config);

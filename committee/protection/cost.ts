@@ -1,6 +1,6 @@
 import { postingGas, readFees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
-import type { Config } from "../config.ts";
+import type { NodeConfig } from "../config.ts";
 import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
@@ -32,8 +32,10 @@ export function gasFeedOf({
   deleverager,
   chain,
   feeds,
-}: Pick<Config, "deleverager" | "chain" | "feeds">): Hex {
-  const feed = deleverager?.gasFeed ?? (PAID_IN_ETHER.has(chain.chainId) ? feeds.panel.ETH : undefined);
+}: Pick<NodeConfig, "deleverager" | "chain" | "feeds">): Hex {
+  const feed =
+    deleverager?.gasFeed ??
+    (PAID_IN_ETHER.has(chain.chainId) && "panel" in feeds ? feeds.panel.ETH : undefined);
   if (feed !== undefined) return feed;
   throw new ProtectionError(
     "NO_GAS_PRICE",
@@ -43,7 +45,7 @@ export function gasFeedOf({
 
 /** Rejects with a sentence where the price of gas is not known. `now` in unix seconds. */
 export async function readCost(
-  { config, rpc }: { readonly config: Config; readonly rpc: Rpc },
+  { config, rpc }: { readonly config: NodeConfig; readonly rpc: Rpc },
   now: number,
   at: PinnedReader,
 ): Promise<CostOf> {

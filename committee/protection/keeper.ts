@@ -7,7 +7,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Key } from "../lib/keys.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import type { NodeDeps } from "../parts.ts";
+import type { ChainDeps } from "../chain-parts.ts";
 import { Job } from "../tripwires/job.ts";
 import type { AlertState } from "../tripwires/types.ts";
 import { readCost } from "./cost.ts";
@@ -23,7 +23,7 @@ import { Watchlist } from "./watchlist.ts";
 import type { NearLoan } from "./watchlist.ts";
 
 export interface KeeperDeps extends Pick<
-  NodeDeps,
+  ChainDeps,
   "config" | "rpc" | "store" | "clock" | "heads" | "log" | "metrics"
 > {
   readonly key: Key;
@@ -53,7 +53,7 @@ const BLIND_AFTER = 3;
  */
 export class ProtectionKeeper {
   readonly #deps: KeeperDeps;
-  readonly #settings: NonNullable<NodeDeps["config"]["deleverager"]>;
+  readonly #settings: NonNullable<ChainDeps["config"]["deleverager"]>;
   readonly #stop = new AbortController();
   readonly #job = new Job(() => this.#look());
   readonly #watchlist = new Watchlist();
@@ -65,7 +65,7 @@ export class ProtectionKeeper {
   #purseAt = -Infinity;
   #failures = 0;
 
-  constructor(deps: KeeperDeps, settings: NonNullable<NodeDeps["config"]["deleverager"]>) {
+  constructor(deps: KeeperDeps, settings: NonNullable<ChainDeps["config"]["deleverager"]>) {
     const { config, rpc, store, clock, key } = deps;
     const { chainId } = config.chain;
     const wallet = createGasWallet(key, chainId, rpc, store, LANE);
@@ -102,7 +102,7 @@ export class ProtectionKeeper {
   }
 
   /** There is a new block. Returns at once. */
-  onHead(): void {
+  onHead(_head?: Block): void {
     if (!this.#stop.signal.aborted) this.#job.ask();
   }
 

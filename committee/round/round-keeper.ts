@@ -52,7 +52,6 @@ export class RoundKeeper {
     if (roundLength === undefined) return;
     const round = roundAt(head.timestamp, roundLength);
     const extendsChain = head.parentHash === this.#head?.hash;
-    this.#deps.heads.fire(head);
     const notes = this.#running?.notes;
     const isDropped = notes !== undefined && !extendsChain && (await this.#isReorged(notes, head, signal));
     // Only now: a reorganisation that could not be looked into is looked into at the next head.

@@ -1,6 +1,6 @@
 import { id } from "ethers";
+import type { ChainDeps } from "../chain-parts.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { NodeDeps } from "../parts.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "./outbox.ts";
 import type { Fields } from "./receivers.ts";
@@ -8,7 +8,7 @@ import type { AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
 
-interface AlertDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock" | "store"> {
+interface AlertDeps extends Pick<ChainDeps, "config" | "log" | "metrics" | "clock" | "store"> {
   readonly signal: AbortSignal;
 }
 

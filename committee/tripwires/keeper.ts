@@ -1,22 +1,18 @@
 import { id } from "ethers";
+import type { ChainDeps } from "../chain-parts.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Block } from "../market/chain-reader.ts";
-import type { Channels } from "../network/channels.ts";
-import type { NodeDeps } from "../parts.ts";
 import type { BorrowerStore } from "../pool/store.ts";
+import type { Actor, ActorParts } from "./actor.ts";
 import { Alerts } from "./alerts.ts";
-import { Freezer } from "./freezer.ts";
-import type { Findings } from "./freezer.ts";
-import { Freezes } from "./freezes.ts";
 import { Job } from "./job.ts";
 import { UnknownPoolError } from "./listings.ts";
-import { guardianOf, marketsOf, planOf, poolsOf } from "./plans.ts";
+import { marketsOf, planOf, poolsOf } from "./plans.ts";
 import type { TripwireConfig } from "./plans.ts";
-import { SignatureBook } from "./signatures.ts";
 import type { TripwiresState } from "./types.ts";
-import { pin, Watcher } from "./watcher.ts";
+import { Watcher } from "./watcher.ts";
 
 /** What members say about orders is marked so. A node of an earlier release drops it, and keeps the session. */
 export const TRIPWIRES_SUBJECT = id("Breakwater tripwires 1") as Hex;
@@ -39,43 +35,33 @@ interface Post {
   head: Block | null;
   problem: string | null;
   failures: number;
-  /** By asset. */
-  due: ReadonlyMap<Hex, Findings>;
-  readonly freezers: Map<Hex, Freezer>;
   /** By asset, unix seconds. */
   readonly blindSince: Map<Hex, number>;
 }
 
-/** Looks at every lending pool between the rounds, tells of what trips, and has it frozen where a rule says `act`. */
+/** Makes what has assets frozen. Only a member has it. */
+export type OpenActor = (parts: ActorParts) => Actor;
+
+/** Looks at every lending pool with each block, tells of what trips, and has it frozen where a rule says `act`. */
 export class TripwireKeeper {
-  readonly #deps: NodeDeps & { readonly signal: AbortSignal };
+  readonly #deps: ChainDeps & { readonly signal: AbortSignal };
   readonly #config: TripwireConfig;
   readonly #stop = new AbortController();
   readonly #posts = new Map<Hex, Post>();
   readonly #store: BorrowerStore;
   readonly #alerts: Alerts;
-  readonly #freezes: Freezes;
-  readonly #book: SignatureBook;
+  readonly #actor: Actor | null;
   #head: Block | null = null;
 
-  constructor(deps: NodeDeps, config: TripwireConfig, channels: Channels) {
-    this.#deps = { ...deps, signal: this.#stop.signal };
+  constructor(deps: ChainDeps, config: TripwireConfig, openActor?: OpenActor) {
+    const { signal } = this.#stop;
+    this.#deps = { ...deps, signal };
     this.#config = config;
     this.#store = forgiving(deps);
     this.#alerts = new Alerts(this.#deps);
-    this.#freezes = new Freezes(deps.config.chain.oracle, deps.rpc, this.#store);
-    this.#book = new SignatureBook({
-      member: deps.config.member,
-      channel: channels.channel(TRIPWIRES_SUBJECT),
-      isListed: (marketId) => this.#markets().some((market) => market.id === marketId),
-      onHeard: () => {
-        for (const post of this.#posts.values()) this.#act(post);
-      },
-      onRefused: () => {
-        deps.metrics.count("breakwater_refusals_total", { reason: "tripwire-malformed" });
-      },
-    });
-    void this.#book.start();
+    this.#actor =
+      openActor?.({ store: this.#store, alerts: this.#alerts, turnMs: config.tripwires.stageMs, signal }) ??
+      null;
   }
 
   get state(): TripwiresState {
@@ -92,9 +78,11 @@ export class TripwireKeeper {
   }
 
   get check(): HealthCheck {
-    const blind = [...this.#posts.values()].flatMap(({ problem, failures }) =>
+    const failing = [...this.#posts.values()].flatMap(({ problem, failures }) =>
       failures < BLIND_AFTER ? [] : (problem ?? []),
     );
+    // A member is ready for its rounds all the same. A node without a seat is there to watch.
+    const blind = this.#actor === null && failing.length === 0 ? this.#listUnwatched() : failing;
     return {
       name: "tripwires",
       ok: blind.length === 0,
@@ -115,22 +103,28 @@ export class TripwireKeeper {
 
   async close(): Promise<void> {
     this.#stop.abort();
-    await this.#book.close();
-    for (const { looking, surveying, freezers } of this.#posts.values()) {
+    for (const { looking, surveying } of this.#posts.values())
       await Promise.all([looking.done, surveying.done]);
-      for (const freezer of freezers.values()) await freezer.idle();
-    }
+    await this.#actor?.close();
   }
 
   #markets() {
-    return this.#deps.contexts.current?.roster.markets ?? [];
+    return this.#actor?.markets ?? [];
+  }
+
+  #listUnwatched(): readonly string[] {
+    return poolsOf(this.#config, []).flatMap((pool) => {
+      const { head = null, problem = null, watcher = null } = this.#posts.get(pool) ?? {};
+      if (head === null) return problem ?? `The pool ${pool} has not been looked at yet: wait.`;
+      return watcher?.survey.problems ?? [];
+    });
   }
 
   #openPost(pool: Hex): Post {
     const { log, metrics, signal } = this.#deps;
     const onBlind = (error: unknown) => {
       if (signal.aborted) return;
-      post.due = new Map();
+      this.#actor?.forget(pool);
       if (error instanceof UnknownPoolError && post.problem === null)
         log.warn({ event: "tripwire.unsupported", pool }, error.message);
       post.problem = messageOf(error);
@@ -153,8 +147,6 @@ export class TripwireKeeper {
       head: null,
       problem: null,
       failures: 0,
-      due: new Map(),
-      freezers: new Map(),
       blindSince: new Map(),
     };
     return post;
@@ -178,20 +170,17 @@ export class TripwireKeeper {
       post.surveyedAt = head.timestamp;
       post.surveying.ask();
     }
-    const [watcher, now, guardian] = [post.watcher, Number(head.timestamp), guardianOf(config)];
+    const { watcher } = post;
+    const now = Number(head.timestamp);
     await watcher.advance(head);
-    const ended = guardian && (await this.#freezes.follow(watcher, guardian, head, pin(head, deps)));
-    for (const [asset, outcome] of ended ?? []) this.#alerts.conclude(pool, asset, outcome);
-    const findings = watcher.findings().map((one) => ({ ...one, answer: this.#freezes.answerTo(one) }));
+    const findings = (await this.#actor?.answer(watcher, head)) ?? watcher.findings();
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
-    const due = findings.filter(({ mode, answer }) => mode === "act" && answer === null);
-    post.due = Map.groupBy(due, ({ asset }) => asset) as unknown as Post["due"];
     this.#alerts.sighted({ pool });
     this.#noteBlindness(watcher, post, now);
     [post.head, post.problem, post.failures] = [head, null, 0];
     metrics.count("breakwater_tripwire_looks_total", { outcome: "done" });
     metrics.set("breakwater_tripwire_block", Number(head.number), { pool });
-    this.#act(post);
+    this.#actor?.act(pool, findings, head);
   }
 
   /** An asset that nobody named a source for is blind by choice: that is shown, and not sent. */
@@ -212,32 +201,10 @@ export class TripwireKeeper {
       this.#alerts.blind({ pool, asset, name }, () => faultsOf().join(" ") || "Its rules are off.");
     }
   }
-
-  #act({ due, freezers, head }: Post): void {
-    const { config, contexts } = this.#deps;
-    const [guardian, roster] = [guardianOf(config), contexts.current?.roster];
-    if (guardian === undefined || roster === undefined || head === null) return;
-    for (const asset of due.keys()) {
-      if (freezers.has(asset)) continue;
-      const freezer = new Freezer({
-        ...this.#deps,
-        member: config.member,
-        turnMs: this.#config.tripwires.stageMs,
-        book: this.#book,
-        contracts: { ...config.chain, guardian },
-        onOutcome: (finding, outcome) => {
-          if (outcome.frozen !== undefined) this.#freezes.begin(finding, outcome.frozen);
-          this.#alerts.conclude(finding.watcher.plan.pool, asset, outcome);
-        },
-      });
-      freezers.set(asset, freezer);
-    }
-    for (const [asset, freezer] of freezers) freezer.see(due.get(asset), head, roster);
-  }
 }
 
 /** A full disk must not stop a freeze. */
-const forgiving = ({ store, log }: NodeDeps): BorrowerStore => ({
+const forgiving = ({ store, log }: ChainDeps): BorrowerStore => ({
   borrowersOf: (key) => store.borrowersOf(key),
   forgetAccounts: () => undefined,
   saveBorrowers: (...notes) => {
@@ -251,7 +218,7 @@ const forgiving = ({ store, log }: NodeDeps): BorrowerStore => ({
 });
 
 /** Null where the configuration has no section `tripwires`. */
-export function assembleTripwires(deps: NodeDeps, channels: Channels): TripwireKeeper | null {
-  const { tripwires } = deps.config;
-  return tripwires === undefined ? null : new TripwireKeeper(deps, { ...deps.config, tripwires }, channels);
+export function assembleTripwires(deps: ChainDeps, openActor?: OpenActor): TripwireKeeper | null {
+  const { tripwires, pools, feeds } = deps.config;
+  return tripwires === undefined ? null : new TripwireKeeper(deps, { tripwires, pools, feeds }, openActor);
 }

@@ -1,9 +1,10 @@
+import type { ChainDeps } from "../chain-parts.ts";
+import { NOBODY } from "../chain/logs.ts";
 import { toBeHex } from "ethers";
 import { createPulse, sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { hideKeysOf, redact } from "../lib/secrets.ts";
-import type { NodeDeps } from "../parts.ts";
 import { openNotes } from "../pool/store.ts";
 import type { BorrowerStore, Notes } from "../pool/store.ts";
 import { post } from "./post.ts";
@@ -11,7 +12,7 @@ import type { Answer } from "./post.ts";
 import { isEnd, lackOf, receiverOf, subjectOf } from "./receivers.ts";
 import type { Alert, Fields, Receiver } from "./receivers.ts";
 
-interface OutboxDeps extends Pick<NodeDeps, "config" | "log" | "metrics" | "clock"> {
+interface OutboxDeps extends Pick<ChainDeps, "config" | "log" | "metrics" | "clock"> {
   readonly store: BorrowerStore;
   readonly signal: AbortSignal;
 }
@@ -64,8 +65,9 @@ export class Outbox {
     this.#deps = deps;
     if (webhook !== undefined) hideKeysOf(webhook);
     this.#receiver = webhook === undefined ? null : receiverOf(webhook, webhookForm);
-    this.#slots = openNotes(deps.store, chain.oracle, "waiting alerts");
-    this.#open = openNotes(deps.store, chain.oracle, "open alerts");
+    const owner = "oracle" in chain ? chain.oracle : NOBODY;
+    this.#slots = openNotes(deps.store, owner, "waiting alerts");
+    this.#open = openNotes(deps.store, owner, "open alerts");
     const kept = [...this.#slots.all].flatMap(([slot, note]) => (note === null ? [] : { slot, ...note }));
     kept.sort((a, b) => a.turn - b.turn);
     this.#waiting = kept.map((note) => waitingOf(note.slot, alertOf(note)));

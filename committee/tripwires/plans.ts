@@ -11,10 +11,8 @@ import type { Plan } from "./survey.ts";
 export interface TripwireConfig {
   readonly tripwires: TripwireSettings;
   readonly pools: readonly Pick<Config["pools"][number], "pool" | "assets" | "uniswapV4">[];
-  readonly feeds: Pick<
-    Config["feeds"],
-    "markets" | "staleAfterSeconds" | "staleAfterSecondsOf" | "sequencer"
-  >;
+  readonly feeds: Pick<Config["feeds"], "staleAfterSeconds" | "staleAfterSecondsOf" | "sequencer"> &
+    Partial<Pick<Config["feeds"], "markets">>;
 }
 
 /** A plan, and how to judge what it reads. */
@@ -83,7 +81,7 @@ export function planOf(
         exchanges: [...new Set([...exchanges, ...(entry?.assets[asset]?.soldIn ?? [])])],
         reserveFeed,
         escrow,
-        reference: market && feedOf(market, feeds),
+        reference: market && feedOf(market, { markets: feeds.markets ?? {} }),
       };
     },
   };

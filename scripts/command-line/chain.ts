@@ -1,25 +1,15 @@
-import { openEndpoint } from "../../committee/chain/endpoint.ts";
 import { ChainError } from "../../committee/chain/errors.ts";
+import { MULTICALL } from "../../committee/chain/multicall.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { MULTICALL_CODE } from "../../committee/lib/bytecode.ts";
-import { BreakwaterError, messageOf } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { hostOf } from "../../committee/lib/secrets.ts";
 import type { Block, PinnedReader } from "../../committee/market/chain-reader.ts";
 import { decodeResults, encodeAggregate3 } from "../../committee/market/views.ts";
-import { openRpc } from "../../committee/operator/open-rpc.ts";
+import { EndpointError, openRpc, readChainId } from "../../committee/operator/open-rpc.ts";
 
-/** Where Multicall3 stands on public chains. */
-const MULTICALL: Hex = "0xca11bde05977b3631167028862be2a173976ca11";
-/** The first question is short. Later ones read hundreds of accounts. */
-const [FIRST_TIMEOUT_MS, TIMEOUT_MS] = [10_000, 60_000];
-
-class EndpointError extends BreakwaterError<"UNUSABLE_ENDPOINT"> {
-  constructor(message: string, cause?: unknown) {
-    super("UNUSABLE_ENDPOINT", message, {}, cause);
-  }
-}
+/** Some requests read hundreds of accounts. */
+const TIMEOUT_MS = 60_000;
 
 /** An endpoint that has answered, with a way to ask it many things in one call. */
 export interface Chain {
@@ -33,7 +23,7 @@ export interface Chain {
 /** Throws a sentence if there is no endpoint, or no way to ask it through Multicall3. */
 export async function openChain(url: string, named: Hex | undefined): Promise<Chain> {
   const { signal } = new AbortController();
-  const chainId = await chainIdOf(url, signal);
+  const chainId = await readChainId(url, signal);
   const plain = openRpc({ chainId, rpcUrls: [url] }, TIMEOUT_MS);
   try {
     const multicall = lowerHex(named ?? MULTICALL);
@@ -52,21 +42,6 @@ export async function openChain(url: string, named: Hex | undefined): Promise<Ch
   } catch (error) {
     plain.close();
     throw error;
-  }
-}
-
-async function chainIdOf(url: string, signal: AbortSignal): Promise<number> {
-  if (!URL.canParse(url)) throw new EndpointError("--rpc is no URL: correct it.");
-  const endpoint = openEndpoint(url, FIRST_TIMEOUT_MS);
-  try {
-    const chainId = Number(await endpoint.send("eth_chainId", [], signal));
-    if (Number.isSafeInteger(chainId) && chainId > 0) return chainId;
-    throw new EndpointError(`${hostOf(url)} answers eth_chainId with no chain's id`);
-  } catch (error) {
-    const reason = messageOf(error).replaceAll(/\s+/g, " ").replace(/\.$/, "");
-    throw new EndpointError(`${reason}. Check that --rpc is the URL of a JSON-RPC endpoint.`, error);
-  } finally {
-    endpoint.close();
   }
 }
 

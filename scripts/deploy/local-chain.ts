@@ -1,6 +1,6 @@
 import { ZeroAddress, parseEther, toQuantity } from "ethers";
 import type { BrowserProvider } from "ethers";
-import { MULTICALL } from "../../committee/operator/setup.ts";
+import { MULTICALL } from "../../committee/chain/multicall.ts";
 import { readArtifact } from "./artifacts.ts";
 import { DeployError } from "./chain.ts";
 import { Plan } from "./plan.ts";

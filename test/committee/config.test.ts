@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";
 import { ConfigError, configSchema, loadConfig, parseConfig } from "../../committee/config.ts";
-import { rawConfig } from "../fixtures/committee/aConfig.ts";
+import { parseMemberConfig, rawConfig } from "../fixtures/committee/aConfig.ts";
 
 const MANUAL = readFileSync(new URL("../../docs/node-json.md", import.meta.url), "utf8");
 
@@ -31,7 +31,7 @@ function keysOf(schema: z.core.JSONSchema.BaseSchema, path = ""): string[] {
 
 describe("Node configuration", () => {
   it("accepts the example and resolves its paths against its folder", () => {
-    const config = parseConfig(rawConfig(), "/etc/breakwater/node.json");
+    const config = parseMemberConfig(rawConfig(), "/etc/breakwater/node.json");
     expect(config.model).to.equal("/etc/breakwater/models/MODEL-ID");
     expect(config.keys.report).to.equal("keystore:///etc/breakwater/keys/report.json");
     expect(config.keys.passwordFile).to.equal("/etc/breakwater/keys/password.txt");
@@ -158,7 +158,7 @@ describe("Node configuration", () => {
     const oracle = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
     const small = oracle.toLowerCase();
     for (const spelled of [oracle, small, small.toUpperCase(), `0x${small.slice(2).toUpperCase()}`]) {
-      expect(parseConfig(rawConfig({ chain: { oracle: spelled } }), "node.json").chain.oracle).to.equal(
+      expect(parseMemberConfig(rawConfig({ chain: { oracle: spelled } }), "node.json").chain.oracle).to.equal(
         small,
       );
     }
@@ -181,11 +181,11 @@ describe("Node configuration", () => {
   });
 
   it("resolves the mirrors' keys against its folder, and keeps no ledger unless told", () => {
-    const config = parseConfig(rawConfig({ ledger: undefined }), "/etc/breakwater/node.json");
+    const config = parseMemberConfig(rawConfig({ ledger: undefined }), "/etc/breakwater/node.json");
     expect(config.mirrors[0]!.gas).to.equal("keystore:///etc/breakwater/keys/mirror-gas.json");
     expect(config.ledger).to.equal(undefined);
     const address = `0x${"05".repeat(20)}`;
-    expect(parseConfig(rawConfig({ ledger: { address } }), "node.json").ledger!.keep).to.equal(false);
+    expect(parseMemberConfig(rawConfig({ ledger: { address } }), "node.json").ledger!.keep).to.equal(false);
   });
 
   describe("from a file", () => {

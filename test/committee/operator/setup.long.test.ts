@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { computeAddress } from "ethers";
 import { network } from "hardhat";
-import { loadConfig } from "../../../committee/config.ts";
+import { loadConfig, requireSeat } from "../../../committee/config.ts";
 import { modelFolder } from "../../../committee/inference/manifest.ts";
 import { readMemberFile } from "../../../committee/inference/model.ts";
 import { loadSigningKey, loadTransportKey, publicKeyOf } from "../../../committee/lib/keystore.ts";
@@ -150,7 +150,10 @@ describe("A new node", () => {
 
     it("gets a node.json with its seat, its peers and both feeds that models read, though only ETH is scored", async () => {
       await configureAs(signers[3]!, "har-lstm-12h-20");
-      const { member, chain, feeds, keys, transport, pools, ledger } = loadConfig(at("node.json"));
+      const { member, chain, feeds, keys, transport, pools, ledger } = requireSeat(
+        loadConfig(at("node.json")),
+        "The test",
+      );
       expect([pools[0]?.pool, Object.values(pools[0]!.assets)[0]?.depthUsd, ledger?.keep]).to.deep.equal([
         OTHER,
         5,
@@ -191,7 +194,10 @@ describe("A new node", () => {
       const more = { TrailingCaps: { address: OTHER }, Deleverager: { address: ETH } };
       deployment = { ...deployment, contracts: { ...contracts, ...more } };
       await configureAs(signers[4]!);
-      const { model, withForecasters, hooks, deleverager } = loadConfig(at("node.json"));
+      const { model, withForecasters, hooks, deleverager } = requireSeat(
+        loadConfig(at("node.json")),
+        "The test",
+      );
       expect([model, withForecasters, hooks?.caps]).to.deep.equal([folder, true, OTHER]);
       expect(deleverager).to.deep.equal({ address: ETH, sellingCostBps: 30 });
     });

@@ -1,0 +1,71 @@
+import { openEndpoint } from "./chain/endpoint.ts";
+import type { Endpoint } from "./chain/endpoint.ts";
+import { openKey } from "./chain/open-key.ts";
+import { createRpc } from "./chain/rpc.ts";
+import type { Rpc } from "./chain/rpc.ts";
+import type { NodeConfig } from "./config.ts";
+import { createPulse, systemClock } from "./lib/clock.ts";
+import type { Clock, Pulse } from "./lib/clock.ts";
+import type { Key } from "./lib/keys.ts";
+import { createLogger } from "./lib/logger.ts";
+import type { Logger } from "./lib/logger.ts";
+import { createMetrics } from "./lib/metrics.ts";
+import type { Metrics } from "./lib/metrics.ts";
+import type { Block } from "./market/chain-reader.ts";
+import { openSqliteStore } from "./store/sqlite.ts";
+import type { Store } from "./store/sqlite.ts";
+
+/** What every node runs on, with a seat in a committee or without; tests bring their own. */
+export interface ChainParts {
+  readonly clock: Clock;
+  readonly log: Logger;
+  readonly metrics: Metrics;
+  readonly endpoints: readonly Endpoint[];
+  readonly store: Store;
+  /** Of `deleverager.keeper`. */
+  readonly keeperKey?: Key | undefined;
+}
+
+/** What all jobs of a node share. */
+export interface ChainDeps<Config extends NodeConfig = NodeConfig> extends ChainParts {
+  readonly config: Config;
+  readonly rpc: Rpc;
+  /** Fires with each new head that the node follows. */
+  readonly heads: Pulse<Block>;
+  readonly pollMs: number;
+  readonly stageMs: number;
+  readonly dryRun: boolean;
+}
+
+/** A reader over the endpoints of a chain, which counts their failures. */
+export function connect(chainId: number, { endpoints, clock, log, metrics }: ChainParts): Rpc {
+  const onFailure = (host: string, reason: string): void => {
+    metrics.count("breakwater_endpoint_failures_total", { host, reason });
+  };
+  return createRpc({ endpoints, chainId, clock, log, onFailure });
+}
+
+export function assembleChain<Config extends NodeConfig>(
+  config: Config,
+  parts: ChainParts,
+): ChainDeps<Config> {
+  const { pollMs, stageMs } = config.timing;
+  const rpc = connect(config.chain.chainId, parts);
+
+  return { ...parts, config, rpc, heads: createPulse(), pollMs, stageMs, dryRun: config.dryRun };
+}
+
+/** Opens the keeper's key, the store and the endpoints as the configuration says. `keeperKey` is that key, if it is open already. */
+export async function openChainParts(config: NodeConfig, keeperKey?: Key): Promise<ChainParts> {
+  const { name, chain, timing, deleverager } = config;
+  const uri = deleverager?.keeper;
+
+  return {
+    clock: systemClock,
+    log: createLogger(config.logLevel, { node: name }),
+    metrics: createMetrics(name),
+    keeperKey: keeperKey ?? (uri === undefined ? undefined : await openKey("keeper's key", uri, config)),
+    endpoints: chain.rpcUrls.map((url) => openEndpoint(url, timing.rpcTimeoutMs)),
+    store: openSqliteStore(config.store),
+  };
+}

@@ -1,0 +1,113 @@
+import { z } from "zod";
+import { isHex } from "./lib/hex.ts";
+import { LOG_LEVELS } from "./lib/logger.ts";
+import { address, hex, integer, rpcUrl, SIGNER_SCHEME, text } from "./lib/schema.ts";
+import { PROTOCOL_NAMES } from "./pool/protocols.ts";
+import type { TripwireSettings } from "./tripwires/settings.ts";
+
+// The parts of node.json that are the same with a seat in a committee and without.
+
+export const seconds = (min: number, max: number) => integer(min, max, "seconds");
+export const ms = (min: number, max: number) => integer(min, max, "milliseconds");
+export const block = integer(0, Number.MAX_SAFE_INTEGER, "block numbers");
+export const marketId = hex(32, "a market id");
+export const isTrue = z.boolean({ error: "must be true or false" }).default(false);
+const dollars = (most: number) => z.number({ error: "must be a number of dollars" }).min(0).max(most);
+export const listOf = <Item extends z.ZodType>(item: Item, what: string) =>
+  z.array(item, { error: `must be a list of ${what}` });
+
+export const nodeName = text("a name for this node in logs and metrics");
+export const storeFile = text("the file of the node's SQLite store");
+export const logLevel = z
+  .enum(LOG_LEVELS, { error: `must be one of ${LOG_LEVELS.join(", ")}` })
+  .default("info");
+
+/** What opens the keys. */
+export const keyAccess = {
+  passwordFile: text("the file that holds the keystores' password").optional(),
+  signer: z
+    .url({ protocol: /^https?$/, error: "must be the http:// or https:// URL of a remote signer" })
+    .optional(),
+};
+
+export const endpoints = {
+  chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
+  rpcUrls: listOf(rpcUrl, "RPC URLs").min(1, "must name one RPC URL or more"),
+  oracle: address,
+  multicall: address,
+};
+
+const staleAfter = seconds(60, 604_800);
+
+export const feedsSchema = z.strictObject({
+  panel: z.strictObject({ BTC: address, ETH: address }),
+  markets: z.record(marketId, address).default({}),
+  historyHours: integer(24, 20_000, "hours").default(1_100),
+  staleAfterSeconds: staleAfter.default(7_200),
+  staleAfterSecondsOf: z.record(address, staleAfter).default({}),
+  sequencer: z.strictObject({ feed: address, graceSeconds: seconds(0, 86_400).default(3_600) }).optional(),
+});
+
+const exchange = z.union([address, hex(32, "an id")], {
+  error: "must be the address of a pool of Uniswap v3 or Curve, or the id of a Uniswap v4 pool",
+});
+
+export const poolSchema = z.strictObject({
+  pool: address,
+  protocol: z.enum(PROTOCOL_NAMES, { error: `must be one of ${PROTOCOL_NAMES.join(", ")}` }).default("aave"),
+  fromBlock: block.default(0),
+  assets: z.record(
+    address,
+    z.strictObject({
+      feed: address.optional(),
+      pricedBy: z.enum(["market", "rate"], { error: "must be market or rate" }).optional(),
+      depthUsd: dollars(1e12),
+      soldIn: listOf(exchange, "exchange pools").default([]),
+    }),
+  ),
+  uniswapV4: z.strictObject({ positionManager: address, stateView: address }).optional(),
+  gasUsd: dollars(10_000).default(10),
+});
+
+export const timingSchema = z
+  .strictObject({
+    pollMs: ms(10, 60_000).default(1_000),
+    revealDelayMs: ms(10, 60_000).default(2_000),
+    graceMs: ms(0, 60_000).default(300),
+    roundTimeoutMs: ms(100, 3_600_000).default(120_000),
+    stageMs: ms(10, 600_000).default(12_000),
+    rpcTimeoutMs: ms(100, 120_000).default(10_000),
+  })
+  .prefault({});
+
+/** Notes a fault of the key at a path. */
+export type ReportFault = (path: string[], message: string) => void;
+
+export function checkSigner(
+  signer: string | undefined,
+  uris: readonly (string | undefined)[],
+  report: ReportFault,
+): void {
+  if (signer === undefined && uris.some((uri) => uri?.startsWith(SIGNER_SCHEME)))
+    report(["keys"], 'names a key of a remote signer: give the URL of the signer in "keys.signer"');
+}
+
+export function checkPools(pools: readonly z.infer<typeof poolSchema>[], report: ReportFault): void {
+  pools.forEach(({ assets, uniswapV4 }, i) => {
+    for (const [asset, { soldIn }] of Object.entries(assets)) {
+      const at = ["pools", String(i), "assets", asset, "soldIn"];
+      // Its liquidity would count twice.
+      for (const one of repeatedIn(soldIn)) report(at, `names ${one} twice: list every exchange pool once`);
+      if (uniswapV4 === undefined && soldIn.some((one) => isHex(one, 32)))
+        report(at, `names a Uniswap v4 pool: name that version's contracts in "pools.${i}.uniswapV4"`);
+    }
+  });
+}
+
+export const hasActingRule = (tripwires: TripwireSettings | undefined): boolean =>
+  [tripwires, ...Object.values(tripwires?.assets ?? {})].some((section) =>
+    Object.values(section?.rules ?? {}).includes("act"),
+  );
+
+export const repeatedIn = <T>(values: readonly T[]): readonly T[] =>
+  values.filter((value, index) => values.indexOf(value) < index);

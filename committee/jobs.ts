@@ -1,0 +1,95 @@
+import type { ChainHealth } from "./chain-health.ts";
+import type { ChainDeps } from "./chain-parts.ts";
+import type { HealthCheck, StatusServer } from "./lib/http-server.ts";
+import type { Block } from "./market/chain-reader.ts";
+import { assembleKeeper } from "./protection/assemble.ts";
+import type { ProtectionKeeper } from "./protection/keeper.ts";
+import type { RoundRecord } from "./round/round.ts";
+import { assembleTripwires } from "./tripwires/keeper.ts";
+import type { OpenActor, TripwireKeeper } from "./tripwires/keeper.ts";
+
+/** One thing that a node does. The node calls each method on all its jobs, in the order of their table. */
+export interface NodeJob {
+  /** Opens its port, before the chain is read. */
+  listen?(): Promise<void>;
+  /** Rejects with a sentence where the node may not run. */
+  start?(head: Block, signal: AbortSignal): Promise<void>;
+  /** There is a new block. The jobs behind this one wait for what it returns. */
+  onHead?(head: Block, signal: AbortSignal): Promise<void> | void;
+  onRound?(record: RoundRecord): void;
+  /** Its checks of /readyz. */
+  checks?(): readonly HealthCheck[];
+  /** Its keys of /status. */
+  status?(): object;
+  /** Its fields of the line `node.ready`, such as the address that it listens on. */
+  describe?(): Readonly<Record<string, unknown>>;
+  /** Sets the gauges that are computed when /metrics is read. */
+  measure?(): void;
+  close?(): Promise<void>;
+}
+
+/** What a job may ask of its node. */
+export interface NodeView {
+  readonly head: Block | null;
+  readonly chainHealth: ChainHealth;
+  /** Jobs that others read from. Each is set by its row, so read it when it is needed. */
+  readonly running: { tripwires?: TripwireKeeper; keeper?: ProtectionKeeper };
+  checks(): readonly HealthCheck[];
+  /** Tells all jobs that a round has ended. */
+  endRound(record: RoundRecord): void;
+}
+
+/** A row of a table of jobs. It gives null where the configuration does not ask for the job. */
+export type OpenJob<Deps> = (deps: Deps, node: NodeView) => NodeJob | null;
+
+export function openTripwires(deps: ChainDeps, node: NodeView, openActor?: OpenActor): NodeJob | null {
+  const tripwires = assembleTripwires(deps, openActor);
+  if (tripwires === null) return null;
+
+  node.running.tripwires = tripwires;
+  return {
+    onHead: (head) => {
+      tripwires.onHead(head);
+    },
+    checks: () => [tripwires.check],
+    status: () => ({ tripwires: tripwires.state }),
+    close: () => tripwires.close(),
+  };
+}
+
+export function openKeeper(deps: ChainDeps, node: NodeView): NodeJob | null {
+  const keeper = assembleKeeper(deps, () => node.running.tripwires?.state.alerts ?? []);
+  if (keeper === null) return null;
+
+  node.running.keeper = keeper;
+  return {
+    onHead: (head) => {
+      keeper.onHead(head);
+    },
+    checks: () => [keeper.check],
+    status: () => ({ deleverager: keeper.state }),
+    close: () => keeper.close(),
+  };
+}
+
+const IN_PUBLIC: Readonly<Record<string, { readonly advice: string }>> = {
+  signer: { advice: "The remote signer does not sign." },
+  deleverager: { advice: "This node's keeper may not repay every loan that is due." },
+};
+
+/** The checks as the page may show them: where the signer stands and what the keeper holds is not public. */
+export const listPublicChecks = (node: NodeView): readonly HealthCheck[] =>
+  node.checks().map((check) => (check.ok ? check : { ...check, ...IN_PUBLIC[check.name] }));
+
+/** The job of serving the public page, which `open` starts. */
+export function servePage(open: () => Promise<StatusServer | null>): NodeJob {
+  let page: StatusServer | null = null;
+
+  return {
+    listen: async () => {
+      page = await open();
+    },
+    describe: () => ({ page: page?.address }),
+    close: async () => page?.close(),
+  };
+}

@@ -1,0 +1,121 @@
+import { ChainError } from "./chain/errors.ts";
+import type { ProposalKeeper } from "./governance/proposal-keeper.ts";
+import { healthChecks, showChecks } from "./health.ts";
+import type { NodeJob, NodeView } from "./jobs.ts";
+import type { HookTurns } from "./keeping/hooks/turns.ts";
+import type { LedgerKeeper } from "./keeping/ledger-keeper.ts";
+import type { Vitals } from "./keeping/vitals.ts";
+import type { HealthCheck } from "./lib/http-server.ts";
+import type { Block } from "./market/chain-reader.ts";
+import { roundAt } from "./market/rounds.ts";
+import type { Channels } from "./network/channels.ts";
+import type { Exchange } from "./network/exchange.ts";
+import type { NodeDeps } from "./parts.ts";
+import type { RoundKeeper } from "./round/round-keeper.ts";
+import type { RoundRecord } from "./round/round.ts";
+
+/** What a member's jobs are made of. */
+export interface Seat {
+  readonly deps: NodeDeps;
+  readonly channels: Channels;
+  readonly exchange: Exchange;
+  readonly rounds: RoundKeeper;
+  readonly ledger: LedgerKeeper;
+  readonly vitals: Vitals;
+  readonly hooks: HookTurns | null;
+  readonly proposals: ProposalKeeper | null;
+}
+
+/** The job of being a member: it proves the seat at the start, meets the peers, and tells whether the seat is well. */
+export class Membership implements NodeJob {
+  readonly #seat: Seat;
+  readonly #node: NodeView;
+  #missedRounds = 0;
+
+  constructor(seat: Seat, node: NodeView) {
+    this.#seat = seat;
+    this.#node = node;
+  }
+
+  async start(head: Block, signal: AbortSignal): Promise<void> {
+    const { deps, vitals, exchange } = this.#seat;
+    const { member } = deps.config;
+    const { roster, taker, scorer, problem } = await deps.contexts.at(head, signal);
+
+    // A suspended seat can be given back, or to another key, while the node runs.
+    const isSuspended = roster.members[member]?.suspended === true;
+    if (problem !== null && !isSuspended) throw new ChainError("WRONG_MEMBER", problem, { member });
+
+    // Reads the history, and lets the model prove itself on it, before a round depends on either. A slow pool is read on.
+    const snapshot = await taker.take(head, signal);
+    await scorer.score(snapshot, roster.markets, roundAt(head.timestamp, roster.roundLength));
+
+    await vitals.readAccounts(roster, signal);
+    await exchange.start();
+    vitals.read(head);
+  }
+
+  onRound({ outcome = "failed", aggregate }: RoundRecord): void {
+    const hasNoScore = aggregate.length > 0 && aggregate.every(({ scoreBps }) => scoreBps === null);
+    const isMissed = outcome === "failed" || outcome === "no-quorum" || hasNoScore;
+
+    if (outcome !== "dropped") this.#missedRounds = isMissed ? this.#missedRounds + 1 : 0;
+    this.#seat.deps.metrics.set("breakwater_rounds_missed", this.#missedRounds);
+  }
+
+  checks(): readonly HealthCheck[] {
+    const { deps, vitals, rounds, ledger, hooks, proposals } = this.#seat;
+    const { transport, contexts } = deps;
+
+    return healthChecks({
+      ...this.#node.chainHealth,
+      connectedPeers: transport.connected().length,
+      strangers: transport.strangers?.() ?? [],
+      vitals: vitals.state,
+      quorum: contexts.current?.roster.quorum ?? 1,
+      lastRound: rounds.last,
+      membership: contexts.current?.problem ?? null,
+      keeping: ledger.state,
+      hooks: hooks?.state ?? null,
+      proposals: proposals?.state ?? null,
+    });
+  }
+
+  status(): object {
+    const { config, model, transport, signer, contexts } = this.#seat.deps;
+    const connected = new Set(transport.connected());
+
+    return {
+      member: config.member,
+      model: { id: model.id, sha256: model.sha256 },
+      signer: signer.address,
+      configDigest: contexts.current?.roster.configDigest ?? null,
+      peers: config.transport.peers.map(({ member }) => ({ member, connected: connected.has(member) })),
+    };
+  }
+
+  describe(): Readonly<Record<string, unknown>> {
+    const { config, model, transport } = this.#seat.deps;
+    return {
+      member: config.member,
+      transport: transport.address?.() ?? config.transport.listen,
+      model: model.id,
+    };
+  }
+
+  measure(): void {
+    const { metrics, transport, contexts } = this.#seat.deps;
+    const strangers = transport.strangers?.() ?? [];
+    showChecks(this.#node.checks(), { strangers, lastRound: this.#seat.rounds.last }, metrics);
+
+    const roster = contexts.current?.roster;
+    if (roster === undefined) return;
+    metrics.set("breakwater_quorum", roster.quorum);
+    metrics.set("breakwater_round_length_seconds", Number(roster.roundLength));
+  }
+
+  async close(): Promise<void> {
+    const { deps, exchange } = this.#seat;
+    await Promise.all([exchange.close(), ...deps.contexts.pools.map(async (pool) => pool.close?.())]);
+  }
+}

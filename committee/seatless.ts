@@ -1,0 +1,79 @@
+import { describeOldHead, NO_ENDPOINT, showResults, toChecks } from "./chain-health.ts";
+import { assembleChain, connect } from "./chain-parts.ts";
+import type { ChainDeps, ChainParts } from "./chain-parts.ts";
+import { lendMulticall, needsMulticallLent } from "./chain/multicall.ts";
+import type { SeatlessConfig } from "./config-seatless.ts";
+import { openKeeper, openTripwires } from "./jobs.ts";
+import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
+import { RemoteKey } from "./lib/keys.ts";
+import { RunningNode } from "./running-node.ts";
+
+export type SeatlessDeps = ChainDeps<SeatlessConfig>;
+
+/** The jobs of a node without a seat. None may load a model or the peer network. */
+const SEATLESS_JOBS = {
+  chain: checkChain,
+  signer: checkSigner,
+  tripwires: (deps, node) => openTripwires(deps, node),
+  deleverager: openKeeper,
+} satisfies Readonly<Record<string, OpenJob<SeatlessDeps>>>;
+
+/** Starts a node without a seat in a committee; rejects with a sentence when it may not run, and closes the parts then. */
+export async function startSeatlessNode(config: SeatlessConfig, parts: ChainParts): Promise<RunningNode> {
+  const endpoints = await withMulticall(config, parts);
+  const deps = assembleChain(config, { ...parts, endpoints });
+  const openJobs = (node: NodeView) =>
+    Object.values<OpenJob<SeatlessDeps>>(SEATLESS_JOBS).map((open) => open(deps, node));
+
+  return RunningNode.start({ deps, openJobs });
+}
+
+async function withMulticall({ chain }: SeatlessConfig, parts: ChainParts): Promise<ChainParts["endpoints"]> {
+  const { signal } = new AbortController();
+  const rpc = connect(chain.chainId, parts);
+  try {
+    await rpc.assertChain(signal);
+    return (await needsMulticallLent(chain.multicall, rpc, signal))
+      ? parts.endpoints.map(lendMulticall)
+      : parts.endpoints;
+  } catch (error) {
+    rpc.close();
+    parts.store.close();
+    throw error;
+  }
+}
+
+function checkChain({ metrics }: SeatlessDeps, node: NodeView): NodeJob {
+  return {
+    checks: () => {
+      const health = node.chainHealth;
+      return toChecks({
+        started: !health.started && "The node is still reading the chain: wait.",
+        endpoints: health.healthyEndpoints === 0 && NO_ENDPOINT,
+        head: describeOldHead(health),
+      });
+    },
+    measure: () => {
+      showResults(node.checks(), metrics);
+    },
+  };
+}
+
+const SIGNER_EVERY_MS = 60_000;
+
+/** Asks a remote signer once a minute, so that its loss shows before a loan is due. */
+function checkSigner({ keeperKey: key, clock }: SeatlessDeps): NodeJob | null {
+  if (!(key instanceof RemoteKey)) return null;
+  let askedAt = clock.now();
+
+  return {
+    start: (_head, signal) => key.assertHeld(signal),
+    onHead: (_head, signal) => {
+      if (clock.now() - askedAt < SIGNER_EVERY_MS) return;
+      askedAt = clock.now();
+      // The key keeps why it failed.
+      key.assertHeld(signal).catch(() => undefined);
+    },
+    checks: () => toChecks({ signer: key.failure ?? false }),
+  };
+}

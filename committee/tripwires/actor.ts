@@ -1,0 +1,124 @@
+import type { Hex } from "../lib/hex.ts";
+import type { Block } from "../market/chain-reader.ts";
+import type { Market } from "../market/roster.ts";
+import type { Channels } from "../network/channels.ts";
+import type { NodeDeps } from "../parts.ts";
+import type { BorrowerStore } from "../pool/store.ts";
+import type { Alerts, Answered } from "./alerts.ts";
+import { Freezer } from "./freezer.ts";
+import type { Findings } from "./freezer.ts";
+import { Freezes } from "./freezes.ts";
+import { TRIPWIRES_SUBJECT } from "./keeper.ts";
+import { guardianOf } from "./plans.ts";
+import { SignatureBook } from "./signatures.ts";
+import { pin } from "./watcher.ts";
+import type { Watcher } from "./watcher.ts";
+
+/** What the tripwires share with their actor. */
+export interface ActorParts {
+  readonly store: BorrowerStore;
+  readonly alerts: Alerts;
+  /** The k-th signer of an order waits k of these. */
+  readonly turnMs: number;
+  readonly signal: AbortSignal;
+}
+
+/** What is to be frozen in one pool, by asset. */
+interface PoolOrders {
+  due: ReadonlyMap<Hex, Findings>;
+  head: Block;
+  readonly freezers: Map<Hex, Freezer>;
+}
+
+/** The part of the tripwires that needs a seat: with the other members, it has an asset frozen where a rule says `act`. */
+export class Actor {
+  readonly #deps: NodeDeps;
+  readonly #parts: ActorParts;
+  readonly #pools = new Map<Hex, PoolOrders>();
+  readonly #freezes: Freezes;
+  readonly #book: SignatureBook;
+
+  constructor(deps: NodeDeps, channels: Channels, parts: ActorParts) {
+    this.#deps = deps;
+    this.#parts = parts;
+    this.#freezes = new Freezes(deps.config.chain.oracle, deps.rpc, parts.store);
+    this.#book = new SignatureBook({
+      member: deps.config.member,
+      channel: channels.channel(TRIPWIRES_SUBJECT),
+      isListed: (marketId) => this.markets.some((market) => market.id === marketId),
+      onHeard: () => {
+        for (const orders of this.#pools.values()) this.#order(orders);
+      },
+      onRefused: () => {
+        deps.metrics.count("breakwater_refusals_total", { reason: "tripwire-malformed" });
+      },
+    });
+    void this.#book.start();
+  }
+
+  get markets(): readonly Market[] {
+    return this.#deps.contexts.current?.roster.markets ?? [];
+  }
+
+  /** Follows the pool's freezes. Resolves with what trips, each with the reason why it needs no order, if there is one. */
+  async answer(watcher: Watcher, head: Block): Promise<readonly Answered[]> {
+    const { config, rpc } = this.#deps;
+    const { alerts, signal } = this.#parts;
+    const guardian = guardianOf(config);
+    const at = pin(head, { rpc, multicall: config.chain.multicall, signal });
+
+    const ended = guardian && (await this.#freezes.follow(watcher, guardian, head, at));
+    for (const [asset, outcome] of ended ?? []) alerts.conclude(watcher.plan.pool, asset, outcome);
+
+    return watcher.findings().map((finding) => ({ ...finding, answer: this.#freezes.answerTo(finding) }));
+  }
+
+  act(pool: Hex, findings: readonly Answered[], head: Block): void {
+    const unanswered = findings.filter(({ mode, answer }) => mode === "act" && answer === null);
+    const due = Map.groupBy(unanswered, ({ asset }) => asset) as unknown as PoolOrders["due"];
+    const orders = { due, head, freezers: this.#pools.get(pool)?.freezers ?? new Map<Hex, Freezer>() };
+
+    this.#pools.set(pool, orders);
+    this.#order(orders);
+  }
+
+  /** The pool cannot be read, so nothing is known to trip. */
+  forget(pool: Hex): void {
+    const orders = this.#pools.get(pool);
+    if (orders !== undefined) orders.due = new Map();
+  }
+
+  async close(): Promise<void> {
+    await this.#book.close();
+    for (const { freezers } of this.#pools.values())
+      for (const freezer of freezers.values()) await freezer.idle();
+  }
+
+  #order({ due, freezers, head }: PoolOrders): void {
+    const guardian = guardianOf(this.#deps.config);
+    const roster = this.#deps.contexts.current?.roster;
+    if (guardian === undefined || roster === undefined) return;
+
+    for (const asset of due.keys())
+      if (!freezers.has(asset)) freezers.set(asset, this.#openFreezer(asset, guardian));
+    for (const [asset, freezer] of freezers) freezer.see(due.get(asset), head, roster);
+  }
+
+  #openFreezer(asset: Hex, guardian: Hex): Freezer {
+    const { config } = this.#deps;
+    const { alerts, turnMs, signal } = this.#parts;
+
+    return new Freezer({
+      ...this.#deps,
+      signal,
+      turnMs,
+      member: config.member,
+      book: this.#book,
+      contracts: { ...config.chain, guardian },
+      onOutcome: (finding, outcome) => {
+        if (outcome.frozen !== undefined) this.#freezes.begin(finding, outcome.frozen);
+        alerts.conclude(finding.watcher.plan.pool, asset, outcome);
+      },
+    });
+  }
+}

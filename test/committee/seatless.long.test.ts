@@ -1,0 +1,145 @@
+import { expect } from "chai";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { network } from "hardhat";
+import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { startCommand } from "../fixtures/committee/aProcess.ts";
+import type { RunningCommand } from "../fixtures/committee/aProcess.ts";
+import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { aReceiver, closeAll } from "./tripwires/aWebhook.ts";
+
+/** Makes a process write the URL of every module that it loads into loaded.txt. */
+const LIST_MODULES = `data:text/javascript,${encodeURIComponent(`
+  import { appendFileSync } from "node:fs";
+  import { registerHooks } from "node:module";
+  registerHooks({ load: (url, context, next) => (appendFileSync("loaded.txt", url + "\\n"), next(url, context)) });
+`)}`;
+
+describe("A node without a seat, as a process on a chain without Multicall3", function () {
+  this.timeout(300_000);
+  const running: RunningCommand[] = [];
+  let world: Awaited<ReturnType<typeof openWorld>>;
+
+  async function openWorld() {
+    const connection = await network.create();
+    const suite = await deployDeleverager(connection);
+    const server = await serveRpc(connection.provider, 0);
+
+    return {
+      ...suite,
+      connection,
+      server,
+      url: `http://127.0.0.1:${server.port}`,
+      folder: mkdtempSync(join(tmpdir(), "seatless-")),
+      pool: await suite.aave.pool.getAddress(),
+      address: await suite.deleverager.getAddress(),
+      start: await connection.networkHelpers.takeSnapshot(),
+    };
+  }
+
+  const run = (...args: readonly string[]) => startCommand(world.folder, args).ended;
+  const start = (...args: readonly string[]): RunningCommand => {
+    const node = startCommand(
+      world.folder,
+      [...args, "--exit-when-stdin-closes"],
+      ["--import", LIST_MODULES],
+    );
+    running.push(node);
+    return node;
+  };
+  const writeConfig = (file: string, sections: object): string => {
+    const chain = { chainId: 31_337, rpcUrls: [world.url] };
+    const base = {
+      name: file,
+      chain,
+      http: { listen: "127.0.0.1:0" },
+      store: `${file}.sqlite`,
+      timing: { pollMs: 50 },
+    };
+    writeFileSync(join(world.folder, file), JSON.stringify({ ...base, ...sections }));
+    return file;
+  };
+
+  before(async () => {
+    world = await openWorld();
+  });
+  afterEach(async () => {
+    await Promise.all(running.splice(0).map((node) => node.stop()));
+    await closeAll();
+    await world.start.restore();
+  });
+  after(async () => {
+    await world.server.close();
+    rmSync(world.folder, { recursive: true });
+  });
+
+  it("alerts without a deployment or a key, and loads neither a model nor the peer network", async () => {
+    const receiver = await aReceiver();
+    // The fixture has just minted its tokens.
+    const rules = { "supply-jump": "off" };
+    const file = writeConfig("alerts.json", {
+      pools: [{ pool: world.pool }],
+      tripwires: { rules, webhook: receiver.url },
+    });
+    const node = start("--config", file);
+    await node.waitFor("tripwire.ready");
+    await eventually("readiness", async () => (await node.get("/readyz")).ok);
+
+    expect((await node.readChecks()).map(({ name }) => name)).to.deep.equal([
+      "started",
+      "endpoints",
+      "head",
+      "tripwires",
+    ]);
+    expect(await (await node.get("/metrics")).text()).to.match(
+      /breakwater_check_ok\{check="tripwires".*\} 1/,
+    );
+    expect(receiver.taken).to.deep.equal([]);
+
+    await world.setPrice("WETH", 20_000);
+    await world.connection.networkHelpers.mine();
+    await eventually("the alert", () => receiver.taken.length > 0);
+    expect(receiver.taken[0]).to.contain("WETH").and.contain("The rule only alerts.");
+
+    expect((await node.stop()).code).to.equal(0);
+    const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
+    expect(loaded).to.contain("committee/tripwires/watcher.ts");
+    expect(loaded.match(/.*(onnxruntime|committee\/(inference|network|round)\/).*/g)).to.equal(null);
+  });
+
+  it("is not ready while it names a pool that it cannot watch", async () => {
+    const node = start(
+      "--config",
+      writeConfig("unknown.json", { pools: [{ pool: world.address }], tripwires: {} }),
+    );
+    await node.waitFor("tripwire.unsupported");
+
+    expect((await node.get("/readyz")).status).to.equal(503);
+    expect((await node.readChecks()).at(-1)!.advice).to.contain("its prices cannot be watched");
+  });
+
+  it("refuses a keeper's wrong input with a sentence", async () => {
+    const secret = "11".repeat(32);
+    writeFileSync(join(world.folder, "empty.key"), secret);
+    const closed = await aReceiver();
+    closed.close();
+
+    const given = { rpc: world.url, deleverager: world.address, key: "empty.key" };
+    const faults: readonly (readonly [Partial<typeof given>, string])[] = [
+      [{}, "has no gas money on chain 31337"],
+      [{ deleverager: world.pool }, "is no Deleverager on chain 31337"],
+      [{ rpc: closed.url }, "Check that --rpc is the URL of a JSON-RPC endpoint."],
+      [{ key: "missing.key" }, "There is no file missing.key"],
+      [{ key: secret }, "never the key itself"],
+    ];
+    for (const [fault, words] of faults) {
+      const options = Object.entries({ ...given, ...fault }).flatMap(([name, value]) => [`--${name}`, value]);
+      const { code, output } = await run("keeper", ...options);
+
+      expect(code, output).to.equal(2);
+      expect(output).to.contain(words).and.not.contain(secret);
+    }
+  });
+});
