@@ -1,5 +1,5 @@
 import type { Clock } from "../lib/clock.ts";
-import { createPulse, withDeadline } from "../lib/clock.ts";
+import { createPulse, sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Logger } from "../lib/logger.ts";
 import type { Block } from "../market/chain-reader.ts";
@@ -19,7 +19,20 @@ interface HeadDeps {
 /** While new blocks are pushed, the head is still asked for now and then, in case the pushing stops. */
 const SLOW_POLLS = 20;
 
-/** Yields the newest block each time that it has changed, until the signal fires. An error is waited out. */
+/** A `pollMs` below this says that requests cost nothing, as on a local chain. */
+const LEAST_PACED_POLL_MS = 250;
+const LONGEST_GAP_MS = 2_000;
+/** So many heads in a row are followed at once, so that a chain of uneven blocks is not held up. */
+const BURST = 3;
+
+/** The time that is left between two heads on average, on a chain that is faster than that. */
+export const findHeadGapMs = (pollMs: number): number =>
+  pollMs < LEAST_PACED_POLL_MS ? 0 : Math.min(2 * pollMs, LONGEST_GAP_MS);
+
+/**
+ * Yields the newest block each time that it has changed, until the signal fires. An error is waited out. On a fast chain
+ * blocks are skipped, but never the last one.
+ */
 export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGenerator<Block> {
   const { rpc, endpoints, pollMs, clock, log, onPoll } = deps;
   const pushes = createPulse<true>();
@@ -40,6 +53,9 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
       return null;
     }
   };
+  const gapMs = findHeadGapMs(pollMs);
+  /** When the heads so far would have been through, had each taken its gap. */
+  let pacedUntil = -Infinity;
   let hash = "";
   // A subscription may end without a word: pushing is relied upon only while it does push.
   let isTold = false;
@@ -49,7 +65,11 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
     const isNew = head !== null && head.hash !== hash;
     if (isNew) {
       hash = head.hash;
+      pacedUntil = Math.max(pacedUntil, clock.now()) + gapMs;
       yield head;
+
+      const pauseMs = pacedUntil - (BURST - 1) * gapMs - clock.now();
+      if (gapMs > 0 && pauseMs > 0) await sleepUnlessAborted(clock, pauseMs, signal);
     }
     isTold &&= endpoints.some((endpoint) => endpoint.pushes);
     // Where nobody tells of it, another block may have come while this one was seen to.

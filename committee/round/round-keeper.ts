@@ -1,5 +1,6 @@
 import type { MarketCoverage } from "../calibration/calibrator.ts";
 import { ChainError } from "../chain/errors.ts";
+import { findHeadGapMs } from "../chain/heads.ts";
 import { createPulse, sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { MarketError, PASSING } from "../market/chain-reader.ts";
@@ -25,6 +26,9 @@ const mayPass = (error: unknown): error is ChainError | MarketError =>
 /** After these, a round's report is held against every new block. */
 const WATCHED: readonly RoundRecord["outcome"][] = ["accepted", "nothing-due", "no-quorum"];
 
+/** Where heads are skipped, holding one against the round takes two requests: that is done this often. */
+const FAST_CHAIN_CHECK_MS = 30_000;
+
 /** The newest rounds whose timings are kept. */
 const KEPT_TIMINGS = 256;
 
@@ -40,6 +44,7 @@ export class RoundKeeper {
   readonly #sameRound = createPulse<Block>();
   #running: Running | null = null;
   #head: Block | null = null;
+  #headAt = -Infinity;
 
   /** `onEnded` is told of every round that has ended, however it ended, and again if its report was sent again. */
   constructor(deps: RoundDeps, onEnded: (record: RoundRecord) => void) {
@@ -53,9 +58,11 @@ export class RoundKeeper {
     const round = roundAt(head.timestamp, roundLength);
     const extendsChain = head.parentHash === this.#head?.hash;
     const notes = this.#running?.notes;
+    if (notes?.record.round === round && this.#mayPassOver(head)) return;
     const isDropped = notes !== undefined && !extendsChain && (await this.#isReorged(notes, head, signal));
     // Only now: a reorganisation that could not be looked into is looked into at the next head.
     this.#head = head;
+    this.#headAt = this.#deps.clock.now();
     if (notes !== undefined && !isDropped && round <= notes.record.round) {
       this.#sameRound.fire(head);
       return;
@@ -68,6 +75,17 @@ export class RoundKeeper {
   async close(): Promise<void> {
     this.#running?.stop.abort();
     await this.#running?.done;
+  }
+
+  /** Only a chain of more than a block a second is sure to bring another head soon. */
+  #mayPassOver({ number }: Block): boolean {
+    const { clock, pollMs } = this.#deps;
+    const blocks = Number(number - (this.#head?.number ?? number));
+    const elapsedMs = clock.now() - this.#headAt;
+
+    return (
+      findHeadGapMs(pollMs) > 0 && blocks > 1 && 1_000 * blocks > elapsedMs && elapsedMs < FAST_CHAIN_CHECK_MS
+    );
   }
 
   async #isReorged({ block, record }: RoundNotes, head: Block, signal: AbortSignal): Promise<boolean> {

@@ -12,10 +12,12 @@ import type { Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
 import { readingsOf } from "./readings.ts";
 import type { Seen } from "./readings.ts";
+import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
 import { GAP_RULES, RULE_NAMES, RULES } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import type { Mode } from "./settings.ts";
 import type { Judgement } from "./sources.ts";
+import { measureStride } from "./stride.ts";
 import { surveyPool } from "./survey.ts";
 import type { Survey, Watched } from "./survey.ts";
 import { Trust } from "./trust.ts";
@@ -41,8 +43,6 @@ export interface Finding {
 }
 
 const PRICE_RULES: readonly RuleName[] = ["price-jump", ...GAP_RULES];
-/** Where blocks come faster than one a second, the looks are at most this many seconds apart. */
-const FAST_SECONDS = 2;
 
 const NO_STORE: BorrowerStore = {
   borrowersOf: () => null,
@@ -75,7 +75,12 @@ export class Watcher {
   /** Surveys the pool, and reads as much of the last day as the endpoints still know. */
   static async open(plan: WatchPlan, head: Block, deps: WatchDeps): Promise<Watcher> {
     const at = pin(head, deps);
-    const watcher = new Watcher(plan, await surveyPool(plan, at), await strideAt(head, deps), deps);
+    const watcher = new Watcher(
+      plan,
+      await surveyPool(plan, at),
+      await measureStride(head, deps.rpc, deps.signal),
+      deps,
+    );
     await watcher.#trust.refresh(watcher.survey, head, at);
     await watcher.#recall(head);
     await watcher.advance(head);
@@ -93,7 +98,9 @@ export class Watcher {
   async advance(head: Block): Promise<void> {
     const [{ rpc, signal }, history] = [this.#deps, this.#history];
     const due = head.number - (head.number % history.stride);
-    await this.#dropReorganised(head);
+    // Where blocks are skipped, this check would cost a request at every head. What trips is checked below instead.
+    const isSkipping = history.stride > 1n && head.number > (history.kept.at(-1)?.block.number ?? 0n);
+    if (!isSkipping) await dropReorganised(history, head, rpc, signal);
     for (const number of [due - history.stride, due]) {
       if (number <= (history.kept.at(-1)?.block.number ?? -1n)) continue;
       const block = number === head.number ? head : await pastBlock(rpc, number, signal);
@@ -104,6 +111,7 @@ export class Watcher {
       });
       if (seen !== undefined) history.add(await this.#judge(seen, survey, block), this.#longestSeconds);
     }
+    if (history.stride > 1n) await dropReorganisedEvidence(history, () => this.findings(), rpc, signal);
   }
 
   findings(): readonly Finding[] {
@@ -218,16 +226,6 @@ export class Watcher {
     return { block: seen.block, isSettling: seen.isSettling, readings };
   }
 
-  async #dropReorganised(head: Block): Promise<void> {
-    const [{ rpc, signal }, history] = [this.#deps, this.#history];
-    for (let last = history.kept.at(-1); last !== undefined; last = history.kept.at(-1)) {
-      const { number, hash } = last.block;
-      if ([head.hash, head.parentHash].includes(hash)) return;
-      if (number < head.number && (await pastBlock(rpc, number, signal)).hash === hash) return;
-      history.kept = history.kept.slice(0, -1);
-    }
-  }
-
   get #longestSeconds(): number {
     const limits = this.survey.assets.map(({ asset }) => this.plan.limitsOf(asset));
     return Math.max(
@@ -276,12 +274,3 @@ export const pin = ({ hash }: Pick<Block, "hash">, { rpc, multicall, signal }: W
   blockHash: hash,
   signal,
 });
-
-const SAMPLE_BLOCKS = 1_024n;
-
-async function strideAt(head: Block, { rpc, signal }: WatchDeps): Promise<bigint> {
-  if (head.number <= SAMPLE_BLOCKS) return 1n;
-  const before = await pastBlock(rpc, head.number - SAMPLE_BLOCKS, signal);
-  const perSecond = Number(SAMPLE_BLOCKS) / Math.max(1, Number(head.timestamp - before.timestamp));
-  return perSecond <= 1 ? 1n : 2n ** BigInt(Math.min(5, Math.floor(Math.log2(FAST_SECONDS * perSecond))));
-}

@@ -12,6 +12,7 @@ const PARTS = [
   "governance",
   "growth",
   "hooks",
+  "idle",
   "ledger",
   "liquidity",
   "pool",

@@ -5,6 +5,7 @@ import { measureDraws } from "./draws.ts";
 import { measureEndpoints } from "./endpoints.ts";
 import { measureGovernanceGas } from "./governance.ts";
 import { measureHookGas } from "./hooks.ts";
+import { measureIdleRequests } from "./idle.ts";
 import { measureLedgerGas } from "./ledger.ts";
 import { measureLiquidityGas } from "./liquidity.ts";
 import { measureNode } from "./node.ts";
@@ -29,6 +30,7 @@ const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
   governance: measureGovernanceGas,
   growth: () => measureGrowth(rounds),
   hooks: measureHookGas,
+  idle: measureIdleRequests,
   ledger: measureLedgerGas,
   liquidity: measureLiquidityGas,
   pool: () => measurePool(book),

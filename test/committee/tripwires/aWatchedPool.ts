@@ -59,8 +59,8 @@ export async function aWatcher(
 }
 
 /** The example policies on the real Aave. LINK costs 4 dollars, there and in an exchange pool that has stood for hours. */
-export async function aWatchedPool() {
-  const connection = await network.create();
+export async function aWatchedPool(given?: NetworkConnection) {
+  const connection = given ?? (await network.create());
   const { ethers, networkHelpers } = connection;
   const suite = await deploySuite(connection, await readParameters("localhost"));
   const { aave } = suite;
