@@ -5,6 +5,7 @@ import { messageOf } from "./lib/errors.ts";
 import { readVersion } from "./lib/version.ts";
 import { helpFor, readCommandLine } from "./operator/arguments.ts";
 import type { Arguments, InputOf } from "./operator/arguments.ts";
+import { isMemberSetup } from "./operator/setup-arguments.ts";
 import type { RunningNode } from "./running-node.ts";
 
 const EXIT_UNEXPECTED = 1;
@@ -41,7 +42,11 @@ async function execute(args: Arguments): Promise<boolean> {
       process.stdout.write(await (await import("./operator/keys.ts")).makeKeys(args));
       return true;
     case "config":
-      process.stdout.write(await (await import("./operator/setup.ts")).configure(args));
+      process.stdout.write(
+        isMemberSetup(args)
+          ? await (await import("./operator/setup.ts")).configure(args)
+          : await (await import("./operator/setup-seatless.ts")).configureSeatless(args),
+      );
       return true;
     case "verify":
       return (await import("./operator/verify.ts")).verify(args, print);
@@ -56,14 +61,13 @@ async function execute(args: Arguments): Promise<boolean> {
     return true;
   }
 
-  const { loadConfig, requireSeat } = await import("./config.ts");
+  const { hasSeat, loadConfig, requireSeat } = await import("./config.ts");
   const config = loadConfig(args.config);
   switch (args.command) {
     case "doctor":
-      return (await import("./operator/doctor/doctor.ts")).diagnose(
-        requireSeat(config, args.command),
-        args.testAlert,
-      );
+      return hasSeat(config)
+        ? (await import("./operator/doctor/doctor.ts")).diagnose(config, args.testAlert)
+        : (await import("./operator/doctor/seatless.ts")).diagnoseSeatless(config, args.testAlert);
     case "sign-pause":
       await (
         await import("./operator/orders/commands.ts")

@@ -9,9 +9,9 @@ import { HOME_LANE } from "./nonces.ts";
 import type { SentStore, UsedNonce, WalletCall } from "./nonces.ts";
 import { Outbox } from "./outbox.ts";
 import { readReceipt } from "./receipts.ts";
+import type { ReceiptDeps } from "./receipts.ts";
 import { quantity } from "./rpc.ts";
 import type { Rpc } from "./rpc.ts";
-import type { ReceiptDeps } from "./send.ts";
 
 export type { ReceiptDeps };
 

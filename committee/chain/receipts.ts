@@ -1,7 +1,18 @@
+import type { Clock, Pulse } from "../lib/clock.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
+import type { Block } from "../market/chain-reader.ts";
 import { ChainError } from "./errors.ts";
 import type { Rpc } from "./rpc.ts";
+
+/** What waiting for a receipt takes. */
+export interface ReceiptDeps {
+  readonly rpc: Pick<Rpc, "send">;
+  readonly clock: Clock;
+  readonly heads: Pulse<Block>;
+  readonly pollMs: number;
+  readonly stageMs: number;
+}
 
 export interface ReceiptLog {
   readonly address: Hex;

@@ -1,13 +1,12 @@
 import { lookWithin, withDeadline } from "../lib/clock.ts";
-import type { Clock, Pulse } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
 import type { Fees } from "./fees.ts";
 import type { GasWallet, SentRecord } from "./gas-wallet.ts";
 import type { Priority, UsedNonce, Version } from "./nonces.ts";
 import { findReceipt, readReceipt } from "./receipts.ts";
-import type { Receipt } from "./receipts.ts";
-import type { Rpc } from "./rpc.ts";
+import type { Receipt, ReceiptDeps } from "./receipts.ts";
+
+export type { ReceiptDeps };
 
 export interface Outgoing {
   /** Null creates a contract. */
@@ -38,14 +37,6 @@ export type SendResult =
   | (Receipt & { readonly isEarlierCall: boolean })
   | { readonly outcome: "pending"; readonly txHash: Hex; readonly hashes: readonly Hex[] }
   | { readonly outcome: "busy" };
-
-export interface ReceiptDeps {
-  readonly rpc: Pick<Rpc, "send">;
-  readonly clock: Clock;
-  readonly heads: Pulse<Block>;
-  readonly pollMs: number;
-  readonly stageMs: number;
-}
 
 export interface SendDeps extends ReceiptDeps {
   readonly wallet: GasWallet;

@@ -33,7 +33,7 @@ export interface KeyFile {
 export function inspectKeyFile(file: string, passwordFile: string | undefined): KeyFile {
   if (!existsSync(file))
     refuse(
-      `There is no file ${file}: correct --key, or make a key with npx breakwater keys --keeper --out keys.`,
+      `There is no file ${file}: correct its name, or make a key with npx breakwater keys --keeper --out keys.`,
     );
   if (!readTextFile(file).trimStart().startsWith("{"))
     return { scheme: "file", file, passwordFile: undefined };
@@ -52,9 +52,7 @@ export async function readServedPool(
   signal: AbortSignal,
 ): Promise<Hex> {
   const notThere = (): never =>
-    refuse(
-      `${getAddress(deleverager)} is no Deleverager on chain ${chainId}: check --deleverager and --rpc.`,
-    );
+    refuse(`${getAddress(deleverager)} is no Deleverager on chain ${chainId}: check its address and --rpc.`);
   const read = async <Answer>(view: View<Answer>): Promise<Answer> => {
     try {
       return answerIn(

@@ -1,8 +1,10 @@
 import { openEndpoint } from "../chain/endpoint.ts";
+import { lendMulticall, needsMulticallLent } from "../chain/multicall.ts";
 import { createRpc } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { systemClock } from "../lib/clock.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
+import type { Hex } from "../lib/hex.ts";
 import { silentLogger } from "../lib/logger.ts";
 import { hostOf } from "../lib/secrets.ts";
 
@@ -17,16 +19,19 @@ export class EndpointError extends BreakwaterError<"UNUSABLE_ENDPOINT"> {
 interface ChainAt {
   readonly chainId: number;
   readonly rpcUrls: readonly string[];
+  /** Whether the chain is lent Multicall3 for each call. */
+  readonly lacksMulticall?: boolean;
 }
 
 /** A reader over the endpoints of a chain, for a command: nothing but `say` tells which of them fail. */
 export function openRpc(
-  { chainId, rpcUrls }: ChainAt,
+  { chainId, rpcUrls, lacksMulticall = false }: ChainAt,
   timeoutMs: number,
   say: (line: string) => void = () => undefined,
 ): Rpc {
+  const endpoints = rpcUrls.map((url) => openEndpoint(url, timeoutMs));
   return createRpc({
-    endpoints: rpcUrls.map((url) => openEndpoint(url, timeoutMs)),
+    endpoints: lacksMulticall ? endpoints.map(lendMulticall) : endpoints,
     chainId,
     clock: systemClock,
     log: silentLogger,
@@ -49,6 +54,15 @@ export async function withRpc<T>(
   } finally {
     rpc.close();
   }
+}
+
+/** The chain, with whether it lacks Multicall3. Rejects with a sentence where there is no way to read through it. */
+export async function probeMulticall(
+  chain: ChainAt & { readonly multicall: Hex },
+  timeoutMs: number,
+): Promise<ChainAt> {
+  const probe = (rpc: Rpc, signal: AbortSignal) => needsMulticallLent(chain.multicall, rpc, signal);
+  return { ...chain, lacksMulticall: await withRpc(probe, chain, timeoutMs) };
 }
 
 /** The chain that the endpoint of --rpc serves. Rejects with a sentence where it does not answer. */

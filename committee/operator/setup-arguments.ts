@@ -1,6 +1,7 @@
 import { defineCommand, UsageError } from "../lib/command-line/command.ts";
-import { FILE, FOLDER } from "../lib/command-line/values.ts";
-import { NODE, SOCKET, URLS } from "./options.ts";
+import { ADDRESS, FILE, FOLDER, text } from "../lib/command-line/values.ts";
+import type { ValueKind } from "../lib/command-line/values.ts";
+import { KEY_FILE, NODE, SOCKET, URLS } from "./options.ts";
 
 export const keys = defineCommand({
   call: `${NODE} keys`,
@@ -32,13 +33,21 @@ writes member.json, which is public, for the DAO and the other operators. With -
   },
 });
 
+/** Its path holds a key. */
+const WEBHOOK: ValueKind<string> = {
+  ...text("URL", "an http:// or https:// URL", /^https?:\/\/\S+$/),
+  isSecret: true,
+};
+
 export const config = defineCommand({
   call: `${NODE} config`,
-  about: `Writes node.json for a committee that is deployed. Each MEMBER is the member.json of another member. As long as the node
-has no seat, it says how to deposit the bond that the DAO asks for.`,
+  about: `Writes node.json. With --keys it is a member's, of a committee that is deployed, and each MEMBER is the member.json of
+another member. As long as the node has no seat, it says how to deposit the bond that the DAO asks for.
+Without --keys it is for a node without a seat, which alerts on the pool that --deployment, --parameters, --pool or --deleverager
+names. With --keeper-key it also repays loans, and with --page it serves "My loan".`,
   options: {
-    deployment: { value: FILE, required: true, about: "deployment.json, which npx breakwater deploy writes" },
-    keys: { value: FOLDER, required: true, about: "the folder that the command keys has made" },
+    deployment: { value: FILE, about: "deployment.json, which npx breakwater deploy writes" },
+    keys: { value: FOLDER, about: "the folder that the command keys has made for a member" },
     rpc: { value: URLS, required: true, about: "endpoints of the chain, better two than one" },
     model: {
       value: FOLDER,
@@ -48,14 +57,46 @@ has no seat, it says how to deposit the bond that the DAO asks for.`,
       value: FILE,
       about: "where the node finds the keystores' password (default beside them)",
     },
+    parameters: {
+      value: FILE,
+      about: "without a seat: a file of parameters, of which nothing need be deployed",
+    },
+    pool: { value: ADDRESS, about: "without a seat: a lending pool" },
+    deleverager: { value: ADDRESS, about: "without a seat: a Deleverager, where no deployment names it" },
+    "keeper-key": { value: KEY_FILE, about: "without a seat: the keeper's keystore, or a file with its key" },
+    webhook: { value: WEBHOOK, about: "without a seat: where alerts are posted" },
+    page: { value: SOCKET, about: "without a seat: where the page is served" },
     out: { value: FILE, default: "node.json", about: "a new file" },
   },
   words: "MEMBER...",
   example:
     "--deployment deployments/ethereum/deployment.json --keys keys --rpc https://one.example,https://two.example members/*.json",
-  read: ({ "password-file": passwordFile, ...values }, members) => ({
-    ...values,
-    members,
-    ...(passwordFile && { passwordFile }),
-  }),
+  read: ({ deployment, keys, rpc, model, out, "password-file": passwordFile, ...alone }, members) => {
+    const shared = { rpc, out, ...(passwordFile && { passwordFile }) };
+    if (keys === undefined) {
+      if (model !== undefined || members.length > 0) throw new UsageError("--keys is missing");
+
+      const sources = [deployment, alone.parameters, alone.pool].filter((source) => source !== undefined);
+      if (sources.length > 1) throw new UsageError("Name one of --deployment, --parameters and --pool");
+      if (sources.length === 0 && alone.deleverager === undefined)
+        throw new UsageError(
+          "--deployment is missing, or for a node without a seat --parameters, --pool or --deleverager",
+        );
+
+      const { "keeper-key": keeperKey, ...named } = alone;
+      return { ...shared, ...named, deployment, keeperKey };
+    }
+
+    const [seatless] = Object.entries(alone).find(([, value]) => value !== undefined) ?? [];
+    if (seatless !== undefined)
+      throw new UsageError(`--${seatless} is for a node without a seat: leave it or --keys away`);
+    if (deployment === undefined) throw new UsageError("--deployment is missing");
+    return { ...shared, deployment, keys, model, members };
+  },
 });
+
+type ConfigInput = ReturnType<typeof config.read>;
+export type MemberSetup = Extract<ConfigInput, { readonly keys: string }>;
+export type SeatlessSetup = Exclude<ConfigInput, MemberSetup>;
+
+export const isMemberSetup = (input: ConfigInput): input is MemberSetup => "keys" in input;

@@ -1,8 +1,6 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { getAddress } from "ethers";
-import { z } from "zod";
-import { MULTICALL } from "../chain/multicall.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
 import type { Config } from "../config.ts";
@@ -12,16 +10,18 @@ import { readMemberFile } from "../inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { address, integer, splitSocket } from "../lib/schema.ts";
+import { splitSocket } from "../lib/schema.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readSeats } from "../market/roster.ts";
 import type { Member } from "../market/roster.ts";
 import { UPTIME_FEEDS } from "../market/snapshot.ts";
 import { readView } from "../market/views.ts";
 import { RULE_NAMES } from "../tripwires/rules.ts";
-import type { InputOf } from "./arguments.ts";
+import { deploymentSchema } from "./deployment.ts";
+import { readServedPool } from "./keeper.ts";
 import { MEMBER_FILE, PASSWORD_FILE, readForm, readMember, refuse } from "./keys.ts";
 import { withRpc } from "./open-rpc.ts";
+import type { MemberSetup } from "./setup-arguments.ts";
 
 /** The first members keep the ledger: one is enough, and a second stands in for it. */
 const KEEPERS = 2;
@@ -45,24 +45,9 @@ export const PANEL_FEEDS: Readonly<Partial<Record<number, readonly [BTC: Hex, ET
   43114: ["0x2779d32d5166baaa2b2b658333ba7e6ec0c65743", "0x976b3d034e162d8bd72d6b9c989d545b839003b0"],
 };
 
-const deploymentSchema = z.object({
-  chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
-  multicall: address.default(MULTICALL),
-  markets: z.record(z.string(), z.object({ feed: address })),
-  feeds: z.record(z.string(), address).optional(),
-  proposals: z.unknown().optional(),
-  contracts: z.record(z.string(), z.object({ address })),
-  pools: z
-    .array(
-      z.object({ pool: address, protocol: z.string().optional(), assets: z.record(z.string(), z.unknown()) }),
-    )
-    .optional(),
-  secondPrices: z.record(z.string(), z.unknown()).optional(),
-});
-
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
-export async function configure(input: InputOf<"config">): Promise<string> {
-  const { chainId, multicall, markets, contracts, feeds, proposals, pools, secondPrices } = readForm(
+export async function configure(input: MemberSetup): Promise<string> {
+  const { chainId, multicall, markets, contracts, feeds, proposals, secondPrices, ...recorded } = readForm(
     input.deployment,
     deploymentSchema,
   );
@@ -84,6 +69,8 @@ export async function configure(input: InputOf<"config">): Promise<string> {
     addressOf("Committee"),
     own.signer,
   );
+  const pools =
+    recorded.pools ?? (await findUnrecordedPools(contracts["Deleverager"]?.address, chainId, input.rpc));
   const folder = dirname(resolve(input.out));
   const here = (path: string): string => relative(folder, resolve(path)) || ".";
   const { host, port } = splitSocket(own.address);
@@ -152,6 +139,18 @@ export async function configure(input: InputOf<"config">): Promise<string> {
   parseConfig(config, input.out);
   writeFileSync(input.out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
   return `${input.out} is written. Check it: npx breakwater doctor --config ${input.out}\n`;
+}
+
+/** Earlier releases recorded a pool only where its losses are scored. The page needs it to offer the deleverager. */
+async function findUnrecordedPools(
+  deleverager: Hex | undefined,
+  chainId: number,
+  rpcUrls: readonly string[],
+) {
+  if (deleverager === undefined) return undefined;
+
+  const read = (rpc: Rpc, signal: AbortSignal) => readServedPool(deleverager, chainId, rpc, signal);
+  return [{ pool: await withRpc(read, { chainId, rpcUrls }, 10_000), assets: {} }];
 }
 
 const hashWithForecasters = (folder: string): string =>

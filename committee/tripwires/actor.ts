@@ -8,9 +8,9 @@ import type { Alerts, Answered } from "./alerts.ts";
 import { Freezer } from "./freezer.ts";
 import type { Findings } from "./freezer.ts";
 import { Freezes } from "./freezes.ts";
-import { TRIPWIRES_SUBJECT } from "./keeper.ts";
 import { guardianOf } from "./plans.ts";
 import { SignatureBook } from "./signatures.ts";
+import { TRIPWIRES_SUBJECT } from "./subject.ts";
 import { pin } from "./watcher.ts";
 import type { Watcher } from "./watcher.ts";
 

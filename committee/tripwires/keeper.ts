@@ -1,4 +1,3 @@
-import { id } from "ethers";
 import type { ChainDeps } from "../chain-parts.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
@@ -14,8 +13,7 @@ import type { TripwireConfig } from "./plans.ts";
 import type { TripwiresState } from "./types.ts";
 import { Watcher } from "./watcher.ts";
 
-/** What members say about orders is marked so. A node of an earlier release drops it, and keeps the session. */
-export const TRIPWIRES_SUBJECT = id("Breakwater tripwires 1") as Hex;
+export { TRIPWIRES_SUBJECT } from "./subject.ts";
 
 /** After so many seconds of the chain a pool is surveyed again. */
 const SURVEY_SECONDS = 600n;

@@ -3,6 +3,7 @@ import { messageOf } from "../../committee/lib/errors.ts";
 import { checkDeployment } from "./check.ts";
 import type { Finding } from "./check.ts";
 import type { checkCommand, InputOf } from "./commands.ts";
+import { checkAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
 import { openDeployment } from "./open.ts";
 import { horizonProblem } from "./parameters.ts";
 
@@ -11,21 +12,34 @@ const WATCH_MS = 60_000;
 const ofRelease = (release: string): string =>
   `, as release ${release} has it: CHANGELOG.md says what is mended since`;
 
+async function openChecked(file: string, url: string, from: string | undefined) {
+  if (isDeleveragerAlone(file)) {
+    const alone = await openAlone(file, url);
+    return { findDifferences: () => checkAlone(alone), notices: [], unscored: null };
+  }
+
+  const { input, chain, fromBlock = 0, ...deployment } = await openDeployment(file, url, from);
+  const subject = { ...input, ...deployment, rpc: chain.rpc, fromBlock };
+  return {
+    findDifferences: () => checkDeployment(subject),
+    notices: deployment.notices,
+    unscored: horizonProblem(input.parameters),
+  };
+}
+
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main({ parameters, rpc, from, watch }: InputOf<typeof checkCommand>): Promise<void> {
-  const { input, chain, fromBlock = 0, ...deployment } = await openDeployment(parameters, rpc, from);
-  const subject = { ...input, ...deployment, rpc: chain.rpc, fromBlock };
+  const { findDifferences, notices, unscored } = await openChecked(parameters, rpc, from);
   const write = (line: string): void => {
     process.stdout.write(`${line}\n`);
   };
-  for (const notice of deployment.notices) write(`NOTE  ${notice}`);
-  const unscored = horizonProblem(input.parameters);
-  const { compare, compareAgain } = tellChanges(() => checkDeployment(subject), write);
+  for (const notice of notices) write(`NOTE  ${notice}`);
+  const { compare, compareAgain } = tellChanges(findDifferences, write);
   const { differing, parts } = await compare();
   process.exitCode = differing === 0 ? 0 : 1;
   write(
     differing === 0
-      ? `Everything is live as it was reviewed${deployment.notices.length === 0 ? "" : ", but for the values that are lowered above"}.`
+      ? `Everything is live as it was reviewed${notices.length === 0 ? "" : ", but for the values that are lowered above"}.`
       : `${differing} of ${parts} differ from what was reviewed.`,
   );
   if (unscored !== null) write(`NOTE  ${unscored}`);

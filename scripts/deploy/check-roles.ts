@@ -16,6 +16,8 @@ export interface CheckInput extends Omit<MarketInput, "market"> {
   readonly rpc: Pick<Rpc, "send">;
 }
 
+type EventSource = Pick<CheckInput, "rpc" | "fromBlock">;
+
 type Holders = Readonly<Record<string, readonly string[]>>;
 
 /** Who should hold which role of which contract; nobody holds any other. */
@@ -52,13 +54,13 @@ export const reviewedRoles = ({
 const SIGNAL = new AbortController().signal;
 
 /** Events since the deployment whose first topic is one of these signatures. */
-export const eventsOf = async ({ rpc, fromBlock }: CheckInput, address: string, ...events: string[]) => {
+export const eventsOf = async ({ rpc, fromBlock }: EventSource, address: string, ...events: string[]) => {
   const head = BigInt((await rpc.send("eth_blockNumber", [], SIGNAL)) as string);
   const topics = [events.map(hashOfText)];
   return readAllLogs(rpc, { address, topics }, BigInt(fromBlock), head, SIGNAL);
 };
 
-const hashOf = (role: string): string => (role === "DEFAULT_ADMIN_ROLE" ? ZeroHash : hashOfText(role));
+export const hashOf = (role: string): string => (role === "DEFAULT_ADMIN_ROLE" ? ZeroHash : hashOfText(role));
 
 export const checkRoles = async (
   input: CheckInput,
@@ -76,7 +78,7 @@ export const checkRoles = async (
 };
 
 /** Every account that was ever granted a role, and holds it still, beside who should. */
-export const roleDifferences = async (input: CheckInput, contract: Committee, reviewed: Holders) => {
+export const roleDifferences = async (input: EventSource, contract: Committee, reviewed: Holders) => {
   const logs = await eventsOf(
     input,
     addressOf(contract),

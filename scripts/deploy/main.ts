@@ -4,6 +4,7 @@ import { checkBounds } from "./bounds.ts";
 import { DeployError, createSender, readKey, waitForFinality } from "./chain.ts";
 import type { deployCommand, InputOf } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
+import { deployAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
 import { change } from "./live-main.ts";
 import { openDeployment } from "./open.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -34,6 +35,10 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     throw new DeployError(
       `--from names ${args.from}, and --key is the key of ${signer}: leave one of the two away.`,
     );
+  }
+  if (isDeleveragerAlone(args.parameters)) {
+    await deployAlone(await openAlone(args.parameters, args.rpc), args.send ? key : undefined);
+    return;
   }
   const reopen = () => openDeployment(args.parameters, args.rpc, signer ?? args.from);
   const deployment = await reopen();

@@ -13,22 +13,24 @@ export const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 
-/** What a node has to know of a pool whose losses are scored, in the form of `pools` in node.json. Without a stated depth nobody buys. */
+/** What a node has to know of each pool, in the form of `pools` in node.json. Without a stated depth nobody buys. */
 function poolsOf(
-  { protocol: { tokens, feeds, reader }, parameters }: OpenDeployment["input"],
+  { protocol: { tokens, feeds, reader, target, pools: all = [target] }, parameters }: OpenDeployment["input"],
   { pools }: OpenDeployment["breakwater"],
 ) {
   const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0, pricedBy }]) => [
     tokens[symbol],
     { feed: feeds[symbol], depthUsd, pricedBy },
   ]);
-  const scored = [...Map.groupBy(pools, ({ pool }) => pool)].map(([pool, own]) => ({
-    pool,
-    protocol: reader,
-    assets: Object.fromEntries(assets) as object,
-    markets: Object.fromEntries(own.map(({ asset, marketId }) => [asset, marketId])),
-  }));
-  return scored.length === 0 ? {} : { pools: scored };
+  const scored = Map.groupBy(pools, ({ pool }) => pool);
+  return {
+    pools: [...new Set([...scored.keys(), ...all])].map((pool) => ({
+      pool,
+      protocol: reader,
+      assets: Object.fromEntries(assets) as object,
+      markets: Object.fromEntries((scored.get(pool) ?? []).map(({ asset, marketId }) => [asset, marketId])),
+    })),
+  };
 }
 
 /** What a node has to know of the governor, in the form of `proposals` in node.json. */

@@ -42,7 +42,7 @@ export async function measureIdleRequests(): Promise<object> {
   const connection = await createFastChain();
   const world = await aWatchedPool(connection);
   const miner = await createFastMiner(connection);
-  miner.skip(HOUR - (miner.now() % HOUR));
+  miner.jump(HOUR - (miner.now() % HOUR));
   await miner.mine(PAST_BLOCKS);
 
   const server = await serveRpc(connection.provider, 0);
@@ -62,16 +62,18 @@ export async function measureIdleRequests(): Promise<object> {
     const startedAt = performance.now();
     for (let block = 1; block <= seconds * BLOCKS_A_SECOND; block++) {
       await miner.mine(1);
-      await sleep(Math.max(0, startedAt + (1_000 * block) / BLOCKS_A_SECOND - performance.now()));
+      // At an even pace a node could always meet the same place of the tripwires' stride, and save a request by luck.
+      const dueAt = startedAt + 1_000 * (block / BLOCKS_A_SECOND + Math.sin((Math.PI * block) / 30));
+      await sleep(Math.max(0, dueAt - performance.now()));
     }
     return tabulate((kind) => counts[kind] - before[kind]);
   };
 
   await countDuring(EVENT_SECONDS);
   const idle = await countDuring(IDLE_SECONDS);
-  miner.skip(SURVEY_SECONDS);
+  miner.jump(SURVEY_SECONDS);
   const survey = await countDuring(EVENT_SECONDS);
-  miner.skip(HOUR - (miner.now() % HOUR));
+  miner.jump(HOUR - (miner.now() % HOUR));
   const round = await countDuring(EVENT_SECONDS);
 
   await Promise.all(nodes.map((node) => node.close()));

@@ -2,8 +2,12 @@ import { expect } from "chai";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
+import { loadConfig } from "../../committee/config.ts";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { GREEN } from "../fixtures/anExample.ts";
+import { KEYS } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { startCommand } from "../fixtures/committee/aProcess.ts";
 import type { RunningCommand } from "../fixtures/committee/aProcess.ts";
@@ -118,6 +122,90 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
 
     expect((await node.get("/readyz")).status).to.equal(503);
     expect((await node.readChecks()).at(-1)!.advice).to.contain("its prices cannot be watched");
+  });
+
+  it("is configured from a pool's address or from parameters, and passes the doctor", async () => {
+    const { aave, url, pool, folder } = world;
+    const secondPrices = { feeds: [aave.feeds["DAI"]] };
+    const reserves = { USDC: { token: aave.tokens["USDC"], secondPrices } };
+    writeFileSync(
+      join(folder, "parameters.json"),
+      JSON.stringify({ chainId: 31_337, addressesProvider: aave.providerAddress, reserves }),
+    );
+
+    const configure = async (out: string, ...options: readonly string[]) => {
+      const { code, output } = await run("config", "--rpc", url, "--out", out, ...options);
+      expect(code, output).to.equal(0);
+      return loadConfig(join(folder, out));
+    };
+    const ofPool = await configure("of-pool.json", "--pool", pool);
+    const ofParameters = await configure("of-parameters.json", "--parameters", "parameters.json");
+
+    for (const { pools } of [ofPool, ofParameters])
+      expect(pools.map((entry) => entry.pool)).to.deep.equal([pool.toLowerCase()]);
+    expect(ofPool.tripwires!.assets).to.deep.equal({});
+    expect(Object.values(ofParameters.tripwires!.assets)[0]!.feeds).to.deep.equal([
+      aave.feeds["DAI"]!.toLowerCase(),
+    ]);
+    expect((await run("config", "--rpc", url, "--pool", aave.tokens["USDC"]!)).output).to.contain(
+      "is no Aave v3 pool",
+    );
+
+    const examine = (watched: string) =>
+      run("doctor", "--config", writeConfig("examined.json", { pools: [{ pool: watched }], tripwires: {} }));
+    const well = await examine(pool);
+    const unwell = await examine(world.address);
+    expect(well.code, well.output).to.equal(0);
+    expect(well.output).to.match(/ok +chain: 31337.*lacks Multicall3[^]*ok +tripwires: \d+ assets/);
+    expect(unwell.code).to.equal(2);
+    expect(unwell.output).to.match(/FAIL +tripwires: .* cannot be watched/);
+  });
+
+  it("deploys a deleverager alone, whose record check and config take", async () => {
+    const { aave, url, folder, connection } = world;
+    const [deployer, admin] = await connection.ethers.getSigners();
+    const writeParameters = (owner: string): void => {
+      const parameters = {
+        chainId: 31_337,
+        addressesProvider: aave.providerAddress,
+        deleverager: { admin: owner },
+      };
+      writeFileSync(join(folder, "alone.json"), JSON.stringify(parameters));
+    };
+    writeParameters(admin!.address);
+    writeFileSync(join(folder, "deployer.key"), KEYS.deployer);
+    const given = ["--parameters", "alone.json", "--rpc", url];
+
+    expect((await run("deploy", ...given)).output).to.contain("Nothing was sent.");
+    expect((await run("deploy", ...given, "--key", "file://deployer.key", "--send")).output).to.contain(
+      "The deleverager is live.",
+    );
+    expect((await run("check", ...given)).output).to.match(GREEN);
+
+    const record = ["--deployment", "deployments/alone/deployment.json", "--rpc", url];
+    await run(
+      "config",
+      ...record,
+      "--keeper-key",
+      "deployer.key",
+      "--page",
+      "127.0.0.1:0",
+      "--out",
+      "kept.json",
+    );
+    const { deleverager, pools } = loadConfig(join(folder, "kept.json"));
+    const contract = await connection.ethers.getContractAt("Deleverager", deleverager!.address, admin);
+    expect(await contract.oracle()).to.equal(ZeroAddress);
+    expect(deleverager!.keeper).to.equal(`file://${join(folder, "deployer.key")}`);
+    expect(pools[0]!.pool).to.equal(world.pool.toLowerCase());
+
+    await contract.disable(aave.tokens["WETH"]!);
+    writeParameters(deployer!.address);
+    const { code, output } = await run("check", ...given);
+    expect(code).to.equal(1);
+    expect(output)
+      .to.contain(`${admin!.address} holds DEFAULT_ADMIN_ROLE`)
+      .and.contain(`${aave.tokens["WETH"]!} is disabled`);
   });
 
   it("refuses a keeper's wrong input with a sentence", async () => {

@@ -1,8 +1,9 @@
 import { formatEther, formatUnits } from "ethers";
 import { readFees } from "../../chain/fees.ts";
 import type { Rpc } from "../../chain/rpc.ts";
-import type { Config } from "../../config.ts";
+import type { Config, NodeConfig } from "../../config.ts";
 import { gasOfRound } from "../../keeping/vitals.ts";
+import { messageOf } from "../../lib/errors.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
 import type { Roster } from "../../market/roster.ts";
@@ -15,9 +16,30 @@ export type Check = <T>(
   tell?: (value: T) => string,
 ) => Promise<T | null>;
 
+export const say = (line: string): void => {
+  process.stdout.write(`${line}\n`);
+};
+
+/** Writes a line for each check, and remembers whether all have held. */
+export function beginExamination(): { readonly check: Check; readonly isWell: () => boolean } {
+  let isWell = true;
+  const check: Check = async (name, action, tell = String) => {
+    try {
+      const value = await action();
+      say(`ok    ${name}: ${tell(value)}`);
+      return value;
+    } catch (error) {
+      isWell = false;
+      say(`FAIL  ${name}: ${messageOf(error)}`);
+      return null;
+    }
+  };
+  return { check, isWell: () => isWell };
+}
+
 /** What every part of the examination is given. */
-export interface Doctor {
-  readonly config: Config;
+export interface Doctor<Examined extends NodeConfig = Config> {
+  readonly config: Examined;
   readonly rpc: Rpc;
   readonly check: Check;
 }

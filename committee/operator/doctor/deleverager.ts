@@ -1,4 +1,5 @@
 import { openCheckedKey } from "../../chain/open-key.ts";
+import type { NodeConfig } from "../../config.ts";
 import { pinnedAt } from "../../keeping/types.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
@@ -11,7 +12,7 @@ import type { Doctor } from "./check.ts";
 
 /** Checks the section `deleverager`: the contract and, for a keeper, its account, its capital and the price of gas. */
 export async function diagnoseDeleverager(
-  { config, rpc, check, keys }: Doctor & { readonly keys: readonly (Key | null)[] },
+  { config, rpc, check, keys }: Doctor<NodeConfig> & { readonly keys: readonly (Key | null)[] },
   signal: AbortSignal,
 ): Promise<void> {
   if (config.deleverager === undefined) return;
@@ -34,7 +35,10 @@ export async function diagnoseDeleverager(
   const { served, at, now } = found;
   const openOwnKey = async (): Promise<Key> => {
     const own = await openCheckedKey("keeper's key", keeper, config);
-    const ofHooks = config.hooks?.gas && (await openCheckedKey("hooks' gas key", config.hooks.gas, config));
+    const ofHooks =
+      "hooks" in config &&
+      config.hooks?.gas &&
+      (await openCheckedKey("hooks' gas key", config.hooks.gas, config));
     assertOwnAccount(own, [...keys, ofHooks || null]);
     return own;
   };

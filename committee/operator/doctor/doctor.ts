@@ -8,7 +8,6 @@ import { pinnedAt } from "../../keeping/types.ts";
 import { systemClock } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
-import { startStatusServer } from "../../lib/http-server.ts";
 import { openCheckedKey } from "../../chain/open-key.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
@@ -18,41 +17,26 @@ import { splitSocket } from "../../lib/schema.ts";
 import { readRoster } from "../../market/roster.ts";
 import { Mesh } from "../../network/mesh.ts";
 import { membershipProblem } from "../../round/context.ts";
-import { probeStore } from "../../store/database.ts";
 import { openRpc } from "../open-rpc.ts";
-import { costOfReports, moneyOf } from "./check.ts";
+import { beginExamination, costOfReports, moneyOf, say } from "./check.ts";
 import type { Check } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
 import { diagnoseFeeds } from "./feeds.ts";
 import { diagnoseHooks } from "./hooks.ts";
 import { diagnoseKeeping } from "./keeping.ts";
+import { diagnoseStoreAndPorts } from "./machine.ts";
 import { diagnoseProposals } from "./proposals.ts";
 import { diagnoseTripwires } from "./tripwires.ts";
 import { diagnoseWebhook } from "./webhook.ts";
 
 const PEER_TIMEOUT_MS = 3_000;
 
-const say = (line: string): void => {
-  process.stdout.write(`${line}\n`);
-};
-
 /**
  * Checks what a node needs, one line each; true when it may run. What a node would refuse at its start is refused in the
  * same words, by the same code. Signs nothing, and changes nothing in the store.
  */
 export async function diagnose(config: Config, sendsTestAlert = false): Promise<boolean> {
-  let well = true;
-  const check: Check = async (name, action, tell = String) => {
-    try {
-      const value = await action();
-      say(`ok    ${name}: ${tell(value)}`);
-      return value;
-    } catch (error) {
-      well = false;
-      say(`FAIL  ${name}: ${messageOf(error)}`);
-      return null;
-    }
-  };
+  const { check, isWell } = beginExamination();
   const { keys, chain, timing, member, transport } = config;
   const { signal } = new AbortController();
   const loadKey = (what: string, uri: string) => () => openCheckedKey(what, uri, config);
@@ -105,7 +89,7 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
   for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
   rpc.close();
-  return well;
+  return isWell();
 }
 
 async function reach(address: string): Promise<string> {
@@ -122,44 +106,19 @@ async function reach(address: string): Promise<string> {
   }
 }
 
-const ANSWER_MS = 10_000;
-
 /** Checks what a node takes for itself: its store and its two ports. A node that runs already has them. */
 export async function diagnoseMachine(
   config: Config,
   transportKey: KeyObject | null,
   check: Check,
 ): Promise<void> {
-  const { http, store, transport } = config;
-  if (await isRunning(config)) {
-    await check("store and ports", () => "in use by this node, which is running");
-    return;
-  }
-  await check("store", () => `${store} ${probeStore(store) ? "can be opened" : "will be created"}`);
-  // Held together, as the node holds them: one port cannot serve both.
-  const pages = { checks: () => [], status: () => ({}), metrics: () => Promise.resolve("") };
-  const page = await check(
-    "status page",
-    () => startStatusServer(http.listen, pages),
-    () => `${http.listen} is free`,
-  );
   const meet = async (key: KeyObject): Promise<string> => {
     await meetOnce(config, key);
-    return `${transport.listen} is free`;
+    return `${config.transport.listen} is free`;
   };
-  if (transportKey !== null) await check("transport", () => meet(transportKey));
-  await page?.close();
-}
-
-/** Whether the status page that the configuration names is that of this very node. */
-async function isRunning({ http, name, member }: Config): Promise<boolean> {
-  try {
-    const response = await fetch(`http://${http.listen}/status`, { signal: AbortSignal.timeout(ANSWER_MS) });
-    const status = (await response.json()) as { name?: unknown; member?: unknown };
-    return status.name === name && status.member === member;
-  } catch {
-    return false;
-  }
+  await diagnoseStoreAndPorts(config, check, async () => {
+    if (transportKey !== null) await check("transport", () => meet(transportKey));
+  });
 }
 
 async function meetOnce({ member, chain, transport: { listen } }: Config, key: KeyObject): Promise<void> {

@@ -1,3 +1,4 @@
+import type { NodeConfig } from "../../config.ts";
 import { trueOf } from "../../lib/words.ts";
 import type { Roster } from "../../market/roster.ts";
 import { findMarket } from "../../tripwires/freeze-order.ts";
@@ -9,7 +10,10 @@ import { Watcher } from "../../tripwires/watcher.ts";
 import { sentenceOf } from "../../tripwires/words.ts";
 import type { Doctor } from "./check.ts";
 
-type Examined = Doctor & { readonly roster: Roster; readonly signal: AbortSignal };
+type Examined = Doctor<NodeConfig> & {
+  readonly roster: Pick<Roster, "markets">;
+  readonly signal: AbortSignal;
+};
 
 /** Checks what the section `tripwires` names: pools that can be watched, sources that count, and markets that can be frozen. */
 export async function diagnoseTripwires(
@@ -29,7 +33,8 @@ export async function diagnoseTripwires(
         await rpc.head(signal),
         deps,
       ).catch((error: unknown) => {
-        if (error instanceof UnknownPoolError) return error.message;
+        // A member has its rounds to do all the same.
+        if (error instanceof UnknownPoolError && "member" in config) return error.message;
         throw error;
       });
     };
@@ -66,9 +71,11 @@ async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Ex
   const isMisnamed = feeds.length + exchanges.length > 0 && secondPrices === 0;
   const isUnbacked = (reserveFeed ?? escrow) !== undefined && !hasBacking;
   if (ids.length + trips.length + faults.length + secondPrices === 0 && !hasBacking) return;
-  const guardian = guardianOf(config);
+  const guardian = "member" in config ? guardianOf(config) : undefined;
   const acts =
-    guardian !== undefined && RULE_NAMES.some((rule) => watcher.plan.modeOf(asset, rule) === "act");
+    "member" in config &&
+    guardian !== undefined &&
+    RULE_NAMES.some((rule) => watcher.plan.modeOf(asset, rule) === "act");
   await check(`tripwires of ${name}`, async () => {
     const isWrong = watcher.survey.assets.some(
       (one) => one.asset === asset && watcher.mistakesOf(one).length > 0,

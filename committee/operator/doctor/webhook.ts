@@ -1,4 +1,4 @@
-import type { Config } from "../../config.ts";
+import type { NodeConfig } from "../../config.ts";
 import { systemClock } from "../../lib/clock.ts";
 import { hideKeysOf, hostOf } from "../../lib/secrets.ts";
 import { post } from "../../tripwires/post.ts";
@@ -8,7 +8,7 @@ import type { Doctor } from "./check.ts";
 
 /** Says how the webhook is spoken to. Sends nothing but the one test alert that is asked for. */
 export async function diagnoseWebhook(
-  { config, check }: Omit<Doctor, "rpc">,
+  { config, check }: Omit<Doctor<NodeConfig>, "rpc">,
   sendsTest: boolean,
   signal: AbortSignal,
 ): Promise<void> {
@@ -28,7 +28,7 @@ export async function diagnoseWebhook(
 async function sendTest(
   receiver: Receiver,
   who: string,
-  config: Config,
+  config: NodeConfig,
   signal: AbortSignal,
 ): Promise<string> {
   const text = "This is a test of Breakwater's alerts. Nothing has tripped.";

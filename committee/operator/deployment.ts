@@ -1,0 +1,21 @@
+import { z } from "zod";
+import { MULTICALL } from "../chain/multicall.ts";
+import { address, integer } from "../lib/schema.ts";
+
+export const chainIdSchema = integer(1, Number.MAX_SAFE_INTEGER, "chain ids");
+
+/** What `config` reads of a deployment.json. */
+export const deploymentSchema = z.object({
+  chainId: chainIdSchema,
+  multicall: address.default(MULTICALL),
+  markets: z.record(z.string(), z.object({ feed: address })),
+  feeds: z.record(z.string(), address).optional(),
+  proposals: z.unknown().optional(),
+  contracts: z.record(z.string(), z.object({ address })),
+  pools: z
+    .array(
+      z.object({ pool: address, protocol: z.string().optional(), assets: z.record(z.string(), z.unknown()) }),
+    )
+    .optional(),
+  secondPrices: z.record(z.string(), z.unknown()).optional(),
+});

@@ -1,0 +1,45 @@
+import type { SeatlessConfig } from "../../config-seatless.ts";
+import { openServer } from "../../lib/http-server.ts";
+import { openRpc, probeMulticall } from "../open-rpc.ts";
+import { beginExamination, say } from "./check.ts";
+import { diagnoseDeleverager } from "./deleverager.ts";
+import { diagnoseStoreAndPorts } from "./machine.ts";
+import { diagnoseTripwires } from "./tripwires.ts";
+import { diagnoseWebhook } from "./webhook.ts";
+
+/** Checks what a node without a seat needs, one line each; true when it may run. Signs nothing. */
+export async function diagnoseSeatless(config: SeatlessConfig, sendsTestAlert = false): Promise<boolean> {
+  const { check, isWell } = beginExamination();
+  const { signal } = new AbortController();
+  const { page, timing } = config;
+
+  await diagnoseStoreAndPorts(config, check, async () => {
+    if (page !== undefined) await check("page", () => tryPage(page.listen));
+  });
+
+  const chain = await check(
+    "chain",
+    () => probeMulticall(config.chain, timing.rpcTimeoutMs),
+    ({ chainId, lacksMulticall }) =>
+      `${chainId} on every endpoint that answers${lacksMulticall ? "; it lacks Multicall3, which each call brings along" : ""}`,
+  );
+  if (chain !== null) {
+    const rpc = openRpc(chain, timing.rpcTimeoutMs, (line) => {
+      say(`      ${line}`);
+    });
+    await diagnoseTripwires({ config, rpc, check, roster: { markets: [] } }, signal);
+    await diagnoseDeleverager({ config, rpc, check, keys: [] }, signal);
+    rpc.close();
+  }
+
+  await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
+  return isWell();
+}
+
+async function tryPage(listen: string): Promise<string> {
+  const server = await openServer(listen, { name: "page", key: "page.listen" }, (_request, response) =>
+    response.end(),
+  );
+  await server.close();
+  return `${listen} is free`;
+}
