@@ -105,7 +105,7 @@ export async function prepareKeeper(
     deleverager: { address: deleverager, keeper, ...(router !== undefined && { router }) },
     dryRun,
   };
-  return { config: parseConfig(json, "keeper") as SeatlessConfig, key };
+  return { config: parseConfig(json, "keeper"), key };
 }
 
 function explainWrongPassword(error: unknown): never {

@@ -4,7 +4,6 @@ import type { NetworkConnection } from "hardhat/types/network";
 import { openChainParts } from "../../committee/chain-parts.ts";
 import { openEndpoint } from "../../committee/chain/endpoint.ts";
 import type { Endpoint } from "../../committee/chain/endpoint.ts";
-import type { SeatlessConfig } from "../../committee/config-seatless.ts";
 import { parseConfig } from "../../committee/config.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { RunningNode } from "../../committee/node.ts";
@@ -137,7 +136,7 @@ async function startNodes(
   const startAlone = async (kind: Kind, sections: object): Promise<RunningNode> => {
     const base = { name: kind, http: { listen: "127.0.0.1:0" }, store: ":memory:", logLevel: "silent" };
     const json = { ...base, chain: { chainId: 31_337, rpcUrls: ["http://unused"], multicall }, ...sections };
-    const alone = parseConfig(json, "node.json") as SeatlessConfig;
+    const alone = parseConfig(json, "node.json");
     return startSeatlessNode(alone, {
       ...(await openChainParts(alone, keeperKey)),
       endpoints: openCounted(kind),

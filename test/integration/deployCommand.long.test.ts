@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, computeAddress } from "ethers";
 import { network } from "hardhat";
+import { loadConfig } from "../../committee/config.ts";
+import { configure } from "../../committee/operator/setup.ts";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../scripts/demo/stage/rpc.ts";
 
@@ -114,5 +116,23 @@ describe("npx breakwater deploy", function () {
     expect((await check()).code, "not live yet").to.equal(1);
     expect(await untilDone("--key file://dao.key")).to.match(/Breakwater is live|Everything stands/);
     expect((await check()).said).to.match(/Everything is live as it was reviewed\.\n$/);
+  });
+
+  it("records its pool though no score is about it, and config finds that of an earlier release's record", async () => {
+    const file = join(folder, "deployments/trial/deployment.json");
+    const record = JSON.parse(readFileSync(file, "utf8")) as { pools: readonly { pool: string }[] };
+    const signer = `0x${"1".repeat(40)}`;
+    const member = { signer, gas: signer, publicKey: `0x${"1".repeat(64)}`, address: "127.0.0.1:7311" };
+    writeFileSync(join(folder, "member.json"), JSON.stringify(member));
+    writeFileSync(join(folder, "earlier.json"), JSON.stringify({ ...record, pools: undefined }));
+
+    for (const [index, deployment] of [file, join(folder, "earlier.json")].entries()) {
+      const out = join(folder, `node${index}.json`);
+      const rpc = [`http://127.0.0.1:${server.port}`];
+      await configure({ deployment, keys: folder, rpc, out, model: undefined, members: [] });
+      expect(loadConfig(out).pools.map(({ pool }) => pool)).to.deep.equal([
+        record.pools[0]!.pool.toLowerCase(),
+      ]);
+    }
   });
 });
