@@ -84,11 +84,11 @@ export class Outbox {
     }
   }
 
-  /** Sends again, for more, what waits and nobody watches, up to `own`; and `own`, if nobody else watches it. */
+  /** Sends again, for more, `own` and what waits ahead of it unwatched; without `own`, all that is unwatched. */
   async push(own: UsedNonce | null, signal: AbortSignal): Promise<void> {
     const { chainId, rpc } = this.#deps;
-    const stuck = [...this.#used.values()].filter((used) =>
-      used === own ? used.watchers <= 1 : used.watchers === 0 && used.nonce < (own?.nonce ?? Infinity),
+    const stuck = [...this.#used.values()].filter(
+      (used) => used === own || (used.watchers === 0 && used.nonce < (own?.nonce ?? Infinity)),
     );
     if (stuck.length === 0) return;
 
