@@ -3,11 +3,14 @@ import type { BorrowerState, FallChance, LoanState } from "../committee/page/bor
 import type { PageState } from "../committee/page/types.ts";
 import { AAVE_WORDS } from "../committee/pool/aave/words.ts";
 import type { ProtocolWords } from "../committee/pool/protocol.ts";
-import { exactly, healthInWords, price, usd, utc, withNames } from "./format.ts";
+import { exactly, healthInWords, listNames, price, usd, utc, withNames } from "./format.ts";
 import { Freeze } from "./freeze.tsx";
+import { Gauge } from "./gauge.tsx";
+import type { Triggers } from "./gauge.tsx";
+import { LoanHistory } from "./loan-history.tsx";
 import { LoanVotes, isHarmless } from "./loan-votes.tsx";
-import type { Changing } from "./protect-buttons.tsx";
-import { Protection } from "./protection.tsx";
+import type { Changing } from "./owner-actions.tsx";
+import { Protection, findTriggers } from "./protection.tsx";
 
 interface BorrowerProps extends BorrowerState {
   readonly state: PageState;
@@ -22,7 +25,7 @@ export function Borrower({ address, pools, time, state, ...more }: BorrowerProps
   return (
     <>
       {pools.map(({ words = AAVE_WORDS, ...inPool }) => {
-        const { pool, loans } = inPool;
+        const { pool, loans, history } = inPool;
         const name = withNames(`${words.title} ${pool}`, {});
         if (loans === null)
           return (
@@ -30,16 +33,30 @@ export function Borrower({ address, pools, time, state, ...more }: BorrowerProps
               The {name} could not be read. A loan there may be in danger.
             </p>
           );
-        const protection = <Protection {...inPool} {...more} owner={address} time={time} />;
+        const protection = (
+          <>
+            <Protection {...inPool} {...more} owner={address} time={time} />
+            {(loans.length > 0 || history?.events.length !== 0) && <LoanHistory history={history} />}
+          </>
+        );
+        const triggers = findTriggers(inPool.protection, time);
         if (loans.length === 0)
           return (
-            <section key={pool}>
+            <section key={pool} class="narrow">
               <p>This address owes nothing in the {name}.</p>
               {protection}
             </section>
           );
         return loans.map((loan, i) => (
-          <Loan key={`${pool} ${i}`} loan={loan} name={name} words={words} state={state} isRun={isRun}>
+          <Loan
+            key={`${pool} ${i}`}
+            loan={loan}
+            name={name}
+            words={words}
+            state={state}
+            isRun={isRun}
+            triggers={triggers}
+          >
             {protection}
           </Loan>
         ));
@@ -61,6 +78,7 @@ function verdictOf(
   if (health === null) return ["none", "Its health is unknown."];
   if (health < 1) return ["Strict", "It can be liquidated now."];
   if (votes.some(({ after }) => after?.isDue)) return ["Strict", "A proposal would let it be liquidated."];
+  if (state.seatless !== undefined) return ["none", "It stands now. This node makes no forecasts."];
   if (chance === null) return ["none", "It stands now. Its chance of liquidation is unknown."];
   const worst = chance.threeDaysBps ?? chance.dayBps;
   if (worst >= HIGH_BPS || chance.bound === "at least") return ["Strict", "It is in danger."];
@@ -83,11 +101,12 @@ interface LoanProps {
   readonly state: PageState;
   /** A run has tried no proposal on its loans. */
   readonly isRun: boolean;
-  /** Its protection. */
+  readonly triggers: Triggers | null;
+  /** Its protection and its history. */
   readonly children: ComponentChildren;
 }
 
-function Loan({ loan, name, words, state, isRun, children }: LoanProps) {
+function Loan({ loan, name, words, state, isRun, triggers, children }: LoanProps) {
   const { health, chance, fallBps, doubts } = loan;
   const assets = loan.assets.map((one) => ({ ...one, name: withNames(one.name, {}) }));
   const [tone, verdict] = verdictOf(loan, state);
@@ -104,6 +123,7 @@ function Loan({ loan, name, words, state, isRun, children }: LoanProps) {
               <span class="big">Health {healthInWords(health)}</span>{" "}
               <span class="soft">Below 1 anybody may liquidate it.</span>
             </p>
+            <Gauge health={health} triggers={triggers} />
             <p>
               It owes {amounts("debtUsd")} against {amounts("collateralUsd")}.
             </p>
@@ -115,7 +135,7 @@ function Loan({ loan, name, words, state, isRun, children }: LoanProps) {
         <div>
           <section class="panel">
             <h3>Liquidation</h3>
-            {health !== null && health >= 1 && <Prices assets={assets} />}
+            {health !== null && health >= 1 && <Prices assets={assets} fallBps={fallBps} />}
             {health !== null && health < 1 && <p>Repay some of the debt or add collateral to end this.</p>}
             {chance !== null && fallBps !== null && <Chance {...chance} fallBps={fallBps} />}
             {doubts.map((doubt) => (
@@ -125,7 +145,7 @@ function Loan({ loan, name, words, state, isRun, children }: LoanProps) {
             ))}
           </section>
           {children}
-          {!isRun && <LoanVotes loan={loan} known={state.votes} />}
+          {!isRun && state.seatless === undefined && <LoanVotes loan={loan} known={state.votes} />}
         </div>
         <div>
           <Freeze assets={assets} words={words} />
@@ -135,14 +155,25 @@ function Loan({ loan, name, words, state, isRun, children }: LoanProps) {
   );
 }
 
-function Prices({ assets }: Pick<LoanState, "assets">) {
+function Prices({ assets, fallBps }: Pick<LoanState, "assets" | "fallBps">) {
   const moves = assets.flatMap(({ name, priceUsd: now, liquidationPriceUsd: due }) =>
     now === null || due === null ? [] : { name, now, due, share: Math.abs(due / now - 1) },
   );
+  const falling = assets.filter(({ collateralUsd, isDollar }) => collateralUsd > 0 && isDollar !== true);
+  // Beside dust, one collateral alone says the same.
+  const isJoint =
+    fallBps !== null &&
+    falling.length > 1 &&
+    moves.every(({ now, due, share }) => due > now || share * 10_000 > fallBps + 10);
   return (
     <>
       <p>It can be liquidated if, with all other prices as they are:</p>
       <ul>
+        {isJoint && (
+          <li>
+            {listNames(falling.map(({ name }) => name))} fall together by <b>{exactly(fallBps)}</b>
+          </li>
+        )}
         {moves
           .sort((a, b) => a.share - b.share)
           .map(({ name, now, due, share }) => (

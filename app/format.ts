@@ -44,6 +44,20 @@ export const price = (value: number): string =>
 export const healthInWords = (health: number): string =>
   health >= 100 ? "above 100" : (Math.floor(health * 100) / 100).toFixed(2);
 
+/** A trigger near 1 needs a digit more. */
+export const triggerInWords = (bps: number): string => (bps / 1e4).toFixed(bps < 110_00 ? 3 : 2);
+
+export const feeInWords = (bps: number): string => `${bps / 100}\u00a0%`;
+
+/** `1 keeper`, `3 keepers`. */
+export const count = (amount: number, noun: string): string =>
+  `${amount.toLocaleString("en-US")}\u00a0${noun}${amount === 1 ? "" : "s"}`;
+
+const LIST = new Intl.ListFormat("en-GB");
+
+/** `WETH, WBTC and DAI`. */
+export const listNames = (names: readonly string[]): string => LIST.format(names);
+
 const COMPACT = new Intl.NumberFormat("en-US", { notation: "compact", maximumSignificantDigits: 3 });
 
 /** `1.4M`, for a chart's axis. */
@@ -60,6 +74,11 @@ const UTC = new Intl.DateTimeFormat("en-GB", { ...PART, timeZone: "UTC" });
 
 /** `9 Mar, 23:30 UTC` of unix seconds. */
 export const utc = (seconds: number): string => `${UTC.format(new Date(seconds * 1000))} UTC`;
+
+const WITH_YEAR = new Intl.DateTimeFormat("en-GB", { ...PART, year: "numeric", timeZone: "UTC" });
+
+/** `9 Mar 2020, 23:30 UTC` of unix seconds. */
+export const moment = (seconds: number): string => `${WITH_YEAR.format(new Date(seconds * 1000))} UTC`;
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;

@@ -9,7 +9,7 @@ import { Markets } from "./markets.tsx";
 import { TrackRecord } from "./record.tsx";
 import { RunLoans } from "./replay-loans.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
-import { Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
+import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
 import { Votes } from "./votes.tsx";
 
@@ -24,6 +24,23 @@ const ABOUT =
   "Breakwater warns of risky DAO votes and of loans in danger. Independent nodes score the risk, and contracts act on their scores.";
 const REVIEW =
   "Breakwater reads what a DAO's proposals really do. This review is by its rules alone: no committee has signed it.";
+
+const SEATLESS =
+  "Breakwater warns of loans in danger. This node reads the chain by itself: it has no seat on a committee, and scores nothing.";
+
+type Pages = readonly (readonly [path: string, name: string])[];
+
+/** A review has no committee, a run only the loans that it has recorded, and a node without a seat no scores. */
+function listPages({ state, player }: Feed): Pages {
+  if (state?.seatless !== undefined)
+    return [
+      ...(state.seatless.hasLoans ? [["loan", "My loan"] as const] : []),
+      ...(state.tripwires === undefined ? [] : [["alerts", "Alerts"] as const]),
+    ];
+  if (state?.committee.members === 0) return [];
+
+  return PAGES.filter(([path]) => path !== "loan" || player?.run.loans.length !== 0);
+}
 
 const pathOf = (): string[] => location.hash.replace(/^#?\/?/, "").split("/");
 
@@ -46,10 +63,11 @@ function Page(feed: Feed) {
   const [page = "", id = ""] = usePath();
   const { player } = feed;
   const isCrisis = player?.run.hours.some((one) => (one.guarded ?? one.incident) !== undefined) === true;
-  // A review has no committee, and a run only the loans that it has recorded.
-  const isReview = feed.state?.committee.members === 0;
-  const pages = isReview ? [] : PAGES.filter(([path]) => path !== "loan" || player?.run.loans.length !== 0);
-  const shownPage = page === "vote" || pages.some(([path]) => path === page) ? page : "";
+  const isSeatless = feed.state?.seatless !== undefined;
+  const about = isSeatless ? SEATLESS : feed.state?.committee.members === 0 ? REVIEW : ABOUT;
+  const pages = listPages(feed);
+  const home = isSeatless ? (pages[0]?.[0] ?? "alerts") : "";
+  const shownPage = (page === "vote" && !isSeatless) || pages.some(([path]) => path === page) ? page : home;
   const place = shownPage === "vote" ? "" : shownPage;
   return (
     <>
@@ -72,7 +90,7 @@ function Page(feed: Feed) {
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
         <Trouble {...feed} />
-        {shownPage === "" && <p class="about">{isReview ? REVIEW : ABOUT}</p>}
+        {shownPage === "" && <p class="about">{about}</p>}
         {player?.run.head != null && (
           <p class="small soft">
             {player.run.isOver
@@ -82,10 +100,10 @@ function Page(feed: Feed) {
           </p>
         )}
         <TripwireAlerts tripwires={feed.state?.tripwires} />
-        <Content {...feed} page={shownPage} id={id} isCrisis={isCrisis} />
+        <Content {...feed} page={shownPage} id={shownPage === page ? id : ""} isCrisis={isCrisis} />
         {shownPage === "markets" && id === "" && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>
-      {shownPage !== "" && <footer class="soft">{isReview ? REVIEW : ABOUT}</footer>}
+      {shownPage !== "" && <footer class="soft">{about}</footer>}
     </>
   );
 }
@@ -113,6 +131,8 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "loan":
       if (feed.player !== null) return <RunLoans state={state} player={feed.player} id={id} />;
       return <Loans {...shown} address={id} />;
+    case "alerts":
+      return <AlertsPage tripwires={state.tripwires} />;
     case "record":
       return <TrackRecord {...shown} />;
     default:
@@ -167,7 +187,8 @@ function Trouble({ state, now, trouble, retry, player }: Feed) {
       </Alert>
     );
   const age = now - state.block.time;
-  if (player !== null || state.committee.members === 0 || age < OLD_BLOCK_S) return null;
+  const isReview = state.committee.members === 0 && state.seatless === undefined;
+  if (player !== null || isReview || age < OLD_BLOCK_S) return null;
   return <Alert>This is {span(age)} old: the node has seen no newer block. It says nothing about now.</Alert>;
 }
 

@@ -1,85 +1,36 @@
-import { useEffect, useState } from "preact/hooks";
 import type { Offer } from "../committee/page/borrower/types.ts";
-import { headOf, protect, revoke } from "./protect.ts";
-import type { Place } from "./protect.ts";
-import { Status, WalletChoice, useSending } from "./sending.tsx";
-import type { Sending } from "./wallet.ts";
-import { useWallet } from "./wallets.ts";
+import { CopyBatch } from "./copy-batch.tsx";
+import { triggerInWords } from "./format.ts";
+import { useOwnerActions } from "./owner-actions.tsx";
+import type { OwnerProps } from "./owner-actions.tsx";
+import { encodeRevocation } from "./protect-calls.ts";
+import type { Place } from "./protect-calls.ts";
+import { protect, revoke } from "./protect.ts";
+import { planOne, planProtection } from "./safe-batch.ts";
+import { Status, WalletChoice } from "./sending.tsx";
 
-/** What a page that has a node behind it needs to change a protection. */
-export interface Changing {
-  readonly chainId: number;
-  /** The chain has changed up to this block, which the node may not have read yet. */
-  readonly onChanged: (block: number) => void;
-}
-
-interface ButtonsProps extends Place, Changing {
+interface ButtonsProps extends Place, OwnerProps {
   /** Null where none is made. */
   readonly offer: Offer | null;
   readonly hasTerms: boolean;
-  /** The node has not read the last change yet. */
-  readonly isBehind: boolean;
+  readonly time: number;
 }
 
-/** Whether the wallet shows this account without being asked. */
-function useIsOwner(owner: string): boolean {
-  const { wallet } = useWallet();
-  const [isOwner, setOwner] = useState(false);
-  useEffect(() => {
-    const look = () =>
-      void wallet?.request({ method: "eth_accounts" }).then(
-        (accounts) => {
-          setOwner((accounts as readonly string[])[0]?.toLowerCase() === owner);
-        },
-        () => undefined,
-      );
-    look();
-    wallet?.on?.("accountsChanged", look);
-    return () => wallet?.removeListener?.("accountsChanged", look);
-  }, [wallet, owner]);
-  return isOwner;
-}
+/** Buttons for the owner's wallet, and the same transactions for a Safe or another device. */
+export function ProtectButtons({ offer, hasTerms, ...place }: ButtonsProps) {
+  const { news, isOwner, button } = useOwnerActions(place);
+  if (offer === null && !hasTerms) return <Status news={news} />;
 
-export function ProtectButtons({ offer, hasTerms, isBehind, chainId, onChanged, ...place }: ButtonsProps) {
-  const { news, isBusy, start } = useSending(chainId);
-  const isOwner = useIsOwner(place.owner);
-  if (start === null || !isOwner)
-    return offer === null && !hasTerms ? null : (
-      <p class="soft">
-        Only the loan's owner can change this. Open the page in the browser of its wallet, and choose "Use my
-        wallet's address".
-      </p>
-    );
-  const button = (name: string, done: string, action: (sending: Sending) => Promise<void>, tone = "") => {
-    const act = async (sending: Sending) => {
-      const sent = { any: false };
-      const onSent = () => {
-        sent.any = true;
-        sending.onSent();
-      };
-      try {
-        await action({ ...sending, onSent });
-        return done;
-      } finally {
-        if (sent.any) onChanged((await headOf(sending.wallet).catch(() => ({ block: 0 }))).block);
-      }
-    };
-    return (
-      <button
-        type="button"
-        class={tone}
-        disabled={isBusy || isBehind}
-        onClick={() => {
-          start(act);
-        }}
-      >
-        {name}
-      </button>
-    );
-  };
   return (
     <>
-      <WalletChoice />
+      {isOwner ? (
+        <WalletChoice />
+      ) : (
+        <p class="soft">
+          Only the loan's owner can change this. Open the page in the browser of its wallet and choose "Use my
+          wallet's address", or take the transactions from here.
+        </p>
+      )}
       <div class="buttons">
         {offer !== null &&
           button(hasTerms ? "Set these new terms" : "Protect this loan", "The terms are set.", (sending) =>
@@ -94,6 +45,17 @@ export function ProtectButtons({ offer, hasTerms, isBehind, chainId, onChanged, 
           )}
       </div>
       <Status news={news} />
+      {offer !== null && !place.isBehind && (
+        <CopyBatch {...place} batch={planProtection(place, offer, place.time)}>
+          <p class="doubt">
+            Nothing checks the loan again when these are executed. Look here first: at a health below{" "}
+            {triggerInWords(offer.highTriggerBps)} these terms could sell collateral at once.
+          </p>
+        </CopyBatch>
+      )}
+      {hasTerms && !place.isBehind && (
+        <CopyBatch {...place} batch={planOne("End the protection", encodeRevocation(place))} />
+      )}
     </>
   );
 }

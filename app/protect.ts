@@ -1,37 +1,22 @@
-import type { Offer } from "../committee/page/borrower/types.ts";
-import { BallotError, connect, read, send, sentenceOf, word } from "./wallet.ts";
-import type { Provider, Sending } from "./wallet.ts";
+import type { Clearing, Offer } from "../committee/page/borrower/types.ts";
+import {
+  UNLIMITED,
+  YEAR,
+  encode,
+  encodeApproval,
+  encodeClearing,
+  encodeProtection,
+  encodeRevocation,
+  listTermWords,
+} from "./protect-calls.ts";
+import type { Name, Place, Word } from "./protect-calls.ts";
+import { mayBeRefusal } from "./refusal.ts";
+import { BallotError, Replaced, connect, read, send, sentenceOf, word } from "./wallet.ts";
+import type { Provider, Sending, Transaction } from "./wallet.ts";
 
-/** What is asked of the deleverager, the pool and its aTokens. */
-export const SELECTORS = {
-  "protect((address[],address[],uint16,uint16,uint16,uint40),(address,uint256,uint256,uint8,bytes32,bytes32)[])":
-    "0xbde36bcd",
-  "revoke()": "0xb6549f75",
-  "termsOf(address)": "0x0369ac91",
-  "getUserAccountData(address)": "0xbf92857c",
-  "allowance(address,address)": "0xdd62ed3e",
-  "approve(address,uint256)": "0x095ea7b3",
-  "nonces(address)": "0x7ecebe00",
-  "name()": "0x06fdde03",
-} as const;
+export { SELECTORS } from "./protect-calls.ts";
 
-type Word = string | bigint | number;
-type Name = keyof typeof SELECTORS;
-
-const PROTECT: Name =
-  "protect((address[],address[],uint16,uint16,uint16,uint40),(address,uint256,uint256,uint8,bytes32,bytes32)[])";
-const encode = (name: Name, words: readonly Word[]): string => SELECTORS[name] + words.map(word).join("");
-
-/** Whose loan, in which pool. */
-export interface Place {
-  readonly owner: string;
-  readonly pool: string;
-  readonly deleverager: string;
-}
-
-const [HOUR, YEAR] = [3_600, 365 * 86_400];
-/** Interest and top-ups add to a collateral. The terms alone say what may be taken. */
-const UNLIMITED = 2n ** 256n - 1n;
+const HOUR = 3_600;
 /** A loan has to keep this multiple of the room between 1 and its highest trigger; an offer has 1.25 or more. */
 const LEAST_ROOM = 1.1;
 
@@ -40,19 +25,6 @@ async function ask(wallet: Provider, to: string, name: Name, ...args: readonly W
   const answer = await read(wallet, { to, data: encode(name, args) });
   return (answer?.slice(2).match(/[0-9a-f]{64}/gi) ?? []).map((one) => BigInt(`0x${one}`));
 }
-
-/** `IDeleverager.Terms` in words, as `termsOf` answers them behind its first. */
-function wordsOfTerms(
-  { collaterals, debts, lowTriggerBps, highTriggerBps, maxFeeBps }: Offer,
-  expiry: number,
-): Word[] {
-  const held = [collaterals.length, ...collaterals.map(({ asset }) => asset)];
-  const head = [6 * 32, (6 + held.length) * 32, lowTriggerBps, highTriggerBps, maxFeeBps, expiry];
-  return [...head, ...held, debts.length, ...debts];
-}
-
-const protectionOf = (terms: readonly Word[], permits: readonly (readonly Word[])[]): string =>
-  encode(PROTECT, [2 * 32, (2 + terms.length) * 32, ...terms, permits.length, ...permits.flat()]);
 
 async function connectOwner({ owner }: Place, sending: Sending): Promise<void> {
   if ((await connect(sending, "loan")).toLowerCase() !== owner)
@@ -120,8 +92,6 @@ async function signPermit(
   ];
 }
 
-const CANCELLED = 4001;
-
 /** None where the account is a contract, or its wallet cannot sign them. */
 async function signPermits(
   collaterals: Offer["collaterals"],
@@ -137,22 +107,33 @@ async function signPermits(
     for (const one of collaterals) permits.push(await signPermit(one, deadline, place, sending));
     return permits;
   } catch (error) {
-    if ((error as { readonly code?: number } | null)?.code === CANCELLED) throw error;
+    if (mayBeRefusal(error)) throw error;
     return [];
   }
+}
+
+interface Job {
+  readonly transaction: Transaction;
+  /** Null where the chain could not be read. */
+  readonly isDone: () => Promise<boolean | null>;
+  /** What holds if another transaction takes its place. */
+  readonly otherwise: string;
 }
 
 /** Sends a transaction, and waits until the chain shows what it is for. */
 async function transact(
   from: string,
-  to: string,
-  data: string,
+  { transaction, isDone, otherwise }: Job,
   sending: Sending,
-  isDone: () => Promise<boolean>,
-) {
-  const end = await send({ from, to, data, value: "0x0" }, sending, async () =>
-    (await isDone()) ? "done" : "open",
-  );
+): Promise<void> {
+  const look = async () => {
+    const done = await isDone();
+    return done === null ? "unread" : done ? "done" : "open";
+  };
+
+  const end = await send({ from, ...transaction }, sending, look).catch((error: unknown) => {
+    throw error instanceof Replaced ? new Replaced(`${error.message} ${otherwise}`.trim()) : error;
+  });
   if (end !== "done") throw new BallotError("The chain refused it. The network fee is spent.");
 }
 
@@ -168,29 +149,38 @@ export async function headOf(wallet: Provider): Promise<{ readonly block: number
  * collateral. The terms go first, since an approval would wake earlier ones.
  */
 export async function protect(place: Place, offer: Offer, sending: Sending): Promise<void> {
-  const [{ owner, deleverager }, { wallet }] = [place, sending];
+  const { owner, deleverager } = place;
+  const { wallet } = sending;
   await connectOwner(place, sending);
   await assertRoom(place, offer, wallet);
+
   const { time } = await headOf(wallet);
-  const terms = wordsOfTerms(offer, time + YEAR);
-  const isAllowed = async (aToken: string) =>
-    (await ask(wallet, aToken, "allowance(address,address)", owner, deleverager))[0] === UNLIMITED;
-  const allowed = await Promise.all(offer.collaterals.map(({ aToken }) => isAllowed(aToken)));
-  const lacking = offer.collaterals.filter((_, i) => !allowed[i]);
+  const terms = listTermWords(offer, time + YEAR);
+  const allowances = await Promise.all(
+    offer.collaterals.map(({ aToken }) => readAllowance(aToken, place, wallet)),
+  );
+  const lacking = offer.collaterals.filter((_, i) => allowances[i] !== UNLIMITED);
+
   const signed = await signPermits(lacking, time + HOUR, place, sending);
-  const tried = { from: owner, to: deleverager, data: protectionOf(terms, signed) };
+  const tried = { from: owner, ...encodeProtection(place, terms, signed) };
   // A token that was renamed takes no permit under its present name.
   const permits = (await read(wallet, tried)) === null ? [] : signed;
   await assertRoom(place, offer, wallet);
-  await transact(owner, deleverager, protectionOf(terms, permits), sending, async () => {
+
+  const isDone = async () => {
     const standing = await ask(wallet, deleverager, "termsOf(address)", owner);
-    return standing.slice(1).map(word).join() === terms.map(word).join();
-  });
+    return standing.length === 0 ? null : standing.slice(1).map(word).join() === terms.map(word).join();
+  };
+  const otherwise =
+    (await readHasTerms(place, wallet)) === false
+      ? "The loan is not protected."
+      : "These terms were not set.";
+  await transact(owner, { transaction: encodeProtection(place, terms, permits), isDone, otherwise }, sending);
+
   try {
     for (const { aToken } of permits.length > 0 ? [] : lacking) {
       await assertRoom(place, offer, wallet);
-      const approval = encode("approve(address,uint256)", [deleverager, UNLIMITED]);
-      await transact(owner, aToken, approval, sending, () => isAllowed(aToken));
+      await approve(aToken, place, sending);
     }
   } catch (error) {
     throw new BallotError(
@@ -199,11 +189,61 @@ export async function protect(place: Place, offer: Offer, sending: Sending): Pro
   }
 }
 
+async function readAllowance(aToken: string, place: Place, wallet: Provider): Promise<bigint | undefined> {
+  return (await ask(wallet, aToken, "allowance(address,address)", place.owner, place.deleverager))[0];
+}
+
+/** A wallet lets its owner edit the amount, so any larger allowance shows that the approval was mined. */
+async function approve(aToken: string, place: Place, sending: Sending): Promise<void> {
+  const before = await readAllowance(aToken, place, sending.wallet);
+  const isDone = async () => {
+    const now = await readAllowance(aToken, place, sending.wallet);
+    return now === undefined ? null : now === UNLIMITED || now > (before ?? UNLIMITED);
+  };
+
+  await transact(place.owner, { transaction: encodeApproval(place, aToken), isDone, otherwise: "" }, sending);
+}
+
+/** Null where the wallet cannot read it. */
+async function readHasTerms({ owner, deleverager }: Place, wallet: Provider): Promise<boolean | null> {
+  const [, , , , , , expiry] = await ask(wallet, deleverager, "termsOf(address)", owner);
+  return expiry === undefined ? null : expiry > 0n;
+}
+
 export async function revoke(place: Place, sending: Sending): Promise<void> {
-  const { owner, deleverager } = place;
   await connectOwner(place, sending);
-  await transact(owner, deleverager, SELECTORS["revoke()"], sending, async () => {
-    const [, , , , , , expiry] = await ask(sending.wallet, deleverager, "termsOf(address)", owner);
-    return expiry === 0n;
-  });
+
+  const isDone = async () => {
+    const hasTerms = await readHasTerms(place, sending.wallet);
+    return hasTerms === null ? null : !hasTerms;
+  };
+  const job = { transaction: encodeRevocation(place), isDone, otherwise: "The terms still stand." };
+
+  await transact(place.owner, job, sending);
+}
+
+/** Switches an asset off as collateral, unless the loan has lost too much health since it was read or Aave would refuse. */
+export async function clear(place: Place, clearing: Clearing, sending: Sending): Promise<void> {
+  const { owner, pool } = place;
+  const { wallet } = sending;
+  await connectOwner(place, sending);
+
+  const [, , , , , health] = await ask(wallet, pool, "getUserAccountData(address)", owner);
+  if (health === undefined)
+    throw new BallotError("Your wallet could not read the loan's health, so this was not sent.");
+  if (Number(health) / 1e18 - (clearing.health - clearing.healthAfter) < clearing.leastHealth)
+    throw new BallotError("The loan has lost health since it was read. Nothing was sent: look again.");
+
+  const transaction = encodeClearing(place, clearing.asset);
+  const tried = { from: owner, ...transaction };
+  if ((await read(wallet, tried)) === null)
+    throw new BallotError("Aave would refuse this now. Nothing was sent.");
+
+  const isDone = async () => {
+    const [flags] = await ask(wallet, pool, "getUserConfiguration(address)", owner);
+    // Two bits for each reserve, the higher for collateral.
+    return flags === undefined ? null : (flags >> BigInt(2 * clearing.reserveId + 1)) % 2n === 0n;
+  };
+
+  await transact(owner, { transaction, isDone, otherwise: "The asset is still collateral." }, sending);
 }

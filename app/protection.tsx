@@ -1,57 +1,71 @@
 import type {
+  LoanState,
   Obstacle,
-  Outlook,
+  Offer,
   PoolOfBorrower,
   ProtectionState,
-  Step,
 } from "../committee/page/borrower/types.ts";
+import { blocks } from "../committee/page/borrower/verdict.ts";
 import type { Bounds } from "../committee/protection/terms.ts";
-import { exactly, percent, price, usd, withNames } from "./format.ts";
+import { Clearings } from "./clearings.tsx";
+import { feeInWords, triggerInWords } from "./format.ts";
+import type { Triggers } from "./gauge.tsx";
+import { Keepers } from "./keepers.tsx";
+import { Obstacles } from "./obstacles.tsx";
+import { Figures } from "./outlook.tsx";
+import type { Changing } from "./owner-actions.tsx";
 import { ProtectButtons } from "./protect-buttons.tsx";
-import type { Changing } from "./protect-buttons.tsx";
 
-const OBSTACLES: Readonly<Record<Obstacle["reason"], (names: string) => string>> = {
-  Expired: () => "The terms have expired.",
-  NotCovered: (names) => `The terms leave out ${names}, which the loan uses.`,
-  NotInLoan: (names) => `The contract does not find ${names} in the loan.`,
-  NoAllowance: (names) => `There is no allowance on ${names}, so no keeper can take it.`,
-  LowAllowance: (names) => `The allowance covers only a part of the ${names}.`,
-  AssetStopped: (names) =>
-    `${names || "An asset"} is frozen, paused or switched off. No keeper may act until that ends.`,
-  LtvZero: (names) => `Aave lets no ${names} leave before another collateral, which is closed to new loans.`,
-  GracePeriod: () =>
-    "The pool gives a grace period after a pause or an outage. No keeper may act until it ends.",
-  Liquidatable: () => "Its health is below 1: that is too late for a keeper.",
-  Dust: (names) => `There is too little ${names} to repay anything with.`,
-  Unread: () => "A price or the contract could not be read, so a keeper may not be able to act.",
-};
-
-/** New terms mend these. */
-const MENDED: readonly Obstacle["reason"][] = ["Expired", "NotCovered", "NoAllowance", "LowAllowance"];
-/** Beside these a keeper may still get at a part of the loan. */
-const PARTIAL: readonly Obstacle["reason"][] = [
+/** New terms mend these, unless the offer has them too. */
+const MENDED: readonly Obstacle["reason"][] = [
+  "Expired",
   "NotCovered",
   "NoAllowance",
   "LowAllowance",
   "LtvZero",
-  "Dust",
 ];
+/** Beside these a keeper may still get at a part of the loan. */
+const PARTIAL: readonly Obstacle["reason"][] = ["NotCovered", "LowAllowance", "Dust"];
 
 const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeZone: "UTC" });
 /** From so long before their end, terms can be renewed. */
 const RENEWAL_S = 30 * 86_400;
 const CENTURY_S = 36_525 * 86_400;
 
-const health = (bps: number): string => (bps / 1e4).toFixed(bps < 110_00 ? 3 : 2);
-const share = (bps: number): string => `${bps / 100}\u00a0%`;
-
-function headlineOf({ terms, obstacles }: ProtectionState, hasLoan: boolean): string {
+/** Only the node's verdict makes a loan protected here. An older recording has none. */
+function describeProtection(
+  { terms, obstacles, isProtected, keeper }: ProtectionState,
+  hasLoan: boolean,
+): string {
   if (terms === null) return "This loan is not protected.";
   if (!hasLoan) return "Terms are set, and would hold for a new loan too.";
-  if (obstacles.length === 0) return "This loan is protected.";
-  return obstacles.every(({ reason }) => PARTIAL.includes(reason))
-    ? "Terms are set, but at best they protect a part of this loan."
-    : "Terms are set, but they do not protect this loan now.";
+  if (isProtected === true) return "This loan is protected.";
+
+  const blocking = obstacles.filter(blocks);
+  if (blocking.some(({ reason }) => !PARTIAL.includes(reason)))
+    return "Terms are set, but they do not protect this loan now.";
+  if (blocking.length > 0) return "Terms are set, but at best they protect a part of this loan.";
+
+  return keeper == null
+    ? "Terms are set. Whether a keeper will come is not known."
+    : "Terms are set, but this node's keeper would not act on them now.";
+}
+
+/** What the gauge marks: the standing terms' triggers, or else the offered ones. */
+export function findTriggers(protection: PoolOfBorrower["protection"], time: number): Triggers | null {
+  if (protection == null) return null;
+
+  const { terms, outlook, offer } = protection;
+  if (terms !== null && time <= terms.expiry) return outlook && { ...outlook.triggerBps, isOffered: false };
+
+  return offer && { ...offer.outlook.triggerBps, isOffered: true };
+}
+
+function needsTerms({ terms, obstacles, offer }: ProtectionState, time: number): boolean {
+  const left = (offer?.obstacles ?? []).filter(blocks).map(({ reason }) => reason);
+  const isMended = ({ reason }: Obstacle): boolean => MENDED.includes(reason) && !left.includes(reason);
+
+  return terms === null || terms.expiry < time + RENEWAL_S || obstacles.filter(blocks).some(isMended);
 }
 
 interface ProtectionProps extends Pick<PoolOfBorrower, "pool" | "protection" | "loans"> {
@@ -63,89 +77,127 @@ interface ProtectionProps extends Pick<PoolOfBorrower, "pool" | "protection" | "
 }
 
 /** What the deleverager does for a loan, or would. */
-export function Protection({ protection, loans, time, changing, isBehind, ...place }: ProtectionProps) {
-  const now = loans?.[0]?.health;
-  if (protection === undefined || (now === undefined && protection?.terms === null)) return null;
+export function Protection({ protection, loans, time, changing, isBehind, owner, pool }: ProtectionProps) {
+  const loan = loans?.[0];
+  if (protection === undefined || (loan === undefined && protection?.terms === null)) return null;
   if (protection === null)
     return <p class="problem">The protection could not be read. Do not count on any.</p>;
-  const { terms, obstacles, deleverager } = protection;
-  const isOffered =
-    terms === null ||
-    terms.expiry < time + RENEWAL_S ||
-    obstacles.some(({ reason }) => MENDED.includes(reason));
+
+  const { terms, deleverager, clearings = [] } = protection;
+  const isOffered = needsTerms(protection, time);
   const offer = isOffered ? protection.offer : null;
+  const place = changing && { ...changing, owner, pool, deleverager, time, isBehind };
+
   return (
     <section class="panel protection">
       <h3>Protection</h3>
       {isBehind ? (
         <p class="doubt">Waiting for this node to read the change...</p>
       ) : (
-        <Standing protection={{ ...protection, offer }} now={now} isOffered={isOffered} time={time} />
+        <Verdict protection={{ ...protection, offer }} hasLoan={loan !== undefined} />
       )}
-      {changing !== null && (
-        <ProtectButtons
-          {...place}
-          {...changing}
-          deleverager={deleverager}
-          offer={offer}
-          hasTerms={terms !== null}
-          isBehind={isBehind}
+      {place !== null && <Clearings {...place} clearings={clearings} />}
+      {!isBehind && (
+        <Standing
+          protection={{ ...protection, offer }}
+          loan={loan}
+          isOffered={isOffered}
+          isRun={place === null}
+          time={time}
         />
       )}
+      {place !== null && <ProtectButtons {...place} offer={offer} hasTerms={terms !== null} />}
     </section>
+  );
+}
+
+function Verdict({
+  protection,
+  hasLoan,
+}: {
+  readonly protection: ProtectionState;
+  readonly hasLoan: boolean;
+}) {
+  const { obstacles, offer } = protection;
+  const isMended = obstacles.some(blocks) && offer?.obstacles?.some(blocks) === false;
+
+  return (
+    <>
+      <p>
+        <b>{describeProtection(protection, hasLoan)}</b>
+      </p>
+      <Obstacles obstacles={obstacles} />
+      {isMended && <p>The new terms below would mend that.</p>}
+    </>
   );
 }
 
 interface StandingProps {
   readonly protection: ProtectionState;
-  /** The loan's health; undefined without a loan. */
-  readonly now: number | null | undefined;
+  readonly loan: LoanState | undefined;
   readonly isOffered: boolean;
+  readonly isRun: boolean;
   readonly time: number;
 }
 
-function Standing({ protection, now, isOffered, time }: StandingProps) {
+function Standing({ protection, loan, isOffered, isRun, time }: StandingProps) {
   const { terms, obstacles, outlook, offer } = protection;
+  const now = loan?.health ?? null;
+  const debtUsd = (loan?.assets ?? []).reduce((sum, asset) => sum + asset.debtUsd, 0);
+  const isBlocked = obstacles.some(blocks);
+
   return (
     <>
       <p>
-        <b>{headlineOf(protection, now !== undefined)}</b>
-      </p>
-      {obstacles.map(({ reason, names }) => (
-        <p key={reason} class="problem">
-          {withNames(OBSTACLES[reason](names.join(" and ")), {})}
-        </p>
-      ))}
-      <p>
         Protection sells collateral. Before the loan can be liquidated, a keeper may repay a part of it and
-        take collateral for that, plus a fee. What is sold is gone if the price comes back. This needs a
-        keeper to come, and none has to: in a sudden fall, or where the fee is too small for the gas, the loan
-        can still be liquidated.
+        take collateral for that, plus a fee. What is sold is gone if the price comes back. No keeper has to
+        come: in a sudden fall, or where the fee is too small for the gas, the loan can still be liquidated.
       </p>
+      <Keepers {...protection} debtUsd={debtUsd} isBlocked={isBlocked} isRun={isRun} />
+      {(terms !== null || offer !== null) && <h4>Terms</h4>}
       {terms !== null && (
         <p>
           {boundsInWords(terms, "The terms are")} {expiryInWords(terms.expiry, time)}
         </p>
       )}
-      {outlook !== null && now != null && obstacles.length === 0 && offer === null && (
-        <Figures {...outlook} now={now} />
-      )}
-      {offer !== null && now != null && (
-        <>
-          <p>
-            {boundsInWords(offer, terms === null ? "The terms would be" : "New terms would be")} They hold for
-            a year, with an unlimited allowance on the collateral, and you can end them at any time.
-          </p>
-          <Figures {...offer.outlook} now={now} />
-        </>
-      )}
-      {offer === null && isOffered && now != null && now >= 1 && (
+      {outlook !== null && now !== null && !isBlocked && offer === null && <Figures {...outlook} now={now} />}
+      {offer !== null && now !== null && <Offered offer={offer} now={now} isFirst={terms === null} />}
+      {offer === null && isOffered && now !== null && now >= 1 && (
         <p class="doubt">
           {now < 1.01
             ? "No terms are offered: so close to a liquidation they would sell collateral at once. Repay or add collateral first."
-            : "No terms are offered: the loan has more than eight collaterals or debts, or one without a liquidation bonus."}
+            : "No terms are offered: a collateral of the loan has no liquidation bonus."}
         </p>
       )}
+    </>
+  );
+}
+
+interface OfferedProps {
+  readonly offer: Offer;
+  readonly now: number;
+  /** No terms stand. */
+  readonly isFirst: boolean;
+}
+
+function Offered({ offer, now, isFirst }: OfferedProps) {
+  return (
+    <>
+      <p>
+        {boundsInWords(offer, isFirst ? "The terms would be" : "New terms would be")} They hold for a year,
+        with an unlimited allowance on the collateral, and you can end them at any time.
+      </p>
+      {offer.obstacles?.some(blocks) === true ? (
+        <p class="problem">As the loan is now, these terms would not protect it: see what is marked above.</p>
+      ) : (
+        <Figures {...offer.outlook} now={now} />
+      )}
+      <h4>Is it for you?</h4>
+      <p>
+        Protection is for borrowers who are away when prices fall: in a study of past prices they mostly
+        gained by it. Borrowers who watch their loan and have cash to repay it lost by it, because it sells
+        collateral that may rebound.
+      </p>
     </>
   );
 }
@@ -159,80 +211,6 @@ function boundsInWords(
   { lowTriggerBps: low, highTriggerBps: high, maxFeeBps }: Bounds,
   lead: string,
 ): string {
-  const range = high > low ? ` to ${health(high)}` : "";
-  return `${lead}: a trigger at a health of ${health(low)}${range}, and a fee of at most ${share(maxFeeBps)}.`;
-}
-
-function Figures({ now, ...outlook }: Outlook & { readonly now: number }) {
-  const { triggerBps, early, late, liquidation } = outlook;
-  const row = (name: string, { repaidUsd, costUsd }: Step) => (
-    <tr>
-      <th scope="row">{name}</th>
-      <td>{usd(repaidUsd)}</td>
-      <td>{usd(costUsd)}</td>
-    </tr>
-  );
-  const isDue = now * 1e4 < triggerBps.now;
-  return (
-    <>
-      {isDue ? (
-        <p class="problem">
-          Its health is below today's trigger of {health(triggerBps.now)}: a keeper may repay now.
-        </p>
-      ) : (
-        <Starts {...outlook} now={now} />
-      )}
-      <p>{withNames(scoreInWords(outlook), {})}</p>
-      <table>
-        <caption>The first step. If prices go on falling, more follow.</caption>
-        <thead>
-          <tr>
-            <th scope="col">Who</th>
-            <th scope="col">Repays</th>
-            <th scope="col">Costs you</th>
-          </tr>
-        </thead>
-        <tbody>
-          {row(isDue ? "A keeper, now" : "A keeper, at once", early)}
-          {row("A keeper, at the last moment", late)}
-          {row("A liquidator", liquidation)}
-        </tbody>
-      </table>
-    </>
-  );
-}
-
-function Starts({ triggerBps, starts, now }: Outlook & { readonly now: number }) {
-  const moves = starts.flatMap(({ name, priceUsd, startUsd: { now: start } }) =>
-    start === null ? [] : { name: withNames(name, {}), priceUsd, start },
-  );
-  const isLoop = moves.some(({ priceUsd, start }) => start > priceUsd);
-  return (
-    <>
-      <p>
-        Today it begins at a health of <b>{health(triggerBps.now)}</b>: when all collateral together has lost{" "}
-        {exactly(1e4 - triggerBps.now / now)} against the debt.
-        {moves.length > 0 && " With all other prices as they are, that is if:"}
-      </p>
-      <ul>
-        {moves.map(({ name, priceUsd, start }) => (
-          <li key={name}>
-            {name} {start < priceUsd ? "falls" : "rises"} from {price(priceUsd)} to <b>{price(start)}</b>
-          </li>
-        ))}
-      </ul>
-      {isLoop && <p>If collateral and debt move together, nothing begins. Interest can close the gap too.</p>}
-    </>
-  );
-}
-
-function scoreInWords({ score, triggerBps, starts }: Outlook): string {
-  if (score === null) return "No score moves this trigger.";
-  const { name, scoreBps, calmBps, alarmBps } = score;
-  const at = (end: "low" | "high"): string => {
-    const start = starts.find((one) => one.name === name)?.startUsd[end] ?? null;
-    return `${health(triggerBps[end])}${start === null ? "" : ` (${name} at ${price(start)})`}`;
-  };
-  const today = scoreBps === null ? "unknown or stale, which counts as low" : percent(scoreBps);
-  return `The committee's score for ${name} moves the trigger: from ${at("low")} at a score of ${percent(calmBps)} or less, to ${at("high")} at ${percent(alarmBps)} or more. The score is ${today}.`;
+  const range = high > low ? ` to ${triggerInWords(high)}` : "";
+  return `${lead}: a trigger at a health of ${triggerInWords(low)}${range}, and a fee of at most ${feeInWords(maxFeeBps)}.`;
 }

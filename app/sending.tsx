@@ -125,7 +125,7 @@ export function Copy({ transaction: { to, data, value }, chainId, id, children }
 }
 
 /** A page that did not come over HTTPS may not write to the clipboard: there the text is selected. */
-function Field({ name, value }: { readonly name: string; readonly value: string }) {
+export function Field({ name, value }: { readonly name: string; readonly value: string }) {
   const [isCopied, setCopied] = useState(false);
   useEffect(() => {
     setCopied(false);

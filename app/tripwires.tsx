@@ -93,6 +93,16 @@ export function Tripwires({ tripwires }: Props) {
   );
 }
 
+/** All that a node without a seat says of markets. */
+export const AlertsPage = ({ tripwires }: Props) => (
+  <>
+    <h1>Alerts</h1>
+    {tripwires === undefined && <p>This node watches no pool.</p>}
+    {tripwires?.block != null && tripwires.alerts.length === 0 && <p>This node has raised no alert.</p>}
+    <Tripwires tripwires={tripwires} />
+  </>
+);
+
 const SIDES = [
   ["guarded", "first", "Guarded by Breakwater"],
   ["control", "second", "Left alone"],

@@ -1,6 +1,8 @@
 import type { Hex } from "../committee/lib/hex.ts";
 import { VOTE_STATES } from "../committee/page/types.ts";
 import type { VoteState } from "../committee/page/types.ts";
+import { watchNonce } from "./nonce.ts";
+import { isRefusal } from "./refusal.ts";
 
 /** A wallet's connection to its chain (EIP-1193). */
 export interface Provider {
@@ -106,6 +108,15 @@ export class BallotError extends Error {}
 /** The wallet is on another chain, and may be asked to change. */
 export class WrongChain extends BallotError {}
 
+/** Another transaction of the account was mined in its place, and did not do its job. */
+export class Replaced extends BallotError {}
+
+const REPLACED = {
+  surely: "The transaction was cancelled or replaced in your wallet.",
+  probably:
+    "Another transaction of your account was mined, so this one was probably cancelled or replaced. Check that in your wallet.",
+} as const;
+
 const CHAINS: Readonly<Record<number, string>> = {
   1: "Ethereum",
   10: "Optimism",
@@ -138,33 +149,54 @@ export async function connect({ wallet, chainId }: Sending, subject = "vote"): P
   return account;
 }
 
+interface Receipt {
+  readonly status?: string | null;
+  readonly transactionHash?: unknown;
+}
+
 /** What the contract shows of a transaction's purpose. */
-type Progress = "done" | "too late" | "open";
+type Progress = "done" | "too late" | "open" | "unread";
 
 /**
  * Sends a transaction and waits for its end. One that is sped up, or sent by a Safe, is mined under another hash than the
- * wallet gave, so the contract is asked too.
+ * wallet gave, so the contract is asked too. Rejects with `Replaced` where its nonce is spent and its job is not done.
  */
 export async function send(
   transaction: Transaction & { readonly from: string },
   { wallet, onSent, signal }: Sending,
   look: () => Promise<Progress>,
 ): Promise<"done" | "too late" | "reverted"> {
+  const readSpent = await watchNonce(wallet, transaction.from);
   const hash = await wallet.request({ method: "eth_sendTransaction", params: [transaction] });
   onSent();
-  for (let wasLate = false; ; await pause(RECEIPT_MS)) {
+
+  let wasLate = false;
+  let wasSpent = false;
+  for (; ; await pause(RECEIPT_MS)) {
     signal?.throwIfAborted();
+
+    // The nonce comes first: what has spent it shows in the answers that follow.
+    const byNonce = await readSpent(hash);
     const receipt = await wallet
       .request({ method: "eth_getTransactionReceipt", params: [hash] })
-      .catch(() => null);
-    const { status } = (receipt ?? {}) as { readonly status?: string | null };
-    if (status != null && BigInt(status) === 1n) return "done";
+      .catch(() => undefined);
+    const { status, transactionHash = hash } = (receipt ?? {}) as Receipt;
+    const isMined = status != null && BigInt(status) === 1n;
+    if (isMined && transactionHash === hash) return "done";
+
     const progress = await look();
     if (progress === "done") return "done";
-    if (status != null) return "reverted";
+    if (status != null && !isMined) return "reverted";
+
+    // Some wallets answer with the receipt of the replacement.
+    const spent = isMined ? "surely" : byNonce;
+    const isSpent = spent !== "no" && progress === "open" && receipt !== undefined;
+
     // Twice, since it may have been mined between two questions.
     if (progress === "too late" && wasLate) return "too late";
+    if (isSpent && wasSpent) throw new Replaced(REPLACED[spent]);
     wasLate = progress === "too late";
+    wasSpent = isSpent;
   }
 }
 
@@ -241,7 +273,6 @@ export const switchChain = (wallet: Provider, chainId: number): Promise<unknown>
 
 /** Codes of EIP-1193 and EIP-3085 that people meet. */
 const SENTENCES: Readonly<Record<number, string>> = {
-  4001: "You cancelled. Nothing was sent.",
   4902: "Your wallet does not know this network. Add it there, then try again.",
   [-32002]: "Your wallet has not answered. Look for its window.",
 };
@@ -249,6 +280,7 @@ const SENTENCES: Readonly<Record<number, string>> = {
 /** A failure in a sentence; a wallet's own words are quoted, and are plain text as everything here. */
 export function sentenceOf(error: unknown): string {
   if (error instanceof BallotError) return error.message;
+  if (isRefusal(error)) return "You cancelled. Nothing was sent.";
   const { code, message } = (error ?? {}) as { readonly code?: number; readonly message?: string };
   return SENTENCES[code ?? 0] ?? `Nothing was sent. Your wallet says: ${message ?? "nothing"}`;
 }

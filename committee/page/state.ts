@@ -7,6 +7,7 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import type { Roster } from "../market/roster.ts";
 import { readOptionalViews } from "../market/views.ts";
 import type { NodeDeps } from "../parts.ts";
+import type { LoanKeeper } from "../protection/service.ts";
 import type { RoundRecord } from "../round/round.ts";
 import type { Store } from "../store/sqlite.ts";
 import { createActsReader } from "./acts.ts";
@@ -25,6 +26,8 @@ import { createVotesReader } from "./votes.ts";
 interface PageDeps extends NodeDeps {
   readonly checks: () => readonly HealthCheck[];
   readonly lastRound: () => RoundRecord | null;
+  /** The node's own. */
+  readonly keeper?: LoanKeeper | undefined;
   readonly tripwires?: () => PageState["tripwires"];
 }
 

@@ -29,6 +29,8 @@ export interface PageState {
   readonly tripwires?: TripwiresState | undefined;
   /** Left out where the node runs no candidate model. */
   readonly shadow?: ShadowState | undefined;
+  /** Set by a node without a seat, which knows no members, markets or votes. `hasLoans`: /api/loan reads some pool. */
+  readonly seatless?: { readonly hasLoans: boolean };
 }
 
 /** Forecasts of price falls whose time is over, of all markets together. */

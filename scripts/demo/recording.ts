@@ -72,8 +72,13 @@ export interface LoansLine {
   readonly kind: "loans";
   readonly hour: number;
   /** A name stands for the same borrower in every line. `view` is what /api/loan answers. */
-  readonly loans: readonly { readonly name: string; readonly view: BorrowerState }[];
+  readonly loans: readonly { readonly name: string; readonly view: BorrowerState; readonly twins?: Twins }[];
 }
+
+/** One borrower's account in the guarded pool, and in the pool that is left alone. Older recordings lack it. */
+export type Twins = Readonly<
+  Record<"guarded" | "control", { readonly collateralUsd: number; readonly debtUsd: number }>
+>;
 
 /** The last line: what `--json` prints. */
 export interface EndLine<R extends Common = Common> {

@@ -49,7 +49,7 @@ export const aBorrower = (
   ],
 });
 
-/** Standing terms on that loan, with nothing in a keeper's way. */
+/** Standing terms on that loan, with nothing in the way of the node's keeper. */
 export const aProtection = (more: Partial<ProtectionState> = {}): ProtectionState => ({
   deleverager: `0x${"0d".repeat(20)}`,
   terms: {
@@ -70,5 +70,10 @@ export const aProtection = (more: Partial<ProtectionState> = {}): ProtectionStat
     liquidation: { repaidUsd: 7_750, costUsd: 388 },
   },
   offer: null,
+  isProtected: true,
+  keeper: { isWorking: true, leastDebtUsd: 120, gaps: [] },
+  activity: { since: BEGUN - 86_400, keepers: 0, repayments: 0, latest: [] },
+  leastDebtUsd: 120,
+  clearings: [],
   ...more,
 });

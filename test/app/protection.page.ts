@@ -14,6 +14,8 @@ import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
 import { aMarket } from "../fixtures/deployOracle.ts";
 import { expectUsable, says, visit } from "./browser.ts";
 
+const STANDING = "Terms are set. Whether a keeper will come is not known.";
+
 interface Call {
   readonly method: string;
   readonly params?: unknown[];
@@ -102,7 +104,7 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       await says(page, /from 1\.15 \(WETH at USD.138\.55\) at a score of 20.% or less, to 1\.30/);
       await expectUsable(page);
       await click(page, "Protect this loan");
-      await says(page, "This loan is protected.");
+      await says(page, STANDING);
       expect(sent, "one transaction").to.have.length(1);
 
       await kept.setPrice("WETH", 148);
@@ -139,7 +141,7 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       await lookAgain(page);
       await says(page, "WETH falls from USD 170.00");
       await click(page, "Protect this loan");
-      await says(page, "This loan is protected.");
+      await says(page, STANDING);
       expect(sent, "the terms and two approvals").to.have.length(3);
       expect(await (await kept.aToken("WBTC")).allowance(owner, address)).to.equal(MaxUint256);
     });
@@ -161,7 +163,7 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       expect(asked).to.deep.equal(["eth_sendTransaction", "eth_sendTransaction"]);
       expect(await page.getByText("is protected").count()).to.equal(0);
       await click(page, "Set these new terms");
-      await says(page, "This loan is protected.");
+      await says(page, STANDING);
     });
   });
 });

@@ -85,9 +85,11 @@ describe("The page of a run", () => {
       const [stopped, early, ended] = ["loans of stablecoins are stopped", "sold early", "repaid in full"];
       for (const words of [stopped, early]) await says(page, words);
       await page.getByRole("link", { name: "My loan" }).click();
+      await says(page, /^Health \d/);
+      await page.getByRole("combobox").selectOption("A tight loan against ether");
       for (const words of [ended, "They hold until they are revoked."]) await says(page, words);
       await page.getByRole("slider").fill("0");
-      await says(page, "This loan is protected.");
+      await says(page, "Terms are set. Whether a keeper will come is not known.");
       expect(await page.getByText(ended).count()).to.equal(0);
       await page.getByRole("link", { name: "Replay" }).click();
       await says(page, "New loans: up to 79");

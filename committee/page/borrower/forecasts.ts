@@ -1,5 +1,6 @@
 import { globSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import type { FeatureEngine } from "../../features/engine.ts";
 import { isOutOfDistribution } from "../../inference/distribution.ts";
 import { readManifest } from "../../inference/manifest.ts";
 import { loadModel } from "../../inference/model.ts";
@@ -46,20 +47,7 @@ export async function forecastsOf(
   const engine = createEngineKeeper(panel).advance(snapshot);
   const members = seats.filter(({ suspended }) => !suspended);
   const curves = new Map(snapshot.feeds.map(({ feed }): [Hex, Curve[]] => [feed, []]));
-  const run = async (model: Model, weights: readonly number[]): Promise<void> => {
-    const { manifest } = model;
-    const inputs = [...curves]
-      .map(([feed, all]) => ({ all, ...engine.window(feed, manifest) }))
-      .filter(({ complete }) => complete);
-    const rows = await model.horizons(inputs.map(({ values }) => values));
-    for (const [i, { all, values, missing }] of inputs.entries()) {
-      const [row, isDoubted] = [rows[i], missing > 0 || isOutOfDistribution(manifest, values)];
-      if (row)
-        all.push(
-          ...weights.map((weightBps) => ({ ...row, gridBps: manifest.gridBps, weightBps, isDoubted })),
-        );
-    }
-  };
+  const run = (model: Model, weights: readonly number[]) => addCurves(curves, engine, model, weights);
   const folders = foldersBeside(folder);
   for (const [hash, users] of Map.groupBy(members, ({ modelHash }) => modelHash)) {
     const [weights, other] = [users.map(({ weightBps }) => weightBps), folders.get(hash)];
@@ -70,6 +58,27 @@ export async function forecastsOf(
     }
   }
   return { hour: Number(snapshot.hour), members: members.length, curves };
+}
+
+/** Runs a model on each price of `curves`, and adds its curve there once for each member that uses the model. */
+export async function addCurves(
+  curves: ReadonlyMap<Hex, Curve[]>,
+  engine: Pick<FeatureEngine, "window">,
+  model: Model,
+  weights: readonly number[],
+): Promise<void> {
+  const { manifest } = model;
+  const inputs = [...curves]
+    .map(([feed, all]) => ({ all, ...engine.window(feed, manifest) }))
+    .filter(({ complete }) => complete);
+  const rows = await model.horizons(inputs.map(({ values }) => values));
+
+  for (const [i, { all, values, missing }] of inputs.entries()) {
+    const row = rows[i];
+    const isDoubted = missing > 0 || isOutOfDistribution(manifest, values);
+    if (row)
+      all.push(...weights.map((weightBps) => ({ ...row, gridBps: manifest.gridBps, weightBps, isDoubted })));
+  }
 }
 
 const SHIPPED = join(import.meta.dirname, "../../models");

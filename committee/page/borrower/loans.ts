@@ -6,6 +6,9 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
+import type { LoanKeeper } from "../../protection/service.ts";
+import { createLoanHistoryReader } from "./history.ts";
+import { openJournal } from "./journal.ts";
 import { positionOf } from "./position.ts";
 import type { Position } from "./position.ts";
 import { readProtection } from "./protection.ts";
@@ -13,6 +16,7 @@ import type { BorrowerState, LoanState, PoolOfBorrower } from "./types.ts";
 
 /** The block that an answer is read at. */
 export interface AtBlock {
+  readonly block: number;
   readonly time: number;
   readonly at: PinnedRpc;
 }
@@ -26,6 +30,7 @@ export type Judge<Moment> = (
 interface ReaderDeps {
   readonly rpc: Rpc;
   readonly deleverager: Hex | undefined;
+  readonly keeper?: LoanKeeper | undefined;
   readonly log?: Logger;
 }
 
@@ -39,7 +44,7 @@ const NO_STORE: BorrowerStore = {
 /** Reads one address in one pool. It leaves the pool's book alone, which the rounds keep. */
 export function createPoolReader<Moment extends AtBlock>(
   config: PoolConfig,
-  { rpc, deleverager, log }: ReaderDeps,
+  { rpc, deleverager, keeper, log }: ReaderDeps,
   judge: Judge<Moment>,
 ) {
   const { pool, protocol } = config;
@@ -63,14 +68,32 @@ export function createPoolReader<Moment extends AtBlock>(
     });
     return Promise.all(loans);
   };
+  const journal = openJournal(pool, deleverager);
+  const readHistory = createLoanHistoryReader(pool, journal);
+
   return async (user: Hex, moment: Moment): Promise<PoolOfBorrower> => {
     const found = await readLoans(user, moment).catch(unread);
     const answer = { pool, protocol, loans: found && found.map(({ state }) => state) };
-    if (deleverager === undefined || protocol !== "aave" || found === null) return answer;
-    const protection = await readProtection({ deleverager, pool, user, ...moment }, found[0]).catch(unread);
-    return protection === undefined ? answer : { ...answer, protection };
+    if (protocol !== "aave" || found === null) return answer;
+
+    const question = deleverager && { deleverager, pool, user, ...moment };
+    const [protection, history] = await Promise.all([
+      question && readProtection(question, found[0], { journal, keeper, unread }).catch(unread),
+      readHistory(user, moment).catch(unread),
+    ]);
+
+    return { ...answer, ...(protection !== undefined && { protection }), history };
   };
 }
+
+/** A pool of which only the address is known. That is enough to read single loans. */
+export const describeAavePool = (pool: Hex): PoolConfig => ({
+  pool,
+  protocol: "aave",
+  fromBlock: 0,
+  assets: {},
+  gasUsd: 0,
+});
 
 /** An Aave pool and its deleverager. Addresses may have any letter case. */
 export interface LoanSource {
@@ -78,28 +101,42 @@ export interface LoanSource {
   readonly multicall: string;
   readonly pool: string;
   readonly deleverager?: string | undefined;
+  /** Without a `LoanKeeper` no loan counts as protected. Any other object, such as a keeper's account, is none. */
+  readonly keeper?: LoanKeeper | object | undefined;
+  /** Gives the chances; without it there are none. */
+  readonly judge?: Judge<AtBlock>;
 }
 
-const UNJUDGED: Judge<AtBlock> = () => Promise.resolve(() => ({ chance: null, doubts: [], votes: [] }));
+export const UNJUDGED: Judge<AtBlock> = () =>
+  Promise.resolve(() => ({ chance: null, doubts: [], votes: [] }));
 
-/** What /api/loan answers for each address at the newest block, without a node: so without chances and votes. */
+const isLoanKeeper = (keeper: object | undefined): keeper is LoanKeeper =>
+  keeper !== undefined && "readService" in keeper;
+
+/** What /api/loan answers for each address at the newest block, without a node: so without votes. */
 export async function readLoanViews(
-  { rpc, multicall, pool, deleverager }: LoanSource,
+  { rpc, multicall, pool, deleverager, keeper, judge = UNJUDGED }: LoanSource,
   addresses: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly BorrowerState[]> {
   const { hash: blockHash, number, timestamp } = await rpc.head(signal);
-  const [time, at] = [Number(timestamp), { reader: rpc, multicall: lowerHex(multicall), blockHash, signal }];
+  const at = { reader: rpc, multicall: lowerHex(multicall), blockHash, signal };
+  const when = { time: Number(timestamp), block: Number(number) };
+
   const read = createPoolReader(
-    { pool: lowerHex(pool), protocol: "aave", fromBlock: 0, assets: {}, gasUsd: 0 },
-    { rpc, deleverager: deleverager === undefined ? undefined : lowerHex(deleverager) },
-    UNJUDGED,
+    describeAavePool(lowerHex(pool)),
+    {
+      rpc,
+      deleverager: deleverager === undefined ? undefined : lowerHex(deleverager),
+      keeper: isLoanKeeper(keeper) ? keeper : undefined,
+    },
+    judge,
   );
   const views = addresses.map(lowerHex).map(async (address) => ({
     address,
-    time,
-    block: Number(number),
-    pools: [await read(address, { time, at })],
+    ...when,
+    pools: [await read(address, { ...when, at })],
   }));
+
   return Promise.all(views);
 }

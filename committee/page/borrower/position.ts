@@ -1,7 +1,7 @@
+import { looksLikeDollar } from "../../pool/dollar.ts";
 import { healthOf, usdIn } from "../../pool/loan.ts";
 import type { Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
-import { looksLikeDollar } from "../../scores/pool/configured.ts";
 import type { LoanAsset, LoanState } from "./types.ts";
 
 /** One asset of a loan. */

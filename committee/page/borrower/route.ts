@@ -1,91 +1,39 @@
 import type { PoolConfig } from "../../config.ts";
 import { messageOf } from "../../lib/errors.ts";
-import { isHex, lowerHex } from "../../lib/hex.ts";
-import type { Hex } from "../../lib/hex.ts";
 import { MARKET_KIND, feedOf } from "../../market/roster.ts";
 import type { NodeDeps } from "../../parts.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
-import { refuse } from "../report.ts";
 import type { PageState, VoteState } from "../types.ts";
+import { createLoanRoute } from "./answers.ts";
+import type { LoanRouteDeps } from "./answers.ts";
 import { chanceOfLoan } from "./chance.ts";
 import type { SourceOf } from "./chance.ts";
 import { forecastsOf } from "./forecasts.ts";
 import type { Forecasts } from "./forecasts.ts";
-import { createPoolReader } from "./loans.ts";
 import type { AtBlock, Judge } from "./loans.ts";
 import type { Position } from "./position.ts";
-import type { BorrowerState } from "./types.ts";
 import { votesOnLoan } from "./votes.ts";
-
-/** All answers within this time are read at one block, and each address once. */
-const SPELL_MS = 15_000;
-/** Addresses that are read in a spell. More would take the endpoints from the rounds. */
-const MOST_ADDRESSES = 10;
-const LONGEST_MS = 45_000;
 
 /** The block that answers are read at for a while. */
 interface Moment extends AtBlock {
-  readonly block: number;
   readonly votes: readonly VoteState[];
 }
 
-export type BorrowerDeps = Pick<
-  NodeDeps,
-  "config" | "rpc" | "store" | "log" | "clock" | "model" | "contexts"
->;
+export type BorrowerDeps = Pick<LoanRouteDeps, "keeper"> &
+  Pick<NodeDeps, "config" | "rpc" | "store" | "log" | "clock" | "model" | "contexts">;
 
-/** Answers GET /api/loan. */
+/** Answers GET /api/loan on a member's node, which knows forecasts and votes. */
 export function createBorrowerReader(
   deps: BorrowerDeps,
   readState: () => Promise<Pick<PageState, "votes"> | null>,
 ) {
-  const { config, rpc, clock } = deps;
   const readForecasts = createForecastReader(deps);
-  const source = { ...deps, deleverager: config.deleverager?.address };
-  const pools = config.pools.map((entry) =>
-    createPoolReader(entry, source, judgeOf(entry, deps, readForecasts)),
-  );
-  const readMoment = async (): Promise<Moment | null> => {
-    const signal = AbortSignal.timeout(LONGEST_MS);
-    const [state, { hash: blockHash, number, timestamp }] = await Promise.all([
-      readState(),
-      rpc.head(signal),
-    ]);
-    const at = { reader: rpc, multicall: config.chain.multicall, blockHash, signal };
-    return state && { time: Number(timestamp), block: Number(number), at, votes: state.votes };
+  const read = async () => {
+    const state = await readState();
+    return state && { votes: state.votes };
   };
-  const begin = () => ({
-    endsAt: clock.now() + SPELL_MS,
-    moment: readMoment(),
-    answers: new Map<Hex, Promise<BorrowerState | null>>(),
-  });
-  let spell: ReturnType<typeof begin> | null = null;
-  return async (query: URLSearchParams): Promise<BorrowerState | null> => {
-    const asked = query.get("address");
-    if (!isHex(asked, 20))
-      return refuse("Name an address, 0x and 40 hexadecimal digits: /api/loan?address=ADDRESS.");
-    const address = lowerHex(asked);
-    if (spell === null || clock.now() >= spell.endsAt) spell = begin();
-    const { moment, answers } = spell;
-    if (!answers.has(address) && answers.size >= MOST_ADDRESSES)
-      return refuse("This node is asked about many loans. Try again in a few seconds.");
-    const answer =
-      answers.get(address) ??
-      moment.then(
-        async (now) =>
-          now && {
-            address,
-            time: now.time,
-            block: now.block,
-            pools: (await Promise.all(pools.map((read) => read(address, now)))).map((pool) => ({
-              ...pool,
-              words: PROTOCOLS[pool.protocol].words,
-            })),
-          },
-      );
-    answers.set(address, answer);
-    return answer;
-  };
+
+  return createLoanRoute(deps, { read, createJudge: (entry) => judgeOf(entry, deps, readForecasts) });
 }
 
 type ForecastReader = (now: number) => Promise<Forecasts | null>;

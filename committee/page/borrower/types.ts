@@ -2,6 +2,7 @@ import type { PoolConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Health, ProtocolWords, Stop } from "../../pool/protocol.ts";
 import type { Reason } from "../../protection/reasons.ts";
+import type { KeeperService } from "../../protection/service.ts";
 import type { Bounds, ScoreRange, Terms } from "../../protection/terms.ts";
 
 /** What GET /api/loan?address=ADDRESS answers: the loans of one address, read at a block of the last seconds. */
@@ -21,6 +22,8 @@ export interface PoolOfBorrower extends Pick<PoolConfig, "pool" | "protocol"> {
   readonly loans: readonly LoanState[] | null;
   /** Absent where the pool has no deleverager that this node knows; null where it could not be read. */
   readonly protection?: ProtectionState | null;
+  /** Absent where the pool is not Aave's, and in older recordings; null where it could not be read. */
+  readonly history?: History | null;
 }
 
 export interface LoanState {
@@ -42,6 +45,8 @@ export interface LoanAsset {
   /** What the token calls itself, or its address. */
   readonly name: string;
   readonly priceUsd: number | null;
+  /** It is taken for a dollar stablecoin, and left out of `fallBps`. */
+  readonly isDollar?: boolean;
   readonly collateralUsd: number;
   readonly debtUsd: number;
   /** The price at which the loan has health 1 while all other prices stay; null where there is none. */
@@ -74,12 +79,25 @@ export interface ProtectionState {
   readonly deleverager: Hex;
   /** Null where the address has set none. Expired ones are given too. */
   readonly terms: Terms | null;
-  /** What keeps keepers from all or a part of the loan now. Without terms only stops of its assets and its health. */
+  /** What keeps keepers from all or a part of the loan now. Without terms, what would under the offered ones. */
   readonly obstacles: readonly Obstacle[];
   /** Under `terms`; null where they cover nothing of the loan, or it has no health of 1 or more. */
   readonly outlook: Outlook | null;
   /** Null where no terms would leave the loan alone at today's prices. */
   readonly offer: Offer | null;
+  /** Terms stand, nothing blocks them, and this node's keeper would repay. Absent only in older recordings. */
+  readonly isProtected?: boolean;
+  /**
+   * What this node's keeper says of the standing terms, or of the offered ones where none stand. Absent where the node runs
+   * none, or there is no loan; null where it has said nothing.
+   */
+  readonly keeper?: KeeperService | null;
+  /** Absent without a loan, and in older recordings; null where it could not be read. */
+  readonly activity?: KeeperActivity | null;
+  /** The smallest debt whose fee pays for gas today: by the keeper, or without one an estimate. Null where it is unknown. */
+  readonly leastDebtUsd?: number | null;
+  /** The collaterals that obstacles name, and what it would do to switch each off. */
+  readonly clearings?: readonly Clearing[];
 }
 
 export interface Obstacle {
@@ -87,13 +105,76 @@ export interface Obstacle {
   readonly reason: Exclude<Reason, "None" | "NoTerms" | "Healthy"> | "LowAllowance" | "Unread";
   /** The assets that it concerns; empty where it is the whole loan. */
   readonly names: readonly string[];
+  /** False for a note: it concerns only dust, or a keeper takes the asset first. Absent in older recordings, where all block. */
+  readonly isBlocking?: boolean;
 }
 
-/** Suggested terms for all assets of the loan. */
+/** `setUserUseReserveAsCollateral(asset, false)` on the pool. */
+export interface Clearing {
+  readonly asset: Hex;
+  readonly name: string;
+  readonly reserveId: number;
+  readonly collateralUsd: number;
+  /** The asset blocks the protection. */
+  readonly isNeeded: boolean;
+  readonly health: number;
+  readonly healthAfter: number;
+  /** Today's trigger; half of the loan's margin where it is past that, or has none. */
+  readonly leastHealth: number;
+  /** Why it is not offered; null where it is. `Due`: the health would be below `leastHealth`. */
+  readonly refusal: "Paused" | "LtvZeroFirst" | "Liquidatable" | "Due" | null;
+}
+
+/** Repayments of anybody's loan through the deleverager. */
+export interface KeeperActivity {
+  /** From when they are complete. */
+  readonly since: number;
+  readonly keepers: number;
+  readonly repayments: number;
+  /** The three keepers that repaid last, the newest first. */
+  readonly latest: readonly { readonly keeper: Hex; readonly repayments: number; readonly lastAt: number }[];
+}
+
+/** What keepers and liquidators did to an address's loan. */
+export interface History {
+  /** From when it is complete. Nothing is known of the time before. */
+  readonly since: number;
+  /** The newest 20, the newest first. The counts and the sum are of all. */
+  readonly events: readonly PastEvent[];
+  readonly repayments: number;
+  readonly liquidations: number;
+  /** Null where a debt has no price. */
+  readonly feesUsd: number | null;
+}
+
+/** A liquidation tells neither its fee nor the health: they are null there. */
+export interface PastEvent {
+  readonly kind: "repayment" | "liquidation";
+  readonly time: number;
+  readonly block: number;
+  readonly transaction: Hex;
+  readonly repaid: Amount;
+  readonly taken: Amount;
+  readonly feeBps: number | null;
+  /** At today's price of the debt; null too where it has none. */
+  readonly feeUsd: number | null;
+  readonly healthBefore: number | null;
+  readonly healthAfter: number | null;
+}
+
+/** In whole tokens. */
+export interface Amount {
+  readonly name: string;
+  readonly amount: number;
+}
+
+/** Suggested terms for all assets of the loan; of more than eight, for those that matter most. */
 export interface Offer extends Bounds {
-  readonly collaterals: readonly { readonly asset: Hex; readonly aToken: Hex }[];
+  readonly collaterals: readonly { readonly asset: Hex; readonly aToken: Hex; readonly name?: string }[];
   readonly debts: readonly Hex[];
   readonly outlook: Outlook;
+  /** What would be left under these terms. Absent in older recordings. */
+  readonly obstacles?: readonly Obstacle[];
 }
 
 /** One figure at today's trigger, and at the lowest and the highest that a score can give. */

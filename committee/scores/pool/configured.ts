@@ -1,5 +1,6 @@
 import type { PoolConfig } from "../../config.ts";
 import { dollars } from "../../lib/words.ts";
+import { isNear, looksLikeDollar, usdOf } from "../../pool/dollar.ts";
 import type { PoolBook, Priced } from "../../pool/reader.ts";
 import { NEGLIGIBLE } from "./coverage.ts";
 import { ownDebtOf } from "./forecast.ts";
@@ -50,15 +51,6 @@ export function toPool(
     doubts: [...doubts, ...disagreed, ...unnamed],
   };
 }
-
-const usdOf = ({ price }: Priced): number => Number(price) / 1e8;
-const isNear = (asset: Priced, within: number): boolean => Math.abs(usdOf(asset) - 1) <= within;
-
-/** Operators name collaterals, and seldom the dollars that are lent. A dollar that has lost its peg is still no riskier a debt. */
-export const looksLikeDollar = (asset: Priced): boolean =>
-  asset.symbol === undefined
-    ? isNear(asset, 0.03)
-    : /USD|DAI|GHO|FRAX/i.test(asset.symbol) && isNear(asset, 0.5);
 
 /** As a debt a dollar that nobody named is harmless. As collateral it is a guess. */
 function doubtOfDollar({ loans }: PoolBook, place: number, name: string): string[] {

@@ -2,13 +2,12 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { readLoanViews } from "../../../committee/page/borrower/loans.ts";
 import { STATUS } from "../../fixtures/aScore.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { LOOP_MODE, REASON, WETH } from "../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { deployKept } from "../protection/aKeeper.ts";
 import type { Kept } from "../protection/aKeeper.ts";
+import { readPoolView, spellObstacles } from "./aLoanView.ts";
 
 describe("A loan's protection, as /api/loan gives it", function () {
   this.timeout(120_000);
@@ -20,14 +19,9 @@ describe("A loan's protection, as /api/loan gives it", function () {
   beforeEach(async () => {
     kept = await connection.networkHelpers.loadFixture(deployKept);
   });
-  const readPool = async (who = kept.borrower.address, more = {}) => {
-    const source = { ...kept, rpc: hardhatRpc(connection.provider), deleverager: kept.address, ...more };
-    const [view] = await readLoanViews(source, [who], new AbortController().signal);
-    return view!.pools[0]!;
-  };
+  const readPool = (who?: string, more = {}) => readPoolView(kept, more, who);
   const read = async (who?: string) => (await readPool(who)).protection!;
-  const obstacles = async () =>
-    (await read()).obstacles.map(({ reason, names }) => [reason, ...names].join(" "));
+  const obstacles = async () => spellObstacles((await read()).obstacles);
 
   it("gives the price at which the contract begins at today's score, and what it then takes", async () => {
     await kept.setScore(40_00);
@@ -91,7 +85,7 @@ describe("A loan's protection, as /api/loan gives it", function () {
     );
     await kept.protect({ collaterals: [tokens.WETH, tokens.WBTC], debts: [tokens.USDC, tokens.DAI] });
     await aave.configurator.setReserveLtvzero(tokens.WBTC, true);
-    expect(await obstacles()).to.deep.equal(["LtvZero WETH"]);
+    expect(await obstacles()).to.deep.equal(["(LtvZero WBTC)"]);
     const aWeth = (await kept.aToken("WETH")).connect(borrower);
     await aWeth.approve(address, WETH);
     expect(await obstacles()).to.include("LowAllowance WETH");
@@ -99,7 +93,12 @@ describe("A loan's protection, as /api/loan gives it", function () {
     await aave.configurator.setReserveFreeze(tokens.USDC, true);
     await deleverager.disable(tokens.DAI);
     await kept.time.increaseTo(kept.terms.expiry + 1);
-    expect(await obstacles()).to.have.members(["Expired", "NoAllowance WETH", "AssetStopped USDC DAI"]);
+    expect(await obstacles()).to.have.members([
+      "Expired",
+      "NoAllowance WETH",
+      "AssetStopped USDC DAI",
+      "(LtvZero WBTC)",
+    ]);
   });
 
   it("does not take a failed read for an answer, and shows terms without a loan", async () => {

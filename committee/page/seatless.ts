@@ -1,0 +1,79 @@
+import { messageOf } from "../lib/errors.ts";
+import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
+import { createLoanRoute } from "./borrower/answers.ts";
+import type { LoanRouteDeps } from "./borrower/answers.ts";
+import { UNJUDGED } from "./borrower/loans.ts";
+import type { PageState } from "./types.ts";
+
+/** What the page shows of a node without a seat on a committee. */
+export interface SeatlessPageDeps extends LoanRouteDeps {
+  readonly config: LoanRouteDeps["config"] & {
+    readonly chain: { readonly chainId: number };
+    readonly page?: { readonly listen: string } | undefined;
+  };
+  /** As the public may see them. */
+  readonly checks: () => readonly HealthCheck[];
+  readonly tripwires?: () => PageState["tripwires"];
+}
+
+const LONGEST_MS = 15_000;
+/** However many ask, the newest block is read once in this time. */
+const HEAD_MS = 2_000;
+
+/** Serves "My loan" and the tripwires' alerts; null where the configuration asks for no page. */
+export async function openSeatlessPage(deps: SeatlessPageDeps): Promise<StatusServer | null> {
+  const { page } = deps.config;
+  if (page === undefined) return null;
+
+  // The bundler is loaded only where there is a page.
+  const { startPage } = await import("./listener.ts");
+  const routes = {
+    "/api/state": createSeatlessStateReader(deps),
+    "/api/loan": createLoanRoute(deps, { read: () => Promise.resolve({}), createJudge: () => UNJUDGED }),
+  };
+
+  return startPage({ listen: page.listen, shows: "node", routes });
+}
+
+function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {
+  const { chain, pools, deleverager } = deps.config;
+  const readBlock = createBlockReader(deps);
+
+  return async () => ({
+    chainId: chain.chainId,
+    block: await readBlock(),
+    seatless: { hasLoans: pools.length > 0 || deleverager !== undefined },
+    committee: { members: 0, needed: 0, maxAgeSeconds: 0, round: null, seats: [], checks: deps.checks() },
+    markets: [],
+    votes: [],
+    missingVotes: "This node has no seat on a committee, so it knows of no votes.",
+    acts: [],
+    outcomes: null,
+    tripwires: deps.tripwires?.(),
+  });
+}
+
+/** A block that is old says so itself: better than none, where no endpoint answers. */
+function createBlockReader({ rpc, clock, log }: SeatlessPageDeps): () => Promise<PageState["block"]> {
+  let last: PageState["block"] | null = null;
+  let reading: { readonly until: number; readonly block: Promise<PageState["block"]> } | null = null;
+
+  const read = async (): Promise<PageState["block"]> => {
+    try {
+      const { number, hash, timestamp } = await rpc.head(AbortSignal.timeout(LONGEST_MS));
+      last = { number: Number(number), hash, time: Number(timestamp) };
+    } catch (error) {
+      log.warn({ event: "page.unread", reason: messageOf(error) }, "The page shows an older block.");
+      if (last === null) throw error;
+    }
+
+    return last;
+  };
+
+  return () => {
+    if (reading === null || clock.now() >= reading.until)
+      reading = { until: clock.now() + HEAD_MS, block: read() };
+
+    return reading.block;
+  };
+}

@@ -1,0 +1,68 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
+import { openSeatlessPage } from "../../../committee/page/seatless.ts";
+import type { PageState } from "../../../committee/page/types.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { deployKept } from "../protection/aKeeper.ts";
+import type { Kept } from "../protection/aKeeper.ts";
+import { aLoanKeeper } from "./aLoanView.ts";
+
+describe("The page of a node without a seat", function () {
+  this.timeout(120_000);
+  let kept: Kept;
+  before(async () => {
+    kept = await deployKept(await network.create());
+    await kept.protect();
+  });
+
+  /** The statuses and answers of /api/state and /api/loan, where node.json has no `pools`. */
+  async function ask(deleverager: string | undefined) {
+    const server = await openSeatlessPage({
+      config: {
+        chain: { chainId: 31_337, multicall: lowerHex(kept.multicall) },
+        pools: [],
+        deleverager: deleverager === undefined ? undefined : { address: lowerHex(deleverager) },
+        page: { listen: "127.0.0.1:0" },
+      },
+      rpc: hardhatRpc(kept.connection.provider),
+      log: silentLogger,
+      clock: { now: () => 0 },
+      checks: () => [],
+      keeper: aLoanKeeper(),
+    });
+
+    try {
+      const state = await fetch(`http://${server!.address}/api/state`);
+      const loan = await fetch(`http://${server!.address}/api/loan?address=${kept.borrower.address}`);
+      return {
+        state: (await state.json()) as PageState,
+        status: loan.status,
+        loan: (await loan.json()) as BorrowerState,
+      };
+    } finally {
+      await server!.close();
+    }
+  }
+
+  it("takes the pool from the deleverager, and gives a loan's protection without a chance", async () => {
+    const { state, loan } = await ask(kept.address);
+    const [pool] = loan.pools;
+
+    expect(state).to.deep.include({ seatless: { hasLoans: true }, markets: [], votes: [] });
+    expect([pool!.pool, pool!.protection!.isProtected, pool!.loans![0]!.chance]).to.deep.equal([
+      lowerHex(kept.pool),
+      true,
+      null,
+    ]);
+  });
+
+  it("knows no loans without a deleverager, and refuses to answer where that does not name its pool", async () => {
+    const { state, loan } = await ask(undefined);
+
+    expect([state.seatless, loan.pools]).to.deep.equal([{ hasLoans: false }, []]);
+    expect((await ask(kept.multicall)).status).to.equal(503);
+  });
+});
