@@ -112,7 +112,8 @@ function checkTogether(config: SeatlessConfig, context: z.core.$RefinementCtx<Se
       ["tripwires"],
       'has a rule that acts, and only a committee can freeze: without a seat, write "alert"',
     );
-  if (pools.length === 0 && (tripwires ?? page) !== undefined)
+  // The page takes the deleverager's pool.
+  if (pools.length === 0 && (tripwires !== undefined || (page !== undefined && deleverager === undefined)))
     report(["pools"], `must name the lending pool for "${tripwires === undefined ? "page" : "tripwires"}"`);
   if ((deleverager?.keeper ?? tripwires ?? page) === undefined)
     report([], 'gives a node without a seat nothing to do: add "deleverager.keeper", "tripwires" or "page"');

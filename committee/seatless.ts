@@ -3,9 +3,10 @@ import { assembleChain, connect } from "./chain-parts.ts";
 import type { ChainDeps, ChainParts } from "./chain-parts.ts";
 import { lendMulticall, needsMulticallLent } from "./chain/multicall.ts";
 import type { SeatlessConfig } from "./config-seatless.ts";
-import { openKeeper, openTripwires } from "./jobs.ts";
+import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
 import { RemoteKey } from "./lib/keys.ts";
+import { openSeatlessPage } from "./page/seatless.ts";
 import { RunningNode } from "./running-node.ts";
 
 export type SeatlessDeps = ChainDeps<SeatlessConfig>;
@@ -16,6 +17,14 @@ const SEATLESS_JOBS = {
   signer: checkSigner,
   tripwires: (deps, node) => openTripwires(deps, node),
   deleverager: openKeeper,
+  page: (deps, node) =>
+    servePage(() =>
+      openSeatlessPage({
+        ...deps,
+        checks: () => listPublicChecks(node),
+        tripwires: () => node.running.tripwires?.state,
+      }),
+    ),
 } satisfies Readonly<Record<string, OpenJob<SeatlessDeps>>>;
 
 /** Starts a node without a seat in a committee; rejects with a sentence when it may not run, and closes the parts then. */

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../committee/config.ts";
+import type { BorrowerState } from "../../committee/page/borrower/types.ts";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { KEYS } from "../fixtures/aTrial.ts";
@@ -110,6 +111,21 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     expect((await node.stop()).code).to.equal(0);
     const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
     expect(loaded).to.contain("committee/tripwires/watcher.ts");
+    expect(loaded.match(/.*(onnxruntime|committee\/(inference|network|round)\/).*/g)).to.equal(null);
+  });
+
+  it("serves a loan from the deleverager's address alone, and loads no model for it", async () => {
+    await world.protect();
+    const sections = { deleverager: { address: world.address }, page: { listen: "127.0.0.1:0" } };
+    const node = start("--config", writeConfig("page.json", sections));
+    const { page } = await node.waitFor("node.ready");
+
+    const answer = await fetch(`http://${String(page)}/api/loan?address=${world.borrower.address}`);
+    const { protection } = ((await answer.json()) as BorrowerState).pools[0]!;
+    expect(protection).to.deep.include({ obstacles: [], isProtected: false });
+    expect(protection!.terms).to.include({ lowTriggerBps: 115_00 });
+
+    const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
     expect(loaded.match(/.*(onnxruntime|committee\/(inference|network|round)\/).*/g)).to.equal(null);
   });
 
