@@ -154,7 +154,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   );
   const firstEpoch = (await ledger.epoch()).index;
   const callHooks = await createHookCaller(breakwater, chain, multicall);
-  const readLoans = createLoanReader(stage, guarded.pool, addressOf(deleverager.contract), people);
+  const readLoans = createLoanReader(stage, markets, addressOf(deleverager.contract), people, path);
   const lossOf = async ({ marketId }: { readonly marketId: string }): Promise<number | null> => {
     const [{ score, round }] = await oracle.score(marketId);
     return round === 0n ? null : Number(score);

@@ -3,10 +3,12 @@ import { readLoanViews } from "../../../committee/page/borrower/loans.ts";
 import { addressOf } from "../../deploy/plan.ts";
 import { isLoop } from "../../simulation/borrowers.ts";
 import type { Borrower } from "../../simulation/borrowers.ts";
+import type { PricePath } from "../../simulation/price-path.ts";
 import type { Stage } from "../../simulation/stage.ts";
-import type { LoansLine } from "../recording.ts";
+import type { LoansLine, Twins } from "../recording.ts";
 import type { AssetSite } from "../stage/assets.ts";
 import type { AavePool } from "./aave-pool.ts";
+import { createChanceJudge } from "./loan-chances.ts";
 
 const TIMEOUT_MS = 60_000;
 
@@ -21,12 +23,17 @@ const KINDS: Readonly<Record<string, (borrower: Borrower) => boolean>> = {
   "A loop of staked ether": isLoop,
 };
 
-/** Reads some borrowers' loans as "My loan" shows them, with the node's own code. */
+interface Side {
+  readonly pool: AavePool;
+}
+
+/** Reads some borrowers' loans as "My loan" shows them, with the node's own code, and their twins in the other pool. */
 export function createLoanReader(
-  { chain, multicall }: Pick<AssetSite, "chain" | "multicall">,
-  pool: AavePool,
+  { chain, multicall, seats, assets }: Pick<AssetSite, "chain" | "multicall" | "seats" | "assets">,
+  [{ pool }, { pool: control }]: readonly [guarded: Side, control: Side],
   deleverager: string,
   { residents, hours }: Stage,
+  path: PricePath,
 ): () => Promise<LoansLine["loans"]> {
   const staying = residents
     .filter(({ borrower, leavesAt }) => borrower.type === "holder" && leavesAt > (hours.at(-1)?.hour ?? 0))
@@ -34,16 +41,46 @@ export function createLoanReader(
   const shown = Object.entries(KINDS).flatMap(([name, isOfKind]) => {
     const { borrower } = staying.find((one) => isOfKind(one.borrower)) ?? {};
     const account = borrower && pool.accountOf(borrower);
-    return account === undefined ? [] : { name, account };
+    return borrower === undefined || account === undefined ? [] : { name, account, borrower };
   });
   const source = { multicall, deleverager, pool: addressOf(pool.aave.pool) };
   const accounts = shown.map(({ account }) => account);
+
+  // A loop owes ether, and the models say nothing of that.
+  const held = shown
+    .filter(({ borrower }) => !isLoop(borrower))
+    .flatMap(({ borrower: { collateral, second } }) => [collateral, ...(second ? [second.asset] : [])]);
+  const times = hours.map(({ hour }) => path.hours[path.from + hour] ?? 0);
+  let judging: ReturnType<typeof createChanceJudge> | undefined;
+
   return async () => {
+    const judge = await (judging ??= createChanceJudge({ seats, assets, path, hours: times, held }));
     const views = await withRpc(
-      (rpc, signal) => readLoanViews({ ...source, rpc }, accounts, signal),
+      (rpc, signal) => readLoanViews({ ...source, rpc, judge }, accounts, signal),
       { chainId: chain.chainId, rpcUrls: [chain.wsUrl] },
       TIMEOUT_MS,
     );
-    return views.map((view, i) => ({ name: shown[i]?.name ?? view.address, view }));
+
+    const lines = shown.map(async ({ name, borrower }, i) => {
+      const [guarded, alone] = await Promise.all([
+        readAccount(pool, borrower),
+        readAccount(control, borrower),
+      ]);
+      const twins = guarded && alone && { twins: { guarded, control: alone } };
+
+      return { name, view: views[i] as (typeof views)[number], ...twins };
+    });
+
+    return Promise.all(lines);
   };
+}
+
+/** Undefined where the borrower has no account in this pool. */
+async function readAccount(pool: AavePool, borrower: Borrower): Promise<Twins["guarded"] | undefined> {
+  const account = pool.accountOf(borrower);
+  if (account === undefined) return undefined;
+
+  const { totalCollateralBase, totalDebtBase } = await pool.aave.pool.getUserAccountData(account);
+
+  return { collateralUsd: Number(totalCollateralBase) / 1e8, debtUsd: Number(totalDebtBase) / 1e8 };
 }
