@@ -53,6 +53,7 @@ export const MEMBER_JOBS = {
     servePage(() =>
       openPage({
         ...deps,
+        keeper: node.running.keeper,
         checks: () => listPublicChecks(node),
         lastRound: () => rounds.last,
         tripwires: () => node.running.tripwires?.state,

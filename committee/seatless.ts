@@ -21,6 +21,7 @@ const SEATLESS_JOBS = {
     servePage(() =>
       openSeatlessPage({
         ...deps,
+        keeper: node.running.keeper,
         checks: () => listPublicChecks(node),
         tripwires: () => node.running.tripwires?.state,
       }),

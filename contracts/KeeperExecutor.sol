@@ -3,26 +3,17 @@ pragma solidity 0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IDeleverager} from "./interfaces/IDeleverager.sol";
 import {IKeeperExecutor} from "./interfaces/IKeeperExecutor.sol";
+import {ISwapRouter02, IUniswapV3PoolFinder} from "./interfaces/IUniswapV3Sales.sol";
 import {IAaveLoans} from "./interfaces/aave/IAaveLoans.sol";
+import {ONE_BPS} from "./types/Bps.sol";
 
 /// @notice How a supplier takes an asset out of an Aave v3 pool.
 interface IAaveWithdrawals {
     function withdraw(address asset, uint256 amount, address to) external returns (uint256);
-}
-
-/// @notice The part of Uniswap's SwapRouter02 that sells an exact amount.
-interface ISwapRouter02 {
-    struct ExactInputParams {
-        bytes path;
-        address recipient;
-        uint256 amountIn;
-        uint256 amountOutMinimum;
-    }
-
-    function exactInput(ExactInputParams calldata params) external payable returns (uint256 amountOut);
 }
 
 /// @title KeeperExecutor
@@ -34,7 +25,8 @@ interface ISwapRouter02 {
 /// Guarantees
 /// - E1 Only the owner gives orders, and only an order of the owner moves the owner's tokens.
 /// - E2 An order leaves the owner at least its `minGain`, or changes nothing. So a sandwich or a rival costs gas at most.
-/// - E3 An order that fails or burns its gas blocks no other, and one that a rival has served is skipped for little gas.
+/// - E3 An order that fails or burns its gas blocks no other, and one that a rival has served, or that the market has
+///   left behind, is skipped for little gas.
 /// - E4 The contract keeps no token and no aToken that an order brings.
 ///
 /// Trusts: the pool, the deleverager and the router, which have unlimited allowances on its empty balances.
@@ -44,6 +36,10 @@ contract KeeperExecutor is IKeeperExecutor {
 
     /// @dev Enough to pass over the remaining orders of a batch, and to return the results.
     uint256 private constant GAS_RESERVE = 100_000;
+    /// @dev A path is a token, and for each hop a fee and another token.
+    uint256 private constant TOKEN_BYTES = 20;
+    uint256 private constant HOP_BYTES = 23;
+    uint256 private constant Q96 = 1 << 96;
 
     address public immutable owner;
     IDeleverager public immutable deleverager;
@@ -117,20 +113,42 @@ contract KeeperExecutor is IKeeperExecutor {
         return true;
     }
 
+    /// @notice Whether an order can still succeed, as far as little gas can tell. It only saves the gas of an order that would
+    /// fail at its end: `minGain` is what protects the owner.
+    function isWorthTrying(Order calldata order) external view returns (bool) {
+        if (IERC20(pool.getReserveVariableDebtToken(order.debt)).balanceOf(order.borrower) < order.minDebt)
+            return false;
+
+        Step calldata step = order.steps[0];
+        IDeleverager.Quote memory quote = deleverager.quote(order.borrower, step.collateral, order.debt, step.maxRepay);
+        if (quote.reason != IDeleverager.Reason.None) return false;
+
+        return
+            order.minSpotBps == 0 || _valueAtSpot(quote.taken, step.path) * ONE_BPS >= quote.repaid * order.minSpotBps;
+    }
+
     function _try(Order calldata order, Result memory result) private {
-        address debtToken = pool.getReserveVariableDebtToken(order.debt);
-        if (debtToken == address(0) || IERC20(debtToken).balanceOf(order.borrower) < order.minDebt) {
+        uint256 gasBefore = gasleft();
+        try this.isWorthTrying{gas: order.gasLimit}(order) returns (bool isWorth) {
             result.outcome = Outcome.Skipped;
-            return;
+            if (!isWorth) return;
+        } catch (bytes memory reason) {
+            return _fail(order, result, reason);
         }
 
-        try this.executeOrder{gas: order.gasLimit}(order) returns (int256 gain) {
+        uint256 gasLeft = Math.saturatingSub(order.gasLimit, gasBefore - gasleft());
+        try this.executeOrder{gas: gasLeft}(order) returns (int256 gain) {
             result.outcome = Outcome.Repaid;
             result.gain = gain;
         } catch (bytes memory reason) {
-            result.outcome = Outcome.Failed;
-            result.reason = reason;
+            _fail(order, result, reason);
         }
+    }
+
+    function _fail(Order calldata order, Result memory result, bytes memory reason) private {
+        result.outcome = Outcome.Failed;
+        result.reason = reason;
+        emit OrderFailed(order.borrower, bytes4(reason));
     }
 
     /// @param owed What has to go back to whoever advanced the debt asset.
@@ -176,6 +194,21 @@ contract KeeperExecutor is IKeeperExecutor {
 
         // A pool that runs out of liquidity takes only a part.
         _sweep(step.collateral);
+    }
+
+    /// @notice What an amount is worth at the present prices of a path's pools, without their fees and slippage.
+    function _valueAtSpot(uint256 amount, bytes calldata path) private view returns (uint256) {
+        IUniswapV3PoolFinder factory = router.factory();
+        for (; path.length > TOKEN_BYTES; path = path[HOP_BYTES:]) {
+            address sold = address(bytes20(path));
+            address bought = address(bytes20(path[HOP_BYTES:]));
+            uint256 root = factory.getPool(sold, bought, uint24(bytes3(path[TOKEN_BYTES:]))).slot0();
+            amount =
+                sold < bought
+                    ? Math.mulDiv(Math.mulDiv(amount, root, Q96), root, Q96)
+                    : Math.mulDiv(Math.mulDiv(amount, Q96, root), Q96, root);
+        }
+        return amount;
     }
 
     function _allow(address token, address spender, uint256 amount) private {

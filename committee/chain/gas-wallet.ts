@@ -1,4 +1,3 @@
-import { withDeadline } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
@@ -115,23 +114,4 @@ export async function readOutcome(
 ): Promise<boolean | null> {
   const receipt = await readReceipt(hash as Hex, rpc, signal);
   return receipt && receipt.outcome === "mined";
-}
-
-/** A block comes within some seconds, however short the stages are. */
-const LEAST_WAIT_MS = 2_000;
-
-/** Waits one stage for a transaction's receipt: whether it succeeded, or null when it was not mined by then. */
-export async function waitForReceipt(
-  hash: Hex,
-  { rpc, clock, heads, pollMs, stageMs }: ReceiptDeps,
-  signal: AbortSignal,
-): Promise<boolean | null> {
-  const deadline = clock.now() + Math.max(stageMs, LEAST_WAIT_MS);
-  do {
-    const went = await readOutcome(hash, rpc, signal);
-    if (went !== null) return went;
-    await withDeadline(clock, pollMs, signal, (until) => heads.next(until));
-    signal.throwIfAborted();
-  } while (clock.now() < deadline);
-  return null;
 }

@@ -141,10 +141,11 @@ export const deleveragerAbi = new Abi([
 export const executorAbi = new Abi([
   "error TooLittleGain(int256 gain, int256 minGain)",
   "event LoanRepaid(address indexed borrower, address indexed debt, int256 gain)",
+  "event OrderFailed(address indexed borrower, bytes4 selector)",
   "function deleverager() view returns (address)",
   "function owner() view returns (address)",
   "function pool() view returns (address)",
-  "function repayLoans((address borrower, address debt, uint256 minDebt, bool usesCapital, int256 minGain, uint256 gasLimit, (address collateral, uint256 maxRepay, uint256 minTaken, uint8 disposal, bytes path)[] steps)[] orders) returns ((uint8 outcome, int256 gain, uint256 gasUsed, bytes reason)[] results)",
+  "function repayLoans((address borrower, address debt, uint256 minDebt, uint256 minSpotBps, bool usesCapital, int256 minGain, uint256 gasLimit, (address collateral, uint256 maxRepay, uint256 minTaken, uint8 disposal, bytes path)[] steps)[] orders) returns ((uint8 outcome, int256 gain, uint256 gasUsed, bytes reason)[] results)",
   "function router() view returns (address)",
 ]);
 

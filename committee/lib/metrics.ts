@@ -110,11 +110,15 @@ export const METRICS = {
     "Alerts that were given up: the webhook refused them, or too many waited.",
   ),
   breakwater_deleverager_total: counter(
-    "What came of the keeper's work: repaid, refused (a call about one loan or asset), look-failed.",
+    "What came of the keeper's work: repaid, refused (a repayment failed in the simulation), reverted (a transaction), liquidated (a loan under terms, of USD 1,000 or more), look-failed.",
     "outcome",
   ),
   breakwater_deleverager_due: gauge(
     "Loans that a keeper may repay and this one has not: for the fee, its capital, a tripwire or a failure.",
+  ),
+  breakwater_deleverager_loans: gauge(
+    "Due loans of USD 1,000 or more: overdue (for over a minute), blocked (no fee would help).",
+    "state",
   ),
   breakwater_proposal_rounds_total: counter("Rounds of single proposals, by how they ended.", "outcome"),
   breakwater_proposal_failures_total: counter(

@@ -212,6 +212,39 @@ export async function priceAfterSale(
   return 0;
 }
 
+/** What a pool pays for one of its tokens as that token's price falls. Prices are square roots, in base units. */
+export interface SaleCurve {
+  /** The share of a sale that the pool's fee leaves. */
+  readonly kept: number;
+  readonly stretches: readonly Readonly<Record<"top" | "bottom" | "liquidity", number>>[];
+}
+
+/** The curve of a pool of version 3, from its price down to `fall` below it. It is empty where the pool has no price yet. */
+export async function readSaleCurve(
+  pool: Hex,
+  sold: Hex,
+  fall: number,
+  at: PinnedReader,
+): Promise<SaleCurve> {
+  const exchange = await openV3(pool, at);
+  const kept = 1 - Number(exchange.fee) / 1e6;
+  if (exchange.sqrtPrice === 0n) return { kept, stretches: [] };
+
+  const turn = exchange.tokens[0] === sold ? 1 : -1;
+  let top = (Number(exchange.sqrtPrice) / 2 ** 96) ** turn;
+  let liquidity = Number(exchange.liquidity);
+  const end = top * Math.sqrt(1 - fall);
+  const ticks = (await ticksBetween(exchange, end, turn, at)).toSorted((a, b) => turn * (b.tick - a.tick));
+
+  const stretches = [...ticks, { tick: -turn * Infinity, net: 0 }].map(({ tick, net }) => {
+    const stretch = { top, bottom: Math.max(end, Math.min(top, rootAt(turn * tick))), liquidity };
+    top = stretch.bottom;
+    liquidity = Math.max(0, liquidity - turn * net);
+    return stretch;
+  });
+  return { kept, stretches };
+}
+
 const rootAt = (tick: number): number => 1.0001 ** (tick / 2);
 
 /** The ends of positions between the pool's price and the price to which a sale may lower it. */

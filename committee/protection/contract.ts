@@ -65,6 +65,9 @@ export interface Quote {
   readonly reason: Reason;
   readonly repaid: bigint;
   readonly taken: bigint;
+  readonly health: number;
+  readonly triggerBps: number;
+  readonly feeBps: number;
 }
 
 /** A quote walks through the whole loan, for some 300,000 gas. */
@@ -82,8 +85,16 @@ export async function readQuotes(
   );
   return (await readApart(calls, QUOTES_AT_ONCE, at)).map((answer) => {
     const reason = REASONS[Number(answer?.reason)];
-    return answer === null || reason === undefined
-      ? null
-      : { reason, repaid: answer.repaid, taken: answer.taken };
+    if (answer === null || reason === undefined) return null;
+
+    const { repaid, taken, health, trigger, fee } = answer;
+    return {
+      reason,
+      repaid,
+      taken,
+      health: Number(health) / 1e18,
+      triggerBps: Number(trigger),
+      feeBps: Number(fee),
+    };
   });
 }

@@ -1,98 +1,134 @@
 import { ChainError } from "../chain/errors.ts";
 import { createGasWallet } from "../chain/gas-wallet.ts";
-import { revertIn } from "../chain/oracle.ts";
-import { withDeadline } from "../lib/clock.ts";
+import type { SentStore } from "../chain/nonces.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import { sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
+import type { Clock, Pulse } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Key } from "../lib/keys.ts";
+import type { Logger } from "../lib/logger.ts";
+import type { Metrics } from "../lib/metrics.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import type { ChainDeps } from "../chain-parts.ts";
 import { Job } from "../tripwires/job.ts";
-import type { AlertState } from "../tripwires/types.ts";
-import { readCost } from "./cost.ts";
-import { ProtectionError, amountInWords, createPurseReader, readServed } from "./purse.ts";
-import type { Served } from "./purse.ts";
-import { LANE, Sender, Waiting } from "./sender.ts";
-import { Setbacks } from "./setbacks.ts";
-import { problemsOf, shownOf } from "./state.ts";
+import { assessLoan } from "./assess.ts";
+import { Backlog, readLiquidated } from "./backlog.ts";
+import { buildBatch, planBatch, surveyLoans } from "./batch.ts";
+import type { Survey } from "./batch.ts";
+import { priceOrder } from "./cost.ts";
+import type { CostConfig } from "./cost.ts";
+import { DeskReader } from "./desk.ts";
+import type { Desk, DeskDeps } from "./desk.ts";
+import type { Holdup } from "./offers.ts";
+import { Sender } from "./sender.ts";
+import type { KeeperService, LoanKeeper } from "./service.ts";
+import type { KeeperSettings } from "./settings.ts";
+import { findOwnProblems, listHoldings } from "./state.ts";
 import type { KeeperState } from "./state.ts";
-import { approve, assetsOf, isWorthWithdrawing, readChances, repay, withdraw, worthwhile } from "./trades.ts";
-import type { Chance, Desk } from "./trades.ts";
+import type { Terms } from "./terms.ts";
 import { Watchlist } from "./watchlist.ts";
-import type { NearLoan } from "./watchlist.ts";
+import type { DueLoan, Moment } from "./watchlist.ts";
 
-export interface KeeperDeps extends Pick<
-  ChainDeps,
-  "config" | "rpc" | "store" | "clock" | "heads" | "log" | "metrics"
-> {
-  readonly key: Key;
-  /** What this node's tripwires say now. */
-  readonly alerts: () => readonly Pick<AlertState, "pool" | "asset" | "isActive">[];
+/** What a keeper reads of node.json, with a seat or without. */
+export interface KeeperConfig extends CostConfig {
+  readonly chain: { readonly chainId: number; readonly multicall: Hex };
+  readonly timing: { readonly pollMs: number; readonly stageMs: number };
+  readonly dryRun: boolean;
 }
 
-/** A look is given up after the first, and turns to no further loan after the second: prices have moved on by then. */
-const [LONGEST_MS, ACTING_MS] = [600_000, 120_000];
-/** While no loan is near its trigger, the keeper's own tokens are read so often. */
-const PURSE_MS = 60_000;
-/** A loan is idle if its fee cannot pay for this gas, a quarter of a repayment's: gas may soon be cheaper. */
-const IDLE_BELOW_GAS = 150_000n;
+export interface KeeperDeps extends Pick<DeskDeps, "alerts"> {
+  readonly config: KeeperConfig;
+  readonly key: Key;
+  readonly rpc: Rpc;
+  readonly store: SentStore;
+  readonly clock: Clock;
+  readonly heads: Pulse<Block>;
+  readonly log: Logger;
+  readonly metrics: Metrics;
+}
+
+/** The keeper's account in the store. */
+const LANE = "deleverager";
+/** A look is given up after this time. */
+const LONGEST_MS = 600_000;
+/** While no loan is due, the keeper's own tokens and the price of gas are read this often. */
+const DESK_MS = 60_000;
+/** While there is nothing to send, looks are so many of `timing.pollMs` apart, however fast blocks come. */
+const IDLE_POLLS = 4;
+/** A loan is not quoted while its fee cannot pay for this gas, which is less than any repayment takes. */
+const LEAST_GAS = 300_000;
+/** A loan counts in the check only if its largest fee on all of its debt would pay for this gas. */
+const SERIOUS_GAS = 2_000_000;
 /** One look may fail. So many in a row are told. */
 const BLIND_AFTER = 3;
+/** The executor's creation, two approvals and the batch: a look that gets each mined at once sends them all. */
+const MOST_PASSES = 4;
 
 /**
- * Repays loans through the deleverager with the tokens of an account of its own.
+ * Repays due loans through the deleverager, many in one transaction, from flash loans that the sale of the collateral pays back.
  *
  * Guarantees
- * - K1 It sends only what it has simulated, and nothing in a dry run. A repayment names the least collateral that covers it,
- *   its gas and the selling cost at the pool's prices. While one of these is unknown, nothing is repaid.
- * - K2 At most one of its transactions waits at a time, across restarts too, and one that waits too long is called off.
+ * - K1 It sends only what it has simulated, and nothing in a dry run. The gain must cover the gas. While
+ *   a price or the cost of gas is unknown, nothing is repaid.
+ * - K2 At most one of its transactions waits at a time, across restarts too. One that a block leaves out is replaced by a
+ *   fresh one at a higher tip, as far as the gain pays for that.
  * - K3 It shares no account with reports, orders and hooks, and nothing of the node waits for it.
- * - K4 A loan that cannot be read or repaid holds up no other. Requests grow no faster than the loans.
- * - K5 It repays no loan with an asset on which a tripwire of this node has tripped.
+ * - K4 A loan that cannot be read or repaid holds up no other. Once the loans are known, a look's requests are bounded.
+ * - K5 It repays no loan with more than dust of an asset on which a tripwire of this node has tripped.
+ * - K6 It keeps collateral only where no route sells it, and only of the assets and within the limits that the operator accepts.
+ * - K7 A loan that stays due, is blocked or was liquidated under terms fails its check. A dust loan does not.
  */
-export class ProtectionKeeper {
+export class ProtectionKeeper implements LoanKeeper {
   readonly #deps: KeeperDeps;
-  readonly #settings: NonNullable<ChainDeps["config"]["deleverager"]>;
+  readonly #account: Hex;
   readonly #stop = new AbortController();
   readonly #job = new Job(() => this.#look());
   readonly #watchlist = new Watchlist();
+  readonly #backlog: Backlog;
+  readonly #reader: DeskReader;
   readonly #sender: Sender;
-  readonly #readPurse: ReturnType<typeof createPurseReader>;
-  readonly #failed: Readonly<Record<"loans" | "assets", Setbacks>>;
-  #state: KeeperState;
-  #served: Served | null = null;
-  #purseAt = -Infinity;
+  /** The newest that the node has told of; null where the next look has to ask. */
+  #head: Block | null = null;
+  /** The last look's block and, if it found a loan due, the block up to which liquidations are known. */
+  #seen: Block | null = null;
+  #wasDue = false;
+  #desk: Desk | null = null;
+  #deskAt = -Infinity;
+  #nextLookAt = -Infinity;
+  #liquidated = 0;
   #failures = 0;
+  #failure: string | null = null;
 
-  constructor(deps: KeeperDeps, settings: NonNullable<ChainDeps["config"]["deleverager"]>) {
+  constructor(deps: KeeperDeps, settings: KeeperSettings) {
     const { config, rpc, store, clock, key } = deps;
-    const { chainId } = config.chain;
-    const wallet = createGasWallet(key, chainId, rpc, store, LANE);
-    const setbacks = () => new Setbacks(clock, config.timing.stageMs);
+    const wallet = createGasWallet(key, config.chain.chainId, rpc, store, LANE);
     this.#deps = deps;
-    this.#settings = settings;
-    this.#sender = new Sender({ ...deps, ...config.timing, chainId, wallet });
-    this.#readPurse = createPurseReader(wallet.address);
-    this.#failed = { loans: setbacks(), assets: setbacks() };
-    this.#state = {
-      account: wallet.address,
-      block: null,
-      borrowers: 0,
-      due: 0,
-      holds: [],
-      problems: [],
-      failure: null,
-    };
+    this.#account = wallet.address;
+    this.#backlog = new Backlog(clock);
+    this.#reader = new DeskReader({ ...deps, settings, account: wallet.address });
+    this.#sender = new Sender({ ...deps, ...config.timing, wallet });
   }
 
   get state(): KeeperState {
-    return this.#state;
+    return {
+      account: this.#account,
+      executor: this.#sender.executor,
+      block: this.#seen && Number(this.#seen.number),
+      borrowers: this.#watchlist.count,
+      ...this.#backlog.tally,
+      liquidated: this.#liquidated,
+      ...this.#sender.takings,
+      holds: listHoldings(this.#desk?.stocks ?? []),
+      problems: this.#deps.config.dryRun ? [] : [...this.#findOwnProblems(), ...this.#backlog.describe()],
+      failure: this.#failure,
+    };
   }
 
   get check(): HealthCheck {
-    const { problems, failure } = this.#state;
-    const advice = [...(failure === null ? [] : [failure]), ...problems].join(" ");
+    const { problems, failure, block } = this.state;
+    const unread = block === null ? "The keeper has not read the loans yet: wait." : null;
+    const advice = [failure ?? unread ?? [], problems].flat().join(" ");
     return { name: "deleverager", ok: advice === "", ...(advice !== "" && { advice }) };
   }
 
@@ -102,7 +138,8 @@ export class ProtectionKeeper {
   }
 
   /** There is a new block. Returns at once. */
-  onHead(_head?: Block): void {
+  onHead(head?: Block): void {
+    this.#head = head ?? null;
     if (!this.#stop.signal.aborted) this.#job.ask();
   }
 
@@ -111,145 +148,201 @@ export class ProtectionKeeper {
     await this.#job.done;
   }
 
+  async readService(borrower: Hex, terms: Omit<Terms, "expiry">, at: PinnedReader): Promise<KeeperService> {
+    if (this.#seen === null || this.#failure !== null)
+      return { isWorking: false, leastDebtUsd: null, gaps: [] };
+
+    const { executor } = this.#sender;
+    const moment = await this.#reader.readMoment(Number(this.#seen.timestamp), at);
+    const desk = await this.#reader.readDesk(moment, executor);
+    const isWorking =
+      !this.#deps.config.dryRun && findOwnProblems(this.#account, executor, desk).length === 0;
+    return { isWorking, ...(await assessLoan(borrower, terms, desk)) };
+  }
+
+  #findOwnProblems(): string[] {
+    return this.#desk === null ? [] : findOwnProblems(this.#account, this.#sender.executor, this.#desk);
+  }
+
   async #look(): Promise<void> {
-    const { clock, log, metrics } = this.#deps;
+    const { clock, config, metrics } = this.#deps;
+    const pauseMs = this.#nextLookAt - clock.now();
+    if (pauseMs > 0 && !(await sleepUnlessAborted(clock, pauseMs, this.#stop.signal))) return;
+    this.#nextLookAt = clock.now() + IDLE_POLLS * config.timing.pollMs;
+
     try {
-      await withDeadline(clock, LONGEST_MS, this.#stop.signal, (signal) => this.#seeTo(signal));
-      [this.#failures, this.#state] = [0, { ...this.#state, failure: null }];
-    } catch (error) {
-      if (this.#stop.signal.aborted || error instanceof Waiting) return;
-      metrics.count("breakwater_deleverager_total", { outcome: "look-failed" });
-      const isPassing = error instanceof ChainError && error.code !== "NO_GAS_MONEY";
-      if (++this.#failures < BLIND_AFTER && isPassing) return;
-      const reason = messageOf(error);
-      if (this.#state.failure === null)
-        log.warn({ event: "deleverager.failed", reason }, "The keeper cannot work.");
-      this.#state = { ...this.#state, failure: reason };
-    }
-  }
-
-  async #seeTo(signal: AbortSignal): Promise<void> {
-    const { config, rpc, clock, metrics } = this.#deps;
-    if (!config.dryRun) await this.#sender.clear(signal);
-    // Only now: the block has to hold the keeper's own last transaction.
-    const head = await rpc.head(signal);
-    const at = this.#pin(head, signal);
-    this.#served ??= await readServed(this.#settings.address, at);
-    const near = await this.#watchlist.readNear(this.#served, Number(head.timestamp), at);
-    this.#failed.loans.keep(near.map(({ borrower }) => borrower));
-    if (near.length > 0 || this.#state.due > 0 || clock.now() - this.#purseAt >= PURSE_MS)
-      await this.#work(near, head, at);
-    this.#state = { ...this.#state, block: Number(head.number), borrowers: this.#watchlist.count };
-    metrics.set("breakwater_deleverager_due", this.#state.due);
-  }
-
-  async #work(near: readonly NearLoan[], head: Block, at: PinnedReader): Promise<void> {
-    const { clock, config, rpc } = this.#deps;
-    this.#purseAt = -Infinity;
-    let desk = await this.#openDesk(head, at);
-    this.#watchlist.leastFee = desk.costOf(IDLE_BELOW_GAS, 0);
-    const chances = await readChances(near, desk);
-    const paying = worthwhile(chances, desk);
-    const funded = paying.filter(({ debt }) => debt.balance > 0n);
-    const [until, done] = [clock.now() + ACTING_MS, new Set<NearLoan>()];
-    for (const loan of new Set(funded.map((chance) => chance.loan))) {
-      if (clock.now() > until || this.#failed.loans.isResting(loan.borrower) || this.#isDoubted(loan, desk))
-        continue;
-      if (await this.#attempt("loans", loan.borrower, () => this.#repay(loan, at.signal))) done.add(loan);
-    }
-    if (done.size > 0) desk = await this.#openNewest(at.signal);
-    if (await this.#withdrawAll(desk)) desk = await this.#openNewest(at.signal);
-    const { account } = this.#state;
-    const gasMoney = BigInt((await rpc.send("eth_getBalance", [account, "latest"], at.signal)) as string);
-    const left = chances.filter(({ loan }) => !done.has(loan));
-    const problems = config.dryRun
-      ? []
-      : problemsOf({ account, gasMoney, desk, left, paying, failed: this.#failed });
-    this.#state = { ...this.#state, ...shownOf(desk, left), problems };
-    this.#purseAt = clock.now();
-  }
-
-  /** Whether something was done. A failure that concerns one loan or asset is noted, and the look goes on. */
-  async #attempt(kind: "loans" | "assets", key: Hex, action: () => Promise<boolean>): Promise<boolean> {
-    const { log, metrics } = this.#deps;
-    try {
-      const isDone = await action();
-      this.#failed[kind].forget(key);
-      return isDone;
-    } catch (error) {
-      const isRefusal = error instanceof ChainError && ["CALL_REVERTED", "RPC_REFUSED"].includes(error.code);
-      if (!isRefusal && !(error instanceof ProtectionError && error.code === "NOT_REPAID")) throw error;
-      const reason = revertIn(error) ?? messageOf(error);
-      this.#failed[kind].note(key, reason);
-      metrics.count("breakwater_deleverager_total", { outcome: "refused" });
-      log.warn({ event: "deleverager.refused", about: key, reason }, "A call of the keeper was refused.");
-      return false;
-    }
-  }
-
-  /** Decides at the newest block: the repayment before it has changed what the keeper has. */
-  async #repay(loan: NearLoan, signal: AbortSignal, mayApprove = true): Promise<boolean> {
-    const { config, log, metrics } = this.#deps;
-    const desk = await this.#openNewest(signal);
-    const chance = worthwhile(await readChances([loan], desk), desk).find(({ debt }) => debt.balance > 0n);
-    if (chance === undefined || this.#isDoubted(loan, desk)) return false;
-    if (config.dryRun) {
-      log.info({ event: "deleverager.skipped", ...fieldsOf(chance) }, "A dry run: the loan is not repaid.");
-      return false;
-    }
-    if (mayApprove && (await approve(chance, desk, this.#sender))) return this.#repay(loan, signal, false);
-    const txHash = await repay(chance, desk, this.#sender);
-    if (txHash === null) return false;
-    metrics.count("breakwater_deleverager_total", { outcome: "repaid" });
-    log.info({ event: "deleverager.repaid", ...fieldsOf(chance), txHash }, "A part of a loan is repaid.");
-    return true;
-  }
-
-  async #withdrawAll(desk: Desk): Promise<boolean> {
-    const { config, log } = this.#deps;
-    let isAnyDone = false;
-    for (const stock of config.dryRun ? [] : desk.stocks) {
-      if (!isWorthWithdrawing(stock, desk) || this.#failed.assets.isResting(stock.asset)) continue;
-      await this.#attempt("assets", stock.asset, async () => {
-        const txHash = await withdraw(stock, this.#state.account, desk, this.#sender);
-        const fields = {
-          event: "deleverager.withdrawn",
-          amount: amountInWords(stock.supplied, stock),
-          txHash,
-        };
-        log.info(fields, "The keeper has taken its collateral out of the pool.");
-        return (isAnyDone = true);
+      await withDeadline(clock, LONGEST_MS, this.#stop.signal, async (signal) => {
+        for (let pass = 0; pass < MOST_PASSES; pass++) if (!(await this.#seeTo(signal))) return;
       });
+      this.#failures = 0;
+      this.#failure = null;
+    } catch (error) {
+      if (this.#stop.signal.aborted) return;
+      this.#noteFailure(error);
     }
-    return isAnyDone;
+
+    if (this.#seen === null) return;
+    const { due, overdue, blocked } = this.#backlog.tally;
+    metrics.set("breakwater_deleverager_due", due);
+    metrics.set("breakwater_deleverager_loans", overdue, { state: "overdue" });
+    metrics.set("breakwater_deleverager_loans", blocked, { state: "blocked" });
   }
 
-  #isDoubted(loan: NearLoan, { pool, stocks }: Desk): boolean {
-    const tripped = this.#deps.alerts().filter((alert) => alert.isActive && alert.pool === pool);
-    return assetsOf(loan, stocks).some(({ asset }) => tripped.some((alert) => alert.asset === asset));
+  #noteFailure(error: unknown): void {
+    const { log, metrics } = this.#deps;
+    metrics.count("breakwater_deleverager_total", { outcome: "look-failed" });
+    const isPassing = error instanceof ChainError && error.code !== "NO_GAS_MONEY";
+    if (++this.#failures < BLIND_AFTER && isPassing) return;
+
+    const reason = messageOf(error);
+    if (this.#failure === null) log.warn({ event: "deleverager.failed", reason }, "The keeper cannot work.");
+    this.#failure = reason;
   }
 
-  #pin({ hash: blockHash }: Block, signal: AbortSignal): PinnedReader {
-    return { reader: this.#deps.rpc, multicall: this.#deps.config.chain.multicall, blockHash, signal };
+  /** One pass at the newest block. Resolves with whether a preparing transaction was mined, so that another pass can go on. */
+  async #seeTo(signal: AbortSignal): Promise<boolean> {
+    const { config, rpc, clock } = this.#deps;
+    await this.#sender.settle(signal);
+    const hasMined = this.#takeMined();
+    const head = hasMined || this.#head === null ? await rpc.head(signal) : this.#head;
+    const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
+
+    const moment = await this.#reader.readMoment(Number(head.timestamp), at);
+    await this.#sender.search(moment);
+    await this.#countLiquidations(head, moment);
+    await this.#watchlist.refresh(moment);
+
+    const due = this.#watchlist.estimateDue(moment).filter(({ health }) => health >= 1);
+    const judged = new Map<Hex, Holdup | null>();
+    try {
+      const isStale = hasMined || clock.now() - this.#deskAt >= DESK_MS;
+      if (isStale || this.#findWorthQuoting(due).length > 0 || this.#needsExecutor())
+        return await this.#work(due, await this.#readDesk(moment), judged);
+
+      this.#sender.giveUp();
+      return false;
+    } finally {
+      for (const { borrower, feeUsd } of due)
+        if (feeUsd < this.#watchlist.leastFeeUsd) judged.set(borrower, { reason: "TooSmall", names: [] });
+      this.#backlog.update(due, judged);
+      this.#reader.lacksRoute = this.#backlog.lacksRoute;
+      for (const borrower of this.#sender.peekMined()) this.#backlog.remove(borrower);
+      this.#seen = head;
+    }
   }
 
-  async #openNewest(signal: AbortSignal): Promise<Desk> {
-    const head = await this.#deps.rpc.head(signal);
-    return this.#openDesk(head, this.#pin(head, signal));
+  /** Whether a transaction of the keeper was mined since the last pass, which a head that was told before does not have. */
+  #takeMined(): boolean {
+    const repaid = this.#sender.takeMined();
+    for (const borrower of repaid ?? []) {
+      this.#watchlist.forget(borrower);
+      this.#backlog.remove(borrower);
+    }
+    return repaid !== null;
   }
 
-  async #openDesk({ timestamp }: Block, at: PinnedReader): Promise<Desk> {
-    const served = this.#served as Served;
-    const [stocks, costOf] = await Promise.all([
-      this.#readPurse(served, at),
-      readCost(this.#deps, Number(timestamp), at),
-    ]);
-    return { ...served, at, stocks, costOf, sellingCostBps: this.#settings.sellingCostBps };
+  /** A loan can only be liquidated if it was due or is now, so calm blocks need no search. */
+  async #countLiquidations(head: Block, moment: Moment): Promise<void> {
+    const { rpc, log, metrics } = this.#deps;
+    const isDue = this.#watchlist
+      .estimateDue(moment)
+      .some(({ health, trigger }) => health < (1 + trigger) / 2);
+    const from = (this.#seen?.number ?? head.number) + 1n;
+    const mayHaveBeen = (isDue || this.#wasDue) && from <= head.number;
+    this.#wasDue = isDue;
+    if (!mayHaveBeen) return;
+
+    // An endpoint that refuses logs must not stop the repayments.
+    const liquidated = await readLiquidated(
+      moment.served.pool,
+      from,
+      head.number,
+      rpc,
+      moment.at.signal,
+    ).catch((error: unknown) => {
+      log.warn(
+        { event: "deleverager.unread", reason: messageOf(error) },
+        "The pool's liquidations are unknown.",
+      );
+      return [];
+    });
+
+    for (const borrower of liquidated) {
+      const debtUsd = this.#watchlist.findDebtUsd(borrower);
+      if (debtUsd === null) continue;
+
+      this.#liquidated += 1;
+      if (this.#backlog.noteLiquidation(borrower, debtUsd))
+        metrics.count("breakwater_deleverager_total", { outcome: "liquidated" });
+      log.warn({ event: "deleverager.liquidated", borrower }, "A loan under terms was liquidated.");
+    }
+  }
+
+  async #readDesk(moment: Moment): Promise<Desk> {
+    this.#deskAt = -Infinity;
+    const desk = await this.#reader.readDesk(moment, this.#sender.executor);
+    this.#desk = desk;
+    this.#deskAt = this.#deps.clock.now();
+    this.#watchlist.leastFeeUsd = priceOrder(LEAST_GAS, desk.cost);
+    this.#backlog.leastFeeUsd = priceOrder(SERIOUS_GAS, desk.cost);
+    return desk;
+  }
+
+  #findWorthQuoting(due: readonly DueLoan[]): DueLoan[] {
+    const { leastFeeUsd } = this.#watchlist;
+    return due.filter(({ borrower, feeUsd }) => feeUsd >= leastFeeUsd && !this.#backlog.isResting(borrower));
+  }
+
+  /** It is created as soon as there is a loan to look after, not in the middle of a crash. */
+  #needsExecutor(): boolean {
+    const canCreate = !this.#deps.config.dryRun && this.#findOwnProblems().length === 0;
+    return this.#sender.executor === null && this.#watchlist.hasLoans && canCreate;
+  }
+
+  /** @param judged gets each loan that was quoted, with its holdup if it has one */
+  async #work(due: readonly DueLoan[], desk: Desk, judged: Map<Hex, Holdup | null>): Promise<boolean> {
+    if (this.#needsExecutor()) return this.#sender.createExecutor(desk);
+
+    const survey = await surveyLoans(this.#findWorthQuoting(due), this.#account, desk);
+    try {
+      return await this.#repay(survey, desk);
+    } finally {
+      for (const [first] of survey.offers) if (first !== undefined) judged.set(first.loan.borrower, null);
+      for (const [borrower, holdup] of survey.holdups) judged.set(borrower, holdup);
+    }
+  }
+
+  async #repay(survey: Survey, desk: Desk): Promise<boolean> {
+    const { config, rpc, log, metrics } = this.#deps;
+    const { executor } = this.#sender;
+    const plans = planBatch(survey, desk);
+    for (const { offer } of config.dryRun ? plans : [])
+      log.info(
+        { event: "deleverager.skipped", borrower: offer.loan.borrower },
+        "A dry run: the loan is not repaid.",
+      );
+    if (executor === null || config.dryRun) return false;
+
+    const unapproved = this.#sender.findUnapproved(plans);
+    if (unapproved !== undefined) return this.#sender.approve(unapproved, executor, desk);
+
+    const batch = await buildBatch(survey, desk, { account: this.#account, executor }, rpc);
+    for (const [about, { reason, names }] of survey.holdups) {
+      if (reason !== "Failed") continue;
+      metrics.count("breakwater_deleverager_total", { outcome: "refused" });
+      log.warn(
+        { event: "deleverager.refused", about, reason: names.join() },
+        "A call of the keeper was refused.",
+      );
+    }
+
+    if (batch === null) {
+      this.#sender.giveUp();
+      return false;
+    }
+
+    this.#nextLookAt = -Infinity;
+    await this.#sender.sendBatch(batch, executor, desk);
+    return false;
   }
 }
-
-const fieldsOf = ({ loan, repaid, debt, taken, collateral }: Chance) => ({
-  borrower: loan.borrower,
-  repaid: amountInWords(repaid, debt),
-  taken: amountInWords(taken, collateral),
-});

@@ -1,105 +1,206 @@
-import { readFees, refusalOf } from "../chain/fees.ts";
-import { waitForReceipt } from "../chain/gas-wallet.ts";
-import type { GasWallet, ReceiptDeps } from "../chain/gas-wallet.ts";
+import { MaxUint256 } from "ethers";
+import { topicOf } from "../chain/logs.ts";
+import { findReceipt } from "../chain/receipts.ts";
+import type { Receipt } from "../chain/receipts.ts";
 import type { Rpc } from "../chain/rpc.ts";
-import type { Call } from "../lib/calls.ts";
+import { sendAndWait } from "../chain/send.ts";
+import type { Outgoing, SendDeps } from "../chain/send.ts";
+import { deleveragerAbi } from "../lib/abi.ts";
+import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
-import type { Store } from "../store/sqlite.ts";
-import { ProtectionError } from "./purse.ts";
+import type { Metrics } from "../lib/metrics.ts";
+import { tokenAbi } from "../lib/token.ts";
+import type { Batch } from "./batch.ts";
+import type { Desk } from "./desk.ts";
+import { callRepayLoans, encodeCreation, findExecutor, findRepaid } from "./executor.ts";
+import type { Plan } from "./planner.ts";
+import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
+import type { Stock } from "./reserves.ts";
+import type { Moment } from "./watchlist.ts";
 
-/** The keeper's account in the store. */
-export const LANE = "deleverager";
-
-export interface SenderDeps extends ReceiptDeps {
-  readonly chainId: number;
+export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;
-  readonly wallet: GasWallet;
-  readonly store: Pick<Store, "lastSent">;
   readonly log: Logger;
+  readonly metrics: Metrics;
 }
 
-/** A transaction of the account waits to be mined, and nothing is sent behind it. */
-export class Waiting extends Error {}
+/** What the keeper's transactions have come to since it was started. */
+export interface Takings {
+  readonly repayments: number;
+  /** Transactions that were mined and reverted. */
+  readonly reverted: number;
+  /** What sales left over, at the prices of their time. Collateral that was bought and kept is not counted. */
+  readonly gainUsd: number;
+  readonly gasUsd: number;
+}
 
-/** A transaction is called off after so many stages, and for at most this multiple of the market's fee. */
-const [PATIENCE_STAGES, MOST_TIMES_MARKET] = [2, 4n];
+/** Versions of a waiting transaction whose receipts a look asks for. */
+const HASHES_ASKED = 2;
+const DELEVERAGED = topicOf(deleveragerAbi, "Deleveraged");
 
-/** Sends one transaction at a time. All that it needs after a restart is on the chain or in the wallet's record. */
+/** Sends the keeper's transactions, each in place of the one that still waits (K2), and counts what they bring. */
 export class Sender {
+  takings: Takings = { repayments: 0, reverted: 0, gainUsd: 0, gasUsd: 0 };
+  /** Null until it is found or created. */
+  executor: Hex | null = null;
   readonly #deps: SenderDeps;
-  /** Since when a transaction is known to wait, and its nonce. */
-  #waiting: { readonly nonce: number; readonly since: number } | null = null;
-  /** Since when an endpoint refuses the keeper's transactions for one that it does not show. */
-  #blockedAt: number | null = null;
+  #waiting: { readonly hashes: readonly Hex[]; readonly desk: Desk } | null = null;
+  #mined: Hex[] | null = null;
+  #hasSearched = false;
 
   constructor(deps: SenderDeps) {
     this.#deps = deps;
   }
 
-  /** Simulates on the newest block. Resolves with the gas that the call takes; rejects where it reverts. */
-  async estimate({ target, data }: Call, signal: AbortSignal): Promise<bigint> {
+  /** The loans that were repaid since the last `takeMined`. */
+  peekMined(): readonly Hex[] {
+    return this.#mined ?? [];
+  }
+
+  /** The loans that were repaid since the last call; null where no transaction was mined. */
+  takeMined(): readonly Hex[] | null {
+    const mined = this.#mined;
+    this.#mined = null;
+    return mined;
+  }
+
+  /** Books a transaction that was mined after the wait for it had ended. */
+  async settle(signal: AbortSignal): Promise<void> {
+    if (this.#waiting === null) return;
+
+    const { hashes, desk } = this.#waiting;
+    const receipt = await findReceipt(hashes.slice(-HASHES_ASKED), this.#deps.rpc, signal);
+    if (receipt !== null) this.#book(receipt, desk);
+  }
+
+  /** Nothing is left to send. What waits still is harmless, and the next transaction replaces it. */
+  giveUp(): void {
+    this.#waiting = null;
+  }
+
+  /** Looks for an executor that this account has created before. */
+  async search({ served, at }: Moment): Promise<void> {
+    if (this.executor !== null || this.#hasSearched) return;
+
+    this.executor = await findExecutor(this.#deps.wallet.address, served, this.#deps.rpc, at);
+    this.#hasSearched = true;
+  }
+
+  /** Resolves with whether it was mined. */
+  async createExecutor(desk: Desk): Promise<boolean> {
+    this.#hasSearched = false;
+    return this.#prepare(null, encodeCreation(desk.served), desk);
+  }
+
+  /** The token that a plan would advance, and that the executor may not take yet. */
+  findUnapproved(plans: readonly Plan[]): Stock | undefined {
+    const lacking = plans.find(({ usesCapital, offer, trades }) => {
+      const advanceUsd = 2 * trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
+      return usesCapital && Number(offer.debt.allowance) < unitsForUsd(advanceUsd, offer.debt);
+    });
+    return lacking?.offer.debt;
+  }
+
+  /** Only the keeper's own orders can spend the allowance. USDT takes a new one only in place of none. */
+  async approve({ asset, allowance }: Stock, executor: Hex, desk: Desk): Promise<boolean> {
+    const { data } = tokenAbi.at(asset).approve(executor, allowance === 0n ? MaxUint256 : 0n);
+    return this.#prepare(asset, data, desk);
+  }
+
+  async sendBatch({ orders, gasLimit, mostWeiPerGas }: Batch, executor: Hex, desk: Desk): Promise<void> {
+    const { data } = callRepayLoans(executor, orders);
+    await this.#send({ to: executor, data, gas: gasLimit, mostWeiPerGas }, desk);
+  }
+
+  async #prepare(to: Hex | null, data: Hex, desk: Desk): Promise<boolean> {
     const { rpc, wallet } = this.#deps;
-    const call = { from: wallet.address, to: target, data };
-    return BigInt((await rpc.send("eth_estimateGas", [call, "latest"], signal)) as string);
+    const call = { from: wallet.address, to: to ?? undefined, data };
+    const gas = BigInt((await rpc.send("eth_estimateGas", [call, "latest"], desk.at.signal)) as string);
+    return this.#send({ to, data, gas: (5n * gas) / 4n }, desk);
   }
 
-  /** Resolves once the call has succeeded on chain. Rejects with `Waiting` where it, or one before it, is not mined yet. */
-  async send({ target, data }: Call, gas: bigint, signal: AbortSignal): Promise<Hex> {
-    const sent = await this.#deps.wallet
-      .sendWhenIdle(0n, target, data, (gas * 5n) / 4n, signal)
-      .catch((error: unknown) => {
-        if (refusalOf(error) !== "too low") throw error;
-        this.#blockedAt = this.#deps.clock.now();
-        return null;
-      });
-    if (sent === null) throw new Waiting();
-    this.#waiting = { nonce: sent.nonce, since: this.#deps.clock.now() };
-    const went = await waitForReceipt(sent.hash, this.#deps, signal);
-    if (went === null) throw new Waiting();
-    if (went) return sent.hash;
-    throw new ProtectionError(
-      "NOT_REPAID",
-      `The transaction ${sent.hash} failed: another keeper or a new price came first.`,
-    );
+  /** It waits for one block. What that block leaves out, the next look plans afresh and sends at a higher tip. */
+  async #send(call: Pick<Outgoing, "to" | "data" | "gas" | "mostWeiPerGas">, desk: Desk): Promise<boolean> {
+    const { log } = this.#deps;
+    const isReplacing = this.#waiting !== null;
+    const onSent: Outgoing["onSent"] = ({ hash: txHash, nonce }) => {
+      if (isReplacing)
+        log.warn(
+          { event: "deleverager.replaced", nonce, txHash },
+          "A waiting transaction of the keeper is replaced.",
+        );
+    };
+
+    const outgoing = { ...call, priority: "replace", fees: desk.cost.fees, waitBlocks: 1, onSent } as const;
+    const result = await sendAndWait(outgoing, this.#deps, desk.at.signal);
+    if (result.outcome === "busy") return false;
+    if (result.outcome === "pending") {
+      this.#waiting = { hashes: result.hashes, desk };
+      return false;
+    }
+
+    this.#book(result, desk);
+    return result.outcome === "mined";
   }
 
-  /**
-   * Rejects with `Waiting` while a transaction waits. One that has waited too long is called off by an empty one at its
-   * nonce, so that at most one of the two is mined, and the loan is looked at afresh.
-   */
-  async clear(signal: AbortSignal): Promise<void> {
-    const { rpc, wallet, store, clock, stageMs } = this.#deps;
-    const count = async (tag: string) =>
-      Number(await rpc.send("eth_getTransactionCount", [wallet.address, tag], signal));
-    const pending = await count("pending");
-    const nonce = await count("latest");
-    const last = store.lastSent(LANE);
-    const isOwn =
-      last?.nonce === nonce && (await rpc.send("eth_getTransactionByHash", [last.hash], signal)) !== null;
-    if (this.#waiting !== null && this.#waiting.nonce !== nonce) this.#waiting = null;
-    const blockedAt = this.#blockedAt;
-    this.#blockedAt = null;
-    if (pending <= nonce && !isOwn && blockedAt === null) return;
-    this.#waiting ??= { nonce, since: blockedAt ?? clock.now() };
-    if (clock.now() - this.#waiting.since >= PATIENCE_STAGES * stageMs)
-      await this.#callOff(nonce, isOwn ? last.maxFeePerGas : 0n, signal);
-    throw new Waiting();
-  }
+  #book({ outcome, txHash, paidWei, logs, contractAddress }: Receipt, { cost, stocks }: Desk): void {
+    const { log, metrics } = this.#deps;
+    let { repayments, reverted, gainUsd } = this.takings;
+    this.#waiting = null;
+    this.#mined ??= [];
 
-  async #callOff(nonce: number, offered: bigint, signal: AbortSignal): Promise<void> {
-    const { rpc, wallet, clock, chainId, log } = this.#deps;
-    if (offered > MOST_TIMES_MARKET * (await readFees(chainId, rpc, signal)).maxFeePerGas)
-      throw new ProtectionError(
-        "NOT_REPAID",
-        `The keeper's transaction with the nonce ${nonce} is not mined, though it offers more than the chain asks: check "chain.rpcUrls".`,
+    if (outcome === "reverted") {
+      reverted += 1;
+      metrics.count("breakwater_deleverager_total", { outcome: "reverted" });
+      log.warn({ event: "deleverager.reverted", txHash }, "A transaction of the keeper reverted.");
+    } else if (contractAddress !== null) {
+      this.executor = contractAddress;
+      log.info(
+        { event: "deleverager.created", executor: contractAddress, txHash },
+        "The keeper has its executor.",
       );
-    const gas = await this.estimate({ target: wallet.address, data: "0x" }, signal);
-    const { hash: txHash } = await wallet.send(0n, wallet.address, "0x", gas, signal);
-    this.#waiting = { nonce, since: clock.now() };
-    log.warn(
-      { event: "deleverager.replaced", nonce, txHash },
-      "A transaction of the keeper waited too long and is called off.",
-    );
+    }
+
+    for (const { borrower, debt, gain } of this.executor === null ? [] : findRepaid(logs, this.executor)) {
+      const stock = stocks.find(({ asset }) => asset === debt);
+      repayments += 1;
+      gainUsd += stock !== undefined && gain > 0n ? valueInUsd(gain, stock) : 0;
+      this.#mined.push(borrower);
+
+      metrics.count("breakwater_deleverager_total", { outcome: "repaid" });
+      const fields = {
+        event: "deleverager.repaid",
+        borrower,
+        ...describeTrades(logs, borrower, stocks),
+        txHash,
+      };
+      log.info({ ...fields, gain: stock && amountInWords(gain, stock) }, "A part of a loan is repaid.");
+    }
+
+    this.takings = {
+      repayments,
+      reverted,
+      gainUsd,
+      gasUsd: this.takings.gasUsd + Number(paidWei) * cost.usdPerWei,
+    };
   }
+}
+
+/** What the deleverager's events say was repaid and taken of one loan. */
+function describeTrades(logs: Receipt["logs"], borrower: Hex, stocks: readonly Stock[]) {
+  const describe = (amount: unknown, asset: unknown): string => {
+    const stock = stocks.find((known) => known.asset === lowerHex(String(asset)));
+    return stock === undefined
+      ? `${String(amount)} of ${String(asset)}`
+      : amountInWords(amount as bigint, stock);
+  };
+
+  const trades = logs
+    .flatMap((log) => (log.topics[0] === DELEVERAGED ? (deleveragerAbi.parseLog(log) ?? []) : []))
+    .filter(({ args }) => lowerHex(String(args["borrower"])) === borrower);
+  return {
+    repaid: trades.map(({ args }) => describe(args["repaid"], args["debt"])).join(", "),
+    taken: trades.map(({ args }) => describe(args["taken"], args["collateral"])).join(", "),
+  };
 }

@@ -27,6 +27,8 @@ interface IKeeperExecutor {
 
     /// @notice All that is done for one loan. It succeeds or fails as a whole.
     /// @param minDebt The order is skipped if the borrower owes less of the debt asset: a rival has been there.
+    /// @param minSpotBps It is skipped too if the first step's collateral, at the exchange's price before the sale, is worth
+    /// less than this share of what the step repays; zero for no check.
     /// @param usesCapital The owner advances the steps' `maxRepay`, and has approved that. Otherwise a flash loan does.
     /// @param minGain What must be left of the debt asset once the advance and its premium are paid back. It is negative where
     /// the owner pays for collateral and keeps it.
@@ -36,13 +38,15 @@ interface IKeeperExecutor {
         address borrower;
         address debt;
         uint256 minDebt;
+        uint256 minSpotBps;
         bool usesCapital;
         int256 minGain;
         uint256 gasLimit;
         Step[] steps;
     }
 
-    /// @notice NoGas: less than the order's `gasLimit` was left, so it was not tried.
+    /// @notice NoGas: less than the order's `gasLimit` was left, so it was not tried. Skipped: the deleverager
+    /// would not repay the loan now, or `minDebt` or `minSpotBps` say so.
     enum Outcome {
         NoGas,
         Skipped,
@@ -63,6 +67,8 @@ interface IKeeperExecutor {
     error TooLittleGain(int256 gain, int256 minGain);
 
     event LoanRepaid(address indexed borrower, address indexed debt, int256 gain);
+    /// @param selector Of the error that the order reverted with.
+    event OrderFailed(address indexed borrower, bytes4 selector);
 
     /// @notice Tries each order in turn, and pays each gain to the owner. Only the owner.
     /// @dev It does not revert for an order that fails, so a gas estimate may settle for failures: take `gasUsed` of a

@@ -12,7 +12,8 @@ interface Gas {
   readonly report: Report & { readonly naive: Report };
   readonly ledger: Record<"oneMarket" | "tenMarkets", Figures<"witness" | "perMemberEvent" | "closeEpoch">>;
   readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise" | "updateCap"> &
-    Figures<"protect" | "deleverage" | "flashDeleverage" | "liquidation">;
+    Figures<"protect" | "deleverage" | "flashDeleverage" | "liquidation"> &
+    Figures<"executeOne" | "executeFurther" | "executeSkipped">;
   readonly governance: { readonly added: Figures<"low" | "unscored" | "elevated"> };
   readonly liquidity: Record<"swap" | "warmSwap", Figures<"more">>;
 }
@@ -29,7 +30,8 @@ const hooks = ({ hooks: gas }: Gas): string =>
 const deleverager = ({ hooks: gas }: Gas): string =>
   `On Aave v3.6 a borrower's first \`protect\` costs ${figure(gas.protect)} gas. \`deleverage\` costs ` +
   `${figure(gas.deleverage)}, and ${figure(gas.flashDeleverage)} with a flash loan and a withdrawal. Liquidating the same ` +
-  `loan costs ${figure(gas.liquidation)} ${sourceOf("hooks")}.`;
+  `loan costs ${figure(gas.liquidation)}. The keeper's transaction costs ${figure(gas.executeOne)} for one loan with its sale, ` +
+  `${figure(gas.executeFurther)} for a further loan, and ${figure(gas.executeSkipped)} for one that a rival has served ${sourceOf("hooks")}.`;
 
 const governance = ({ governance: { added } }: Gas): string =>
   `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low one, ${figure(added.unscored)} to an ` +

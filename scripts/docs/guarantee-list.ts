@@ -184,28 +184,53 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`Deleverager._exchange`",
   ],
   D6: [
-    "Nothing is repaid while an asset of the loan is frozen, paused or disabled, or during a grace period after a pause or a sequencer's outage.",
-    "`AaveLoan.read`: reasons `AssetStopped`, `GracePeriod`",
+    "Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's grace period or sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel.",
+    "`AaveLoan.read`, `Dust.covers`: reasons `AssetStopped`, `GracePeriod`",
   ],
+  D7: [
+    "As a borrower's position manager, which it need not be, the deleverager only switches off dust with an LTV of 0, and only within a repayment.",
+    "`AaveLoan.read`, `Deleverager._switchOff`: event `DustSwitchedOff`",
+  ],
+  E1: [
+    "Only a keeper's own account gives orders to its executor, and only such an order moves that account's tokens.",
+    "`KeeperExecutor`: `NotAllowed`",
+  ],
+  E2: [
+    "An order leaves the keeper at least the gain that it names, or changes nothing. So a sandwich or a rival costs gas at most.",
+    "`KeeperExecutor._runSteps`: `TooLittleGain`",
+  ],
+  E3: [
+    "An order that fails or burns its gas blocks no other. One that a rival has served, or that the market has left behind, is skipped for little gas.",
+    "`KeeperExecutor.repayLoans`, `KeeperExecutor.isWorthTrying`: event `OrderFailed`",
+  ],
+  E4: ["The executor keeps no token and no aToken that an order brings.", "`KeeperExecutor._sweep`"],
   K1: [
-    "A node's keeper sends only what it has simulated, and only if the fee covers gas and selling. While one of these is unknown, it repays nothing.",
-    "`committee/protection/trades.ts`, `cost.ts`",
+    "The keeper sends only what it has simulated, and only if the gain covers the gas. While a price or the cost of gas is unknown, it repays nothing.",
+    "`committee/protection/batch.ts`, `cost.ts`",
   ],
   K2: [
-    "At most one of its transactions waits at a time, across restarts too.",
-    "`committee/protection/sender.ts`",
+    "At most one of its transactions waits at a time, across restarts too. One that a block leaves out is replaced at a higher tip, as far as the gain pays for that.",
+    "`committee/protection/sender.ts`, `committee/chain/send.ts`",
   ],
   K3: [
     "It shares no account with reports, orders and hooks, and nothing of the node waits for it.",
     "`committee/protection/assemble.ts`",
   ],
   K4: [
-    "A loan that it cannot read or repay holds up no other, and its requests grow no faster than the loans.",
-    "`committee/protection/watchlist.ts`, `setbacks.ts`",
+    "A loan that it cannot read or repay holds up no other. Once it knows the loans, the requests of a look are bounded.",
+    "`committee/protection/watchlist.ts`, `batch.ts`",
   ],
   K5: [
-    "It repays no loan with an asset on which one of its node's tripwires has tripped.",
-    "`committee/protection/keeper.ts`",
+    "It repays no loan with more than dust of an asset on which one of its node's tripwires has tripped.",
+    "`committee/protection/offers.ts`",
+  ],
+  K6: [
+    "It keeps collateral only where no route sells it, and only of the assets and within the limits that its operator accepts.",
+    "`committee/protection/capital.ts`, `planner.ts`",
+  ],
+  K7: [
+    "A loan that stays due, is blocked or was liquidated under terms fails its check. A stranger's dust loan does not.",
+    "`committee/protection/backlog.ts`",
   ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",

@@ -14,7 +14,7 @@ import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
 import { aMarket } from "../fixtures/deployOracle.ts";
 import { expectUsable, says, visit } from "./browser.ts";
 
-const STANDING = "Terms are set. Whether a keeper will come is not known.";
+const STANDING = "This loan is protected.";
 
 interface Call {
   readonly method: string;

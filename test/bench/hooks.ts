@@ -2,6 +2,7 @@
 import { network } from "hardhat";
 import { WETH, deployCaps } from "../fixtures/deployCaps.ts";
 import { USDC, deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { deployExecutor } from "../fixtures/deployExecutor.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";
 import { gasOf } from "./gas-of.ts";
 
@@ -24,6 +25,12 @@ interface HookGasFigures {
   readonly deleverage: number;
   /** The same with a flash loan, and the withdrawal of the collateral in the callback. */
   readonly flashDeleverage: number;
+  /** A keeper's transaction with one such loan: the flash loan, the repayment and the sale on Uniswap v3. */
+  readonly executeOne: number;
+  /** What a further loan adds to it. */
+  readonly executeFurther: number;
+  /** What a loan adds that a rival has served. */
+  readonly executeSkipped: number;
   /** Aave's `liquidationCall` of the same loan, for comparison. */
   readonly liquidation: number;
 }
@@ -100,6 +107,27 @@ async function deleveraging() {
   return { protect, deleverage, flashDeleverage, liquidation };
 }
 
+async function executing() {
+  const { execute, anOrder, stranger, supply, borrow, protect, setPrice } = await deployExecutor(
+    await network.create(),
+  );
+  await setPrice("WETH", 200);
+  await supply(stranger, "WETH", 100);
+  await borrow(stranger, "USDC", 10_000);
+  await protect({}, stranger);
+  await setPrice("WETH", 130);
+
+  const first = anOrder({ minSpotBps: 100_00 }, { maxRepay: 300n * USDC });
+  const second = { ...first, borrower: stranger.address };
+  // The first order approves the tokens.
+  await execute([first]);
+
+  const executeOne = await gasOf(execute([first]));
+  const executeFurther = (await gasOf(execute([first, second]))) - executeOne;
+  const executeSkipped = (await gasOf(execute([first, { ...second, minDebt: 10_000n * USDC }]))) - executeOne;
+  return { executeOne, executeFurther, executeSkipped };
+}
+
 export async function measureHookGas(): Promise<HookGasFigures> {
   const moving = await tightenAll(60_00);
   const staying = await tightenAll(10);
@@ -112,5 +140,6 @@ export async function measureHookGas(): Promise<HookGasFigures> {
     triggerRaise: raise,
     updateCap: await updateCap(),
     ...(await deleveraging()),
+    ...(await executing()),
   };
 }

@@ -9,6 +9,7 @@ const PARTS = [
   "caps",
   "draws",
   "endpoints",
+  "fast-fall",
   "governance",
   "growth",
   "hooks",
@@ -36,7 +37,7 @@ only what that part costs: ${PARTS.join(", ")}.`,
     rounds: { value: whole(1, 100_000), about: "with the part round or growth: how many are timed" },
     beside: {
       value: FOLDER,
-      about: "with the part round or endpoints: also measure this clone",
+      about: "with the part round, endpoints or fast-fall: also measure this clone",
     },
   },
   words: "[PART]",
@@ -47,8 +48,8 @@ only what that part costs: ${PARTS.join(", ")}.`,
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
     if (markdown !== undefined && part !== "report") throw new UsageError("--markdown needs the part report");
     if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
-    if (beside !== undefined && part !== "round" && part !== "endpoints")
-      throw new UsageError("--beside needs the part round or endpoints");
+    if (beside !== undefined && part !== "round" && part !== "endpoints" && part !== "fast-fall")
+      throw new UsageError("--beside needs the part round, endpoints or fast-fall");
     if (beside !== undefined && !existsSync(join(beside, "committee/main.ts")))
       throw new UsageError(`--beside needs a clone of Breakwater: ${beside} has no committee/main.ts`);
     if (rounds !== undefined && part !== "round" && part !== "growth")

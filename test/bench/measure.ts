@@ -3,6 +3,7 @@
 import { measureCaps } from "./caps.ts";
 import { measureDraws } from "./draws.ts";
 import { measureEndpoints } from "./endpoints.ts";
+import { measureFastFall } from "./fast-fall/measure.ts";
 import { measureGovernanceGas } from "./governance.ts";
 import { measureHookGas } from "./hooks.ts";
 import { measureIdleRequests } from "./idle.ts";
@@ -27,6 +28,7 @@ const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
   caps: measureCaps,
   draws: measureDraws,
   endpoints: () => measureEndpoints(beside),
+  "fast-fall": () => measureFastFall(beside),
   governance: measureGovernanceGas,
   growth: () => measureGrowth(rounds),
   hooks: measureHookGas,

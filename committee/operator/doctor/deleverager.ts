@@ -1,29 +1,35 @@
 import { openCheckedKey } from "../../chain/open-key.ts";
 import type { NodeConfig } from "../../config.ts";
 import { pinnedAt } from "../../keeping/types.ts";
+import { systemClock } from "../../lib/clock.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
 import { assertOwnAccount } from "../../protection/assemble.ts";
-import { readCost } from "../../protection/cost.ts";
-import { createPurseReader, readServed } from "../../protection/purse.ts";
-import { holdingsOf, noCapital } from "../../protection/state.ts";
+import { priceOrder } from "../../protection/cost.ts";
+import { DeskReader } from "../../protection/desk.ts";
+import type { Desk } from "../../protection/desk.ts";
+import { findExecutor } from "../../protection/executor.ts";
+import { readServed } from "../../protection/reserves.ts";
+import { chooseRouter } from "../../protection/settings.ts";
+import { findOwnProblems, listHoldings } from "../../protection/state.ts";
+import { decodeConfiguration } from "../../pool/aave/abi.ts";
 import { moneyOf } from "./check.ts";
 import type { Doctor } from "./check.ts";
 
-/** Checks the section `deleverager`: the contract and, for a keeper, its account, its capital and the price of gas. */
+/** Checks the section `deleverager`: the contract and, for a keeper, its account, the price of gas and its routes. */
 export async function diagnoseDeleverager(
   { config, rpc, check, keys }: Doctor<NodeConfig> & { readonly keys: readonly (Key | null)[] },
   signal: AbortSignal,
 ): Promise<void> {
-  if (config.deleverager === undefined) return;
-  const { address, keeper } = config.deleverager;
+  const settings = config.deleverager;
+  if (settings === undefined) return;
+  const { address, keeper } = settings;
+
   const readContract = async () => {
     const head = await rpc.head(signal);
     const at = pinnedAt({ rpc, contracts: config.chain, signal }, head);
-    const served = await readServed(address, at);
-    if (config.page !== undefined && config.pools.every(({ pool }) => pool !== served.pool))
-      throw new Error(`the page cannot offer it: add its pool ${served.pool} to "pools"`);
-    return { served, at, now: Number(head.timestamp) };
+    const router = keeper === undefined ? null : chooseRouter(settings, config.chain.chainId);
+    return { served: await readServed(address, router, at), at, now: Number(head.timestamp) };
   };
   const role = keeper === undefined ? "does not keep" : "keeps";
   const found = await check(
@@ -32,7 +38,7 @@ export async function diagnoseDeleverager(
     ({ served }) => `serves the pool ${served.pool}; this node ${role}`,
   );
   if (found === null || keeper === undefined) return;
-  const { served, at, now } = found;
+
   const openOwnKey = async (): Promise<Key> => {
     const own = await openCheckedKey("keeper's key", keeper, config);
     const ofHooks =
@@ -42,17 +48,36 @@ export async function diagnoseDeleverager(
     assertOwnAccount(own, [...keys, ofHooks || null]);
     return own;
   };
-  await check(
-    "keeper's price of gas",
-    () => readCost({ config, rpc }, now, at),
-    (costOf) => `a million gas cost USD ${(Number(costOf(1_000_000n, 1)) / 1e8).toFixed(2)}`,
-  );
   const key = await check("keeper's key", openOwnKey, addressOfKey);
   if (key === null) return;
   await check("keeper's gas money", () => moneyOf(key, rpc, signal));
+
+  const account = addressOfKey(key);
+  const reader = new DeskReader({ config, settings, account, rpc, clock: systemClock, alerts: () => [] });
+  const desk = await check(
+    "keeper's price of gas",
+    async () => reader.readDesk(await reader.readMoment(found.now, found.at), null),
+    ({ cost }) => `a million gas cost USD ${priceOrder(1_000_000, cost).toFixed(2)}`,
+  );
+  if (desk === null) return;
+
   await check("keeper's capital", async () => {
-    const stocks = await createPurseReader(addressOfKey(key))(served, at);
-    if (stocks.every(({ balance }) => balance === 0n)) throw new Error(noCapital(addressOfKey(key)));
-    return holdingsOf(stocks).join(", ");
+    const problems = findOwnProblems(account, await findExecutor(account, found.served, rpc, found.at), desk);
+    if (problems.length > 0) throw new Error(problems.join(" "));
+    return listHoldings(desk.stocks).join(", ") || "none, and flash loans need none";
   });
+  if (desk.served.router !== null) await check("keeper's routes", () => describeRoutes(desk));
+}
+
+/** Throws where no collateral can be sold for any asset that is lent. */
+function describeRoutes({ stocks, routes }: Desk): string {
+  const collaterals = stocks.filter(({ configuration }) => decodeConfiguration(configuration).threshold > 0n);
+  const unsold = collaterals.filter((collateral) =>
+    stocks.every((debt) => debt === collateral || routes.find(collateral.asset, debt.asset).length === 0),
+  );
+  if (unsold.length === collaterals.length)
+    throw new Error(`Uniswap v3 has no pool between this pool's assets: check "deleverager.router"`);
+
+  const sold = `${collaterals.length - unsold.length} of ${collaterals.length} collaterals can be sold`;
+  return unsold.length === 0 ? sold : `${sold}, but not ${unsold.map(({ name }) => name).join(", ")}`;
 }

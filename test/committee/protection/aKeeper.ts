@@ -1,4 +1,14 @@
-import { SigningKey, computeAddress, id, keccak256, parseEther, toBeHex } from "ethers";
+import {
+  MaxUint256,
+  SigningKey,
+  Wallet,
+  ZeroAddress,
+  computeAddress,
+  id,
+  keccak256,
+  parseEther,
+  toBeHex,
+} from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
@@ -11,21 +21,54 @@ import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { USDC, deployDeleverager } from "../../fixtures/deployDeleverager.ts";
+import { anExchange } from "./anExchange.ts";
 
 export const KEEPER_KEY = new SigningKey(id("breakwater test keeper"));
 export const KEEPER = computeAddress(KEEPER_KEY);
 
-/** The deleverager on the real Aave, and a keeper's account with gas money and 100,000 USDC. */
-export async function deployKept(connection: NetworkConnection) {
+/** The deleverager on the real Aave, and a keeper's account with gas money. */
+async function deployWithAccount(connection: NetworkConnection) {
   const suite = await deployDeleverager(connection);
   const multicall = await (await connection.ethers.deployContract("Multicall3")).getAddress();
   await connection.networkHelpers.setBalance(KEEPER, parseEther("10"));
-  await (await suite.token("USDC")).mint(KEEPER, 100_000n * USDC);
   const [address, pool] = await Promise.all([suite.deleverager.getAddress(), suite.aave.pool.getAddress()]);
   return { ...suite, connection, multicall, address, pool };
 }
 
-export type Kept = Awaited<ReturnType<typeof deployKept>>;
+export type Kept = Awaited<ReturnType<typeof deployWithAccount>> & { readonly router?: string };
+
+/** No exchange: the keeper has 100,000 USDC, and an executor that may spend them. */
+export async function deployKept(connection: NetworkConnection): Promise<Kept> {
+  const kept = await deployWithAccount(connection);
+  const wallet = new Wallet(KEEPER_KEY, connection.ethers.provider);
+  const executor = await connection.ethers.deployContract(
+    "KeeperExecutor",
+    [kept.address, kept.pool, ZeroAddress],
+    wallet,
+  );
+
+  const usdc = await kept.token("USDC");
+  await usdc.mint(KEEPER, 100_000n * USDC);
+  await usdc.connect(wallet).approve(executor, MaxUint256);
+  return kept;
+}
+
+/** No capital: Uniswap v3 buys WETH for USDC, a million for each 2 % that the price falls. Flash loans cost 0.05 %. */
+export async function deploySelling(connection: NetworkConnection) {
+  const kept = await deployWithAccount(connection);
+  await kept.aave.configurator.updateFlashloanPremium(5);
+  const exchange = await anExchange(connection);
+  const ether = await exchange.open(kept.tokens.WETH, kept.tokens.USDC, 200, 1e6);
+
+  /** Moves the feed and the exchange together. */
+  const moveEther = async (usd: number): Promise<void> => {
+    await kept.setPrice("WETH", usd);
+    await ether.moveTo(usd);
+  };
+  return { ...kept, exchange, router: exchange.router, ether, moveEther };
+}
+
+export type Selling = Awaited<ReturnType<typeof deploySelling>>;
 
 /** More protected loans, each as healthy as the fixture's. */
 export async function openLoans(kept: Kept, count: number, weth = 20) {
@@ -54,16 +97,21 @@ export async function addEmptyOptIns(
   await write(1n, known + count);
 }
 
-interface KeeperOptions extends Partial<Pick<KeeperDeps, "store" | "alerts" | "key">> {
+interface KeeperOptions extends Partial<Pick<KeeperDeps, "store" | "alerts" | "key" | "log">> {
   readonly settings?: object;
   readonly dryRun?: boolean;
+  /** Its node.json names no feeds. */
+  readonly isSeatless?: boolean;
   readonly tamper?: Tamper;
 }
 
 /** A keeper without a node. Its clock stands still, except while it sleeps and where a test moves it. */
-export function aKeeper(kept: Kept, { settings, dryRun = false, tamper, ...more }: KeeperOptions = {}) {
-  const { connection, multicall, address, aave } = kept;
-  const deleverager = { address, gasFeed: aave.feeds.WETH, ...settings };
+export function aKeeper(
+  kept: Kept,
+  { settings, dryRun = false, isSeatless = false, tamper, ...more }: KeeperOptions = {},
+) {
+  const { connection, multicall, address, aave, router } = kept;
+  const deleverager = { address, router, gasFeed: aave.feeds.WETH, ...settings };
   const config = aConfig({ chain: { multicall }, timing: { stageMs: 12_000 }, deleverager, dryRun });
   let [now, requests] = [0, 0];
   const sleep = async (ms: number, signal: AbortSignal) => {
@@ -86,15 +134,19 @@ export function aKeeper(kept: Kept, { settings, dryRun = false, tamper, ...more 
     alerts: () => [],
     ...more,
   };
-  const keeper = new ProtectionKeeper(deps, config.deleverager!);
+  const keeper = new ProtectionKeeper(
+    { ...deps, config: isSeatless ? { ...config, feeds: {} } : config },
+    config.deleverager!,
+  );
   return {
     ...deps,
     keeper,
     advice: () => keeper.check.advice ?? "",
-    /** One look, so many milliseconds later. Resolves with its requests. */
+    /** One look, so many milliseconds later. Resolves with its requests, beside the one for the head. */
     look: async (afterMs = 0): Promise<number> => {
+      const head = await rpc.head(new AbortController().signal);
       [now, requests] = [now + afterMs, 0];
-      keeper.onHead();
+      keeper.onHead(head);
       await keeper.idle;
       return requests;
     },

@@ -1,0 +1,99 @@
+import type { Hex } from "../lib/hex.ts";
+import { readViews } from "../market/views.ts";
+import { poolAbi } from "../pool/aave/abi.ts";
+import type { Desk } from "./desk.ts";
+import { estimateLeg, findNamed, readHoldings } from "./offers.ts";
+import type { Holdings, Holdup, Leg, Loan, Offer } from "./offers.ts";
+import { readCurves } from "./order-books.ts";
+import { Planner, listRoutes } from "./planner.ts";
+import type { Plan } from "./planner.ts";
+import { toUsd, valueInUsd } from "./reserves.ts";
+import type { Stock } from "./reserves.ts";
+import type { KeeperService, ServiceGap } from "./service.ts";
+
+/** A loan counts as served if the keeper would repay it once it has fallen this far from its lower trigger towards 1. */
+const FALL = 0.75;
+/** A collateral or a debt with a smaller share of the loan does not decide whether it is served. */
+const MAJOR_SHARE = 0.1;
+/** A repayment of less than this share of what is due would not keep up with a fall. */
+const LEAST_SHARE_REPAID = 0.05;
+/** A loan that is repaid alone takes more gas than the planner reckons within a batch. */
+const GAS_CAUTION = 2;
+
+/** Plans the loan's repayment as the keeper would after a fall, with today's exchange, liquidity and price of gas. */
+export async function assessLoan(
+  borrower: Hex,
+  terms: Loan["terms"],
+  desk: Desk,
+): Promise<Omit<KeeperService, "isWorking">> {
+  const ask = poolAbi.at(desk.served.pool);
+  const [flags, account] = await readViews(
+    [ask.getUserConfiguration(borrower), ask.getUserAccountData(borrower)],
+    desk.at,
+  );
+  const trigger = terms.lowTriggerBps / 10_000;
+  const health = trigger - FALL * (trigger - 1);
+  const loan = { borrower, terms, flags, debtUsd: toUsd(account.debt), health, trigger };
+
+  const holdings = await readHoldings(loan, desk);
+  const offers = imagineOffers(loan, toUsd(account.collateral), holdings, desk);
+  const planner = new Planner(desk, await readCurves(listRoutes(offers, desk), desk.at));
+  const planned = offers.map((offer) => planner.choose([offer]));
+
+  const gaps = planned.flatMap(findGap);
+  if (holdings.alerted.length > 0) gaps.push({ reason: "Alert", names: holdings.alerted });
+  if (offers.length === 0) gaps.push({ reason: "NoRoute", names: [] });
+
+  // The gain grows with the debt, and the gas does not.
+  const leastDebts = planned
+    .filter((plan) => "key" in plan)
+    .filter(({ gainUsd }) => gainUsd > 0)
+    .map(({ gainUsd, gasUsd, trades, offer }) => {
+      const shareRepaid = (trades.at(-1)?.repaidUsd ?? 0) / offer.main.repaidUsd;
+      return (loan.debtUsd * shareRepaid * GAS_CAUTION * gasUsd) / gainUsd;
+    });
+  return { gaps: mergeGaps(gaps), leastDebtUsd: leastDebts.length === 0 ? null : Math.max(...leastDebts) };
+}
+
+/** One offer for each major debt and each collateral that the loan depends on. */
+function imagineOffers(loan: Loan, collateralUsd: number, holdings: Holdings, desk: Desk): Offer[] {
+  const { collaterals, debts } = findNamed(loan, desk.stocks);
+  const findUsd = (token: Hex, stock: Stock): number => valueInUsd(holdings.balances.get(token) ?? 0n, stock);
+
+  return debts
+    .filter((debt) => findUsd(debt.debtToken, debt) >= MAJOR_SHARE * loan.debtUsd)
+    .flatMap((debt) => {
+      const offer = { loan, debt, owed: holdings.balances.get(debt.debtToken) ?? 0n, clearing: [] };
+      const legs = collaterals.flatMap((collateral) => estimateLeg(offer, collateral, holdings) ?? []);
+      const isMajor = ({ collateral }: Leg): boolean =>
+        findUsd(collateral.aToken, collateral) >= MAJOR_SHARE * collateralUsd;
+      const clearing = legs.filter((leg) => leg.ratios.isClosed && leg.takesAll && !isMajor(leg));
+
+      return legs.flatMap((leg): Offer[] => {
+        if (leg.ratios.isClosed) return clearing.includes(leg) ? [] : [{ ...offer, main: leg }];
+
+        const main = isMajor(leg) ? estimateLeg({ ...offer, clearing }, leg.collateral, holdings) : null;
+        return main === null ? [] : [{ ...offer, clearing, main }];
+      });
+    });
+}
+
+function findGap(plan: Plan | Holdup): ServiceGap[] {
+  if ("reason" in plan)
+    return [{ reason: plan.reason === "NoLiquidity" ? "NoLiquidity" : "NoRoute", names: plan.names }];
+
+  const { offer, trades, gainUsd, gasUsd } = plan;
+  if ((trades.at(-1)?.repaidUsd ?? 0) < LEAST_SHARE_REPAID * offer.main.repaidUsd)
+    return [{ reason: "NoRoute", names: [offer.main.collateral.name] }];
+  if (gainUsd > GAS_CAUTION * gasUsd) return [];
+
+  const unsold = trades.filter((trade) => trade.disposal === "Transfer" && trade.repaidUsd > gasUsd);
+  const names = unsold.map(({ leg }) => leg.collateral.name);
+  return [{ reason: names.length > 0 ? "NoRoute" : "TooSmall", names }];
+}
+
+const mergeGaps = (gaps: readonly ServiceGap[]): ServiceGap[] =>
+  [...Map.groupBy(gaps, ({ reason }) => reason)].map(([reason, same]) => ({
+    reason,
+    names: [...new Set(same.flatMap(({ names }) => names))],
+  }));

@@ -1,0 +1,104 @@
+import type { Rpc } from "../chain/rpc.ts";
+import type { Clock } from "../lib/clock.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { PinnedReader } from "../market/chain-reader.ts";
+import { readGasCost } from "./cost.ts";
+import type { CostConfig, GasCost } from "./cost.ts";
+import { readListing, readPrices, readServed, readStocks } from "./reserves.ts";
+import type { Listing, Served, Stock } from "./reserves.ts";
+import { RouteMap, readRouteMap } from "./routes.ts";
+import { chooseRouter } from "./settings.ts";
+import type { KeeperSettings } from "./settings.ts";
+import type { Moment } from "./watchlist.ts";
+
+/** All that a decision goes by, read at one block. */
+export interface Desk extends Moment {
+  readonly settings: KeeperSettings;
+  readonly stocks: readonly Stock[];
+  readonly cost: GasCost;
+  /** Of a flash loan, as a share of its amount. */
+  readonly premium: number;
+  readonly routes: RouteMap;
+  /** The keeper's balance of the chain's currency, in wei. */
+  readonly gasMoney: bigint;
+  /** Assets on which a tripwire of this node has tripped. */
+  readonly alerted: ReadonlySet<Hex>;
+}
+
+export interface DeskDeps {
+  readonly config: CostConfig;
+  readonly settings: KeeperSettings;
+  readonly account: Hex;
+  readonly rpc: Rpc;
+  readonly clock: Pick<Clock, "now">;
+  /** What this node's tripwires say now. */
+  readonly alerts: () => readonly { readonly pool: Hex; readonly asset: Hex; readonly isActive: boolean }[];
+}
+
+const LISTING_MS = 60_000;
+const ROUTES_MS = 3_600_000;
+/** While a loan lacks a route, new pools are looked for this often. */
+const MISSING_ROUTES_MS = 600_000;
+
+/** Reads the chain for a keeper, and remembers what seldom changes. */
+export class DeskReader {
+  /** Set while some loan has no route. */
+  lacksRoute = false;
+  readonly #deps: DeskDeps;
+  #served: Served | null = null;
+  #listing: Listing | null = null;
+  #listedAt = -Infinity;
+  #routes = new RouteMap([]);
+  #routedAt = -Infinity;
+
+  constructor(deps: DeskDeps) {
+    this.#deps = deps;
+  }
+
+  /** Prices and triggers: one request, and a second one each minute. `now` in unix seconds. */
+  async readMoment(now: number, at: PinnedReader): Promise<Moment> {
+    const { settings, config, clock } = this.#deps;
+    this.#served ??= await readServed(settings.address, chooseRouter(settings, config.chain.chainId), at);
+
+    if (this.#listing === null || clock.now() - this.#listedAt >= LISTING_MS) {
+      this.#listing = await readListing(this.#served, this.#listing, at);
+      this.#listedAt = clock.now();
+    }
+
+    return { served: this.#served, now, at, ...(await readPrices(this.#served, this.#listing, at)) };
+  }
+
+  /** Rejects with a sentence where the price of gas is unknown. */
+  async readDesk(moment: Moment, executor: Hex | null): Promise<Desk> {
+    const { settings, config, rpc, account, alerts } = this.#deps;
+    const { served, reserves, at } = moment;
+    const [stocks, cost, gasMoney] = await Promise.all([
+      readStocks(reserves, { pool: served.pool, account, executor: executor ?? account }, at),
+      readGasCost(config, rpc, moment),
+      rpc.send("eth_getBalance", [account, "latest"], at.signal),
+    ]);
+
+    const tripped = alerts().filter(({ isActive, pool }) => isActive && pool === served.pool);
+    return {
+      ...moment,
+      settings,
+      stocks,
+      cost,
+      premium: this.#listing?.premium ?? 0,
+      routes: await this.#readRoutes(moment, stocks),
+      gasMoney: BigInt(gasMoney as string),
+      alerted: new Set(tripped.map(({ asset }) => asset)),
+    };
+  }
+
+  async #readRoutes({ served, at }: Moment, stocks: readonly Stock[]): Promise<RouteMap> {
+    const { clock } = this.#deps;
+    const isOld = clock.now() - this.#routedAt >= (this.lacksRoute ? MISSING_ROUTES_MS : ROUTES_MS);
+
+    if (served.router !== null && isOld) {
+      this.#routes = await readRouteMap(served.router.factory, stocks, at);
+      this.#routedAt = clock.now();
+    }
+    return this.#routes;
+  }
+}

@@ -1,0 +1,212 @@
+import type { Hex } from "../lib/hex.ts";
+import { decodeConfiguration } from "../pool/aave/abi.ts";
+import { CapitalLimits } from "./capital.ts";
+import { priceOrder } from "./cost.ts";
+import type { Desk } from "./desk.ts";
+import type { Holdup, Leg, Offer } from "./offers.ts";
+import { OrderBooks } from "./order-books.ts";
+import type { Curves } from "./order-books.ts";
+import { unitsForUsd, valueInUsd } from "./reserves.ts";
+import { encodePath } from "./routes.ts";
+import type { Route } from "./routes.ts";
+
+/** A leg at the size that the keeper chooses. */
+export interface Trade {
+  readonly leg: Leg;
+  readonly repaidUsd: number;
+  /** `IKeeperExecutor.Disposal`. */
+  readonly disposal: "Sell" | "Withdraw" | "Transfer";
+  readonly route: Route;
+  /** The collateral's worth at the exchange's price before the sale; 0 where it is not sold. */
+  readonly spotUsd: number;
+  /** What the collateral brings, less what is repaid. */
+  readonly gainUsd: number;
+}
+
+/** How one loan is to be repaid. The main trade is the last. */
+export interface Plan {
+  readonly offer: Offer;
+  readonly trades: readonly Trade[];
+  readonly usesCapital: boolean;
+  /** Before gas. */
+  readonly gainUsd: number;
+  readonly gasUsd: number;
+  /** Tells this choice of assets and route from the loan's others. */
+  readonly key: string;
+}
+
+/** What an order takes within a batch, to choose by. The simulation then measures it. */
+const STEP_GAS = 330_000;
+const HOP_GAS = 80_000;
+/** Prices move before the batch is mined, so a sale must leave this share, or a quarter of the fee if that is less. */
+const MARGIN = 0.001;
+/**
+ * The size that gains most would leave a large loan half repaid, to pay a higher fee later or be liquidated. So the keeper
+ * sells more, as long as this share of that gain remains after gas.
+ */
+const GAIN_KEPT = 0.25;
+/** A repayment that the exchange cannot bear whole is tried at these shares. */
+const SIZES = Array.from({ length: 48 }, (_, step) => 0.85 ** step);
+/** An advance is this much larger than a repayment that has to take all of a collateral, in case prices move. */
+export const CLEARING_SLACK = 1.1;
+
+export const findMargin = ({ fee }: Leg): number => Math.min(MARGIN, fee / 4);
+
+/** Every route that these offers might sell through. */
+export function listRoutes(offers: readonly Offer[], { routes }: Desk): Route[] {
+  return offers.flatMap(({ clearing, main, debt }) =>
+    [...clearing, main].flatMap(({ collateral }) =>
+      collateral === debt ? [] : routes.find(collateral.asset, debt.asset),
+    ),
+  );
+}
+
+/** Sizes the repayments of one batch, one loan after the other, within what exchange, pool and capital still bear. */
+export class Planner {
+  readonly #desk: Desk;
+  readonly #books: OrderBooks;
+  readonly #capital: CapitalLimits;
+  readonly #rejected: ReadonlySet<string>;
+  readonly #withdrawnUsd = new Map<Hex, number>();
+
+  /** @param rejected keys of plans that have failed in a simulation */
+  constructor(desk: Desk, curves: Curves, rejected: ReadonlySet<string> = new Set()) {
+    this.#desk = desk;
+    this.#books = new OrderBooks(curves);
+    this.#capital = new CapitalLimits(desk.settings, desk.stocks);
+    this.#rejected = rejected;
+  }
+
+  /** The plan that gains most among a loan's offers, whether or not that pays for its gas; or why the largest has none. */
+  choose(offers: readonly Offer[]): Plan | Holdup {
+    const tried = offers
+      .toSorted((a, b) => b.main.repaidUsd - a.main.repaidUsd)
+      .flatMap((offer) => this.#planOffer(offer));
+    const plans = tried.filter((plan) => "key" in plan).filter(({ key }) => !this.#rejected.has(key));
+
+    const [best] = plans.sort((a, b) => b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd));
+    const holdup = tried.find((plan) => "reason" in plan);
+    // A remnant that could be sold says nothing of why the loan waits.
+    if (best !== undefined && (best.gainUsd > best.gasUsd || holdup !== tried[0])) return best;
+    return holdup ?? { reason: "Failed", names: [] };
+  }
+
+  /** Takes a plan into the batch. */
+  commit({ offer, trades }: Plan): void {
+    for (const { leg, repaidUsd, disposal, route } of trades) {
+      const { collateral } = leg;
+      const takenUsd = repaidUsd * (1 + leg.fee);
+      if (disposal === "Transfer") continue;
+
+      this.#withdrawnUsd.set(collateral.asset, (this.#withdrawnUsd.get(collateral.asset) ?? 0) + takenUsd);
+      if (disposal === "Sell") this.#books.sell(route, unitsForUsd(takenUsd, collateral));
+      else this.#capital.notePurchase(collateral, takenUsd, offer.debt, repaidUsd);
+    }
+  }
+
+  #planOffer(offer: Offer): (Plan | Holdup)[] {
+    const { main, debt, loan } = offer;
+    const clearing = offer.clearing.map((leg) => this.#planClearing(leg, offer));
+    const clearingUsd = CLEARING_SLACK * clearing.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
+    const slack = main.takesAll ? CLEARING_SLACK : 1;
+
+    const wantedUsd = Math.min(main.repaidUsd, this.#findLiquidityUsd(main.collateral) / (1 + main.fee));
+    const canLend = decodeConfiguration(debt.configuration).flashLoans === 1n;
+    const flashUsd = ((canLend ? this.#findLiquidityUsd(debt) : 0) - clearingUsd) / slack;
+    const ownUsd = (this.#capital.findBalanceUsd(debt) - clearingUsd) / slack;
+
+    const routes = this.#findRoutes(main, offer);
+    if (routes.length === 0) {
+      const roomUsd = this.#capital.findRoomUsd(main.collateral, loan.health) / (1 + main.fee);
+      const purchase = this.#planPurchase(main, Math.min(wantedUsd, ownUsd, roomUsd));
+      const plan = this.#assemble(offer, [...clearing, purchase], true);
+      const isBound = purchase.repaidUsd < main.repaidUsd && plan.gainUsd <= plan.gasUsd;
+      const reason = wantedUsd < Math.min(main.repaidUsd, ownUsd, roomUsd) ? "NoLiquidity" : "NoRoute";
+      return [isBound ? { reason, names: [main.collateral.name] } : plan];
+    }
+
+    const usesCapital = flashUsd < wantedUsd && ownUsd > flashUsd;
+    const mostUsd = Math.min(wantedUsd, usesCapital ? ownUsd : flashUsd);
+    return routes.map((route): Plan | Holdup => {
+      const sale = this.#planSale(main, offer, route, mostUsd, usesCapital);
+      const plan = sale && this.#assemble(offer, [...clearing, sale], usesCapital);
+      if (plan !== null && plan.gainUsd > plan.gasUsd) return plan;
+
+      if (mostUsd < main.repaidUsd / 2)
+        return { reason: "NoLiquidity", names: [mostUsd < wantedUsd ? debt.name : main.collateral.name] };
+      const isWhole = sale?.repaidUsd === mostUsd;
+      return plan !== null && isWhole ? plan : { reason: "Price", names: [main.collateral.name] };
+    });
+  }
+
+  /** Collateral that is the debt asset has a route without hops. */
+  #findRoutes({ collateral }: Leg, { debt }: Offer): readonly Route[] {
+    if (collateral === debt) return [[]];
+    return this.#desk.routes.find(collateral.asset, debt.asset).filter((route) => this.#books.isOpen(route));
+  }
+
+  /** A little is left over, because interest and others' transactions change the liquidity before the batch is mined. */
+  #findLiquidityUsd(stock: Leg["collateral"]): number {
+    return 0.99 * valueInUsd(stock.liquidity, stock) - (this.#withdrawnUsd.get(stock.asset) ?? 0);
+  }
+
+  #sellAt(leg: Leg, { debt }: Offer, route: Route, repaidUsd: number): Trade {
+    const sold = unitsForUsd(repaidUsd * (1 + leg.fee), leg.collateral);
+    const gainUsd = valueInUsd(this.#books.preview(route, sold), debt) - repaidUsd;
+    const spotUsd = valueInUsd(this.#books.valueAtSpot(route, sold), debt);
+    return { leg, repaidUsd, disposal: "Sell", route, spotUsd, gainUsd };
+  }
+
+  /** The largest sale that leaves a fair share of what the best size would gain; null where none gains anything. */
+  #planSale(leg: Leg, offer: Offer, route: Route, mostUsd: number, usesCapital: boolean): Trade | null {
+    const costShare = (usesCapital ? 0 : this.#desk.premium) + findMargin(leg);
+    const sales = (mostUsd > 0 ? SIZES : []).map((size) => {
+      const sale = this.#sellAt(leg, offer, route, size * mostUsd);
+      return { ...sale, gainUsd: sale.gainUsd - costShare * sale.repaidUsd };
+    });
+
+    const bestUsd = Math.max(0, ...sales.map(({ gainUsd }) => gainUsd));
+    const gasUsd = priceOrder(STEP_GAS + route.length * HOP_GAS, this.#desk.cost);
+    const leastUsd = Math.min(bestUsd, gasUsd + GAIN_KEPT * (bestUsd - gasUsd));
+    return sales.find(({ gainUsd }) => gainUsd > 0 && gainUsd >= leastUsd) ?? null;
+  }
+
+  /** Collateral that is not worth a sale is paid for and counts as nothing. */
+  #planClearing(leg: Leg, offer: Offer): Trade {
+    const { repaidUsd } = leg;
+    const unsold: Trade = {
+      leg,
+      repaidUsd,
+      disposal: "Transfer",
+      route: [],
+      spotUsd: 0,
+      gainUsd: -repaidUsd,
+    };
+    if (this.#findLiquidityUsd(leg.collateral) < repaidUsd * (1 + leg.fee)) return unsold;
+
+    const weigh = ({ gainUsd, route, disposal }: Trade): number =>
+      gainUsd - (disposal === "Sell" ? (1 + route.length) * HOP_GAS * this.#desk.cost.usdPerGas + 0.01 : 0);
+    const sales = this.#findRoutes(leg, offer).map((route) => this.#sellAt(leg, offer, route, repaidUsd));
+    return sales.reduce((best, sale) => (weigh(sale) > weigh(best) ? sale : best), unsold);
+  }
+
+  #planPurchase(leg: Leg, mostUsd: number): Trade {
+    const repaidUsd = Math.max(0, mostUsd);
+    const worthUsd = repaidUsd * (1 + leg.fee) * (1 - this.#desk.settings.sellingCostBps / 10_000);
+    return { leg, repaidUsd, disposal: "Withdraw", route: [], spotUsd: 0, gainUsd: worthUsd - repaidUsd };
+  }
+
+  #assemble(offer: Offer, trades: readonly Trade[], usesCapital: boolean): Plan {
+    const gas = trades.reduce((sum, { route }) => sum + STEP_GAS + route.length * HOP_GAS, 0);
+    const choices = trades.map(({ leg, route }) => leg.collateral.asset + encodePath(route));
+
+    return {
+      offer,
+      trades,
+      usesCapital,
+      gainUsd: trades.reduce((sum, { gainUsd }) => sum + gainUsd, 0),
+      gasUsd: priceOrder(gas, this.#desk.cost),
+      key: [offer.loan.borrower, offer.debt.asset, ...choices].join(),
+    };
+  }
+}

@@ -1,0 +1,130 @@
+import { expect } from "chai";
+import { SigningKey, computeAddress, id, parseEther } from "ethers";
+import { network } from "hardhat";
+import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
+import type { Selling } from "./aKeeper.ts";
+import { GWEI, aMempool } from "./aMempool.ts";
+import type { MempoolRules } from "./aMempool.ts";
+import { aSteppedKeeper } from "./aSteppedKeeper.ts";
+
+const connection = await network.create();
+const { ethers, networkHelpers } = connection;
+
+const USUAL: MempoolRules = { suggested: GWEI, taken: GWEI };
+
+describe("A keeper whose transactions wait for blocks", () => {
+  let kept: Selling;
+  beforeEach(async () => {
+    kept = await networkHelpers.loadFixture(deploySelling);
+    await kept.protect();
+    await aKeeper(kept).look();
+  });
+
+  async function start(mempool: ReturnType<typeof aMempool>, key = KEEPER_KEY) {
+    const settings = { address: kept.address, router: kept.router, gasFeed: kept.aave.feeds.WETH };
+    return aSteppedKeeper(connection, { key, multicall: kept.multicall, settings, tamper: mempool.tamper });
+  }
+
+  /** Ether falls, and blocks pass until the loan is repaid. */
+  async function fall(rules: MempoolRules, mostBlocks: number, baseFee?: bigint) {
+    const mempool = aMempool(connection, rules);
+    const { keeper, liveBlock } = await start(mempool);
+    await kept.moveEther(130);
+
+    let blocks = 0;
+    for (; blocks < mostBlocks && (await kept.healthOf()) < 1.15; blocks++) {
+      await liveBlock();
+      await mempool.mine(baseFee);
+    }
+    await liveBlock();
+    await keeper.close();
+    return { blocks, keeper, mined: mempool.mined };
+  }
+
+  for (const [title, rules, mostBlocks, baseFee] of [
+    ["takes the suggested tip", USUAL, 1],
+    ["takes a tenth more", { ...USUAL, taken: (11n * GWEI) / 10n }, 2],
+    ["takes five times as much", { ...USUAL, taken: 5n * GWEI }, 8],
+    ["refuses the suggested tip of 0", { suggested: 0n, taken: 1n, isRefusing: true }, 1],
+    ["is private and takes four blocks", { ...USUAL, isPrivate: true, delayBlocks: 3 }, 4],
+    ["has a base fee that leaves the first offer behind", USUAL, 2, 20n * GWEI],
+  ] as const)
+    it(`K2: repays with one mined transaction where the mempool ${title}`, async () => {
+      const { keeper, mined } = await fall(rules, mostBlocks, baseFee);
+
+      expect(await kept.healthOf()).to.be.above(1.2);
+      expect(mined).to.have.length(1);
+      expect(keeper.state).to.deep.include({ repayments: 1, due: 0, problems: [] });
+    });
+
+  it("K2, K7: bids no more than the fee pays for, and says that the loan stays due", async () => {
+    const { keeper, mined } = await fall({ ...USUAL, taken: 1_000n * GWEI }, 30);
+
+    expect(mined).to.have.length(0);
+    expect(keeper.state).to.deep.include({ due: 1, overdue: 1 });
+    expect(keeper.check.advice).to.include("Loans that stay due: 1").and.include("into a block");
+  });
+
+  it("K2: replaces its waiting transaction after a restart without a store, and stacks none behind it", async () => {
+    const mempool = aMempool(connection, { ...USUAL, taken: (11n * GWEI) / 10n });
+    await kept.moveEther(130);
+    const first = await start(mempool);
+    await first.liveBlock();
+    await first.keeper.close();
+    await mempool.mine();
+
+    const second = await start(mempool);
+    await second.liveBlock();
+    await mempool.mine();
+    await second.keeper.close();
+
+    expect(mempool.mined.map(({ nonce }) => nonce)).to.deep.equal([1]);
+    expect(await kept.healthOf()).to.be.above(1.2);
+  });
+
+  it("E2: loses only gas to somebody who sells ahead of it, and repays once the price is back", async () => {
+    const mempool = aMempool(connection, USUAL);
+    const { keeper, liveBlock } = await start(mempool);
+    await kept.moveEther(130);
+    await liveBlock();
+
+    await kept.ether.moveTo(128);
+    await mempool.mine();
+    expect(await kept.healthOf()).to.be.below(1.08);
+
+    await kept.ether.moveTo(130);
+    await liveBlock();
+    await mempool.mine();
+    await liveBlock();
+    await keeper.close();
+    expect(keeper.state).to.deep.include({ repayments: 1, reverted: 0 });
+  });
+
+  it("E3: spends less than a twentieth of a rival's gas on the loans that the rival was first at", async () => {
+    const rivalKey = new SigningKey(id("rival"));
+    await networkHelpers.setBalance(computeAddress(rivalKey), parseEther("10"));
+    await aKeeper(kept, { key: rivalKey }).look();
+    await openLoans(kept, 9);
+    await kept.moveEther(130);
+
+    const mempools = [aMempool(connection, USUAL), aMempool(connection, USUAL)] as const;
+    const keepers = [await start(mempools[0], rivalKey), await start(mempools[1])];
+    for (const { liveBlock } of keepers) await liveBlock();
+    for (const { mine } of mempools) await mine();
+    for (const { keeper } of keepers) await keeper.close();
+
+    const [won, lost] = await Promise.all(
+      mempools.map(({ mined }) => ethers.provider.getTransactionReceipt(mined[0]!.hash!)),
+    );
+    expect([lost!.from, lost!.status, lost!.logs.length]).to.deep.equal([KEEPER, 1, 0]);
+    expect(20n * lost!.gasUsed).to.be.below(won!.gasUsed);
+
+    const repaid = await kept.deleverager.queryFilter(kept.deleverager.filters.Deleveraged());
+    const findOrder = ({ mined }: (typeof mempools)[0]) =>
+      repaid
+        .map(({ args }) => args.borrower.slice(2).toLowerCase())
+        .sort((a, b) => mined[0]!.data.indexOf(a) - mined[0]!.data.indexOf(b));
+    expect(repaid).to.have.length(10);
+    expect(findOrder(mempools[0]), "the order of their loans").not.to.deep.equal(findOrder(mempools[1]));
+  });
+});
