@@ -186,8 +186,8 @@ export function createMetrics(node: string) {
   const find = (name: string): unknown => registry.getSingleMetric(name);
   for (const name of Object.keys(METRICS)) if (UNKNOWN_AT_FIRST.test(name)) (find(name) as Gauge).remove({});
   return {
-    count(name: NamesOf<"counter">, labels: Labels = {}): void {
-      (find(name) as Counter).inc(labels);
+    count(name: NamesOf<"counter">, labels: Labels = {}, times = 1): void {
+      (find(name) as Counter).inc(labels, times);
     },
     set(name: NamesOf<"gauge">, value: number, labels: Labels = {}): void {
       (find(name) as Gauge).set(labels, value);

@@ -78,6 +78,17 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Steward or guardian have not done what the scores ask for. /readyz says why.
+      - alert: BreakwaterLoansUnrepaid
+        expr: breakwater_deleverager_loans > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: Loans under terms are {{ $labels.state }}, and the keeper has not repaid them. /readyz says why.
+      - alert: BreakwaterLoanLiquidated
+        expr: increase(breakwater_deleverager_total{outcome="liquidated"}[1h]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: A loan under terms was liquidated. Look for deleverager.liquidated in the log.
       - alert: BreakwaterTripwireTripped
         expr: breakwater_tripwire_tripped == 1
         labels: { severity: page }

@@ -1,16 +1,11 @@
-import { readAllLogs, topicOf } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { Abi } from "../lib/calls.ts";
 import type { Clock } from "../lib/clock.ts";
-import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { usd } from "../lib/words.ts";
-import { measureFall } from "./batch.ts";
 import type { Holdup } from "./offers.ts";
 import type { DueLoan } from "./watchlist.ts";
 
 /** Anybody can open a smaller loan, or a healthier one with a high trigger, only to make the check fail (K7). */
-const LEAST_DEBT_USD = 1_000;
+export const LEAST_SERIOUS_USD = 1_000;
 const MOST_HEALTH = 1.3;
 /** Or one whose fee could never pay for a flash loan and a sale. */
 const LEAST_COST_BPS = 20;
@@ -19,9 +14,7 @@ const OVERDUE_MS = 60_000;
 const OVERDUE_LOOKS = 3;
 /** Until a loan has fallen so far towards liquidation, waiting for its fee to rise is as intended. */
 const PATIENT_FALL = 0.5;
-/** How long the check tells of a liquidation. */
-const LIQUIDATED_MS = 3_600_000;
-/** A blocked loan is quoted again after this time, so that blocked loans crowd out no others. */
+/** A blocked loan is quoted again after this time. */
 const REST_MS = 30_000;
 
 /** The holdups that no fee overcomes, and what they mean. */
@@ -44,6 +37,9 @@ const WAITS: Partial<Record<Holdup["reason"], (names: string) => string>> = {
   TooSmall: () => "its fee does not pay for the gas",
 };
 
+/** How far a loan has fallen from its trigger towards liquidation, from 0 to 1. Its fee rises with that. */
+export const measureFall = ({ health, trigger }: DueLoan): number => (trigger - health) / (trigger - 1);
+
 interface Entry {
   readonly loan: DueLoan;
   readonly holdup: Holdup | null;
@@ -59,13 +55,12 @@ export interface Tally {
   readonly blocked: number;
 }
 
-/** The loans that are due and not repaid, and those that were liquidated under terms. */
+/** The loans that are due and not repaid. */
 export class Backlog {
   /** A loan is too small to count while its largest possible fee is below this. */
   leastFeeUsd = 0;
   readonly #clock: Pick<Clock, "now">;
   #entries = new Map<Hex, Entry>();
-  #liquidated: { readonly borrower: Hex; readonly at: number }[] = [];
 
   constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
@@ -78,6 +73,10 @@ export class Backlog {
 
   get lacksRoute(): boolean {
     return [...this.#entries.values()].some(({ holdup }) => holdup?.reason === "NoRoute");
+  }
+
+  findHoldup(borrower: Hex): Holdup | null {
+    return this.#entries.get(borrower)?.holdup ?? null;
   }
 
   /** Whether a recent look found that no fee would help the loan. */
@@ -112,40 +111,23 @@ export class Backlog {
     this.#entries.delete(borrower);
   }
 
-  /** Returns whether the loan was large enough to count. */
-  noteLiquidation(borrower: Hex, debtUsd: number): boolean {
-    const now = this.#clock.now();
-    this.#liquidated = this.#liquidated.filter(({ at }) => now - at < LIQUIDATED_MS);
-    if (debtUsd >= LEAST_DEBT_USD) this.#liquidated.push({ borrower, at: now });
-    return debtUsd >= LEAST_DEBT_USD;
-  }
-
   /** A sentence for each kind of trouble, with its largest loan as the example. */
   describe(): string[] {
     const [blocked] = this.#findBlocked();
     const [overdue] = this.#findOverdue();
-    const liquidated = new Set(
-      this.#liquidated
-        .filter(({ at }) => this.#clock.now() - at < LIQUIDATED_MS)
-        .map(({ borrower }) => borrower),
-    );
 
     const sentences: string[] = [];
     if (blocked !== undefined)
       sentences.push(`Due loans that cannot be repaid: ${this.tally.blocked}. ${describeEntry(blocked)}`);
     if (overdue !== undefined)
       sentences.push(`Loans that stay due: ${this.tally.overdue}. ${describeEntry(overdue)}`);
-    if (liquidated.size > 0)
-      sentences.push(
-        `Loans that were liquidated under terms in the last hour: ${liquidated.size}, the last that of ${[...liquidated].at(-1) ?? ""}.`,
-      );
     return sentences;
   }
 
   /** The largest first. */
   #findSerious(): Entry[] {
     const isSerious = ({ debtUsd, health, terms }: DueLoan): boolean =>
-      debtUsd >= LEAST_DEBT_USD &&
+      debtUsd >= LEAST_SERIOUS_USD &&
       health < MOST_HEALTH &&
       (debtUsd * (terms.maxFeeBps - LEAST_COST_BPS)) / 10_000 >= this.leastFeeUsd;
 
@@ -173,21 +155,4 @@ function describeEntry({ loan, holdup }: Entry): string {
     'the keeper has got no repayment of it into a block: check its gas money and "chain.rpcUrls"';
 
   return `The largest is that of ${loan.borrower}, ${usd(Math.round(loan.debtUsd))} at a health of ${loan.health.toFixed(3)}: ${reason}.`;
-}
-
-const liquidationAbi = new Abi([
-  "event LiquidationCall(address indexed collateral, address indexed debt, address indexed user, uint256 debtToCover, uint256 seized, address liquidator, bool receiveAToken)",
-]);
-
-/** Who was liquidated in the pool between two blocks, both included. */
-export async function readLiquidated(
-  pool: Hex,
-  from: bigint,
-  to: bigint,
-  rpc: Rpc,
-  signal: AbortSignal,
-): Promise<Set<Hex>> {
-  const query = { address: pool, topics: [topicOf(liquidationAbi, "LiquidationCall")] };
-  const logs = await readAllLogs(rpc, query, from, to, signal);
-  return new Set(logs.map(({ topics }) => lowerHex(`0x${(topics[3] ?? "").slice(-40)}`)));
 }

@@ -1,21 +1,14 @@
 import type { Rpc } from "../chain/rpc.ts";
-import { keccakOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, simulate, writeOrder } from "./executor.ts";
 import type { Order, Trial } from "./executor.ts";
-import { findNamed, readOffers } from "./offers.ts";
-import type { Holdup, Offer } from "./offers.ts";
-import { readCurves } from "./order-books.ts";
-import type { Curves } from "./order-books.ts";
-import { Planner, listRoutes } from "./planner.ts";
+import { Planner } from "./planner.ts";
 import type { Plan } from "./planner.ts";
 import { valueInUsd } from "./reserves.ts";
-import type { DueLoan } from "./watchlist.ts";
+import type { Survey } from "./survey.ts";
 
-/** A look asks the contract for at most so many quotes, which is three requests. */
-const MOST_QUOTES = 120;
 /** About as many as one transaction's gas allows. */
 const MOST_ORDERS = 32;
 /** Simulations of one look. After one in which a plan failed, its loan's other assets and routes are tried. */
@@ -27,55 +20,6 @@ const SPARE_GAS_OF_ORDER = 450_000;
 /** The transaction's own 21,000, the executor's reserve, and each order's calldata. */
 const GAS_OF_BATCH = 150_000;
 const CALLDATA_GAS_OF_ORDER = 8_000;
-
-/** The loans that are worth quoting, and what stands in the way of the others. */
-export interface Survey {
-  readonly offers: readonly (readonly Offer[])[];
-  readonly curves: Curves;
-  readonly holdups: Map<Hex, Holdup>;
-}
-
-/** How far a loan has fallen from its trigger towards liquidation, from 0 to 1. Its fee rises with that. */
-export const measureFall = ({ health, trigger }: Pick<DueLoan, "health" | "trigger">): number =>
-  (trigger - health) / (trigger - 1);
-
-/**
- * The most urgent first. Each keeper shifts each loan's urgency by an amount of its own, so that rivals begin with different
- * loans. Pairs of assets take turns, so that the loans of one pair that cannot be sold hide no others.
- */
-function rankLoans(loans: readonly DueLoan[], account: Hex): DueLoan[] {
-  const shift = (borrower: Hex): number =>
-    Number(keccakOf(account + borrower.slice(2)).slice(0, 6)) / 2 ** 16;
-  const sorted = loans
-    .map((loan) => ({ loan, urgency: measureFall(loan) * (1 + 0.25 * shift(loan.borrower)) }))
-    .sort((a, b) => b.urgency - a.urgency)
-    .map(({ loan }) => loan);
-
-  return [...Map.groupBy(sorted, ({ flags }) => flags).values()]
-    .flatMap((same) => same.map((loan, turn) => ({ loan, turn })))
-    .sort((a, b) => a.turn - b.turn)
-    .map(({ loan }) => loan);
-}
-
-/** Quotes the due loans, as many as a look has room for, and reads the exchange's pools for them. */
-export async function surveyLoans(loans: readonly DueLoan[], account: Hex, desk: Desk): Promise<Survey> {
-  let quotes = 0;
-  const asked = rankLoans(loans, account).filter((loan) => {
-    const { collaterals, debts } = findNamed(loan, desk.stocks);
-    const fits = quotes < MOST_QUOTES;
-    quotes += collaterals.length * debts.length;
-    return fits;
-  });
-
-  const holdups = new Map<Hex, Holdup>();
-  const offers: (readonly Offer[])[] = [];
-  for (const [borrower, found] of await readOffers(asked, desk)) {
-    if ("reason" in found) holdups.set(borrower, found);
-    else offers.push(found);
-  }
-
-  return { offers, holdups, curves: await readCurves(listRoutes(offers.flat(), desk), desk.at) };
-}
 
 /** The plans that pay for their gas. Why the other loans have none is added to the survey's holdups. */
 export function planBatch(survey: Survey, desk: Desk, rejected: ReadonlySet<string> = new Set()): Plan[] {
@@ -99,7 +43,6 @@ export function planBatch(survey: Survey, desk: Desk, rejected: ReadonlySet<stri
 
 /** One transaction of the keeper. */
 export interface Batch {
-  readonly plans: readonly Plan[];
   readonly orders: readonly Order[];
   readonly gasLimit: bigint;
   /** The price of gas at which the batch would gain nothing. */
@@ -157,7 +100,6 @@ function packBatch(
 ): Batch | null {
   // An endpoint takes a transaction only if the account could pay all its gas at its highest price.
   const affordableGas = Math.min(MOST_GAS, Number(gasMoney) / (1.25 * Number(cost.fees.maxFeePerGas + 1n)));
-  const plans: Plan[] = [];
   const orders: Order[] = [];
   let gas = GAS_OF_BATCH;
   let gainUsd = 0;
@@ -175,7 +117,6 @@ function packBatch(
     const fits = orders.length === 0 || gas + orderGas + SPARE_GAS_OF_ORDER <= affordableGas;
     if (orderGainUsd <= gasUsd || !fits) continue;
 
-    plans.push(plan);
     orders.push(writeOrder(plan, gasUsd, trial.gasUsed + SPARE_GAS_OF_ORDER));
     gas += orderGas;
     gainUsd += orderGainUsd - cost.postingUsd;
@@ -184,5 +125,5 @@ function packBatch(
 
   const gasLimit = BigInt(Math.ceil(1.05 * gas + SPARE_GAS_OF_ORDER));
   const usedGas = gas - GAS_OF_BATCH + 21_000;
-  return { plans, orders, gasLimit, mostWeiPerGas: BigInt(Math.floor(gainUsd / cost.usdPerWei / usedGas)) };
+  return { orders, gasLimit, mostWeiPerGas: BigInt(Math.floor(gainUsd / cost.usdPerWei / usedGas)) };
 }

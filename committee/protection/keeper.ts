@@ -13,19 +13,19 @@ import type { Metrics } from "../lib/metrics.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { Job } from "../tripwires/job.ts";
 import { assessLoan } from "./assess.ts";
-import { Backlog, readLiquidated } from "./backlog.ts";
-import { buildBatch, planBatch, surveyLoans } from "./batch.ts";
-import type { Survey } from "./batch.ts";
+import { Backlog } from "./backlog.ts";
 import { priceOrder } from "./cost.ts";
 import type { CostConfig } from "./cost.ts";
 import { DeskReader } from "./desk.ts";
 import type { Desk, DeskDeps } from "./desk.ts";
+import { LiquidationWatch } from "./liquidations.ts";
 import type { Holdup } from "./offers.ts";
 import { Sender } from "./sender.ts";
 import type { KeeperService, LoanKeeper } from "./service.ts";
 import type { KeeperSettings } from "./settings.ts";
 import { findOwnProblems, listHoldings } from "./state.ts";
 import type { KeeperState } from "./state.ts";
+import { surveyLoans } from "./survey.ts";
 import type { Terms } from "./terms.ts";
 import { Watchlist } from "./watchlist.ts";
 import type { DueLoan, Moment } from "./watchlist.ts";
@@ -86,17 +86,16 @@ export class ProtectionKeeper implements LoanKeeper {
   readonly #job = new Job(() => this.#look());
   readonly #watchlist = new Watchlist();
   readonly #backlog: Backlog;
+  readonly #liquidations: LiquidationWatch;
   readonly #reader: DeskReader;
   readonly #sender: Sender;
   /** The newest that the node has told of; null where the next look has to ask. */
   #head: Block | null = null;
-  /** The last look's block and, if it found a loan due, the block up to which liquidations are known. */
+  /** The last look's block. */
   #seen: Block | null = null;
-  #wasDue = false;
   #desk: Desk | null = null;
   #deskAt = -Infinity;
   #nextLookAt = -Infinity;
-  #liquidated = 0;
   #failures = 0;
   #failure: string | null = null;
 
@@ -106,8 +105,9 @@ export class ProtectionKeeper implements LoanKeeper {
     this.#deps = deps;
     this.#account = wallet.address;
     this.#backlog = new Backlog(clock);
+    this.#liquidations = new LiquidationWatch(deps);
     this.#reader = new DeskReader({ ...deps, settings, account: wallet.address });
-    this.#sender = new Sender({ ...deps, ...config.timing, wallet });
+    this.#sender = new Sender({ ...deps, ...config.timing, dryRun: config.dryRun, wallet });
   }
 
   get state(): KeeperState {
@@ -117,10 +117,12 @@ export class ProtectionKeeper implements LoanKeeper {
       block: this.#seen && Number(this.#seen.number),
       borrowers: this.#watchlist.count,
       ...this.#backlog.tally,
-      liquidated: this.#liquidated,
+      liquidated: this.#liquidations.count,
       ...this.#sender.takings,
       holds: listHoldings(this.#desk?.stocks ?? []),
-      problems: this.#deps.config.dryRun ? [] : [...this.#findOwnProblems(), ...this.#backlog.describe()],
+      problems: this.#deps.config.dryRun
+        ? []
+        : [...this.#findOwnProblems(), ...this.#backlog.describe(), ...this.#liquidations.describe()],
       failure: this.#failure,
     };
   }
@@ -204,12 +206,13 @@ export class ProtectionKeeper implements LoanKeeper {
     const { config, rpc, clock } = this.#deps;
     await this.#sender.settle(signal);
     const hasMined = this.#takeMined();
-    const head = hasMined || this.#head === null ? await rpc.head(signal) : this.#head;
+    const told = hasMined ? null : this.#head;
+    const head = told !== null && told.number >= (this.#seen?.number ?? 0n) ? told : await rpc.head(signal);
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
 
     const moment = await this.#reader.readMoment(Number(head.timestamp), at);
     await this.#sender.search(moment);
-    await this.#countLiquidations(head, moment);
+    await this.#liquidations.search(head.number, moment, this.#watchlist);
     await this.#watchlist.refresh(moment);
 
     const due = this.#watchlist.estimateDue(moment).filter(({ health }) => health >= 1);
@@ -241,43 +244,6 @@ export class ProtectionKeeper implements LoanKeeper {
     return repaid !== null;
   }
 
-  /** A loan can only be liquidated if it was due or is now, so calm blocks need no search. */
-  async #countLiquidations(head: Block, moment: Moment): Promise<void> {
-    const { rpc, log, metrics } = this.#deps;
-    const isDue = this.#watchlist
-      .estimateDue(moment)
-      .some(({ health, trigger }) => health < (1 + trigger) / 2);
-    const from = (this.#seen?.number ?? head.number) + 1n;
-    const mayHaveBeen = (isDue || this.#wasDue) && from <= head.number;
-    this.#wasDue = isDue;
-    if (!mayHaveBeen) return;
-
-    // An endpoint that refuses logs must not stop the repayments.
-    const liquidated = await readLiquidated(
-      moment.served.pool,
-      from,
-      head.number,
-      rpc,
-      moment.at.signal,
-    ).catch((error: unknown) => {
-      log.warn(
-        { event: "deleverager.unread", reason: messageOf(error) },
-        "The pool's liquidations are unknown.",
-      );
-      return [];
-    });
-
-    for (const borrower of liquidated) {
-      const debtUsd = this.#watchlist.findDebtUsd(borrower);
-      if (debtUsd === null) continue;
-
-      this.#liquidated += 1;
-      if (this.#backlog.noteLiquidation(borrower, debtUsd))
-        metrics.count("breakwater_deleverager_total", { outcome: "liquidated" });
-      log.warn({ event: "deleverager.liquidated", borrower }, "A loan under terms was liquidated.");
-    }
-  }
-
   async #readDesk(moment: Moment): Promise<Desk> {
     this.#deskAt = -Infinity;
     const desk = await this.#reader.readDesk(moment, this.#sender.executor);
@@ -303,46 +269,19 @@ export class ProtectionKeeper implements LoanKeeper {
   async #work(due: readonly DueLoan[], desk: Desk, judged: Map<Hex, Holdup | null>): Promise<boolean> {
     if (this.#needsExecutor()) return this.#sender.createExecutor(desk);
 
-    const survey = await surveyLoans(this.#findWorthQuoting(due), this.#account, desk);
+    const findHoldup = (borrower: Hex) => this.#backlog.findHoldup(borrower);
+    const survey = await surveyLoans(
+      this.#findWorthQuoting(due),
+      { account: this.#account, findHoldup },
+      desk,
+    );
     try {
-      return await this.#repay(survey, desk);
+      const sent = await this.#sender.repay(survey, desk);
+      if (sent === "batch") this.#nextLookAt = -Infinity;
+      return sent === "approval";
     } finally {
       for (const [first] of survey.offers) if (first !== undefined) judged.set(first.loan.borrower, null);
       for (const [borrower, holdup] of survey.holdups) judged.set(borrower, holdup);
     }
-  }
-
-  async #repay(survey: Survey, desk: Desk): Promise<boolean> {
-    const { config, rpc, log, metrics } = this.#deps;
-    const { executor } = this.#sender;
-    const plans = planBatch(survey, desk);
-    for (const { offer } of config.dryRun ? plans : [])
-      log.info(
-        { event: "deleverager.skipped", borrower: offer.loan.borrower },
-        "A dry run: the loan is not repaid.",
-      );
-    if (executor === null || config.dryRun) return false;
-
-    const unapproved = this.#sender.findUnapproved(plans);
-    if (unapproved !== undefined) return this.#sender.approve(unapproved, executor, desk);
-
-    const batch = await buildBatch(survey, desk, { account: this.#account, executor }, rpc);
-    for (const [about, { reason, names }] of survey.holdups) {
-      if (reason !== "Failed") continue;
-      metrics.count("breakwater_deleverager_total", { outcome: "refused" });
-      log.warn(
-        { event: "deleverager.refused", about, reason: names.join() },
-        "A call of the keeper was refused.",
-      );
-    }
-
-    if (batch === null) {
-      this.#sender.giveUp();
-      return false;
-    }
-
-    this.#nextLookAt = -Infinity;
-    await this.#sender.sendBatch(batch, executor, desk);
-    return false;
   }
 }

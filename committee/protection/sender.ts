@@ -11,18 +11,20 @@ import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import { tokenAbi } from "../lib/token.ts";
-import type { Batch } from "./batch.ts";
+import { buildBatch, planBatch } from "./batch.ts";
 import type { Desk } from "./desk.ts";
 import { callRepayLoans, encodeCreation, findExecutor, findRepaid } from "./executor.ts";
 import type { Plan } from "./planner.ts";
-import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
+import { amountInWords, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
+import type { Survey } from "./survey.ts";
 import type { Moment } from "./watchlist.ts";
 
 export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;
   readonly log: Logger;
   readonly metrics: Metrics;
+  readonly dryRun: boolean;
 }
 
 /** What the keeper's transactions have come to since it was started. */
@@ -93,24 +95,54 @@ export class Sender {
     return this.#prepare(null, encodeCreation(desk.served), desk);
   }
 
-  /** The token that a plan would advance, and that the executor may not take yet. */
-  findUnapproved(plans: readonly Plan[]): Stock | undefined {
-    const lacking = plans.find(({ usesCapital, offer, trades }) => {
-      const advanceUsd = 2 * trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
-      return usesCapital && Number(offer.debt.allowance) < unitsForUsd(advanceUsd, offer.debt);
-    });
-    return lacking?.offer.debt;
+  /**
+   * Sends the batch of a survey, or first an approval that the batch needs. Resolves with `approval` only once that is mined.
+   * Loans whose repayment fails in the simulation are added to the survey's holdups.
+   */
+  async repay(survey: Survey, desk: Desk): Promise<"approval" | "batch" | null> {
+    const { rpc, wallet, log, dryRun } = this.#deps;
+    const { executor } = this;
+    const plans = planBatch(survey, desk);
+    for (const { offer } of dryRun ? plans : [])
+      log.info(
+        { event: "deleverager.skipped", borrower: offer.loan.borrower },
+        "A dry run: the loan is not repaid.",
+      );
+    if (executor === null || dryRun) return null;
+
+    const unapproved = plans.find(lacksApproval)?.offer.debt;
+    if (unapproved !== undefined)
+      return (await this.#approve(unapproved, executor, desk)) ? "approval" : null;
+
+    const batch = await buildBatch(survey, desk, { account: wallet.address, executor }, rpc);
+    this.#tellRefusals(survey);
+    if (batch === null) {
+      this.giveUp();
+      return null;
+    }
+
+    const { data } = callRepayLoans(executor, batch.orders);
+    await this.#send({ to: executor, data, gas: batch.gasLimit, mostWeiPerGas: batch.mostWeiPerGas }, desk);
+    return "batch";
+  }
+
+  #tellRefusals({ holdups }: Survey): void {
+    const { log, metrics } = this.#deps;
+    for (const [about, { reason, names }] of holdups) {
+      if (reason !== "Failed") continue;
+
+      metrics.count("breakwater_deleverager_total", { outcome: "refused" });
+      log.warn(
+        { event: "deleverager.refused", about, reason: names.join() },
+        "A call of the keeper was refused.",
+      );
+    }
   }
 
   /** Only the keeper's own orders can spend the allowance. USDT takes a new one only in place of none. */
-  async approve({ asset, allowance }: Stock, executor: Hex, desk: Desk): Promise<boolean> {
+  #approve({ asset, allowance }: Stock, executor: Hex, desk: Desk): Promise<boolean> {
     const { data } = tokenAbi.at(asset).approve(executor, allowance === 0n ? MaxUint256 : 0n);
     return this.#prepare(asset, data, desk);
-  }
-
-  async sendBatch({ orders, gasLimit, mostWeiPerGas }: Batch, executor: Hex, desk: Desk): Promise<void> {
-    const { data } = callRepayLoans(executor, orders);
-    await this.#send({ to: executor, data, gas: gasLimit, mostWeiPerGas }, desk);
   }
 
   async #prepare(to: Hex | null, data: Hex, desk: Desk): Promise<boolean> {
@@ -185,6 +217,12 @@ export class Sender {
       gasUsd: this.takings.gasUsd + Number(paidWei) * cost.usdPerWei,
     };
   }
+}
+
+/** Whether a plan would advance more of the keeper's tokens than the executor may take, with room to spare. */
+function lacksApproval({ usesCapital, offer, trades }: Plan): boolean {
+  const advanceUsd = trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
+  return usesCapital && valueInUsd(offer.debt.allowance, offer.debt) < 2 * advanceUsd;
 }
 
 /** What the deleverager's events say was repaid and taken of one loan. */

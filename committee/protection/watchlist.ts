@@ -27,7 +27,8 @@ interface Reading {
 export interface DueLoan extends Omit<Reading, "reserves"> {
   readonly borrower: Hex;
   readonly trigger: number;
-  /** About what a repayment would earn before all costs. */
+  /** About what a repayment would come to, and what it would earn before all costs. */
+  readonly repaidUsd: number;
   readonly feeUsd: number;
 }
 
@@ -174,14 +175,15 @@ function carryForward(borrower: Hex, reading: Reading, reserves: readonly Priced
     (reading.health * (collateralChange === Infinity ? 1 : collateralChange)) / (debtChange || 1);
   const triggerBps =
     terms.lowTriggerBps + Math.ceil((terms.highTriggerBps - terms.lowTriggerBps) * triggerShare);
-  const { feeBps, repaidUsd } = repaymentOf(
+  const repayment = repaymentOf(
     { ...reading, debtUsd, health: Math.max(1, health), bonus: Infinity },
     triggerBps,
     terms.maxFeeBps,
   );
 
-  const feeUsd = (Math.min(Math.abs(repaidUsd), debtUsd) * feeBps) / ONE_BPS;
-  return { ...reading, borrower, debtUsd, health, trigger: triggerBps / ONE_BPS, feeUsd };
+  const repaidUsd = Math.min(Math.abs(repayment.repaidUsd), debtUsd);
+  const feeUsd = (repaidUsd * repayment.feeBps) / ONE_BPS;
+  return { ...reading, borrower, debtUsd, health, trigger: triggerBps / ONE_BPS, repaidUsd, feeUsd };
 }
 
 async function readLoans(borrowers: readonly Hex[], moment: Moment): Promise<(Reading | null)[]> {

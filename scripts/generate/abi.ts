@@ -43,7 +43,11 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "Deleverager",
     "Deleveraged borrowerCount borrowers deleverage isDisabled isDust oracle policyOf pool protect provider quote revoke termsOf triggerOf",
   ],
-  ["executorAbi", "KeeperExecutor", "LoanRepaid OrderFailed TooLittleGain deleverager owner pool repayLoans router"],
+  [
+    "executorAbi",
+    "KeeperExecutor",
+    "LoanRepaid OrderFailed TooLittleGain deleverager owner pool repayLoans router",
+  ],
   [
     "proposalOracleAbi",
     "IProposalOracle",
