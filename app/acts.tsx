@@ -12,33 +12,41 @@ const timeOf = ({ time, round }: ActState): number => time ?? round * 3_600;
 
 export const markOf = (act: ActState): Mark => ({ time: timeOf(act), text: withNames(actInWords(act), {}) });
 
-function Act(act: ActState) {
-  const { time, text } = markOf(act);
-  return (
-    <li>
-      <span class="soft">
-        {utc(time)}, {act.by === "caps" ? "the trailing caps" : `the ${act.by}`}
-      </span>
-      <span>{text}</span>
-    </li>
-  );
+/** One thing that was done, and by whom. */
+interface Entry extends Mark {
+  readonly by: string;
 }
 
-const List = ({ acts }: Pick<PageState, "acts">) => (
+const toEntry = (act: ActState): Entry => ({
+  ...markOf(act),
+  by: act.by === "caps" ? "the trailing caps" : `the ${act.by}`,
+});
+
+const List = ({ entries }: { readonly entries: readonly Entry[] }) => (
   <ol class="acts">
-    {acts.map((act, i) => (
-      <Act key={acts.length - i} {...act} />
+    {entries.map(({ time, by, text }, i) => (
+      <li key={entries.length - i}>
+        <span class="soft">
+          {utc(time)}, {by}
+        </span>
+        <span>{text}</span>
+      </li>
     ))}
   </ol>
 );
 
-/** What steward and guardian did and why, the newest first. */
-export function Acts({
-  acts,
-  actsSince,
-  explained = [],
-}: Pick<PageState, "acts" | "actsSince"> & { readonly explained?: readonly string[] }) {
-  const all = acts.toReversed();
+interface ActsProps extends Pick<PageState, "acts" | "actsSince"> {
+  readonly explained?: readonly string[];
+  /** What the keeper of a replay did. */
+  readonly repayments?: readonly Mark[];
+}
+
+/** What steward, guardian and keeper did, the newest first. */
+export function Acts({ acts, actsSince, explained = [], repayments }: ActsProps) {
+  const byKeeper = repayments?.map((repayment) => ({ ...repayment, by: "the keeper" }));
+  // The keeper acts last in its hour, and sorting keeps that order.
+  const entries = acts.map(toEntry);
+  const all = (byKeeper ? [...entries, ...byKeeper].sort((a, b) => a.time - b.time) : entries).toReversed();
   const nothing =
     actsSince === undefined
       ? "Nothing yet: the risk has not asked for it."
@@ -47,16 +55,17 @@ export function Acts({
     <section class="panel">
       <h2>What Breakwater did</h2>
       <p class="soft">
-        Two contracts act on the scores. The steward moves limits on new loans, and the guardian stops them.
+        By the scores the steward moves limits on new loans, and the guardian stops them.
+        {repayments && " A keeper repays a part of the loans that near liquidation."}
       </p>
       {actsSince === null ? (
         <p>This node has not read all of it from the chain yet.</p>
       ) : (
         all.length === 0 && <p>{nothing}</p>
       )}
-      <List acts={all.slice(0, RECENT)} />
+      <List entries={all.slice(0, RECENT)} />
       {all.length > RECENT && (
-        <Fold title={`${all.length - RECENT} earlier`}>{() => <List acts={all.slice(RECENT)} />}</Fold>
+        <Fold title={`${all.length - RECENT} earlier`}>{() => <List entries={all.slice(RECENT)} />}</Fold>
       )}
       <Terms of={acts.map(actInWords)} earlier={explained} />
     </section>

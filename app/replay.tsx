@@ -43,6 +43,10 @@ export function Story({ state, player }: Shown) {
   const { focus, levels } = head;
   const calm = levels[focus]?.anchorLtvBps ?? 0;
   const marks = state.acts.filter(({ marketId }) => marketId === focus).map(markOf);
+  const repayments = hours
+    .slice(0, at + 1)
+    .flatMap(({ hour, sales = [] }) => sales.map(({ words }) => ({ time: hour, text: words })));
+  const isAtEnd = isOver && at === hours.length - 1;
   return (
     <>
       <h1>{head.title}</h1>
@@ -52,19 +56,20 @@ export function Story({ state, player }: Shown) {
           name="Guarded by Breakwater"
           tone="first"
           {...now.guarded}
+          optIn={now.guarded.deleveragedUsd === undefined ? null : describeOptIn(isAtEnd ? result : {})}
           loans={
             Object.values(now.markets).some(({ rung }) => RUNGS[rung] === "borrowing-off")
               ? "New loans of stablecoins are stopped"
               : limitInWords(focus, now.markets[focus]?.ltvBps ?? calm)
           }
         />
-        <SideCard name="Left alone" tone="second" {...now.control} loans={limitInWords(focus, calm)} />
+        <SideCard name="Left alone" tone="second" {...now.control} optIn={null} loans={limitInWords(focus, calm)} />
       </div>
-      {isOver && at === hours.length - 1 && (
+      {isAtEnd && (
         <Worth {...result} otherwise={savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)} />
       )}
       <Charts run={run} head={head} at={at} marks={marks} />
-      <Acts {...state} />
+      <Acts {...state} {...(now.sales && { repayments })} />
       {head.notes.map((note) => (
         <p key={note} class="small soft">
           {note}
@@ -78,6 +83,16 @@ const limitInWords = (asset: string, ltvBps: number): string =>
   ltvBps === 0
     ? `No new loans against ${asset}`
     : `New loans: up to ${percent(ltvBps)} of their ${asset}'s value`;
+
+/** The card's figures hold only if everybody opts in. What half would save is known at the end, from the model. */
+function describeOptIn({ worth }: Run["result"]): string {
+  const everybody = "Every borrower opted in.";
+  if (worth?.modelled === undefined) return everybody;
+
+  const { savedUsd, savedByHalfUsd } = worth.modelled;
+  const describe = (saved: number): string => (saved < 0 ? `pay ${usd(-saved)} more` : `save ${usd(saved)}`);
+  return `${everybody} Modelled: borrowers ${describe(savedByHalfUsd)} if half do, and ${describe(savedUsd)} if all do.`;
+}
 
 /** The plain lines first, and the rest on request; a recording without them shows the rest. */
 function Worth({ worth, warnings, otherwise }: Run["result"] & { readonly otherwise: string }) {
@@ -118,6 +133,8 @@ interface SideCardProps extends Side {
   readonly name: string;
   readonly tone: "first" | "second";
   readonly loans: string;
+  /** Null where nobody can opt in. */
+  readonly optIn: string | null;
 }
 
 const SideCard = ({
@@ -127,7 +144,9 @@ const SideCard = ({
   liquidatedUsd,
   usersLiquidated,
   deleveragedUsd = 0,
+  borrowersPaidUsd,
   loans,
+  optIn,
 }: SideCardProps) => (
   <section class={`side ${tone}`}>
     <h2>{name}</h2>
@@ -137,7 +156,9 @@ const SideCard = ({
       {usd(liquidatedUsd)} of collateral liquidated, of {usersLiquidated} borrowers
     </p>
     {deleveragedUsd > 0 && <p>{usd(deleveragedUsd)} of collateral sold early by keepers</p>}
+    {borrowersPaidUsd !== undefined && <p>{usd(borrowersPaidUsd)} paid in fees and penalties</p>}
     <p>{loans}</p>
+    {optIn !== null && <p class="small soft">{optIn}</p>}
   </section>
 );
 

@@ -21,11 +21,11 @@ export interface RunLine extends Pick<
   readonly levels: Named<recording.Level>;
 }
 
-/** `actions`, `lossBps`, `guarded` and `control` are of a crisis, `state` of a DAO's votes. */
+/** `actions`, `sales`, `lossBps`, `guarded` and `control` are of a crisis, `state` of a DAO's votes. */
 export interface HourLine
   extends
     Pick<CrisisHour, "hour" | "accepted" | "alive">,
-    Partial<Pick<CrisisHour, "actions" | "lossBps" | "assetLossBps">> {
+    Partial<Pick<CrisisHour, "actions" | "sales" | "lossBps" | "assetLossBps">> {
   readonly kind: "hour";
   readonly prices: Named<number>;
   readonly markets: Named<recording.MarketHour>;
@@ -39,7 +39,7 @@ export interface HourLine
 
 /** Older recordings have no keepers. */
 export type Side = Pick<CrisisHour["guarded"], "badDebtUsd" | "liquidatedUsd" | "usersLiquidated"> &
-  Partial<Pick<CrisisHour["guarded"], "deleveragedUsd">>;
+  Partial<Pick<CrisisHour["guarded"], "deleveragedUsd" | "borrowersPaidUsd">>;
 
 /** How a proposal ended with the gate, and without it. */
 export interface Ending extends Pick<ProposalResult, "title"> {
@@ -53,9 +53,10 @@ interface EndLine {
     readonly proposals?: readonly Ending[];
     /** What an incident comes to, in words. */
     readonly summary?: readonly string[];
-    /** What guarding saved and cost; older recordings lack it, or its plain `lines`. */
+    /** What guarding saved and cost; older recordings lack it, or its plain `lines` and `modelled`. */
     readonly worth?: Pick<CrisisSum["worth"], "summary" | "byTurnover"> & {
       readonly lines?: readonly string[];
+      readonly modelled?: Pick<CrisisSum["worth"]["modelled"], "savedUsd" | "savedByHalfUsd">;
     };
     readonly warnings?: Pick<CrisisSum["warnings"], "falseAlarms" | "alarms">;
     /** What the skill ledger says of each member. */

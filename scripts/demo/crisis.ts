@@ -9,8 +9,7 @@ import { dataPath } from "../simulation/data-path.ts";
 import { Market, UNPROTECTED } from "../simulation/market.ts";
 import type { Protection } from "../simulation/market.ts";
 import { openingOf } from "../simulation/paper-market.ts";
-import { ASSETS, COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
-import type { Prices } from "../simulation/price-path.ts";
+import { COLLATERALS, drawdown24h, pricesAt } from "../simulation/price-path.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario, scenarioNames, scenarioNear } from "../simulation/scenario.ts";
 import type { Scenario as Embedded } from "../simulation/scenario.ts";
@@ -20,10 +19,13 @@ import { DemoError, GOVERNANCE } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { AavePool } from "./crisis/aave-pool.ts";
 import { writeAddresses } from "./crisis/addresses.ts";
+import { Exchange } from "./crisis/exchange.ts";
 import { createHookCaller } from "./crisis/hooks.ts";
+import { KeeperTurns } from "./crisis/keeper.ts";
 import { createLoanReader } from "./crisis/loans.ts";
 import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
+import { sumSales } from "./crisis/sales.ts";
 import { detailsOf, drawCrisis, tellCrisis } from "./crisis/show.ts";
 import { scoresOf, worthOf } from "./crisis/worth.ts";
 import { STORIES } from "./incident/stories.ts";
@@ -111,8 +113,8 @@ const LATE_IN_THE_HOUR_S = 2_700;
 
 /**
  * What `npm start` shows: two identical Aave v3.6 markets live through the same crash. Breakwater guards one of them: each
- * hour seven nodes score its collaterals. By the scores the steward moves LTVs, the guardian stops new loans, and keepers
- * repay a part of the loans that near liquidation. The other market is left alone, and the result says what became of both.
+ * hour seven nodes score its collaterals. By the scores the steward moves LTVs, the guardian stops new loans, and the
+ * shipped keeper repays a part of the loans that near liquidation. The other market is left alone, and the result says what became of both.
  */
 export const crisis = (plot: CrisisPlot): Scenario<CrisisHour, CrisisSum> => ({
   plot,
@@ -127,7 +129,6 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const { path } = plot;
   const people = peopleOf(plot);
 
-  await mintCirculating(stage, pricesAt(path, path.from));
   const protection = protectionOf(stage.parameters);
   const markets = await deployMarkets(stage, plot, protection);
   const [guarded, control] = markets;
@@ -136,7 +137,10 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const breakwater = await guardMarket(leavingLoops(stage), aave, [addressOf(control.pool.aave.pool)]);
   const { ledger, oracle, deleverager } = breakwater;
   if (deleverager === null) throw new Error("The demo's parameters have no deleverager.");
-  await guarded.pool.attach(deleverager.contract);
+  say("Deploying Uniswap v3, on which the keeper sells.");
+  const exchange = await Exchange.open(stage, pricesAt(path, path.from));
+  const keeper = new KeeperTurns(stage, addressOf(deleverager.contract), exchange);
+  guarded.pool.attach(deleverager.contract, keeper);
   writeAddresses(breakwater, control.pool.aave, stage);
   const pools = breakwater.pools.filter(({ asset }) => asset === ALL_COLLATERAL);
   const committee = await stage.startNodes(
@@ -176,7 +180,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
       if (part.symbol !== null) assetLossBps[part.symbol] = await lossOf(part);
 
     // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due. In
-    // the guarded one keepers follow.
+    // the guarded one the keeper follows.
     for (const market of markets) await market.live(now, scoresOf(scored));
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
@@ -188,32 +192,19 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
 
     const lossBps = { guarded: guardedBps, control: controlBps };
     const sides = { guarded: guarded.side, control: control.side };
-    stage.record({ kind: "hour", ...begun, markets: scored, actions, ...sides, lossBps, assetLossBps });
+    const done = { actions, sales: sumSales(keeper.repayments, begun.prices) };
+    stage.record({ kind: "hour", ...begun, markets: scored, ...done, ...sides, lossBps, assetLossBps });
     stage.record({ kind: "loans", hour, loans });
   }
 
   const standing = await readLedger(breakwater, seats, firstEpoch);
   const falls = bySymbol(await committee.fallsOf(pools[0]?.marketId ?? ""), stage);
-  const worth = await worthOf({ ...plot, hours, protection, opening: openingOf(stage.parameters, path) });
+  const opening = openingOf(stage.parameters, path);
+  const worth = await worthOf({ ...plot, hours, protection, opening }, keeper.sum);
   const [watched] = await committee.tripwires();
   const alerts = watched?.alerts.map(({ rule, sentence }) => `${rule}: ${sentence}`) ?? null;
   const tripwire = { rule: watched?.alerts[0]?.rule ?? null, blocksToFreeze: null, alerts };
-  return { ...resultOf(hours, path, about.levels, standing, falls), worth, tripwire };
-}
-
-const CIRCULATING_USD = 1e10;
-/** An account that nothing else uses, so that no contract gets another address. */
-const HOLDER = 39;
-
-/** The demo's people mint what they deposit. Beside a real token's supply that is no jump. */
-async function mintCirculating({ chain, assets }: AssetSite, prices: Prices): Promise<void> {
-  const { ethers } = chain.connection;
-  const holder = await ethers.provider.getSigner(HOLDER);
-  for (const asset of ASSETS) {
-    const { token, decimals } = assets[asset];
-    const amount = BigInt(Math.round(CIRCULATING_USD / prices[asset])) * 10n ** BigInt(decimals);
-    await (await ethers.getContractAt("DemoToken", token, holder)).mint(holder, amount);
-  }
+  return { ...resultOf(hours, path, about.levels, standing, falls), worth, keeper: keeper.sum, tripwire };
 }
 
 /** Nodes name an asset by its address. */

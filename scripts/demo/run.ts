@@ -48,6 +48,10 @@ export interface Scenario<H extends Hour, Own> {
 /** What every scenario is played on: a chain with tokens and feeds, a committee, and whoever is told what happens. */
 export interface Stage<H extends Hour = Hour> extends AssetSite, ReturnType<typeof createRounds> {
   readonly about: RunLine;
+  /** The run's folder. */
+  readonly folder: string;
+  /** Takes what must be undone when the run ends, however it does. */
+  readonly atEnd: (cleanup: () => Promise<void>) => void;
   readonly record: (line: HourLine<H> | NamesLine | LoansLine) => void;
   /** Those recorded so far. */
   readonly hours: readonly H[];
@@ -118,7 +122,10 @@ async function perform<H extends Hour, Own>(
   const members = await makeMembers(folder, models, MEMBERS);
   const site = await deployAssets({ chain, parameters, seats: members, say }, plot.path);
   const rounds = createRounds(site, members, plot.path, { kill: options.kill, killAt }, cleanups);
-  const own = await play({ ...site, ...rounds, about, hours, record });
+  const atEnd = (cleanup: () => Promise<void>): void => {
+    cleanups.push(cleanup);
+  };
+  const own = await play({ ...site, ...rounds, about, folder, atEnd, hours, record });
 
   const files = drawPicture(draw(about, hours, own), join(folder, "run"));
   const { scenario, source, notes } = about;

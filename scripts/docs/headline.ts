@@ -43,7 +43,7 @@ function casesOf({ seen, unseen, stuckFeed }: Headline): readonly Case[] {
   ];
 }
 
-/** README's table, and the two sentences below it. */
+/** README's table, and the sentences below it. */
 export function headlineOf(headline: Headline): string {
   const cell = (pair: Pair | null): string => pair?.map(count).join(" → ") ?? "";
   const table = pageTable(
@@ -55,15 +55,21 @@ export function headlineOf(headline: Headline): string {
     fixedTrigger.shareOfSaving === null
       ? "no known share"
       : `${Math.round(100 * fixedTrigger.shareOfSaving)} %`;
-  const change = ({ worth, guarded }: CrisisResult, key: "badDebtUsd" | "borrowersPaidUsd"): string =>
-    `from ${count(worth.fixedTrigger[key])} to ${count(guarded[key])}`;
+  const change = ({ worth }: CrisisResult, key: "badDebtUsd" | "borrowersPaidUsd"): string =>
+    `from ${count(worth.fixedTrigger[key])} to ${count(worth.modelled.guarded[key])}`;
+  const { savedUsd, savedByHalfUsd } = seen.worth.modelled;
   return [
     table,
     "",
-    `Without any forecast, a fixed trigger gives ${share(seen)} and ${share(unseen)} of the borrowers' saving in the two falls, ` +
-      `and a plain rule catches the stuck feed. The forecast takes Black Thursday's bad debt ${change(seen, "badDebtUsd")}, ` +
+    "**Every borrower opted in,** and the keeper that we ship sent every repayment, without capital. " +
+      `With modelled keepers, Black Thursday's borrowers save USD ${count(savedUsd)} if all opt in, ` +
+      `and **only ${count(savedByHalfUsd)} if half do.**`,
+    "",
+    `In that model a fixed trigger without any forecast gives ${share(seen)} and ${share(unseen)} of the borrowers' saving in the two falls. ` +
+      `The forecast takes Black Thursday's modelled bad debt ${change(seen, "badDebtUsd")}, ` +
       "but five of the seven members trained on March 2020; " +
-      `in the unseen fall it takes what borrowers pay ${change(unseen, "borrowersPaidUsd")}.`,
+      `in the unseen fall it takes what borrowers pay ${change(unseen, "borrowersPaidUsd")}. ` +
+      "A plain rule catches the stuck feed.",
   ].join("\n");
 }
 
@@ -76,7 +82,7 @@ const SIDES = [
 
 /** The same as bars. Each case has a scale of its own. */
 export function drawHeadline(headline: Headline): string {
-  const body = [text(LEFT, 36, "USD without and with Breakwater", 22, "700")];
+  const body = [text(LEFT, 36, "USD without and with Breakwater, if every borrower opts in", 22, "700")];
   let y = 52;
   for (const one of casesOf(headline)) {
     const most = Math.max(1, ...(one.paid ?? []), ...one.badDebt);

@@ -44,7 +44,7 @@ const WINDOWS = [
 
 const command = defineCommand({
   call: "npm run results --",
-  about: `Runs every embedded scenario and writes the table of ${PAGE}, the shipped recording, and from the second run on README's figures and picture.
+  about: `Runs every embedded scenario and writes the tables of ${PAGE}, the shipped recording, and from the second run on README's figures and picture.
 Notes on each run and the other pictures go to reports/, which git ignores. Takes about three minutes for each.`,
   options: {
     data: { value: FOLDER, about: "run the same crises on these real hourly prices too" },
@@ -76,15 +76,11 @@ const HEAD = [
   "users liquidated",
   "collateral sold",
   "new loans",
-  "a fixed trigger: paid, bad debt",
 ];
 
-function rowOf({
-  name,
-  guarded,
-  control,
-  worth,
-}: CrisisResult & { readonly name: string }): readonly string[] {
+type NamedResult = CrisisResult & { readonly name: string };
+
+function rowOf({ name, guarded, control }: NamedResult): readonly string[] {
   const pair = (of: (side: typeof guarded) => number): string =>
     `${count(of(control))} → ${count(of(guarded))}`;
   return [
@@ -96,8 +92,35 @@ function rowOf({
     pair(({ usersLiquidated }) => usersLiquidated),
     pair(({ liquidatedUsd, deleveragedUsd }) => liquidatedUsd + deleveragedUsd),
     pair(({ newLoansUsd }) => newLoansUsd),
-    `${count(worth.fixedTrigger.borrowersPaidUsd)}, ${count(worth.fixedTrigger.badDebtUsd)}`,
   ];
+}
+
+const KEEPER_HEAD = [
+  "run",
+  "keeper: repayments",
+  "reverted",
+  "gain after gas",
+  "borrowers save",
+  "modelled: they save",
+  "modelled: if half opt in",
+  "modelled: with a fixed trigger",
+  "modelled bad debt: guarded, fixed trigger",
+];
+
+/** The shipped keeper on the chain, then the same run in memory. */
+function listKeeperCells({ name, guarded, control, keeper, worth }: NamedResult): readonly string[] {
+  const { modelled, fixedTrigger } = worth;
+  const figures = [
+    keeper.repayments,
+    keeper.reverted,
+    keeper.gainUsd,
+    control.borrowersPaidUsd - guarded.borrowersPaidUsd,
+    modelled.savedUsd,
+    modelled.savedByHalfUsd,
+    modelled.control.borrowersPaidUsd - fixedTrigger.borrowersPaidUsd,
+  ];
+
+  return [name, ...figures.map(count), [modelled.guarded, fixedTrigger].map(({ badDebtUsd }) => count(badDebtUsd)).join(", ")];
 }
 
 function keepPictures(name: string, files: readonly string[]): void {
@@ -138,7 +161,7 @@ async function main({ data, runs: most, resume }: ReturnType<typeof command.read
     const stuckFeed = replay("stuck-feed", ["--scenario", "stuck-feed"], resume) as Headline["stuckFeed"];
     await publish({ seen, unseen, stuckFeed });
   }
-  const table = pageTable(HEAD, results.map(rowOf));
+  const table = `${pageTable(HEAD, results.map(rowOf))}\n\n${pageTable(KEEPER_HEAD, results.map(listKeeperCells))}`;
   const notes = results.map(({ name, notes: all }) => `- ${name}: ${all.join(" ")}`);
   writeFileSync(PAGE, withBlock(PAGE, MARKER, table));
   writeReport("results.md", ["# Results of the replays", "", table, "", ...notes, ""].join("\n"));

@@ -48,11 +48,13 @@ export async function writeCommands(): Promise<string> {
   }
   writeArtifacts([...programs.values()].join("\n"), write);
   writeRuntime(write);
+  writeUniswap(write);
   write("hardhat.config.js", read("scripts/pack/hardhat.config.js"));
   write("README.md", read("scripts/pack/breakwater.md"));
   writePages(write);
   const { name, version, description, license, type, dependencies, peerDependencies, peerDependenciesMeta } =
     JSON.parse(read("package.json")) as Manifest;
+  const bundled = [RUNTIME, ...Object.keys(UNISWAP_BUILDS)];
   const manifest = {
     name,
     version,
@@ -61,8 +63,8 @@ export async function writeCommands(): Promise<string> {
     type,
     engines: { node: ">=22.18" },
     bin: { breakwater: ENTRY.replace(/\.ts$/, ".js") },
-    dependencies: { ...dependencies, [RUNTIME]: "*" },
-    bundleDependencies: [RUNTIME],
+    dependencies: { ...dependencies, ...Object.fromEntries(bundled.map((dependency) => [dependency, "*"])) },
+    bundleDependencies: bundled,
     peerDependencies,
     peerDependenciesMeta,
   };
@@ -168,6 +170,23 @@ function writeRuntime(write: Write): void {
   write(`${folder}/package.json`, JSON.stringify({ name, version, license, type: "module", exports }));
   for (const file of RUNTIME_FILES)
     write(`${folder}/dist/${file}`, readFileSync(join(ROOT, folder, "dist", file)));
+}
+
+/** The demo's exchange, as its makers built it. */
+const UNISWAP_BUILDS = {
+  "@uniswap/v3-core": "artifacts/contracts/UniswapV3Factory.sol/UniswapV3Factory.json",
+  "@uniswap/swap-router-contracts": "artifacts/contracts/SwapRouter02.sol/SwapRouter02.json",
+};
+
+/** These travel in the tarball too, since the router's package would install a plugin that demands Hardhat 2. */
+function writeUniswap(write: Write): void {
+  for (const [name, build] of Object.entries(UNISWAP_BUILDS)) {
+    const folder = `node_modules/${name}`;
+    const { version, license } = JSON.parse(read(`${folder}/package.json`)) as Manifest;
+
+    write(`${folder}/package.json`, JSON.stringify({ name, version, license }));
+    for (const file of [build, "LICENSE"]) write(`${folder}/${file}`, read(`${folder}/${file}`));
+  }
 }
 
 /** npm hides what `prepare` prints, so this goes to the terminal itself, where there is one. */

@@ -81,7 +81,7 @@ const REREAD_WITHIN = 1.002;
 /** All positions are read again after so many hours, so that interest does not go unseen. */
 const REREAD_ALL_HOURS = 24;
 
-/** The borrowers, liquidators and keepers of one pool, and what became of them. They act alike on a chain and in memory. */
+/** The borrowers, liquidators and keepers of one pool, and what became of them. All but keepers act alike on a chain and in memory. */
 export class Market<P extends Pool = Pool> {
   readonly pool: P;
   readonly #anchor: Terms;
@@ -245,10 +245,18 @@ export class Market<P extends Pool = Pool> {
   async #sellersAct(conditions: HourConditions, scores: Scores): Promise<void> {
     const [loans, sellers] = [[...this.#positions.values()], new Sellers(conditions, this.#terms)];
     const liquidations = sellers.liquidations(loans);
-    const repayments = sellers.repayments(loans, this.#protection.ranges, scores);
+    const liquidated = await this.pool.liquidate(liquidations, this.#prices);
+
+    const soldUsd = byCollateral(() => 0);
+    for (const { asset, seized } of liquidated) soldUsd[asset] += seized * this.#prices[asset];
+    const { prices, depthUsd, gasGwei } = conditions;
+    const repayments = await this.pool.deleverage({ prices, depthUsd, gasGwei, soldUsd }, () =>
+      sellers.repayments(loans, this.#protection.ranges, scores),
+    );
+
     for (const [sales, sum, users] of [
-      [await this.pool.liquidate(liquidations, this.#prices), "liquidatedUsd", this.#liquidated],
-      [await this.pool.deleverage(repayments, this.#prices), "deleveragedUsd", this.#deleveraged],
+      [liquidated, "liquidatedUsd", this.#liquidated],
+      [repayments, "deleveragedUsd", this.#deleveraged],
     ] as const) {
       for (const { borrower, asset, seized, repaid } of sales) {
         const seizedUsd = seized * this.#prices[asset];

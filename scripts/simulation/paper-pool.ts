@@ -2,7 +2,7 @@ import { seizableUsd } from "../../committee/pool/liquidators.ts";
 import { isLoop } from "./borrowers.ts";
 import type { Borrower } from "./borrowers.ts";
 import { ALL, collateralsOf, partOf, termsFor, valueOf } from "./pool.ts";
-import type { Balance, Change, KeeperCall, LiquidationCall, Pool, Seizure, Terms } from "./pool.ts";
+import type { Balance, Books, Change, KeeperCall, LiquidationCall, Pool, Seizure, Terms } from "./pool.ts";
 import { DEBTS, recordOf } from "./price-path.ts";
 import type { Asset, Collateral, Prices } from "./price-path.ts";
 
@@ -49,8 +49,8 @@ export class PaperPool implements Pool {
     return Promise.resolve();
   }
 
-  deleverage(calls: readonly KeeperCall[], prices: Prices): Promise<readonly Seizure[]> {
-    return Promise.resolve(calls.flatMap((call) => this.#deleverage(call, prices) ?? []));
+  deleverage({ prices }: Books, modelKeepers: () => readonly KeeperCall[]): Promise<readonly Seizure[]> {
+    return Promise.resolve(modelKeepers().flatMap((call) => this.#deleverage(call, prices) ?? []));
   }
 
   balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]> {

@@ -3,6 +3,7 @@ import { LOOP_MODE } from "./book.ts";
 import { healthOf, isLoop } from "./borrowers.ts";
 import type { Borrower, CollateralTerms } from "./borrowers.ts";
 import type { Collateral, Prices } from "./price-path.ts";
+import type { HourConditions } from "./stage.ts";
 
 /** What a market asks of its lending pool: of Aave on a chain, or of its model in memory. Amounts are whole tokens. */
 export interface Pool {
@@ -11,12 +12,22 @@ export interface Pool {
   change(changes: readonly Change[], prices: Prices): Promise<readonly number[]>;
   /** Sets these borrowers' terms in the pool's deleverager. */
   protect(optIns: readonly OptIn[]): Promise<void>;
-  /** Each resolves to the calls that were taken. */
+  /** Resolves to the calls that were taken. */
   liquidate(calls: readonly LiquidationCall[], prices: Prices): Promise<readonly Seizure[]>;
-  deleverage(calls: readonly KeeperCall[], prices: Prices): Promise<readonly Seizure[]>;
+  /**
+   * Lets keepers repay what pays in these books, and resolves to what they took. On a chain the shipped keeper decides that;
+   * in memory `modelKeepers` does.
+   */
+  deleverage(books: Books, modelKeepers: () => readonly KeeperCall[]): Promise<readonly Seizure[]>;
   balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]>;
   /** The debt that the pool has written off. */
   deficitUsd(prices: Prices): Promise<number>;
+}
+
+/** A round's prices, order books and gas, as keepers find them. */
+export interface Books extends Pick<HourConditions, "prices" | "depthUsd" | "gasGwei"> {
+  /** What liquidators have sold into each book. */
+  readonly soldUsd: Readonly<Record<Collateral, number>>;
 }
 
 /** The ratios of each collateral, and those of the loops' eMode. */

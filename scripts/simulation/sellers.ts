@@ -31,8 +31,8 @@ export type ScoreRanges = Readonly<Partial<Record<Collateral, ScoreRange>>>;
 const KEEPER_GAS = 1.6;
 
 /**
- * Liquidators and keepers of one round. Both pay the round's gas price and sell into the same order books. Liquidators come
- * first, since their bonus outbids any fee. A loan gets at most one call.
+ * Liquidators of one round, and the modelled keepers of a pool in memory. Both pay the round's gas price and sell into the same
+ * order books. Liquidators come first, since their bonus outbids any fee. A loan gets at most one call.
  */
 export class Sellers {
   readonly #conditions: HourConditions;

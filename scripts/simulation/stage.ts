@@ -32,6 +32,8 @@ export interface HourConditions {
   /** Return over the last 24 hours. */
   readonly dayReturn: Readonly<Record<Collateral, number>>;
   readonly depthUsd: Readonly<Record<Collateral, number>>;
+  readonly gasGwei: number;
+  /** Of one liquidation. */
   readonly gasUsd: number;
 }
 
@@ -196,6 +198,7 @@ function conditionsAt(
       return before === null ? 0 : prices[asset] / before - 1;
     }),
     depthUsd: byCollateral((asset) => depthUsd[moodOf(asset)][asset] * step),
+    gasGwei: gasGwei[moodOf("WETH")],
     gasUsd: gasPerLiquidation * gasGwei[moodOf("WETH")] * 1e-9 * prices.WETH,
   };
 }

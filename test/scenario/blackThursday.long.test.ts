@@ -21,11 +21,14 @@ describe("Black Thursday, March 2020", function () {
     expect(result.guarded.borrowedUsd < result.control.borrowedUsd).to.equal(true);
     expect(result.guarded.capacityHoursLost > 0).to.equal(true);
     expect(result.guarded.usersDeleveraged).to.be.above(0);
+    expect(result.keeper).to.include({ reverted: 0, capitalUsd: 0 });
+    expect(result.keeper.repayments).to.be.at.least(result.guarded.usersDeleveraged);
+    expect(result.keeper.gainUsd).to.be.above(0);
     expect(result.control.deleveragedUsd).to.equal(0);
     const raised = result.actions.filter(({ by }) => by === "guardian").map(({ what }) => what);
     expect(raised).to.have.length.above(0);
     for (const what of raised) expect(what).to.include("stopped the borrowing");
-    expect(said.split("\n").slice(-5)).to.deep.equal(result.worth.lines);
+    expect(said.split("\n").slice(-result.worth.lines.length)).to.deep.equal(result.worth.lines);
     expect(result.control.capacityHoursLost).to.equal(0);
     expect(result.warnings.firstHoursBeforeTrough).to.be.a("number");
     expect(result.tripwire?.alerts).to.deep.equal([]);

@@ -3,7 +3,6 @@ import type { BaseContract, LogDescription, Signer } from "ethers";
 import type {
   Deleverager,
   DemoBorrowers,
-  DemoKeepers,
   DemoLiquidators,
 } from "../../../types/ethers-contracts/index.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
@@ -11,10 +10,11 @@ import { LOOP_MODE } from "../../simulation/book.ts";
 import { isLoop } from "../../simulation/borrowers.ts";
 import type { Borrower } from "../../simulation/borrowers.ts";
 import { LOOP_TERMS, collateralsOf } from "../../simulation/pool.ts";
-import type { Balance, Change, LiquidationCall, OptIn, Pool, Seizure, Terms } from "../../simulation/pool.ts";
+import type { Balance, Books, Change, LiquidationCall, OptIn, Pool, Seizure, Terms } from "../../simulation/pool.ts";
 import { COLLATERALS, DEBTS, STABLES } from "../../simulation/price-path.ts";
 import type { Asset, Collateral, Debt, Prices } from "../../simulation/price-path.ts";
 import type { AssetSite } from "../stage/assets.ts";
+import type { KeeperTurns } from "./keeper.ts";
 
 /** Aave, and the contracts that drive its borrowers and liquidators. */
 interface Parts extends Pick<AssetSite, "chain" | "assets"> {
@@ -24,8 +24,10 @@ interface Parts extends Pick<AssetSite, "chain" | "assets"> {
   readonly sender: Signer;
 }
 
-/** What liquidators and keepers own of each debt, in tokens: more than any scenario needs; depth and gas bound them, not capital. */
+/** What liquidators own of each debt, in tokens: more than any scenario needs; depth and gas bound them, not capital. */
 const LIQUIDATOR_CAPITAL = 1e9;
+/** What Aave charges for a flash loan on Ethereum. A new pool charges nothing. */
+const FLASH_PREMIUM_BPS = 5;
 /** Calls in one transaction. */
 const BATCH = 100;
 /** The last second that terms can name. */
@@ -36,7 +38,9 @@ export class AavePool implements Pool {
   readonly aave: AaveMarket;
   readonly #parts: Parts;
   readonly #accounts = new Map<number, string>();
-  #protection: { readonly deleverager: Deleverager; readonly keepers: DemoKeepers } | undefined;
+  /** By their accounts. */
+  readonly #optedIn = new Map<string | undefined, Borrower>();
+  #protection: { readonly deleverager: Deleverager; readonly keeper: KeeperTurns } | undefined;
 
   private constructor(parts: Parts) {
     this.aave = parts.aave;
@@ -61,6 +65,7 @@ export class AavePool implements Pool {
       await (await borrowers.lend(token, pool.#units(asset, liquidityUsd[asset] / prices[asset]))).wait();
     }
     const configurator = aave.configurator.connect(sender);
+    await (await configurator.updateFlashloanPremium(FLASH_PREMIUM_BPS)).wait();
     const { id, ltvBps, liquidationThresholdBps, bonusBps, collateral, debt } = LOOP_MODE;
     await (
       await configurator.setEModeCategory(id, ltvBps, liquidationThresholdBps, bonusBps, "Ether")
@@ -70,12 +75,9 @@ export class AavePool implements Pool {
     return pool;
   }
 
-  /** Gives the pool its deleverager, and that its keepers. */
-  async attach(deleverager: Deleverager): Promise<void> {
-    const keepers = await this.#parts.chain.connection.ethers.deployContract("DemoKeepers", [deleverager]);
-    for (const asset of DEBTS)
-      await (await keepers.fund(this.#tokenOf(asset), this.#units(asset, LIQUIDATOR_CAPITAL))).wait();
-    this.#protection = { deleverager, keepers };
+  /** Gives the pool its deleverager, and that its keeper. */
+  attach(deleverager: Deleverager, keeper: KeeperTurns): void {
+    this.#protection = { deleverager, keeper };
   }
 
   /** Undefined for a borrower who has had no loan. */
@@ -138,24 +140,18 @@ export class AavePool implements Pool {
       },
     }));
     await this.#send(this.#parts.borrowers, "protect", calls, "");
+    for (const { borrower } of optIns) this.#optedIn.set(this.accountOf(borrower), borrower);
   }
 
-  async deleverage(wanted: readonly LiquidationCall[]): Promise<readonly Seizure[]> {
-    if (wanted.length === 0) return [];
-    const calls = wanted.map(({ borrower, asset, repay }) => ({
-      id: borrower.id,
-      request: {
-        borrower: this.accountOf(borrower),
-        collateral: this.#tokenOf(asset),
-        debt: this.#tokenOf(borrower.debt),
-        maxRepay: this.#units(borrower.debt, repay),
-        minTaken: 0,
-      },
-    }));
-    return this.#seizuresOf(
-      wanted,
-      await this.#send(this.#attached().keepers, "deleverage", calls, "Deleveraged"),
-    );
+  async deleverage(books: Books): Promise<readonly Seizure[]> {
+    const repayments = (await this.#protection?.keeper.take(books)) ?? [];
+
+    return repayments.map(({ account, collateral, repaid, taken }) => {
+      const borrower = this.#optedIn.get(account);
+      if (borrower === undefined) throw new RangeError(`The demo has no borrower ${account}.`);
+
+      return { borrower, asset: collateral, repaid, seized: taken };
+    });
   }
 
   async balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]> {

@@ -8,11 +8,15 @@ import type { Collateral, PricePath } from "../../simulation/price-path.ts";
 import { isHeard } from "../recording.ts";
 import type { Common, Hour, RunLine } from "../recording.ts";
 import type { Seat } from "../stage/assets.ts";
+import type { KeeperSum } from "./keeper.ts";
+import type { Sale } from "./sales.ts";
 import type { Worth } from "./worth.ts";
 
 /** Two markets in a crisis, and what Breakwater did on the guarded one. */
 export interface CrisisHour extends Hour {
   readonly actions: readonly Action[];
+  /** What the keeper did. Older recordings lack it. */
+  readonly sales?: readonly Sale[];
   readonly guarded: Side;
   readonly control: Side;
   /** The chance that each pool has new bad debt above the stated share of its debt within a day; null before a score. */
@@ -29,6 +33,7 @@ export interface Action extends Omit<HookAction, "marketId"> {
 /** What a crisis comes to. */
 export type CrisisSum = ReturnType<typeof resultOf> & {
   readonly worth: Worth;
+  readonly keeper: KeeperSum;
   /** The rules only alert in a crisis. `alerts` is null where the node that watched was killed; older recordings lack all. */
   readonly tripwire?: {
     readonly rule: string | null;

@@ -19,7 +19,7 @@ const MARKS = [
   "Degraded: members say that inputs have gaps, or that falls come oftener than their forecasts allow.",
   "Each asset has two scores. Fall risk, in the table: the chance that its price falls far in a day.",
   "Loss risk: the chance that loans against it cost the pool more than 0.1 % of all loans within a day.",
-  "By the fall risk the steward lowers limits and keepers repay earlier. Either risk can stop new loans.",
+  "By the fall risk the steward lowers limits and the keeper repays earlier. Either risk can stop new loans.",
   "Paid: the fees and liquidation penalties of all borrowers so far.",
 ];
 
@@ -37,6 +37,7 @@ export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
       hourRow(line, run),
       ...poolRows(line),
       ...line.actions.map((action) => `    ${actInWords(action)}`),
+      ...(line.sales ?? []).map(({ words }) => `    ${words}`),
     ];
   };
 }
@@ -97,7 +98,7 @@ function scoreOf({ status, scoreBps, spreadBps }: MarketHour): string {
   return status === "fresh" ? score : `${score} ${status}`;
 }
 
-/** Where the details are, then the five lines. */
+/** Where the details are, then the summary. */
 function endOf(result: CrisisResult): readonly string[] {
   const [picture = ""] = result.files;
   const where = `Details are in ${join(dirname(picture), DETAILS_FILE)}.`;
@@ -120,8 +121,8 @@ export function detailsOf(result: CrisisResult): readonly string[] {
     row("bad debt at its worst", ({ peakBadDebtUsd }) => usd(peakBadDebtUsd)),
     row("collateral liquidated", ({ liquidatedUsd }) => usd(liquidatedUsd)),
     row("users liquidated", ({ usersLiquidated }) => count(usersLiquidated)),
-    row("collateral sold by keepers", ({ deleveragedUsd }) => usd(deleveragedUsd)),
-    row("users whom keepers repaid", ({ usersDeleveraged }) => count(usersDeleveraged)),
+    row("collateral sold by the keeper", ({ deleveragedUsd }) => usd(deleveragedUsd)),
+    row("users whom the keeper repaid", ({ usersDeleveraged }) => count(usersDeleveraged)),
     row("new loans", ({ newLoansUsd }) => usd(newLoansUsd)),
     row("repaid by borrowers", ({ repaidUsd }) => usd(repaidUsd)),
     row("borrow capacity lost, hours", ({ capacityHoursLost }) => capacityHoursLost.toFixed(1)),

@@ -11,6 +11,8 @@ import { createStage } from "../../simulation/stage.ts";
 import { isHeard } from "../recording.ts";
 import type { Hour } from "../recording.ts";
 import { usd } from "../screen.ts";
+import type { KeeperSum } from "./keeper.ts";
+import { exact, summarise, whole } from "./summary.ts";
 
 /** Shares of the loans that are repaid and taken anew a day; real turnover is only known from below. */
 const TURNOVERS = [0.01, 0.025, 0.1, 0.3];
@@ -56,8 +58,14 @@ export type Outcome = Pick<Side, "borrowersPaidUsd" | "borrowersOwnUsd" | "badDe
 
 /** What a run saved and cost, and how much of that hangs on the score, on who opts in and on who borrows. */
 export interface Worth {
-  /** The five sentences with which terminal and page end. */
+  /** The sentences with which terminal and page end. All other figures here are modelled: in memory, with modelled keepers. */
   readonly lines: readonly string[];
+  /** The run itself, which is what the other policies are to be compared with. */
+  readonly modelled: Both<Outcome> & {
+    /** In fees and penalties of all borrowers, if all of them opt in and if half do. */
+    readonly savedUsd: number;
+    readonly savedByHalfUsd: number;
+  };
   /** Every borrower at the lower trigger, with no score, steward or guardian. */
   readonly fixedTrigger: Outcome & {
     /** Its part of what the guarded pool's borrowers saved; null where they saved next to nothing. */
@@ -72,18 +80,20 @@ export interface Worth {
   readonly byTurnover: readonly string[];
 }
 
-export async function worthOf(played: Played): Promise<Worth> {
+export type Policies = Pick<Worth, "modelled" | "fixedTrigger" | "byOptIn">;
+
+export async function worthOf(played: Played, keeper: KeeperSum): Promise<Worth> {
   const ranges: Range[] = [];
   for (const turnover of TURNOVERS) ranges.push(rangeOf(turnover, await redraw(played, turnover)));
   const byTurnover = ranges.flatMap(rangeInWords);
-  const { fixedTrigger, byOptIn } = await otherPolicies(played);
-  const summary = summaryOf(played, byOptIn, byTurnover.length === 0 ? null : DRAWS);
-  const lines = linesOf(lastOf(played.hours), fixedTrigger);
-  return { lines, fixedTrigger, byOptIn, draws: DRAWS, ranges, summary, byTurnover };
+  const policies = await otherPolicies(played);
+  const summary = summaryOf(played, policies, byTurnover.length === 0 ? null : DRAWS);
+  const lines = summarise(lastOf(played.hours), keeper, policies);
+  return { lines, ...policies, draws: DRAWS, ranges, summary, byTurnover };
 }
 
-/** The share compares memory with memory, so that the chain's interest does not count as a saving. */
-async function otherPolicies(played: Played): Promise<Pick<Worth, "fixedTrigger" | "byOptIn">> {
+/** The share compares memory with memory, so that neither the chain's interest nor its keeper counts as a saving. */
+async function otherPolicies(played: Played): Promise<Policies> {
   const { opening, protection, seed } = played;
   const [stage, rounds] = [stageOf(played, seed), roundsOf(played)];
   const endOf = async (own: readonly GuardedRound[], quarters: Protection["quarters"]): Promise<Outcome> => {
@@ -96,12 +106,15 @@ async function otherPolicies(played: Played): Promise<Pick<Worth, "fixedTrigger"
   };
   const [alone, fixed] = [await endOf([], 0), await endOf([], protection.quarters)];
   const savedBy = ({ borrowersPaidUsd }: Outcome): number => alone.borrowersPaidUsd - borrowersPaidUsd;
-  const shareOfSaving = shareOf(savedBy(fixed), savedBy(await endOf(rounds, protection.quarters)));
+  const guarded = await endOf(rounds, protection.quarters);
+  const shareOfSaving = shareOf(savedBy(fixed), savedBy(guarded));
+  const half = await endOf(rounds, 2);
   const byOptIn = [
     { share: 0.25, ...(await endOf(rounds, 1)) },
-    { share: 0.5, ...(await endOf(rounds, 2)) },
+    { share: 0.5, ...half },
   ];
-  return { fixedTrigger: { ...fixed, shareOfSaving }, byOptIn };
+  const modelled = { guarded, control: alone, savedUsd: savedBy(guarded), savedByHalfUsd: savedBy(half) };
+  return { fixedTrigger: { ...fixed, shareOfSaving }, byOptIn, modelled };
 }
 
 /** Both markets round by round with other borrowers, in memory. Scores, steward and guardian are those of the run. */
@@ -182,54 +195,18 @@ function lastOf<T>(rounds: readonly T[]): T {
 
 const GROWTH_DAYS = 6;
 
-const whole = (share: number): string => `${Math.round(share * 100)} %`;
-const exact = (share: number): string => `${Number((share * 100).toFixed(1))} %`;
-
-/** The five lines with which a run ends; none is longer than the screen's 100 columns. */
-export function linesOf(
-  { guarded, control }: Readonly<Record<"guarded" | "control", Side>>,
-  fixed: Worth["fixedTrigger"],
-): readonly string[] {
-  const both = (key: keyof Side, what = ""): string =>
-    `${usd(guarded[key])}${what} with Breakwater, ${usd(control[key])} without.`;
-  const gain =
-    fixed.shareOfSaving === null
-      ? `costs borrowers ${usd(fixed.borrowersPaidUsd)}`
-      : `gives ${whole(fixed.shareOfSaving)} of the saving`;
-  return [
-    `Borrowers paid ${both("borrowersPaidUsd", " in fees and penalties")}`,
-    `At the end they own ${both("borrowersOwnUsd")}`,
-    `Bad debt is ${both("badDebtUsd")}`,
-    `The cost: ${withheldInWords(guarded, control)}, ${soldInWords(guarded, control)}.`,
-    `Without any score, a fixed trigger ${gain} and leaves ${usd(fixed.badDebtUsd)} of bad debt.`,
-  ];
-}
-
-function withheldInWords(guarded: Side, control: Side): string {
-  const withheldUsd = control.newLoansUsd - guarded.newLoansUsd;
-  return Math.round(withheldUsd) > 0
-    ? `${usd(withheldUsd)} of new loans withheld (${exact(withheldUsd / control.newLoansUsd)})`
-    : "no new loans withheld on balance";
-}
-
-/** By keepers and liquidators together. */
-function soldInWords(guarded: Side, control: Side): string {
-  const moreUsd = Math.round(guarded.liquidatedUsd + guarded.deleveragedUsd - control.liquidatedUsd);
-  return moreUsd === 0
-    ? "no more collateral sold"
-    : `${usd(Math.abs(moreUsd))} ${moreUsd > 0 ? "more" : "less"} collateral sold`;
-}
-
 /**
- * What the five lines leave out.
+ * What the last lines leave out.
  * @param draws the number of other sets of borrowers, where sentences about them follow
  */
-function summaryOf({ hours, economy }: Played, byOptIn: Worth["byOptIn"], draws: number | null): string {
+function summaryOf({ hours, economy }: Played, { modelled, byOptIn }: Policies, draws: number | null): string {
   const [first] = hours;
   const later = first && hours.find(({ hour }) => hour >= first.hour + GROWTH_DAYS * DAY_HOURS * HOUR_S);
   const growth = first && later && later.control.stableDebtUsd / first.control.stableDebtUsd - 1;
+  const { guarded, control } = modelled;
   return [
-    ...byOptIn.map(
+    `Modelled, in memory and with modelled keepers: without Breakwater borrowers pay ${usd(control.borrowersPaidUsd)}, and bad debt is ${usd(control.badDebtUsd)}.`,
+    ...[...byOptIn, { share: 1, ...guarded }].map(
       ({ share, borrowersPaidUsd, badDebtUsd }) =>
         `If ${whole(share)} of the borrowers opt in, all of them pay ${usd(borrowersPaidUsd)}, and bad debt is ${usd(badDebtUsd)}.`,
     ),
@@ -237,7 +214,7 @@ function summaryOf({ hours, economy }: Played, byOptIn: Worth["byOptIn"], draws:
     growth !== undefined &&
       `The unguarded pool's stablecoin debt ${growth < 0 ? "falls" : "grows"} by ${whole(Math.abs(growth))} in the first six days.`,
     draws !== null &&
-      `With ${draws} other sets of borrowers under the same scores, as shares of the unguarded pool's figures (brackets hold nine sets of ten):`,
+      `Modelled with ${draws} other sets of borrowers under the same scores, as shares of the unguarded pool's figures (brackets hold nine sets of ten):`,
   ]
     .filter((sentence) => sentence !== false)
     .join(" ");

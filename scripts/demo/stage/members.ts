@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
@@ -106,6 +106,7 @@ interface NodeEvent {
   readonly event: string;
   readonly round?: string;
   readonly reason?: string;
+  readonly block?: number;
 }
 
 const MAIN = join(import.meta.dirname, "../../../committee/main.ts");
@@ -116,7 +117,7 @@ const STOP_MS = 2_000;
  * it does, the pipe closes and the node ends itself.
  */
 export function startNode(
-  { folder, name }: Member,
+  { folder, name }: Pick<Member, "folder" | "name">,
   config: object,
   main = MAIN,
   v8Flags: readonly string[] = [],
@@ -127,6 +128,7 @@ export function startNode(
   const logFile = join(folder, "node.log");
   const log = createWriteStream(logFile);
   const events: NodeEvent[] = [];
+  const news = new EventEmitter();
   let lastWords = "";
   child.stderr.on("data", (chunk: Buffer) => {
     lastWords = chunk.toString().trim() || lastWords;
@@ -136,7 +138,9 @@ export function startNode(
     log.write(`${line}\n`);
     // The last line of a killed node may be cut.
     if (line.includes('"event"') && line.endsWith("}")) events.push(JSON.parse(line) as NodeEvent);
+    news.emit("news");
   });
+  child.on("close", () => news.emit("news"));
   const isAlive = (): boolean => child.exitCode === null && child.signalCode === null;
   return {
     name,
@@ -148,6 +152,9 @@ export function startNode(
     /** The first time that it logged one of these events, in a round where one is given. */
     said: (names: readonly string[], round?: number): NodeEvent | undefined =>
       events.find((one) => names.includes(one.event) && (round === undefined || one.round === String(round))),
+    saidLast: (name: string): NodeEvent | undefined => events.findLast(({ event }) => event === name),
+    /** Resolves with its next line or its end; rejects when the signal fires. */
+    awaitNews: (signal: AbortSignal) => once(news, "news", { signal }),
     /** As a crash: no time to say goodbye. */
     kill: () => child.kill("SIGKILL"),
     /** Asks the node to end, and makes it end. */

@@ -10,7 +10,7 @@ import { DemoError } from "../arguments.ts";
 import { simulateByTraces } from "./simulate.ts";
 
 /** What the server needs of the chain: EIP-1193 and its notifications. */
-interface RpcSource {
+export interface RpcSource {
   request(call: { method: string; params: unknown[] }): Promise<unknown>;
   on(event: "notification", listener: (payload: { readonly subscription: string }) => void): unknown;
 }

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect } from "chai";
 import type { CrisisHour, CrisisResult } from "../../../scripts/demo/crisis/result.ts";
-import { linesOf } from "../../../scripts/demo/crisis/worth.ts";
+import { summarise } from "../../../scripts/demo/crisis/summary.ts";
 import { detailsOf, tellCrisis } from "../../../scripts/demo/crisis/show.ts";
 import type { HourLine, Line, MarketHour, RunLine } from "../../../scripts/demo/recording.ts";
 import { createScreen } from "../../../scripts/demo/screen.ts";
@@ -125,7 +125,7 @@ describe("createScreen", () => {
     ]);
   });
 
-  it("ends in five lines, and keeps both markets' figures and each member's skill for the details", () => {
+  it("ends in a summary that tells chain from model, and keeps both markets' figures and each member's skill for the details", () => {
     const side = { ...aSide, peakBadDebtUsd: 9 };
     const skill = { member: 0, model: "attention-6h-40", events: 240, brierLoss: 0.31234, missed: 4 };
     const fixedTrigger = {
@@ -135,7 +135,9 @@ describe("createScreen", () => {
       shareOfSaving: 1.01,
     };
     const control = { ...aSide, newLoansUsd: 12_345_678, liquidatedUsd: 12_345_678 };
-    const lines = linesOf({ guarded: aSide, control }, fixedTrigger);
+    const keeper = { repayments: 1_234, reverted: 0, capitalUsd: 0, gainUsd: -12_345 };
+    const modelled = { guarded: aSide, control, savedUsd: 1_234_567, savedByHalfUsd: -123_456 };
+    const lines = summarise({ guarded: aSide, control }, keeper, { modelled, fixedTrigger, byOptIn: [] });
     const result: CrisisResult = {
       scenario: "black-thursday",
       source: "reconstructed",
@@ -153,8 +155,10 @@ describe("createScreen", () => {
         alarms: [],
         trough: { hour: "2020-03-13T02", market: "WETH" },
       },
+      keeper,
       worth: {
         lines,
+        modelled,
         fixedTrigger,
         byOptIn: [],
         draws: 40,
@@ -171,12 +175,17 @@ describe("createScreen", () => {
       },
     };
     const rows = told({ kind: "end", result });
-    expect(rows.slice(-7)).to.deep.equal([
+    expect(rows.slice(-lines.length - 2)).to.deep.equal([
       `Details are in ${join("runs", "first", "details.txt")}.`,
       "",
       ...lines,
     ]);
-    expect(lines).to.have.length(5);
+    expect(lines.slice(4, 7)).to.deep.equal([
+      "The keeper made 1,234 repayments without capital, and lost USD 12,345 after gas.",
+      "Every borrower opted in. Together they save USD 0.",
+      "With modelled keepers they save USD 1,234,567, and pay USD 123,456 more if half opt in.",
+    ]);
+    for (const line of lines.slice(6)) expect(line).to.match(/modelled/i);
     expect(detailsOf(result).join("\n"))
       .to.match(/fees and penalties +USD 23,456,789 +USD 23,456,789/)
       .and.to.match(/bad debt at the end +USD 12,345,678 +USD 12,345,678/)

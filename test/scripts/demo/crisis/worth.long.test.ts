@@ -36,21 +36,23 @@ async function aRun(
   return { ...plot, opening, protection, hours };
 }
 
+const judge = (played: Played) => worthOf(played, { repayments: 0, reverted: 0, capitalUsd: 0, gainUsd: 0 });
+
 describe("worthOf", function () {
   this.timeout(60_000);
 
   it("finds no saving and no cost where nothing was done", async () => {
-    const { ranges, lines, byTurnover, fixedTrigger } = await worthOf(await aRun(CRASH));
+    const { ranges, lines, byTurnover, fixedTrigger } = await judge(await aRun(CRASH));
     for (const range of ranges)
       expect(range).to.deep.include({ keptShare: 1, keptShares: [1, 1], paidShare: 1, withheldShare: 0 });
     expect(lines[3]).to.equal("The cost: no new loans withheld on balance, no more collateral sold.");
     expect(fixedTrigger.shareOfSaving).to.equal(null);
-    expect(lines[4]).to.not.include("saving");
+    expect(lines.join()).to.not.include("saving");
     expect(byTurnover).to.have.length(4);
   });
 
   it("counts all new loans as the cost of a frozen pool, and says that it does harm: it takes no rescue in", async () => {
-    const { ranges, lines } = await worthOf(await aRun(CRASH, { rung: 3 }));
+    const { ranges, lines } = await judge(await aRun(CRASH, { rung: 3 }));
     expect(ranges.map(({ withheldShare }) => withheldShare)).to.deep.equal([1, 1, 1, 1]);
     expect(ranges.at(-1)!.keptShare! < ranges[0]!.keptShare!).to.equal(true);
     expect(ranges[0]!.keptShare! > 1).to.equal(true);
@@ -59,7 +61,7 @@ describe("worthOf", function () {
 
   it("credits the score with nothing while it is calm or stale, and with its part once it raises the triggers", async () => {
     const shareAt = async (market: Partial<MarketHour>) =>
-      (await worthOf(await aRun(CRASH, market, EVERYBODY))).fixedTrigger.shareOfSaving;
+      (await judge(await aRun(CRASH, market, EVERYBODY))).fixedTrigger.shareOfSaving;
     expect(await shareAt({ scoreBps: 20_00 })).to.equal(1);
     expect(await shareAt({ scoreBps: 100_00, status: "stale" })).to.equal(1);
     expect(await shareAt({ scoreBps: 100_00 }))
@@ -67,8 +69,17 @@ describe("worthOf", function () {
       .and.not.equal(1);
   });
 
+  it("compares half of the borrowers with all of them in the same model", async () => {
+    const played = await aRun(CRASH, {}, EVERYBODY);
+    const { guarded, control } = played.hours.at(-1)!;
+    const { modelled, byOptIn } = await judge(played);
+
+    expect(modelled.savedUsd).to.be.closeTo(control.borrowersPaidUsd - guarded.borrowersPaidUsd, 1);
+    expect(modelled.savedByHalfUsd).to.equal(modelled.control.borrowersPaidUsd - byOptIn[1]!.borrowersPaidUsd);
+  });
+
   it("takes no share of a pool that loses nothing", async () => {
-    const { ranges, summary, byTurnover } = await worthOf(await aRun(["calm", "2023-09-18T00"], { rung: 2 }));
+    const { ranges, summary, byTurnover } = await judge(await aRun(["calm", "2023-09-18T00"], { rung: 2 }));
     expect(ranges.map(({ keptShare }) => keptShare)).to.deep.equal([null, null, null, null]);
     expect(byTurnover).to.deep.equal([]);
     expect(summary).to.not.include("other sets");

@@ -1,0 +1,88 @@
+import { EventEmitter } from "node:events";
+import { keccak256, toQuantity } from "ethers";
+import type { RpcSource } from "../stage/rpc.ts";
+
+const SUBSCRIPTION = "0x1";
+
+/**
+ * The chain as the demo's keeper sees it. It learns of new blocks only in its turn, so it acts after the round's report and
+ * the liquidators however fast the machine is. Its transactions are mined at the phase's time and the round's price of gas.
+ */
+export class KeeperEndpoint implements RpcSource {
+  /** How many blocks the keeper has been told of in this turn. */
+  blocksShown = 0;
+  readonly #chain: Pick<RpcSource, "request">;
+  readonly #stamp: () => Promise<void>;
+  readonly #events = new EventEmitter();
+  #head: { readonly number: string } | null = null;
+  /** Null outside the keeper's turn. */
+  #turn: { readonly weiPerGas: bigint; readonly sent: string[] } | null = null;
+
+  /** @param stamp gives the next block the phase's time */
+  constructor(chain: Pick<RpcSource, "request">, stamp: () => Promise<void>) {
+    this.#chain = chain;
+    this.#stamp = stamp;
+  }
+
+  /** The newest block that the keeper can know of. */
+  get head(): number {
+    return Number(this.#head?.number);
+  }
+
+  /** Begins the keeper's turn with the block that `mine` makes. */
+  async open(weiPerGas: bigint, mine: () => Promise<unknown>): Promise<void> {
+    this.#turn = { weiPerGas, sent: [] };
+    this.blocksShown = 0;
+
+    await this.show(mine);
+  }
+
+  /** Lets `mine` make a block of the turn, and tells the keeper of it. */
+  async show(mine: () => Promise<unknown>): Promise<unknown> {
+    if (this.#turn === null) throw new Error("It is not the keeper's turn.");
+
+    await this.#stamp();
+    await this.#setBaseFee(this.#turn.weiPerGas);
+    // The chain answers with an error for a transaction that it has mined and that reverted.
+    return mine().finally(() => this.#tellHead());
+  }
+
+  /** Ends the turn, and makes gas free again. Resolves to the hashes of the transactions that the keeper sent in it. */
+  async close(): Promise<readonly string[]> {
+    const sent = this.#turn?.sent ?? [];
+    this.#turn = null;
+
+    await this.#setBaseFee(0n);
+    return sent;
+  }
+
+  on(event: "notification", listener: Parameters<RpcSource["on"]>[1]): void {
+    this.#events.on(event, listener);
+  }
+
+  async request(call: Parameters<RpcSource["request"]>[0]): Promise<unknown> {
+    const { method, params } = call;
+    if (method === "eth_subscribe") return SUBSCRIPTION;
+    if (method === "eth_blockNumber") return this.#head?.number;
+    if (method === "eth_getBlockByNumber" && params[0] === "latest") return this.#head;
+    // The scenario's price of gas is the whole price.
+    if (method === "eth_maxPriorityFeePerGas") return "0x0";
+    if (method !== "eth_sendRawTransaction") return this.#chain.request(call);
+
+    this.#turn?.sent.push(keccak256(String(params[0])));
+    return this.show(() => this.#chain.request(call));
+  }
+
+  async #setBaseFee(weiPerGas: bigint): Promise<void> {
+    const params = [toQuantity(weiPerGas)];
+    await this.#chain.request({ method: "hardhat_setNextBlockBaseFeePerGas", params });
+  }
+
+  async #tellHead(): Promise<void> {
+    const head = await this.#chain.request({ method: "eth_getBlockByNumber", params: ["latest", false] });
+    this.#head = head as { readonly number: string };
+    this.blocksShown += 1;
+
+    this.#events.emit("notification", { subscription: SUBSCRIPTION, result: head });
+  }
+}

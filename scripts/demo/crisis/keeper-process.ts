@@ -1,0 +1,80 @@
+import { join } from "node:path";
+import { Wallet, id, parseEther, toQuantity } from "ethers";
+import { DemoError } from "../arguments.ts";
+import { writeFile } from "../run-folder.ts";
+import type { Stage } from "../run.ts";
+import { freePorts, startNode } from "../stage/members.ts";
+import { serveRpc } from "../stage/rpc.ts";
+import type { KeeperEndpoint } from "./keeper-endpoint.ts";
+
+export type KeeperSite = Pick<Stage, "chain" | "assets" | "multicall" | "folder" | "atEnd">;
+
+export interface KeeperProcess {
+  /** Resolves once the keeper has looked at the newest block and sent nothing. Rejects with DemoError if it cannot. */
+  readonly awaitRest: () => Promise<void>;
+}
+
+/** A keeper orders its loans by its own address, so every run gives it the same. The key is only for the local chain. */
+const WALLET = new Wallet(id("The keeper of Breakwater's demo"));
+export const KEEPER_ACCOUNT = WALLET.address;
+
+const GAS_MONEY = parseEther("1000");
+const TIMING = { pollMs: 50, rpcTimeoutMs: 120_000 };
+/** Only a stuck keeper takes so long, on whatever machine. */
+const STUCK_MS = 600_000;
+
+/** Starts the shipped keeper as a node without a seat, with gas money and nothing else. */
+export async function startKeeperProcess(
+  site: KeeperSite,
+  endpoint: KeeperEndpoint,
+  deleverager: { readonly address: string; readonly router: string },
+): Promise<KeeperProcess> {
+  const { chain, multicall, atEnd } = site;
+  const params = [KEEPER_ACCOUNT, toQuantity(GAS_MONEY)];
+  await chain.connection.provider.request({ method: "hardhat_setBalance", params });
+
+  const server = await serveRpc(endpoint, 0);
+  atEnd(server.close);
+
+  const name = "keeper";
+  const folder = join(site.folder, name);
+  const [httpPort = 0] = await freePorts(1);
+  writeFile(join(folder, "keys", "keeper.key"), WALLET.privateKey, 0o600);
+  const node = startNode(
+    { name, folder },
+    {
+      name,
+      store: ":memory:",
+      // The end of each look is logged at this level.
+      logLevel: "debug",
+      timing: TIMING,
+      chain: { chainId: chain.chainId, rpcUrls: [`ws://127.0.0.1:${server.port}`], multicall },
+      http: { listen: `127.0.0.1:${httpPort}` },
+      deleverager: { ...deleverager, keeper: "file://keys/keeper.key" },
+    },
+  );
+  atEnd(node.stop);
+
+  const fail = (what: string): DemoError => new DemoError("failed", `The keeper ${what}; read ${node.logFile}.`);
+
+  const isAtRest = (): boolean => {
+    if (!node.isAlive()) throw fail(`has ended (${node.lastWords() || "without a word"})`);
+
+    // A look that failed may have left loans out, and the result would pass for the keeper's best.
+    const failure = node.said(["deleverager.missed"]);
+    if (failure !== undefined) throw fail(`failed (${failure.reason ?? "no reason given"})`);
+
+    return node.saidLast("deleverager.looked")?.block === endpoint.head;
+  };
+
+  const awaitRest = async (): Promise<void> => {
+    const signal = AbortSignal.timeout(STUCK_MS);
+
+    while (!isAtRest())
+      await node.awaitNews(signal).catch(() => {
+        throw fail(`is stuck: nothing came of ${STUCK_MS / 60_000} minutes of waiting`);
+      });
+  };
+
+  return { awaitRest };
+}

@@ -1,0 +1,65 @@
+import type { Side } from "../../simulation/market.ts";
+import { count, usd } from "../screen.ts";
+import type { KeeperSum } from "./keeper.ts";
+import type { Policies } from "./worth.ts";
+
+type Pools = Readonly<Record<"guarded" | "control", Side>>;
+
+export const whole = (share: number): string => `${Math.round(share * 100)} %`;
+export const exact = (share: number): string => `${Number((share * 100).toFixed(1))} %`;
+
+/** The lines with which a run ends: first what happened on the chain, then what is modelled. Each fits 100 columns. */
+export function summarise(end: Pools, keeper: KeeperSum, policies: Policies): readonly string[] {
+  const { guarded, control } = end;
+  const both = (key: keyof Side, what = ""): string =>
+    `${usd(guarded[key])}${what} with Breakwater, ${usd(control[key])} without.`;
+  const savedUsd = Math.round(control.borrowersPaidUsd) - Math.round(guarded.borrowersPaidUsd);
+
+  return [
+    `Borrowers paid ${both("borrowersPaidUsd", " in fees and penalties")}`,
+    `At the end they own ${both("borrowersOwnUsd")}`,
+    `Bad debt is ${both("badDebtUsd")}`,
+    `The cost: ${withheldInWords(guarded, control)}, ${soldInWords(guarded, control)}.`,
+    describeKeeper(keeper),
+    `Every borrower opted in. Together they ${describeSaving(savedUsd)}.`,
+    ...describeModel(policies),
+  ];
+}
+
+const describeSaving = (savedUsd: number): string =>
+  savedUsd < 0 ? `pay ${usd(-savedUsd)} more` : `save ${usd(savedUsd)}`;
+
+function describeKeeper({ repayments, capitalUsd, gainUsd }: KeeperSum): string {
+  const made = repayments === 1 ? "one repayment" : `${count(repayments)} repayments`;
+  const capital = capitalUsd === 0 ? "without capital" : `with ${usd(capitalUsd)} of capital`;
+
+  return `The keeper made ${made} ${capital}, and ${gainUsd < 0 ? "lost" : "gained"} ${usd(Math.abs(gainUsd))} after gas.`;
+}
+
+function describeModel({ modelled, fixedTrigger }: Policies): string[] {
+  const gain =
+    fixedTrigger.shareOfSaving === null
+      ? `costs borrowers ${usd(fixedTrigger.borrowersPaidUsd)}`
+      : `gives ${whole(fixedTrigger.shareOfSaving)} of the saving`;
+
+  return [
+    `With modelled keepers they ${describeSaving(modelled.savedUsd)}, and ${describeSaving(modelled.savedByHalfUsd)} if half opt in.`,
+    `Modelled too: without any score, a fixed trigger ${gain}.`,
+    `Modelled bad debt is ${usd(fixedTrigger.badDebtUsd)} with that trigger, and ${usd(modelled.guarded.badDebtUsd)} with Breakwater.`,
+  ];
+}
+
+function withheldInWords(guarded: Side, control: Side): string {
+  const withheldUsd = control.newLoansUsd - guarded.newLoansUsd;
+  return Math.round(withheldUsd) > 0
+    ? `${usd(withheldUsd)} of new loans withheld (${exact(withheldUsd / control.newLoansUsd)})`
+    : "no new loans withheld on balance";
+}
+
+/** By the keeper and liquidators together. */
+function soldInWords(guarded: Side, control: Side): string {
+  const moreUsd = Math.round(guarded.liquidatedUsd + guarded.deleveragedUsd - control.liquidatedUsd);
+  return moreUsd === 0
+    ? "no more collateral sold"
+    : `${usd(Math.abs(moreUsd))} ${moreUsd > 0 ? "more" : "less"} collateral sold`;
+}
