@@ -63,7 +63,13 @@ export function Story({ state, player }: Shown) {
               : limitInWords(focus, now.markets[focus]?.ltvBps ?? calm)
           }
         />
-        <SideCard name="Left alone" tone="second" {...now.control} optIn={null} loans={limitInWords(focus, calm)} />
+        <SideCard
+          name="Left alone"
+          tone="second"
+          {...now.control}
+          optIn={null}
+          loans={limitInWords(focus, calm)}
+        />
       </div>
       {isAtEnd && (
         <Worth {...result} otherwise={savedInWords(now.guarded.badDebtUsd, now.control.badDebtUsd)} />

@@ -86,6 +86,12 @@ export class Backlog {
     return isHopeless && this.#clock.now() - judgedAt < REST_MS;
   }
 
+  /** Every loan is quoted again. */
+  endRests(): void {
+    for (const [borrower, entry] of this.#entries)
+      this.#entries.set(borrower, { ...entry, judgedAt: -Infinity });
+  }
+
   /** A loan that this look has not judged keeps the holdup that it had. */
   update(due: readonly DueLoan[], judged: ReadonlyMap<Hex, Holdup | null>): void {
     const now = this.#clock.now();

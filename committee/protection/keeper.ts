@@ -167,7 +167,7 @@ export class ProtectionKeeper implements LoanKeeper {
   }
 
   async #look(): Promise<void> {
-    const { clock, config, metrics } = this.#deps;
+    const { clock, config, log, metrics } = this.#deps;
     const pauseMs = this.#nextLookAt - clock.now();
     if (pauseMs > 0 && !(await sleepUnlessAborted(clock, pauseMs, this.#stop.signal))) return;
     this.#nextLookAt = clock.now() + IDLE_POLLS * config.timing.pollMs;
@@ -178,6 +178,7 @@ export class ProtectionKeeper implements LoanKeeper {
       });
       this.#failures = 0;
       this.#failure = null;
+      log.debug({ event: "deleverager.looked", block: Number(this.#seen?.number) }, "A look has ended.");
     } catch (error) {
       if (this.#stop.signal.aborted) return;
       this.#noteFailure(error);
@@ -193,10 +194,11 @@ export class ProtectionKeeper implements LoanKeeper {
   #noteFailure(error: unknown): void {
     const { log, metrics } = this.#deps;
     metrics.count("breakwater_deleverager_total", { outcome: "look-failed" });
+    const reason = messageOf(error);
+    log.debug({ event: "deleverager.missed", reason }, "A look has failed.");
     const isPassing = error instanceof ChainError && error.code !== "NO_GAS_MONEY";
     if (++this.#failures < BLIND_AFTER && isPassing) return;
 
-    const reason = messageOf(error);
     if (this.#failure === null) log.warn({ event: "deleverager.failed", reason }, "The keeper cannot work.");
     this.#failure = reason;
   }
@@ -210,6 +212,7 @@ export class ProtectionKeeper implements LoanKeeper {
     const head = told !== null && told.number >= (this.#seen?.number ?? 0n) ? told : await rpc.head(signal);
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
 
+    this.#noteLeap(head);
     const moment = await this.#reader.readMoment(Number(head.timestamp), at);
     await this.#sender.search(moment);
     await this.#liquidations.search(head.number, moment, this.#watchlist);
@@ -232,6 +235,14 @@ export class ProtectionKeeper implements LoanKeeper {
       for (const borrower of this.#sender.peekMined()) this.#backlog.remove(borrower);
       this.#seen = head;
     }
+  }
+
+  /** Where the chain's time leaps, as in a replay, the price of gas and the holdups are old whatever the clock says. */
+  #noteLeap({ timestamp }: Block): void {
+    if (this.#seen === null || 1_000 * Number(timestamp - this.#seen.timestamp) < DESK_MS) return;
+
+    this.#deskAt = -Infinity;
+    this.#backlog.endRests();
   }
 
   /** Whether a transaction of the keeper was mined since the last pass, which a head that was told before does not have. */

@@ -120,7 +120,11 @@ function listKeeperCells({ name, guarded, control, keeper, worth }: NamedResult)
     modelled.control.borrowersPaidUsd - fixedTrigger.borrowersPaidUsd,
   ];
 
-  return [name, ...figures.map(count), [modelled.guarded, fixedTrigger].map(({ badDebtUsd }) => count(badDebtUsd)).join(", ")];
+  return [
+    name,
+    ...figures.map(count),
+    [modelled.guarded, fixedTrigger].map(({ badDebtUsd }) => count(badDebtUsd)).join(", "),
+  ];
 }
 
 function keepPictures(name: string, files: readonly string[]): void {

@@ -2,10 +2,11 @@ import { expect } from "chai";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, parseEther } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../committee/config.ts";
 import type { BorrowerState } from "../../committee/page/borrower/types.ts";
+import type { KeeperState } from "../../committee/protection/state.ts";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { KEYS } from "../fixtures/aTrial.ts";
@@ -13,6 +14,7 @@ import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { startCommand } from "../fixtures/committee/aProcess.ts";
 import type { RunningCommand } from "../fixtures/committee/aProcess.ts";
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { anExchange } from "./protection/anExchange.ts";
 import { aReceiver, closeAll } from "./tripwires/aWebhook.ts";
 
 /** Makes a process write the URL of every module that it loads into loaded.txt. */
@@ -222,6 +224,43 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     expect(output)
       .to.contain(`${admin!.address} holds DEFAULT_ADMIN_ROLE`)
       .and.contain(`${aave.tokens["WETH"]!} is disabled`);
+  });
+
+  it("repays a loan with a new key that holds only gas money, beside a second keeper in a dry run", async () => {
+    const { aave, connection, url, address } = world;
+    const exchange = await anExchange(connection);
+    await exchange.open(aave.tokens["WETH"]!, aave.tokens["USDC"]!, 130, 1_000_000);
+    await world.protect();
+    await world.setPrice("WETH", 130);
+
+    const [account = ""] = /0x\w{40}/.exec((await run("keys", "--keeper", "--out", "keys")).output) ?? [];
+    await connection.networkHelpers.setBalance(account, parseEther("1"));
+    const chain = ["--rpc", url, "--deleverager", address, "--router", exchange.router, "--poll-ms", "50"];
+    const keep = (...more: readonly string[]) =>
+      start("keeper", ...chain, "--key", "keys/keeper.json", ...more);
+
+    const dry = keep("--dry-run");
+    const readState = async (node: RunningCommand) =>
+      ((await (await node.get("/status")).json()) as { deleverager: KeeperState }).deleverager;
+    await eventually("a look", async () => (await readState(dry)).borrowers === 1);
+    expect(await connection.ethers.provider.getTransactionCount(account)).to.equal(0);
+
+    const keeper = keep();
+    await keeper.waitFor("node.ready");
+    await eventually("the repayment", async () => (await world.healthOf()) > 1.15);
+    expect(await (await world.token("USDC")).balanceOf(account)).to.be.above(0n);
+    await eventually("readiness", async () => (await keeper.get("/readyz")).ok);
+    expect((await keeper.readChecks()).map(({ name }) => name)).to.deep.equal([
+      "started",
+      "endpoints",
+      "head",
+      "deleverager",
+    ]);
+
+    const taken = await keep("--status", (await keeper.waitFor("node.ready"))["http"]!).ended;
+    expect(taken.code).to.equal(2);
+    expect(taken.output).to.contain("the port is in use. Free it or change --status.");
+    expect((await keeper.stop()).code).to.equal(0);
   });
 
   it("refuses a keeper's wrong input with a sentence", async () => {

@@ -101,7 +101,12 @@ async function liveThrough(plot: CrisisPlot) {
       scores: { ...NO_SCORES, WETH: scoreIn(round) },
     }));
     await openLoans(site, markets, people);
-    const following = new Market(new FollowingPool(opening.anchor), opening.anchor, opening.prices, PROTECTION);
+    const following = new Market(
+      new FollowingPool(opening.anchor),
+      opening.anchor,
+      opening.prices,
+      PROTECTION,
+    );
     await following.borrow(people.residents);
 
     const everybody = [...people.residents, ...people.hours.flatMap(({ arrivals }) => arrivals)];
@@ -112,7 +117,11 @@ async function liveThrough(plot: CrisisPlot) {
       gain: (taken * prices[collateral]) / (repaid * prices[debt]),
     });
 
-    const sides: Record<"guarded" | "control" | "following", Side[]> = { guarded: [], control: [], following: [] };
+    const sides: Record<"guarded" | "control" | "following", Side[]> = {
+      guarded: [],
+      control: [],
+      following: [],
+    };
     for (const [round, now] of people.hours.entries()) {
       await chain.setNextTime(path.hours[path.from + now.hour]!);
       await site.pushPrices(path.from + now.hour);
@@ -164,7 +173,9 @@ for (const [name, from, haveRoom] of [
     });
 
     it("have borrowers pay the shipped keeper and liquidators about what they pay the modelled ones", () => {
-      const [onChain, modelled] = [lived.guarded, lived.paper.guarded].map((sides) => sides.at(-1)!.borrowersPaidUsd);
+      const [onChain, modelled] = [lived.guarded, lived.paper.guarded].map(
+        (sides) => sides.at(-1)!.borrowersPaidUsd,
+      );
       expect(onChain! / modelled!).to.be.within(0.9, 1.1);
       expect(lived.keeper).to.include({ reverted: 0, capitalUsd: 0 });
     });

@@ -1,16 +1,21 @@
 import { MaxUint256 } from "ethers";
 import type { BaseContract, LogDescription, Signer } from "ethers";
-import type {
-  Deleverager,
-  DemoBorrowers,
-  DemoLiquidators,
-} from "../../../types/ethers-contracts/index.ts";
+import type { Deleverager, DemoBorrowers, DemoLiquidators } from "../../../types/ethers-contracts/index.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
 import { LOOP_MODE } from "../../simulation/book.ts";
 import { isLoop } from "../../simulation/borrowers.ts";
 import type { Borrower } from "../../simulation/borrowers.ts";
 import { LOOP_TERMS, collateralsOf } from "../../simulation/pool.ts";
-import type { Balance, Books, Change, LiquidationCall, OptIn, Pool, Seizure, Terms } from "../../simulation/pool.ts";
+import type {
+  Balance,
+  Books,
+  Change,
+  LiquidationCall,
+  OptIn,
+  Pool,
+  Seizure,
+  Terms,
+} from "../../simulation/pool.ts";
 import { COLLATERALS, DEBTS, STABLES } from "../../simulation/price-path.ts";
 import type { Asset, Collateral, Debt, Prices } from "../../simulation/price-path.ts";
 import type { AssetSite } from "../stage/assets.ts";

@@ -199,7 +199,11 @@ const GROWTH_DAYS = 6;
  * What the last lines leave out.
  * @param draws the number of other sets of borrowers, where sentences about them follow
  */
-function summaryOf({ hours, economy }: Played, { modelled, byOptIn }: Policies, draws: number | null): string {
+function summaryOf(
+  { hours, economy }: Played,
+  { modelled, byOptIn }: Policies,
+  draws: number | null,
+): string {
   const [first] = hours;
   const later = first && hours.find(({ hour }) => hour >= first.hour + GROWTH_DAYS * DAY_HOURS * HOUR_S);
   const growth = first && later && later.control.stableDebtUsd / first.control.stableDebtUsd - 1;

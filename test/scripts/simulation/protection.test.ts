@@ -48,7 +48,13 @@ async function endOf({
   round,
   protection = EVERYBODY,
 }: Story): Promise<Side> {
-  const free = { step: 1, dayReturn: byCollateral(() => 0), depthUsd: byCollateral(() => 1e15), gasGwei: 0, gasUsd: 0 };
+  const free = {
+    step: 1,
+    dayReturn: byCollateral(() => 0),
+    depthUsd: byCollateral(() => 1e15),
+    gasGwei: 0,
+    gasUsd: 0,
+  };
   const hours = prices.map((price, hour) => ({
     hour,
     arrivals: hour === 0 ? arrivals : [],

@@ -75,7 +75,9 @@ describe("worthOf", function () {
     const { modelled, byOptIn } = await judge(played);
 
     expect(modelled.savedUsd).to.be.closeTo(control.borrowersPaidUsd - guarded.borrowersPaidUsd, 1);
-    expect(modelled.savedByHalfUsd).to.equal(modelled.control.borrowersPaidUsd - byOptIn[1]!.borrowersPaidUsd);
+    expect(modelled.savedByHalfUsd).to.equal(
+      modelled.control.borrowersPaidUsd - byOptIn[1]!.borrowersPaidUsd,
+    );
   });
 
   it("takes no share of a pool that loses nothing", async () => {
