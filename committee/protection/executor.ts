@@ -186,3 +186,14 @@ export function findRepaid(logs: readonly ReceiptLog[], executor: Hex): Repaid[]
     return [{ borrower: lowerHex(borrower), debt: lowerHex(debt), gain }];
   });
 }
+
+/** The orders of a mined batch that were begun and undone. */
+export function findFailed(logs: readonly ReceiptLog[], executor: Hex): { borrower: Hex; reason: string }[] {
+  return logs.flatMap((log) => {
+    const event = log.address === executor ? executorAbi.parseLog(log) : null;
+    if (event?.name !== "OrderFailed") return [];
+
+    const [borrower, selector] = event.args as unknown as [string, Hex];
+    return [{ borrower: lowerHex(borrower), reason: describeFailure(selector) }];
+  });
+}

@@ -13,9 +13,9 @@ import type { Metrics } from "../lib/metrics.ts";
 import { tokenAbi } from "../lib/token.ts";
 import { buildBatch, planBatch } from "./batch.ts";
 import type { Desk } from "./desk.ts";
-import { callRepayLoans, encodeCreation, findExecutor, findRepaid } from "./executor.ts";
+import { callRepayLoans, encodeCreation, findExecutor, findFailed, findRepaid } from "./executor.ts";
 import type { Plan } from "./planner.ts";
-import { amountInWords, valueInUsd } from "./reserves.ts";
+import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
 import type { Moment } from "./watchlist.ts";
@@ -103,11 +103,8 @@ export class Sender {
     const { rpc, wallet, log, dryRun } = this.#deps;
     const { executor } = this;
     const plans = planBatch(survey, desk);
-    for (const { offer } of dryRun ? plans : [])
-      log.info(
-        { event: "deleverager.skipped", borrower: offer.loan.borrower },
-        "A dry run: the loan is not repaid.",
-      );
+    for (const plan of dryRun ? plans : [])
+      log.info({ event: "deleverager.skipped", ...describePlan(plan) }, "A dry run: the loan is not repaid.");
     if (executor === null || dryRun) return null;
 
     const unapproved = plans.find(lacksApproval)?.offer.debt;
@@ -210,6 +207,9 @@ export class Sender {
       log.info({ ...fields, gain: stock && amountInWords(gain, stock) }, "A part of a loan is repaid.");
     }
 
+    for (const failure of this.executor === null ? [] : findFailed(logs, this.executor))
+      log.warn({ event: "deleverager.undone", ...failure, txHash }, "A repayment failed in its block.");
+
     this.takings = {
       repayments,
       reverted,
@@ -223,6 +223,18 @@ export class Sender {
 function lacksApproval({ usesCapital, offer, trades }: Plan): boolean {
   const advanceUsd = trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
   return usesCapital && valueInUsd(offer.debt.allowance, offer.debt) < 2 * advanceUsd;
+}
+
+/** What a plan would repay and take. */
+function describePlan({ offer, trades }: Plan) {
+  const describe = (usd: number, stock: Stock): string =>
+    amountInWords(BigInt(Math.round(unitsForUsd(usd, stock))), stock);
+
+  return {
+    borrower: offer.loan.borrower,
+    repaid: trades.map(({ repaidUsd }) => describe(repaidUsd, offer.debt)).join(", "),
+    taken: trades.map(({ repaidUsd, leg }) => describe(repaidUsd * (1 + leg.fee), leg.collateral)).join(", "),
+  };
 }
 
 /** What the deleverager's events say was repaid and taken of one loan. */

@@ -218,7 +218,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   K4: [
     "A loan that it cannot read or repay holds up no other. Once it knows the loans, the requests of a look are bounded.",
-    "`committee/protection/watchlist.ts`, `batch.ts`",
+    "`committee/protection/watchlist.ts`, `survey.ts`, `batch.ts`",
   ],
   K5: [
     "It repays no loan with more than dust of an asset on which one of its node's tripwires has tripped.",
@@ -230,7 +230,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   K7: [
     "A loan that stays due, is blocked or was liquidated under terms fails its check. A stranger's dust loan does not.",
-    "`committee/protection/backlog.ts`",
+    "`committee/protection/backlog.ts`, `liquidations.ts`",
   ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",

@@ -105,6 +105,9 @@ interface KeeperOptions extends Partial<Pick<KeeperDeps, "store" | "alerts" | "k
   readonly tamper?: Tamper;
 }
 
+/** The keeper's pause between idle looks. A longer sleep is a deadline that runs beside the work. */
+const LONGEST_PAUSE_MS = 4_000;
+
 /** A keeper without a node. Its clock stands still, except while it sleeps and where a test moves it. */
 export function aKeeper(
   kept: Kept,
@@ -115,7 +118,7 @@ export function aKeeper(
   const config = aConfig({ chain: { multicall }, timing: { stageMs: 12_000 }, deleverager, dryRun });
   let [now, requests] = [0, 0];
   const sleep = async (ms: number, signal: AbortSignal) => {
-    if (ms > config.timing.pollMs) return systemClock.sleep(ms, signal);
+    if (ms > LONGEST_PAUSE_MS) return systemClock.sleep(ms, signal);
     now += ms;
   };
   const rpc = hardhatRpc(connection.provider, undefined, (method, params) => {

@@ -12,7 +12,7 @@ import type * as Configs from "../../fixtures/committee/aConfig.ts";
 import type * as Endpoints from "../../fixtures/committee/hardhatEndpoint.ts";
 import { SteppedClock } from "./SteppedClock.ts";
 
-interface Options extends Partial<Pick<Keeper.KeeperDeps, "alerts">> {
+interface Options extends Partial<Pick<Keeper.KeeperDeps, "alerts" | "log">> {
   readonly key: SigningKey;
   readonly multicall: string;
   /** The section `deleverager` of node.json. */
@@ -59,7 +59,7 @@ export async function aSteppedKeeper({ provider }: NetworkConnection, options: O
     key,
     alerts,
     store: openSqliteStore(":memory:"),
-    log: silentLogger,
+    log: options.log ?? silentLogger,
   };
   const keeper = new ProtectionKeeper({ ...deps, metrics: createMetrics("keeper") }, config.deleverager!);
 

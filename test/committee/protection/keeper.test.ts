@@ -3,6 +3,7 @@ import { Wallet, id, parseEther, toBeHex } from "ethers";
 import { network } from "hardhat";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
+import { createLogger } from "../../../committee/lib/logger.ts";
 import { assembleKeeper } from "../../../committee/protection/assemble.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { LOOP_MODE } from "../../fixtures/deployDeleverager.ts";
@@ -66,8 +67,11 @@ describe("A keeper without capital", () => {
 
   it("K1: sends nothing in a dry run, or while gas or the sale cost more than the fee", async () => {
     await kept.moveEther(FALLEN);
-    const dry = aKeeper(kept, { dryRun: true });
+    const lines: string[] = [];
+    const log = createLogger("info", {}, { write: (line) => lines.push(line) });
+    const dry = aKeeper(kept, { dryRun: true, log });
     await dry.look();
+    expect(lines.join()).to.match(/deleverager.skipped.*"repaid":"3\d{3}.\d+ USDC","taken":"2\d.\d+ WETH"/);
     expect([dry.keeper.state.due, await countSent()]).to.deep.equal([1, 0]);
 
     // Gas is paid in a currency of USD 8,000.

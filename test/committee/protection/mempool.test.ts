@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { SigningKey, computeAddress, id, parseEther } from "ethers";
 import { network } from "hardhat";
+import { createLogger, silentLogger } from "../../../committee/lib/logger.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { GWEI, aMempool } from "./aMempool.ts";
@@ -20,9 +21,15 @@ describe("A keeper whose transactions wait for blocks", () => {
     await aKeeper(kept).look();
   });
 
-  async function start(mempool: ReturnType<typeof aMempool>, key = KEEPER_KEY) {
+  async function start(mempool: ReturnType<typeof aMempool>, key = KEEPER_KEY, log = silentLogger) {
     const settings = { address: kept.address, router: kept.router, gasFeed: kept.aave.feeds.WETH };
-    return aSteppedKeeper(connection, { key, multicall: kept.multicall, settings, tamper: mempool.tamper });
+    return aSteppedKeeper(connection, {
+      key,
+      log,
+      multicall: kept.multicall,
+      settings,
+      tamper: mempool.tamper,
+    });
   }
 
   /** Ether falls, and blocks pass until the loan is repaid. */
@@ -98,6 +105,23 @@ describe("A keeper whose transactions wait for blocks", () => {
     await liveBlock();
     await keeper.close();
     expect(keeper.state).to.deep.include({ repayments: 1, reverted: 0 });
+  });
+
+  it("E2: says which repayment was undone in its block, and why", async () => {
+    const lines: string[] = [];
+    const mempool = aMempool(connection, USUAL);
+    const log = createLogger("warn", {}, { write: (line) => lines.push(line) });
+    const { keeper, liveBlock } = await start(mempool, KEEPER_KEY, log);
+    await kept.moveEther(130);
+    await liveBlock();
+
+    await kept.aave.configurator.setReserveFlashLoaning(kept.tokens.USDC, false);
+    await mempool.mine();
+    await liveBlock();
+    await keeper.close();
+
+    expect(lines.join()).to.match(/deleverager.undone.*"reason":"FlashloanDisabled"/);
+    expect(keeper.state).to.deep.include({ repayments: 0, reverted: 0 });
   });
 
   it("E3: spends less than a twentieth of a rival's gas on the loans that the rival was first at", async () => {
