@@ -100,12 +100,15 @@ const isWhole = ({ leg, repaidUsd }: Trade): boolean => leg.takesAll && repaidUs
 const findLeastTaken = ({ leg, repaidUsd }: Trade, netGainUsd: number): bigint =>
   roundUp(unitsForUsd(repaidUsd * (1 + leg.fee) - Math.max(0, netGainUsd), leg.collateral));
 
-/** `Order.minSpotBps`: at that price the sale would just leave its gas and half of its margin. */
+/**
+ * `Order.minSpotBps`: at that price the sale would just leave its gas and half of its margin. It always lies below the
+ * present price, or the executor would skip an order that the simulation has passed, in every block.
+ */
 function findLeastSpotBps({ trades, gainUsd }: Plan, gasUsd: number): number {
   const [trade, another] = trades;
   if (trade === undefined || another !== undefined || trade.route.length === 0) return 0;
 
-  const share = (trade.spotUsd - (gainUsd - gasUsd)) / trade.repaidUsd - findMargin(trade.leg) / 2;
+  const share = (trade.spotUsd - Math.max(0, gainUsd - gasUsd)) / trade.repaidUsd - findMargin(trade.leg) / 2;
   return Math.floor(10_000 * share);
 }
 

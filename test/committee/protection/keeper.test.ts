@@ -87,6 +87,20 @@ describe("A keeper without capital", () => {
     expect(await readRepayments()).to.have.length(1);
   });
 
+  it("K1: repays with its first transaction when gas has only just become cheap enough", async () => {
+    let tipGwei = 1_000;
+    const tamper = (method: string) =>
+      method === "eth_maxPriorityFeePerGas" ? toBeHex(tipGwei * 1e9) : undefined;
+    const { look } = aKeeper(kept, { tamper });
+    await look();
+    await kept.moveEther(FALLEN);
+
+    for (; tipGwei > 300 && (await countSent()) === 1; tipGwei -= 10) await look();
+
+    expect(tipGwei, "it waited at first").to.be.below(980);
+    expect(await readRepayments()).to.have.length(1);
+  });
+
   it("K1: repays nothing without a recent price of gas, and says so, as it does of a wrong address", async () => {
     await kept.time.increase(2 * 86_400);
     await kept.moveEther(FALLEN);
