@@ -94,7 +94,11 @@ export class Exchange {
     for (const asset of TRADED) {
       const tokens = [site.assets[asset].token, site.assets[HUB].token];
       await factory.getFunction("createPool")(...tokens, FEE);
-      const pair = describePair(asset, (await factory.getFunction("getPool")(...tokens, FEE)) as string, site);
+      const pair = describePair(
+        asset,
+        (await factory.getFunction("getPool")(...tokens, FEE)) as string,
+        site,
+      );
       const root = toRoot(pair, prices[asset] / prices[HUB]);
       await new Contract(pair.pool, poolAbi, deployer).getFunction("initialize")(root);
       pairs.push(pair);
@@ -113,7 +117,9 @@ export class Exchange {
     );
 
     const calls = this.#pairs
-      .flatMap((pair, index) => this.#renewPair(pair, BigInt(slots[index]?.returnData.slice(0, 66) ?? 0), books))
+      .flatMap((pair, index) =>
+        this.#renewPair(pair, BigInt(slots[index]?.returnData.slice(0, 66) ?? 0), books),
+      )
       .map((data) => ({ target: addressOf(this.#desk), allowFailure: false, callData: data }));
 
     return { to: multicall, data: batch.interface.encodeFunctionData("aggregate3", [calls]) };
@@ -123,7 +129,8 @@ export class Exchange {
     const desk = this.#desk.interface;
     const { price, ranges } = planBook(pair.asset, books);
     const root = toRoot(pair, price);
-    const moves = root === rootNow ? [] : [desk.encodeFunctionData("swap", [pair.pool, root < rootNow, root])];
+    const moves =
+      root === rootNow ? [] : [desk.encodeFunctionData("swap", [pair.pool, root < rootNow, root])];
     if (pair.asset === "DAI" && pair.standing.length > 0) return moves;
 
     const burns = pair.standing.map((position) => desk.encodeFunctionData("burn", [...position]));
@@ -145,7 +152,11 @@ function planBook(asset: Traded, { prices, depthUsd, soldUsd }: Books): { price:
     return { price: fair, ranges: [{ from: 0.5, to: 2, liquidity: findLiquidity(STABLE_DEPTH_USD, fair) }] };
 
   const price = fair * (1 - (DEPTH_SLIPPAGE * soldUsd[asset]) / depthUsd[asset]);
-  const bids = { from: price * (1 - BOOK_RANGE), to: price, liquidity: findLiquidity(depthUsd[asset], price) };
+  const bids = {
+    from: price * (1 - BOOK_RANGE),
+    to: price,
+    liquidity: findLiquidity(depthUsd[asset], price),
+  };
   if (asset !== LOOP_MODE.debt) return { price, ranges: [bids] };
 
   // Loops owe ether. At its fair price there is as much on offer as the whole book of their collateral can buy.
@@ -168,7 +179,8 @@ function describePair(asset: Traded, pool: string, { assets }: ExchangeSite): Pa
   };
 }
 
-const toRoot = ({ toRaw }: Pair, price: number): bigint => BigInt(Math.round(Math.sqrt(toRaw(price)) * 2 ** 96));
+const toRoot = ({ toRaw }: Pair, price: number): bigint =>
+  BigInt(Math.round(Math.sqrt(toRaw(price)) * 2 ** 96));
 
 /** Both ends are rounded to the tick at the higher price, so that no ask lies below the price that it was meant for. */
 function toPosition({ pool, isFirst, toRaw, liquidityUnit }: Pair, { from, to, liquidity }: Range): Position {

@@ -55,7 +55,8 @@ export async function startKeeperProcess(
   );
   atEnd(node.stop);
 
-  const fail = (what: string): DemoError => new DemoError("failed", `The keeper ${what}; read ${node.logFile}.`);
+  const fail = (what: string): DemoError =>
+    new DemoError("failed", `The keeper ${what}; read ${node.logFile}.`);
 
   const isAtRest = (): boolean => {
     if (!node.isAlive()) throw fail(`has ended (${node.lastWords() || "without a word"})`);

@@ -81,13 +81,20 @@ export class KeeperTurns {
 
     const hashes = await this.#endpoint.close();
     const receipts = await Promise.all(hashes.map((hash) => ethers.provider.getTransactionReceipt(hash)));
-    this.#book(before, receipts.filter((receipt) => receipt !== null), books.prices);
+    this.#book(
+      before,
+      receipts.filter((receipt) => receipt !== null),
+      books.prices,
+    );
 
     return this.repayments;
   }
 
   async #countBorrowers(): Promise<number> {
-    const deleverager = await this.#site.chain.connection.ethers.getContractAt("Deleverager", this.#deleverager);
+    const deleverager = await this.#site.chain.connection.ethers.getContractAt(
+      "Deleverager",
+      this.#deleverager,
+    );
 
     return Number(await deleverager.borrowerCount());
   }

@@ -88,16 +88,15 @@ describe("A keeper without capital", () => {
   });
 
   it("K1: repays with its first transaction when gas has only just become cheap enough", async () => {
-    let tipGwei = 1_000;
-    const tamper = (method: string) =>
-      method === "eth_maxPriorityFeePerGas" ? toBeHex(tipGwei * 1e9) : undefined;
-    const { look } = aKeeper(kept, { tamper });
+    let tip = 20e9;
+    const tamper = (method: string) => (method === "eth_maxPriorityFeePerGas" ? toBeHex(tip) : undefined);
+    const { look } = aKeeper(kept, { tamper, settings: { gasFeed: kept.aave.feeds.WBTC } });
     await look();
     await kept.moveEther(FALLEN);
 
-    for (; tipGwei > 300 && (await countSent()) === 1; tipGwei -= 10) await look();
+    for (; tip > 2e9 && (await countSent()) === 1; tip -= 0.25e9) await look(60_000);
 
-    expect(tipGwei, "it waited at first").to.be.below(980);
+    expect(tip, "it waited at first").to.be.below(19e9);
     expect(await readRepayments()).to.have.length(1);
   });
 

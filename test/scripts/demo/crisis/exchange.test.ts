@@ -67,7 +67,8 @@ async function openExchange() {
 }
 
 /** The scenarios' formula. The pools' fees and the bend of Uniswap's curve stay within `TOLERANCE` of it. */
-const findSlippage = (soldBeforeUsd: number, usd: number): number => (0.02 * (soldBeforeUsd + usd / 2)) / DEPTH_USD;
+const findSlippage = (soldBeforeUsd: number, usd: number): number =>
+  (0.02 * (soldBeforeUsd + usd / 2)) / DEPTH_USD;
 const TOLERANCE = 0.0005;
 
 describe("The demo's exchange", () => {
@@ -81,8 +82,14 @@ describe("The demo's exchange", () => {
     await exchange.renew(CALM);
 
     for (const asset of COLLATERALS) {
-      expect(await exchange.sell(8_000, asset, "USDC"), asset).to.be.closeTo(findSlippage(0, 8_000), TOLERANCE);
-      expect(await exchange.sell(8_000, asset, "DAI"), asset).to.be.closeTo(findSlippage(8_000, 8_000), TOLERANCE);
+      expect(await exchange.sell(8_000, asset, "USDC"), asset).to.be.closeTo(
+        findSlippage(0, 8_000),
+        TOLERANCE,
+      );
+      expect(await exchange.sell(8_000, asset, "DAI"), asset).to.be.closeTo(
+        findSlippage(8_000, 8_000),
+        TOLERANCE,
+      );
     }
   });
 
@@ -90,13 +97,22 @@ describe("The demo's exchange", () => {
     await exchange.renew(CRASH);
 
     for (const asset of COLLATERALS)
-      expect(await exchange.sell(8_000, asset, "DAI"), asset).to.be.closeTo(findSlippage(10_000, 8_000), TOLERANCE);
+      expect(await exchange.sell(8_000, asset, "DAI"), asset).to.be.closeTo(
+        findSlippage(10_000, 8_000),
+        TOLERANCE,
+      );
   });
 
   it("sells a loop's collateral into its own book alone, whatever was sold of ether", async () => {
     await exchange.renew(CRASH);
 
-    expect(await exchange.sell(8_000, "wstETH", "WETH")).to.be.closeTo(findSlippage(10_000, 8_000), TOLERANCE);
-    expect(await exchange.sell(8_000, "wstETH", "USDC")).to.be.closeTo(findSlippage(18_000, 8_000), TOLERANCE);
+    expect(await exchange.sell(8_000, "wstETH", "WETH")).to.be.closeTo(
+      findSlippage(10_000, 8_000),
+      TOLERANCE,
+    );
+    expect(await exchange.sell(8_000, "wstETH", "USDC")).to.be.closeTo(
+      findSlippage(18_000, 8_000),
+      TOLERANCE,
+    );
   });
 });
