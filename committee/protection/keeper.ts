@@ -178,7 +178,9 @@ export class ProtectionKeeper implements LoanKeeper {
       });
       this.#failures = 0;
       this.#failure = null;
-      log.debug({ event: "deleverager.looked", block: Number(this.#seen?.number) }, "A look has ended.");
+
+      const look = { block: Number(this.#seen?.number), behind: this.#watchlist.behind };
+      log.debug({ event: "deleverager.looked", ...look }, "A look has ended.");
     } catch (error) {
       if (this.#stop.signal.aborted) return;
       this.#noteFailure(error);

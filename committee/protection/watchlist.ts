@@ -54,7 +54,7 @@ const BORROWERS_AT_ONCE = 2_000;
 const LOANS_AT_ONCE = 100;
 /** A look reads again at most so many loans that may be due, and so many others whose turn it is. */
 const DUE_IN_A_LOOK = 200;
-const OTHERS_IN_A_LOOK = 200;
+const OTHERS_IN_A_LOOK = 300;
 /** A borrower's own change is noticed within this time, unless more are waiting than the looks can read. */
 const REREAD_SECONDS = 60;
 const REREAD_IDLE_SECONDS = 600;
@@ -70,6 +70,8 @@ const ONE_BPS = 10_000;
 export class Watchlist {
   /** A loan is not worth a request while its fee is below this. */
   leastFeeUsd = 0;
+  /** Addresses whose turn has come, and for which the last look had no room. */
+  behind = 0;
   #entries = new Map<Hex, Entry | null>();
   #listedAt = -Infinity;
 
@@ -138,17 +140,22 @@ export class Watchlist {
 
     const all = [...this.#entries.keys()];
     const unread = all.filter((borrower) => this.#entries.get(borrower) === null);
-    const due = this.estimateDue(moment).filter(({ feeUsd }) => feeUsd >= this.leastFeeUsd);
+    const due = this.estimateDue(moment).filter(
+      ({ borrower, feeUsd }) =>
+        feeUsd >= this.leastFeeUsd && this.#entries.get(borrower)?.readAt !== moment.now,
+    );
     const chosen = new Set([
       ...unread,
       ...sortByTurn(due.map(({ borrower }) => borrower)).slice(0, DUE_IN_A_LOOK),
     ]);
 
-    // The last request is filled up, so that a small book is read whole at every look.
-    const others = sortByTurn(all.filter((borrower) => !chosen.has(borrower)));
-    const late = others.slice(0, OTHERS_IN_A_LOOK).filter((borrower) => findTurn(borrower) <= moment.now);
-    const requests = Math.max(1, Math.ceil((chosen.size + late.length) / LOANS_AT_ONCE));
-    return [...chosen, ...others].slice(0, requests * LOANS_AT_ONCE);
+    const late = sortByTurn(
+      all.filter((borrower) => !chosen.has(borrower) && findTurn(borrower) <= moment.now),
+    );
+
+    this.behind = Math.max(0, late.length - OTHERS_IN_A_LOOK);
+    // A book that fits into one request is read whole at every look.
+    return all.length <= LOANS_AT_ONCE ? all : [...chosen, ...late.slice(0, OTHERS_IN_A_LOOK)];
   }
 }
 

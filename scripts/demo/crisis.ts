@@ -14,7 +14,7 @@ import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario, scenarioNames, scenarioNear } from "../simulation/scenario.ts";
 import type { Scenario as Embedded } from "../simulation/scenario.ts";
 import { createStage } from "../simulation/stage.ts";
-import type { Stage as People } from "../simulation/stage.ts";
+import type { Stage as People, StageHour } from "../simulation/stage.ts";
 import { DemoError, GOVERNANCE } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { AavePool } from "./crisis/aave-pool.ts";
@@ -34,6 +34,7 @@ import type { Plot, Scenario, Stage } from "./run.ts";
 import { guardMarket } from "./stage/assets.ts";
 import type { AssetSite } from "./stage/assets.ts";
 import { readMarkets } from "./stage/committee.ts";
+import type { AcceptedReport } from "./stage/committee.ts";
 
 /** Time before the first scored hour that the deployment and the opening of loans may take on the chain's clock. */
 const SETUP_S = 4 * HOUR_S;
@@ -164,13 +165,9 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     return round === 0n ? null : Number(score);
   };
 
-  for (const now of people.hours) {
-    const hour = path.hours[path.from + now.hour] ?? 0;
-    const round = hour / HOUR_S;
-    const { report, ...begun } = await stage.beginRound(hour);
-
-    // Steward and guardian act on the new scores. All that moves a market from here on carries one time: interest cannot
-    // tell the two apart.
+  /** All that moves a market after the round's report. It carries one time, so interest cannot tell the two apart. */
+  const playPhase = async (now: StageHour, round: number, report: AcceptedReport | undefined) => {
+    // Steward and guardian act on the new scores.
     await chain.startPhase();
     const actions = await callHooks(round);
     const scored = await readMarkets(breakwater, aave, report);
@@ -183,6 +180,19 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     // the guarded one the keeper follows.
     for (const market of markets) await market.live(now, scoresOf(scored));
 
+    return { actions, scored, lossBps: { guarded: guardedBps, control: controlBps }, assetLossBps };
+  };
+
+  for (const now of people.hours) {
+    const hour = path.hours[path.from + now.hour] ?? 0;
+    const round = hour / HOUR_S;
+    const { report, ...begun } = await stage.beginRound(hour);
+
+    // The nodes have nothing to do until the hour's last block.
+    const { actions, scored, lossBps, assetLossBps } = await chain.holdHead(() =>
+      playPhase(now, round, report),
+    );
+
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);
     const [loans] = await Promise.all([
@@ -190,7 +200,6 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
       committee.keeperSays(round, "ledger.kept", "keeping.failed"),
     ]);
 
-    const lossBps = { guarded: guardedBps, control: controlBps };
     const sides = { guarded: guarded.side, control: control.side };
     const done = { actions, sales: sumSales(keeper.repayments, begun.prices) };
     stage.record({ kind: "hour", ...begun, markets: scored, ...done, ...sides, lossBps, assetLossBps });

@@ -9,8 +9,6 @@ const SUBSCRIPTION = "0x1";
  * the liquidators however fast the machine is. Its transactions are mined at the phase's time and the round's price of gas.
  */
 export class KeeperEndpoint implements RpcSource {
-  /** How many blocks the keeper has been told of in this turn. */
-  blocksShown = 0;
   readonly #chain: Pick<RpcSource, "request">;
   readonly #stamp: () => Promise<void>;
   readonly #events = new EventEmitter();
@@ -32,7 +30,6 @@ export class KeeperEndpoint implements RpcSource {
   /** Begins the keeper's turn with the block that `mine` makes. */
   async open(weiPerGas: bigint, mine: () => Promise<unknown>): Promise<void> {
     this.#turn = { weiPerGas, sent: [] };
-    this.blocksShown = 0;
 
     await this.show(mine);
   }
@@ -81,7 +78,6 @@ export class KeeperEndpoint implements RpcSource {
   async #tellHead(): Promise<void> {
     const head = await this.#chain.request({ method: "eth_getBlockByNumber", params: ["latest", false] });
     this.#head = head as { readonly number: string };
-    this.blocksShown += 1;
 
     this.#events.emit("notification", { subscription: SUBSCRIPTION, result: head });
   }

@@ -12,6 +12,8 @@ export type KeeperSite = Pick<Stage, "chain" | "assets" | "multicall" | "folder"
 export interface KeeperProcess {
   /** Resolves once the keeper has looked at the newest block and sent nothing. Rejects with DemoError if it cannot. */
   readonly awaitRest: () => Promise<void>;
+  /** Whether its last look had no room for all the loans that it wants to read again. */
+  readonly isBehind: () => boolean;
 }
 
 /** A keeper orders its loans by its own address, so every run gives it the same. The key is only for the local chain. */
@@ -19,7 +21,7 @@ const WALLET = new Wallet(id("The keeper of Breakwater's demo"));
 export const KEEPER_ACCOUNT = WALLET.address;
 
 const GAS_MONEY = parseEther("1000");
-const TIMING = { pollMs: 50, rpcTimeoutMs: 120_000 };
+const TIMING = { pollMs: 20, rpcTimeoutMs: 120_000 };
 /** Only a stuck keeper takes so long, on whatever machine. */
 const STUCK_MS = 600_000;
 
@@ -77,5 +79,5 @@ export async function startKeeperProcess(
       });
   };
 
-  return { awaitRest };
+  return { awaitRest, isBehind: () => node.saidLast("deleverager.looked")?.behind !== 0 };
 }

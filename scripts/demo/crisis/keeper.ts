@@ -29,9 +29,6 @@ export interface Repayment {
   readonly taken: number;
 }
 
-/** A keeper reads so many loans again in one look. After the leap of an hour, all of them are out of date. */
-const LOANS_IN_A_LOOK = 200;
-
 const LOAN_REPAID = topicOf(executorAbi, "LoanRepaid");
 
 /** Gives the shipped keeper its turn in each round, and reads from the chain what it did. */
@@ -73,8 +70,8 @@ export class KeeperTurns {
     this.#process ??= await startKeeperProcess(this.#site, this.#endpoint, settings);
     await this.#process.awaitRest();
 
-    const borrowers = await this.#countBorrowers();
-    while (this.#endpoint.blocksShown * LOANS_IN_A_LOOK < borrowers) {
+    // After the leap of an hour all its readings are out of date, and they may be more than one look renews.
+    while (this.#process.isBehind()) {
       await this.#endpoint.show(() => provider.request({ method: "evm_mine", params: [] }));
       await this.#process.awaitRest();
     }
@@ -88,15 +85,6 @@ export class KeeperTurns {
     );
 
     return this.repayments;
-  }
-
-  async #countBorrowers(): Promise<number> {
-    const deleverager = await this.#site.chain.connection.ethers.getContractAt(
-      "Deleverager",
-      this.#deleverager,
-    );
-
-    return Number(await deleverager.borrowerCount());
   }
 
   async #readStart(prices: Prices): Promise<KeeperSum> {

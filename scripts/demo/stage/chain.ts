@@ -1,6 +1,6 @@
 import type { ContractTransactionResponse, TransactionReceipt, TransactionResponse } from "ethers";
 import { network } from "hardhat";
-import { serveRpc, sharingAnswers } from "./rpc.ts";
+import { holdingHead, serveRpc, sharingAnswers } from "./rpc.ts";
 
 /** Seconds between the last block before a phase and the phase. */
 const PHASE_GAP_S = 15;
@@ -22,7 +22,8 @@ export async function startChain(time: number, port: number) {
   const call = ethers.provider.call.bind(ethers.provider);
   ethers.provider.call = (tx) => call({ ...tx, blockTag: tx.blockTag ?? "latest" });
   const shared = sharingAnswers(provider);
-  const server = await serveRpc(shared, port);
+  const served = holdingHead(shared);
+  const server = await serveRpc(served, port);
   let phase = 0;
   /** Time of the newest block. */
   const now = async (): Promise<number> => (await ethers.provider.getBlock("latest"))?.timestamp ?? 0;
@@ -51,6 +52,7 @@ export async function startChain(time: number, port: number) {
     setNextTime,
     mineAt,
     stamp,
+    holdHead: served.hold,
     httpUrl: `http://127.0.0.1:${server.port}`,
     wsUrl: `ws://127.0.0.1:${server.port}`,
     /** Opens a phase with a block: whatever is stamped until the next phase carries its time. */

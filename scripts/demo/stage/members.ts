@@ -107,6 +107,7 @@ interface NodeEvent {
   readonly round?: string;
   readonly reason?: string;
   readonly block?: number;
+  readonly behind?: number;
 }
 
 const MAIN = join(import.meta.dirname, "../../../committee/main.ts");

@@ -106,6 +106,38 @@ export function sharingAnswers(source: RpcSource): RpcSource & { readonly forget
   };
 }
 
+/**
+ * Lets the chain's newest block be held, as on an endpoint that lags. Every node reads every block that it hears of, and the
+ * chain's one thread has to answer them all.
+ */
+export function holdingHead(source: RpcSource) {
+  let held: { readonly number: string } | null = null;
+
+  return {
+    on: (event, listener) => source.on(event, (payload) => held ?? listener(payload)),
+    request: ({ method, params }) => {
+      if (held !== null && method === "eth_blockNumber") return Promise.resolve(held.number);
+      if (held !== null && method === "eth_getBlockByNumber" && params[0] === "latest")
+        return Promise.resolve(held);
+
+      return source.request({ method, params });
+    },
+    /** Nobody learns of the action's blocks until another one follows them. */
+    hold: async <T>(action: () => Promise<T>): Promise<T> => {
+      held = (await source.request({
+        method: "eth_getBlockByNumber",
+        params: ["latest", false],
+      })) as typeof held;
+
+      try {
+        return await action();
+      } finally {
+        held = null;
+      }
+    },
+  } satisfies RpcSource & { readonly hold: unknown };
+}
+
 /** Who has gone needs no answer. */
 const ignoreClosed = (): void => undefined;
 
