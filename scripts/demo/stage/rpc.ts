@@ -114,7 +114,10 @@ export function holdingHead(source: RpcSource) {
   let held: { readonly number: string } | null = null;
 
   return {
-    on: (event, listener) => source.on(event, (payload) => held ?? listener(payload)),
+    on: (event, listener) =>
+      source.on(event, (payload) => {
+        if (held === null) listener(payload);
+      }),
     request: ({ method, params }) => {
       if (held !== null && method === "eth_blockNumber") return Promise.resolve(held.number);
       if (held !== null && method === "eth_getBlockByNumber" && params[0] === "latest")

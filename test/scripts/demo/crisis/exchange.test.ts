@@ -1,4 +1,3 @@
-import { expect } from "chai";
 import { Contract, MaxUint256, parseUnits, solidityPacked } from "ethers";
 import { network } from "hardhat";
 import { Exchange } from "../../../../scripts/demo/crisis/exchange.ts";
@@ -6,6 +5,7 @@ import type { ExchangeSite } from "../../../../scripts/demo/crisis/exchange.ts";
 import type { Books } from "../../../../scripts/simulation/pool.ts";
 import { ASSETS, COLLATERALS, byCollateral } from "../../../../scripts/simulation/price-path.ts";
 import type { Asset } from "../../../../scripts/simulation/price-path.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const DECIMALS = { WETH: 18, WBTC: 8, wstETH: 18, LINK: 18, USDC: 6, DAI: 18 };
 const DEPTH_USD = 20_000;
@@ -82,14 +82,8 @@ describe("The demo's exchange", () => {
     await exchange.renew(CALM);
 
     for (const asset of COLLATERALS) {
-      expect(await exchange.sell(8_000, asset, "USDC"), asset).to.be.closeTo(
-        findSlippage(0, 8_000),
-        TOLERANCE,
-      );
-      expect(await exchange.sell(8_000, asset, "DAI"), asset).to.be.closeTo(
-        findSlippage(8_000, 8_000),
-        TOLERANCE,
-      );
+      expectNearly(await exchange.sell(8_000, asset, "USDC"), findSlippage(0, 8_000), TOLERANCE);
+      expectNearly(await exchange.sell(8_000, asset, "DAI"), findSlippage(8_000, 8_000), TOLERANCE);
     }
   });
 
@@ -97,22 +91,13 @@ describe("The demo's exchange", () => {
     await exchange.renew(CRASH);
 
     for (const asset of COLLATERALS)
-      expect(await exchange.sell(8_000, asset, "DAI"), asset).to.be.closeTo(
-        findSlippage(10_000, 8_000),
-        TOLERANCE,
-      );
+      expectNearly(await exchange.sell(8_000, asset, "DAI"), findSlippage(10_000, 8_000), TOLERANCE);
   });
 
   it("sells a loop's collateral into its own book alone, whatever was sold of ether", async () => {
     await exchange.renew(CRASH);
 
-    expect(await exchange.sell(8_000, "wstETH", "WETH")).to.be.closeTo(
-      findSlippage(10_000, 8_000),
-      TOLERANCE,
-    );
-    expect(await exchange.sell(8_000, "wstETH", "USDC")).to.be.closeTo(
-      findSlippage(18_000, 8_000),
-      TOLERANCE,
-    );
+    expectNearly(await exchange.sell(8_000, "wstETH", "WETH"), findSlippage(10_000, 8_000), TOLERANCE);
+    expectNearly(await exchange.sell(8_000, "wstETH", "USDC"), findSlippage(18_000, 8_000), TOLERANCE);
   });
 });
