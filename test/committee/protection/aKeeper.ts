@@ -114,7 +114,7 @@ export function aKeeper(
   { settings, dryRun = false, isSeatless = false, tamper, ...more }: KeeperOptions = {},
 ) {
   const { connection, multicall, address, aave, router } = kept;
-  const deleverager = { address, router, gasFeed: aave.feeds.WETH, ...settings };
+  const deleverager = { address, router, gasFeed: aave.feeds.WETH, capital: undefined, ...settings };
   const config = aConfig({ chain: { multicall }, timing: { stageMs: 12_000 }, deleverager, dryRun });
   let [now, requests] = [0, 0];
   const sleep = async (ms: number, signal: AbortSignal) => {
