@@ -1,9 +1,28 @@
 import type { Side } from "../../simulation/market.ts";
 import { count, usd } from "../screen.ts";
 import type { KeeperSum } from "./keeper.ts";
-import type { Policies } from "./worth.ts";
 
 type Pools = Readonly<Record<"guarded" | "control", Side>>;
+
+/** The end of the run's own borrowers under another policy, played in memory. */
+export type Outcome = Pick<Side, "borrowersPaidUsd" | "borrowersOwnUsd" | "badDebtUsd">;
+
+/** The run under other policies. */
+export interface Policies {
+  /** The run itself, which is what the other policies are to be compared with. */
+  readonly modelled: Readonly<Record<keyof Pools, Outcome>> & {
+    /** In fees and penalties of all borrowers, if all of them opt in and if half do. */
+    readonly savedUsd: number;
+    readonly savedByHalfUsd: number;
+  };
+  /** Every borrower at the lower trigger, with no score, steward or guardian. */
+  readonly fixedTrigger: Outcome & {
+    /** Its part of what the guarded pool's borrowers saved; null where they saved next to nothing. */
+    readonly shareOfSaving: number | null;
+  };
+  /** The guarded pool if only some borrowers opt in. */
+  readonly byOptIn: readonly (Outcome & { readonly share: number })[];
+}
 
 export const whole = (share: number): string => `${Math.round(share * 100)} %`;
 export const exact = (share: number): string => `${Number((share * 100).toFixed(1))} %`;

@@ -13,6 +13,7 @@ import type { Hour } from "../recording.ts";
 import { usd } from "../screen.ts";
 import type { KeeperSum } from "./keeper.ts";
 import { exact, summarise, whole } from "./summary.ts";
+import type { Outcome, Policies } from "./summary.ts";
 
 /** Shares of the loans that are repaid and taken anew a day; real turnover is only known from below. */
 const TURNOVERS = [0.01, 0.025, 0.1, 0.3];
@@ -53,34 +54,16 @@ export interface Range {
   readonly withheldShare: number;
 }
 
-/** The end of the run's own borrowers under another policy, played in memory. */
-export type Outcome = Pick<Side, "borrowersPaidUsd" | "borrowersOwnUsd" | "badDebtUsd">;
-
 /** What a run saved and cost, and how much of that hangs on the score, on who opts in and on who borrows. */
-export interface Worth {
+export interface Worth extends Policies {
   /** The sentences with which terminal and page end. All other figures here are modelled: in memory, with modelled keepers. */
   readonly lines: readonly string[];
-  /** The run itself, which is what the other policies are to be compared with. */
-  readonly modelled: Both<Outcome> & {
-    /** In fees and penalties of all borrowers, if all of them opt in and if half do. */
-    readonly savedUsd: number;
-    readonly savedByHalfUsd: number;
-  };
-  /** Every borrower at the lower trigger, with no score, steward or guardian. */
-  readonly fixedTrigger: Outcome & {
-    /** Its part of what the guarded pool's borrowers saved; null where they saved next to nothing. */
-    readonly shareOfSaving: number | null;
-  };
-  /** The guarded pool if only some borrowers opt in. */
-  readonly byOptIn: readonly (Outcome & { readonly share: number })[];
   readonly draws: number;
   readonly ranges: readonly Range[];
   /** The details: the run and its economy, then one sentence for each turnover at which the twin loses anything. */
   readonly summary: string;
   readonly byTurnover: readonly string[];
 }
-
-export type Policies = Pick<Worth, "modelled" | "fixedTrigger" | "byOptIn">;
 
 export async function worthOf(played: Played, keeper: KeeperSum): Promise<Worth> {
   const ranges: Range[] = [];

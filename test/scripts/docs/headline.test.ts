@@ -9,7 +9,10 @@ const side = ([borrowersPaidUsd, badDebtUsd]: Figures) => ({ borrowersPaidUsd, b
 const aRun = (control: Figures, guarded: Figures, fixed: Figures, shareOfSaving: number | null) => ({
   control: side(control),
   guarded: side(guarded),
-  worth: { fixedTrigger: { ...side(fixed), shareOfSaving } },
+  worth: {
+    fixedTrigger: { ...side(fixed), shareOfSaving },
+    modelled: { guarded: side([guarded[0] + 1, guarded[1] + 1]), savedUsd: 3_999, savedByHalfUsd: 800 },
+  },
 });
 
 const aHeadline = (unseenShare: number | null): Headline =>
@@ -30,8 +33,14 @@ describe("README's first screen", () => {
   it("credits the forecast only with its difference from a fixed trigger, also where that is a loss", () => {
     const text = headlineOf(aHeadline(1.5));
     expect(text).to.include("gives 75 % and 150 % of the borrowers' saving");
-    expect(text).to.include("bad debt from 4,000 to 3,000");
-    expect(text).to.include("what borrowers pay from 400 to 500");
+    expect(text).to.include("bad debt from 4,000 to 3,001");
+    expect(text).to.include("what borrowers pay from 400 to 501");
+  });
+
+  it("says that every borrower opted in, and what is saved if half do", () => {
+    expect(headlineOf(aHeadline(1.5))).to.match(
+      /Every borrower opted in.*USD 3,999 if all.*only 800 if half/,
+    );
   });
 
   it("gives no percentage of a saving that is too small to measure", () => {
