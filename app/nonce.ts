@@ -1,4 +1,7 @@
-import type { Provider } from "./wallet.ts";
+/** The part of a wallet's connection (EIP-1193) that answers requests. */
+export interface Requester {
+  request(call: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
+}
 
 /** A transaction's place among those of its sender. */
 interface Slot {
@@ -10,7 +13,11 @@ interface Slot {
 export type Spent = "surely" | "probably" | "no";
 
 /** NaN where the wallet does not answer, so that no comparison holds. */
-async function countTransactions(wallet: Provider, from: string, tag: "latest" | "pending"): Promise<number> {
+async function countTransactions(
+  wallet: Requester,
+  from: string,
+  tag: "latest" | "pending",
+): Promise<number> {
   const count = await wallet
     .request({ method: "eth_getTransactionCount", params: [from, tag] })
     .catch(() => null);
@@ -18,7 +25,7 @@ async function countTransactions(wallet: Provider, from: string, tag: "latest" |
   return Number(count ?? NaN);
 }
 
-async function readSlot(wallet: Provider, hash: unknown): Promise<Slot | null> {
+async function readSlot(wallet: Requester, hash: unknown): Promise<Slot | null> {
   const sent = await wallet.request({ method: "eth_getTransactionByHash", params: [hash] }).catch(() => null);
   const { from, nonce } = (sent ?? {}) as { readonly from?: string; readonly nonce?: string | null };
 
@@ -29,7 +36,10 @@ async function readSlot(wallet: Provider, hash: unknown): Promise<Slot | null> {
  * Call it before a transaction is sent. What it gives tells whether the chain has used that transaction's nonce, as it has
  * after a cancellation or a replacement. A private mempool shows no waiting transaction, so there the nonce is a guess.
  */
-export async function watchNonce(wallet: Provider, from: string): Promise<(hash: unknown) => Promise<Spent>> {
+export async function watchNonce(
+  wallet: Requester,
+  from: string,
+): Promise<(hash: unknown) => Promise<Spent>> {
   const guess: Slot = { from, nonce: await countTransactions(wallet, from, "pending") };
   let told: Slot | null = null;
 

@@ -2,11 +2,11 @@ import type { Hex } from "../committee/lib/hex.ts";
 import { VOTE_STATES } from "../committee/page/types.ts";
 import type { VoteState } from "../committee/page/types.ts";
 import { watchNonce } from "./nonce.ts";
+import type { Requester } from "./nonce.ts";
 import { isRefusal } from "./refusal.ts";
 
 /** A wallet's connection to its chain (EIP-1193). */
-export interface Provider {
-  request(call: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
+export interface Provider extends Requester {
   on?(event: string, listener: () => void): void;
   removeListener?(event: string, listener: () => void): void;
 }
