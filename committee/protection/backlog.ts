@@ -2,7 +2,7 @@ import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { usd } from "../lib/words.ts";
 import type { Holdup } from "./offers.ts";
-import type { DueLoan } from "./watchlist.ts";
+import type { DueLoan, UnreadableLoan } from "./readings.ts";
 
 /** Anybody can open a smaller loan, or a healthier one with a high trigger, only to make the check fail (K7). */
 export const LEAST_SERIOUS_USD = 1_000;
@@ -48,19 +48,22 @@ interface Entry {
   readonly judgedAt: number;
 }
 
-/** How many loans are in each state. Overdue and blocked ones are among the due ones. */
+/** How many loans are in each state. Overdue and blocked ones are among the due ones; unreadable ones may be due. */
 export interface Tally {
   readonly due: number;
   readonly overdue: number;
   readonly blocked: number;
+  readonly unreadable: number;
 }
 
-/** The loans that are due and not repaid. */
+/** The loans that are due and not repaid, and those that may be. */
 export class Backlog {
   /** A loan is too small to count while its largest possible fee is below this. */
   leastFeeUsd = 0;
   readonly #clock: Pick<Clock, "now">;
   #entries = new Map<Hex, Entry>();
+  /** The largest first. */
+  #unreadable: readonly UnreadableLoan[] = [];
 
   constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
@@ -68,7 +71,12 @@ export class Backlog {
 
   get tally(): Tally {
     const due = [...this.#entries.values()].filter(({ holdup }) => holdup?.reason !== "NotDue");
-    return { due: due.length, overdue: this.#findOverdue().length, blocked: this.#findBlocked().length };
+    return {
+      due: due.length,
+      overdue: this.#findOverdue().length,
+      blocked: this.#findBlocked().length,
+      unreadable: this.#unreadable.length,
+    };
   }
 
   get lacksRoute(): boolean {
@@ -112,6 +120,15 @@ export class Backlog {
     this.#entries = new Map(entries);
   }
 
+  /** A loan whose debt is unknown counts as a large one. */
+  noteUnreadable(loans: readonly UnreadableLoan[]): void {
+    const findSize = ({ debtUsd }: UnreadableLoan): number => debtUsd ?? LEAST_SERIOUS_USD;
+
+    this.#unreadable = loans
+      .filter((loan) => findSize(loan) >= LEAST_SERIOUS_USD)
+      .sort((a, b) => findSize(b) - findSize(a));
+  }
+
   /** The loan was repaid, so its time starts anew if it is still due. */
   remove(borrower: Hex): void {
     this.#entries.delete(borrower);
@@ -121,12 +138,17 @@ export class Backlog {
   describe(): string[] {
     const [blocked] = this.#findBlocked();
     const [overdue] = this.#findOverdue();
+    const [unreadable] = this.#unreadable;
 
     const sentences: string[] = [];
     if (blocked !== undefined)
       sentences.push(`Due loans that cannot be repaid: ${this.tally.blocked}. ${describeEntry(blocked)}`);
     if (overdue !== undefined)
       sentences.push(`Loans that stay due: ${this.tally.overdue}. ${describeEntry(overdue)}`);
+    if (unreadable !== undefined)
+      sentences.push(
+        `Loans whose health the pool cannot tell: ${this.tally.unreadable}, such as that of ${unreadable.borrower}. They cannot be repaid until the pool's oracle prices all of their assets again.`,
+      );
     return sentences;
   }
 

@@ -9,7 +9,7 @@ import type { Listing, Served, Stock } from "./reserves.ts";
 import { RouteMap, readRouteMap } from "./routes.ts";
 import { chooseRouter } from "./settings.ts";
 import type { KeeperSettings } from "./settings.ts";
-import type { Moment } from "./watchlist.ts";
+import type { Moment } from "./readings.ts";
 
 /** All that a decision goes by, read at one block. */
 export interface Desk extends Moment {
@@ -50,6 +50,8 @@ export class DeskReader {
   #listedAt = -Infinity;
   #routes = new RouteMap([]);
   #routedAt = -Infinity;
+  /** The assets whose pools have been looked for. One that was just listed, or had no price, is not among them. */
+  #routed = new Set<Hex>();
 
   constructor(deps: DeskDeps) {
     this.#deps = deps;
@@ -94,10 +96,12 @@ export class DeskReader {
   async #readRoutes({ served, at }: Moment, stocks: readonly Stock[]): Promise<RouteMap> {
     const { clock } = this.#deps;
     const isOld = clock.now() - this.#routedAt >= (this.lacksRoute ? MISSING_ROUTES_MS : ROUTES_MS);
+    const hasNewAsset = stocks.some(({ asset }) => !this.#routed.has(asset));
 
-    if (served.router !== null && isOld) {
+    if (served.router !== null && (isOld || hasNewAsset)) {
       this.#routes = await readRouteMap(served.router.factory, stocks, at);
       this.#routedAt = clock.now();
+      this.#routed = new Set(stocks.map(({ asset }) => asset));
     }
     return this.#routes;
   }

@@ -20,6 +20,7 @@ import { DeskReader } from "./desk.ts";
 import type { Desk, DeskDeps } from "./desk.ts";
 import { LiquidationWatch } from "./liquidations.ts";
 import type { Holdup } from "./offers.ts";
+import type { DueLoan, Moment } from "./readings.ts";
 import { Sender } from "./sender.ts";
 import type { KeeperService, LoanKeeper } from "./service.ts";
 import type { KeeperSettings } from "./settings.ts";
@@ -28,7 +29,6 @@ import type { KeeperState } from "./state.ts";
 import { surveyLoans } from "./survey.ts";
 import type { Terms } from "./terms.ts";
 import { Watchlist } from "./watchlist.ts";
-import type { DueLoan, Moment } from "./watchlist.ts";
 
 /** What a keeper reads of node.json, with a seat or without. */
 export interface KeeperConfig extends CostConfig {
@@ -77,7 +77,7 @@ const MOST_PASSES = 4;
  * - K4 A loan that cannot be read or repaid holds up no other. Once the loans are known, a look's requests are bounded.
  * - K5 It repays no loan with more than dust of an asset on which a tripwire of this node has tripped.
  * - K6 It keeps collateral only where no route sells it, and only of the assets and within the limits that the operator accepts.
- * - K7 A loan that stays due, is blocked or was liquidated under terms fails its check. A dust loan does not.
+ * - K7 A loan that stays due, is blocked, cannot be read or was liquidated under terms fails its check. A dust loan does not.
  */
 export class ProtectionKeeper implements LoanKeeper {
   readonly #deps: KeeperDeps;
@@ -187,10 +187,10 @@ export class ProtectionKeeper implements LoanKeeper {
     }
 
     if (this.#seen === null) return;
-    const { due, overdue, blocked } = this.#backlog.tally;
+    const { due, ...troubled } = this.#backlog.tally;
     metrics.set("breakwater_deleverager_due", due);
-    metrics.set("breakwater_deleverager_loans", overdue, { state: "overdue" });
-    metrics.set("breakwater_deleverager_loans", blocked, { state: "blocked" });
+    for (const [state, count] of Object.entries(troubled))
+      metrics.set("breakwater_deleverager_loans", count, { state });
   }
 
   #noteFailure(error: unknown): void {
@@ -219,6 +219,7 @@ export class ProtectionKeeper implements LoanKeeper {
     await this.#sender.search(moment);
     await this.#liquidations.search(head.number, moment, this.#watchlist);
     await this.#watchlist.refresh(moment);
+    this.#backlog.noteUnreadable(this.#watchlist.unreadable);
 
     const due = this.#watchlist.estimateDue(moment).filter(({ health }) => health >= 1);
     const judged = new Map<Hex, Holdup | null>();

@@ -9,7 +9,8 @@ import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import { trueOf } from "../lib/words.ts";
 import { LEAST_SERIOUS_USD, measureFall } from "./backlog.ts";
-import type { Moment, Watchlist } from "./watchlist.ts";
+import type { Moment } from "./readings.ts";
+import type { Watchlist } from "./watchlist.ts";
 
 interface LiquidationDeps {
   readonly rpc: Rpc;

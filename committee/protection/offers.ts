@@ -11,7 +11,7 @@ import type { RatioTable, Ratios } from "./holdings.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import { repaymentOf } from "./terms.ts";
-import type { DueLoan } from "./watchlist.ts";
+import type { DueLoan } from "./readings.ts";
 
 /** What the deleverager would exchange of one collateral. */
 export interface Leg {

@@ -18,7 +18,7 @@ import type { Plan } from "./planner.ts";
 import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
-import type { Moment } from "./watchlist.ts";
+import type { Moment } from "./readings.ts";
 
 export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;

@@ -7,7 +7,7 @@ import type { Holdup, Offer } from "./offers.ts";
 import { readCurves } from "./order-books.ts";
 import type { Curves } from "./order-books.ts";
 import { STEP_GAS, listRoutes } from "./planner.ts";
-import type { DueLoan } from "./watchlist.ts";
+import type { DueLoan } from "./readings.ts";
 
 /** A look asks the contract for about so many quotes at most, which is three requests. */
 const MOST_QUOTES = 120;

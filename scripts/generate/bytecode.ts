@@ -3,6 +3,10 @@ import { readArtifact, withoutMetadata } from "../deploy/artifacts.ts";
 
 const TARGET = new URL("../../committee/lib/bytecode.ts", import.meta.url);
 
+/** The hash in a contract's metadata depends on which other files were compiled with it, so it is set to zero. */
+const clearSourceHash = (code: string): string =>
+  code.replace(/(?<=a264697066735822)[\da-f]{68}(?=64736f6c63)/, "0".repeat(68));
+
 /**
  * The text of committee/lib/bytecode.ts, as the contract is compiled now. What a payload under simulation could see of the code
  * must be the same for all members, whichever comments their sources have.
@@ -20,7 +24,7 @@ export const MULTICALL_CODE =
 
 /** What a keeper creates its executor with, before the constructor's arguments. */
 export const EXECUTOR_CREATION_CODE =
-  "${readArtifact("KeeperExecutor").bytecode}";
+  "${clearSourceHash(readArtifact("KeeperExecutor").bytecode)}";
 `;
 
 if (import.meta.main) {

@@ -6,9 +6,10 @@ import { aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 
 const MINUTE = 60_000;
+const REVERTING_CODE = "0x5f5ffd";
 
 const connection = await network.create();
-const { networkHelpers } = connection;
+const { ethers, networkHelpers } = connection;
 
 describe("A keeper and a loan with something in its way", () => {
   let kept: Selling;
@@ -126,6 +127,43 @@ describe("A keeper and a loan with something in its way", () => {
     expect(await metrics.text()).to.match(/breakwater_deleverager_total\{outcome="liquidated".* 1/);
     await look(61 * MINUTE);
     expect([advice(), keeper.state.liquidated]).to.deep.equal(["", 1]);
+  });
+
+  for (const [symbol, isRestarted] of [
+    ["WETH", false],
+    ["WETH", true],
+    ["USDC", false],
+    ["USDC", true],
+  ] as const)
+    it(`K7: tells of a loan that has no price of ${symbol}${isRestarted ? " since its start" : ""}, and repays it once there is one`, async () => {
+      const feed = kept.aave.feeds[symbol]!;
+      const code = await ethers.provider.getCode(feed);
+      const { look, advice, metrics } = aKeeper(kept, { settings: { gasFeed: kept.aave.feeds.LINK } });
+      if (!isRestarted) await look();
+
+      await kept.moveEther(130);
+      await networkHelpers.setCode(feed, REVERTING_CODE);
+      await look(MINUTE);
+
+      expect(advice()).to.include(
+        `the pool cannot tell: 1, such as that of ${lowerHex(kept.borrower.address)}`,
+      );
+      expect(await metrics.text()).to.match(/breakwater_deleverager_loans\{state="unreadable".* 1/);
+
+      await networkHelpers.setCode(feed, code);
+      await look(MINUTE);
+      expect([(await kept.healthOf()) > 1.2, advice()]).to.deep.equal([true, ""]);
+    });
+
+  it("K7: stays ready beside a small loan that the pool cannot value", async () => {
+    const [tiny] = await openLoans(kept, 1, 1);
+    await kept.supply(tiny!, "LINK", 1);
+    await networkHelpers.setCode(kept.aave.feeds.LINK!, REVERTING_CODE);
+
+    const { look, keeper } = aKeeper(kept);
+    await look();
+
+    expect(keeper.state).to.deep.include({ borrowers: 2, unreadable: 0, problems: [] });
   });
 
   it("K7: stays ready beside strangers' loans that are tiny, pay no fee, or have withdrawn their allowance", async () => {

@@ -2,7 +2,7 @@ import { createServer } from "node:net";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { JsonRpcProvider, WebSocketProvider } from "ethers";
-import { serveRpc, sharingAnswers } from "../../../../scripts/demo/stage/rpc.ts";
+import { holdingHead, serveRpc, sharingAnswers } from "../../../../scripts/demo/stage/rpc.ts";
 import { DemoError, EXIT } from "../../../../scripts/demo/arguments.ts";
 
 describe("serveRpc", () => {
@@ -58,6 +58,28 @@ describe("serveRpc", () => {
     } finally {
       blocker.close();
     }
+  });
+});
+
+describe("holdingHead", () => {
+  it("hides the blocks of an action until it has ended, also if it fails", async () => {
+    const { provider } = await network.create();
+    const served = holdingHead(provider);
+    const readHeads = async () => [
+      await served.request({ method: "eth_blockNumber", params: [] }),
+      await served
+        .request({ method: "eth_getBlockByNumber", params: ["latest", false] })
+        .then((block) => (block as { number: string }).number),
+    ];
+
+    const action = async (): Promise<void> => {
+      await provider.request({ method: "evm_mine", params: [] });
+      expect(await readHeads()).to.deep.equal(["0x0", "0x0"]);
+      throw new Error("The action failed.");
+    };
+
+    await expect(served.hold(action)).to.be.rejectedWith("The action failed.");
+    expect(await readHeads()).to.deep.equal(["0x1", "0x1"]);
   });
 });
 
