@@ -7,7 +7,7 @@ import type { FeedRound, ReadRounds } from "../market/feed.ts";
 import { readRounds } from "../market/history.ts";
 import { readMany } from "../market/views.ts";
 import { isOpen } from "./ledger.ts";
-import type { RoundWindows } from "./ledger.ts";
+import type { MarketWindow, RoundWindows } from "./ledger.ts";
 import { KeepingError, shortId } from "./types.ts";
 import type { Look } from "./ledger.ts";
 import type { KeepingCall } from "./types.ts";
@@ -46,29 +46,40 @@ const GAS_PER_FEED_ROUND = 12_000n;
 export async function settleCalls(due: readonly RoundWindows[], look: Look): Promise<readonly KeepingCall[]> {
   const { deps, at } = look;
   const { maxFeedRounds, contracts, log } = deps;
-  const starts = new Map<string, RoundInForce>();
-  const calls: KeepingCall[] = [];
-  for (const { kept, windows } of due) {
-    const { marketsDigest, observedAt, round } = kept;
-    for (const { market } of windows.filter((window) => isOpen(window, look))) {
-      const about = { round: round.toString(), market: shortId(market.id) };
-      const key = `${market.feed} ${observedAt}`;
-      try {
-        const start = starts.get(key) ?? (await roundInForce(market.feed, observedAt, at));
-        starts.set(key, start);
-        const { data } = ledgerAbi
-          .at(contracts.ledger)
-          .settle(marketsDigest, market.id, observedAt, start.id, maxFeedRounds);
-        const gas = SETTLE_GAS + GAS_PER_FEED_ROUND * roundsToWalk(start, maxFeedRounds);
-        calls.push({ job: "settle", target: contracts.ledger, data, gas, about });
-      } catch (error) {
-        if (!(error instanceof KeepingError)) throw error;
-        const fields = { event: "keeping.unsettled", ...about, reason: messageOf(error) };
-        log.warn(fields, "A window cannot be settled.");
-      }
+  const starts = new Map<string, Promise<RoundInForce>>();
+
+  const planWalk = async (
+    { marketsDigest, observedAt, round }: RoundWindows["kept"],
+    { market }: MarketWindow,
+  ) => {
+    const about = { round: round.toString(), market: shortId(market.id) };
+    const key = `${market.feed} ${observedAt}`;
+    const search = starts.get(key) ?? roundInForce(market.feed, observedAt, at);
+    starts.set(key, search);
+
+    try {
+      const start = await search;
+      const { data } = ledgerAbi
+        .at(contracts.ledger)
+        .settle(marketsDigest, market.id, observedAt, start.id, maxFeedRounds);
+      const gas = SETTLE_GAS + GAS_PER_FEED_ROUND * roundsToWalk(start, maxFeedRounds);
+      return [{ job: "settle", target: contracts.ledger, data, gas, about } as const];
+    } catch (error) {
+      if (!(error instanceof KeepingError)) throw error;
+
+      log.warn(
+        { event: "keeping.unsettled", ...about, reason: messageOf(error) },
+        "A window cannot be settled.",
+      );
+      return [];
     }
-  }
-  return calls;
+  };
+
+  // The searches run side by side, so that they share their requests.
+  const walks = due.flatMap(({ kept, windows }) =>
+    windows.filter((window) => isOpen(window, look)).map((window) => planWalk(kept, window)),
+  );
+  return (await Promise.all(walks)).flat();
 }
 
 /** At most from the start to the feed's newest round; across a turn of the proxy nobody can say. */

@@ -1,6 +1,7 @@
 import type { ParseAbi } from "abitype";
 import { FunctionFragment, Interface } from "ethers";
 import type { ParamType } from "ethers";
+import { resultDecoderOf } from "./abi-decoder.ts";
 import type { Hex } from "./hex.ts";
 
 /** Calldata for a contract. */
@@ -123,27 +124,12 @@ const WORD = 64;
 
 /** Integers, addresses and flags are coded by hand: ethers hashes every address for its checksum, and a pool has thousands. */
 function coderOf(abi: Interface, fragment: FunctionFragment) {
-  const { name, selector, inputs, outputs } = fragment;
+  const { name, selector, inputs } = fragment;
   const encode = (args: readonly unknown[]): Hex => {
     const words = inputs.map((input, place) => encodeWord(input, args[place]));
     return (words.includes(null) ? abi.encodeFunctionData(fragment, args) : selector + words.join("")) as Hex;
   };
-  const decodeFixed = fixedDecoderOf(outputs);
-  const valuesIn = (answer: string): readonly unknown[] => {
-    if (decodeFixed === undefined) {
-      const result: readonly unknown[] = abi.decodeFunctionResult(fragment, answer);
-      return named(
-        outputs.map((output, place) => plainOf(output, result[place])),
-        outputs,
-      );
-    }
-    let end = 2;
-    return decodeFixed(() => {
-      if ((end += WORD) > answer.length || (answer.length - 2) % WORD !== 0)
-        throw new RangeError("The answer is too short.");
-      return answer.slice(end - WORD, end);
-    });
-  };
+  const valuesIn = resultDecoderOf(abi, fragment);
   const decode: View["decode"] = (answer) => {
     if (answer === null || answer === undefined) return null;
     try {
@@ -169,53 +155,4 @@ function encodeWord({ type }: ParamType, value: unknown): string | null {
   return integer === BigInt.asUintN(Number(type.slice(4)), integer)
     ? integer.toString(16).padStart(WORD, "0")
     : null;
-}
-
-/** Reads words and structs of words, in the order that `next` gives them. Undefined if a type holds a list or a text. */
-function fixedDecoderOf(
-  types: readonly ParamType[],
-): ((next: () => string) => readonly unknown[]) | undefined {
-  const decoders = types.map((type): ((next: () => string) => unknown) | undefined => {
-    if (type.isTuple()) return fixedDecoderOf(type.components);
-    const decodeWord = wordDecoderOf(type);
-    return decodeWord && ((next) => decodeWord(next()));
-  });
-  if (!decoders.every((one) => one !== undefined)) return undefined;
-  return (next) =>
-    named(
-      decoders.map((decode) => decode(next)),
-      types,
-    );
-}
-
-/** Undefined for a type that takes more than a word. */
-function wordDecoderOf({ type }: ParamType): ((word: string) => unknown) | undefined {
-  const [, kind, size] = /^(u?int|bytes(?=\d)|address|bool)(\d*)$/.exec(type) ?? [];
-  if (kind === "uint") return (word) => BigInt.asUintN(Number(size), BigInt(`0x${word}`));
-  if (kind === "int") return (word) => BigInt.asIntN(Number(size), BigInt(`0x${word}`));
-  if (kind === "bytes") return (word) => `0x${word.slice(0, 2 * Number(size)).toLowerCase()}`;
-  if (kind === "bool") return (word) => BigInt(`0x${word}`) !== 0n;
-  if (kind !== "address") return undefined;
-  return (word) => {
-    if (!word.startsWith("0".repeat(24))) throw new RangeError("The word is no address.");
-    return `0x${word.slice(24).toLowerCase()}`;
-  };
-}
-
-/** What ethers has decoded, as plain lists. */
-function plainOf(type: ParamType, value: unknown): unknown {
-  const items = value as readonly unknown[];
-  if (type.isArray()) return Array.from(items, (item) => plainOf(type.arrayChildren, item));
-  if (type.isTuple())
-    return named(
-      type.components.map((part, place) => plainOf(part, items[place])),
-      type.components,
-    );
-  return type.type === "address" ? (value as string).toLowerCase() : value;
-}
-
-function named(values: readonly unknown[], types: readonly ParamType[]): readonly unknown[] {
-  for (const [place, { name }] of types.entries())
-    if (name !== "" && name !== "length") Object.defineProperty(values, name, { value: values[place] });
-  return values;
 }

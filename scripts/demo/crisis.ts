@@ -176,9 +176,14 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     for (const part of breakwater.pools)
       if (part.symbol !== null) assetLossBps[part.symbol] = await lossOf(part);
 
+    // Gas has a price in the keeper's turn, which a node's witness of the round would not offer.
+    if (report !== undefined) await committee.allSay("keeping.finished", round);
+
     // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due. In
-    // the guarded one the keeper follows.
-    for (const market of markets) await market.live(now, scoresOf(scored));
+    // the guarded one the keeper follows. The nodes have nothing to do until the hour's last block.
+    await chain.holdHead(async () => {
+      for (const market of markets) await market.live(now, scoresOf(scored));
+    });
 
     return { actions, scored, lossBps: { guarded: guardedBps, control: controlBps }, assetLossBps };
   };
@@ -187,11 +192,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     const hour = path.hours[path.from + now.hour] ?? 0;
     const round = hour / HOUR_S;
     const { report, ...begun } = await stage.beginRound(hour);
-
-    // The nodes have nothing to do until the hour's last block.
-    const { actions, scored, lossBps, assetLossBps } = await chain.holdHead(() =>
-      playPhase(now, round, report),
-    );
+    const { actions, scored, lossBps, assetLossBps } = await playPhase(now, round, report);
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);

@@ -13,6 +13,9 @@ export interface UndoneAct extends DueAct {
   readonly refusal: string;
 }
 
+/** So many markets are looked at side by side. Each takes its own requests, and endpoints limit their rate. */
+const MARKETS_AT_ONCE = 4;
+
 /**
  * Makes every call that is due, in the order of the acts, and none that would do nothing: a market is looked at again
  * behind each transaction about it. What is queued, announced or counted is the contracts' to know, never this node's.
@@ -22,11 +25,13 @@ export async function callHooks(listed: readonly Hex[], round: bigint, deps: Hoo
   const capped = await cappedAssets(deps);
   const marketIds = [...new Set([...listed, ...capped])];
   const dueOf = new Map<Hex, readonly DueAct[]>();
+  const lookAtOne = async (id: Hex): Promise<void> => {
+    const ofScores = listed.includes(id) ? await actsDue(id, deps) : [];
+    dueOf.set(id, [...ofScores, ...(capped.includes(id) ? await capActsDue(id, deps) : [])]);
+  };
   const lookAt = async (ids: readonly Hex[]): Promise<void> => {
-    for (const id of ids) {
-      const ofScores = listed.includes(id) ? await actsDue(id, deps) : [];
-      dueOf.set(id, [...ofScores, ...(capped.includes(id) ? await capActsDue(id, deps) : [])]);
-    }
+    for (let next = 0; next < ids.length; next += MARKETS_AT_ONCE)
+      await Promise.all(ids.slice(next, next + MARKETS_AT_ONCE).map(lookAtOne));
   };
   await lookAt(marketIds);
   const sent: SentBatch[] = [];

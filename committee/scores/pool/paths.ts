@@ -43,8 +43,11 @@ export function drawPaths(
     stretch(walks[o] ?? new Float64Array(), outlook, count);
   });
   const parts = followed.map((some) => [some ?? []].flat().map((o) => walks[o] ?? new Float64Array()));
+  // One buffer for all paths, because the collector pays for each buffer.
+  const length = HOURS * followed.length;
+  const buffer = new Float64Array(count * length);
   return Array.from({ length: count }, (_, p) => {
-    const path = new Float64Array(HOURS * followed.length);
+    const path = buffer.subarray(p * length, (p + 1) * length);
     parts.forEach((own, asset) => {
       for (let hour = 0; hour < HOURS; hour++) {
         let at = 0;
@@ -69,22 +72,25 @@ function drawWalks(outlooks: readonly Outlook[], seed: number, count: number): F
     at.fill(0);
     for (let hour = 0; hour < HOURS; hour++) {
       const market = normal();
-      outlooks.forEach(({ loading, leader }, o) => {
+      for (let o = 0; o < outlooks.length; o++) {
+        const { loading = 0, leader } = outlooks[o] ?? {};
         const common = leader === undefined ? market : (steps[leader] ?? 0);
         const step = loading * common + Math.sqrt(1 - loading * loading) * normal();
         steps[o] = step;
         at[o] = (at[o] ?? 0) + size * step;
         (walks[o] ?? at)[p * HOURS + hour] = at[o] ?? 0;
-      });
+      }
     }
   }
   return walks;
 }
 
 function stretch(walks: Float64Array, outlook: Outlook, count: number): void {
-  const deepest = Float64Array.from({ length: count }, (_, p) =>
-    walks.subarray(p * HOURS, (p + 1) * HOURS).reduce((depth, at) => Math.max(depth, -at), 0),
-  );
+  const deepest = new Float64Array(count);
+  for (let i = 0; i < count * HOURS; i++) {
+    const p = Math.floor(i / HOURS);
+    deepest[p] = Math.max(deepest[p] ?? 0, -(walks[i] ?? 0));
+  }
   const order = Uint32Array.from(deepest.keys()).sort((a, b) => (deepest[b] ?? 0) - (deepest[a] ?? 0));
   const middle = Math.floor(count / 2);
   const rise = outlook.onlyFalls === true ? 0 : depthAt(outlook, 0.5) / (deepest[order[middle] ?? 0] ?? 1);

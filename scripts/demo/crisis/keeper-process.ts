@@ -3,6 +3,7 @@ import { Wallet, id, parseEther, toQuantity } from "ethers";
 import { DemoError } from "../arguments.ts";
 import { writeFile } from "../run-folder.ts";
 import type { Stage } from "../run.ts";
+import { SHARING_CORES } from "../stage/committee.ts";
 import { freePorts, startNode } from "../stage/members.ts";
 import { serveRpc } from "../stage/rpc.ts";
 import type { KeeperEndpoint } from "./keeper-endpoint.ts";
@@ -21,7 +22,8 @@ const WALLET = new Wallet(id("The keeper of Breakwater's demo"));
 export const KEEPER_ACCOUNT = WALLET.address;
 
 const GAS_MONEY = parseEther("1000");
-const TIMING = { pollMs: 20, rpcTimeoutMs: 120_000 };
+/** Its endpoint tells it of every block, so faster polls would only take time from the nodes. */
+const TIMING = { pollMs: 200, rpcTimeoutMs: 120_000 };
 /** Only a stuck keeper takes so long, on whatever machine. */
 const STUCK_MS = 600_000;
 
@@ -54,6 +56,8 @@ export async function startKeeperProcess(
       http: { listen: `127.0.0.1:${httpPort}` },
       deleverager: { ...deleverager, keeper: "file://keys/keeper.key" },
     },
+    undefined,
+    SHARING_CORES,
   );
   atEnd(node.stop);
 

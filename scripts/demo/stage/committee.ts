@@ -52,17 +52,21 @@ const TIMING = {
  * Scoring pools takes some nodes much longer than others on a busy machine, and a report without them gives another run.
  * These waits end as soon as every living node has spoken.
  */
-const PATIENCE = { revealDelayMs: 20_000, graceMs: 15_000 };
+const PATIENCE = { pollMs: 240, revealDelayMs: 20_000, graceMs: 15_000 };
 /**
  * A node keeps its heap small, which suits a round an hour. Scoring pools round after round on shared cores, it would spend a
  * third of its time collecting garbage.
  */
-const SHARING_CORES = ["--min-semi-space-size=32", "--single-threaded-gc"];
+export const SHARING_CORES = [
+  "--min-semi-space-size=32",
+  "--initial-old-space-size=256",
+  "--single-threaded-gc",
+];
 /** Nodes say when they are done, and when they give up: only stuck ones take so long, on whatever machine. */
 const STUCK_MS = 600_000;
 /** An hour without a quorum: for the nodes that are left to see it. */
 const SILENT_HOUR_MS = 1_500;
-const POLL_MS = 20;
+const POLL_MS = 10;
 /** IRiskOracle.Status, in its order. */
 const STATUSES = ["unknown", "stale", "degraded", "fresh"] as const;
 

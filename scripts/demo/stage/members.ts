@@ -128,7 +128,7 @@ export function startNode(
   const child = spawn(process.execPath, [...v8Flags, main, "--config", file, "--exit-when-stdin-closes"]);
   const logFile = join(folder, "node.log");
   const log = createWriteStream(logFile);
-  const events: NodeEvent[] = [];
+  const events = new Map<string, NodeEvent[]>();
   const news = new EventEmitter();
   let lastWords = "";
   child.stderr.on("data", (chunk: Buffer) => {
@@ -138,7 +138,10 @@ export function startNode(
   createInterface({ input: child.stdout }).on("line", (line) => {
     log.write(`${line}\n`);
     // The last line of a killed node may be cut.
-    if (line.includes('"event"') && line.endsWith("}")) events.push(JSON.parse(line) as NodeEvent);
+    if (line.includes('"event"') && line.endsWith("}")) {
+      const said = JSON.parse(line) as NodeEvent;
+      events.set(said.event, [...(events.get(said.event) ?? []), said]);
+    }
     news.emit("news");
   });
   child.on("close", () => news.emit("news"));
@@ -150,10 +153,12 @@ export function startNode(
     isAlive,
     /** What it said last on standard error. */
     lastWords: () => lastWords,
-    /** The first time that it logged one of these events, in a round where one is given. */
+    /** A time that it logged one of these events, in a round where one is given. */
     said: (names: readonly string[], round?: number): NodeEvent | undefined =>
-      events.find((one) => names.includes(one.event) && (round === undefined || one.round === String(round))),
-    saidLast: (name: string): NodeEvent | undefined => events.findLast(({ event }) => event === name),
+      names
+        .flatMap((event) => events.get(event) ?? [])
+        .find((one) => round === undefined || one.round === String(round)),
+    saidLast: (name: string): NodeEvent | undefined => events.get(name)?.at(-1),
     /** Resolves with its next line or its end; rejects when the signal fires. */
     awaitNews: (signal: AbortSignal) => once(news, "news", { signal }),
     /** As a crash: no time to say goodbye. */

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { getAddress, MaxUint256 } from "ethers";
+import { concat, getAddress, MaxUint256, toBeHex } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
 import type { View } from "../../../committee/lib/calls.ts";
 
@@ -7,6 +7,7 @@ const abi = new Abi([
   "function balanceOf(address holder) view returns (uint256)",
   "function words(uint8 small, bytes32 id, int24 tick, bool flag) view returns (int24 tick, address owner, bool flag, bytes4 selector)",
   "function lists(address[] holders) view returns ((address asset, uint128 cap)[] caps, string name)",
+  "function nested() view returns (uint8 first, (address[] assets, (uint16 low, bool isOn) bounds, uint8[][] rows)[] loans, (uint8 a, uint8 b)[] pairs)",
   "function record() view returns ((uint16 score, (address by, bool isLate) sent) record, uint8 status)",
 ]);
 const [ADDRESS, ID] = [`0x${"ab".repeat(20)}`, `0x${"cd".repeat(32)}`];
@@ -58,6 +59,47 @@ describe("A typed call", () => {
     expect(said).to.deep.equal([[7n, [ADDRESS, true]], 2n]);
     expect([said?.record.sent.by, said?.status]).to.deep.equal([ADDRESS, 2n]);
     expect(contract.record().decode(answer.slice(0, -64))).to.equal(null);
+  });
+
+  it("reads lists within structs within lists, and refuses an answer that breaks off anywhere", () => {
+    const loans = [
+      [
+        [ADDRESS, ADDRESS],
+        [3n, true],
+        [[1n], [], [2n, 3n]],
+      ],
+      [[], [4n, false], []],
+    ];
+    const values = [
+      9n,
+      loans,
+      [
+        [5n, 6n],
+        [7n, 8n],
+      ],
+    ];
+    const answer = abi.encodeFunctionResult("nested", values);
+    const { decode } = contract.nested();
+
+    expect(decode(answer)).to.deep.equal(values);
+    expect(decode(answer)?.loans[0]?.bounds.low).to.equal(3n);
+    for (let end = 2; end < answer.length; end += 64) expect(decode(answer.slice(0, end))).to.equal(null);
+  });
+
+  it("refuses a list that claims to be endless, and offsets that repeat one list", () => {
+    const rows = new Abi(["function rows() view returns (uint8[][])"]).at(ADDRESS).rows();
+    const toAnswer = (words: readonly (number | bigint)[]) => concat(words.map((word) => toBeHex(word, 32)));
+    const repeat = (count: number) => [
+      32,
+      count,
+      ...Array<number>(count).fill(32 * count),
+      count,
+      ...Array<number>(count).fill(1),
+    ];
+
+    expect(rows.decode(toAnswer([32, MaxUint256, 0]))).to.equal(null);
+    expect(rows.decode(toAnswer(repeat(2)))).to.have.length(2);
+    expect(rows.decode(toAnswer(repeat(1_000)))).to.equal(null);
   });
 
   it("reads no answer as null, never as zero", () => {
