@@ -15,7 +15,7 @@ function summarize(played: Played, alone: Played) {
 
   return {
     borrowersPaidUsd: Math.round(sumPaid(played)),
-    paidLessPercent: toPercent(1 - sumPaid(played) / sumPaid(alone)),
+    paidLessPercent: sumPaid(alone) === 0 ? null : toPercent(1 - sumPaid(played) / sumPaid(alone)),
     penaltiesUsd: Math.round(played.penaltiesUsd),
     liquidated: played.liquidated,
     repayments: played.repayments,

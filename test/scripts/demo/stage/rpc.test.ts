@@ -2,6 +2,7 @@ import { createServer } from "node:net";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { JsonRpcProvider, WebSocketProvider } from "ethers";
+import { messageOf } from "../../../../committee/lib/errors.ts";
 import { holdingHead, serveRpc, sharingAnswers } from "../../../../scripts/demo/stage/rpc.ts";
 import { DemoError, EXIT } from "../../../../scripts/demo/arguments.ts";
 
@@ -78,7 +79,7 @@ describe("holdingHead", () => {
       throw new Error("The action failed.");
     };
 
-    await expect(served.hold(action)).to.be.rejectedWith("The action failed.");
+    expect(await served.hold(action).catch(messageOf)).to.equal("The action failed.");
     expect(await readHeads()).to.deep.equal(["0x1", "0x1"]);
   });
 });
