@@ -120,7 +120,7 @@ export default tseslint.config(
     files: ["{app,committee,scripts}/**/*.{ts,tsx}"],
     // The coders themselves, calls that a user has written, and what has TypeChain's types or is frozen.
     ignores: [
-      "committee/lib/calls.ts",
+      "committee/lib/{abi-decoder,calls}.ts",
       "scripts/deploy/plan.ts",
       "scripts/proposals/draft-file.ts",
       "scripts/{demo,research}/**",

@@ -61,6 +61,16 @@ export function listRoutes(offers: readonly Offer[], { routes }: Desk): Route[] 
   );
 }
 
+/** A plan that would pay, but for collateral that must leave first and that no route sells, is held up by that collateral. */
+function blameUnsold(plan: Plan | Holdup): Plan | Holdup {
+  if ("reason" in plan || plan.gainUsd > plan.gasUsd) return plan;
+
+  const unsold = plan.trades.filter(({ disposal }) => disposal === "Transfer");
+  const lostUsd = unsold.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
+  const names = unsold.map(({ leg }) => leg.collateral.name);
+  return plan.gainUsd + lostUsd > plan.gasUsd ? { reason: "NoRoute", names } : plan;
+}
+
 /** Sizes the repayments of one batch, one loan after the other, within what exchange, pool and capital still bear. */
 export class Planner {
   readonly #desk: Desk;
@@ -81,7 +91,7 @@ export class Planner {
   choose(offers: readonly Offer[]): Plan | Holdup {
     const tried = offers
       .toSorted((a, b) => b.main.repaidUsd - a.main.repaidUsd)
-      .flatMap((offer) => this.#planOffer(offer));
+      .flatMap((offer) => this.#planOffer(offer).map(blameUnsold));
     const plans = tried.filter((plan) => "key" in plan).filter(({ key }) => !this.#rejected.has(key));
 
     const [best] = plans.sort((a, b) => b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd));

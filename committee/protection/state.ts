@@ -30,7 +30,7 @@ export const listHoldings = (stocks: readonly Stock[]): string[] =>
 
 /** The gas limit of a batch with one loan, and of the executor's creation. */
 const GAS_OF_ONE_LOAN = 1_500_000n;
-const GAS_OF_CREATION = 2_100_000n;
+const GAS_OF_CREATION = 2_500_000n;
 
 /** What keeps the keeper from repaying any loan at all. */
 export function findOwnProblems(account: Hex, executor: Hex | null, desk: Desk): string[] {

@@ -45,7 +45,7 @@ const WINDOWS = [
 const command = defineCommand({
   call: "npm run results --",
   about: `Runs every embedded scenario and writes the tables of ${PAGE}, the shipped recording, and from the second run on README's figures and picture.
-Notes on each run and the other pictures go to reports/, which git ignores. Takes about three minutes for each.`,
+Notes on each run and the other pictures go to reports/, which git ignores. Takes about six minutes for each.`,
   options: {
     data: { value: FOLDER, about: "run the same crises on these real hourly prices too" },
     runs: { value: whole(1, SCENARIOS.length + WINDOWS.length), about: "make only the first so many runs" },

@@ -64,6 +64,17 @@ describe("A keeper and a loan with something in its way", () => {
     expect(keeper.state.gainUsd).to.be.above(10);
   });
 
+  it("K7: names a larger collateral with an LTV of 0 that no route sells", async () => {
+    await kept.supply(kept.borrower, "LINK", 100);
+    await nameLink();
+    await kept.aave.configurator.setReserveLtvzero(kept.tokens.LINK, true);
+
+    const { isRepaid, advice } = await fall();
+
+    expect(isRepaid).to.equal(false);
+    expect(advice()).to.include("no route sells LINK");
+  });
+
   it("K5: repays despite an alert on a gift of dust, but not on more, however low its price is said to be", async () => {
     await giveLink(10n ** 18n);
     const before = await networkHelpers.takeSnapshot();
