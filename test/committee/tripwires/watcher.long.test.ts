@@ -223,7 +223,7 @@ describe("A watcher of a lending pool", () => {
       return block.then((found) => ({ ...found, timestamp: `0x${(head!.timestamp - 256).toString(16)}` }));
     };
     const { trips } = await aWatcher({ ...world, tamper });
-    await mine(8 + ((13 - (head!.number % 8)) % 8));
+    await mine(16 + ((13 - (head!.number % 8)) % 8));
     asked.length = 0;
     await trips();
     expect(asked.map((number) => number % 8))
