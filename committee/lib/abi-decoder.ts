@@ -38,13 +38,13 @@ class Words {
   #readsLeft: number;
 
   constructor(answer: string) {
-    if ((answer.length - 2) % WORD !== 0) throw new RangeError("The answer is not made of words.");
-
     this.#answer = answer;
     this.#readsLeft = (MOST_READS_A_WORD * answer.length) / WORD;
   }
 
   at(place: number): string {
+    if ((this.#answer.length - 2) % WORD !== 0) throw new RangeError("The answer is not made of words.");
+
     const start = 2 + place * WORD;
     if (!Number.isInteger(place) || start + WORD > this.#answer.length || --this.#readsLeft < 0)
       throw new RangeError("The answer is too short.");

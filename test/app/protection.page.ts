@@ -7,8 +7,8 @@ import { systemClock } from "../../committee/lib/clock.ts";
 import type { RunningNode } from "../../committee/node.ts";
 import type { KeeperState } from "../../committee/protection/state.ts";
 import { compileFor } from "../../scripts/hardhat/compile-for.ts";
-import { KEEPER, KEEPER_KEY, deployKept } from "../committee/protection/aKeeper.ts";
-import type { Kept } from "../committee/protection/aKeeper.ts";
+import { KEEPER_KEY, deploySelling } from "../committee/protection/aKeeper.ts";
+import type { Selling } from "../committee/protection/aKeeper.ts";
 import { deployCommitteeChain, eventually, startMember } from "../fixtures/committee/aCommittee.ts";
 import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
 import { aMarket } from "../fixtures/deployOracle.ts";
@@ -23,7 +23,7 @@ interface Call {
 
 describe("Protecting a loan, on the real Aave with one node and no quorum", function () {
   this.timeout(300_000);
-  let kept: Kept;
+  let kept: Selling;
   let running: RunningNode | undefined;
   /** A node keeps a loan's answer for 15 seconds. */
   let aheadMs = 0;
@@ -31,7 +31,9 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
   before(async () => {
     compileFor("test/app/protection.page.ts");
     const connection = await network.create();
-    kept = await deployKept(connection);
+    kept = await deploySelling(connection);
+    const bitcoinUsd = Number(await kept.aave.oracle.getAssetPrice(kept.tokens.WBTC)) / 1e8;
+    await kept.exchange.open(kept.tokens.WBTC, kept.tokens.USDC, bitcoinUsd, 1e6);
     const chain = await deployCommitteeChain(connection);
     const subject = zeroPadValue(kept.tokens.WETH, 32);
     await chain.oracle.configureMarkets([
@@ -44,7 +46,7 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       page: { listen: "127.0.0.1:0" },
       // The fixture mints its tokens within a second.
       tripwires: { rules: { "supply-jump": "off" } },
-      deleverager: { address: kept.address, keeper: "file://keeper.key" },
+      deleverager: { address: kept.address, router: kept.router, keeper: "file://keeper.key" },
     };
     const clock = { ...systemClock, now: () => systemClock.now() + aheadMs };
     const parts = { clock, keeperKey: KEEPER_KEY };
@@ -54,9 +56,9 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
 
   const repayments = () => kept.deleverager.queryFilter(kept.deleverager.filters.Deleveraged());
   const hasTerms = async (who: string) => (await kept.deleverager.termsOf(who)).expiry > 0n;
+  const state = () => (running!.status() as { deleverager: KeeperState }).deleverager;
   const keeperHasLooked = async () => {
     const block = await kept.connection.ethers.provider.getBlockNumber();
-    const state = () => (running!.status() as { deleverager: KeeperState }).deleverager;
     await eventually("the keeper has looked", () => (state().block ?? 0) >= block);
   };
 
@@ -107,19 +109,19 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       await says(page, STANDING);
       expect(sent, "one transaction").to.have.length(1);
 
-      await kept.setPrice("WETH", 148);
+      await kept.moveEther(148);
       await keeperHasLooked();
       expect(await repayments(), "above the price that the page gave").to.have.length(0);
-      await kept.setPrice("WETH", 140);
+      await kept.moveEther(140);
       await eventually("the keeper repays", async () => (await repayments()).length === 1);
-      expect((await repayments())[0]!.args.keeper).to.equal(KEEPER);
+      expect((await repayments())[0]!.args.keeper.toLowerCase()).to.equal(state().executor);
       await lookAgain(page);
       await says(page, "Health 1.31");
       await says(page, /It owes USD 6,\d{3} in USDC/);
 
       await click(page, "End the protection");
       await says(page, "This loan is not protected.");
-      await kept.setPrice("WETH", 115);
+      await kept.moveEther(115);
       await keeperHasLooked();
       expect([await hasTerms(owner), (await repayments()).length]).to.deep.equal([false, 1]);
     });
@@ -127,11 +129,11 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
 
   it("sends nothing if the price falls while the owner signs, and approves where the wallet cannot sign", async () => {
     const { stranger: owner, address } = kept;
-    await kept.setPrice("WETH", 200);
+    await kept.moveEther(200);
     await kept.supply(owner, "WETH", 50);
     await kept.supply(owner, "WBTC", 0.25);
     await kept.borrow(owner, "USDC", 7_000);
-    let whileSigning: () => unknown = () => kept.setPrice("WETH", 170);
+    let whileSigning: () => unknown = () => kept.moveEther(170);
     const before = ({ method }: Call) => method === "eth_signTypedData_v4" && whileSigning();
     await open(owner.address, { account: () => owner.address, before }, async (page, sent) => {
       await click(page, "Protect this loan");

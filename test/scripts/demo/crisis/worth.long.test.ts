@@ -8,6 +8,7 @@ import { UNPROTECTED } from "../../../../scripts/simulation/market.ts";
 import type { Protection, Side } from "../../../../scripts/simulation/market.ts";
 import { openingOf } from "../../../../scripts/simulation/paper-market.ts";
 import { byCollateral } from "../../../../scripts/simulation/price-path.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { partOf } from "../../../fixtures/runScenario.ts";
 
 const CRASH = ["black-thursday", "2020-03-12T08"] as const;
@@ -74,7 +75,7 @@ describe("worthOf", function () {
     const { guarded, control } = played.hours.at(-1)!;
     const { modelled, byOptIn } = await judge(played);
 
-    expect(modelled.savedUsd).to.be.closeTo(control.borrowersPaidUsd - guarded.borrowersPaidUsd, 1);
+    expectNearly(modelled.savedUsd, control.borrowersPaidUsd - guarded.borrowersPaidUsd, 1);
     expect(modelled.savedByHalfUsd).to.equal(
       modelled.control.borrowersPaidUsd - byOptIn[1]!.borrowersPaidUsd,
     );
