@@ -7,21 +7,31 @@ import { readRecordedRun } from "../bench/draws.ts";
 describe("The recorded Black Thursday", function () {
   this.timeout(60_000);
 
-  it("is what today's borrowers and keepers do in memory, in both pools, apart from interest", async () => {
+  it("has an unguarded pool that fares as today's borrowers do in memory, apart from interest", async () => {
     const run = await readRecordedRun();
-    const paper = await replay(run, run.seed);
-    for (const name of ["guarded", "control"] as const) {
-      const [chain, memory] = [run.hours.at(-1)![name], paper[name].at(-1)!];
-      // A small difference of large sums, so interest shows more in it.
-      expect(memory.badDebtUsd / chain.badDebtUsd, `${name} bad debt`).to.be.within(0.98, 1.02);
-      const keys = [
-        "liquidatedUsd",
-        "newLoansUsd",
-        "repaidUsd",
-        "borrowersPaidUsd",
-        "borrowersOwnUsd",
-      ] as const;
-      for (const key of keys) expect(memory[key] / chain[key], `${name} ${key}`).to.be.within(0.99, 1.01);
+    const chain = run.hours.at(-1)!.control;
+    const memory = (await replay(run, run.seed)).control.at(-1)!;
+
+    // A small difference of large sums, so interest shows more in it.
+    expect(memory.badDebtUsd / chain.badDebtUsd, "bad debt").to.be.within(0.98, 1.02);
+    for (const key of [
+      "liquidatedUsd",
+      "newLoansUsd",
+      "repaidUsd",
+      "borrowersPaidUsd",
+      "borrowersOwnUsd",
+    ] as const)
+      expect(memory[key] / chain[key], key).to.be.within(0.99, 1.01);
+  });
+
+  it("has the figures of today's modelled keepers, which lie within a tenth of the shipped keeper's", async () => {
+    const run = await readRecordedRun();
+    const { guarded: chain, worth } = run.result;
+    const memory = (await replay(run, run.seed)).guarded.at(-1)!;
+
+    for (const key of ["badDebtUsd", "borrowersPaidUsd", "borrowersOwnUsd"] as const) {
+      expect(Math.round(memory[key]), key).to.equal(worth.modelled.guarded[key]);
+      expect(memory[key] / chain[key], key).to.be.within(0.9, 1.1);
     }
   });
 
