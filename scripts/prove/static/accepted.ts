@@ -37,6 +37,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "AaveLoan._walk":
       "One pass through a loan's assets finds all that Aave would refuse; each branch has a test.",
   },
+  "unused-state": {
+    "KeeperExecutor.HOP_BYTES": "`_valueAtSpot` slices a path by it, which slither does not see.",
+  },
   "too-many-digits": {
     "Ballot.slitherConstructorConstantVariables": "A mask in hexadecimal: its zeros are bit positions.",
   },
@@ -124,6 +127,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "KeeperExecutor._dispose, KeeperExecutor._runSteps, KeeperExecutor._sweep, KeeperExecutor._try, KeeperExecutor._valueAtSpot":
+      "The owner's own orders. Each runs in calls of its own with bounded gas, so its failure stops no other.",
+    "Deleverager.isDust, Deleverager._notePrices, Deleverager._switchOff":
+      "The caller's own list, or the assets of one loan: a failure stops no other loan.",
     "AaveV3LendingPauseAdapter.constructor, AaveV3LendingPauseAdapter.raise, AaveV3LendingPauseAdapter._stillLent":
       "The lent reserves of one pool, fixed at deployment; the guardian bounds the gas (G3).",
     "Deleverager._aTokenOf, Deleverager._permit": "The caller's own lists: a failure stops nobody else.",
@@ -154,6 +161,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
   "reentrancy-events": {
+    "Deleverager._switchOff": "The event follows the pool's change; both ways here are `nonReentrant`.",
+    "KeeperExecutor.executeOrder, KeeperExecutor._try":
+      "The events carry an order's gain or its failure, which only the calls know. Only the owner can begin a batch.",
     "Deleverager._exchange":
       "The event carries the health after the calls; both ways here are `nonReentrant`.",
     "TrailingCaps.updateOne":
@@ -168,7 +178,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
-    "AaveLoan._eModeOf, AaveV3LendingPauseAdapter.constructor, Deleverager.quote, Deleverager.setPolicy, Deleverager.triggerOf":
+    "KeeperExecutor._dispose, KeeperExecutor._runSteps":
+      "The order's gain is measured from the balance after all steps, and must reach `minGain`.",
+    "AaveLoan._eModeOf, AaveV3LendingPauseAdapter.constructor, Deleverager._quote, Deleverager.isDust, Deleverager.setPolicy, Deleverager.triggerOf":
       "Takes some members of a tuple, or calls for the revert alone. A score that was not read has the status Unknown.",
     "Deleverager._exchange, Deleverager.protect":
       "No more is repaid than is owed, so the pool takes it all. A borrower who is listed already stays listed.",
