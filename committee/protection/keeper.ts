@@ -219,6 +219,7 @@ export class ProtectionKeeper implements LoanKeeper {
     await this.#sender.search(moment);
     await this.#liquidations.search(head.number, moment, this.#watchlist);
     await this.#watchlist.refresh(moment);
+    this.#liquidations.noteDebts(this.#watchlist);
     this.#backlog.noteUnreadable(this.#watchlist.unreadable);
 
     const due = this.#watchlist.estimateDue(moment).filter(({ health }) => health >= 1);

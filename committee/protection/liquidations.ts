@@ -26,16 +26,21 @@ const LIQUIDATION = topicOf(liquidationAbi, "LiquidationCall");
 
 /** How long the check tells of a liquidation, or of blocks whose liquidations could not be read. */
 const TOLD_MS = 3_600_000;
-/** Blocks are searched while some loan has fallen this far from its trigger towards liquidation. */
+/** Every look searches the new blocks while some loan has fallen this far from its trigger towards liquidation. */
 const NEAR_FALL = 0.5;
+/** Otherwise they are searched this often, because a price can fall and come back between two looks. */
+const CALM_MS = 60_000;
 
-/** Finds the loans that were liquidated although they had terms (K7). Calm blocks cost no request. */
+/** Finds the loans that were liquidated although they had terms (K7). */
 export class LiquidationWatch {
   /** Since the start, small loans too. */
   count = 0;
   readonly #deps: LiquidationDeps;
   #searchedTo: bigint | null = null;
+  #searchedAt = -Infinity;
   #wasNear = false;
+  /** The largest debt that each loan had since the last search, because a liquidated loan may have none any more. */
+  #debtsUsd = new Map<Hex, number>();
   #recent: { readonly borrower: Hex; readonly at: number }[] = [];
   #unreadAt = -Infinity;
 
@@ -45,23 +50,34 @@ export class LiquidationWatch {
     deps.metrics.count("breakwater_deleverager_total", { outcome: "liquidated" }, 0);
   }
 
-  /** Call it before the watchlist reads the block, because a liquidated loan may have no debt any more. */
+  /** Takes the loans that the watchlist has just read. */
+  noteDebts({ debtsUsd }: Watchlist): void {
+    for (const [borrower, debtUsd] of debtsUsd)
+      this.#debtsUsd.set(borrower, Math.max(debtUsd, this.#debtsUsd.get(borrower) ?? 0));
+  }
+
+  /** Call it before the watchlist reads the block, because a liquidated loan may be healthy again. */
   async search(block: bigint, moment: Moment, watchlist: Watchlist): Promise<void> {
     const { rpc, clock, log } = this.#deps;
-    const from = (this.#searchedTo ?? block) + 1n;
     const isNear = watchlist
       .estimateDue(moment)
       .some((loan) => loan.debtUsd >= LEAST_SERIOUS_USD && measureFall(loan) >= NEAR_FALL);
-    const isWorthSearching = (isNear || this.#wasNear) && from <= block;
+    const isTime = isNear || this.#wasNear || clock.now() - this.#searchedAt >= CALM_MS;
     this.#wasNear = isNear;
+    if (!isTime && this.#debtsUsd.size > 0) return;
+
+    const from = (this.#searchedTo ?? block) + 1n;
+    const debtsUsd = this.#debtsUsd;
+    this.#debtsUsd = new Map();
     this.#searchedTo = block;
-    if (!isWorthSearching) return;
+    this.#searchedAt = clock.now();
+    if (debtsUsd.size === 0 || from > block) return;
 
     try {
       const query = { address: moment.served.pool, topics: [LIQUIDATION] };
       const logs = await readAllLogs(rpc, query, from, block, moment.at.signal);
       for (const borrower of new Set(logs.map(({ topics }) => lowerHex(`0x${(topics[3] ?? "").slice(-40)}`))))
-        this.#note(borrower, watchlist.findDebtUsd(borrower));
+        this.#note(borrower, debtsUsd.get(borrower) ?? null);
     } catch (error) {
       // An endpoint that refuses logs must not stop the repayments.
       this.#unreadAt = clock.now();

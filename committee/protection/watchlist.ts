@@ -47,10 +47,12 @@ export class Watchlist {
     return [...this.#entries.values()].flatMap((entry) => entry?.unreadable ?? []);
   }
 
-  /** The debt at the last reading; null for an address without a loan under terms. */
-  findDebtUsd(borrower: Hex): number | null {
-    const entry = this.#entries.get(borrower);
-    return (entry?.reading ?? entry?.unreadable)?.debtUsd ?? null;
+  /** The debt of each loan under terms, at its last reading. */
+  get debtsUsd(): [Hex, number][] {
+    return [...this.#entries.keys()].flatMap((borrower): [Hex, number][] => {
+      const debtUsd = this.#findDebtUsd(borrower);
+      return debtUsd === null ? [] : [[borrower, debtUsd]];
+    });
   }
 
   /** The loan has changed, so the next look reads it. */
@@ -85,9 +87,14 @@ export class Watchlist {
       });
   }
 
+  #findDebtUsd(borrower: Hex): number | null {
+    const entry = this.#entries.get(borrower);
+    return (entry?.reading ?? entry?.unreadable)?.debtUsd ?? null;
+  }
+
   /** A debt whose own price is missing is taken to be what it was at the last reading. */
   #recallDebt({ borrower, debtUsd }: UnreadableLoan): UnreadableLoan {
-    return { borrower, debtUsd: debtUsd ?? this.findDebtUsd(borrower) };
+    return { borrower, debtUsd: debtUsd ?? this.#findDebtUsd(borrower) };
   }
 
   /** A revocation and an opt-in together leave the count as it was, so the list is also read in its turn. */

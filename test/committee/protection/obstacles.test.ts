@@ -140,6 +140,23 @@ describe("A keeper and a loan with something in its way", () => {
     expect([advice(), keeper.state.liquidated]).to.deep.equal(["", 1]);
   });
 
+  it("K7: tells of a liquidation in a fall that came and went between two looks", async () => {
+    const { look, advice, keeper } = aKeeper(kept);
+    await look();
+
+    await kept.setPrice("WETH", 110);
+    await (await kept.token("USDC")).connect(kept.keeper).approve(kept.pool, MaxUint256);
+    await kept.aave.pool
+      .connect(kept.keeper)
+      .liquidationCall(kept.tokens.WETH, kept.tokens.USDC, kept.borrower, MaxUint256, false);
+    await kept.setPrice("WETH", 200);
+    await look();
+    expect(keeper.state.due).to.equal(0);
+
+    await look(MINUTE);
+    expect(advice()).to.include("liquidated under terms in the last hour: 1");
+  });
+
   for (const [symbol, isRestarted] of [
     ["WETH", false],
     ["WETH", true],
