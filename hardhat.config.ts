@@ -27,7 +27,7 @@ const ON_A_HOT_PATH = [
 const NEAR_THE_SIZE_LIMIT = ["contracts/governance/RiskGatedGovernor.sol"];
 
 /** The compiler comes from npm, so that a build downloads nothing: the path must be absolute. */
-const soljson = solcOf("0.8.37", require.resolve("solc/soljson.js"));
+const soljson = solcOf("0.8.37", require.resolve("./scripts/hardhat/soljson.ts"));
 /** Morpho Blue pins this version; nothing of ours is built with it. */
 const soljsonOfMorpho = solcOf("0.8.19", require.resolve("solc-0.8.19/soljson.js"));
 /** Uniswap v4's PoolManager pins this one, for its ABI: its code comes with its package. */
