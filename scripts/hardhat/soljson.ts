@@ -1,4 +1,4 @@
-// The Solidity compiler from npm, with a cache for its table of functions. Hardhat loads this file in a process of its own.
+// The Solidity compiler from npm, with a cache for its table of functions.
 //
 // Every C++ call that may throw leaves WebAssembly and looks its target up with `Table.get`, which is slow in V8. Those
 // lookups take about a third of a build. The cache changes nothing in the compiler's output.
@@ -15,17 +15,29 @@ declare const WebAssembly: { readonly Table: { readonly prototype: Table } };
 const { prototype } = WebAssembly.Table;
 const { get, set } = prototype;
 
-/** The compiler has only one table. */
-let functions: unknown[] | null = null;
+function addCache(table: Table): void {
+  const functions: unknown[] = Array.from({ length: table.length });
 
-prototype.get = function (index) {
-  functions ??= Array.from({ length: this.length });
-  return (functions[index] ??= get.call(this, index));
-};
+  table.get = (index) => (functions[index] ??= get.call(table, index));
 
-prototype.set = function (index, value) {
-  functions = null;
-  set.call(this, index, value);
-};
+  table.set = (index, value) => {
+    functions[index] = undefined;
+    set.call(table, index, value);
+  };
+}
 
-export default createRequire(import.meta.url)("solc/soljson.js") as unknown;
+/** The compiler does not export its table, but reads it while it loads. Other compilers in the process keep theirs as it is. */
+function loadCompiler(): unknown {
+  prototype.get = function (index) {
+    addCache(this);
+    return this.get(index);
+  };
+
+  try {
+    return createRequire(import.meta.url)("solc/soljson.js");
+  } finally {
+    prototype.get = get;
+  }
+}
+
+export default loadCompiler();

@@ -50,8 +50,10 @@ export function compile(
     const found = read(path);
     return found === undefined ? { error: `There is no file ${path}.` } : { contents: found };
   };
-  // Here, since a command's --help needs no package.
-  const compiler = createRequire(import.meta.url)("solc") as Compiler;
+  // Here, since a command's --help needs no package. The first file loads the compiler with its cache.
+  const require = createRequire(import.meta.url);
+  require("../hardhat/soljson.ts");
+  const compiler = require("solc") as Compiler;
   return JSON.parse(compiler.compile(JSON.stringify(input), { import: answer })) as SolcOutput;
 }
 
