@@ -55,10 +55,14 @@ export async function main(
 function tableOf(figures: object): string {
   const rows = rowsOf(figures);
   const width = Math.max(...rows.map(([name]) => name.length));
-  return `${rows.map(([name, value]) => `${name.padEnd(width)}  ${value.toLocaleString("en-US")}`).join("\n")}\n`;
+  return `${rows.map(([name, value]) => `${name.padEnd(width)}  ${value}`).join("\n")}\n`;
 }
 
-const rowsOf = (figures: object, prefix = ""): readonly (readonly [string, number])[] =>
-  Object.entries(figures).flatMap(([name, value]: [string, number | object]) =>
-    typeof value === "number" ? [[prefix + name, value] as const] : rowsOf(value, `${prefix}${name}.`),
-  );
+/** A figure is null where it has no meaning, such as the saving on loans that would have paid nothing. */
+const rowsOf = (figures: object, prefix = ""): readonly (readonly [string, string])[] =>
+  Object.entries(figures).flatMap(([name, value]: [string, number | object | null]) => {
+    if (value === null) return [[prefix + name, "does not apply"] as const];
+    if (typeof value === "number") return [[prefix + name, value.toLocaleString("en-US")] as const];
+
+    return rowsOf(value, `${prefix}${name}.`);
+  });
