@@ -69,6 +69,14 @@ describe("Deleverager, with dust in the loan", () => {
     expect(await readReason()).to.equal(REASON.none);
   });
 
+  it("D6: judges dust although the feeds of assets outside the loan are broken", async () => {
+    const { deleverager, aave, tokens, borrower, give } = await setUp();
+    await give("LINK", LINK);
+    for (const symbol of ["DAI", "WBTC"] as const) await networkHelpers.setCode(aave.feeds[symbol]!, "0xfe");
+
+    expect(await deleverager.isDust(borrower, [tokens.LINK], 115_00)).to.equal(true);
+  });
+
   it("records a higher price when terms name the asset, but none while the asset is stopped", async () => {
     const { deleverager, tokens, setPrice, protect } = await setUp();
     const nameAt = async (usd: number): Promise<bigint> => {

@@ -45,6 +45,16 @@ describe("KeeperExecutor.repayLoans", () => {
     expect(await readKept()).to.equal(0n);
   });
 
+  it("E4: hands its owner even one wei of the collateral that a sale leaves over", async () => {
+    const { executor, execute, owner, token, anOrder } = await setUp();
+    const weth = await token("WETH");
+    await weth.mint(executor, 1);
+
+    await execute([anOrder()]);
+
+    expect([await weth.balanceOf(executor), await weth.balanceOf(owner)]).to.deep.equal([0n, 1n]);
+  });
+
   it("E2: changes nothing where the sale leaves less than minGain, in a flash loan or with capital", async () => {
     const { executor, execute, owner, token, anOrder, healthOf, ether } = await setUp();
     const usdc = await token("USDC");
@@ -120,7 +130,7 @@ describe("KeeperExecutor.repayLoans", () => {
       noGas,
       repaid,
     ]);
-    expect(results[0]!.gasUsed).to.be.below(40_000);
+    expect(10n * results[0]!.gasUsed).to.be.below(results[5]!.gasUsed);
   });
 
   it("E4: hands its owner the collateral that it does not sell, as tokens or as aTokens, and the unspent advance", async () => {
