@@ -17,7 +17,7 @@ async function deployFallen(connection: NetworkConnection) {
   await suite.setPrice("WETH", 130);
 
   /** Anybody can supply in the borrower's name, and Aave makes it collateral. */
-  const give = async (symbol: "LINK" | "WBTC", units: bigint): Promise<void> => {
+  const give = async (symbol: "LINK" | "WBTC" | "USDC", units: bigint): Promise<void> => {
     await (await token(symbol)).mint(stranger, units);
     await (await token(symbol)).connect(stranger).approve(aave.pool, MaxUint256);
     await aave.pool.connect(stranger).supply(suite.tokens[symbol], units, borrower, 0);
@@ -54,6 +54,16 @@ describe("Deleverager, with dust in the loan", () => {
     expect(await readReason()).to.equal(REASON.none);
     await deleverager.disable(tokens.LINK);
     expect(await readReason()).to.equal(REASON.assetStopped);
+  });
+
+  it("D6: ignores a holding that is worth nothing, even under a trigger that leaves no room for dust", async () => {
+    const { deleverager, tokens, borrower, give } = await setUp();
+
+    await give("LINK", 1n);
+    expect(await deleverager.isDust(borrower, [tokens.LINK], 100_01)).to.equal(true);
+
+    await give("LINK", LINK / 100n);
+    expect(await deleverager.isDust(borrower, [tokens.LINK], 100_01)).to.equal(false);
   });
 
   it("D6: does not take a holding for dust because its feed has collapsed, until the DAO confirms the price", async () => {
@@ -147,6 +157,15 @@ describe("Deleverager, with dust in the loan", () => {
       expect(await (await aToken("LINK")).balanceOf(borrower)).to.equal(LINK);
       expect(await (await aToken("WETH")).balanceOf(borrower)).to.be.below(75n * WETH);
     });
+
+  it("D7: switches off a gift of the borrowed asset, without counting the debt as part of it", async () => {
+    const { deleverager, aave, tokens, borrower, give, deleverage } = await setUp();
+    await aave.pool.connect(borrower).approvePositionManager(deleverager, true);
+    await give("USDC", USDC);
+    await aave.configurator.setReserveLtvzero(tokens.USDC, true);
+
+    await expect(deleverage()).to.emit(deleverager, "DustSwitchedOff").withArgs(borrower, tokens.USDC);
+  });
 
   it("D7: switches off nothing that is more than dust, is paused, or holds nothing back", async () => {
     const { deleverager, aave, tokens, borrower, give, deleverage, readReason } = await setUp();
