@@ -13,7 +13,10 @@ const wrap = require("solc/wrapper.js") as (soljson: unknown) => Compiler;
 const SOURCE = "contract Sum { function add(uint a, uint b) external pure returns (uint) { return a + b; } }";
 
 function compile(soljson: unknown, content: string): string {
-  const settings = { optimizer: { enabled: true }, outputSelection: { "*": { "*": ["evm.bytecode.object"] } } };
+  const settings = {
+    optimizer: { enabled: true },
+    outputSelection: { "*": { "*": ["evm.bytecode.object"] } },
+  };
   const input = { language: "Solidity", sources: { "Sum.sol": { content } }, settings };
 
   return wrap(soljson).compile(JSON.stringify(input));
