@@ -72,6 +72,6 @@ function scoreInWords({ score, triggerBps, starts }: Outlook): string {
     const start = starts.find((one) => one.name === name)?.startUsd[end] ?? null;
     return `${triggerInWords(triggerBps[end])}${start === null ? "" : ` (${name} at ${price(start)})`}`;
   };
-  const today = scoreBps === null ? "unknown or stale, which counts as low" : percent(scoreBps);
+  const today = scoreBps === null ? "unknown or stale, so the lower trigger applies" : percent(scoreBps);
   return `The committee's score for ${name} moves the trigger: from ${at("low")} at a score of ${percent(calmBps)} or less, to ${at("high")} at ${percent(alarmBps)} or more. The score is ${today}.`;
 }
