@@ -3,7 +3,7 @@ import hre from "hardhat";
 import { FileBuildResultType } from "hardhat/types/solidity";
 import { contractsNamedBy, everyContract } from "./contracts-named-by.ts";
 
-async function build(purpose: string): Promise<boolean> {
+export async function buildFor(purpose: string): Promise<boolean> {
   const files = purpose === "all" ? await everyContract() : await contractsNamedBy(purpose);
   const result = await hre.solidity.build([...files], { quiet: true });
   if (!hre.solidity.isSuccessfulBuildResult(result)) throw new Error(result.formattedReason);
@@ -12,4 +12,4 @@ async function build(purpose: string): Promise<boolean> {
   return [...result.values()].every(({ type }) => type !== FileBuildResultType.BUILD_FAILURE);
 }
 
-process.exit((await build(process.argv[2] ?? "all")) ? 0 : 1);
+if (import.meta.main) process.exit((await buildFor(process.argv[2] ?? "all")) ? 0 : 1);
