@@ -25,7 +25,7 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   const { snapshot, json, root, degraded } = await takeProposalSnapshot(
     live.proposal,
     live.dao,
-    deps.simulate,
+    (input, at) => deps.simulate({ ...input, decides: live.decides }, at),
     deps.published,
   );
   // What was called off meanwhile is not signed any more.

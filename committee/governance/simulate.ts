@@ -30,6 +30,8 @@ export interface SimulationInput extends Payload {
   readonly proposer?: Hex;
   /** The block whose loans are compared; without it none are. */
   readonly block?: Block;
+  /** Whether this round's score can fix the proposal's class. */
+  readonly decides?: boolean;
 }
 
 type SimulationJson = NonNullable<ProposalJson["simulation"]>;
@@ -37,37 +39,75 @@ type SimulationJson = NonNullable<ProposalJson["simulation"]>;
 /** Makes proposals' calls where they leave nothing behind. */
 export type Simulator = ReturnType<typeof createSimulator>;
 
+/** Tries within one round, where the calls end differently each time. */
+const MOST_TRIES = 3;
+/** Rounds that a proposal is left out for at most, after its simulation has failed again and again. */
+const LONGEST_PAUSE = 8;
+
+/** Of a proposal whose last simulation failed. */
+interface Pause {
+  readonly failures: number;
+  roundsLeft: number;
+}
+
 /**
  * Runs a proposal in `eth_call`s with state overrides, whose every part is fixed, so that two members get the same. Endpoints
- * that take no overrides are said once. A proposal whose simulation takes longer than an endpoint may is not simulated
- * again: its calls would cost the markets' rounds their endpoints.
+ * that take no overrides are said once. A failed simulation is tried again in the next round, and then after ever longer
+ * pauses, since slow calls would cost the markets' rounds their endpoints. A round that can fix the class always tries.
  */
 export function createSimulator(
   log: Pick<Logger, "warn">,
   readBook: BookReader = () => Promise.resolve(null),
 ) {
-  const tooLong = new Set<string>();
+  const pauses = new Map<string, Pause>();
   const codes = new Map<Hex, Hex>();
   let isSaid = false;
+
+  const simulateSteadily = async (input: SimulationInput, at: SimulatingReader): Promise<Simulation> => {
+    for (let tries = 1; ; tries++) {
+      try {
+        return await simulate(input, at, readBook, (address) => readCode(address, codes, at));
+      } catch (error) {
+        if (!(error instanceof NoSimulation) || error.code !== "UNSTEADY" || tries === MOST_TRIES)
+          throw error;
+      }
+    }
+  };
+
+  const noteFailure = (key: string, { code, message: reason }: NoSimulation): void => {
+    if (code !== "REFUSED") {
+      const failures = (pauses.get(key)?.failures ?? 0) + 1;
+      pauses.set(key, { failures, roundsLeft: Math.min(2 ** (failures - 1) - 1, LONGEST_PAUSE) });
+
+      const fields = { event: "proposals.simulation-too-long", key, reason };
+      log.warn(
+        fields,
+        "A proposal is scored without simulating its calls. They are tried again in a later round.",
+      );
+    } else if (!isSaid) {
+      isSaid = true;
+      const text =
+        'Proposals are scored without simulating them: no endpoint in "chain.rpcUrls" takes an eth_call with state overrides.';
+      log.warn({ event: "proposals.unsimulated", reason }, text);
+    }
+  };
+
   /** What the calls change at the block; null where no endpoint can tell. */
   return async (input: SimulationInput, at: SimulatingReader): Promise<SimulationJson | null> => {
     const key = `${input.governor} ${input.proposalId}`;
-    if (tooLong.has(key)) return null;
+    const pause = pauses.get(key);
+    if (pause !== undefined && pause.roundsLeft > 0 && input.decides !== true) {
+      pause.roundsLeft -= 1;
+      return null;
+    }
+
     try {
-      return toJson(await simulate(input, at, readBook, (address) => readCode(address, codes, at)));
+      const simulation = await simulateSteadily(input, at);
+      pauses.delete(key);
+      return toJson(simulation);
     } catch (error) {
       if (!(error instanceof NoSimulation)) throw error;
-      const reason = error.message;
-      if (error.code === "TOO_LONG") {
-        tooLong.add(key);
-        const fields = { event: "proposals.simulation-too-long", key, reason };
-        log.warn(fields, "A proposal's calls take too long: it is scored without simulating them.");
-      } else if (!isSaid) {
-        isSaid = true;
-        const text =
-          'Proposals are scored without simulating them: no endpoint in "chain.rpcUrls" takes an eth_call with state overrides.';
-        log.warn({ event: "proposals.unsimulated", reason }, text);
-      }
+      noteFailure(key, error);
       return null;
     }
   };

@@ -32,8 +32,8 @@ export interface Payload {
 
 export type SimulatingReader = Pick<PinnedRpc, "reader" | "blockHash" | "signal">;
 
-/** The endpoint does not simulate, or not in time. After any other failure it is asked again. */
-export class NoSimulation extends BreakwaterError<"REFUSED" | "TOO_LONG"> {}
+/** The endpoint does not simulate, or not in time, or the calls do not end the same way twice. */
+export class NoSimulation extends BreakwaterError<"REFUSED" | "TOO_LONG" | "UNSTEADY"> {}
 
 /** Several times what a rebasing token behind a proxy needs. */
 const QUESTION_GAS = 200_000;
@@ -147,7 +147,7 @@ export async function openRun(
       skipped: all.filter(isSkipped).map(({ number }) => number),
       reverts: failed === undefined ? null : { action: failed.number, reason },
       before: (questions) => askAll(questions, (rest) => ask([], rest)),
-      after: (questions) => askAll(questions, (rest) => ask(calls, rest)),
+      after: (questions) => askAll(questions, async (rest) => requireAllMade(await ask(calls, rest), calls)),
     };
   }
 }
@@ -196,6 +196,20 @@ interface Answered {
   readonly returned: number;
   readonly reason: Hex;
   readonly answers: readonly (Hex | null)[];
+}
+
+/**
+ * Calls that went through once may revert the next time. While it mines, Anvil answers some calls from the next block, in
+ * which a score condition may hold that fails at this one. A call can also depend on the gas that it is given.
+ */
+function requireAllMade(answered: Answered, calls: readonly Call[]): Answered {
+  const failed = calls[answered.returned];
+  if (failed === undefined) return answered;
+
+  throw new NoSimulation(
+    "UNSTEADY",
+    `call ${failed.number} went through once, and reverted at the same block when it was repeated`,
+  );
 }
 
 /** Questions of one request. Their calldata costs gas that the calls then lack. */

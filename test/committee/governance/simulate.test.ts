@@ -216,28 +216,53 @@ describe("Endpoints that simulate nothing", () => {
     expect(events).to.have.lengthOf(1);
   });
 
-  it("are not asked again about a proposal whose calls took longer than they may", async () => {
+  it("are asked again after a timeout, with growing pauses, and in every round that can fix the class", async () => {
     const world = await load();
     const { events, log } = logged();
-    let asked = 0;
-    const slow = onOverride(() => {
-      asked += 1;
-      throw new ChainError("RPC_TIMEOUT", "hardhat did not answer eth_call within 1 ms.");
-    });
-    const simulate = createSimulator(log);
-    const at = await readingWith(slow);
-    const input = inputOf(world, [world.drain]);
-    for (let i = 0; i < 3; i++) expect(await simulate(input, at)).to.equal(null);
-    expect(asked).to.equal(1);
-    await simulate({ ...input, proposalId: 2n }, at);
-    expect(asked).to.equal(2);
-    expect(events).to.deep.equal(
-      [1, 2].map((proposal) => ({
-        event: "proposals.simulation-too-long",
-        key: `${world.addresses.governor} ${proposal}`,
-        reason: "hardhat did not answer eth_call within 1 ms.",
-      })),
+    let isSlow = true;
+    const at = await readingWith(
+      onOverride(() => {
+        if (isSlow) throw new ChainError("RPC_TIMEOUT", "hardhat did not answer eth_call within 1 ms.");
+      }),
     );
+    const simulate = createSimulator(log);
+    const input = inputOf(world, [world.drain]);
+
+    const tried: number[] = [];
+    for (let round = 0; round < 10; round++) {
+      expect(await simulate(input, at)).to.equal(null);
+      if (events.length > tried.length) tried.push(round);
+    }
+    expect(tried).to.deep.equal([0, 1, 3, 7]);
+    expect(events[0]).to.deep.equal({
+      event: "proposals.simulation-too-long",
+      key: `${world.addresses.governor} 1`,
+      reason: "hardhat did not answer eth_call within 1 ms.",
+    });
+
+    isSlow = false;
+    expect(await simulate(input, at)).to.equal(null);
+    expect(await simulate({ ...input, decides: true }, at)).to.include({ reverts: null });
+    expect(await simulate(input, at)).to.include({ reverts: null });
+  });
+
+  it("are asked again at once where one answer came from the next block, as Anvil's may while it mines", async () => {
+    const world = await load();
+    const { oracle } = world.suite;
+    const condition = await ethers.deployContract("ScoreCondition", [oracle]);
+    const data = condition.interface.encodeFunctionData("requireScoreBelow", [ethers.ZeroHash, 30_00, 7_200]);
+    const input = inputOf(world, [{ target: lowerHex(await condition.getAddress()), data }, world.drain]);
+    const truth = await createSimulator(silentLogger)(input, await readingWith(() => undefined));
+    expect(truth).to.deep.include({ unmet: [1], reverts: null });
+
+    // In the next block a report has come, so the condition holds and both calls go through.
+    const bothMade = ethers.AbiCoder.defaultAbiCoder().encode(["uint256", "bytes", "bytes"], [2, "0x", "0x"]);
+    let asked = 0;
+    const racing = await readingWith(onOverride(() => (++asked === 1 ? bothMade : undefined)));
+    const { events, log } = logged();
+
+    expect(await createSimulator(log)(input, racing)).to.deep.equal(truth);
+    expect(events).to.deep.equal([]);
   });
 
   it("are asked again where the endpoint itself failed", async () => {
