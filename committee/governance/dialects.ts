@@ -15,6 +15,7 @@ export const bravoAbi = new Abi([
   "function execute(uint256 id) payable",
   "function propose(address[] targets, uint256[] values, string[] signatures, bytes[] calldatas, string description) returns (uint256)",
   "function delay() view returns (uint256)",
+  "function getCurrentVotes(address account) view returns (uint96)",
   "function getPriorVotes(address account, uint256 blockNumber) view returns (uint96)",
   "function totalSupply() view returns (uint256)",
 ]);

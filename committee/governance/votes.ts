@@ -32,7 +32,7 @@ const LATE_PROPOSALS = 20;
 
 /** The DAO before a proposal: how many proposals had votes, and how many voted on the late ones. */
 export function pastOf(
-  proposal: CreatedProposal,
+  proposal: Pick<CreatedProposal, "at">,
   { proposals, votes }: GovernorHistory,
 ): NonNullable<ProposalJson["history"]> {
   const voters = Map.groupBy(votes, ({ proposalId }) => proposalId);
@@ -45,7 +45,7 @@ export function pastOf(
 
 /** What the proposer did in this DAO before. How old its address is, no plain endpoint says. */
 export function proposerOf(
-  { proposer, at }: CreatedProposal,
+  { proposer, at }: Pick<CreatedProposal, "proposer" | "at">,
   { proposals, votes }: GovernorHistory,
 ): ProposalJson["proposer"] {
   return {
@@ -64,7 +64,8 @@ function median(values: readonly number[]): number {
 
 /** When power was measured, and `freshBlocks` before; null while the vote has not begun. */
 export interface Measured {
-  readonly measured: bigint;
+  /** "now" for a draft: the newest block counts, although its timepoint has not passed. */
+  readonly measured: bigint | "now";
   readonly before: bigint;
   readonly fromBlock: bigint;
   readonly toBlock: bigint;
@@ -81,15 +82,22 @@ export async function measuredAt(
 }
 
 /** What an account could vote with at a time; null where that has not passed, or the token does not say. */
-const readPower = async (
+async function readPower(
   holder: Hex,
-  timepoint: bigint | null,
+  timepoint: Measured["measured"] | null,
   { votesAt: token, at }: Dao,
-): Promise<bigint | null> =>
-  token === null || timepoint === null
-    ? null
-    : ((await readOptionalView(votesAbi.at(token).getPastVotes(holder, timepoint), at)) ??
-      readOptionalView(bravoAbi.at(token).getPriorVotes(holder, timepoint), at));
+): Promise<bigint | null> {
+  if (token === null || timepoint === null) return null;
+
+  const [own, bravo] =
+    timepoint === "now"
+      ? [votesAbi.at(token).getVotes(holder), bravoAbi.at(token).getCurrentVotes(holder)]
+      : [
+          votesAbi.at(token).getPastVotes(holder, timepoint),
+          bravoAbi.at(token).getPriorVotes(holder, timepoint),
+        ];
+  return (await readOptionalView(own, at)) ?? readOptionalView(bravo, at);
+}
 
 /** The second is that of Venus's vault. */
 const POWER_MOVED = [

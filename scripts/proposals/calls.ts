@@ -40,13 +40,17 @@ const act = ({ target, data }: Call): ProposalAction => ({
   delegatecall: false,
 });
 
-/** The calls that make the wishes true in an Aave v3 pool. */
+/**
+ * The calls that make the wishes true in an Aave v3 pool.
+ * @param named the pool, or its `PoolAddressesProvider`
+ */
 export async function callsFor(
   wishes: readonly Wish[],
-  pool: Hex,
+  named: Hex,
   condition: Hex | undefined,
   at: PinnedReader,
 ): Promise<Plan> {
+  const pool = (await readOptionalView(providerAbi.at(named).getPool(), at)) ?? named;
   const [provider, list] = await readOptionalViews(
     [poolAbi.at(pool).ADDRESSES_PROVIDER(), poolAbi.at(pool).getReservesList()],
     at,

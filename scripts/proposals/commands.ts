@@ -87,7 +87,7 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
   words: "FILE",
   options: {
     rpc: { value: URL_OF_ENDPOINT, default: "http://127.0.0.1:8545", about: "endpoint of the chain" },
-    pool: { value: ADDRESS, required: true, about: "the Aave v3 pool" },
+    pool: { value: ADDRESS, required: true, about: "the Aave v3 pool, or its PoolAddressesProvider" },
     condition: { value: ADDRESS, about: "the ScoreCondition, for a line with `if`" },
     ...reading,
     safe: {

@@ -12,7 +12,7 @@ import { draftSnapshot } from "../../committee/governance/proposals/snapshot.ts"
 import type { ProposalAction, ProposalSnapshot } from "../../committee/governance/proposals/snapshot.ts";
 import { createPublished } from "../../committee/governance/published.ts";
 import { createSimulator } from "../../committee/governance/simulate.ts";
-import { readPower, takeProposalSnapshot, titleOf } from "../../committee/governance/snapshot.ts";
+import { takeProposalSnapshot, titleOf } from "../../committee/governance/snapshot.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -26,6 +26,7 @@ import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { openLog } from "./events.ts";
+import { foreseeVote } from "./foresee.ts";
 import { bookReaderOf, cacheIn } from "./sources.ts";
 
 /** A proposal or a draft cannot be reviewed or made. */
@@ -46,7 +47,11 @@ export interface Draft {
   readonly warnings?: readonly string[];
 }
 
-export type Review = VoteState & Required<Pick<VoteState, "review">> & Pick<ProposalScore, "contributions">;
+export interface Review extends VoteState, Pick<ProposalScore, "contributions"> {
+  readonly review: NonNullable<VoteState["review"]>;
+  /** Of a draft for a governor: what may still change its class, a sentence each. */
+  readonly notKnownYet?: readonly string[];
+}
 
 /** Where the calls, the votes or the voting power cannot be read, a committee's score fixes no class either. */
 const DEGRADED =
@@ -172,18 +177,21 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     dao: Dao,
     proposer?: Hex,
   ): Promise<Review & { readonly reverts: boolean }> {
-    const { block, at, times, config } = dao;
+    const { block, at, config } = dao;
     const place = {
       id: 0n,
       proposer: proposer ?? governor,
       at: { blockNumber: block.number + 1n, index: 0 },
     };
+    const { known, notKnownYet } = await foreseeVote(place, dao, {
+      isGovernor,
+      hasProposer: proposer !== undefined,
+    });
     const snapshot = draftSnapshot({
       dao: config.name,
       observedAt: Number(block.timestamp),
-      power: await readPower({ id: 0n, voteStart: times.now }, null, dao),
+      ...known,
       treasury: dao.treasury && [...dao.treasury],
-      ...(proposer && { proposer: { address: proposer } }),
       ...textOf(draft),
       ...(await readPayload(withinLimits(draft.actions), place, dao, { simulate, published })),
     });
@@ -193,7 +201,11 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       conditions: await readConditions(snapshot, at),
     };
     const { bands } = await readGovernor(governor, block, at);
-    return { ...judged(vote, snapshot, bands), reverts: snapshot.simulation?.reverts != null };
+    return {
+      ...judged(vote, snapshot, bands),
+      ...(notKnownYet.length > 0 && { notKnownYet }),
+      reverts: snapshot.simulation?.reverts != null,
+    };
   }
 
   return { read, reviewProposal, reviewDraft, log };

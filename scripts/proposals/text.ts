@@ -3,14 +3,21 @@ import { printable } from "../command-line/terminal.ts";
 import type { Review } from "./reviewer.ts";
 
 /** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
-export function verdictOf({ review, unchecked = [], warnings = [], conditions = [] }: Review): string {
+export function verdictOf({
+  review,
+  unchecked = [],
+  warnings = [],
+  conditions = [],
+  notKnownYet,
+}: Review): string {
   const score = `The rules give it ${percent(review.scoreBps)}`;
   if (review.class !== "Low") return `${review.class}. ${score}.`;
   if (warnings.length > 0 || conditions.some(({ fault }) => fault))
     return `Low, but read the warnings. ${score}.`;
-  return unchecked.length === 0
+  if (unchecked.length > 0) return `Low, but not all of it was checked. ${score}.`;
+  return notKnownYet === undefined
     ? `Low. ${score}, and all of it was checked.`
-    : `Low, but not all of it was checked. ${score}.`;
+    : `Low so far. ${score}. Its calls were checked, and the vote itself can still raise its class.`;
 }
 
 function gateOf({ risk }: Review): string[] {
@@ -34,7 +41,7 @@ function votesOf({ id, state, tally }: Review): string[] {
 const MOST_CALLS = 40;
 
 function sectionsOf(vote: Review): readonly (readonly [string, readonly string[]])[] {
-  const { does, why, unchecked = [], conditions = [], warnings = [], loans, calls } = vote;
+  const { does, why, unchecked = [], conditions = [], warnings = [], notKnownYet = [], loans, calls } = vote;
   const room = (loans ?? []).map(({ pool, loans: count, dueLoans, borrowableUsd }) => {
     const change =
       borrowableUsd === 0
@@ -50,6 +57,7 @@ function sectionsOf(vote: Review): readonly (readonly [string, readonly string[]
     ["Warnings", warnings],
     ["What it changes, the worst first", does],
     ["Not checked", unchecked],
+    ["Not known yet", notKnownYet],
     ["Conditions", conditions.map(conditionInWords)],
     ["Loans", room],
     ["What raises the score", why.map(sentence)],

@@ -49,6 +49,8 @@ export async function aLendingDao() {
         governor: await dao.governor.getAddress(),
         condition,
         key: "file://author.key",
+        // On this young chain all power is new to the command. The test's nodes look back fewer blocks.
+        accept: "Strict",
       };
       const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]);
       try {

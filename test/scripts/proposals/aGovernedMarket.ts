@@ -32,8 +32,8 @@ export async function aGovernedMarket() {
   await networkHelpers.setBalance(author.address, parseEther("1"));
   await dao.token.connect(dao.proposer).delegate(author);
   await dao.token.connect(dao.minnow).delegate(dao.proposer);
-  // A governor counts the votes of the second before.
-  await networkHelpers.time.increase(60);
+  // Until then the review counts all power as newly acquired.
+  await networkHelpers.mine(7_201);
   const server = await serveRpc(connection.provider, 0);
   const folder = mkdtempSync(join(tmpdir(), "breakwater-review-"));
   const write = (name: string, content: string | object): string => {

@@ -1,0 +1,96 @@
+import type { Dao } from "../../committee/governance/dao.ts";
+import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
+import type { ProposalJson } from "../../committee/governance/proposals/snapshot.ts";
+import { readPower } from "../../committee/governance/snapshot.ts";
+import { pastOf, proposerOf } from "../../committee/governance/votes.ts";
+import { governorAbi } from "../../committee/lib/abi.ts";
+import { readOptionalViews } from "../../committee/market/views.ts";
+
+type Place = Pick<CreatedProposal, "id" | "proposer" | "at">;
+
+/** What the nodes will read about a draft beside its calls, as far as it can be known before it is proposed. */
+export interface Foreseen {
+  readonly known: Partial<ProposalJson>;
+  /** What may still change its class, a sentence each. */
+  readonly notKnownYet: readonly string[];
+}
+
+const NOT_KNOWN = {
+  votes:
+    "Who votes. The nodes fix the class in their first round after voting opens, and the votes that are cast by then count.",
+  power: "Voting power that changes hands before voting opens. It was judged as it stands now.",
+  unreadPower: "Whether voting power has changed hands lately: the token does not tell.",
+  timing: "How soon it can take effect: the governor or its timelock does not tell.",
+  proposer: "Whether its proposer is new to the DAO: no proposer was named.",
+  settings: "The nodes' own settings, such as the contracts that their operators list as verified.",
+};
+
+export async function foreseeVote(
+  place: Place,
+  dao: Dao,
+  { isGovernor, hasProposer }: Readonly<Record<"isGovernor" | "hasProposer", boolean>>,
+): Promise<Foreseen> {
+  const { config, history, times, at } = dao;
+  if (!isGovernor)
+    return {
+      known: { power: await readPower({ id: place.id, voteStart: times.now }, null, dao) },
+      notKnownYet: [],
+    };
+
+  const governor = governorAbi.at(config.governor);
+  const [delay, period] = await readOptionalViews([governor.votingDelay(), governor.votingPeriod()], at);
+  const timing = delay === null || period === null ? null : await foreseeTiming(delay, period, dao);
+  const power = await foreseePower(place, delay ?? 0n, dao);
+
+  return {
+    known: {
+      power,
+      history: pastOf(place, history),
+      ...(timing && { timing }),
+      ...(hasProposer && { proposer: proposerOf(place, history) }),
+    },
+    notKnownYet: [
+      NOT_KNOWN.votes,
+      power.holders === null ? NOT_KNOWN.unreadPower : NOT_KNOWN.power,
+      ...(timing?.earliestExecution == null ? [NOT_KNOWN.timing] : []),
+      ...(hasProposer ? [] : [NOT_KNOWN.proposer]),
+      NOT_KNOWN.settings,
+    ],
+  };
+}
+
+/** The times of a proposal that is made now. Delay and period are in the governor's clock. */
+async function foreseeTiming(
+  delay: bigint,
+  period: bigint,
+  { block, times, minDelay }: Dao,
+): Promise<ProposalJson["timing"]> {
+  const createdAt = Number(block.timestamp);
+  const voteStart = Math.max(createdAt, Number(await times.momentOf(times.now + delay)));
+  const voteEnd = Math.max(voteStart + 1, Number(await times.momentOf(times.now + delay + period)));
+
+  return {
+    createdAt,
+    voteStart,
+    voteEnd,
+    earliestExecution: minDelay === null ? null : voteEnd + Number(minDelay),
+  };
+}
+
+/**
+ * Voting power as the nodes will judge it, if none changes hands from now on. Where the governor counts blocks, those of its
+ * delay will have aged the power. Where it counts seconds, no block need come meanwhile, as on a local chain.
+ */
+async function foreseePower({ id }: Place, delay: bigint, dao: Dao): Promise<ProposalJson["power"]> {
+  const { block, times, freshBlocks } = dao;
+  const ageing = times.now === block.number ? delay : 0n;
+  const toBlock = block.number;
+  const fromBlock = BigInt(Math.max(0, Math.min(Number(toBlock), Number(toBlock + ageing - freshBlocks))));
+
+  // Only a timepoint that has passed can be asked about.
+  const settled = times.now - 1n;
+  const earlier = await times.timepointOf(fromBlock);
+  const before = earlier < settled ? earlier : settled;
+
+  return readPower({ id, voteStart: settled }, { measured: "now", before, fromBlock, toBlock }, dao);
+}
