@@ -28,7 +28,8 @@ export interface PinnedReader {
   readonly blockHash: Hex;
 }
 
-type MarketErrorCode = "BLOCK_MISSING" | "CALL_FAILED" | "FEED_UNUSABLE" | "NO_MARKETS" | "ROUND_REORGED";
+type MarketErrorCode =
+  "BEFORE_DEPLOYMENT" | "BLOCK_MISSING" | "CALL_FAILED" | "FEED_UNUSABLE" | "NO_MARKETS" | "ROUND_REORGED";
 
 /** Failures of endpoints, which another attempt may mend. */
 export const PASSING = [

@@ -71,7 +71,7 @@ function toSequencerState(
 }
 
 /** One feed as it stood at the snapshot block. */
-interface FeedReading {
+export interface FeedReading {
   readonly feed: Hex;
   readonly decimals: number;
   readonly latest: FeedRound | null;

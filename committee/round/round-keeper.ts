@@ -177,7 +177,11 @@ export class RoundKeeper {
     record.reason = signal.aborted ? "called off before it was done" : messageOf(error);
     const code = error instanceof BreakwaterError ? String(error.code) : undefined;
     const fields = { event: "round.failed", round: record.round.toString(), code, reason: record.reason };
-    if (!signal.aborted) this.#deps.log.error(fields, "Round failed.");
+    if (code === "BEFORE_DEPLOYMENT") {
+      // No contract stands at that block, so the ledger has nothing to witness.
+      delete record.blockHash;
+      this.#deps.log.info(fields, "Round left out.");
+    } else if (!signal.aborted) this.#deps.log.error(fields, "Round failed.");
   }
 
   #finish({ record, steps }: RoundNotes, totalMs: number): void {

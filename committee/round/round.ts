@@ -1,5 +1,6 @@
 import { stopwatch } from "../lib/clock.ts";
 import { SignerError } from "../lib/keys.ts";
+import { MarketError } from "../market/chain-reader.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { findSnapshotBlock, waitForConfirmations } from "../market/rounds.ts";
 import type { Snapshot } from "../market/snapshot.ts";
@@ -99,6 +100,19 @@ export async function runRound(
 /** How long an endpoint may lag behind another before the round is tried again. */
 const MAX_LAG_MS = 5_000;
 
+const BEFORE_DEPLOYMENT = "The round began before the oracle was deployed: wait for the next one.";
+
+/** False where the endpoint does not tell. */
+async function isBeforeDeployment(
+  { hash: blockHash }: Block,
+  { rpc, config }: Pick<RoundDeps, "rpc" | "config">,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return (
+    (await rpc.send("eth_getCode", [config.chain.oracle, { blockHash }], signal).catch(() => null)) === "0x"
+  );
+}
+
 /** Finds the round's block and takes the snapshot there, under the configuration that is in force at that block. */
 async function observe(
   notes: RoundNotes,
@@ -117,7 +131,11 @@ async function observe(
   const patience = { confirmations: config.chain.confirmations, pollMs, clock };
   await waitForConfirmations(rpc, block, head, patience, signal);
   await rpc.agree(block, MAX_LAG_MS, signal);
-  const snapshot = await standing.taker.take(block, signal);
+  const snapshot = await standing.taker.take(block, signal).catch(async (error: unknown) => {
+    throw (await isBeforeDeployment(block, { rpc, config }, signal))
+      ? new MarketError("BEFORE_DEPLOYMENT", BEFORE_DEPLOYMENT)
+      : error;
+  });
   if (snapshot.configDigest === standing.roster.configDigest) return { context: standing, snapshot };
   // The committee, its models or the markets changed: everything is read again under the new digest.
   const context = await contexts.at(block, signal);

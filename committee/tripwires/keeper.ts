@@ -32,6 +32,8 @@ interface Post {
   surveyedAt: bigint;
   head: Block | null;
   problem: string | null;
+  /** Whether no protocol of this node reads the pool. */
+  isUnsupported: boolean;
   failures: number;
   /** By asset, unix seconds. */
   readonly blindSince: Map<Hex, number>;
@@ -79,8 +81,12 @@ export class TripwireKeeper {
     const failing = [...this.#posts.values()].flatMap(({ problem, failures }) =>
       failures < BLIND_AFTER ? [] : (problem ?? []),
     );
-    // A member is ready for its rounds all the same. A node without a seat is there to watch.
-    const blind = this.#actor === null && failing.length === 0 ? this.#listUnwatched() : failing;
+    const posts = [...this.#posts.values()];
+    const watchesNothing = posts.length > 0 && posts.every(({ isUnsupported }) => isUnsupported);
+    // A member that can watch some pool is ready for its rounds. A node without a seat is there to watch.
+    const unwatched =
+      this.#actor === null ? this.#listUnwatched() : watchesNothing ? this.state.problems : [];
+    const blind = failing.length === 0 ? unwatched : failing;
     return {
       name: "tripwires",
       ok: blind.length === 0,
@@ -126,7 +132,8 @@ export class TripwireKeeper {
       if (error instanceof UnknownPoolError && post.problem === null)
         log.warn({ event: "tripwire.unsupported", pool }, error.message);
       post.problem = messageOf(error);
-      if (error instanceof UnknownPoolError) return;
+      post.isUnsupported = error instanceof UnknownPoolError;
+      if (post.isUnsupported) return;
       metrics.count("breakwater_tripwire_looks_total", { outcome: "failed" });
       if (++post.failures !== BLIND_AFTER) return;
       this.#alerts.blind({ pool }, () => messageOf(error));
@@ -144,6 +151,7 @@ export class TripwireKeeper {
       surveyedAt: 0n,
       head: null,
       problem: null,
+      isUnsupported: false,
       failures: 0,
       blindSince: new Map(),
     };
@@ -176,6 +184,7 @@ export class TripwireKeeper {
     this.#alerts.sighted({ pool });
     this.#noteBlindness(watcher, post, now);
     [post.head, post.problem, post.failures] = [head, null, 0];
+    post.isUnsupported = false;
     metrics.count("breakwater_tripwire_looks_total", { outcome: "done" });
     metrics.set("breakwater_tripwire_block", Number(head.number), { pool });
     this.#actor?.act(pool, findings, head);
