@@ -59,7 +59,7 @@ export async function configure(input: MemberSetup): Promise<string> {
     feeds?.[`W${asset}`] ??
     PANEL_FEEDS[chainId]?.[asset === "BTC" ? 0 : 1] ??
     refuse(
-      `${input.deployment} has no market W${asset}, whose feed every model reads: write node.json by hand, with the feed of ${asset} in "feeds.panel".`,
+      `${input.deployment} has no market W${asset}, whose feed every model reads: add that feed as "W${asset}" to "feeds" in that file.`,
     );
   const own = readMember(join(input.keys, MEMBER_FILE));
   const others = input.members.map(readMember).filter(({ signer }) => signer !== own.signer);
@@ -71,6 +71,8 @@ export async function configure(input: MemberSetup): Promise<string> {
   );
   const pools =
     recorded.pools ?? (await findUnrecordedPools(contracts["Deleverager"]?.address, chainId, input.rpc));
+  // The record of a protocol that no node can read lists no pool.
+  const canWatch = pools?.length !== 0;
   const folder = dirname(resolve(input.out));
   const here = (path: string): string => relative(folder, resolve(path)) || ".";
   const { host, port } = splitSocket(own.address);
@@ -129,16 +131,19 @@ export async function configure(input: MemberSetup): Promise<string> {
     // No keeper: a node spends money only if its operator names a key for it.
     deleverager: contracts["Deleverager"] && { address: contracts["Deleverager"].address },
     // On a public network people watch the alerts for a while before they let a rule freeze.
-    tripwires: {
-      rules: Object.fromEntries(
-        RULE_NAMES.map((rule) => [rule, LOCAL_CHAINS.includes(chainId) ? "act" : "alert"]),
-      ),
-      assets: secondPrices,
-    },
+    tripwires: canWatch
+      ? {
+          rules: Object.fromEntries(
+            RULE_NAMES.map((rule) => [rule, LOCAL_CHAINS.includes(chainId) ? "act" : "alert"]),
+          ),
+          assets: secondPrices,
+        }
+      : undefined,
   };
   parseConfig(config, input.out);
   writeFileSync(input.out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
-  return `${input.out} is written. Check it: npx breakwater doctor --config ${input.out}\n`;
+  const unwatched = canWatch ? "" : "It has no tripwires, since the node cannot read this protocol's pool. ";
+  return `${input.out} is written. ${unwatched}Check it: npx breakwater doctor --config ${input.out}\n`;
 }
 
 /** Earlier releases recorded a pool only where its losses are scored. The page needs it to offer the deleverager. */

@@ -1,16 +1,21 @@
-// Deploys the small lender with all of Breakwater: `npx hardhat run deploy.js`. It needs the package `breakwater`.
+// Deploys all of Breakwater on the small lender. It needs the package `breakwater`.
+//   npx hardhat run deploy.js                       a trial on a chain in memory
+//   npx hardhat run deploy.js --network localhost   on the chain of `npx breakwater dev`, for the nodes in keys1 to keys4
+import { modelNames } from "breakwater/committee/inference/manifest.js";
+import { fitToCommittee } from "breakwater/scripts/deploy/bounds.js";
 import { deployOnMarket } from "breakwater/scripts/deploy/breakwater.js";
+import { committeeOf } from "breakwater/scripts/deploy/network-parameters.js";
 import { readParameters } from "breakwater/scripts/deploy/parameters.js";
 import { network } from "hardhat";
-import { deploySimpleLender } from "./test/worlds.ts";
+import { prepareChain } from "./local.js";
 
 const connection = await network.create();
 const { ethers } = connection;
-const [deployer, ...signers] = await ethers.getSigners();
-const { lender, target, asset, base, feed } = await deploySimpleLender(connection);
-await base.mint(deployer, ethers.parseEther("7000")); // The deployer pays the members' bonds.
+const [deployer] = await ethers.getSigners();
+const { lender, target, asset, base, feeds, signers } = await prepareChain(connection);
 
-const { lent, deleverager, ...example } = await readParameters("localhost");
+// The policies are those of WETH in the package's example. The lender has one rung, the freeze.
+const { lent, deleverager, ...example } = fitToCommittee(await readParameters("localhost"), signers.length);
 const { emergency, ...ladder } = example.guardian.WETH;
 const rungs = { borrowOff: null, ltvZero: null, freeze: ladder.rungs.borrowOff, pause: null };
 const parameters = {
@@ -20,18 +25,7 @@ const parameters = {
   guardian: { PEARL: { ...ladder, rungs, emergency: { ...emergency, ceiling: "freeze" } } },
 };
 
-// On a real chain: the sha256 and featureSchema of each model's manifest, and each member's own keys.
-const models = ["a", "b", "c"].map((name) => ({
-  modelHash: ethers.id(name),
-  schemaHash: ethers.id("schema"),
-  cardUri: name,
-}));
-const members = signers.slice(0, 7).map(({ address }, i) => ({
-  signer: address,
-  operator: address,
-  modelHash: models[i % 3].modelHash,
-  weightBps: i < 4 ? 14_29 : 14_28,
-}));
+const { members, models } = committeeOf(signers.map((signer, i) => ({ signer, model: modelNames()[i] })));
 
 const createAdapters = (plan, { steward, guardian }) => {
   const adapter = plan.create("SimpleLenderAdapter", [target, steward, guardian]);
@@ -46,11 +40,6 @@ const createAdapters = (plan, { steward, guardian }) => {
   return { collateralAdapter: adapter, pauseAdapter: adapter, grants: [grant] };
 };
 
-const market = {
-  target,
-  tokens: { PEARL: asset, DAI: base.target },
-  feeds: { PEARL: feed.target },
-  createAdapters,
-};
+const market = { target, tokens: { PEARL: asset, DAI: base.target }, feeds, createAdapters };
 const { oracle } = await deployOnMarket(connection, { parameters, members, models, market });
 console.log(`RiskOracle: ${oracle.target}`);

@@ -78,6 +78,7 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
     handOver: (timelock) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
     checkMarkets: (markets) => checkAaveMarkets(reader, input, markets),
     checkRoles: (deployed) => checkRoles(input, deployed, deployer),
+    canChangeTerms: async (account) => (await acl.isRiskAdmin(account)) || acl.isPoolAdmin(account),
     advice: async () => [...(await excessiveCaps(reader, input)), ...(await limitingCaps(input))],
   };
   return protocol;

@@ -74,6 +74,16 @@ export function readArtifact(name: string): Artifact {
   return artifact;
 }
 
+/** The ABIs in `artifacts/` of the working directory, one at a time. */
+export function* readProjectAbis(): Generator<Interface> {
+  for (const file of filesIn("artifacts").values()) {
+    const { abi } = JSON.parse(readFileSync(join("artifacts", file), "utf8")) as {
+      readonly abi?: InterfaceAbi;
+    };
+    if (abi !== undefined) yield new Interface(abi);
+  }
+}
+
 export const readBuildInfo = ({ buildInfoId, folder }: Artifact): BuildInfo =>
   JSON.parse(readFileSync(join(folder, "build-info", `${buildInfoId}.json`), "utf8")) as BuildInfo;
 

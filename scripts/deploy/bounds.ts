@@ -30,7 +30,32 @@ export function checkBounds(
 ): void {
   const problems = [...problemsOf(parameters, members, markets)];
   if (problems.length > 0)
-    throw new ParametersError(`The contracts would refuse this file. ${problems.join(" ")}`);
+    throw new ParametersError(`The contracts would refuse these parameters. ${problems.join(" ")}`);
+}
+
+/** Keys that count members, of whom a policy may ask for a quorum at most. */
+const COUNTS = new Set([
+  "minModels",
+  "minOperators",
+  "minContributors",
+  "minContributorsToLoosen",
+  "signers",
+  "operators",
+]);
+
+/**
+ * A copy of the parameters for a committee of this size: as many faults as it bears, and no count above its quorum.
+ *
+ * @example
+ * const parameters = fitToCommittee(await readParameters("localhost"), 4);
+ */
+export function fitToCommittee<P extends MarketParameters>(parameters: P, members: number): P {
+  const faults = Math.floor((members - 1) / 3);
+  const text = JSON.stringify({ ...parameters, committee: { ...parameters.committee, faults } });
+
+  return JSON.parse(text, (key, value: unknown) =>
+    COUNTS.has(key) && typeof value === "number" ? Math.min(value, 2 * faults + 1) : value,
+  ) as P;
 }
 
 function* problemsOf(

@@ -6,8 +6,9 @@ import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "./m
 import { createCore } from "./core.ts";
 import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
 import { planDeleverager } from "./deleverager.ts";
-import { addressOf, carryOutWithHardhat } from "./plan.ts";
-import type { Plan } from "./plan.ts";
+import { carryOutOwn } from "./own-deployment.ts";
+import { observeMarket } from "./own-protocol.ts";
+import { Plan, addressOf, carryOutWithHardhat, deployerOf } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
 import { batchSteps, closing, operationOf } from "./timelock.ts";
 import { planTrailingCaps } from "./trailing-caps.ts";
@@ -113,11 +114,32 @@ export const deployBreakwater = (
 ): Promise<Breakwater> =>
   carryOutWithHardhat(connection, planName(input), (plan, deployer) => planBreakwater(plan, input, deployer));
 
-/** Deploys Breakwater on a market of any protocol with Hardhat's first account, which must be able to grant its roles. */
-export const deployOnMarket = <A extends Adapters>(connection: NetworkConnection, input: MarketInput<A>) =>
-  carryOutWithHardhat(connection, `${input.deploymentId ?? ""} ${input.market.target}`, (plan, deployer) =>
-    planOnMarket(plan, input, deployer),
-  );
+/**
+ * Deploys Breakwater on a market of any protocol with Hardhat's first account. It checks the parameters before the first
+ * transaction, and goes on where an earlier call has stopped. `folder` gets the record for `config`, and `parametersFile` is
+ * for `check`.
+ *
+ * @example
+ * const { oracle, folder } = await deployOnMarket(await network.create(), { parameters, members, models, market });
+ */
+export async function deployOnMarket<A extends Adapters>(
+  connection: NetworkConnection,
+  input: MarketInput<A>,
+) {
+  const signer = await deployerOf(connection);
+  const deployer = signer.address;
+  const plan = new Plan(signer, `${input.deploymentId ?? ""} ${input.market.target}`);
+
+  const { observed, created, readGrants } = observeMarket(input.market);
+  const breakwater = await planOnMarket(plan, { ...input, market: observed }, deployer);
+
+  const own = { connection, input, plan, breakwater, deployer, created, grants: readGrants() };
+  const { folder, parametersFile } = await carryOutOwn(own, signer);
+  return { ...breakwater, folder, parametersFile };
+}
+
+/** A Breakwater on a market of any protocol. */
+export type OwnBreakwater = Awaited<ReturnType<typeof planOnMarket<Adapters>>>;
 
 /** A Breakwater on any protocol that the commands know. */
 export type AnyBreakwater = Awaited<ReturnType<typeof planOnProtocol<Adapters>>>;

@@ -40,6 +40,8 @@ export interface LendingMarket<A extends Adapters = Adapters> {
   readonly feeds: AddressBySymbol;
   /** Pools whose losses are scored where the parameters say so: the market's own first, then others of the protocol. */
   readonly pools?: readonly string[];
+  /** `protocol` of these pools in node.json, where that is not Aave's. */
+  readonly reader?: string;
   /** The contract that counts these losses, by its name: a `LossFeed`, made with the pool's address. Default Aave's. */
   readonly lossFeed?: string;
   /** Of a vault: the decimals of what it lends. Its caps count in that token, and no steward moves its ratios. */

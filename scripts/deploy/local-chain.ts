@@ -1,5 +1,5 @@
 import { ZeroAddress, parseEther, toQuantity } from "ethers";
-import type { BrowserProvider } from "ethers";
+import type { BrowserProvider, Provider } from "ethers";
 import { MULTICALL } from "../../committee/chain/multicall.ts";
 import { readArtifact } from "./artifacts.ts";
 import { DeployError } from "./chain.ts";
@@ -26,12 +26,12 @@ export async function fund(provider: BrowserProvider, to: string): Promise<void>
     await new Promise((resolve) => setTimeout(resolve, 100));
 }
 
-function planOwnMulticall(provider: BrowserProvider) {
+function planOwnMulticall(provider: Provider) {
   const plan = new Plan(provider, "Multicall3");
   return { address: plan.create("Multicall3").target as string, steps: plan.steps };
 }
 
-const hasCode = async (provider: BrowserProvider, address: string): Promise<boolean> =>
+const hasCode = async (provider: Provider, address: string): Promise<boolean> =>
   (await provider.getCode(address)) !== "0x";
 
 /** Nodes read many views in one call of Multicall3. Resolves with the steps that create it, if it cannot just be set. */
@@ -43,7 +43,7 @@ export async function provideMulticall(provider: BrowserProvider): Promise<reado
 }
 
 /** Where those steps have created it; undefined if the chain has it at the usual address, or not at all. */
-export async function findOwnMulticall(provider: BrowserProvider): Promise<string | undefined> {
+export async function findOwnMulticall(provider: Provider): Promise<string | undefined> {
   if (await hasCode(provider, MULTICALL)) return undefined;
   const { address } = planOwnMulticall(provider);
   return (await hasCode(provider, address)) ? address : undefined;

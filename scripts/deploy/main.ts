@@ -49,8 +49,12 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     await change(deployment, reopen, args.send ? key : undefined, signer);
     return;
   }
-  const open = await openSteps(plan.steps);
   const { protocol } = deployment.input;
+  if (protocol.isDeployedByScript)
+    throw new DeployError(
+      `${args.parameters} is not deployed to its end: run the script that wrote it again.`,
+    );
+  const open = await openSteps(plan.steps);
   const { markets, pools, forecasts } = deployment.breakwater;
   const { parameters, members } = deployment.input;
   checkBounds(parameters, members, markets.length + pools.length + forecasts.length);

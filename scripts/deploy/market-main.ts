@@ -7,6 +7,7 @@ import { claimFile } from "../command-line/claim.ts";
 import { planAaveMarket } from "./aave-market.ts";
 import type { AaveMarket } from "./aave-market.ts";
 import { handOverSteps } from "./aave-roles.ts";
+import { fitToCommittee } from "./bounds.ts";
 import { DeployError, createSender, isLocal, openChain, readKey } from "./chain.ts";
 import type { InputOf, marketCommand } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
@@ -83,32 +84,26 @@ const planTokens = (
 
 /** The reviewed policies on this market, with thresholds that a committee of this size can reach. */
 const fileFor = (
-  { reserves, committee, timelock, ...parameters }: DeploymentParameters,
+  reviewed: DeploymentParameters,
   { providerAddress, tokens, feeds }: AaveMarket,
   about: { readonly chainId: number; readonly owner: string; readonly members: readonly string[] },
 ): object => {
   const { chainId, owner, members } = about;
-  const faults = Math.floor((members.length - 1) / 3);
-  const quorum = 2 * faults + 1;
+  const { reserves, committee, timelock, ...policies } = fitToCommittee(reviewed, members.length);
   const models = modelNames();
   const seats = members.map((signer, i) => ({ signer, model: models[i % models.length] }));
-  const counts = new Set(["minContributors", "minContributorsToLoosen", "signers", "operators"]);
-  const fitted = JSON.parse(JSON.stringify(parameters), (name, value: unknown) =>
-    counts.has(name) && typeof value === "number" ? Math.min(value, quorum) : value,
-  ) as object;
   const terms = Object.entries(reserves).map(([symbol, reserve]) => {
     const { decimals, ltvBps, liquidationThresholdBps, depthUsd, depthSource } = reserve;
     const own = { decimals, ltvBps, liquidationThresholdBps, depthUsd, depthSource };
     return [symbol, { token: tokens[symbol], feed: feeds[symbol], ...own }];
   });
-  const least = { minModels: Math.min(committee.minModels, quorum), minOperators: Math.min(5, quorum) };
   return {
     chainId,
     addressesProvider: providerAddress,
     reserves: Object.fromEntries(terms) as object,
-    committee: { faults, ...least, members: seats },
+    committee: { ...committee, members: seats },
     timelock: { ...timelock, proposers: [owner] },
     brake: owner,
-    ...fitted,
+    ...policies,
   };
 };

@@ -6,7 +6,9 @@ import { readMemberFile } from "../../committee/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
 import { sourcesSchema } from "../../committee/tripwires/settings.ts";
+import type { MarketInput, ModelInput } from "./core.ts";
 import { governanceProblems, governanceSchema } from "./governance-parameters.ts";
+import { ownProtocolSchema } from "./own-protocol.ts";
 import {
   depthKeys,
   noticesOf,
@@ -17,14 +19,18 @@ import {
 import { vaultStewardSchema } from "./policies.ts";
 
 const address = anyAddress.transform(getAddress);
+const hash = hex(32, "a hash");
 const bps = integer(0, 10_000, "basis points");
 
 const memberSchema = z.strictObject({
   signer: address,
   /** Runs the node and owns its bond; the signer itself where absent. */
   operator: address.optional(),
-  /** A folder of committee/models/, or the path of another model's folder. */
-  model: z.string().min(1),
+  /** A folder of committee/models/, the path of another model's folder, or what the registry holds of the model. */
+  model: z.union([
+    z.string().min(1),
+    z.strictObject({ modelHash: hash, schemaHash: hash, cardUri: z.string() }),
+  ]),
   weightBps: integer(1, 10_000, "basis points").optional(),
 });
 
@@ -58,6 +64,8 @@ const markets = {
     })
     .optional(),
   morphoVaultV2: z.strictObject({ vault: address }).optional(),
+  /** `deployOnMarket` writes it. */
+  ownProtocol: ownProtocolSchema.optional(),
 };
 
 /** Parameters of a deployment on a market that stands already. */
@@ -86,11 +94,16 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
   if (market === undefined) {
     throw new ParametersError(
       `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
-        'or "comet", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market.',
+        'or "comet", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
+        "On another protocol, take the file that deployOnMarket writes.",
     );
   }
   if (other !== undefined)
     throw new ParametersError(`${file} has both "${market}" and "${other}": a deployment guards one market.`);
+  if (market === "ownProtocol") {
+    const { ownProtocol } = json as { readonly ownProtocol?: { readonly capDecimals?: unknown } | null };
+    return ownProtocol?.capDecimals === undefined ? schema : vaultSchema;
+  }
   const ofAave = ["deleverager", "lent"].find((key) => key in json);
   if (ofAave !== undefined && market !== "addressesProvider")
     throw new ParametersError(`${file} has "${ofAave}", which works on Aave v3 only: remove it.`);
@@ -104,8 +117,17 @@ export type NetworkParameters = ReturnType<typeof readNetworkParameters>;
 export const readNetworkParameters = (file: string) => {
   const source = readJsonFile(file);
   const read = parseMarketParameters(schemaOf(file, source.json), file, source.json, source);
-  const { chainId, addressesProvider, comet, metaMorpho, morphoVaultV2, brake, governance, ...parameters } =
-    read;
+  const {
+    chainId,
+    addressesProvider,
+    comet,
+    metaMorpho,
+    morphoVaultV2,
+    ownProtocol,
+    brake,
+    governance,
+    ...parameters
+  } = read;
   const [problem] = governance === undefined ? [] : governanceProblems(governance);
   if (problem !== undefined) throw new ParametersError(`${file}: in "governance", ${problem}`);
   const { proposers } = parameters.timelock;
@@ -143,6 +165,7 @@ export const readNetworkParameters = (file: string) => {
     comet,
     metaMorpho,
     morphoVaultV2,
+    ownProtocol,
     governance,
     parameters: { ...parameters, guardian: Object.fromEntries(guardian) },
     brake,
@@ -158,27 +181,43 @@ const noticeOfUnfed = (symbol: string): string =>
   `guardian.${symbol} is left out, since reserves.${symbol} has no feed: add one, or list liquidity.${symbol} and give the ` +
   'policy "market": "liquidity".';
 
-/** Members as the contracts take them, with equal weights where none is given, and their models. */
-const committeeOf = (members: readonly z.infer<typeof memberSchema>[], withForecasters: boolean) => {
-  const read = (folder: string) => {
-    const manifest = readManifest(folder);
-    return withForecasters
-      ? { ...manifest, sha256: readMemberFile(folder, { withForecasters }).sha256 }
-      : manifest;
-  };
-  const manifests = new Map(members.map(({ model }) => [model, read(modelFolder(model))]));
-  const equal = Math.floor(10_000 / members.length);
+type Seat = z.infer<typeof memberSchema>;
+
+function readModel(model: Seat["model"], withForecasters: boolean): ModelInput {
+  if (typeof model !== "string") return model;
+
+  const folder = modelFolder(model);
+  const { id, sha256, featureSchema } = readManifest(folder);
   return {
-    members: members.map(({ signer, operator = signer, model, weightBps }, index) => ({
+    modelHash: withForecasters ? readMemberFile(folder, { withForecasters }).sha256 : sha256,
+    schemaHash: featureSchema,
+    cardUri: `committee/models/${id}/manifest.json`,
+  };
+}
+
+/**
+ * Members as the contracts take them, with equal weights where none is given, and their models.
+ * @param withForecasters whether the committee scores pegs or reserves too
+ *
+ * @example
+ * const { members, models } = committeeOf(signers.map((signer, i) => ({ signer, model: modelNames()[i] })));
+ */
+export function committeeOf(
+  seats: readonly Seat[],
+  withForecasters = false,
+): Pick<MarketInput, "members" | "models"> {
+  const read = new Map(
+    [...new Set(seats.map(({ model }) => model))].map((model) => [model, readModel(model, withForecasters)]),
+  );
+  const equal = Math.floor(10_000 / seats.length);
+
+  return {
+    members: seats.map(({ signer, operator = signer, model, weightBps }, index) => ({
       signer,
       operator,
-      modelHash: manifests.get(model)?.sha256 ?? "",
-      weightBps: weightBps ?? equal + (index < 10_000 % members.length ? 1 : 0),
+      modelHash: read.get(model)?.modelHash ?? "",
+      weightBps: weightBps ?? equal + (index < 10_000 % seats.length ? 1 : 0),
     })),
-    models: [...manifests.values()].map(({ id, sha256, featureSchema }) => ({
-      modelHash: sha256,
-      schemaHash: featureSchema,
-      cardUri: `committee/models/${id}/manifest.json`,
-    })),
+    models: [...new Map([...read.values()].map((model) => [model.modelHash, model])).values()],
   };
-};
+}

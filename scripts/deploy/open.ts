@@ -7,8 +7,9 @@ import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
-import { Plan } from "./plan.ts";
+import { Plan, addressOf } from "./plan.ts";
 import type { RenewedContract } from "./plan.ts";
+import type { Protocol } from "./protocol.ts";
 import { openProtocol } from "./protocols.ts";
 import { readRecord } from "./record.ts";
 
@@ -80,9 +81,27 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     isLive,
     notices,
     /** What the reviewers should know before they send. */
-    advice: async () => [...(await protocol.advice()), ...(governed?.notices ?? [])],
+    advice: async () => [
+      ...(await protocol.advice()),
+      ...(governed?.notices ?? []),
+      ...(governed && protocol.admin !== deployer
+        ? await adviseOnVotes(protocol, addressOf(breakwater.timelock))
+        : []),
+    ],
   };
 };
+
+/** A governor's proposals are executed by the timelock, which has no rights on a market that others own. */
+async function adviseOnVotes(
+  { name, admin, canChangeTerms }: Protocol,
+  timelock: string,
+): Promise<readonly string[]> {
+  if (canChangeTerms === undefined || (await canChangeTerms(timelock))) return [];
+
+  return [
+    `A vote cannot change an LTV or a cap on ${name} until ${admin} makes the timelock ${timelock} a risk admin.`,
+  ];
+}
 
 /** A score feed serves one event for good, so a market whose event changes gets a new one. */
 const outdatedFeeds = async (plan: Plan, { markets, scoreFeeds }: AnyBreakwater) => {

@@ -136,7 +136,7 @@ export function horizonProblem({ oracle: { horizon }, pool }: MarketParameters):
 }
 
 /** What no single key can say: each policy names a reserve, each reserve's ratios hang together. */
-function* problemsIn(parameters: MarketParameters): Generator<string> {
+export function* problemsIn(parameters: MarketParameters): Generator<string> {
   const { reserves, bonds, ledger, oracle } = parameters;
   for (const [symbol, { ltvBps, liquidationThresholdBps: threshold }] of Object.entries(reserves)) {
     if (ltvBps > threshold)

@@ -29,7 +29,12 @@ export const addressOf = ({ target }: Pick<BaseContract, "target">): string => {
 const withAddresses = (args: readonly unknown[]): readonly unknown[] =>
   args.map((arg) => (arg instanceof BaseContract ? addressOf(arg) : arg));
 
-export type ArgumentsOf<Method> = Method extends TypedContractMethod<infer Arguments> ? Arguments : never;
+export type ArgumentsOf<Method> =
+  Method extends TypedContractMethod<infer Arguments>
+    ? Arguments
+    : Method extends TypedContractMethod<infer Arguments, unknown, "view">
+      ? Arguments
+      : never;
 
 /** A call of a contract's function; contracts among the arguments stand for their addresses. */
 export const callOf = <C extends BaseContract, Name extends keyof C & string>(
@@ -40,6 +45,19 @@ export const callOf = <C extends BaseContract, Name extends keyof C & string>(
   to: addressOf(contract),
   data: contract.interface.encodeFunctionData(name, withAddresses(args)),
 });
+
+/** The one value that a contract's function has returned; null where the answer is none, or has another form. */
+export function decodeAnswer<C extends BaseContract, Name extends keyof C & string>(
+  contract: C,
+  name: Name,
+  answer: string | null,
+): (C[Name] extends (...args: never) => Promise<infer Value> ? Value : never) | null {
+  try {
+    return contract.interface.decodeFunctionResult(name, answer ?? "0x")[0] as never;
+  } catch {
+    return null;
+  }
+}
 
 /** One transaction. */
 export interface Step extends Call {

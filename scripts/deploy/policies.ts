@@ -91,7 +91,7 @@ const rungSchema = z
   .nullable();
 
 /** Rungs as files name them, in the order of the contract's `Rung`. */
-const RUNG_NAMES = ["none", "borrowOff", "ltvZero", "freeze", "pause"] as const;
+export const RUNG_NAMES = ["none", "borrowOff", "ltvZero", "freeze", "pause"] as const;
 
 /** A rung or an emergency that is null stays unused. */
 export const guardianSchema = z.strictObject({

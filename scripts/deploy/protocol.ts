@@ -1,6 +1,5 @@
 import type { BaseContract } from "ethers";
 import type { RawLog } from "../../committee/chain/logs.ts";
-import type { ProtocolName } from "../../committee/pool/protocols.ts";
 import type { Adapters, LendingMarket } from "./core.ts";
 import type { CollateralMarket } from "./markets.ts";
 import type { KnownContract, RenewedContract } from "./plan.ts";
@@ -23,8 +22,8 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   readonly admin: string;
   /** Its contracts that a proposal may call, by the names under which people read of them. */
   readonly contracts: Readonly<Record<string, BaseContract>>;
-  /** `protocol` of its pool in node.json, where that is not Aave's. */
-  readonly reader?: ProtocolName;
+  /** Only its script knows how roles are granted on it, so `deploy` makes no first deployment there. */
+  readonly isDeployedByScript?: true;
   /** Contracts that stand otherwise than the record says: one that is shared with others, or an adapter that must be replaced. */
   revise?(
     recorded: Readonly<Record<string, KnownContract>>,
@@ -33,6 +32,8 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   checkMarkets(markets: readonly CollateralMarket[]): Promise<void>;
   /** How the adapters' roles differ from those that the policies use. */
   checkRoles(deployed: Deployed<A>, eventsOf: EventsOf): Promise<readonly string[]>;
+  /** Whether an account may change ratios and caps, where `propose` knows the protocol. */
+  readonly canChangeTerms?: (account: string) => Promise<boolean>;
   /** What the reviewers should know, a sentence each. None stops a deployment. */
   advice(): Promise<readonly string[]>;
 }

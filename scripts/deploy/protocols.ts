@@ -2,6 +2,7 @@ import { aaveMarketAt, onAave } from "./aave.ts";
 import { onComet } from "./comet.ts";
 import { onMetaMorpho, onVaultV2 } from "./morpho.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
+import { onOwnProtocol } from "./own-protocol.ts";
 import type { Plan } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
 
@@ -11,7 +12,8 @@ export async function openProtocol(
   reviewed: NetworkParameters,
   deployer: string,
 ): Promise<Protocol> {
-  const { comet, metaMorpho, morphoVaultV2, addressesProvider = "", parameters } = reviewed;
+  const { comet, metaMorpho, morphoVaultV2, ownProtocol, addressesProvider = "", parameters } = reviewed;
+  if (ownProtocol !== undefined) return onOwnProtocol(reader, ownProtocol, reviewed, deployer);
   if (comet !== undefined) return onComet(reader, comet, reviewed);
   if (metaMorpho !== undefined) return onMetaMorpho(reader, metaMorpho, reviewed);
   if (morphoVaultV2 !== undefined) return onVaultV2(reader, morphoVaultV2.vault, reviewed);

@@ -1,8 +1,9 @@
 import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
+import type { ErrorDescription, Interface } from "ethers";
 import { z } from "zod";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
-import { readBuildInfo } from "./artifacts.ts";
+import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
 import type { Artifact, BuildInfo } from "./artifacts.ts";
 import type { Breakwater } from "./breakwater.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
@@ -57,7 +58,7 @@ export const writeRecord = (
     if (written[id]?.address === address) return [id, written[id]] as const;
     const { solcLongVersion } = readBuildInfo(artifact);
     const input = `verification/${artifact.contractName}.json`;
-    write(join(folder, input), verificationInput(artifact, libraries));
+    writeJson(join(folder, input), verificationInput(artifact, libraries));
     const constructorArguments = code.slice(artifact.bytecode.length);
     const name = `${artifact.inputSourceName}:${artifact.contractName}`;
     return [id, { address, name, compiler: `v${solcLongVersion}`, constructorArguments, input }] as const;
@@ -70,18 +71,18 @@ export const writeRecord = (
     section,
     Object.fromEntries(own.map(({ symbol, marketId }) => [symbol, { marketId }])),
   ]);
-  write(fileIn(folder), {
+  writeJson(fileIn(folder), {
     ...about,
     markets: Object.fromEntries(scored) as object,
     ...(Object.fromEntries(sections) as object),
     contracts: Object.fromEntries<object>(entries),
   });
   const addresses = contracts.map(({ id, address }) => [`Breakwater#${id}`, address]);
-  write(join(folder, "deployed_addresses.json"), Object.fromEntries(addresses) as object);
+  writeJson(join(folder, "deployed_addresses.json"), Object.fromEntries(addresses) as object);
 };
 
 /** Whole or not at all: a deployment that breaks off here finds its record again. */
-const write = (file: string, json: object): void => {
+export const writeJson = (file: string, json: object): void => {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.partial`, `${JSON.stringify(json, null, 2)}\n`);
   renameSync(`${file}.partial`, file);
@@ -125,13 +126,24 @@ const importedBy = (from: string, path: string, { settings }: BuildInfo["input"]
   return `${target}${path.slice(prefix.length)}`;
 };
 
-/** What a contract of the plan says in revert data. */
+/** What a contract of the plan says in revert data, or else any contract of the project. */
 export const explainWith =
   ({ contracts }: Plan) =>
   (data: string): string => {
-    for (const { artifact } of contracts) {
-      const error = artifact.interface.parseError(data);
-      if (error !== null) return `${error.name}(${error.args.map(String).join(", ")})`;
-    }
-    return data;
+    if (data.length < "0x12345678".length) return "no reason given";
+
+    const findError = (abis: Iterable<Interface>): ErrorDescription | null => {
+      for (const abi of abis) if (abi.getError(data.slice(0, 10)) !== null) return abi.parseError(data);
+      return null;
+    };
+    const error =
+      findError(contracts.map(({ artifact }) => artifact.interface)) ?? findError(readProjectAbis());
+    return error === null ? data : `${error.name}(${error.args.map(String).join(", ")})`;
   };
+
+/** What a call was reverted with, wherever Hardhat and ethers put it; undefined where there is none. */
+export function revertDataOf(error: unknown): string | undefined {
+  if (typeof error !== "object" || error === null) return undefined;
+  const { data, cause } = error as { readonly data?: unknown; readonly cause?: unknown };
+  return typeof data === "string" ? data : (revertDataOf(data) ?? revertDataOf(cause));
+}

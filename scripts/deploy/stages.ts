@@ -1,5 +1,8 @@
 import { join } from "node:path";
 import { formatEther } from "ethers";
+import type { Provider } from "ethers";
+import type { OwnBreakwater } from "./breakwater.ts";
+import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -13,10 +16,22 @@ export const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 
+/** What a record is written from. */
+interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" | "fromBlock" | "isLive"> {
+  readonly breakwater: OwnBreakwater;
+  readonly chain: { readonly chainId: number; readonly provider: Provider };
+  readonly input: {
+    readonly protocol: LendingMarket;
+    readonly parameters: { readonly reserves: Readonly<Record<string, RecordedReserve>> };
+  };
+}
+
+type RecordedReserve = Partial<OpenDeployment["input"]["parameters"]["reserves"][string]>;
+
 /** What a node has to know of each pool, in the form of `pools` in node.json. Without a stated depth nobody buys. */
 function poolsOf(
-  { protocol: { tokens, feeds, reader, target, pools: all = [target] }, parameters }: OpenDeployment["input"],
-  { pools }: OpenDeployment["breakwater"],
+  { protocol: { tokens, feeds, reader, target, pools: all = [target] }, parameters }: Recorded["input"],
+  { pools }: OwnBreakwater,
 ) {
   const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0, pricedBy }]) => [
     tokens[symbol],
@@ -34,17 +49,12 @@ function poolsOf(
 }
 
 /** What a node has to know of the governor, in the form of `proposals` in node.json. */
-function proposalsOf(
-  { protocol }: OpenDeployment["input"],
-  { governance }: OpenDeployment["breakwater"],
-  fromBlock: number,
-) {
+function proposalsOf({ protocol }: Recorded["input"], { governance }: OwnBreakwater, fromBlock: number) {
   if (governance === null) return {};
   const { oracle, governor, name } = governance;
-  const tokens = Object.entries(protocol.feeds).map(([symbol, feed]) => ({
-    address: protocol.tokens[symbol],
-    feed,
-  }));
+  const tokens = Object.entries(protocol.feeds)
+    .map(([symbol, feed]) => ({ address: protocol.tokens[symbol], feed }))
+    .filter(({ address }) => address !== undefined);
   return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens }] } };
 }
 
@@ -57,7 +67,7 @@ export const record = async ({
   fromBlock,
   isLive,
   input,
-}: OpenDeployment) => {
+}: Recorded) => {
   const seconds = Object.entries(input.parameters.reserves).flatMap(([symbol, { secondPrices }]) =>
     secondPrices === undefined ? [] : [[input.protocol.tokens[symbol], secondPrices]],
   );

@@ -13,7 +13,8 @@ export const PRICES: Readonly<Record<string, readonly [number, number]>> = {
 };
 /** What a node reads of a feed by default, and a day more. */
 const HISTORY_HOURS = 1_124;
-const ROUNDS_AT_ONCE = 400;
+/** So many fit into a transaction. */
+export const ROUNDS_AT_ONCE = 400;
 const HOUR_S = 3_600;
 
 /** Nearly normal, between -3.5 and 3.5: half of it is the market's, which every price shares. */

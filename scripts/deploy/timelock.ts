@@ -86,6 +86,8 @@ export const openingArguments = ({ deployer, proposers }: TimelockTerms): readon
   return [0n, all, [ZeroAddress], ZeroAddress];
 };
 
+export const CLOSING = "Close the timelock";
+
 /** The timelock's last setup: its delay, and the end of the deployer's part in it where it is not named. */
 export const closing = (
   timelock: TimelockController,
@@ -93,7 +95,7 @@ export const closing = (
 ): Batch => {
   const left = proposers.includes(deployer) ? [] : ["PROPOSER_ROLE", "CANCELLER_ROLE"];
   return {
-    title: "Close the timelock",
+    title: CLOSING,
     calls: [
       ...left.map((role) => callOf(timelock, "revokeRole", [hashOfText(role), deployer])),
       callOf(timelock, "updateDelay", [delay]),

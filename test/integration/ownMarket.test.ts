@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
 import type { BaseContract } from "ethers";
 import { network } from "hardhat";
@@ -177,6 +180,17 @@ const onCompound = async () => {
 };
 
 describe("A market of one's own, with an adapter of one's own", () => {
+  // The deployment writes its record below the working directory.
+  const home = process.cwd();
+  const folder = mkdtempSync(join(tmpdir(), "breakwater-own-"));
+  before(() => {
+    process.chdir(folder);
+  });
+  after(() => {
+    process.chdir(home);
+    rmSync(folder, { recursive: true });
+  });
+
   it("is scored, then steered, then frozen", async () => {
     const { oracle, steward, guardian, lender, asset, id, report } =
       await networkHelpers.loadFixture(fixture);

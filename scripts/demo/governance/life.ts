@@ -9,7 +9,7 @@ import { HOUR_S } from "../../market-data/hours.ts";
 import type { ProposalHead } from "../recording.ts";
 import type { Send } from "../stage/chain.ts";
 import type { Committee } from "../stage/committee.ts";
-import { revertDataOf } from "../stage/rpc.ts";
+import { revertDataOf } from "../../deploy/record.ts";
 import { ALLOWED_WETH, PEOPLE, unitsOf, whole } from "./daos.ts";
 import type { Dao, Person, World } from "./daos.ts";
 import { REASONS, TREASURY, findEvent } from "./result.ts";

@@ -1,11 +1,13 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
+import type { IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import type { WebSocket } from "ws";
 import { readResult } from "../../../committee/chain/answers.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
+import { revertDataOf } from "../../deploy/record.ts";
 import { DemoError } from "../arguments.ts";
 import { simulateByTraces } from "./simulate.ts";
 
@@ -25,18 +27,35 @@ interface Call {
 
 const HOST = "127.0.0.1";
 
+/** A page on loopback, or a wallet's extension. */
+const OWN_ORIGIN = /^(?:https?:\/\/(?:127\.0\.0\.1|localhost)(?::\d+)?|[a-z-]+-extension:\/\/[\w-]+)$/;
+
+/** The chain's accounts are unlocked, and any web page can post to loopback. Browsers name the page's origin then. */
+const isFromThisMachine = ({ headers: { origin } }: IncomingMessage): boolean =>
+  origin === undefined || OWN_ORIGIN.test(origin);
+
 /**
  * Serves the in-process chain as JSON-RPC over HTTP and WebSocket, on loopback only.
  * @param port 0 takes a free one; an occupied one throws DemoError.
  */
 export async function serveRpc(source: RpcSource, port: number) {
   const server = createServer((request, response) => {
+    if (!isFromThisMachine(request)) {
+      response.writeHead(403).end("This chain answers only programs and pages on this machine.");
+      return;
+    }
+
     response.setHeader("content-type", "application/json");
+    response.setHeader("access-control-allow-origin", request.headers.origin ?? "*");
+    response.setHeader("access-control-allow-headers", "content-type");
     text(request)
       .then(async (body) => response.end(await answer(source, body)))
       .catch(() => response.destroy());
   });
-  const sockets = new WebSocketServer({ server });
+  const sockets = new WebSocketServer({
+    server,
+    verifyClient: ({ req }: { readonly req: IncomingMessage }) => isFromThisMachine(req),
+  });
   // The HTTP server's error is reported below; without a listener here it would be thrown a second time.
   sockets.on("error", () => undefined);
   const subscribers = new Map<unknown, WebSocket>();
@@ -92,6 +111,7 @@ export function sharingAnswers(source: RpcSource): RpcSource & { readonly forget
     },
     on: (event, listener) => source.on(event, listener),
     request: (call) => {
+      if (call.method === "evm_revert") kept.clear();
       if (!isOfOneBlock(call)) return source.request(call);
       const key = JSON.stringify(call.params);
       const answer = kept.get(key) ?? source.request(call);
@@ -190,11 +210,4 @@ export async function askChain(
 ): Promise<unknown> {
   const text = JSON.stringify(await replyTo(source, method, params));
   return readResult({ host, method }, { status: null, retryAfterMs: null, text });
-}
-
-/** What a call was reverted with, wherever Hardhat and ethers put it; undefined where there is none. */
-export function revertDataOf(error: unknown): string | undefined {
-  if (typeof error !== "object" || error === null) return undefined;
-  const { data, cause } = error as { readonly data?: unknown; readonly cause?: unknown };
-  return typeof data === "string" ? data : (revertDataOf(data) ?? revertDataOf(cause));
 }

@@ -1,0 +1,64 @@
+// What a real chain has before Breakwater comes: the lender, price feeds, and members with gas money.
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { deploySimpleLender } from "./test/worlds.ts";
+
+const DEV_RECORD = ".breakwater/dev/deployments/dev/deployment.json";
+const LENDER_FILE = "lender.json";
+const MEMBER_FILES = [1, 2, 3, 4].map((number) => `keys${number}/member.json`);
+
+function readJson(file, command) {
+  if (!existsSync(file)) throw new Error(`There is no ${file}: run ${command} in this folder first.`);
+  return JSON.parse(readFileSync(file, "utf8"));
+}
+
+/** The lender that an earlier run has left on this chain; null if there is none. */
+export async function findLender({ ethers }) {
+  if (!existsSync(LENDER_FILE)) return null;
+
+  const { target, asset } = readJson(LENDER_FILE);
+  if ((await ethers.provider.getCode(target)) === "0x") return null;
+
+  const lender = await ethers.getContractAt("SimpleLender", target);
+  return { lender, target, asset, base: await ethers.getContractAt("ExampleToken", await lender.base()) };
+}
+
+async function createLender(connection) {
+  const market = await deploySimpleLender(connection);
+  const [deployer] = await connection.ethers.getSigners();
+
+  // The deployer pays the members' bonds.
+  await market.base.mint(deployer, connection.ethers.parseEther("4000"));
+  return market;
+}
+
+/** PEARL costs what WETH costs on the chain of `dev`, whose feeds have the past rounds that the models read. */
+async function prepareDevChain(connection) {
+  const { ethers } = connection;
+  const { WETH, WBTC } = readJson(DEV_RECORD, "npx breakwater dev").feeds;
+  const members = MEMBER_FILES.map((file) => readJson(file, "npx breakwater keys"));
+
+  const [deployer] = await ethers.getSigners();
+  for (const { gas } of members) await deployer.sendTransaction({ to: gas, value: ethers.parseEther("10") });
+
+  let market = await findLender(connection);
+  if (market === null) {
+    market = await createLender(connection);
+    const { lender, target, asset } = market;
+    await lender.list(asset, { ...(await lender.termsOf(asset)).toObject(), feed: WETH });
+    writeFileSync(LENDER_FILE, JSON.stringify({ target, asset }));
+  }
+
+  return { ...market, feeds: { PEARL: WETH, WETH, WBTC }, signers: members.map(({ signer }) => signer) };
+}
+
+export async function prepareChain(connection) {
+  if (connection.networkName === "localhost") return prepareDevChain(connection);
+
+  const market = await createLender(connection);
+  const accounts = await connection.ethers.getSigners();
+  return {
+    ...market,
+    feeds: { PEARL: market.feed.target },
+    signers: accounts.slice(1, 5).map(({ address }) => address),
+  };
+}
