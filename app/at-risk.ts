@@ -1,4 +1,5 @@
 import type { MarketState, PageState } from "../committee/page/types.ts";
+import { listNames, percent } from "./format.ts";
 
 type Moment = Pick<PageState, "committee"> & { readonly now: number };
 
@@ -27,4 +28,25 @@ export function isAtRisk(market: MarketState, props: Moment): boolean | null {
   if (stopOf(market) !== null) return true;
   const [score, level] = [currentScoreOf(market, props), levelOf(market)];
   return score === null || level === null ? null : score.scoreBps + score.spreadBps >= level;
+}
+
+/** Why a market is at risk. Its score may be below the level, since the spread counts too. */
+export function levelInWords(market: MarketState): string {
+  const level = levelOf(market) ?? 0;
+  const { scoreBps = 0, spreadBps = 0 } = market.score ?? {};
+  const from = `At risk from ${percent(level)}.`;
+
+  return scoreBps >= level ? from : `With the nodes' spread it is ${percent(scoreBps + spreadBps)}. ${from}`;
+}
+
+/** The lent assets that nobody can borrow because of these markets' rungs; null where there are none. */
+export function nameStoppedLoans(markets: readonly MarketState[]): string | null {
+  const stopping = markets.filter(({ rung }) => rung === "borrowing-off" || rung === "ltv-zero");
+  const names = new Set(
+    stopping.flatMap(
+      ({ stopsLoansOf = ["any stablecoin that the DAO has tied to the guardian"] }) => stopsLoansOf,
+    ),
+  );
+
+  return names.size === 0 ? null : listNames([...names]);
 }

@@ -1,12 +1,12 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
 import { Fold } from "./chart.tsx";
 import { isFailing } from "./count.ts";
 import { isAddress, span, utc, votes, withNames } from "./format.ts";
+import { castInWords, useOwnVote } from "./own-vote.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
-import { advance, ballotOf, castVote, delegate, delegationOf, knownPower } from "./wallet.ts";
+import { advance, ballotOf, castVote, delegate, delegationOf } from "./wallet.ts";
 import type { Sending, Support } from "./wallet.ts";
-import { useWallet } from "./wallets.ts";
 
 const CHOICES = [
   ["for", "Vote for"],
@@ -22,15 +22,27 @@ interface ActionProps {
 }
 
 /** Voting, from the click to the count. Without a wallet the transaction can be copied. */
-export function Ballot({ vote, chainId, onDone }: ActionProps) {
-  const { wallet } = useWallet();
+export function Ballot(props: ActionProps) {
+  const { vote, chainId } = props;
+  const { power = null, cast = null } = useOwnVote(vote, vote.state === "pending" ? null : chainId) ?? {};
+  if (cast === null) return vote.state === "active" ? <OpenBallot {...props} power={power} /> : null;
+
+  const weight = power === null ? "" : `, with ${votes(power, vote.tally.decimals)} votes`;
+  return (
+    <section class="panel">
+      <h2>Your vote</h2>
+      <p role="status">
+        <b>{castInWords(cast)}</b>
+        {weight}.
+      </p>
+      <WalletChoice />
+    </section>
+  );
+}
+
+function OpenBallot({ vote, chainId, onDone, power }: ActionProps & { readonly power: bigint | null }) {
   const { news, isBusy, start } = useSending(chainId, "You can vote.");
-  const [power, setPower] = useState<bigint | null>(null);
   const count = (amount: bigint) => `${votes(amount, vote.tally.decimals)} votes`;
-  useEffect(() => {
-    setPower(null);
-    if (wallet !== undefined) knownPower(vote, chainId, wallet).then(setPower, () => undefined);
-  }, [vote.marketId, chainId, wallet]);
   const cast = (support: Support) => async (sending: Sending) => {
     const counted = await castVote({ ...sending, proposal: vote, support });
     onDone();

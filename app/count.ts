@@ -55,3 +55,22 @@ export function tallyInWords(vote: VoteState, now: number): string {
       return "Its state is not known: it may be open";
   }
 }
+
+/** The count is the chain's of now, and the list of voters is that of the nodes' last round. */
+export function votersInWords({ voters, tally, state }: VoteState): string {
+  if (voters == null) return "The single votes could not be read.";
+
+  const { count, largest, asOf } = voters;
+  const listed = largest.reduce((sum, { weight }) => sum + BigInt(weight), 0n);
+  const later = BigInt(tally.for) + BigInt(tally.against) + BigInt(tally.abstain) - listed;
+  const isWhole = largest.length >= count;
+  const who = count === 1 ? "1 address" : `${count.toLocaleString("en-US")} addresses`;
+  if (!isWhole) return `${who} had voted by ${utc(asOf)}. Later votes are counted, but not listed.`;
+  if (later <= 0n)
+    return count === 0 ? `Nobody had voted by ${utc(asOf)}.` : `${who} had voted by ${utc(asOf)}.`;
+
+  const amount = `${votes(later, tally.decimals)}${count === 0 ? "" : " more"} votes`;
+  const listing =
+    state === "active" ? "They are listed after the nodes' next round." : "They are counted, but not listed.";
+  return `${amount} came after ${utc(asOf)}. ${listing}`;
+}

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { HistoryState, PageState } from "../committee/page/types.ts";
+import { useAnnouncedBlock } from "./new-block.ts";
 import { NO_RUN, firstHour, pastOf, stateAt, withLines } from "./run.ts";
 import type { Line, Run } from "./run.ts";
 
@@ -109,6 +110,7 @@ export function useNode(): Feed {
     setState(await ask<PageState>("/api/state", soon(signal)));
     return true;
   });
+  useAnnouncedBlock(reading.retry);
   useEffect(() => {
     const timer = setInterval(() => {
       setTime(Date.now());

@@ -4,6 +4,7 @@ import { Borrower } from "./borrower.tsx";
 import { ask, wordsOf } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
 import { isAddress } from "./format.ts";
+import { useAnnouncedBlock } from "./new-block.ts";
 import { useWallet } from "./wallets.ts";
 
 const LONGEST_MS = 60_000;
@@ -64,6 +65,9 @@ export function Loans({ address, state }: Shown & { readonly address: string }) 
     };
   }, [address, turn]);
   const { isBehind, onChanged } = useCatchingUp(address, setAnswer);
+  useAnnouncedBlock((block) => {
+    if (isAddress(address)) onChanged(block);
+  });
   const look = (at: string) => {
     if (at === address) setTurn(turn + 1);
     else location.hash = `#/loan/${encodeURIComponent(at)}`;

@@ -1,6 +1,7 @@
 import { render } from "preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Account } from "./account.tsx";
 import { useNode, useRun } from "./feeds.ts";
 import type { Feed } from "./feeds.ts";
 import { span, utc } from "./format.ts";
@@ -89,6 +90,7 @@ function Page(feed: Feed) {
       </header>
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
+        {player === null && <Account />}
         <Trouble {...feed} />
         {shownPage === "" && <p class="about">{about}</p>}
         {player?.run.head != null && (

@@ -1,7 +1,7 @@
 import { RISK_NAMES, sentence } from "../committee/lib/words.ts";
 import type { MarketState, PageState } from "../committee/page/types.ts";
-import { currentScoreOf, isAtRisk, levelOf, stopOf } from "./at-risk.ts";
-import { chanceOf, exactly, percent, price, span, titleOf, withNames } from "./format.ts";
+import { currentScoreOf, isAtRisk, levelInWords, stopOf } from "./at-risk.ts";
+import { chanceOf, exactly, price, span, titleOf, withNames } from "./format.ts";
 
 type Props = Pick<PageState, "markets" | "committee"> & { readonly now: number };
 
@@ -28,20 +28,15 @@ function Chance({ market, ...props }: Omit<Props, "markets"> & { readonly market
   const isHigh = isAtRisk({ ...market, rung: null }, props);
   return (
     <td class={isHigh === null ? "" : isHigh ? "Elevated" : "first"}>
-      <b>
-        {isHigh && (
-          <span aria-label="at risk" role="img">
-            ▲{" "}
-          </span>
-        )}
-        {chanceOf(market, score.scoreBps)[0]}
-      </b>
+      <b>{chanceOf(market, score.scoreBps)[0]}</b>
+      {isHigh && <span class="small">at risk</span>}
       <span class="meter" aria-hidden="true">
         <span style={{ width: `${score.scoreBps / 100}%` }} />
       </span>
       {market.kind === "price" && (
-        <span class="small soft wide">
-          for a fall of {exactly(market.fallBps)} within {span(market.horizonSeconds)}
+        <span class="small soft">
+          for a fall of {exactly(market.fallBps)}{" "}
+          <span class="wide">within {span(market.horizonSeconds)}</span>
         </span>
       )}
       {score.status === "degraded" && <span class="small soft">unusual inputs</span>}
@@ -137,11 +132,7 @@ export function AtRisk({ markets, ...props }: Props) {
             <li key={market.id}>
               <b>{titleOf(market)}</b>:{" "}
               {score === null ? "no current score" : chanceOf(market, score.scoreBps).join(" ")}.{" "}
-              {stop === null ? (
-                <span class="soft">At risk from {percent(levelOf(market) ?? 0)}.</span>
-              ) : (
-                `${stop}.`
-              )}
+              {stop === null ? <span class="soft">{levelInWords(market)}</span> : `${stop}.`}
             </li>
           );
         })}

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { RISK_NAMES, sentence } from "../committee/lib/words.ts";
 import type { MarketState, PoolState, ScoreState } from "../committee/page/types.ts";
 import { Acts, markOf } from "./acts.tsx";
+import { nameStoppedLoans } from "./at-risk.ts";
 import { Chart, Table } from "./chart.tsx";
 import type { Mark } from "./chart.tsx";
 import { Check } from "./check.tsx";
@@ -13,20 +14,32 @@ import { Terms } from "./terms.tsx";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
-  "borrowing-off":
-    "New loans of it are stopped, and of any stablecoin that the DAO has tied to it; an eMode may still lend. Adding collateral, repaying and withdrawing go on.",
+  "borrowing-off": "New loans of it are stopped. Adding collateral, repaying and withdrawing go on.",
   "ltv-zero": "New loans against it are stopped. Repaying and liquidations go on.",
   frozen: "It is frozen: no new loans. Repaying and liquidations go on.",
   paused: "It is paused: nobody can repay or withdraw.",
 };
 
 const MEANINGS = {
-  price:
-    "the chance that an asset's price falls. Where it is high, new loans get smaller; that does not protect old ones.",
-  pool: "the chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation.",
+  price: "the chance that an asset's price falls.",
+  pool: "the chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation, and includes what was lost within the last day.",
   peg: "the chance that a pegged price falls from where it is now. A low one does not say that the peg holds.",
   liquidity: "the chance that so much of a reserve is lent out that lenders cannot withdraw.",
 } as const;
+
+const TIGHTENING = " Where it is high, new loans get smaller; that does not protect old ones.";
+
+/** Beside an LTV: it is of no use for what nobody can borrow. */
+function StoppedLoans({ markets }: Pick<Shown["state"], "markets">) {
+  const names = nameStoppedLoans(markets);
+  if (names === null) return null;
+
+  return (
+    <p class="problem">
+      New loans of {names} are stopped, against every collateral. An eMode may still lend.
+    </p>
+  );
+}
 
 export function Markets({ id, ...shown }: Shown & { readonly id: string }) {
   const { markets, committee, acts, actsSince } = shown.state;
@@ -34,23 +47,27 @@ export function Markets({ id, ...shown }: Shown & { readonly id: string }) {
   if (asset !== undefined) return <Asset own={asset} {...shown} />;
   const kinds = KINDS.filter((kind) => markets.some((market) => market.kind === kind));
   const ltv = markets.some((market) => market.ltv !== null) ? ["LTV"] : [];
+  const tightens = markets.some(({ tightensFromBps }) => tightensFromBps !== null);
+  const hasReasons = markets.some(({ movedBy = [] }) => movedBy.length > 0);
   return (
     <>
       <section>
         <h1>Markets</h1>
         <p class="soft">
           Each risk is a score: the median of {committee.members} nodes, of which {committee.needed} must
-          answer. Open an asset for its reasons and its last days.
+          answer. Open an asset for {hasReasons && "its reasons and "}its last days.
         </p>
+        <StoppedLoans markets={markets} />
         <MarketTable {...shown.state} now={shown.now} />
         <ul class="terms">
           {kinds.map((kind) => (
             <li key={kind}>
               <dfn>{sentence(RISK_NAMES[kind]).slice(0, -1)}</dfn>: {MEANINGS[kind]}
+              {kind === "price" && tightens && TIGHTENING}
             </li>
           ))}
           <li>
-            <dfn>▲</dfn>: at risk, since the score has reached its alarm level.
+            <dfn>At risk</dfn>: the score, with the nodes' spread added, has reached the asset's alarm level.
           </li>
         </ul>
         <Terms of={ltv} />
@@ -115,6 +132,7 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
         </p>
       )}
       {stopped !== null && <p class="problem">{stopped}</p>}
+      {ltv !== null && <StoppedLoans markets={state.markets} />}
       {cause !== undefined && (
         <p class="soft">
           {utc(cause.time)}: {cause.text}

@@ -91,7 +91,8 @@ function Skill({
         {members.length > 0 &&
           `${members.filter(isBetter).length} of ${members.length} nodes did better than that base rate. `}
         It forecast {percent(skill.meanBps)} on average{biasOf(skill)}.{" "}
-        {days < ENOUGH_DAYS && "So few days cannot tell skill from luck."}
+        {days < ENOUGH_DAYS &&
+          "So few days cannot tell skill from luck. The manual's page on the models has a test over two years."}
       </p>
       <div class="scrolls" tabIndex={0} role="region" aria-label="Errors">
         <Table

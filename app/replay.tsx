@@ -1,5 +1,5 @@
-import { RUNGS } from "../committee/page/types.ts";
 import { Acts, markOf } from "./acts.tsx";
+import { nameStoppedLoans } from "./at-risk.ts";
 import { Chart } from "./chart.tsx";
 import type { Mark } from "./chart.tsx";
 import type { Player, Shown } from "./feeds.ts";
@@ -46,6 +46,7 @@ export function Story({ state, player }: Shown) {
   const repayments = hours
     .slice(0, at + 1)
     .flatMap(({ hour, sales = [] }) => sales.map(({ words }) => ({ time: hour, text: words })));
+  const stopped = nameStoppedLoans(state.markets);
   const isAtEnd = isOver && at === hours.length - 1;
   return (
     <>
@@ -58,9 +59,9 @@ export function Story({ state, player }: Shown) {
           {...now.guarded}
           optIn={now.guarded.deleveragedUsd === undefined ? null : describeOptIn(isAtEnd ? result : {})}
           loans={
-            Object.values(now.markets).some(({ rung }) => RUNGS[rung] === "borrowing-off")
-              ? "New loans of stablecoins are stopped"
-              : limitInWords(focus, now.markets[focus]?.ltvBps ?? calm)
+            stopped === null
+              ? limitInWords(focus, now.markets[focus]?.ltvBps ?? calm)
+              : `New loans of ${stopped} are stopped`
           }
         />
         <SideCard
@@ -203,7 +204,7 @@ function Charts({ run, head: { focus, levels, members }, at, marks }: ChartsProp
       />
       {chances("guarded").some((chance) => chance !== null) && (
         <Chart
-          title="The pool's loss risk: the chance of losing more than 0.1 % of its loans within a day"
+          title="The pool's loss risk: the chance that its bad debt grows by more than 0.1 % of its loans between a day ago and a day ahead"
           times={times}
           at={at}
           format={percent}

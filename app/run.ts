@@ -15,7 +15,7 @@ type Named<Value> = Readonly<Record<string, Value>>;
 
 export interface RunLine extends Pick<
   recording.RunLine,
-  "kind" | "title" | "story" | "notes" | "members" | "quorum"
+  "kind" | "title" | "story" | "notes" | "members" | "quorum" | "lent"
 > {
   readonly focus: string;
   readonly levels: Named<recording.Level>;
@@ -175,7 +175,7 @@ function marketOf(
   name: string,
   { votes, status, ltvBps, rung, ...score }: HourLine["markets"][string],
   { hour, prices, state }: HourLine,
-  { levels }: RunLine,
+  { levels, lent = ["stablecoins"] }: RunLine,
 ): MarketState {
   const level = levels[name];
   return {
@@ -193,6 +193,7 @@ function marketOf(
     tightensFromBps: state === undefined ? (level?.tightensFromBps ?? level?.riskBps ?? null) : null,
     ...(level && { alarmBps: level.riskBps }),
     rung: RUNGS[rung] ?? null,
+    stopsLoansOf: lent,
   };
 }
 

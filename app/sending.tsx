@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { WrongChain, chainName, sentenceOf, switchChain } from "./wallet.ts";
 import type { Provider, Sending, Transaction } from "./wallet.ts";
-import { useWallet } from "./wallets.ts";
+import { readAccount, useWallet } from "./wallets.ts";
 
 /** After so long a wallet's window waits unseen, or a device is not plugged in. */
 const SILENT_MS = 8_000;
@@ -49,6 +49,8 @@ export function useSending(chainId: number, then = "Try again.") {
       say({ text: sentenceOf(error), ...(error instanceof WrongChain ? { onSwitch } : {}) });
     } finally {
       clearTimeout(timer);
+      // The action may have connected the wallet.
+      readAccount();
     }
   };
   /** Null without a wallet. */

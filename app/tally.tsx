@@ -1,6 +1,6 @@
 import type { VoteState, VoterState } from "../committee/page/types.ts";
 import { Fold, Table } from "./chart.tsx";
-import { countOf, isDraft, tallyInWords } from "./count.ts";
+import { countOf, isDraft, tallyInWords, votersInWords } from "./count.ts";
 import { span, utc, votes, withNames } from "./format.ts";
 import type { Ending } from "./run.ts";
 import { isOpen } from "./standing.ts";
@@ -56,7 +56,7 @@ function widthIn(vote: VoteState, amount: bigint): string {
 }
 
 /** The votes of some sides in a row; by default those that count towards the quorum, with a mark at the quorum. */
-export function Track({ vote, sides }: { readonly vote: VoteState; readonly sides?: readonly Side[] }) {
+function Track({ vote, sides }: { readonly vote: VoteState; readonly sides?: readonly Side[] }) {
   const { needed } = countOf(vote);
   return (
     <div class="track" aria-hidden="true">
@@ -73,7 +73,7 @@ export function Track({ vote, sides }: { readonly vote: VoteState; readonly side
 const SIDES: Readonly<Record<Side, string>> = { for: "For", against: "Against", abstain: "Abstaining" };
 
 /** The votes that count towards the quorum share the first bar. Each other side has its own. */
-function Bars({ vote }: Pick<Props, "vote">) {
+export function Bars({ vote }: Pick<Props, "vote">) {
   const { tally } = vote;
   const all = (["for", "abstain", "against"] as const).filter(
     (side) => side !== "abstain" || tally.abstain !== "0",
@@ -152,7 +152,8 @@ export function Timeline({ vote, now }: Props) {
 const SHOWN_VOTERS = 5;
 
 /** Earlier releases do not give the voters. */
-export function Voters({ voters, names, tally, state }: VoteState) {
+export function Voters(vote: VoteState) {
+  const { voters, names, tally, state } = vote;
   if (voters === undefined || state === "pending") return null;
   const tableOf = (some: readonly VoterState[]) => (
     <Table
@@ -166,7 +167,7 @@ export function Voters({ voters, names, tally, state }: VoteState) {
       ])}
     />
   );
-  const { largest = [], count = 0 } = voters ?? {};
+  const { largest = [] } = voters ?? {};
   return (
     <section class="panel voters">
       <h2>Who voted</h2>
@@ -176,11 +177,7 @@ export function Voters({ voters, names, tally, state }: VoteState) {
           {() => tableOf(largest.slice(SHOWN_VOTERS))}
         </Fold>
       )}
-      <p class="small soft">
-        {voters === null
-          ? "The single votes could not be read."
-          : `${count === 0 ? "Nobody" : count === 1 ? "1 address" : `${count.toLocaleString("en-US")} addresses`} had voted by ${utc(voters.asOf)}.`}
-      </p>
+      <p class="small soft">{votersInWords(vote)}</p>
     </section>
   );
 }

@@ -47,7 +47,7 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
         </div>
         <div>
           <Tally vote={vote} now={now} />
-          {isLive && vote.state === "active" && <Ballot {...acting} />}
+          {isLive && <Ballot {...acting} />}
           {isLive && <Execution {...acting} now={now} />}
           <Timeline vote={vote} now={now} />
           <Voters {...vote} />

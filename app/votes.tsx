@@ -1,12 +1,13 @@
 import { withRiskNames } from "../committee/lib/words.ts";
 import type { VoteState } from "../committee/page/types.ts";
-import { countOf, hasPassed, isDraft, isFailing, tallyInWords } from "./count.ts";
+import { hasPassed, isDraft, isFailing, tallyInWords } from "./count.ts";
 import type { Shown } from "./feeds.ts";
 import { withNames } from "./format.ts";
 import { AtRisk } from "./market-table.tsx";
+import { castInWords, useOwnVote } from "./own-vote.ts";
 import { CLASSES, isOpen, standingOf } from "./standing.ts";
 import type { Standing } from "./standing.ts";
-import { Track } from "./tally.tsx";
+import { Bars } from "./tally.tsx";
 import { Terms } from "./terms.tsx";
 
 export function Badge({ riskClass, words }: Pick<Standing, "riskClass" | "words">) {
@@ -17,7 +18,7 @@ export function Badge({ riskClass, words }: Pick<Standing, "riskClass" | "words"
   );
 }
 
-export function Votes({ state, now }: Shown) {
+export function Votes({ state, now, player }: Shown) {
   const { votes: all, missingVotes } = state;
   const [open, passed] = [all.filter(isOpen), all.filter(hasPassed)];
   const over = all.filter((vote) => !isOpen(vote) && !hasPassed(vote));
@@ -25,7 +26,7 @@ export function Votes({ state, now }: Shown) {
     <>
       <ul class="cards">
         {some.map((vote) => (
-          <Card key={vote.marketId} vote={vote} now={now} />
+          <Card key={vote.marketId} vote={vote} now={now} chainId={player === null ? state.chainId : null} />
         ))}
       </ul>
       <Terms of={some.flatMap(({ does }) => does.slice(0, 2))} />
@@ -91,7 +92,16 @@ export function conditionWarningOf(vote: VoteState): string | null {
   return conditions.some(isFailing) ? "Its condition fails now, so it could not be executed." : null;
 }
 
-function Card({ vote, now }: { readonly vote: VoteState; readonly now: number }) {
+interface CardProps {
+  readonly vote: VoteState;
+  readonly now: number;
+  /** Null in a recording, where nobody can have voted. */
+  readonly chainId: number | null;
+}
+
+function Card({ vote, now, chainId }: CardProps) {
+  // A DAO has hundreds of ended votes, and each would take requests of the wallet.
+  const cast = useOwnVote(vote, vote.state === "active" || hasPassed(vote) ? chainId : null)?.cast ?? null;
   const standing = standingOf(vote);
   const [first = "It has no calls.", second, ...rest] = vote.does;
   const due = vote.loans?.reduce((sum, { dueLoans }) => sum + dueLoans, 0) ?? 0;
@@ -119,8 +129,13 @@ function Card({ vote, now }: { readonly vote: VoteState; readonly now: number })
         )}
         {warning !== null && <p class="doubt">{warning}</p>}
         <div class="foot">
-          {vote.state !== "pending" && countOf(vote).needed !== null && <Track vote={vote} />}
+          {vote.state !== "pending" && !vote.tally.isUnknown && <Bars vote={vote} />}
           <p>{tallyInWords(vote, now)}</p>
+          {cast !== null && (
+            <p>
+              <b>{castInWords(cast)}.</b>
+            </p>
+          )}
           <p class="small soft">{withNames(originOf(vote), {})}</p>
         </div>
       </a>

@@ -30,7 +30,7 @@ type Call = readonly [name: keyof typeof SELECTORS, ...args: readonly (string | 
 const encode = ([name, ...args]: Call): Hex => `${SELECTORS[name]}${args.map(word).join("")}`;
 
 /** As GovernorCountingSimple numbers them. */
-const SUPPORT = { against: 0, for: 1, abstain: 2 } as const;
+export const SUPPORT = { against: 0, for: 1, abstain: 2 } as const;
 export type Support = keyof typeof SUPPORT;
 
 type Proposal = Pick<VoteState, "governor" | "id">;
@@ -67,7 +67,7 @@ async function ask(to: string, wallet: Provider, ...call: Call): Promise<bigint 
 }
 
 /** Votes that an account had when the vote began; null where the governor does not tell. */
-async function powerOf(
+export async function powerOf(
   { governor, id }: Proposal,
   account: string,
   wallet: Provider,
@@ -77,7 +77,11 @@ async function powerOf(
 }
 
 /** Governor Bravo says it in the first word of a receipt. */
-const hasVoted = async ({ governor, id }: Proposal, account: string, wallet: Provider): Promise<boolean> =>
+export const hasVoted = async (
+  { governor, id }: Proposal,
+  account: string,
+  wallet: Provider,
+): Promise<boolean> =>
   ((await ask(governor, wallet, "hasVoted(uint256,address)", id, account)) ??
     (await ask(governor, wallet, "getReceipt(uint256,address)", id, account))) === 1n;
 
@@ -90,17 +94,6 @@ async function stateOf(
 
 export const chainOf = async (wallet: Provider): Promise<number> =>
   Number(await wallet.request({ method: "eth_chainId" }));
-
-/** The votes of an account that this page may see already; a wallet that would have to be asked is left alone. */
-export async function knownPower(
-  proposal: Proposal,
-  chainId: number,
-  wallet: Provider,
-): Promise<bigint | null> {
-  const [account] = (await wallet.request({ method: "eth_accounts" })) as readonly string[];
-  if (account === undefined || (await chainOf(wallet)) !== chainId) return null;
-  return powerOf(proposal, account, wallet);
-}
 
 /** Why a transaction was not sent or did nothing, in a sentence for its sender. */
 export class BallotError extends Error {}

@@ -10,25 +10,67 @@ interface Announcement {
 const announced = new Map<string, Announcement>();
 let chosen = "";
 const listeners = new Set<() => void>();
+/** What the chosen wallet shows without being asked; null until its owner has connected it. */
+let account: string | null = null;
+let followed: Provider | undefined;
+
+/** `window.ethereum` is taken only where no wallet announces itself, as in some wallets' own browsers. */
+function findWallet(): Provider | undefined {
+  const [first] = announced.values();
+  const { ethereum } = globalThis as { readonly ethereum?: Provider };
+
+  return (announced.get(chosen) ?? first)?.provider ?? ethereum;
+}
 
 function tell(): void {
   for (const listener of listeners) listener();
+}
+
+async function askForAccount(method: string): Promise<void> {
+  const wallet = findWallet();
+  const accounts = await wallet?.request({ method }).catch(() => []);
+  if (wallet !== findWallet()) return;
+
+  account = (accounts as readonly string[] | undefined)?.[0] ?? null;
+  tell();
+}
+
+/** Opens the wallet's window. */
+export const connectWallet = (): Promise<void> => askForAccount("eth_requestAccounts");
+
+export function readAccount(): void {
+  void askForAccount("eth_accounts");
+}
+
+/** Follows the account of the wallet that is chosen now. */
+function followWallet(): void {
+  const wallet = findWallet();
+
+  if (wallet !== followed) {
+    followed?.removeListener?.("accountsChanged", readAccount);
+    wallet?.on?.("accountsChanged", readAccount);
+    followed = wallet;
+    account = null;
+    readAccount();
+  }
+  tell();
 }
 
 // Each wallet announces itself (EIP-6963), so that several do not fight over `window.ethereum`.
 addEventListener("eip6963:announceProvider", (event) => {
   const { detail } = event as CustomEvent<Announcement>;
   announced.set(detail.info.uuid, detail);
-  tell();
+  followWallet();
 });
 dispatchEvent(new Event("eip6963:requestProvider"));
+followWallet();
 
 function choose(uuid: string): void {
   chosen = uuid;
-  tell();
+  followWallet();
 }
 
-/** The wallets of this browser. `window.ethereum` is taken only where none announces itself, as in some wallets' own browsers. */
+/** The wallets of this browser, the chosen one, and its account. */
 export function useWallet() {
   const [, setTurn] = useState(0);
   useEffect(() => {
@@ -36,9 +78,9 @@ export function useWallet() {
       setTurn((turn) => turn + 1);
     };
     listeners.add(listener);
+    // The account may have come between the first rendering and now.
+    listener();
     return () => void listeners.delete(listener);
   }, []);
-  const wallets = [...announced.values()];
-  const { ethereum } = globalThis as { readonly ethereum?: Provider };
-  return { wallets, chosen, choose, wallet: (announced.get(chosen) ?? wallets[0])?.provider ?? ethereum };
+  return { wallets: [...announced.values()], chosen, choose, wallet: findWallet(), account };
 }

@@ -13,12 +13,26 @@ export type Shows = "node" | "run";
 
 /** Bundles the sources in app/: about a second, and nothing is written. The package `breakwater` has them bundled. */
 export async function bundlePage(shows: Shows): Promise<Files> {
-  const packed = join(APP, "bundle", shows);
-  if (existsSync(packed)) return packedPage(packed);
+  const runtime = ["/onnxruntime.wasm", readRuntime] as const;
+  const packed = readPacked(shows);
+  if (packed !== null) return new Map([...packed, runtime]);
+
+  const entryPoints = { main: "main.tsx", plot: "plot.ts", checker: "check/worker.ts", style: "style.css" };
+  const index = (await readFile(join(APP, "index.html"), "utf8")).replace("SHOWS", shows);
+  return new Map([
+    ["/", () => Promise.resolve(Buffer.from(index))] as const,
+    ["/icon.svg", () => readFile(join(APP, "icon.svg"))] as const,
+    runtime,
+    ...(await bundleSources(entryPoints)),
+  ]);
+}
+
+/** @param entryPoints sources in app/, by the names of their bundles */
+export async function bundleSources(entryPoints: Readonly<Record<string, string>>): Promise<Files> {
   const { build, stop } = await import("esbuild");
   const { outputFiles } = await build({
     absWorkingDir: APP,
-    entryPoints: { main: "main.tsx", plot: "plot.ts", checker: "check/worker.ts", style: "style.css" },
+    entryPoints,
     outdir: APP,
     bundle: true,
     format: "esm",
@@ -33,26 +47,27 @@ export async function bundlePage(shows: Shows): Promise<Files> {
   });
   // Its helper process would wait for more to build.
   await stop();
-  const index = (await readFile(join(APP, "index.html"), "utf8")).replace("SHOWS", shows);
-  return new Map([
-    ["/", () => Promise.resolve(Buffer.from(index))] as const,
-    ["/icon.svg", () => readFile(join(APP, "icon.svg"))] as const,
-    ["/onnxruntime.wasm", readRuntime] as const,
-    ...outputFiles.map(
-      ({ path, contents }) =>
-        [path.slice(APP.length).replaceAll("\\", "/"), () => Promise.resolve(contents)] as const,
-    ),
-  ]);
+
+  return new Map(
+    outputFiles.map(({ path, contents }) => [
+      path.slice(APP.length).replaceAll("\\", "/"),
+      () => Promise.resolve(contents),
+    ]),
+  );
 }
 
-const packedPage = (folder: string): Files =>
-  new Map([
-    ...readdirSync(folder).map((name) => {
-      const path = name === "index.html" ? "/" : `/${name}`;
-      return [path, () => readFile(join(folder, name))] as const;
-    }),
-    ["/onnxruntime.wasm", readRuntime] as const,
-  ]);
+/** A bundle that the package `breakwater` brings along; null in a clone. */
+export function readPacked(bundle: string): Files | null {
+  const folder = join(APP, "bundle", bundle);
+  if (!existsSync(folder)) return null;
+
+  return new Map(
+    readdirSync(folder).map((name) => [
+      name === "index.html" ? "/" : `/${name}`,
+      () => readFile(join(folder, name)),
+    ]),
+  );
+}
 
 async function readRuntime(): Promise<Uint8Array> {
   const entry = fileURLToPath(import.meta.resolve("onnxruntime-web/wasm"));

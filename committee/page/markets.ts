@@ -1,14 +1,17 @@
 import { NOBODY } from "../chain/logs.ts";
 import type { Config } from "../config.ts";
-import { feedAbi, guardianAbi, oracleAbi, stewardAbi, votesAbi } from "../lib/abi.ts";
+import { feedAbi, guardianAbi, lendingPauseAbi, oracleAbi, stewardAbi, votesAbi } from "../lib/abi.ts";
 import type { Said } from "../lib/calls.ts";
+import type { Hex } from "../lib/hex.ts";
 import { sentence } from "../lib/words.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { toPrice } from "../market/closes.ts";
 import { feedOf } from "../market/roster.ts";
 import type { Market, Roster } from "../market/roster.ts";
-import { readOptionalViews } from "../market/views.ts";
+import { readOptionalView, readOptionalViews, readViews } from "../market/views.ts";
 import { decodeMessage } from "../network/messages.ts";
+import { hasReserve, poolAbi } from "../pool/aave/abi.ts";
+import { readSymbol } from "../pool/symbols.ts";
 import { unpackScores } from "../report/scores.ts";
 import type { PoolReport } from "../scores/pool/report.ts";
 import { SCORE_KINDS, whyUnsupported } from "../scores/table.ts";
@@ -70,6 +73,8 @@ export function readMarkets(
     );
     const answer = latest?.answer;
     const { pool, attribution } = round?.scores.find(({ marketId }) => marketId === id) ?? {};
+    const rung = ladder === null ? null : (RUNGS[Number(ladder[0])] ?? null);
+    const stopsLending = guard !== null && (rung === "borrowing-off" || rung === "ltv-zero");
     return {
       id,
       fallBps,
@@ -85,10 +90,28 @@ export function readMarkets(
       priceUsd: answer === undefined || decimals === null ? null : toPrice(answer, Number(decimals)),
       ...limitsOf(preview, policy),
       ...alarmOf(policy, guard),
-      rung: ladder === null ? null : (RUNGS[Number(ladder[0])] ?? null),
+      rung,
+      ...(stopsLending && { stopsLoansOf: await readLentAssets(guard, at) }),
     };
   };
   return Promise.all(markets.map(read));
+}
+
+/** Symbols of the assets whose borrowing a pause adapter stops together with a collateral's. Only Aave's lending adapter has any. */
+export async function readLentAssets(
+  { adapter, target }: Readonly<Record<"adapter" | "target", Hex>>,
+  at: PinnedReader,
+): Promise<readonly string[]> {
+  const bitmap = (await readOptionalView(lendingPauseAbi.at(adapter).lentIds(), at)) ?? 0n;
+  const ids = Array.from({ length: bitmap.toString(2).length }, (_, id) => id).filter((id) =>
+    hasReserve(bitmap, BigInt(id)),
+  );
+
+  const assets = await readViews(
+    ids.map((id) => poolAbi.at(target).getReserveAddressById(id)),
+    at,
+  );
+  return Promise.all(assets.map(async (asset) => (await readSymbol(asset, at)) ?? asset));
 }
 
 function eventOf(market: Market): Pick<MarketState, "kind" | "event" | "unsupported"> {

@@ -29,6 +29,8 @@ export interface RunLine {
   readonly members: readonly { readonly member: number; readonly model: string }[];
   readonly quorum: number;
   readonly levels: Readonly<Record<Collateral, Level>>;
+  /** The stablecoins whose borrowing the guardian stops. Older recordings do not name them. */
+  readonly lent?: readonly string[] | undefined;
   /** What the DAOs vote on; empty in a crisis. */
   readonly proposals: readonly ProposalHead[];
 }

@@ -195,7 +195,7 @@ function createRounds(
 function describe(
   { head, path }: Plot,
   models: ReturnType<typeof readModels>,
-  { steward, reserves, committee }: DeploymentParameters,
+  { steward, reserves, committee, lent }: DeploymentParameters,
 ): RunLine {
   const [from = 0, to = 0] = [path.hours[path.from], path.hours[path.to]];
   return {
@@ -209,6 +209,7 @@ function describe(
       model: modelOf(models, member).manifest.id,
     })),
     quorum: 2 * committee.faults + 1,
+    lent,
     // The alarm is the steward's last band, the fall the market's liquidation buffer: both stand before the run.
     levels: byCollateral((asset) => {
       const reserve = reserves[asset];

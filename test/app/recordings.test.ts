@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { isAtRisk } from "../../app/at-risk.ts";
-import { tallyInWords } from "../../app/count.ts";
+import { isAtRisk, levelInWords, nameStoppedLoans } from "../../app/at-risk.ts";
+import { tallyInWords, votersInWords } from "../../app/count.ts";
 import { NO_RUN, stateAt, withLines } from "../../app/run.ts";
 import type { Line } from "../../app/run.ts";
 import { standingOf } from "../../app/standing.ts";
@@ -99,6 +99,38 @@ describe("Every state of the shipped recordings", () => {
       );
     });
   }
+
+  it("says that nobody had voted only beside a count of nothing", () => {
+    expectAgreement(
+      votes,
+      ({ vote }) => votersInWords(vote).startsWith("Nobody"),
+      ({ vote: { tally } }) => tally.for === "0" && tally.against === "0" && tally.abstain === "0",
+    );
+  });
+
+  it("names the spread wherever only the spread puts a market at risk", () => {
+    const risky = [governance, crisis]
+      .flatMap(statesOf)
+      .flatMap(({ markets, committee, block }) =>
+        markets.filter(
+          (market) => market.rung === "none" && isAtRisk(market, { committee, now: block.time }),
+        ),
+      );
+
+    expectAgreement(
+      risky,
+      (market) => levelInWords(market).includes("spread"),
+      ({ score, alarmBps }) => score!.scoreBps < alarmBps!,
+    );
+  });
+
+  it("names the stopped loans in exactly the hours in which the guardian has stopped them", () => {
+    expectAgreement(
+      statesOf(crisis),
+      ({ markets }) => nameStoppedLoans(markets) === "USDC and DAI",
+      ({ markets }) => markets.some(({ rung }) => rung === "borrowing-off"),
+    );
+  });
 
   it("promises tighter limits only where they come", () => {
     for (const run of [governance, crisis]) {

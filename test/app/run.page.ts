@@ -32,6 +32,19 @@ describe("The page of a run", () => {
     });
   });
 
+  it("promises neither smaller loans nor reasons in a recording that has none", () => {
+    const lines = gunzipSync(readFileSync("docs/recordings/governance.jsonl.gz"))
+      .toString()
+      .trim()
+      .split("\n");
+    const routes = routesOf(() => lines.map((line) => JSON.parse(line) as Line));
+
+    return visit({ shows: "run", routes, path: "markets" }, async (page) => {
+      await says(page, "Open an asset for its last days.");
+      expect(await page.getByText("new loans get smaller").count()).to.equal(0);
+    });
+  });
+
   it("ends a crisis with what the run says it saved and cost, and shows the pool's score", () => {
     const worth = { summary: "The cost is <b>USD 5</b>.", byTurnover: ["At 1 % a day it keeps 97 %."] };
     const lines = [...aCrisis(60), { kind: "end", result: { worth } } as const];
@@ -82,7 +95,7 @@ describe("The page of a run", () => {
     const text = gunzipSync(readFileSync("docs/recordings/black-thursday.jsonl.gz")).toString().trim();
     const lines = text.split("\n").map((line) => JSON.parse(line) as Line);
     return visit({ shows: "run", routes: routesOf(() => lines) }, async (page) => {
-      const [stopped, early, ended] = ["loans of stablecoins are stopped", "sold early", "repaid in full"];
+      const [stopped, early, ended] = ["loans of USDC and DAI are stopped", "sold early", "repaid in full"];
       for (const words of [stopped, early]) await says(page, words);
       await page.getByRole("link", { name: "My loan" }).click();
       await says(page, /^Health \d/);

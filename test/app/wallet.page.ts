@@ -12,6 +12,10 @@ interface Manners {
   readonly chainId?: number;
   readonly votes?: number;
   readonly hasVoted?: boolean;
+  /** Whether its owner has connected it to the page before. */
+  readonly isConnected?: boolean;
+  /** The data of the account's events at the governor; its endpoint refuses the search without them. */
+  readonly events?: readonly string[];
   /** What becomes of the transaction. */
   readonly sends?: "mined" | "reverted" | "refused" | "never" | "under another hash" | "lost";
 }
@@ -28,11 +32,12 @@ const wallet = (manners: Manners) => async (page: Page) => {
     [SELECTORS["state(uint256)"]]: word(3n),
   };
   await page.addInitScript(
-    ({ name, chainId, sends, answers, hasVoted }) => {
+    ({ name, chainId, sends, answers, hasVoted, isConnected, events }) => {
       let chain = chainId;
       const mined = sends === "mined" ? "0x1" : "0x0";
       const replies: Record<string, (params: readonly unknown[]) => unknown> = {
-        eth_accounts: () => [],
+        eth_accounts: () => (isConnected ? ["0x00000000000000000000000000000000000000a1"] : []),
+        eth_getLogs: () => events?.map((data) => ({ data })) ?? Promise.reject(new Error("Range too wide.")),
         eth_requestAccounts: () => ["0x00000000000000000000000000000000000000a1"],
         eth_chainId: () => `0x${chain.toString(16)}`,
         wallet_switchEthereumChain: ([to]) => {
@@ -67,6 +72,8 @@ const wallet = (manners: Manners) => async (page: Page) => {
       chainId: manners.chainId ?? 31_337,
       sends: manners.sends ?? "mined",
       answers,
+      isConnected: manners.isConnected,
+      events: manners.events,
       hasVoted: SELECTORS["hasVoted(uint256,address)"],
     },
   );
@@ -95,12 +102,41 @@ describe("Voting with a wallet", () => {
     });
   });
 
+  const eventOf = (id: bigint, side: bigint): string => `${word(id)}${word(side).slice(2)}`;
+  const earlier: readonly (readonly [sentence: string, events?: readonly string[]])[] = [
+    ["You voted against", [eventOf(1n, 1n), eventOf(BigInt(vote.id), 0n)]],
+    ["You have voted"],
+  ];
+  for (const [sentence, events] of earlier) {
+    it(`says "${sentence}" after a reload, on the card too, and offers no second vote`, () =>
+      visit(
+        { prepare: wallet({ isConnected: true, hasVoted: true, ...(events && { events }) }) },
+        async (page) => {
+          await says(page, "Connected: 0x0000…00a1");
+          await page.locator(`a[href$="${vote.marketId}"]`, { hasText: `${sentence}.` }).click();
+
+          await says(page, `${sentence}, with 25,000 votes.`);
+          expect(await page.getByRole("button", { name: "Vote for" }).count()).to.equal(0);
+        },
+      ));
+  }
+
+  it("shows no account until the wallet is connected", () =>
+    visit({ path, prepare: wallet({}) }, async (page) => {
+      await page.getByRole("button", { name: "Connect wallet" }).click();
+
+      await says(page, "Connected: 0x0000…00a1");
+      await says(page, "You have 25,000 votes.");
+    }));
+
   it("can be done with the keyboard alone, from the first page to the count", () =>
     visit({ prepare: wallet({}) }, async (page) => {
       await says(page, "Open votes");
       await page.keyboard.press("Tab");
       await page.keyboard.press("Enter");
       expect(await page.evaluate(() => document.activeElement?.id)).to.equal("main");
+      // Past "Connect wallet", to the first card.
+      await page.keyboard.press("Tab");
       await page.keyboard.press("Tab");
       await page.keyboard.press("Enter");
       await says(page, "What its calls do");
