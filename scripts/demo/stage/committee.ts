@@ -9,7 +9,7 @@ import type { Collateral } from "../../simulation/price-path.ts";
 import { DemoError } from "../arguments.ts";
 import type { MarketHour, Vote } from "../recording.ts";
 import type { LocalChain } from "./chain.ts";
-import { startNode } from "./members.ts";
+import { PLAIN_KEYS, startNode } from "./members.ts";
 import type { Member } from "./members.ts";
 
 /** The contracts that the nodes report to, and what they read. */
@@ -181,11 +181,7 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
       guardian: input.guardian,
     },
     feeds: { panel },
-    keys: {
-      report: "file://keys/report.key",
-      gas: "file://keys/gas.key",
-      transport: "file://keys/transport.pem",
-    },
+    keys: PLAIN_KEYS,
     transport: { listen: peer.address, peers },
     http: { listen: `${HOST}:${httpPort}` },
     ...(ledger && { ledger: { address: addressOf(ledger), keep: isKeeper, stageMs: 0 } }),

@@ -60,6 +60,13 @@ export function modelOf(models: readonly DemoModel[], member: number): DemoModel
   return model;
 }
 
+/** `keys` in the node.json of a member that `makeMembers` has made. */
+export const PLAIN_KEYS = {
+  report: "file://keys/report.key",
+  gas: "file://keys/gas.key",
+  transport: "file://keys/transport.pem",
+};
+
 /** Makes members with new keys, which live for one run on a local chain: they are not encrypted. */
 export async function makeMembers(runFolder: string, models: readonly DemoModel[], count: number) {
   const ports = await freePorts(3 * count);
@@ -102,7 +109,7 @@ export async function freePorts(count: number): Promise<number[]> {
 }
 
 /** A line of a node's log that carries an event. */
-interface NodeEvent {
+export interface NodeEvent {
   readonly event: string;
   readonly round?: string;
   readonly reason?: string;

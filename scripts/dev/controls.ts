@@ -1,0 +1,231 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { z } from "zod";
+import { faultsOf } from "../../committee/lib/schema.ts";
+import { usd } from "../../committee/lib/words.ts";
+import type { PageState, VoteState } from "../../committee/page/types.ts";
+import type { LocalChain } from "../demo/stage/chain.ts";
+import { HOUR_S, awaitScores } from "../deploy/test-hours.ts";
+import { COLLATERALS } from "../simulation/price-path.ts";
+import type { Collateral } from "../simulation/price-path.ts";
+import type { Contracts } from "./dao.ts";
+import { MOST_PERCENT } from "./panel-types.ts";
+import type { PanelAction, PanelNews, PanelState } from "./panel-types.ts";
+import { DevError } from "./ports.ts";
+import type { OutsideMarket } from "./prices.ts";
+
+const symbol = z.enum(COLLATERALS, { error: `must be one of ${COLLATERALS.join(", ")}` });
+const error = `must be a number from -${MOST_PERCENT} to ${MOST_PERCENT}`;
+const percent = z.number({ error }).min(-MOST_PERCENT, error).max(MOST_PERCENT, error);
+
+const actionSchema = z.discriminatedUnion(
+  "action",
+  [
+    z.strictObject({ action: z.enum(["move", "stick"]), symbol, percent }),
+    z.strictObject({ action: z.literal("release"), symbol }),
+    z.strictObject({ action: z.literal("skip"), vote: z.string().optional() }),
+  ],
+  { error: "must be move, stick, release or skip" },
+) satisfies z.ZodType<PanelAction>;
+
+/** The nodes, their hooks and the keeper are done when no block has come for this long. */
+const STILL_MS = 2_000;
+const POLL_MS = 250;
+/** A price moves over several rounds, so that scores, steward and keeper answer while it falls. */
+const MOVE_HOURS = 3;
+/** As on Ethereum. */
+const BLOCK_S = 12;
+/** The tripwires take a gap for a stuck feed once they have seen it for 15 minutes. */
+const STUCK_LOOKS = { count: 4, everyS: 330, pauseMs: 1_000 };
+
+interface System {
+  readonly chain: LocalChain;
+  readonly contracts: Contracts;
+  readonly market: OutsideMarket;
+  /** Of the node that serves the page. */
+  readonly pageUrl: string;
+}
+
+const formatTime = (time: number): string =>
+  `${new Date(time * 1_000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+
+/** Moves the local chain's prices and its clock, one action at a time. */
+export class Controls {
+  readonly #system: System;
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Proposals up to this block have had a round. */
+  #scoredBlock = 0;
+  #pricedAt = 0;
+  #minedAt = 0;
+
+  constructor(system: System) {
+    this.#system = system;
+  }
+
+  get state(): PanelState {
+    const { quotes } = this.#system.market;
+
+    return {
+      assets: COLLATERALS.map((asset) => ({ symbol: asset, isStuck: quotes[asset].isStuck })),
+    };
+  }
+
+  /** Carries out what the panel has sent, and resolves once the nodes have reacted. Rejects with DevError. */
+  async act(json: unknown): Promise<PanelNews> {
+    const parsed = actionSchema.safeParse(json);
+    if (!parsed.success) throw new DevError(`Nothing was done: ${faultsOf(parsed.error.issues).join("; ")}.`);
+
+    const { provider } = this.#system.contracts.deployment.chain;
+    return this.#inTurn(async () => ({
+      news: await this.#carryOut(parsed.data),
+      block: await provider.getBlockNumber(),
+    }));
+  }
+
+  /** Keeps blocks and prices coming. A new proposal lets the hour pass, so that the nodes score it at once. */
+  keepAlive(): Promise<void> {
+    const { chain, contracts } = this.#system;
+    const { governor } = contracts;
+
+    return this.#inTurn(async () => {
+      const proposed = await governor.queryFilter(governor.filters.ProposalCreated(), this.#scoredBlock);
+      const arePricesDue = (await chain.now()) > this.#pricedAt + HOUR_S - 600;
+
+      if (proposed.length > 0 || arePricesDue) await this.#pass();
+      else if (Date.now() > this.#minedAt + BLOCK_S * 1_000) await this.#mine();
+    });
+  }
+
+  /** Waits for the round that began at this time, in which the nodes score the markets and the proposals. */
+  async awaitRound(time: number): Promise<void> {
+    const { deployment } = this.#system.contracts;
+    this.#pricedAt = time;
+    this.#scoredBlock = await deployment.chain.provider.getBlockNumber();
+
+    if (!(await awaitScores(deployment, time, STILL_MS)))
+      throw new DevError("No score came within a minute: read the nodes' logs.");
+
+    const isUnscored = ({ state, score, voters, risk }: VoteState): boolean =>
+      (state === "pending" || state === "active") &&
+      (score === null || (voters?.asOf ?? 0) < time || (state === "active" && risk?.isFinal === false));
+    for (let tries = 0; tries < 80 && (await this.#readState()).votes.some(isUnscored); tries++)
+      await delay(POLL_MS);
+  }
+
+  /** The nodes keep the ledger in the second half of a round, which they never see while days are skipped. */
+  async reachHalfHour(): Promise<number> {
+    const { chain } = this.#system;
+    const time = Math.max(this.#pricedAt + HOUR_S / 2, (await chain.now()) + 1);
+
+    await chain.mineAt(time);
+    return time;
+  }
+
+  #inTurn<T>(action: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(action);
+    this.#queue = done.catch(() => undefined);
+    return done;
+  }
+
+  #carryOut(action: z.infer<typeof actionSchema>): Promise<string> {
+    switch (action.action) {
+      case "move":
+        return this.#move(action.symbol, action.percent);
+      case "stick":
+        return this.#stick(action.symbol, action.percent);
+      case "release":
+        return this.#release(action.symbol);
+      case "skip":
+        return this.#skip(action.vote);
+    }
+  }
+
+  async #move(asset: Collateral, by: number): Promise<string> {
+    const { market } = this.#system;
+    for (let hour = 0; hour < MOVE_HOURS; hour++) {
+      market.move(asset, (1 + by / 100) ** (1 / MOVE_HOURS));
+      await this.#pass();
+    }
+
+    const { price, isStuck } = market.quotes[asset];
+    const feed = isStuck ? " The pool's feed is still stuck." : "";
+    return `${MOVE_HOURS} hours have passed, and ${asset} trades at ${usd(price)}.${feed}`;
+  }
+
+  async #stick(asset: Collateral, by: number): Promise<string> {
+    const { chain, market } = this.#system;
+    market.quotes[asset].isStuck = true;
+    market.move(asset, 1 + by / 100);
+    await this.#pass();
+
+    const isFrozen = async (): Promise<boolean> =>
+      (await this.#readState()).markets.some(({ name, rung }) => name === asset && rung === "frozen");
+    for (let look = 0; look < STUCK_LOOKS.count && !(await isFrozen()); look++) {
+      await chain.mineAt((await chain.now()) + STUCK_LOOKS.everyS);
+      await delay(STUCK_LOOKS.pauseMs);
+    }
+    await this.awaitRound(this.#pricedAt);
+
+    const outcome = (await isFrozen()) ? "The market is frozen." : "The market is not frozen so far.";
+    return `The pool's feed of ${asset} is stuck, while it trades at ${usd(market.quotes[asset].price)}. ${outcome}`;
+  }
+
+  async #release(asset: Collateral): Promise<string> {
+    this.#system.market.quotes[asset].isStuck = false;
+    await this.#pass();
+
+    return `The pool's feed of ${asset} reports again. Only a vote lifts a freeze.`;
+  }
+
+  /** Without a vote that the page shows, it skips to the stage that comes first. */
+  async #skip(named: string | undefined): Promise<string> {
+    const { votes, block } = await this.#readState();
+    const chosen = votes.find(({ id, marketId }) => id === named || marketId === named);
+    const [next] = (chosen === undefined ? votes : [chosen])
+      .flatMap((vote) => findNextStage(vote, block.time) ?? [])
+      .sort((a, b) => a.time - b.time);
+    if (next === undefined) throw new DevError(explainNoStage(chosen));
+
+    await this.#pass(next.time + 1);
+    return `It is ${formatTime(await this.reachHalfHour())}. ${next.news}`;
+  }
+
+  /** The nodes learn of the new hour only when all its prices stand. */
+  async #pass(until?: number): Promise<number> {
+    const { chain, market, contracts } = this.#system;
+    const time = await chain.holdHead(() => market.pass(contracts.deployment.chain.provider, until));
+
+    await this.#mine();
+    await this.awaitRound(time);
+    return time;
+  }
+
+  async #mine(): Promise<void> {
+    this.#minedAt = Date.now();
+    await this.#system.chain.connection.provider.request({ method: "evm_mine", params: [] });
+  }
+
+  async #readState(): Promise<PageState> {
+    const response = await fetch(`${this.#system.pageUrl}/api/state`).catch(() => null);
+    if (response?.ok !== true)
+      throw new DevError("The node that serves the page does not answer: read its log.");
+
+    return (await response.json()) as PageState;
+  }
+}
+
+/** Null where a vote does not wait for the clock. */
+function findNextStage({ state, title, opensAt, closesAt, executableAt }: VoteState, now: number) {
+  if (state === "pending") return { time: opensAt, news: `Voting on “${title}” has opened.` };
+  if (state === "active") return { time: closesAt, news: `Voting on “${title}” has closed.` };
+
+  const isWaiting = state === "queued" && executableAt != null && executableAt > now;
+  return isWaiting ? { time: executableAt, news: `The timelock's wait for “${title}” is over.` } : null;
+}
+
+function explainNoStage(vote: VoteState | undefined): string {
+  if (vote === undefined)
+    return "No vote waits for the clock: queue one that has passed, or make a proposal.";
+  if (vote.state === "succeeded") return "This vote has passed: queue it first.";
+
+  return vote.state === "queued" ? "This vote can be executed now." : "This vote is over.";
+}

@@ -1,0 +1,104 @@
+import { execFile } from "node:child_process";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { parseUnits } from "ethers";
+import type { HDNodeWallet } from "ethers";
+import { messageOf } from "../../committee/lib/errors.ts";
+import type { LocalChain } from "../demo/stage/chain.ts";
+import { readGovernanceParameters } from "../deploy/governance-parameters.ts";
+import { readNetworkParameters } from "../deploy/network-parameters.ts";
+import { openDeployment } from "../deploy/open.ts";
+import type { OpenDeployment } from "../deploy/open.ts";
+import { FOUNDER, MARKET_MAKER } from "./accounts.ts";
+import { DevError } from "./ports.ts";
+
+// All paths are relative to the run's folder, which is the working directory.
+
+export const PARAMETERS_FILE = "deployments/parameters/dev.json";
+export const RECORD_FILE = "deployments/dev/deployment.json";
+const LOG_FILE = "setup.log";
+
+const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
+
+export interface Site {
+  readonly chain: LocalChain;
+  /** Fires at Ctrl-C. */
+  readonly signal: AbortSignal;
+}
+
+/** Writes an account's key into a file, and returns the key's URI. */
+export function writeKey(name: string, { privateKey }: HDNodeWallet): string {
+  const file = resolve(`${name}.key`);
+  writeFileSync(file, `${privateKey}\n`, { mode: 0o600 });
+
+  return `file://${file}`;
+}
+
+/** Runs one of the commands that users deploy with. What it prints goes to the log. */
+async function runCommand({ chain, signal }: Site, ...words: readonly string[]): Promise<void> {
+  const args = [...words, "--rpc", chain.httpUrl];
+  appendFileSync(LOG_FILE, `\n$ npx breakwater ${args.join(" ")}\n`);
+
+  try {
+    const { stdout } = await promisify(execFile)(process.execPath, [BREAKWATER, ...args], { signal });
+    appendFileSync(LOG_FILE, stdout);
+  } catch (error) {
+    const { stdout = "", stderr = "" } = error as { readonly stdout?: string; readonly stderr?: string };
+    appendFileSync(LOG_FILE, `${stdout}${stderr}`);
+    throw new DevError(`${stderr.trim() || messageOf(error)}\n${resolve(LOG_FILE)} has the details.`, error);
+  }
+}
+
+/** Puts the test pool on the chain with `market`. Resolves with the parameters that it wrote. */
+export async function createMarket(site: Site, memberFiles: readonly string[]) {
+  const key = writeKey("market", MARKET_MAKER);
+  await runCommand(site, "market", "--name", "dev", "--key", key, "--owner", FOUNDER.address, ...memberFiles);
+
+  return readNetworkParameters(PARAMETERS_FILE);
+}
+
+export type TestMarket = Awaited<ReturnType<typeof createMarket>>;
+
+interface Additions {
+  /** The token that votes. */
+  readonly token: string;
+  /** By symbol: the feed that the tripwires hold the pool's price against. */
+  readonly secondFeeds: Readonly<Record<string, string>>;
+}
+
+/** Adds a governor and second prices to the parameters, as a user's editor would, and carries them out with `deploy`. */
+export async function deploySuite(
+  site: Site,
+  market: TestMarket,
+  additions: Additions,
+): Promise<OpenDeployment> {
+  await editParameters(market, additions);
+  await mintBonds(site, market);
+
+  const key = writeKey("founder", FOUNDER);
+  await runCommand(site, "deploy", "--parameters", PARAMETERS_FILE, "--key", key, "--send");
+
+  return openDeployment(PARAMETERS_FILE, site.chain.httpUrl, undefined);
+}
+
+async function editParameters({ feeds }: TestMarket, { token, secondFeeds }: Additions): Promise<void> {
+  const file = JSON.parse(readFileSync(PARAMETERS_FILE, "utf8")) as {
+    readonly reserves: Record<string, object>;
+    readonly timelock: object;
+  };
+  for (const [symbol, feed] of Object.entries(secondFeeds))
+    file.reserves[symbol] = { ...file.reserves[symbol], secondPrices: { feeds: [feed] } };
+
+  const governance = { ...(await readGovernanceParameters("demo")), token, treasuryFeed: feeds["WETH"] };
+  // Only a vote decides: no key may propose to the timelock, or brake.
+  const edited = { ...file, governance, timelock: { ...file.timelock, proposers: [] }, brake: undefined };
+  writeFileSync(PARAMETERS_FILE, `${JSON.stringify(edited, null, 2)}\n`);
+}
+
+async function mintBonds({ chain }: Site, { parameters, tokens, members }: TestMarket): Promise<void> {
+  const { token: symbol, minimumBond } = parameters.bonds;
+  const token = await chain.connection.ethers.getContractAt("DemoToken", tokens[symbol] ?? "");
+
+  await token.mint(FOUNDER, parseUnits(String(minimumBond * members.length), await token.decimals()));
+}

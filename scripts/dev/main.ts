@@ -1,0 +1,158 @@
+import { once } from "node:events";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { artifacts } from "hardhat";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { startChain } from "../demo/stage/chain.ts";
+import type { LocalChain } from "../demo/stage/chain.ts";
+import { addressOf } from "../deploy/plan.ts";
+import { say } from "../deploy/stages.ts";
+import { DEVELOPER, VISITOR } from "./accounts.ts";
+import { Controls } from "./controls.ts";
+import { VISITOR_VOTES, connectContracts, createVotes, openLoans, openVotes } from "./dao.ts";
+import type { Contracts } from "./dao.ts";
+import { RECORD_FILE, createMarket, deploySuite, writeKey } from "./deployment.ts";
+import type { Site } from "./deployment.ts";
+import { createMembers, memberFileOf, startNodes } from "./nodes.ts";
+import type { RunningNode } from "./nodes.ts";
+import { DevError, HOST } from "./ports.ts";
+import type { Ports } from "./ports.ts";
+import { OutsideMarket } from "./prices.ts";
+import { startServer } from "./server.ts";
+
+const USUAL_PORT = 8545;
+/** The chain begins so long ago, and quiet hours pass until now. */
+const QUIET_S = 10 * 86_400;
+const TICK_MS = 1_000;
+
+const PROPOSAL_FILE = "proposal.txt";
+const PROPOSAL = "# Lower the LTV of LINK\nLINK's LTV to 62 % if its score is below 30 %\n";
+
+/** Runs the local system until a signal ends it, or a node does. */
+export async function main(ports: Ports): Promise<void> {
+  // Two systems have different ports, so neither replaces the other's files.
+  const folder = join(".breakwater", ports.port === USUAL_PORT ? "dev" : `dev-${ports.port}`);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+
+  const stop = new AbortController();
+  for (const name of ["SIGINT", "SIGTERM", "SIGHUP"])
+    process.on(name, () => {
+      stop.abort();
+    });
+
+  // Hardhat would read every build for its stack traces, which takes seconds and hundreds of MB.
+  artifacts.getAllBuildInfoIds = () => Promise.resolve(new Set());
+  const site = {
+    chain: await startChain(Math.floor(Date.now() / 1_000) - QUIET_S, ports.port),
+    signal: stop.signal,
+  };
+  const nodes: RunningNode[] = [];
+  process.chdir(folder);
+
+  try {
+    await Promise.race([run(site, ports, folder, nodes), once(stop.signal, "abort")]);
+  } catch (error) {
+    // Ctrl-C reaches the nodes and the commands too, and they may end first.
+    await delay(100);
+    if (!stop.signal.aborted) {
+      process.stderr.write(`${messageOf(error)}\n`);
+      process.exitCode = 1;
+    }
+  }
+
+  stop.abort();
+  await Promise.all(nodes.map((node) => node.stop()));
+  // The chain and both servers are in this process, and hold nothing that could be lost.
+  process.exit();
+}
+
+/** @param nodes takes the nodes as soon as they run, so that the caller can stop them */
+async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[]): Promise<never> {
+  const { chain } = site;
+  const { members, contracts, market, time } = await prepareChain(site);
+
+  say("Starting four nodes, a keeper and the page.");
+  const { nodes: started, pageUrl } = await startNodes(chain, members, market.router);
+  nodes.push(...started);
+
+  const controls = new Controls({ chain, contracts, market, pageUrl });
+  const serve = async (): Promise<never> => {
+    await controls.awaitRound(time);
+    await controls.reachHalfHour();
+    await startServer({ port: ports.pagePort, pageUrl, rpcUrl: chain.httpUrl, controls });
+
+    writeFileSync(PROPOSAL_FILE, PROPOSAL);
+    writeKey("visitor", VISITOR);
+    say(describeSystem(chain, contracts, ports, folder));
+
+    for (;;) {
+      await delay(TICK_MS);
+      await controls.keepAlive().catch((error: unknown) => process.stderr.write(`${messageOf(error)}\n`));
+    }
+  };
+
+  return Promise.race([serve(), watchNodes(nodes)]);
+}
+
+async function prepareChain(site: Site) {
+  const { chain } = site;
+
+  say("Putting Aave v3.6 and Uniswap v3 on a new chain.");
+  const token = await createVotes(chain);
+  const members = await createMembers();
+  const pool = await createMarket(site, members.map(memberFileOf));
+  const market = await OutsideMarket.open(chain, pool);
+
+  say("Deploying Breakwater and its governor.");
+  const deployment = await deploySuite(site, pool, { token, secondFeeds: market.secondFeeds });
+  const contracts = await connectContracts(chain, deployment);
+
+  say("Opening two loans and two votes.");
+  await market.pass(deployment.chain.provider, Date.now() / 1_000);
+  await openLoans(contracts, await chain.now());
+  return { members, contracts, market, time: await openVotes(contracts, market) };
+}
+
+/** Rejects as soon as a node has ended. */
+async function watchNodes(nodes: readonly RunningNode[]): Promise<never> {
+  for (;;) {
+    const ended = nodes.find((node) => !node.isAlive());
+    if (ended !== undefined)
+      throw new DevError(
+        `${ended.name} has ended (${ended.lastWords() || "without a word"}): read ${resolve(ended.logFile)}.`,
+      );
+
+    await delay(TICK_MS);
+  }
+}
+
+function describeSystem(
+  { httpUrl, chainId }: LocalChain,
+  contracts: Contracts,
+  ports: Ports,
+  folder: string,
+): string {
+  const { pool, governor, condition } = contracts;
+
+  return `
+Ready after ${Math.round(process.uptime())} s. Ctrl-C stops everything.
+
+  Page      http://${HOST}:${ports.pagePort}/
+  Endpoint  ${httpUrl} (chain ${chainId})
+  Record    ${join(folder, RECORD_FILE)}
+  Logs      ${join(folder, "node-*/node.log")}
+
+Funded accounts. Everybody knows their keys, so never use them on another chain.
+
+  ${VISITOR.address} has ${VISITOR_VOTES.toLocaleString("en")} votes and a protected loan. The page offers it.
+    key ${VISITOR.privateKey}
+  ${DEVELOPER.address} is Hardhat's first account, for your own scripts.
+    key ${DEVELOPER.privateKey}
+
+To make a proposal, edit ${join(folder, PROPOSAL_FILE)} if you like, and run this in another terminal:
+
+  npx breakwater propose ${join(folder, PROPOSAL_FILE)} --rpc ${httpUrl} --pool ${addressOf(pool)} --governor ${addressOf(governor)} --condition ${addressOf(condition)} --key file://${join(folder, "visitor.key")} --send
+`;
+}

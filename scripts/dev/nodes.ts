@@ -1,0 +1,73 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { MEMBER_FILE } from "../../committee/operator/keys.ts";
+import { configure } from "../../committee/operator/setup.ts";
+import type { LocalChain } from "../demo/stage/chain.ts";
+import { PLAIN_KEYS, makeMembers, readModels, startNode } from "../demo/stage/members.ts";
+import type { Member } from "../demo/stage/members.ts";
+import { KEEPER } from "./accounts.ts";
+import { RECORD_FILE, writeKey } from "./deployment.ts";
+import { HOST } from "./ports.ts";
+
+const MEMBERS = 4;
+
+/** An hour passes in a second here, so a node waits less for the others. Its endpoint shares the machine with four nodes. */
+const TIMING = { pollMs: 250, stageMs: 2_000, rpcTimeoutMs: 60_000 };
+
+export type RunningNode = ReturnType<typeof startNode>;
+
+/** What is changed in the node.json that `config` writes. */
+interface Sections {
+  readonly hooks: object;
+  readonly ledger: object;
+  readonly deleverager: object;
+}
+
+export const memberFileOf = ({ name }: Member): string => join(name, "keys", MEMBER_FILE);
+
+/** Makes each node's keys and its member.json. The keys are not encrypted, which would take a quarter of the start. */
+export async function createMembers(): Promise<readonly Member[]> {
+  const members = await makeMembers(resolve(), readModels(), MEMBERS);
+
+  for (const member of members) {
+    const { signer, gasPayer: gas, peer } = member;
+    writeFileSync(
+      memberFileOf(member),
+      JSON.stringify({ signer, gas, publicKey: peer.publicKey, address: peer.address }),
+    );
+  }
+
+  return members;
+}
+
+/** Writes each node.json with `config`, and starts the nodes. The first one also serves the page and runs the keeper. */
+export async function startNodes(chain: LocalChain, members: readonly Member[], router: string) {
+  const page = `${HOST}:${members[0]?.pagePort ?? 0}`;
+  const input = {
+    deployment: RECORD_FILE,
+    members: members.map(memberFileOf),
+    model: undefined,
+    rpc: [chain.wsUrl],
+  };
+
+  const start = async (member: Member): Promise<RunningNode> => {
+    const out = join(member.name, "node.json");
+    await configure({ ...input, keys: join(member.name, "keys"), out });
+    const config = JSON.parse(readFileSync(out, "utf8")) as Sections;
+
+    return startNode(member, {
+      ...config,
+      keys: PLAIN_KEYS,
+      timing: TIMING,
+      http: { listen: `${HOST}:${member.httpPort}` },
+      hooks: { ...config.hooks, stageMs: TIMING.stageMs },
+      ledger: { ...config.ledger, stageMs: TIMING.stageMs },
+      ...(member.index === 0 && {
+        page: { listen: page },
+        deleverager: { ...config.deleverager, keeper: writeKey("keeper", KEEPER), router },
+      }),
+    });
+  };
+
+  return { nodes: await Promise.all(members.map(start)), pageUrl: `http://${page}` };
+}

@@ -1,0 +1,19 @@
+/** What GET /dev/state answers. */
+export interface PanelState {
+  readonly assets: readonly { readonly symbol: string; readonly isStuck: boolean }[];
+}
+
+/** What POST /dev/action takes. `percent` moves the market's price, and `vote` is a proposal's id or market id. */
+export type PanelAction =
+  | { readonly action: "move" | "stick"; readonly symbol: string; readonly percent: number }
+  | { readonly action: "release"; readonly symbol: string }
+  | { readonly action: "skip"; readonly vote?: string | undefined };
+
+/** What it answers once the nodes have reacted. */
+export interface PanelNews {
+  readonly news: string;
+  readonly block: number;
+}
+
+/** The most that one action moves a price by. */
+export const MOST_PERCENT = 40;
