@@ -19,7 +19,7 @@ export type SentRecord = SentTransaction;
 
 export type GasWallet = ReturnType<typeof createGasWallet>;
 
-interface Pricing {
+export interface Pricing {
   readonly mostWeiPerGas?: bigint | undefined;
   readonly fees?: Fees | undefined;
 }

@@ -1,8 +1,8 @@
-import { Signature, TypedDataEncoder, Wallet, ZeroHash, id, toBeHex } from "ethers";
-import type { ContractTransactionResponse } from "ethers";
+import type { ContractTransactionResponse, Wallet as KeyWallet } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { Committee } from "../../types/ethers-contracts/contracts/Committee.ts";
 import type { RiskOracle } from "../../types/ethers-contracts/contracts/RiskOracle.ts";
+import { Signature, TypedDataEncoder, Wallet, ZeroHash, id, toBeHex } from "./ethers.ts";
 
 /** `IRiskOracle.Observation`, for EIP-712. */
 export const OBSERVATION_TYPES: Record<string, { name: string; type: string }[]> = {
@@ -24,7 +24,7 @@ const [ABSTAIN, DEGRADED] = [0x3fff, 1 << 15];
 export const MODEL_HASH: string = id("Breakwater test model");
 
 /** Four members, of whom one may be faulty. Everybody knows these keys. */
-export const MEMBER_KEYS: readonly Wallet[] = [0, 1, 2, 3].map(
+export const MEMBER_KEYS: readonly KeyWallet[] = [0, 1, 2, 3].map(
   (member) => new Wallet(id(`Breakwater test member ${member}`)),
 );
 

@@ -1,5 +1,4 @@
 import { existsSync, readFileSync } from "node:fs";
-import { ZeroAddress, id, resolveAddress, zeroPadValue } from "ethers";
 import type { AddressLike, BaseContract } from "ethers";
 import type { Artifact } from "hardhat/types/artifacts";
 import type { NetworkConnection } from "hardhat/types/network";
@@ -13,6 +12,7 @@ import type { IPauseGuardian, PauseGuardian } from "../../types/ethers-contracts
 import type { RiskOracle } from "../../types/ethers-contracts/contracts/RiskOracle.ts";
 import { MEMBER_KEYS, MODEL_HASH, testCommittee } from "./committee.ts";
 import type { TestCommittee } from "./committee.ts";
+import { ZeroAddress, id, resolveAddress, zeroPadValue } from "./ethers.ts";
 import { guardianPolicyFor, stewardPolicyFor } from "./policies.ts";
 import type { CollateralAdapter, PauseAdapter } from "./worlds.ts";
 

@@ -4,7 +4,8 @@ import ts from "typescript";
 import { bundlePage } from "../../committee/page/bundle.ts";
 import { namesOfImmutables } from "../deploy/artifacts.ts";
 import type { Artifact } from "../deploy/artifacts.ts";
-import { compileFor } from "../hardhat/compile-for.ts";
+import { bundlePanel } from "../dev/server.ts";
+import { writeDeclarations } from "./declarations.ts";
 import { read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
 
@@ -40,12 +41,14 @@ export async function writeCommands(): Promise<string> {
   for (const file of DATA.flatMap((pattern) => globSync(pattern, { cwd: ROOT }))) {
     if (!NOT_READ.test(file)) write(file, readFileSync(join(ROOT, file)));
   }
-  for (const shows of ["node", "run"] as const) {
-    for (const [path, load] of await bundlePage(shows)) {
+  const bundles = { node: await bundlePage("node"), run: await bundlePage("run"), dev: await bundlePanel() };
+  for (const [bundle, files] of Object.entries(bundles)) {
+    for (const [path, load] of files) {
       if (!path.endsWith(".wasm"))
-        write(join("app/bundle", shows, path === "/" ? "index.html" : path), await load());
+        write(join("app/bundle", bundle, path === "/" ? "index.html" : path), await load());
     }
   }
+  writeDeclarations([...programs.keys()], write);
   writeArtifacts([...programs.values()].join("\n"), write);
   writeRuntime(write);
   writeUniswap(write);
@@ -203,6 +206,7 @@ function announce(): void {
 // npm runs this as `prepare`, in a clone of its own, when it installs the package from the repository's URL.
 if (import.meta.main) {
   announce();
-  compileFor(ENTRY);
+  const { buildFor } = await import("../hardhat/build.ts");
+  if (!(await buildFor(ENTRY))) process.exit(1);
   await writeCommands();
 }

@@ -1,10 +1,13 @@
 import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
+import { freePorts } from "../../../scripts/demo/stage/members.ts";
 import { INSTALL, installExample } from "../../../scripts/pack/example.ts";
 import { main as pack } from "../../../scripts/pack/main.ts";
 import type { Project } from "../../../scripts/pack/project.ts";
+import { read } from "../../../scripts/pack/sources.ts";
 
 const STRICT = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
 
@@ -52,6 +55,104 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
     project.run("Install breakwater", "npm", ...INSTALL, tarball("breakwater-[0-9]*.tgz"));
 
     expect(project.run("Deploy", "hardhat", "run", "deploy.js")).to.match(/RiskOracle: 0x\w{40}/);
+  });
+
+  it("has types for deployOnMarket that refuse a wrong name", () => {
+    const script = `import { deployOnMarket } from "breakwater/scripts/deploy/breakwater.js";
+const { oracle, folder } = await deployOnMarket(...([] as unknown as Parameters<typeof deployOnMarket>));
+export const said: [bigint, string] = [await oracle.roundLength(), folder];
+// @ts-expect-error
+await oracle.roundLenght();`;
+    project.write({ "typed.ts": script });
+
+    expect(project.run("Check types", "tsc", ...STRICT, "--types", "node", "typed.ts")).to.equal("");
+  });
+
+  describe("on the chain of dev", () => {
+    const stops: (() => void)[] = [];
+    let ports: readonly number[];
+
+    before(async () => {
+      ports = await freePorts(3);
+      const [port, pagePort, explorerPort] = ports.map(String) as [string, string, string];
+      const explorer = {
+        name: "Stand-in",
+        url: "http://127.0.0.1",
+        apiUrl: `http://127.0.0.1:${explorerPort}/api`,
+      };
+      const settings = {
+        networks: { localhost: { url: `http://127.0.0.1:${port}` } },
+        verify: { etherscan: { apiKey: "none" } },
+        chainDescriptors: { 31337: { name: "Local", blockExplorers: { etherscan: explorer } } },
+      };
+      project.write({
+        "hardhat.config.ts": project
+          .read("hardhat.config.ts")
+          .replace("defineConfig({", `$& ...${JSON.stringify(settings)},`),
+        "local.js": project.read("local.js").replace(".breakwater/dev/", `.breakwater/dev-${port}/`),
+      });
+
+      stops.push(project.start("breakwater", "dev", "--port", port, "--page-port", pagePort));
+      stops.push(
+        project.start(
+          "node",
+          join(import.meta.dirname, "anExplorer.ts"),
+          explorerPort,
+          `http://127.0.0.1:${port}`,
+        ),
+      );
+      while (!(await fetch(`http://127.0.0.1:${pagePort}`).then(Boolean, () => false))) await delay(500);
+    });
+
+    after(() => {
+      for (const stop of stops) stop();
+    });
+
+    it("ends with its own nodes lowering its LTV, by the manual's lines", () => {
+      const [, lines = ""] =
+        /### Let real nodes[^]*?```bash\n([^]*?)```/.exec(read("docs/your-own-market.md")) ?? [];
+      const script = lines
+        .replace("breakwater check", "$& --rpc http://127.0.0.1:8545")
+        .replaceAll(":8545", `:${ports[0]!}`)
+        .replaceAll(":7300", `:${ports[1]!}`);
+      const said = project.run("Follow the manual", "bash", "-ec", `set -m\n${script}`);
+
+      expect(said).to.contain("Everything is live as it was reviewed.");
+      expect(Number(/PEARL's LTV is ([\d.]+) %/.exec(said)?.[1])).to.be.within(78, 79.9);
+      expect(project.read("node1.log"))
+        .to.contain("before the oracle was deployed")
+        .and.not.to.contain('"level":50');
+    });
+
+    it("submits its sources to an explorer, which refuses a changed one", () => {
+      const record = JSON.parse(project.read("deployments/localhost/deployment.json")) as {
+        contracts: Record<string, object>;
+      };
+      // One of the project, one that links libraries, and one of a package. Compiling all would take ten minutes.
+      const { SimpleLenderAdapter, CollateralSteward, TimelockController } = record.contracts;
+      const input = "deployments/localhost/verification/SimpleLenderAdapter.json";
+      const original = project.read(input);
+      const submit = (): string =>
+        project.run(
+          "Submit",
+          "bash",
+          "-c",
+          "DEPLOYMENT=deployments/localhost hardhat run verify.js --network localhost; echo exit $?",
+        );
+
+      project.write({
+        "deployments/localhost/deployment.json": JSON.stringify({
+          contracts: { SimpleLenderAdapter, CollateralSteward, TimelockController },
+        }),
+        [input]: original.replace("msg.sender != steward", "false"),
+      });
+      expect(submit()).to.match(
+        /FAIL {2}SimpleLenderAdapter.*\nok {4}CollateralSteward.*\nok {4}TimelockController.*\nexit 1/,
+      );
+
+      project.write({ [input]: original });
+      expect(submit()).to.match(/ok {4}SimpleLenderAdapter: Pass.*\n(ok .*verified before\n){2}exit 0/);
+    });
   });
 
   it("fails with an adapter that obeys anybody", () => {
