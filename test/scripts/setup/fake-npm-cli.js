@@ -32,6 +32,10 @@ function installPackage(folder) {
 
 async function main(command, ...args) {
   appendFileSync(process.env.FAKE_NPM_LOG, `${JSON.stringify({ command, args, env: process.env })}\n`);
+  if (behaviour === "unpublished") {
+    process.stderr.write("npm error code ETARGET\n");
+    process.exit(1);
+  }
   if (args.includes("--prefix")) {
     const [name] = args.find((argument) => argument.startsWith("node-")).split("@");
     const bin = join(args[args.indexOf("--prefix") + 1], "node_modules", name, "bin");

@@ -128,6 +128,15 @@ describe("The set-up before every command", () => {
     expect(repository.calls().map(({ args }) => args.includes("--prefix"))).to.deep.equal([true, false]);
   });
 
+  it("says what to install where npm has no Node for the machine", async () => {
+    const { code, stderr } = await repository.run([], { FAKE_NPM: "unpublished" }, [
+      "--no-experimental-strip-types",
+    ]);
+
+    expect(code).to.equal(1);
+    expect(stderr).to.contain("npm has no node-").and.to.contain("Install Node 22.18 or later");
+  });
+
   describe("compiles the contracts", () => {
     const built = () => readFileSync(repository.path("built"), "utf8");
     beforeEach(() => {
