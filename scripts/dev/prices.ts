@@ -46,6 +46,8 @@ export class OutsideMarket {
   readonly #sender: Sender;
   /** Hours since then get their prices too, also those in which the machine slept. */
   #pricedAt: number | undefined;
+  /** Calm hours are counted from here, so that every start has the same prices. */
+  #firstHour: number | undefined;
 
   private constructor(quotes: Quotes, exchange: Exchange, sender: Sender) {
     this.quotes = quotes;
@@ -130,7 +132,8 @@ export class OutsideMarket {
 
     return (_, hour) => {
       if (!byHour.has(hour)) {
-        quote.price *= calmHour(asset, hour) ** QUIET * (quote.level / quote.price) ** PULL;
+        this.#firstHour ??= hour;
+        quote.price *= calmHour(asset, hour - this.#firstHour) ** QUIET * (quote.level / quote.price) ** PULL;
         byHour.set(hour, quote.price);
       }
       return byHour.get(hour) ?? quote.price;

@@ -20,8 +20,7 @@ const TO_JAVASCRIPT: ts.TranspileOptions = {
 };
 
 /** Writes the package `@breakwater/contracts`: the folder contracts/ with ABIs and addresses. Returns where it is. */
-export function writeContracts(): string {
-  const folder = ".breakwater/pack/contracts";
+export function writeContracts(folder = ".breakwater/pack/contracts"): string {
   const write = writeTo(folder);
   for (const file of globSync("contracts/**/*.{sol,js,d.ts,toml}", { cwd: ROOT })) {
     write(file.slice("contracts/".length), read(file));

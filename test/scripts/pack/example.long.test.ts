@@ -157,9 +157,11 @@ await oracle.roundLenght();`;
 
   it("fails with an adapter that obeys anybody", () => {
     const adapter = "contracts/SimpleLenderAdapter.sol";
-    project.write({ [adapter]: project.read(adapter).replace("msg.sender != steward", "false") });
-    expect(project.run("Test", "bash", "-c", "hardhat test mocha; echo exit $?"))
-      .to.contain("1) reverts with OnlySteward for anyone else")
-      .and.contain("exit 1");
+    const original = project.read(adapter);
+    project.write({ [adapter]: original.replace("msg.sender != steward", "false") });
+    const said = project.run("Test", "bash", "-c", "hardhat test mocha; echo exit $?");
+    project.write({ [adapter]: original });
+
+    expect(said).to.contain("1) reverts with OnlySteward for anyone else").and.contain("exit 1");
   });
 });

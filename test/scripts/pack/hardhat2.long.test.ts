@@ -36,9 +36,9 @@ it("follows the score", async () => {
   await oracle.list(oracle.address, oracle.address);
   const reader = await ethers.deployContract("BorrowLimit", [oracle.address, market]);
 
-  await oracle.setScore(market, 1000);
+  await oracle["setScore(bytes32,uint16)"](market, 1000);
   expect(ethers.utils.formatEther(await reader.limit())).to.equal("1000000.0");
-  await oracle.setScore(market, 5000);
+  await oracle["setScore(bytes32,uint16)"](market, 5000);
   expect(ethers.utils.formatEther(await reader.limit())).to.equal("100000.0");
 
   const { readScore } = await import("@breakwater/contracts");
@@ -52,8 +52,13 @@ describe("A project on Hardhat 2, ethers 5 and Solidity 0.8.19", function () {
   let project: Project;
 
   before(() => {
-    const packed = join(ROOT, writeContracts());
-    const files = [...globSync("interfaces/**/*.sol", { cwd: packed }), "testing/MockRiskOracle.sol"];
+    const packed = join(ROOT, writeContracts(".breakwater/pack/for-hardhat2"));
+    // The interface of the swap hook needs Uniswap's package.
+    const exclude = ["**/IScoreFeeHook.sol"];
+    const files = [
+      ...globSync("interfaces/**/*.sol", { cwd: packed, exclude }),
+      "testing/MockRiskOracle.sol",
+    ];
     const imports = files.map((file, index) => `import "@breakwater/contracts/${file}" as File${index};`);
     project = new Project(folder, "own", {
       "package.json": JSON.stringify({ name: "own", devDependencies: DEPENDENCIES }),
@@ -62,7 +67,11 @@ describe("A project on Hardhat 2, ethers 5 and Solidity 0.8.19", function () {
         /pragma .*/,
         "pragma solidity 0.8.19;",
       ),
-      "contracts/Imports.sol": ["pragma solidity 0.8.19;", ...imports].join("\n"),
+      "contracts/Imports.sol": [
+        "// SPDX-License-Identifier: MIT",
+        "pragma solidity 0.8.19;",
+        ...imports,
+      ].join("\n"),
       "test/limit.js": TEST,
     });
 
@@ -75,7 +84,7 @@ describe("A project on Hardhat 2, ethers 5 and Solidity 0.8.19", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("compiles every interface and the mock, which serves a test", () => {
+  it("compiles the interfaces and the mock, which serves a test", () => {
     expect(project.run("Test", "hardhat", "test")).to.contain("1 passing");
   });
 
