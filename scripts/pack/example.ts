@@ -3,6 +3,9 @@ import { Project } from "./project.ts";
 import { read, ROOT } from "./sources.ts";
 
 export const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
+/** Before a manual's lines: it gives them job control, and ends their jobs however they end. */
+export const AS_IN_A_TERMINAL =
+  "set -m; trap 'for job in $(jobs -p); do kill -- -$job 2> /dev/null || true; done; wait' EXIT";
 export const FORGE = "@foundry-rs/forge@1.7.1";
 
 /** What Foundry asks of a compiler, answered by npm's: a build needs no other host. */

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { freePorts } from "../demo/stage/members.ts";
-import { INSTALL, installExample } from "./example.ts";
+import { AS_IN_A_TERMINAL, INSTALL, installExample } from "./example.ts";
 import { main as pack } from "./main.ts";
 import { Project } from "./project.ts";
 import { read, ROOT } from "./sources.ts";
@@ -37,8 +37,7 @@ const exampleOf = (manual: string, port: number): string => {
       const seconds = (3 + 4 * Math.random()).toFixed(1);
       return `echo "Killed after ${seconds} s."; timeout --signal=KILL ${seconds} ${deploy} || true\n${deploy}`;
     });
-  // With job control, as in a terminal.
-  return `set -m; trap 'for job in $(jobs -p); do kill -- -$job 2> /dev/null || true; done; wait' EXIT\n${commands}`;
+  return `${AS_IN_A_TERMINAL}\n${commands}`;
 };
 
 const versionOf = (name: string): string =>

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { freePorts } from "../../../scripts/demo/stage/members.ts";
-import { INSTALL, installExample } from "../../../scripts/pack/example.ts";
+import { AS_IN_A_TERMINAL, INSTALL, installExample } from "../../../scripts/pack/example.ts";
 import { main as pack } from "../../../scripts/pack/main.ts";
 import type { Project } from "../../../scripts/pack/project.ts";
 import { read } from "../../../scripts/pack/sources.ts";
@@ -115,7 +115,14 @@ await oracle.roundLenght();`;
         .replace("breakwater check", "$& --rpc http://127.0.0.1:8545")
         .replaceAll(":8545", `:${ports[0]!}`)
         .replaceAll(":7300", `:${ports[1]!}`);
-      const said = project.run("Follow the manual", "bash", "-ec", `set -m\n${script}`);
+      const said = project.run(
+        "Follow the manual",
+        "timeout",
+        "600",
+        "bash",
+        "-ec",
+        `${AS_IN_A_TERMINAL}\n${script}`,
+      );
 
       expect(said).to.contain("Everything is live as it was reviewed.");
       expect(Number(/PEARL's LTV is ([\d.]+) %/.exec(said)?.[1])).to.be.within(78, 79.9);
