@@ -11,8 +11,8 @@ import { calmHour } from "./test-prices.ts";
 
 type Arguments = InputOf<typeof hoursCommand>;
 
-/** The committee and its hooks are done when the chain has been still for this long. */
-const STILL_MS = 4_000;
+/** The committee and its hooks are done when the chain has been still for `stillMs`. */
+const WAITING = { stillMs: 4_000, patienceMs: 60_000 };
 
 /** Lets hours pass on a test market, and says what the committee and the steward make of each. */
 export async function main(args: Arguments): Promise<void> {
@@ -36,7 +36,7 @@ export async function main(args: Arguments): Promise<void> {
   });
   for (let left = args.hours; left > 0; left--) {
     const at = await passHours(chain.provider, sender, new Map(rules));
-    const isScored = await awaitScores(deployment, at, STILL_MS);
+    const isScored = await awaitScores(deployment, at, WAITING);
     process.stdout.write(`${new Date(at * 1_000).toISOString().slice(0, 16)}Z\n`);
     await show(deployment);
     if (!isScored) throw new DeployError("No score came within a minute: look at the nodes' logs.");

@@ -10,7 +10,6 @@ export const HOUR_S = 3_600;
 /** Prices are written this long before the hour is full. */
 const BEFORE_S = 300;
 const POLL_MS = 250;
-const PATIENCE_MS = 60_000;
 
 /** A feed's price at the end of an hour, from its price before. Prices are in USD, and hours count from 1970. */
 export type PriceRule = (price: number, hour: number) => number;
@@ -52,12 +51,12 @@ export async function passHours(
 
 /**
  * Waits until the committee has scored the round of this time, and no block has come for `stillMs`: by then whatever follows
- * the score has happened. Resolves with false if no score came within a minute.
+ * the score has happened. Resolves with false if no score came within `patienceMs`.
  */
 export async function awaitScores(
   { chain, input, breakwater }: OpenDeployment,
   time: number,
-  stillMs: number,
+  { stillMs, patienceMs }: Readonly<Record<"stillMs" | "patienceMs", number>>,
 ): Promise<boolean> {
   const round = BigInt(Math.floor(time / input.parameters.oracle.roundLength));
   const isScored = async (): Promise<boolean> => {
@@ -67,7 +66,7 @@ export async function awaitScores(
 
   let newest = -1;
   let still = 0;
-  for (let waited = 0; waited < PATIENCE_MS; waited += POLL_MS) {
+  for (let waited = 0; waited < patienceMs; waited += POLL_MS) {
     const number = await chain.provider.getBlockNumber();
     still = number === newest ? still + POLL_MS : 0;
     newest = number;

@@ -27,8 +27,8 @@ const actionSchema = z.discriminatedUnion(
   { error: "must be move, stick, release or skip" },
 ) satisfies z.ZodType<PanelAction>;
 
-/** The nodes, their hooks and the keeper are done when no block has come for this long. */
-const STILL_MS = 2_000;
+/** The nodes, their hooks and the keeper are done when no block has come for `stillMs`. Their first round is the slowest. */
+const WAITING = { stillMs: 2_000, patienceMs: 180_000 };
 const POLL_MS = 250;
 /** A price moves over several rounds, so that scores, steward and keeper answer while it falls. */
 const MOVE_HOURS = 3;
@@ -101,8 +101,8 @@ export class Controls {
     this.#pricedAt = time;
     this.#scoredBlock = await deployment.chain.provider.getBlockNumber();
 
-    if (!(await awaitScores(deployment, time, STILL_MS)))
-      throw new DevError("No score came within a minute: read the nodes' logs.");
+    if (!(await awaitScores(deployment, time, WAITING)))
+      throw new DevError("No score came within three minutes: read the nodes' logs.");
 
     const isUnscored = ({ state, score, voters, risk }: VoteState): boolean =>
       (state === "pending" || state === "active") &&

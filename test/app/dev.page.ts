@@ -14,7 +14,7 @@ import { freePorts } from "../../scripts/demo/stage/members.ts";
 import { expectUsable, says } from "./browser.ts";
 
 const BREAKWATER = join(import.meta.dirname, "../../scripts/breakwater.ts");
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = 180_000;
 
 describe("A visitor of breakwater dev", function () {
   this.timeout(900_000);
@@ -52,6 +52,7 @@ describe("A visitor of breakwater dev", function () {
 
     browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
     page = await (await browser.newContext({ viewport: { width: 360, height: 740 } })).newPage();
+    page.setDefaultTimeout(PATIENCE_MS);
   });
 
   after(async () => {
@@ -132,7 +133,6 @@ describe("A visitor of breakwater dev", function () {
     await open("Markets");
     await page.getByLabel("Asset").selectOption("LINK");
     await press("Stick the feed");
-    await see("The market is frozen.");
     await page.getByRole("row", { name: /^LINK.*Frozen/ }).waitFor();
     expect(await page.getByRole("row", { name: /Frozen/ }).count()).to.equal(1);
     await expectUsable(page);

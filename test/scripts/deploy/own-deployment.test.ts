@@ -1,6 +1,8 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { modelNames } from "../../../committee/inference/manifest.ts";
@@ -15,6 +17,7 @@ import { committeeOf } from "../../../scripts/deploy/network-parameters.ts";
 import { openDeployment } from "../../../scripts/deploy/open.ts";
 import { readParameters } from "../../../scripts/deploy/parameters.ts";
 import { callOf } from "../../../scripts/deploy/plan.ts";
+import { DEVELOPER } from "../../../scripts/dev/accounts.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -233,6 +236,42 @@ describe("deployOnMarket", () => {
     expect(await failureOf({ ...input, parameters: { ...input.parameters, steward } }))
       .to.contain("its timelock is closed")
       .and.to.contain("deploymentId");
+  });
+
+  it("writes a file through which deploy changes a policy later", async () => {
+    const { parametersFile, steward, markets } = await deployOnMarket(
+      connection,
+      await inputFor(await load()),
+    );
+    writeFileSync(parametersFile, readFileSync(parametersFile, "utf8").replace('"dwell": 2', '"dwell": 3'));
+    writeFileSync("deployer.key", DEVELOPER.privateKey);
+    expect(await findDifferences(parametersFile)).to.deep.equal(["steward.dwell is 2, reviewed 3"]);
+
+    const server = await serveRpc(connection.provider, 0);
+    const options = [
+      "--parameters",
+      parametersFile,
+      "--rpc",
+      `http://127.0.0.1:${server.port}`,
+      "--key",
+      "file://deployer.key",
+    ];
+    const deploy = () =>
+      promisify(execFile)(process.execPath, [
+        join(home, "scripts/breakwater.ts"),
+        "deploy",
+        ...options,
+        "--send",
+      ]);
+    try {
+      expect((await deploy()).stdout).to.contain("waits in the timelock");
+      await networkHelpers.time.increase(172_800);
+      expect((await deploy()).stdout).to.contain("Everything stands as planned.");
+    } finally {
+      await server.close();
+    }
+
+    expect((await steward.policyOf(markets[0]!.marketId)).dwell).to.equal(3n);
   });
 
   it("keeps the record of another market on the same chain", async () => {
