@@ -2,7 +2,7 @@ import { ZeroAddress, ZeroHash, dataSlice, getAddress, id as hashOfText } from "
 import type { Committee } from "../../types/ethers-contracts/index.ts";
 import { readAllLogs } from "../../committee/chain/logs.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
-import type { AnyBreakwater } from "./breakwater.ts";
+import type { AnyBreakwater } from "./breakwater-plan.ts";
 import type { MarketInput } from "./core.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";

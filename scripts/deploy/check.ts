@@ -7,7 +7,7 @@ import type {
   TrailingCaps,
 } from "../../types/ethers-contracts/index.ts";
 import { bondSpec } from "./bonds.ts";
-import type { AnyBreakwater } from "./breakwater.ts";
+import type { AnyBreakwater } from "./breakwater-plan.ts";
 import { checkCode } from "./check-code.ts";
 import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { getAddress } from "ethers";
-import { planOnProtocol } from "./breakwater.ts";
-import type { AnyBreakwater } from "./breakwater.ts";
+import { planOnProtocol } from "./breakwater-plan.ts";
+import type { AnyBreakwater } from "./breakwater-plan.ts";
 import { openChain } from "./chain.ts";
 import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";

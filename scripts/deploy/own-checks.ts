@@ -6,7 +6,7 @@ import { messageOf } from "../../committee/lib/errors.ts";
 import { findMissingPowers, findOtherRatios, readAdapters } from "./adapter-checks.ts";
 import type { Ask } from "./adapter-checks.ts";
 import { checkBounds } from "./bounds.ts";
-import type { OwnBreakwater } from "./breakwater.ts";
+import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { MarketInput } from "./core.ts";
 import { CREATE2_FACTORY, CREATE2_FACTORY_CODE } from "./create2-factory.ts";
 import { newestAnswer } from "./listings.ts";

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
 import type { Artifact, BuildInfo } from "./artifacts.ts";
-import type { Breakwater } from "./breakwater.ts";
+import type { Breakwater } from "./breakwater-plan.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
 

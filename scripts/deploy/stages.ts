@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { formatEther } from "ethers";
 import type { Provider } from "ethers";
-import type { OwnBreakwater } from "./breakwater.ts";
+import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";

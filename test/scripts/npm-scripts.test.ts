@@ -14,6 +14,7 @@ const scripts = Object.fromEntries(Object.entries(manifest.scripts).filter(([nam
 /** Scripts that stand for a command of `breakwater`. */
 const ALIASES: Readonly<Partial<Record<string, string>>> = {
   start: "start",
+  dev: "dev",
   assess: "assess",
   review: "review",
   propose: "propose",
