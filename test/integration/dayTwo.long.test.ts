@@ -5,6 +5,7 @@ import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../scripts/demo/stage/rpc.ts";
+import { readGovernanceParameters } from "../../scripts/deploy/governance-parameters.ts";
 import { KEYS, aTrial } from "../fixtures/aTrial.ts";
 
 const GREEN = /Everything is live as it was reviewed\.\n$/;
@@ -135,5 +136,19 @@ describe("npx breakwater deploy on a deployment that stands", function () {
     expect(await trial.check()).to.contain(
       "steward.WETH.minContributorsToLoosen is 4 in the file, and counts as 3",
     );
+  });
+
+  it("warns that a governor's votes cannot change a pool that others own", async () => {
+    const token = await connection.ethers.deployContract("DemoVotes", ["Votes", "VOTE"]);
+    await token.mint(token, 10n ** 24n);
+    const treasuryFeed = trial.reviewed.reserves["WETH"]!.feed;
+    const governance = {
+      ...(await readGovernanceParameters("localhost")),
+      token: token.target,
+      treasuryFeed,
+    };
+    trial.edit((file) => Object.assign(file, { governance }));
+
+    expect(await trial.deploy("deployer")).to.contain("A vote cannot change an LTV or a cap on Aave until");
   });
 });

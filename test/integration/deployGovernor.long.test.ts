@@ -107,9 +107,7 @@ describe("npx breakwater deploy with a governor", function () {
       await example.deploy("deployer");
       await example.sign();
       example.edit((file) => ([file["governance"], file.timelock.proposers] = [governance, []]));
-      expect(await example.deploy("deployer"))
-        .to.contain("Create RiskGatedGovernor")
-        .and.to.contain("A vote cannot change an LTV or a cap on Aave until");
+      expect(await example.deploy("deployer")).to.contain("Create RiskGatedGovernor");
       await example.sign();
       await networkHelpers.time.increase(3 * DAY);
       await example.deploy("deployer");
