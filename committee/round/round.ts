@@ -132,9 +132,11 @@ async function observe(
   await waitForConfirmations(rpc, block, head, patience, signal);
   await rpc.agree(block, MAX_LAG_MS, signal);
   const snapshot = await standing.taker.take(block, signal).catch(async (error: unknown) => {
-    throw (await isBeforeDeployment(block, { rpc, config }, signal))
-      ? new MarketError("BEFORE_DEPLOYMENT", BEFORE_DEPLOYMENT)
-      : error;
+    // An endpoint that has failed is not asked a further question.
+    const isUnanswered = error instanceof MarketError && error.code === "CALL_FAILED";
+    if (!isUnanswered || !(await isBeforeDeployment(block, { rpc, config }, signal))) throw error;
+
+    throw new MarketError("BEFORE_DEPLOYMENT", BEFORE_DEPLOYMENT);
   });
   if (snapshot.configDigest === standing.roster.configDigest) return { context: standing, snapshot };
   // The committee, its models or the markets changed: everything is read again under the new digest.
