@@ -25,8 +25,8 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   const { snapshot, json, root, degraded } = await takeProposalSnapshot(
     live.proposal,
     live.dao,
-    (input, at) => deps.simulate({ ...input, decides: live.decides }, at),
-    deps.published,
+    deps.simulate,
+    { published: deps.published, decides: live.decides },
   );
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();

@@ -54,6 +54,8 @@ export function actionsOf(proposal: CreatedProposal): readonly ProposalAction[] 
 export interface Tools {
   readonly simulate: Simulator;
   readonly published?: PublishedFunctions | undefined;
+  /** Whether this round's score can fix the proposal's class. */
+  readonly decides?: boolean;
 }
 
 export type PayloadJson = Pick<
@@ -66,7 +68,7 @@ export async function readPayload(
   actions: readonly ProposalAction[] | null,
   { id, proposer, at: place }: Pick<CreatedProposal, "id" | "proposer" | "at">,
   dao: Dao,
-  { simulate, published }: Tools,
+  { simulate, published, decides = false }: Tools,
 ): Promise<PayloadJson> {
   const { config, history, token, timelock, block, at } = dao;
   const { governor, treasury } = config;
@@ -91,7 +93,7 @@ export async function readPayload(
     actions.some(({ delegatecall }) => delegatecall)
       ? null
       : simulate(
-          { actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id },
+          { actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id, decides },
           at,
         ),
     readContracts(namedAddresses(calls, effects), new Set([...own, ...earlier]), dao),

@@ -50,6 +50,10 @@ interface Pause {
   roundsLeft: number;
 }
 
+type ProposalName = Pick<SimulationInput, "governor" | "proposalId">;
+
+const keyOf = ({ governor, proposalId }: ProposalName): string => `${governor} ${proposalId}`;
+
 /**
  * Runs a proposal in `eth_call`s with state overrides, whose every part is fixed, so that two members get the same. Endpoints
  * that take no overrides are said once. A failed simulation is tried again in the next round, and then after ever longer
@@ -82,19 +86,26 @@ export function createSimulator(
       const fields = { event: "proposals.simulation-too-long", key, reason };
       log.warn(
         fields,
-        "A proposal is scored without simulating its calls. They are tried again in a later round.",
+        "A proposal's simulation has failed, so its score fixes no class. It is tried again in a later round.",
       );
-    } else if (!isSaid) {
-      isSaid = true;
-      const text =
-        'Proposals are scored without simulating them: no endpoint in "chain.rpcUrls" takes an eth_call with state overrides.';
-      log.warn({ event: "proposals.unsimulated", reason }, text);
+      return;
     }
+
+    pauses.delete(key);
+    if (isSaid) return;
+
+    isSaid = true;
+    const text =
+      'Proposals are scored without simulating them: no endpoint in "chain.rpcUrls" takes an eth_call with state overrides.';
+    log.warn({ event: "proposals.unsimulated", reason }, text);
   };
 
   /** What the calls change at the block; null where no endpoint can tell. */
-  return async (input: SimulationInput, at: SimulatingReader): Promise<SimulationJson | null> => {
-    const key = `${input.governor} ${input.proposalId}`;
+  const simulateUnlessPaused = async (
+    input: SimulationInput,
+    at: SimulatingReader,
+  ): Promise<SimulationJson | null> => {
+    const key = keyOf(input);
     const pause = pauses.get(key);
     if (pause !== undefined && pause.roundsLeft > 0 && input.decides !== true) {
       pause.roundsLeft -= 1;
@@ -111,6 +122,11 @@ export function createSimulator(
       return null;
     }
   };
+
+  /** Whether the proposal's last simulation failed, on an endpoint that can simulate. */
+  const hasFailed = (proposal: ProposalName): boolean => pauses.has(keyOf(proposal));
+
+  return Object.assign(simulateUnlessPaused, { hasFailed });
 }
 
 const toJson = (simulation: Simulation): SimulationJson =>

@@ -8,9 +8,9 @@ import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { actionsOf, readPayload } from "./payload.ts";
+import type { Tools } from "./payload.ts";
 import { parseSnapshot } from "./proposals/snapshot.ts";
 import type { ProposalJson } from "./proposals/snapshot.ts";
-import type { PublishedFunctions } from "./published.ts";
 import type { Simulator } from "./simulate.ts";
 import { measuredAt, pastOf, proposerOf, readMovedPower, readVotes } from "./votes.ts";
 import type { Measured } from "./votes.ts";
@@ -23,7 +23,7 @@ export async function takeProposalSnapshot(
   proposal: CreatedProposal,
   whole: Dao,
   simulate: Simulator,
-  published?: PublishedFunctions,
+  tools: Omit<Tools, "simulate"> = {},
 ) {
   const dao = await daoFor(proposal, whole);
   const { config, history } = dao;
@@ -33,7 +33,7 @@ export async function takeProposalSnapshot(
     readTiming(proposal, dao),
     readPower(proposal, measured, dao),
     readVotes(proposal, measured, dao),
-    readPayload(actions, proposal, dao, { simulate, published }),
+    readPayload(actions, proposal, dao, { ...tools, simulate }),
   ]);
   await assertTally(proposal, votes, dao);
   const json: ProposalJson = {
@@ -60,6 +60,7 @@ export async function takeProposalSnapshot(
     /** Whether what a proposal does, or who stands behind it, could not be read: such a score fixes no class. */
     degraded:
       actions === null ||
+      simulate.hasFailed({ governor: config.governor, proposalId: proposal.id }) ||
       votes === null ||
       power.totalSupply === null ||
       (measured !== null && power.holders === null),

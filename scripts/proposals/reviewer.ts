@@ -12,6 +12,7 @@ import { draftSnapshot } from "../../committee/governance/proposals/snapshot.ts"
 import type { ProposalAction, ProposalSnapshot } from "../../committee/governance/proposals/snapshot.ts";
 import { createPublished } from "../../committee/governance/published.ts";
 import { createSimulator } from "../../committee/governance/simulate.ts";
+import type { Simulator } from "../../committee/governance/simulate.ts";
 import { takeProposalSnapshot, titleOf } from "../../committee/governance/snapshot.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
@@ -55,7 +56,7 @@ export interface Review extends VoteState, Pick<ProposalScore, "contributions"> 
 
 /** Where the calls, the votes or the voting power cannot be read, a committee's score fixes no class either. */
 const DEGRADED =
-  "The calls, the votes or the voting power could not be read: a gate would keep this proposal Strict.";
+  "The calls, their simulation, the votes or the voting power could not be read: a gate would keep this proposal Strict.";
 
 function judged(
   vote: VoteState,
@@ -109,6 +110,8 @@ export function reviewCalls(draft: Draft): Review {
 /** A node's default. */
 const FRESH_BLOCKS = 7_200n;
 
+const NO_SIMULATOR: Simulator = Object.assign(() => Promise.resolve(null), { hasFailed: () => false });
+
 /**
  * Reads a DAO as a node with these settings does.
  * @param governor or whoever makes the calls, where there is none
@@ -160,8 +163,8 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
   async function reviewProposal(proposal: CreatedProposal, dao: Dao): Promise<Review> {
     const terms = await readGovernor(governor, dao.block, dao.at);
     // What was executed has changed the state that it would be run on.
-    const run = dao.history.executed.has(proposal.id) ? () => Promise.resolve(null) : simulate;
-    const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, published);
+    const run = dao.history.executed.has(proposal.id) ? NO_SIMULATOR : simulate;
+    const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, { published });
     const vote = voteOf(
       snapshot,
       governor,
@@ -202,7 +205,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     };
     const { bands } = await readGovernor(governor, block, at);
     return {
-      ...judged(vote, snapshot, bands),
+      ...judged(vote, snapshot, bands, simulate.hasFailed({ governor, proposalId: place.id })),
       ...(notKnownYet.length > 0 && { notKnownYet }),
       reverts: snapshot.simulation?.reverts != null,
     };

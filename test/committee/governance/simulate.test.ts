@@ -200,10 +200,22 @@ describe("Endpoints that simulate nothing", () => {
       [() => "0x", "it answers as if there were no override"],
     ] as const) {
       const { events, log } = logged();
-      const { snapshot } = await take(world, world.known, onOverride(answer), log);
+      const { snapshot, degraded } = await take(world, world.known, onOverride(answer), log);
+      expect(degraded).to.equal(false);
       expect(snapshot).to.deep.equal({ ...simulated.snapshot, simulation: null, assets: {} });
       expect(events).to.deep.equal([{ event: "proposals.unsimulated", reason }]);
     }
+  });
+
+  it("give a score that fixes no class where the simulation has timed out", async () => {
+    const world = await load();
+    await world.dao.propose([world.drain]);
+    const slow = onOverride(() => {
+      throw new ChainError("RPC_TIMEOUT", "hardhat did not answer eth_call within 1 ms.");
+    });
+
+    const { snapshot, degraded } = await take(world, world.known, slow);
+    expect([snapshot.simulation, degraded]).to.deep.equal([null, true]);
   });
 
   it("are said once for all proposals and rounds", async () => {
@@ -242,7 +254,9 @@ describe("Endpoints that simulate nothing", () => {
 
     isSlow = false;
     expect(await simulate(input, at)).to.equal(null);
+    expect(simulate.hasFailed(input)).to.equal(true);
     expect(await simulate({ ...input, decides: true }, at)).to.include({ reverts: null });
+    expect(simulate.hasFailed(input)).to.equal(false);
     expect(await simulate(input, at)).to.include({ reverts: null });
   });
 
