@@ -31,6 +31,8 @@ export interface AdapterAnswers {
   readonly adjustable: bigint | null;
   readonly supportedRungs: bigint | null;
   readonly isRaiseRefused: boolean;
+  /** The market stands at the guardian's highest rung already, so a raise does nothing and needs no role. */
+  readonly isRaiseUntested: boolean;
 }
 
 /** In the order of the contracts' `Parameter`. */
@@ -70,12 +72,15 @@ export function readAdapters(
         ? []
         : rungs.map((rung) => ({ from, ...callOf(pause, "raise", [...place, RUNG_NAMES.indexOf(rung)]) }));
 
-    const [state = null, adjustable = null, supported = null, ...raised] = await ask([
+    const [state = null, adjustable = null, supported = null, standing = null, ...raised] = await ask([
       callOf(collateral, "collateralState", place),
       callOf(collateral, "adjustable", place),
       callOf(pause, "supportedRungs", place),
+      callOf(pause, "rungOf", place),
       ...raises,
     ]);
+    const rungNow = Number(decodeAnswer(pause, "rungOf", standing) ?? 0n);
+
     return {
       symbol,
       reserve,
@@ -85,6 +90,7 @@ export function readAdapters(
       adjustable: decodeAnswer(collateral, "adjustable", adjustable),
       supportedRungs: decodeAnswer(pause, "supportedRungs", supported),
       isRaiseRefused: raised.includes(null),
+      isRaiseUntested: raises.length > 0 && rungs.every((rung) => RUNG_NAMES.indexOf(rung) <= rungNow),
     };
   };
 
@@ -115,7 +121,7 @@ const hasBit = (bits: bigint | null, index: number): boolean => ((bits ?? 0n) >>
 
 /** What the policies ask for and the adapters cannot do, with the roles that they hold. */
 export function findMissingPowers(answers: AdapterAnswers): readonly string[] {
-  const { symbol, moved, rungs, adjustable, supportedRungs, isRaiseRefused } = answers;
+  const { symbol, moved, rungs, adjustable, supportedRungs, isRaiseRefused, isRaiseUntested } = answers;
   const fixed = moved.filter((name) => !hasBit(adjustable, PARAMETER_NAMES.indexOf(name)));
   const lacking = rungs.filter((name) => !hasBit(supportedRungs, RUNG_NAMES.indexOf(name)));
 
@@ -124,6 +130,11 @@ export function findMissingPowers(answers: AdapterAnswers): readonly string[] {
     ...lacking.map((name) => `the pause adapter lacks the rung ${name}, which guardian.${symbol} uses`),
     ...(isRaiseRefused && lacking.length === 0
       ? [`the pause adapter refuses the guardian's raise of ${symbol}`]
+      : []),
+    ...(isRaiseUntested
+      ? [
+          `the guardian's raise of ${symbol} cannot be tested while the market is stopped: check again after it reopens`,
+        ]
       : []),
   ];
 }

@@ -183,6 +183,12 @@ describe("deployOnMarket", () => {
       "the collateral adapter cannot move what steward.PEARL.ltv asks for",
       "the pause adapter refuses the guardian's raise of PEARL",
     ]);
+
+    await own.lender.setRiskAdmin(deployer!, true);
+    await own.lender.setFrozen(own.asset, true);
+    expect(await findDifferences(parametersFile)).to.include(
+      "the guardian's raise of PEARL cannot be tested while the market is stopped: check again after it reopens",
+    );
   });
 
   it("names a revert, and goes on with mended parameters without leaving the old ones scheduled", async () => {
