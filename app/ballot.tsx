@@ -4,6 +4,7 @@ import { Fold } from "./chart.tsx";
 import { isFailing } from "./count.ts";
 import { isAddress, span, utc, votes, withNames } from "./format.ts";
 import { castInWords, useOwnVote } from "./own-vote.ts";
+import type { OwnVote } from "./own-vote.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
 import { advance, ballotOf, castVote, delegate, delegationOf } from "./wallet.ts";
 import type { Sending, Support } from "./wallet.ts";
@@ -24,9 +25,10 @@ interface ActionProps {
 /** Voting, from the click to the count. Without a wallet the transaction can be copied. */
 export function Ballot(props: ActionProps) {
   const { vote, chainId } = props;
-  const { power = null, cast = null } = useOwnVote(vote, vote.state === "pending" ? null : chainId) ?? {};
-  if (cast === null) return vote.state === "active" ? <OpenBallot {...props} power={power} /> : null;
+  const own = useOwnVote(vote, vote.state === "pending" ? null : chainId);
+  if (own?.cast == null) return vote.state === "active" ? <OpenBallot {...props} own={own} /> : null;
 
+  const { power, cast } = own;
   const weight = power === null ? "" : `, with ${votes(power, vote.tally.decimals)} votes`;
   return (
     <section class="panel">
@@ -40,7 +42,7 @@ export function Ballot(props: ActionProps) {
   );
 }
 
-function OpenBallot({ vote, chainId, onDone, power }: ActionProps & { readonly power: bigint | null }) {
+function OpenBallot({ vote, chainId, onDone, own }: ActionProps & { readonly own: OwnVote | null }) {
   const { news, isBusy, start } = useSending(chainId, "You can vote.");
   const count = (amount: bigint) => `${votes(amount, vote.tally.decimals)} votes`;
   const cast = (support: Support) => async (sending: Sending) => {
@@ -53,7 +55,7 @@ function OpenBallot({ vote, chainId, onDone, power }: ActionProps & { readonly p
     <section class="panel">
       <h2>Your vote</h2>
       <div class="cast">
-        <Status news={news} otherwise={power === null ? "" : `You have ${count(power)}.`} />
+        <Status news={news} otherwise={own?.power == null ? "" : `You have ${count(own.power)}.`} />
         {start === null ? (
           <button type="button" onClick={() => document.getElementById("transaction")?.scrollIntoView()}>
             How to vote
@@ -73,6 +75,9 @@ function OpenBallot({ vote, chainId, onDone, power }: ActionProps & { readonly p
           ))
         )}
       </div>
+      {own?.isUnread === true && (
+        <p class="problem">The governor does not tell whether you have voted. A second vote would fail.</p>
+      )}
       <WalletChoice />
       {start === null && (
         <p>

@@ -78,8 +78,9 @@ function verdictOf(
   if (health === null) return ["none", "Its health is unknown."];
   if (health < 1) return ["Strict", "It can be liquidated now."];
   if (votes.some(({ after }) => after?.isDue)) return ["Strict", "A proposal would let it be liquidated."];
-  if (state.seatless !== undefined) return ["none", "It stands now. This node makes no forecasts."];
-  if (chance === null) return ["none", "It stands now. Its chance of liquidation is unknown."];
+  if (state.seatless !== undefined)
+    return ["none", "It cannot be liquidated now. This node makes no forecasts."];
+  if (chance === null) return ["none", "It cannot be liquidated now. Its chance of liquidation is unknown."];
   const worst = chance.threeDaysBps ?? chance.dayBps;
   if (worst >= HIGH_BPS || chance.bound === "at least") return ["Strict", "It is in danger."];
   if (worst >= ELEVATED_BPS) return ["Elevated", "It is at some risk."];
@@ -91,7 +92,7 @@ function verdictOf(
     assets.every(({ stopped }) => stopped !== null && stopped !== "paused");
   return isKnown
     ? ["Low", "A liquidation is unlikely in the next three days."]
-    : ["none", "It stands now. Mind the points that are marked below."];
+    : ["none", "It cannot be liquidated now. Mind the points that are marked below."];
 }
 
 interface LoanProps {

@@ -10,6 +10,8 @@ export interface OwnVote {
   readonly power: bigint | null;
   /** Null if it has not voted; "unknown" if it has, and no source says how. */
   readonly cast: Support | "unknown" | null;
+  /** The governor did not tell whether it has voted. */
+  readonly isUnread: boolean;
 }
 
 /** Topics of `VoteCast` and `VoteCastWithParams`. Their data begin with the proposal's id and the side. */
@@ -55,7 +57,9 @@ async function readOwnVote(vote: VoteState, chainId: number, account: string, wa
     powerOf(vote, account, wallet),
     hasVoted(vote, account, wallet),
   ]);
-  return { power, cast: isCast ? ((await readSide(vote, account, wallet)) ?? "unknown") : null } as const;
+  const cast = isCast === true ? ((await readSide(vote, account, wallet)) ?? "unknown") : null;
+
+  return { power, cast, isUnread: isCast === null } satisfies OwnVote;
 }
 
 /**

@@ -76,14 +76,17 @@ export async function powerOf(
   return begun === null ? null : ask(governor, wallet, "getVotes(address,uint256)", account, begun);
 }
 
-/** Governor Bravo says it in the first word of a receipt. */
-export const hasVoted = async (
+/** Null where the governor does not tell. Governor Bravo says it in the first word of a receipt. */
+export async function hasVoted(
   { governor, id }: Proposal,
   account: string,
   wallet: Provider,
-): Promise<boolean> =>
-  ((await ask(governor, wallet, "hasVoted(uint256,address)", id, account)) ??
-    (await ask(governor, wallet, "getReceipt(uint256,address)", id, account))) === 1n;
+): Promise<boolean | null> {
+  const answer =
+    (await ask(governor, wallet, "hasVoted(uint256,address)", id, account)) ??
+    (await ask(governor, wallet, "getReceipt(uint256,address)", id, account));
+  return answer === null ? null : answer === 1n;
+}
 
 async function stateOf(
   { governor, id }: Proposal,
@@ -204,12 +207,15 @@ export async function castVote(input: CastInput): Promise<bigint | null> {
   const from = await connect(input);
   const power = await powerOf(proposal, from, wallet);
   if (power === 0n) throw new BallotError("This account had no votes when the vote began. Nothing was sent.");
-  if (await hasVoted(proposal, from, wallet))
+  if ((await hasVoted(proposal, from, wallet)) === true)
     throw new BallotError("This account has voted already. Nothing was sent.");
   const isOver = async () => ((await stateOf(proposal, wallet)) ?? "active") !== "active";
-  const end = await send({ from, ...ballotOf(proposal, support) }, input, async () =>
-    (await hasVoted(proposal, from, wallet)) ? "done" : (await isOver()) ? "too late" : "open",
-  );
+  const end = await send({ from, ...ballotOf(proposal, support) }, input, async () => {
+    const isCounted = await hasVoted(proposal, from, wallet);
+    if (isCounted === null) return "unread";
+
+    return isCounted ? "done" : (await isOver()) ? "too late" : "open";
+  });
   if (end === "done") return power;
   if (end === "too late")
     throw new BallotError("Your vote was not counted: voting ended before it reached the chain.");

@@ -157,7 +157,7 @@ export interface MarketState {
   readonly pool: PoolState | null;
   /** What the guardian stopped; null where this node knows no guardian. */
   readonly rung: (typeof RUNGS)[number] | null;
-  /** On the two lower rungs: the lent assets that nobody can borrow because of it. Absent where that was not read. */
+  /** On the two lower rungs: the lent assets that nobody can borrow because of it. Only Aave's lending adapter names any. Absent where that was not read. */
   readonly stopsLoansOf?: readonly string[];
 }
 

@@ -11,7 +11,8 @@ interface Manners {
   readonly name?: string;
   readonly chainId?: number;
   readonly votes?: number;
-  readonly hasVoted?: boolean;
+  /** Null where the governor does not answer. */
+  readonly hasVoted?: boolean | null;
   /** Whether its owner has connected it to the page before. */
   readonly isConnected?: boolean;
   /** The data of the account's events at the governor; its endpoint refuses the search without them. */
@@ -27,7 +28,8 @@ const wallet = (manners: Manners) => async (page: Page) => {
   const answers: Readonly<Record<string, string>> = {
     [SELECTORS["proposalSnapshot(uint256)"]]: word(7n),
     [SELECTORS["getVotes(address,uint256)"]]: word(parseEther(String(manners.votes ?? 25_000))),
-    [SELECTORS["hasVoted(uint256,address)"]]: word(manners.hasVoted === true ? 1n : 0n),
+    [SELECTORS["hasVoted(uint256,address)"]]:
+      manners.hasVoted === null ? "0x" : word(manners.hasVoted === true ? 1n : 0n),
     // Defeated: the vote is over.
     [SELECTORS["state(uint256)"]]: word(3n),
   };
@@ -120,6 +122,11 @@ describe("Voting with a wallet", () => {
         },
       ));
   }
+
+  it("says so where the governor does not tell whether the account has voted", () =>
+    visit({ path, prepare: wallet({ isConnected: true, hasVoted: null }) }, (page) =>
+      says(page, "The governor does not tell whether you have voted."),
+    ));
 
   it("shows no account until the wallet is connected", () =>
     visit({ path, prepare: wallet({}) }, async (page) => {
