@@ -30,6 +30,8 @@ const actionSchema = z.discriminatedUnion(
 /** The nodes, their hooks and the keeper are done when no block has come for `stillMs`. Their first round is the slowest. */
 const WAITING = { stillMs: 2_000, patienceMs: 180_000 };
 const POLL_MS = 250;
+/** Proposals are scored after the markets, and get 20 s more. */
+const PROPOSAL_POLLS = 80;
 /** A price moves over several rounds, so that scores, steward and keeper answer while it falls. */
 const MOVE_HOURS = 3;
 /** As on Ethereum. */
@@ -107,8 +109,14 @@ export class Controls {
     const isUnscored = ({ state, score, voters, risk }: VoteState): boolean =>
       (state === "pending" || state === "active") &&
       (score === null || (voters?.asOf ?? 0) < time || (state === "active" && risk?.isFinal === false));
-    for (let tries = 0; tries < 80 && (await this.#readState()).votes.some(isUnscored); tries++)
+
+    for (let tries = 0; tries < PROPOSAL_POLLS; tries++) {
+      if (!(await this.#readState()).votes.some(isUnscored)) return;
       await delay(POLL_MS);
+    }
+    process.stderr.write(
+      "A proposal was not scored in this round. The nodes' logs say why, and they try again in the next.\n",
+    );
   }
 
   /** The nodes keep the ledger in the second half of a round, which they never see while days are skipped. */
