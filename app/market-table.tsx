@@ -140,8 +140,8 @@ export function AtRisk({ markets, ...props }: Props) {
       </ul>
       {unknown > 0 && (
         <p class="soft">
-          For {unknown} of {markets.length} markets this page cannot say: they have no current score, or no
-          level to compare it with.
+          The risk of {unknown} of {markets.length} markets cannot be judged: they have no current score, or
+          no alarm level.
         </p>
       )}
       <a href="#/markets">All markets</a>

@@ -76,8 +76,8 @@ function Skill({
     return (
       <p>
         <b>
-          {skill.baseRateBps === 0 ? "No fall has come yet" : "A fall came after every forecast"}, so these
-          forecasts cannot be compared with a base rate.
+          {skill.baseRateBps === 0 ? "None" : "Each"} of the forecasts whose time is over was followed by a
+          fall, so they cannot be compared with a base rate.
         </b>
       </p>
     );

@@ -64,13 +64,12 @@ export function readMarkets(
       feedAbi.at(feed).decimals(),
       stewardAbi.at(steward).preview(id),
       stewardAbi.at(steward).policyOf(id),
+      stewardAbi.at(steward).baselinesOf(id),
       guardianAbi.at(guardian).preview(id),
       guardianAbi.at(guardian).policyOf(id),
     ] as const;
-    const [score, symbol, latest, decimals, preview, policy, ladder, guard] = await readOptionalViews(
-      views,
-      at,
-    );
+    const [score, symbol, latest, decimals, preview, policy, baselines, ladder, guard] =
+      await readOptionalViews(views, at);
     const answer = latest?.answer;
     const { pool, attribution } = round?.scores.find(({ marketId }) => marketId === id) ?? {};
     const rung = ladder === null ? null : (RUNGS[Number(ladder[0])] ?? null);
@@ -88,7 +87,7 @@ export function readMarkets(
         ? { movedBy: attribution.attributions.toSorted((a, b) => Math.abs(b.bps) - Math.abs(a.bps)) }
         : {}),
       priceUsd: answer === undefined || decimals === null ? null : toPrice(answer, Number(decimals)),
-      ...limitsOf(preview, policy),
+      ...limitsOf(preview, policy, baselines?.[0]),
       ...alarmOf(policy, guard),
       rung,
       ...(stopsLending && { stopsLoansOf: await readLentAssets(guard, at) }),
@@ -176,11 +175,20 @@ function alarmOf(policy: Policy | null, guard: Guard | null): Pick<MarketState, 
 function limitsOf(
   preview: Preview | null,
   policy: Policy | null,
+  baseline: Baseline | undefined,
 ): Pick<MarketState, "ltv" | "tightensFromBps"> {
-  const [now, calm] = [preview?.[0][0]?.current, policy?.rules[0]?.anchor ?? 0n];
+  const [now, anchor] = [preview?.[0][0]?.current, policy?.rules[0]?.anchor ?? 0n];
   const first = policy?.bands[0]?.enter;
-  return {
-    ltv: now === undefined || calm === 0n ? null : { nowBps: Number(now), calmBps: Number(calm) },
-    tightensFromBps: first === undefined ? null : Number(first),
-  };
+  const tightensFromBps = first === undefined ? null : Number(first);
+  if (now === undefined || anchor === 0n) return { ltv: null, tightensFromBps };
+
+  // Stewards of earlier releases keep no baseline.
+  const calm = baseline === undefined ? anchor : findCalmLtv(now, baseline);
+  return { ltv: { nowBps: Number(now), calmBps: Number(calm) }, tightensFromBps };
 }
+
+type Baseline = Readonly<Record<"calm" | "seen", bigint>>;
+
+/** At its next call the steward adopts an LTV that somebody else has set. An LTV of zero is a stop, which it does not adopt. */
+const findCalmLtv = (now: bigint, { calm, seen }: Baseline): bigint =>
+  now === seen || now === 0n ? calm : now;

@@ -94,8 +94,9 @@ describe("A visitor of breakwater dev", function () {
     await see("Passed and executed");
 
     await open("Markets");
-    await see("normally 73.0");
-    expect((await readRow("WBTC")).ltv).to.equal(70);
+    await findRow("WBTC")
+      .filter({ hasText: /70\.0\s%$/ })
+      .waitFor();
 
     const propose = findPrinted(/npx breakwater (propose .*)/);
     const { stdout } = await promisify(exec)(`"${process.execPath}" "${BREAKWATER}" ${propose}`, {
@@ -115,7 +116,8 @@ describe("A visitor of breakwater dev", function () {
     expect(await drain.textContent()).to.contain("Defeated: 20,000 votes short");
 
     await open("Markets");
-    await see("normally 73.0");
+    await see(/Took 70\.0\s% as the normal loan limit/);
+    expect(await findRow("WBTC").innerText()).not.to.match(/normally\s73/);
     const calm = await readRow("WETH");
     const calmRow = await findRow("WETH").innerText();
     await press("Move the price");

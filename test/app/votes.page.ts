@@ -64,7 +64,7 @@ describe("What a voter is told", () => {
       [{ alarmBps: 3_521, tightensFromBps: 600 }, "No market is at risk now"],
       [{ alarmBps: 3_520 }, "Markets at risk now"],
       [{ rung: "frozen" }, "Markets at risk now"],
-      [{ score: null }, "For 1 of 1 markets this page cannot say"],
+      [{ score: null }, "The risk of 1 of 1 markets cannot be judged"],
     ] as const;
     for (const [more, words] of cases)
       await visit({ routes: stateOf(aState({ markets: [aMarket(more)] })) }, (page) => says(page, words));
