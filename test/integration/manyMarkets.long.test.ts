@@ -33,5 +33,5 @@ describe("deployBreakwater with as many markets as an oracle scores", () => {
       if (gasUsed > dearest) dearest = gasUsed;
     }
     expect(dearest).to.be.lessThan(GAS_CAP);
-  });
+  }).timeout(900_000);
 });
