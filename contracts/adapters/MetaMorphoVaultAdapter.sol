@@ -7,7 +7,7 @@ import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IMetaMorpho} from "../interfaces/morpho/IMetaMorpho.sol";
 import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
 import {IMorphoPositions} from "../interfaces/morpho/IMorphoPositions.sol";
-import {IMetaMorphoReallocation} from "../interfaces/morpho/IMorphoWithdrawals.sol";
+import {IMetaMorphoDeposits, IMetaMorphoReallocation} from "../interfaces/morpho/IMorphoWithdrawals.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
 import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
@@ -29,14 +29,17 @@ import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 ///
 /// The one rung: Freeze is cap 0. The vault supplies no more to the market, by deposit or by reallocation. Everybody withdraws,
 /// repays and liquidates as before; what the vault has lent stays lent, and borrowers may draw what others supply, since
-/// Morpho Blue has nothing that stops borrowing or pauses: the other rungs do not exist. Cap 0 does not protect against an
-/// overpriced oracle: anyone may supply to the market in the vault's name, which raises what the vault's shares seem worth.
+/// Morpho Blue has nothing that stops borrowing or pauses: the other rungs do not exist.
+///
+/// M7: a freeze also closes the vault to deposits, until an allocator sets a supply queue again. Cap 0 alone does not protect
+/// against an overpriced oracle: anyone could buy shares, supply to the market in the vault's name, borrow that back, and
+/// redeem shares that seem worth more. Those who hold shares already can still do so.
 ///
 /// What is idle in a frozen market moves to the vault's idle market, which has no collateral and so no borrower (M1 to M4).
 /// The vault cannot hold money itself: without such a market, or beyond its cap, the money stays and may be borrowed.
 ///
 /// Trusts: the vault to hold its caps. A curator could also raise them past the timelock and move funds to any market;
-/// this code lowers caps, revokes raises (M5) and moves funds from a frozen market to an idle one.
+/// this code lowers caps, revokes raises (M5), closes deposits and moves funds from a frozen market to an idle one.
 contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
     /// @notice The policy names another vault than the adapter's, or a collateral that it was given no market for.
     error NoMarketFor(address target, address asset);
@@ -156,6 +159,7 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
 
     function _close(address target, address asset) internal override {
         _lower(marketOf(target, asset), 0);
+        IMetaMorphoDeposits(address(vault)).setSupplyQueue(new bytes32[](0));
     }
 
     function _withdrawFrom(

@@ -134,7 +134,7 @@ export async function onMetaMorpho(
       differencesOf(addressOf(pauseAdapter), await askAddress(calls.curator()), "the curator"),
     advice: () =>
       Promise.resolve([
-        "On a MetaMorpho vault a cap of 0 does not protect against an overpriced feed: docs/hooks.md says what else to do.",
+        "A freeze closes the whole MetaMorpho vault to deposits, but its shareholders can still use an overpriced feed: docs/hooks.md says what else to do.",
         ...state.markets
           .filter(({ id }) => !Object.values(ids).includes(id))
           .map(({ id }) => `The vault may also lend to the market ${id}, which no policy reaches.`),

@@ -7,7 +7,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../market/chain-reader.ts";
 import { readEach, readOptionalView, readOptionalViews, readView } from "../../market/views.ts";
 import { vaultAbi } from "../../pool/morpho/abi.ts";
-import { readRaises } from "../../pool/morpho/raises.ts";
+import { readExecutableAt, readRaises } from "../../pool/morpho/raises.ts";
 
 /** A collateral of a Morpho vault that the guardian may freeze. */
 export interface Guarded {
@@ -46,6 +46,8 @@ const FREEZE = 3;
 const REVOKE_GAS = 300_000n;
 /** Less than this part of the vault is small. */
 const SMALL_PART = 10_000n;
+/** A curator has so long to execute a raise whose timelock is over. */
+const OVERDUE_SECONDS = 86_400n;
 
 /** Those of the guardian's policies whose adapter is a vault's. */
 export async function readGuarded(guardian: Hex, ids: readonly Hex[], at: PinnedReader): Promise<Guarded[]> {
@@ -133,4 +135,17 @@ export async function revocationsDue({ adapter, vault }: Guarded, at: Reader): P
     if ((await rehearse(call, at)) !== null) calls.push(call);
   }
   return { calls, problems: problem === null ? [] : [`${problem} An earlier raise may undo a lowered cap.`] };
+}
+
+/** The raises that anybody could execute right after a freeze, before nodes can revoke them. A sentence each. */
+export async function listOverdueRaises({ vault }: Guarded, now: bigint, at: Reader): Promise<string[]> {
+  const { calls } = await readRaises(vault, at.reader, at.signal);
+  const times = await readExecutableAt(vault, calls, at);
+
+  return calls
+    .filter((_, place) => (times[place] ?? 0n) > 0n && now - (times[place] ?? 0n) > OVERDUE_SECONDS)
+    .map(
+      (call) =>
+        `Anybody could undo a freeze of the vault ${vault} with a raise that has been executable for more than a day: let the curator execute or revoke ${call}.`,
+    );
 }

@@ -9,7 +9,7 @@ import type { Block } from "../../market/chain-reader.ts";
 import type { Roster } from "../../market/roster.ts";
 import { roundAt } from "../../market/rounds.ts";
 import type { NodeDeps } from "../../parts.ts";
-import { isFrozen, readGuarded, revocationsDue, withdrawalDue } from "./due.ts";
+import { isFrozen, listOverdueRaises, readGuarded, revocationsDue, withdrawalDue } from "./due.ts";
 import type { Due, Guarded, VaultCall } from "./due.ts";
 
 type Shared = "rpc" | "wallet" | "clock" | "heads" | "pollMs" | "stageMs" | "log" | "metrics" | "dryRun";
@@ -54,14 +54,16 @@ export class VaultKeeper {
   /** When this member's turn for each due call comes, on its clock. */
   #turns = new Map<string, number>();
   #problems: readonly string[] = [];
+  /** As they were when raises were last searched. */
+  #overdue: readonly string[] = [];
 
   constructor(deps: VaultKeeperDeps) {
     this.#deps = deps;
   }
 
-  /** None where the guardian has no vault. */
+  /** None where the guardian has no vault. It fails while the guardian cannot be asked whether it has one. */
   get check(): readonly HealthCheck[] {
-    if ((this.#survey?.guarded.length ?? 0) === 0) return [];
+    if ((this.#survey?.guarded.length ?? this.#problems.length) === 0) return [];
     const advice = this.#problems.join(" ");
     return [{ name: "vaults", ok: advice === "", ...(advice !== "" && { advice }) }];
   }
@@ -124,7 +126,12 @@ export class VaultKeeper {
       this.#revokedFor = reason;
     await this.#make(revocations, turns, head, roster);
     this.#turns = turns;
-    this.#say([...withdrawals, ...revocations].flatMap(({ problems }) => problems));
+
+    if (open.length > 0 || vaults.size === 0)
+      this.#overdue = (
+        await Promise.all(open.map((one) => listOverdueRaises(one, head.timestamp, at)))
+      ).flat();
+    this.#say([...[...withdrawals, ...revocations].flatMap(({ problems }) => problems), ...this.#overdue]);
   }
 
   /** Makes the calls whose turn has come, and notes in `turns` when that of the others comes. */

@@ -34,6 +34,7 @@ export const vaultAbi = new Abi([
   "function asset() view returns (address)",
   "function config(bytes32 id) view returns (uint184 cap, bool, uint64)",
   "function curator() view returns (address)",
+  "function executableAt(bytes data) view returns (uint256)",
   "function increaseAbsoluteCap(bytes idData, uint256 cap)",
   "function isSentinel(address account) view returns (bool)",
   "function owner() view returns (address)",

@@ -4,13 +4,16 @@ import type { RawLog } from "../../chain/logs.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-
+import type { PinnedReader } from "../../market/chain-reader.ts";
+import { readOptionalViews } from "../../market/views.ts";
 import { vaultAbi } from "./abi.ts";
 
 /** Every raise of a cap that a Vault V2's curator has submitted, whatever came of it. No cap exists without one. */
 export interface Raises {
   /** The calls, as they were submitted. */
   readonly calls: readonly Hex[];
+  /** By call, the block in which it was last submitted. */
+  readonly submittedIn: ReadonlyMap<Hex, bigint>;
   /** Why there may be more; null once every block since the vault's creation has been searched. */
   readonly problem: string | null;
 }
@@ -30,7 +33,7 @@ const GOES_ON = "the search goes on";
 class Search {
   readonly #vault: Hex;
   readonly #rpc: Reader;
-  readonly #calls = new Set<Hex>();
+  readonly #submittedIn = new Map<Hex, bigint>();
   /** The blocks from the first to the second are searched, or in `#gaps`. */
   #span: readonly [bigint, bigint] | null = null;
   #gaps: { from: bigint; readonly to: bigint }[] = [];
@@ -56,7 +59,7 @@ class Search {
     });
     const problem =
       why && `Not all events of the vault ${this.#vault} are known (${why.replace(/\.$/, "")}).`;
-    return { calls: [...this.#calls], problem };
+    return { calls: [...this.#submittedIn.keys()], submittedIn: this.#submittedIn, problem };
   }
 
   /** Resolves with why it is not finished. */
@@ -92,8 +95,11 @@ class Search {
 
   #note(log: RawLog): void {
     if (log.topics[0] === CREATED) this.#hasSeenCreation = true;
-    else if (log.topics[1] === RAISE)
-      this.#calls.add(vaultAbi.decodeEventLog("Submit", log.data)["data"] as Hex);
+    if (log.topics[0] !== SUBMITTED || log.topics[1] !== RAISE) return;
+
+    const call = vaultAbi.decodeEventLog("Submit", log.data)["data"] as Hex;
+    const block = BigInt(log.blockNumber);
+    if (block >= (this.#submittedIn.get(call) ?? 0n)) this.#submittedIn.set(call, block);
   }
 }
 
@@ -108,4 +114,34 @@ export function readRaises(vault: Hex, rpc: Reader, signal: AbortSignal): Promis
   const search = own.get(vault) ?? new Search(vault, rpc);
   searches.set(rpc, own.set(vault, search));
   return search.goOn(signal);
+}
+
+/** From when each call may be executed, in unix seconds: 0 once it is executed or revoked, null if the vault does not say. */
+export const readExecutableAt = (
+  vault: Hex,
+  calls: readonly Hex[],
+  at: PinnedReader,
+): Promise<readonly (bigint | null)[]> =>
+  readOptionalViews(
+    calls.map((call) => vaultAbi.at(vault).executableAt(call)),
+    at,
+  );
+
+/** The block of the first raise that was submitted after a block and waits no longer; null if none is found. */
+export async function findExecutedRaise(
+  vault: Hex,
+  after: bigint,
+  rpc: Reader,
+  at: PinnedReader,
+): Promise<bigint | null> {
+  const { submittedIn } = await readRaises(vault, rpc, at.signal);
+  const later = [...submittedIn].filter(([, block]) => block > after).sort(([, a], [, b]) => Number(a - b));
+
+  const times = await readExecutableAt(
+    vault,
+    later.map(([call]) => call),
+    at,
+  );
+
+  return later.find((_, place) => times[place] === 0n)?.[1] ?? null;
 }

@@ -27,3 +27,9 @@ interface IMetaMorphoReallocation {
     /// @notice Only an allocator, the curator or the owner. All that is withdrawn must be supplied again, within the caps.
     function reallocate(MarketAllocation[] calldata allocations) external;
 }
+
+/// @notice How a MetaMorpho vault routes deposits.
+interface IMetaMorphoDeposits {
+    /// @notice Sets the markets that deposits go to. With none, every deposit reverts. Only an allocator, the curator or the owner.
+    function setSupplyQueue(bytes32[] calldata marketIds) external;
+}

@@ -12,6 +12,7 @@ import type { Block } from "../../../committee/market/chain-reader.ts";
 import type { Roster } from "../../../committee/market/roster.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import released from "../../../scripts/deploy/released.json" with { type: "json" };
+import { VAULT_TIMELOCK } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";
@@ -166,6 +167,27 @@ describe("The keeping of a Morpho vault", () => {
     for (const paid of [1, 2, 2]) expect(await look()).to.deep.equal([paid, 0, 0]);
     const waits = await Promise.all(raises.map(async (raise) => (await vault.executableAt(raise)) > 0n));
     expect(waits).to.deep.equal([false, false, true, true]);
+  });
+
+  it("M6 reports a raise that has been executable for a day, before any freeze", async () => {
+    const { aCommittee: start, vault, address, steth, raiseOf } = await networkHelpers.loadFixture(aVault);
+    const { look, first } = await start();
+    const raise = raiseOf(steth, 2n * 10n ** 12n);
+    await vault.submit(raise);
+
+    const checkAfter = async (seconds: number) => {
+      await networkHelpers.time.increase(seconds);
+      await look();
+      return first.check[0]!;
+    };
+
+    expect((await checkAfter(VAULT_TIMELOCK + 3_600)).ok).to.equal(true);
+    expect((await checkAfter(86_400)).advice)
+      .to.contain("Anybody could undo a freeze")
+      .and.contain(raise);
+
+    await (await ethers.provider.getSigner(5)).sendTransaction({ to: address, data: raise });
+    expect((await checkAfter(600)).ok).to.equal(true);
   });
 
   it("M6 looks by itself at new blocks", async () => {

@@ -47,6 +47,26 @@ describe("MetaMorphoVaultAdapter", () => {
     await vault.connect(allocator).setSupplyQueue(queue);
   });
 
+  it("M7 closes deposits, so that a stranger cannot buy shares and take what the freeze withdrew", async () => {
+    const world = await networkHelpers.loadFixture(fixture);
+    const { adapter, address, vault, allocator, usdc, steth, link } = world;
+    const [stranger, borrower] = (await ethers.getSigners()).slice(5);
+    await world.addIdleMarket(10n ** 30n);
+    await world.deposit(100_000n * USDC);
+    await world.borrow(borrower!, { market: steth, held: 100n, owed: 17_000n });
+    await usdc.mint(stranger!, USDC);
+    await usdc.connect(stranger).approve(vault, USDC);
+
+    await adapter.raise(address, steth.params.collateralToken, RUNG.freeze);
+
+    const deposit = () => vault.connect(stranger).deposit(USDC, stranger!);
+    await expect(deposit()).to.be.revertedWithCustomError(vault, "AllCapsReached");
+    expect(await vault.maxWithdraw(world.deployer)).to.equal(83_000n * USDC);
+
+    await vault.connect(allocator).setSupplyQueue([link.id]);
+    await expect(deposit()).to.changeTokenBalance(ethers, usdc, stranger!, -USDC);
+  });
+
   it("tells which market follows a collateral's score", async () => {
     const { adapter, address, steth, link } = await networkHelpers.loadFixture(fixture);
     for (const { id, params } of [steth, link]) {
