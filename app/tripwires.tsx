@@ -76,8 +76,8 @@ export function Tripwires({ tripwires }: Props) {
       </p>
       {blind.length > 0 && (
         <p class="trouble">
-          <strong>Blind: {blind.join(", ")}.</strong> No second price is compared with the pool's own, so a
-          wrong price would not be noticed.
+          <strong>Blind: {blind.join(", ")}.</strong> No independent price is compared with the pool's own, so
+          a wrong feed would not be noticed.
         </p>
       )}
       {[...problems, ...faults].map((sentence) => (

@@ -1,4 +1,5 @@
 import { NOBODY } from "../chain/logs.ts";
+import type { Rpc } from "../chain/rpc.ts";
 import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
@@ -57,6 +58,13 @@ export interface Listings {
   readonly title?: string;
   /** The calls with which the DAO lifts a freeze of an asset. */
   readonly liftOf: (asset: Hex) => readonly string[];
+  /**
+   * Where anybody may execute a lifting that was submitted long ago: the block of the first one that was submitted after a
+   * given block and has been executed. Null if there is none.
+   */
+  readonly findRaise?:
+    | ((after: bigint, rpc: Pick<Rpc, "send" | "head">, at: PinnedReader) => Promise<bigint | null>)
+    | undefined;
   /** Why the pool may have assets that are not listed here, a sentence each. */
   readonly problems?: readonly string[];
   /** A contract that is older than every loan, if not the pool. */

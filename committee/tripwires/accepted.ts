@@ -1,10 +1,11 @@
 import { GAP_RULES, marketOf, RULES } from "./rules.ts";
+import type { Seen } from "./readings.ts";
 import type { Reading, RuleName, Thresholds, Trip } from "./rules.ts";
 import { agree } from "./sources.ts";
 
-/** What stood when the DAO lifted a freeze, and so is no reason for another. */
+/** What stood when the DAO decided to lift a freeze, and so is no reason for another. */
 export interface Accepted {
-  /** Unix seconds of the last reading of the frozen market. */
+  /** Unix seconds. */
   readonly at: number;
   /** The market's price as a multiple of the lending pool's. */
   readonly ratio: number;
@@ -19,7 +20,7 @@ const [CLOSED_SECONDS, NARROWED_SECONDS] = [600, 86_400];
 
 /** Both figures are 1 where all is well, and NaN where they are unknown. */
 const FIGURES = {
-  ratio: (one: Reading, limits: Thresholds) => marketOf(one, limits) / (one.price ?? NaN),
+  ratio: (one: Seen, limits: Thresholds) => (one.isLost ? NaN : marketOf(one, limits) / (one.price ?? NaN)),
   cover: ({ backing = NaN, supply = NaN }: Reading) => Math.min(1, backing / supply),
 };
 
@@ -27,21 +28,72 @@ const FIGURES = {
 const nearest = (values: readonly number[]): number =>
   Math.min(Math.max(1, Math.min(...values)), Math.max(...values));
 
-/** What the DAO would accept by lifting the freeze now. Two readings must show it; what they do not know stays as it was. */
-export function standing(series: readonly Reading[], before: Accepted, limits: Thresholds): Accepted {
+/** What stands now. Two readings must show it; what they do not know stays as it was. */
+export function standing(series: readonly Seen[], before: Accepted, limits: Thresholds): Accepted {
   const figureOf = (name: keyof typeof FIGURES) =>
     nearest(series.slice(-2).map((one) => FIGURES[name](one, limits))) || before[name];
   return { at: series.at(-1)?.at ?? before.at, ratio: figureOf("ratio"), cover: figureOf("cover") };
 }
 
+/** A figure in the readings that span the last so many seconds; unknown where the series is shorter. */
+function recentValues(
+  name: keyof typeof FIGURES,
+  series: readonly Seen[],
+  seconds: number,
+  limits: Thresholds,
+) {
+  const since = (series.at(-1)?.at ?? NaN) - seconds;
+  const first = series.findLastIndex(({ at }) => at <= since);
+
+  return first < 0 ? [NaN] : series.slice(first).map((one) => FIGURES[name](one, limits));
+}
+
+/** Changes smaller than this share are not kept. */
+const KEPT_CHANGE = 0.005;
+
+export const areAlike = (a: Accepted, b: Accepted): boolean =>
+  Math.abs(a.ratio / b.ratio - 1) <= KEPT_CHANGE && Math.abs(a.cover - b.cover) <= KEPT_CHANGE;
+
+/** What a freeze has seen, oldest first: each entry has stood from its time until now. The first is from the freeze's start. */
+export type Stood = readonly [Accepted, ...Accepted[]];
+
+/** A gap that swings adds an entry with each swing. The oldest stay, since they accept least. */
+const MOST_ENTRIES = 200;
+
+/** Adds what stands now, and narrows each entry to the widest gap of the last ten minutes. */
+export function updateStood(stood: Stood, series: readonly Seen[], limits: Thresholds): Stood {
+  const recent = {
+    ratio: recentValues("ratio", series, CLOSED_SECONDS, limits),
+    cover: recentValues("cover", series, CLOSED_SECONDS, limits),
+  };
+  const narrow = (entry: Accepted, name: keyof typeof FIGURES): number => {
+    const widest = (entry[name] < 1 ? Math.min : Math.max)(...recent[name]);
+    return nearest([entry[name], widest]) || entry[name];
+  };
+
+  const [first, ...later] = stood.map((entry) => ({
+    at: entry.at,
+    ratio: narrow(entry, "ratio"),
+    cover: narrow(entry, "cover"),
+  })) as unknown as Stood;
+  const kept: [Accepted, ...Accepted[]] = [first];
+
+  for (const entry of [...later, standing(series, later.at(-1) ?? first, limits)])
+    if (kept.length < MOST_ENTRIES && !areAlike(entry, kept.at(-1) ?? first)) kept.push(entry);
+
+  return kept;
+}
+
+/** What has stood from a moment of the freeze until now. */
+export const stoodSince = (stood: Stood, at: number): Accepted => ({
+  ...(stood.findLast((entry) => entry.at <= at) ?? stood[0]),
+  at: Math.max(at, stood[0].at),
+});
+
 /** What is left of it as the gap closes. Readings that lack a figure close nothing. */
-export function narrowed(accepted: Accepted, series: readonly Reading[], limits: Thresholds): Accepted {
-  const now = series.at(-1)?.at ?? NaN;
+export function narrowed(accepted: Accepted, series: readonly Seen[], limits: Thresholds): Accepted {
   const figureOf = (name: keyof typeof FIGURES): number => {
-    const valuesOf = (seconds: number) => {
-      const first = series.findLastIndex(({ at }) => at <= now - seconds);
-      return first < 0 ? [NaN] : series.slice(first).map((one) => FIGURES[name](one, limits));
-    };
+    const valuesOf = (seconds: number) => recentValues(name, series, seconds, limits);
     const isClosed = valuesOf(CLOSED_SECONDS).every((value) => agree(value, 1));
     const widest = (accepted[name] < 1 ? Math.min : Math.max)(...valuesOf(NARROWED_SECONDS));
     return isClosed ? 1 : nearest([accepted[name], widest]) || accepted[name];
@@ -52,8 +104,8 @@ export function narrowed(accepted: Accepted, series: readonly Reading[], limits:
 /**
  * Whether a trip goes beyond what was accepted: the rule must trip again, in the same direction, on what has changed since.
  *
- * - W6 A freeze that the DAO lifted is not ordered again for the same gap, and is ordered again when the gap widens by a
- *   rule's threshold.
+ * - W6 A freeze that the DAO lifted is not ordered again for the gap that stood when the DAO decided, and is ordered again
+ *   when the gap is wider by a rule's threshold.
  */
 export function isBeyond(
   { at, ratio, cover }: Accepted,
@@ -61,7 +113,7 @@ export function isBeyond(
   series: readonly Reading[],
   limits: Thresholds,
 ): boolean {
-  const since = series.slice(Math.max(0, series.findLastIndex((one) => one.at <= at) - 1));
+  const since = series.filter((one) => one.at >= at);
   const rebased = since.map(({ price = NaN, floor = 0, backing = NaN, ...rest }) => ({
     ...rest,
     price: GAP_RULES.includes(rule) ? price * ratio : price,

@@ -4,6 +4,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "./outbox.ts";
 import type { Fields } from "./receivers.ts";
+import { GAP_RULES } from "./rules.ts";
 import type { AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
@@ -68,7 +69,10 @@ export class Alerts {
   ): void {
     for (const finding of findings) {
       const key = keyOf(finding);
-      const episode = this.#active.get(key) ?? this.#begin(finding, now, marketOf(finding.asset));
+      const running = this.#active.get(key);
+      // A trip that was in doubt, and is no longer, is news.
+      const isNews = running === undefined || (running.alert.mode === "alert" && finding.mode === "act");
+      const episode = isNews ? this.#begin(finding, now, marketOf(finding.asset)) : running;
       episode.lastAt = now;
       this.#active.set(key, episode);
     }
@@ -136,8 +140,8 @@ export class Alerts {
       block: trip.evidence.at(-1)?.block ?? 0,
       time: now,
       isActive: true,
-      sentence: sentenceOf(rule, name, trip),
-      outcome: mode === "act" ? acting : `The rule only alerts.${byHand}`,
+      sentence: sentenceOf(rule, name, trip) + describeBlindNeighbours(finding),
+      outcome: mode === "act" ? acting : `${describeDoubt(finding)}The rule only alerts.${byHand}`,
       isFrozen: finding.answer?.kind === "frozen",
       lift: watcher.survey.liftOf(asset),
     };
@@ -168,6 +172,24 @@ export class Alerts {
     this.#deps.log.warn({ event, ...about }, text);
     this.#outbox.add(event, about, text);
   }
+}
+
+const describeDoubt = ({ name, rivals }: Finding): string =>
+  rivals.length === 0
+    ? ""
+    : `The sources cannot tell whether the price of ${name} is wrong, or that of ${rivals.join(" and ")}. `;
+
+/** If the gap comes from a feed, the blind assets on that feed are mispriced too, and no rule will say so. */
+function describeBlindNeighbours({ watcher, asset, rule, rivals }: Finding): string {
+  if (!GAP_RULES.includes(rule) || rivals.length > 0) return "";
+
+  const feeds = watcher.feedsOf(asset);
+  const names = watcher.survey.assets
+    .filter((one) => one.asset !== asset && watcher.isBlind(one.asset))
+    .filter((one) => feeds.size > 0 && watcher.feedsOf(one.asset).isSupersetOf(feeds))
+    .map(({ name }) => name);
+
+  return names.length === 0 ? "" : ` Check the blind assets that the same feed prices: ${names.join(", ")}.`;
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;

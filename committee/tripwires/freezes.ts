@@ -7,15 +7,16 @@ import { readView } from "../market/views.ts";
 import { RUNGS } from "../keeping/orders/order.ts";
 import { openNotes } from "../pool/store.ts";
 import type { BorrowerStore, Notes } from "../pool/store.ts";
-import { isBeyond, narrowed, NOTHING, standing } from "./accepted.ts";
-import type { Accepted } from "./accepted.ts";
+import { areAlike, isBeyond, narrowed, NOTHING, standing, stoodSince, updateStood } from "./accepted.ts";
+import type { Accepted, Stood } from "./accepted.ts";
+import { findDecision } from "./decision.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
 import type { Finding, Watcher } from "./watcher.ts";
 
 /** One asset's last freeze. */
 interface Note {
-  /** Null once the freeze is over. */
-  readonly frozen: (Frozen & { readonly standing: Accepted }) | null;
+  /** Null once the freeze is over. `standing` and `later` are what has stood during it; 0.5.0 stored no `later`. */
+  readonly frozen: (Frozen & { readonly standing: Accepted; readonly later?: readonly Accepted[] }) | null;
   /** By the last lifting. */
   readonly accepted: Accepted;
 }
@@ -24,25 +25,31 @@ interface Note {
 const FINAL_SECONDS = 3_600n;
 /** How long a note of an earlier release says that a trip has had its freeze. */
 const ANSWERED_SECONDS = 600;
-/** Smaller changes of a note are stored only this often. */
-const [STORED_CHANGE, STORED_SECONDS] = [0.005, 60];
 
 const keyOf = ({ plan }: Watcher, asset: Hex) => id(`${plan.pool} ${asset}`) as Hex;
 
 const LIFTED: Outcome = {
   kind: "lifted",
   sentence:
-    "The DAO has lifted the freeze. It is ordered again only if things get clearly worse than they were then.",
+    "The DAO has lifted the freeze. It is ordered again only if things are clearly worse than when the DAO decided.",
 };
+
+const UNDONE: Outcome = {
+  kind: "lifted",
+  sentence:
+    "A call that is older than the freeze has ended it. Nobody has accepted the gap, so the rules act again.",
+};
+
+type Reader = Pick<Rpc, "send" | "head" | "block">;
 
 /** Follows each freeze until it is lifted or reorganised away, and remembers what the DAO accepted by lifting it (W6). */
 export class Freezes {
   readonly #notes: Notes<Note>;
   /** Earlier releases stored only when a rule last tripped on a market that had been frozen for it. */
   readonly #answered: Notes<number>;
-  readonly #rpc: Pick<Rpc, "block">;
+  readonly #rpc: Reader;
 
-  constructor(oracle: Hex, rpc: Pick<Rpc, "block">, store: BorrowerStore) {
+  constructor(oracle: Hex, rpc: Reader, store: BorrowerStore) {
     this.#notes = openNotes(store, oracle, "freezes");
     this.#answered = openNotes(store, oracle, "answered trips");
     this.#rpc = rpc;
@@ -83,7 +90,7 @@ export class Freezes {
       const { frozen, accepted } = note;
       if (frozen === null) {
         const left = narrowed(accepted, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
-        if (differ(left, accepted)) this.#put(watcher, asset, { frozen, accepted: left });
+        if (!areAlike(left, accepted)) this.#put(watcher, asset, { frozen, accepted: left });
         return;
       }
       // The order was confirmed at a newer block than this look's.
@@ -92,18 +99,27 @@ export class Freezes {
         readView(guardianAbi.at(guardian).preview(frozen.marketId), at),
         this.#isReorganised(frozen.block, head, at.signal),
       ]);
+      const stood: Stood = [frozen.standing, ...(frozen.later ?? [])];
       if (Number(rung) >= RUNGS.indexOf("freeze")) {
-        const now = standingIn(watcher, asset, frozen.standing);
+        const now = updateStood(stood, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
+        const [first, ...later] = now;
         const block = isGone
           ? { number: head.number, hash: head.hash, timestamp: head.timestamp }
           : frozen.block;
-        if (isGone || differ(now, frozen.standing))
-          this.#put(watcher, asset, { frozen: { ...frozen, block, standing: now }, accepted });
+        if (isGone || differ(now, stood))
+          this.#put(watcher, asset, { frozen: { ...frozen, block, standing: first, later }, accepted });
         return;
       }
-      this.#put(watcher, asset, { frozen: null, accepted: isGone ? accepted : frozen.standing });
+
+      const lifting = { asset, guardian, frozen: frozen.block, head };
+      const decidedAt = isGone ? null : await findDecision(lifting, watcher.survey, this.#rpc, at);
+      this.#put(watcher, asset, {
+        frozen: null,
+        accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
+      });
+
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
-      ended.set(asset, isGone ? { kind: "reorganised", sentence } : LIFTED);
+      ended.set(asset, isGone ? { kind: "reorganised", sentence } : decidedAt === null ? UNDONE : LIFTED);
     };
     if (this.#notes.all.size > 0)
       await Promise.all(watcher.survey.assets.map(({ asset }) => followOne(asset)));
@@ -132,7 +148,5 @@ export class Freezes {
 const standingIn = (watcher: Watcher, asset: Hex, before: Accepted): Accepted =>
   standing(watcher.seriesOf(asset, "price-gap"), before, watcher.plan.limitsOf(asset));
 
-const differ = (a: Accepted, b: Accepted): boolean =>
-  Math.abs(a.ratio / b.ratio - 1) > STORED_CHANGE ||
-  Math.abs(a.cover - b.cover) > STORED_CHANGE ||
-  Math.abs(a.at - b.at) >= STORED_SECONDS;
+const differ = (a: Stood, b: Stood): boolean =>
+  a.length !== b.length || a.some((entry, place) => !areAlike(entry, b[place] as Accepted));

@@ -10,6 +10,7 @@ import { Job } from "./job.ts";
 import { UnknownPoolError } from "./listings.ts";
 import { marketsOf, planOf, poolsOf } from "./plans.ts";
 import type { TripwireConfig } from "./plans.ts";
+import { GAP_RULES } from "./rules.ts";
 import type { TripwiresState } from "./types.ts";
 import { Watcher } from "./watcher.ts";
 
@@ -17,7 +18,7 @@ export { TRIPWIRES_SUBJECT } from "./subject.ts";
 
 /** After so many seconds of the chain a pool is surveyed again. */
 const SURVEY_SECONDS = 600n;
-/** After a failure, or when a price goes missing, a survey waits so long. */
+/** After a failure, or when a source begins to fail, a survey waits so long. */
 const RETRY_SECONDS = 30n;
 /** One look may fail. So many in a row are told. */
 const BLIND_AFTER = 3;
@@ -35,7 +36,7 @@ interface Post {
   /** Whether no protocol of this node reads the pool. */
   isUnsupported: boolean;
   failures: number;
-  /** By asset, unix seconds. */
+  /** By asset, since when its named sources do not work. Unix seconds. */
   readonly blindSince: Map<Hex, number>;
 }
 
@@ -81,12 +82,10 @@ export class TripwireKeeper {
     const failing = [...this.#posts.values()].flatMap(({ problem, failures }) =>
       failures < BLIND_AFTER ? [] : (problem ?? []),
     );
-    const posts = [...this.#posts.values()];
-    const watchesNothing = posts.length > 0 && posts.every(({ isUnsupported }) => isUnsupported);
     // A member that can watch some pool is ready for its rounds. A node without a seat is there to watch.
-    const unwatched =
-      this.#actor === null ? this.#listUnwatched() : watchesNothing ? this.state.problems : [];
-    const blind = failing.length === 0 ? unwatched : failing;
+    const unwatched = this.#actor === null ? this.#listUnwatched() : [];
+    const blind =
+      [failing, unwatched, this.#explainIdleness(), this.#listLost()].find((one) => one.length > 0) ?? [];
     return {
       name: "tripwires",
       ok: blind.length === 0,
@@ -122,6 +121,43 @@ export class TripwireKeeper {
       if (head === null) return problem ?? `The pool ${pool} has not been looked at yet: wait.`;
       return watcher?.survey.problems ?? [];
     });
+  }
+
+  /** Why nothing at all is watched; empty where something is. */
+  #explainIdleness(): readonly string[] {
+    const posts = [...this.#posts.values()];
+    if (posts.some(({ head, watcher }) => head !== null && watcher?.hasPrices === true)) return [];
+
+    const { problems } = this.state;
+    if (problems.length > 0) return problems;
+    if (posts.some(({ head }) => head !== null)) return ["No pool gives a price for any of its assets."];
+
+    return [
+      posts.length > 0
+        ? "No pool has been looked at yet: wait."
+        : 'The tripwires know no pool to watch yet: wait, name one in "pools", or remove "tripwires" from node.json.',
+    ];
+  }
+
+  /** The assets whose sources have failed for some minutes: those on `act`, or all if no asset has a working source left. */
+  #listLost(): readonly string[] {
+    const named = [...this.#posts.values()].flatMap(({ watcher, head, blindSince }) => {
+      if (watcher === null || head === null) return [];
+
+      return watcher.survey.assets.flatMap(({ asset, name }) => {
+        const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
+        const modes = GAP_RULES.map((rule) => watcher.plan.modeOf(asset, rule));
+        const isLost = Number(head.timestamp) - (blindSince.get(asset) ?? Infinity) >= BLIND_SECONDS;
+        const isMeant = feeds.length + exchanges.length > 0 && modes.some((mode) => mode !== "off");
+
+        return isMeant ? { name, isLost, acts: modes.includes("act") } : [];
+      });
+    });
+
+    const areAllLost = named.every(({ isLost }) => isLost);
+    const names = named.filter(({ isLost, acts }) => isLost && (acts || areAllLost)).map(({ name }) => name);
+
+    return names.length === 0 ? [] : [`No source judges the price of ${names.join(", ")}: /status says why.`];
   }
 
   #openPost(pool: Hex): Post {
@@ -172,7 +208,7 @@ export class TripwireKeeper {
       post.watcher = await Watcher.open(plan, head, deps);
       const fields = { event: "tripwire.ready", pool, pastSeconds: post.watcher.span };
       log.info({ ...fields, assets: post.watcher.coverage() }, "The tripwires watch a pool.");
-    } else if (age >= (post.failures > 0 || post.watcher.hasLostPrice ? RETRY_SECONDS : SURVEY_SECONDS)) {
+    } else if (age >= (post.failures > 0 || post.watcher.hasNewFailure ? RETRY_SECONDS : SURVEY_SECONDS)) {
       post.surveyedAt = head.timestamp;
       post.surveying.ask();
     }
@@ -190,20 +226,19 @@ export class TripwireKeeper {
     this.#actor?.act(pool, findings, head);
   }
 
-  /** An asset that nobody named a source for is blind by choice: that is shown, and not sent. */
+  /** An asset that nobody named an independent source for is blind by choice: that is shown, and not sent. */
   #noteBlindness(watcher: Watcher, { blindSince }: Post, now: number): void {
-    const { pool, sourcesOf } = watcher.plan;
+    const { pool } = watcher.plan;
     for (const { asset, name } of watcher.survey.assets) {
       const [isBlind, since] = [watcher.isBlind(asset), blindSince.get(asset) ?? now];
       this.#deps.metrics.set("breakwater_tripwire_blind", Number(isBlind), { pool, asset });
-      if (!isBlind) {
+      if (!watcher.hasLostSources(asset)) {
         this.#alerts.sighted({ pool, asset, name });
         blindSince.delete(asset);
         continue;
       }
       blindSince.set(asset, since);
-      const { feeds, exchanges } = sourcesOf(asset);
-      if (now - since < BLIND_SECONDS || feeds.length + exchanges.length === 0) continue;
+      if (now - since < BLIND_SECONDS) continue;
       const faultsOf = () => watcher.coverage().find((one) => one.asset === asset)?.faults ?? [];
       this.#alerts.blind({ pool, asset, name }, () => faultsOf().join(" ") || "Its rules are off.");
     }

@@ -1,7 +1,9 @@
 import type { Hex } from "../lib/hex.ts";
+import { MarketError } from "../market/chain-reader.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import { askAround } from "./ask-around.ts";
 import type { Quote, Side } from "./exchanges.ts";
-import { ask, numberOf } from "../pool/gauge.ts";
+import { isRefusal, numberOf } from "../pool/gauge.ts";
 import type { Answers, FeedGauge, Gauge } from "../pool/gauge.ts";
 import { agree, AGREEING } from "./sources.ts";
 import type { Said } from "./sources.ts";
@@ -22,6 +24,8 @@ export interface Look {
   /** Whether the sequencer is down, has just come back, or does not say: feeds may be behind then. */
   readonly isSettling: boolean;
   readonly figures: ReadonlyMap<Hex, Figures>;
+  /** Whether a call has failed that the survey found to work. */
+  readonly hasNewFailure: boolean;
 }
 
 /** Whether an exchange pool's positions are worth reading. */
@@ -35,7 +39,8 @@ export async function look(
   matters: Matters = () => true,
 ): Promise<Look> {
   const { assets, sequencer, plan } = survey;
-  const [answers, now] = [await ask(survey.requests, at), Number(block.timestamp)];
+  const { answers, failed } = await askAround(survey.requests, at);
+  const now = Number(block.timestamp);
   const prices = new Map(assets.map(({ asset, price }) => [asset, price.read(answers) || NaN]));
   const figuresOf = async (watched: Watched): Promise<[Hex, Figures]> => {
     const { asset, quotes } = watched;
@@ -51,16 +56,17 @@ export async function look(
     const exact = quotes.map(async (quote, i) => {
       const said = estimates[i] as Said;
       const isPlain = isCalm && agree(said.low, said.price) && said.high <= said.price / (1 - AGREEING);
-      return isPlain || !matters(asset, said.source) ? said : walked(said, quote, marketOf(quote), at);
+      return isPlain || !matters(asset, said.source) ? said : walkedIfSound(said, quote, marketOf(quote), at);
     });
     return [asset, { ...read, sources: [...read.sources, ...(await Promise.all(exact))] }];
   };
   const figures = new Map(await Promise.all(assets.map(figuresOf)));
-  if (sequencer === undefined) return { block, isSettling: false, figures };
+  const hasNewFailure = failed.size > 0;
+  if (sequencer === undefined) return { block, isSettling: false, figures, hasNewFailure };
   const status = answers(sequencer);
   const [isUp, since] = [status?.answer === 0n, numberOf(status?.startedAt)];
   const isSettled = isUp && since > 0 && now - since > (plan.sequencer?.graceSeconds ?? 0);
-  return { block, isSettling: !isSettled, figures };
+  return { block, isSettling: !isSettled, figures, hasNewFailure };
 }
 
 /** All but the exchange pools. */
@@ -103,6 +109,19 @@ function estimate({ source, paidIn, ratio, sides }: Quote, market: Market, answe
 
 /** A walk ends at this share of the exchange's price or the lending pool's, whichever is lower. */
 const FARTHEST = 0.5;
+
+/** An exchange pool whose positions cannot be read has no known liquidity. Walks share requests, so one that fails is tried alone. */
+async function walkedIfSound(said: Said, quote: Quote, market: Market, at: PinnedReader): Promise<Said> {
+  for (const reader of [at, { ...at }]) {
+    try {
+      return await walked(said, quote, market, reader);
+    } catch (error) {
+      if (!isRefusal(error) && !(error instanceof MarketError)) throw error;
+    }
+  }
+
+  return { ...said, low: 0, high: Infinity };
+}
 
 /** The liquidity at a price says little: a position of a few dollars, one tick wide, has as much as a deep pool. */
 async function walked(said: Said, { sides }: Quote, market: Market, at: PinnedReader): Promise<Said> {

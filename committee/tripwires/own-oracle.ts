@@ -9,14 +9,19 @@ import { wordsOf } from "../market/views.ts";
 import { addressAt } from "../pool/gauge.ts";
 import type { Watched } from "./survey.ts";
 
-/** The named sources of an asset that the lending pool's oracle reads. */
-export interface OwnSources {
-  readonly own: ReadonlySet<Hex>;
-  /** False where the endpoint did not run the oracle: then only adapters with known getters were followed. */
-  readonly isTraced: boolean;
+/** Which feeds the prices of one lending pool rest on. */
+export interface Dependencies {
+  /** By asset, the feeds and adapters behind the pool's price. */
+  readonly ofAssets: ReadonlyMap<Hex, ReadonlySet<Hex>>;
+  /** By named feed, that feed and all that it reads. */
+  readonly ofFeeds: ReadonlyMap<Hex, ReadonlySet<Hex>>;
+  /** By asset, the named sources that say nothing but what the pool's oracle reads. */
+  readonly own: ReadonlyMap<Hex, ReadonlySet<Hex>>;
+  /** The assets whose oracle the endpoint did not run: for them only adapters with known getters were followed. */
+  readonly untraced: ReadonlySet<Hex>;
 }
 
-/** A feed, and the feeds that it says it reads. */
+/** A feed, and the feeds that it reads. */
 interface Tree {
   readonly feed: Hex;
   readonly inner: readonly Tree[];
@@ -31,26 +36,73 @@ async function treeOf(feed: Hex, at: PinnedReader, depth = 0): Promise<Tree> {
 
 const feedsIn = ({ feed, inner }: Tree): readonly Hex[] => [feed, ...inner.flatMap(feedsIn)];
 
-/** A feed is the oracle's own too if the oracle reads all that the feed reads, as with a second proxy of one aggregator. */
-export async function findOwnSources(
-  { price, feed, feeds, quotes }: Watched,
+/** A feed or adapter, and the feeds that its getters name. */
+export const readFeedsBehind = async (feed: Hex | null, at: PinnedReader): Promise<readonly Hex[]> =>
+  feed === null ? [] : feedsIn(await treeOf(feed, at));
+
+/**
+ * Finds what each price rests on. Adapters are followed by their getters. Those without getters are run, to see which of the
+ * other feeds they touch. That takes a request each, so it is done only for the prices that are compared with another.
+ */
+export async function traceFeeds(
+  assets: readonly Watched[],
   rpc: Pick<Rpc, "send">,
   at: PinnedReader,
-): Promise<OwnSources> {
-  const treesOf = (all: readonly Hex[]) => Promise.all(all.map((one) => treeOf(one, at)));
-  const [named, oracles] = await Promise.all([
-    treesOf(feeds.map(({ source }) => source)),
-    treesOf([...(feed === null ? [] : [feed]), ...price.calls.map(({ target }) => target)]),
+): Promise<Dependencies> {
+  const gauges = new Map(assets.flatMap(({ feeds }) => feeds.map((feed) => [feed.source, feed] as const)));
+  const [declared, named] = await Promise.all([
+    Promise.all(assets.map(({ feed }) => readFeedsBehind(feed, at))),
+    Promise.all([...gauges.keys()].map((feed) => treeOf(feed, at))),
   ]);
-  const pools = quotes
-    .filter(({ source }) => isHex(source, 20))
-    .map(({ source }) => ({ feed: source, inner: [] }));
-  const trees = [...named, ...pools];
-  const touched = await touchedBy(price.calls, [...new Set(trees.flatMap(feedsIn))], rpc, at);
-  const read = new Set([...oracles.flatMap(feedsIn), ...(touched ?? [])]);
-  const isOwn = (tree: Tree): boolean =>
-    read.has(tree.feed) || (tree.inner.length > 0 && tree.inner.every(isOwn));
-  return { own: new Set(trees.filter(isOwn).map((tree) => tree.feed)), isTraced: touched !== null };
+  const known = [...new Set([...declared.flat(), ...named.flatMap(feedsIn)])];
+
+  const traceFeed = async (tree: Tree): Promise<Tree> => {
+    const others = known.filter((feed) => !feedsIn(tree).includes(feed));
+    const touched = await touchedBy(gauges.get(tree.feed)?.calls ?? [], others, rpc, at);
+
+    return { ...tree, inner: [...tree.inner, ...(touched ?? []).map((feed) => ({ feed, inner: [] }))] };
+  };
+  const trees = await Promise.all(named.map(traceFeed));
+
+  const paying = new Set(assets.flatMap(({ quotes }) => quotes.map(({ paidIn }) => paidIn)));
+  const traceAsset = async (watched: Watched, place: number) => {
+    const { asset, oracleCalls, feeds, quotes } = watched;
+    const pools = quotes.map(({ source }) => source).filter((source) => isHex(source, 20));
+    const isCompared = feeds.length + quotes.length > 0 || paying.has(asset);
+    const touched = isCompared
+      ? await touchedBy(oracleCalls, [...new Set([...known, ...pools])], rpc, at)
+      : [];
+    const restsOn = new Set([...(declared[place] ?? []), ...(touched ?? [])]);
+
+    return { asset, restsOn, own: await findOwn(watched, restsOn, trees, at), isTraced: touched !== null };
+  };
+  const traced = await Promise.all(assets.map(traceAsset));
+
+  return {
+    ofAssets: new Map(traced.map(({ asset, restsOn }) => [asset, restsOn])),
+    ofFeeds: new Map(trees.map((tree) => [tree.feed, new Set(feedsIn(tree))])),
+    own: new Map(traced.map(({ asset, own }) => [asset, own])),
+    untraced: new Set(traced.filter(({ isTraced }) => !isTraced).map(({ asset }) => asset)),
+  };
+}
+
+/** A feed is the oracle's own too if the oracle reads all that the feed reads, as with a second proxy of one aggregator. */
+async function findOwn(
+  { price, feeds, quotes }: Watched,
+  restsOn: ReadonlySet<Hex>,
+  trees: readonly Tree[],
+  at: PinnedReader,
+): Promise<ReadonlySet<Hex>> {
+  // These include the feed by which a node turns the price into dollars.
+  const called = feeds.length === 0 ? [] : price.calls.map(({ target }) => readFeedsBehind(target, at));
+  const read = new Set([...restsOn, ...(await Promise.all(called)).flat()]);
+  const isOwn = ({ feed, inner }: Tree): boolean =>
+    read.has(feed) || (inner.length > 0 && inner.every(isOwn));
+
+  const named = trees.filter(({ feed }) => feeds.some(({ source }) => source === feed));
+  const pools = quotes.map(({ source }) => ({ feed: source, inner: [] }));
+
+  return new Set([...named, ...pools].filter(isOwn).map(({ feed }) => feed));
 }
 
 const OP = {

@@ -2,7 +2,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { Figures, Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
 import type { Reading } from "./rules.ts";
-import { judgeSources } from "./sources.ts";
+import { judgeSources, rounded } from "./sources.ts";
 import type { Counted, Judgement } from "./sources.ts";
 import type { Watched } from "./survey.ts";
 import type { Trust } from "./trust.ts";
@@ -12,17 +12,11 @@ export interface Seen extends Reading {
   readonly block: number;
   readonly hash: Hex;
   readonly others?: readonly Counted[];
+  /** Set where the named sources did not work. Such a reading neither shows nor closes a gap that the DAO accepts. */
+  readonly isLost?: true;
+  /** Set where the price of these paying assets or feeds would explain the gap as well. */
+  readonly rivals?: readonly Hex[];
 }
-
-/** Nine digits say enough, and are the same on every machine. */
-const rounded = (value: number): number => Number(value.toPrecision(9));
-
-const roundedSource = ({ source, price, depthUsd, range }: Counted): Counted => ({
-  source,
-  price: rounded(price),
-  depthUsd,
-  ...(range && { range: [rounded(range[0]), range[1] && rounded(range[1])] }),
-});
 
 /** What the rules may go by at one block, and why, by asset. */
 export function readingsOf(
@@ -33,7 +27,8 @@ export function readingsOf(
 ) {
   const when = { block: Number(block.number), hash: block.hash, at: Number(block.timestamp) };
   const withTrust = (asset: Hex, { price, sources }: Figures) => ({
-    price,
+    price: rounded(price),
+    restsOn: trust.feedsOf(asset),
     limits: plan.limitsOf(asset),
     sources: sources.map((said) => ({ ...said, ...trust.knownOf(asset, said, when.at) })),
   });
@@ -45,8 +40,15 @@ export function readingsOf(
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);
     const amounts = Object.entries({ price, floor, supply, escrow, backing: isFresh ? backing.value : NaN });
     const known = amounts.filter(([, value]) => Number.isFinite(value));
-    const others = (judgements.get(asset) as Judgement).counted.map(roundedSource);
-    return { ...when, others, ...Object.fromEntries(known.map(([name, value]) => [name, rounded(value)])) };
+    const { counted, isLost, rivals } = judgements.get(asset) as Judgement;
+
+    return {
+      ...when,
+      others: counted,
+      ...(isLost && { isLost }),
+      ...(rivals.length > 0 && { rivals }),
+      ...Object.fromEntries(known.map(([name, value]) => [name, rounded(value)])),
+    };
   };
   return { judgements, readings: new Map(assets.map((one) => [one.asset, readingOf(one)])) };
 }

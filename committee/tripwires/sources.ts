@@ -1,4 +1,6 @@
 import type { Hex } from "../lib/hex.ts";
+import { findRivals } from "./rivals.ts";
+import type { Comparison } from "./rivals.ts";
 import { gapOf, highOf, lowOf, marketOf } from "./rules.ts";
 import type { SecondPrice, Thresholds } from "./rules.ts";
 
@@ -21,6 +23,8 @@ export interface Said {
 export interface Known {
   /** Whether the lending pool's oracle reads it. */
   readonly isOwn: boolean;
+  /** Of a named feed: that feed, and all that it reads. */
+  readonly restsOn: ReadonlySet<Hex>;
   /** Seconds. */
   readonly staleAfter: number;
   /** An exchange pool's largest standing depth of the last day. */
@@ -32,6 +36,8 @@ export interface Known {
 export interface Asset {
   /** The lending pool's own. */
   readonly price: number;
+  /** The feeds and adapters behind that price. */
+  readonly restsOn: ReadonlySet<Hex>;
   readonly limits: Thresholds;
   readonly sources: readonly (Said & Known)[];
 }
@@ -41,14 +47,21 @@ export interface Counted extends SecondPrice {
 }
 
 /** Why a source does not count, or why it only bounds the price. */
-export type Flaw = "own" | "stale" | "thin" | "empty" | "sold-out" | "bought-out" | "shallow" | "doubted";
+export type Flaw =
+  "own" | "stale" | "thin" | "empty" | "sold-out" | "bought-out" | "shallow" | "doubted" | "dependent";
 
 export interface Judgement {
   readonly counted: readonly Counted[];
   /** Of each named source; null where it gives a price. */
   readonly flaws: ReadonlyMap<Hex, Flaw | null>;
-  /** Whether the named sources could not show that the pool's price is wrong. */
+  /** The named sources that rest on a feed which the pool's price rests on too. */
+  readonly dependent: ReadonlySet<Hex>;
+  /** Whether the named sources could not show that a feed behind the pool's price is wrong. */
   readonly isBlind: boolean;
+  /** Whether the named sources judge less now than they do when they work. */
+  readonly isLost: boolean;
+  /** Where there is a gap: the paying assets or feeds whose price would explain it as well. */
+  readonly rivals: readonly Hex[];
 }
 
 /** Prices within this share of each other are the same price. */
@@ -56,41 +69,132 @@ export const AGREEING = 0.02;
 
 export const agree = (a: number, b: number): boolean => Math.abs(a - b) <= AGREEING * Math.max(a, b);
 
+/** Nine digits say enough, and are the same on every machine. */
+export const rounded = (value: number): number => Number(value.toPrecision(9));
+
+const roundedSource = ({ source, price, depthUsd, range }: Counted): Counted => ({
+  source,
+  price: rounded(price),
+  depthUsd,
+  ...(range && { range: [rounded(range[0]), range[1] && rounded(range[1])] }),
+});
+
+/** Whether a price rests on all that a base price rests on, and on more, such as a rate. */
+export const restsOnMore = (feeds: ReadonlySet<Hex>, base: ReadonlySet<Hex>): boolean =>
+  base.size > 0 && feeds.size > base.size && feeds.isSupersetOf(base);
+
 interface Voice {
   readonly said: Said;
   readonly flaw: Flaw | null;
   readonly counted: Counted | null;
 }
 
+interface Heard extends Voice {
+  /** What its price rests on. For an exchange pool, that is what the price of the paying asset rests on. */
+  readonly feeds: ReadonlySet<Hex>;
+  /** Whether the pool's own price rests on none of them. */
+  readonly isIndependent: boolean;
+}
+
 /**
  * Decides which sources of a lending pool count at one block, and why the others do not.
  *
- * - W1 No named source counts that the pool's own oracle reads.
+ * - W1 A price that depends on a feed never confirms that feed.
  * - W2 An exchange's price counts only with liquidity at that price. Otherwise it bounds the price by the nearest liquidity.
  * - W3 One bad source among three neither causes a trip nor hides one, and a further honest source silences none (`marketOf`).
  * - W4 A feed counts for as long as its own heartbeat says.
- * - W8 An asset that no source can judge is blind.
+ * - W8 An asset whose feed no source can judge is blind.
+ * - W9 A gap that another asset's price would explain as well is said to be in doubt (`findRivals`).
  */
 export function judgeSources(assets: ReadonlyMap<Hex, Asset>): ReadonlyMap<Hex, Judgement> {
-  const voicesOf = ({ sources, limits }: Asset) =>
-    sources.filter(({ kind }) => kind !== "stand-in").map((one) => voiceOf(one, limits));
+  const voicesOf = ({ sources, limits, restsOn }: Asset) =>
+    sources
+      .filter(({ kind }) => kind !== "stand-in")
+      .map((said): Heard => {
+        const feeds =
+          said.paidIn === undefined ? said.restsOn : (assets.get(said.paidIn)?.restsOn ?? new Set());
+        return { ...voiceOf(said, limits), feeds, isIndependent: feeds.isDisjointFrom(restsOn) };
+      });
   const heard = new Map([...assets].map(([asset, own]) => [asset, voicesOf(own)]));
+  const comparisons = [...assets].flatMap(([asset, own]) => comparisonsOf(asset, own, assets, heard));
+
   const judge = (asset: Hex, own: Asset): Judgement => {
     const voices = (heard.get(asset) ?? []).map((voice) => {
       const { paidIn } = voice.said;
       const paid = paidIn && assets.get(paidIn);
-      return paid ? widened(voice, errorOf(paid, heard.get(paidIn) ?? [], asset)) : voice;
+      return paid ? widened(voice, errorOf(paid, heard.get(paidIn) ?? [], asset, own.restsOn)) : voice;
     });
-    const named = voices.flatMap(({ counted }) => counted ?? []);
-    const isBlind = !canJudge(named, own);
+    const named = chooseVoters(voices, own);
+    const isBlind = !canJudge(countedOf(voices.filter(({ isIndependent }) => isIndependent)), own);
+    const isJudged = canJudge(named, own);
+
     const standIns = own.sources
-      .filter(({ kind, hasAgreed }) => isBlind && kind === "stand-in" && hasAgreed)
+      .filter(({ kind, hasAgreed }) => isBlind && !isJudged && kind === "stand-in" && hasAgreed)
       .flatMap((one) => voiceOf({ ...one, isOwn: false }, own.limits).counted ?? [])
       .filter(({ source }) => named.every((one) => one.source !== source));
-    const flaws = new Map(voices.map(({ said, flaw }) => [said.source, flaw]));
-    return { counted: [...named, ...standIns], flaws, isBlind };
+
+    const market = { price: own.price, others: named };
+    const hasGap = Math.abs(gapOf(market, own.limits)) >= leastGapOf(own.limits);
+    const gap = { asset, ratio: marketOf(market, own.limits) / own.price, noise: leastGapOf(own.limits) / 2 };
+    const judgesFeed = voices.some(({ isIndependent, flaw }) => isIndependent && flaw !== "own");
+
+    return {
+      counted: [...named, ...standIns.map(roundedSource)],
+      flaws: new Map(voices.map((voice) => [voice.said.source, flawOf(voice)])),
+      dependent: new Set(voices.filter(({ isIndependent }) => !isIndependent).map(({ said }) => said.source)),
+      isBlind,
+      isLost: voices.length > 0 && !hasGap && (judgesFeed ? isBlind : !isJudged),
+      rivals: hasGap ? findRivals(gap, comparisons) : [],
+    };
   };
+
   return new Map([...assets].map(([asset, own]) => [asset, judge(asset, own)]));
+}
+
+/** As the rules get them: a vote between two nearly equal prices must end here as it does there. */
+const countedOf = (voices: readonly Voice[]): readonly Counted[] =>
+  voices.flatMap(({ counted }) => counted ?? []).map(roundedSource);
+
+const flawOf = ({ flaw, isIndependent }: Heard): Flaw | null =>
+  !isIndependent && (flaw === null || flaw === "shallow") ? "dependent" : flaw;
+
+/**
+ * Only the independent sources vote on the pool's feed, and all vote on what else the price assumes, such as a rate or a peg.
+ * Gives the voters of the vote that finds the wider gap.
+ */
+function chooseVoters(voices: readonly Heard[], { price, limits }: Asset): readonly Counted[] {
+  const all = countedOf(voices);
+  const independent = countedOf(voices.filter(({ isIndependent }) => isIndependent));
+  const widthOf = (others: readonly Counted[]) => Math.abs(gapOf({ price, others }, limits));
+
+  return widthOf(independent) > Math.max(AGREEING, widthOf(all)) ? independent : all;
+}
+
+/** What an asset's sources say of the two prices that each compares. */
+function comparisonsOf(
+  asset: Hex,
+  { price, restsOn }: Asset,
+  assets: ReadonlyMap<Hex, Asset>,
+  heard: ReadonlyMap<Hex, readonly Heard[]>,
+): readonly Comparison[] {
+  return (heard.get(asset) ?? []).flatMap(({ said, counted, feeds }) => {
+    if (counted === null || !(price > 0)) return [];
+
+    const against = said.paidIn ?? said.source;
+    const isWatched = assets.has(against) && (heard.get(against) ?? []).length > 0;
+    // The price of wstETH is that of ether and a rate, so it is no yardstick for ether.
+    const isDerived = restsOnMore(feeds, restsOn);
+
+    return {
+      asset,
+      against,
+      ownParts: new Set([asset, ...restsOn]),
+      otherParts: new Set([against, ...feeds]),
+      low: lowOf(counted) / price,
+      high: highOf(counted) / price,
+      isYardstick: said.kind === "feed" || !(isWatched || isDerived),
+    };
+  });
 }
 
 /** What a source is worth by itself. */
@@ -125,12 +229,15 @@ const rangeOf = (low: number, high: number) => [low, high === Infinity ? null : 
 
 /**
  * The market's price of a paying asset, as a multiple of the lending pool's. Pools that trade it for the judged asset have no
- * say: they give the very ratio that is in question. That it is worth more takes a feed, since pools alone say the same when
- * several other assets fall together.
+ * say, nor have sources on the judged asset's feeds: they give the very ratio that is in question. That it is worth more takes
+ * a feed, since pools alone say the same when several other assets fall together.
  */
-function errorOf({ price, limits }: Asset, voices: readonly Voice[], judged: Hex): number {
-  const heard = voices.filter(({ said }) => said.paidIn !== judged);
-  const market = marketOf({ price, others: heard.flatMap(({ counted }) => counted ?? []) }, limits);
+function errorOf(paid: Asset, voices: readonly Heard[], judged: Hex, judgedFeeds: ReadonlySet<Hex>): number {
+  const { price, limits } = paid;
+  const heard = voices.filter(
+    ({ said, feeds }) => said.paidIn !== judged && feeds.isDisjointFrom(judgedFeeds),
+  );
+  const market = marketOf({ price, others: chooseVoters(heard, paid) }, limits);
   const isHigher = ({ said, counted }: Voice) =>
     said.kind === "feed" && counted !== null && counted.price > price && !agree(counted.price, price);
   const isWrong = !agree(market, price) && (market < price || (market > price && heard.some(isHigher)));
@@ -138,16 +245,20 @@ function errorOf({ price, limits }: Asset, voices: readonly Voice[], judged: Hex
 }
 
 /** Where the paying asset has two prices, the asset's lies between what either makes of the ratio. */
-function widened(voice: Voice, error: number): Voice {
-  const { said, counted } = voice;
+function widened(voice: Heard, error: number): Heard {
+  const { counted } = voice;
   if (counted === null || error === 1) return voice;
   const range = rangeOf(lowOf(counted) * Math.min(1, error), highOf(counted) * Math.max(1, error));
-  return { said, flaw: "doubted", counted: { ...counted, range } };
+  return { ...voice, flaw: "doubted", counted: { ...counted, range } };
 }
+
+/** The smallest gap on which a rule trips, as a share. */
+const leastGapOf = ({ gapBps, stuckBps, wideGapBps }: Thresholds): number =>
+  Math.min(gapBps, stuckBps, wideGapBps) / 1e4;
 
 /** Whether a source tells the price closely enough for the rules, or bounds show a gap already. */
 function canJudge(others: readonly Counted[], { price, limits }: Asset): boolean {
-  const least = Math.min(limits.gapBps, limits.stuckBps) / 1e4;
+  const least = leastGapOf(limits);
   const isClose = (one: Counted) => lowOf(one) >= highOf(one) * (1 - least);
   return price > 0 && (others.some(isClose) || Math.abs(gapOf({ price, others }, limits)) >= least);
 }

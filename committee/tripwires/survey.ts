@@ -8,6 +8,7 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import { aggregatorAbi, DEEPEST } from "../market/feed.ts";
 import type { Listing, Listings } from "../pool/protocol.ts";
 import { createNamer } from "../pool/symbols.ts";
+import { askAround } from "./ask-around.ts";
 import { openQuote } from "./exchanges.ts";
 import type { Quote, Token } from "./exchanges.ts";
 import { addressAt, answerAt, ask, gaugeOf, openFeed, unitOf } from "../pool/gauge.ts";
@@ -40,6 +41,8 @@ export interface Watched {
   /** Its symbol where that is a plain word, else its address. */
   readonly name: string;
   readonly price: Gauge;
+  /** The calls for the pool's own price, without the feed that turns it into dollars. */
+  readonly oracleCalls: readonly Call[];
   /** The feed or adapter that the pool asks, where it says so. */
   readonly feed: Hex | null;
   readonly floor: number | undefined;
@@ -55,13 +58,13 @@ export interface Watched {
 }
 
 /** All that a look at one pool needs. */
-export interface Survey extends Pick<Listings, "liftOf" | "problems"> {
+export interface Survey extends Pick<Listings, "liftOf" | "findRaise" | "problems"> {
   readonly plan: Plan;
   readonly assets: readonly Watched[];
   readonly tokens: readonly Token[];
   readonly lentFeed: Hex | undefined;
   readonly sequencer: View<Readonly<Record<"answer" | "startedAt", bigint>>> | undefined;
-  /** The calls of a look. An oracle that fails may use up all gas, so one that did has a request of its own. */
+  /** The calls of a look. A contract that fails may use up all gas, so one that did has a request of its own. */
   readonly requests: readonly (readonly Call[])[];
 }
 
@@ -81,6 +84,7 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
       const [token, symbol = ""] = [tokens[i] as Token, named[i]?.symbol];
       return {
         ...listing,
+        oracleCalls: listings.assets[i]?.price.calls ?? [],
         name: /^[a-z\d][\w.+₮-]*$/i.test(symbol) ? symbol : listing.asset,
         floor: lentFeed === undefined ? await readFloor(listing.feed, at) : undefined,
         ...(await openSources(token, tokens, plan, at)),
@@ -91,9 +95,20 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const failing = priced.filter(([, price]) => !(price > 0)).map(([{ price }]) => price.calls);
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
-  const requests = [[...new Set([...calls, ...sound])], ...failing];
-  const { liftOf, problems = [] } = listings;
-  return { plan, assets, tokens, lentFeed, sequencer, requests, liftOf, problems };
+  const requests = [...(await setFailingApart([...new Set([...calls, ...sound])], at)), ...failing];
+  const { liftOf, findRaise, problems = [] } = listings;
+  return { plan, assets, tokens, lentFeed, sequencer, requests, liftOf, findRaise, problems };
+}
+
+/** The calls that are answered now as one request, and a request for each contract that fails. */
+async function setFailingApart(calls: readonly Call[], at: PinnedReader): Promise<Survey["requests"]> {
+  const { failed } = await askAround([calls], at);
+  const failing = calls.filter((call) => failed.has(call));
+
+  return [
+    calls.filter((call) => !failed.has(call)),
+    ...Map.groupBy(failing, ({ target }) => target).values(),
+  ];
 }
 
 /** The same pool with the sources of another plan, for one asset. That takes few requests, however many assets the pool has. */

@@ -15,16 +15,17 @@ import type { KeptLogs, Window } from "../pool/window.ts";
 import type { Quote } from "./exchanges.ts";
 import { look } from "./look.ts";
 import type { Look } from "./look.ts";
-import { findOwnSources } from "./own-oracle.ts";
-import type { OwnSources } from "./own-oracle.ts";
+import { traceFeeds } from "./own-oracle.ts";
+import type { Dependencies } from "./own-oracle.ts";
 import type { WatchPlan } from "./plans.ts";
 import { agree } from "./sources.ts";
 import type { Known, Said } from "./sources.ts";
-import type { Survey, Watched } from "./survey.ts";
+import type { Survey } from "./survey.ts";
 
 /** A run on an exchange pool takes its depth away just when its price matters, so a depth counts for a day. */
 const [DAY_SECONDS, HOUR_SECONDS] = [86_400, 3_600];
 const RETRY_SECONDS = 600;
+const NO_FEEDS: ReadonlySet<Hex> = new Set();
 
 interface Measured {
   readonly usd: number;
@@ -55,7 +56,8 @@ export class Trust {
   readonly #agreedAt: Notes<number>;
   readonly #failures = new Map<Hex, string>();
   readonly #logs: KeptLogs = new Map();
-  readonly #own = new Map<Hex, Expiring<OwnSources & { readonly oracle: string }>>();
+  /** `wiring` names the oracles and sources that were traced. */
+  #dependencies: Expiring<Dependencies & { readonly wiring: string }> | null = null;
   readonly #heartbeats = new Map<Hex, Expiring<{ readonly staleAfter: number }>>();
 
   constructor(plan: WatchPlan, rpc: Pick<Rpc, "send" | "block">, store: BorrowerStore) {
@@ -67,7 +69,8 @@ export class Trust {
 
   knownOf(asset: Hex, { source, kind }: Pick<Said, "source" | "kind">, now: number): Known {
     return {
-      isOwn: this.#own.get(asset)?.own.has(source) ?? false,
+      isOwn: this.#dependencies?.own.get(asset)?.has(source) ?? false,
+      restsOn: this.#dependencies?.ofFeeds.get(source) ?? NO_FEEDS,
       staleAfter: this.staleAfter(source),
       depthUsd: kind === "exchange" ? this.depthOf(asset, source, now) : null,
       hasAgreed:
@@ -91,14 +94,18 @@ export class Trust {
   }
 
   isTraced(asset: Hex): boolean {
-    return this.#own.get(asset)?.isTraced ?? true;
+    return this.#dependencies?.untraced.has(asset) !== true;
+  }
+
+  /** The feeds and adapters behind the pool's price of an asset. None are known while the pool has no named source. */
+  feedsOf(asset: Hex): ReadonlySet<Hex> {
+    return this.#dependencies?.ofAssets.get(asset) ?? NO_FEEDS;
   }
 
   /** Renews what is due: which sources the oracle reads, and the depths. */
   async refresh(survey: Survey, head: Block, at: PinnedReader): Promise<void> {
     const now = Number(head.timestamp);
-    const named = survey.assets.filter(({ feeds, quotes }) => feeds.length + quotes.length > 0);
-    await Promise.all(named.map((watched) => this.#traceOracle(watched, now, at)));
+    await this.#traceFeeds(survey, now, at);
     const due = quotesOf(survey).filter(([asset, { source }]) => {
       const last = this.#depths.all.get(keyOf(asset, source))?.at(-1);
       return now - (last?.at ?? -Infinity) >= HOUR_SECONDS;
@@ -172,12 +179,16 @@ export class Trust {
     }
   }
 
-  async #traceOracle(watched: Watched, now: number, at: PinnedReader): Promise<void> {
-    const oracle = [watched.feed, ...watched.price.calls.map(({ target }) => target)].join();
-    const last = this.#own.get(watched.asset);
-    if (last?.oracle === oracle && now < last.until) return;
-    const found = await findOwnSources(watched, this.#rpc, at);
-    this.#own.set(watched.asset, { ...found, oracle, until: now + (found.isTraced ? HOUR_SECONDS : 0) });
+  async #traceFeeds({ assets }: Survey, now: number, at: PinnedReader): Promise<void> {
+    const sources = assets.flatMap(({ feeds, quotes }) => [...feeds, ...quotes].map(({ source }) => source));
+    const oracles = assets.flatMap(({ feed, price }) => [feed, ...price.calls.map(({ target }) => target)]);
+    const wiring = [...sources, ...oracles].join();
+
+    const last = this.#dependencies;
+    if (sources.length === 0 || (last?.wiring === wiring && now < last.until)) return;
+
+    const found = await traceFeeds(assets, this.#rpc, at);
+    this.#dependencies = { ...found, wiring, until: now + (found.untraced.size === 0 ? HOUR_SECONDS : 0) };
   }
 
   async #measure(asset: Hex, quote: Quote, { block, figures }: Look, window: Window, at: PinnedReader) {

@@ -40,6 +40,8 @@ export interface Finding {
   readonly rule: RuleName;
   readonly mode: Exclude<Mode, "off">;
   readonly trip: Trip<Seen>;
+  /** The names of the assets or feeds whose price may be the wrong one instead. With any, the mode is `alert`. */
+  readonly rivals: readonly string[];
 }
 
 const PRICE_RULES: readonly RuleName[] = ["price-jump", ...GAP_RULES];
@@ -63,6 +65,7 @@ export class Watcher {
   readonly #history: History;
   /** Of the newest reading. */
   #judgements: ReadonlyMap<Hex, Judgement> = new Map();
+  #hasNewFailure = false;
 
   private constructor(plan: WatchPlan, survey: Survey, stride: bigint, deps: WatchDeps) {
     this.plan = plan;
@@ -122,9 +125,22 @@ export class Watcher {
         const mode = this.plan.modeOf(asset, rule);
         if (mode === "off") return [];
         const trip = RULES[rule](PRICE_RULES.includes(rule) ? settled : all, limits);
-        return trip === null ? [] : { watcher: this, asset, name, rule, mode, trip };
+        if (trip === null) return [];
+
+        const rivals = GAP_RULES.includes(rule) ? this.#nameRivals(trip) : [];
+        return { watcher: this, asset, name, rule, mode: rivals.length > 0 ? "alert" : mode, trip, rivals };
       });
     });
+  }
+
+  /** The feeds and adapters behind the pool's price of an asset. */
+  feedsOf(asset: Hex): ReadonlySet<Hex> {
+    return this.#trust.feedsOf(asset);
+  }
+
+  /** Whether a named source rests on one of those feeds too. */
+  sharesFeed(asset: Hex, source: Hex): boolean {
+    return this.#judgements.get(asset)?.dependent.has(source) ?? false;
   }
 
   /** The readings of an asset that a rule goes by, oldest first. */
@@ -140,13 +156,14 @@ export class Watcher {
     return this.#history.kept.find(({ block }) => block.hash === hash)?.readings.get(asset);
   }
 
-  /** Whether a price that was read with the others has failed since. It may be using up their gas. */
-  get hasLostPrice(): boolean {
-    const [together = []] = this.survey.requests;
-    const isLost = ({ asset, price }: Watched) =>
-      this.#history.kept.at(-1)?.readings.get(asset)?.price === undefined &&
-      price.calls.every((call) => together.includes(call));
-    return this.survey.assets.some(isLost);
+  /** Whether a call that is sent with the others has failed since the survey. Until the next one, each look may take many requests. */
+  get hasNewFailure(): boolean {
+    return this.#hasNewFailure;
+  }
+
+  /** Whether the newest reading has a price of some asset. */
+  get hasPrices(): boolean {
+    return [...(this.#history.kept.at(-1)?.readings.values() ?? [])].some(({ price }) => price !== undefined);
   }
 
   /** Seconds that the readings span. */
@@ -157,12 +174,21 @@ export class Watcher {
 
   /** Whether no rule can tell now that the pool's price of an asset is wrong. */
   isBlind(asset: Hex): boolean {
-    const isOff = GAP_RULES.every((rule) => this.plan.modeOf(asset, rule) === "off");
     return (
-      isOff ||
+      this.#isOff(asset) ||
       this.#history.kept.at(-1)?.isSettling !== false ||
       this.#judgements.get(asset)?.isBlind !== false
     );
+  }
+
+  /** Whether an asset has named sources, and they judge less now than they do when they work. */
+  hasLostSources(asset: Hex): boolean {
+    const { feeds, exchanges } = this.plan.sourcesOf(asset);
+    const judgement = this.#judgements.get(asset);
+    const areWorking = judgement !== undefined && judgement.flaws.size > 0 && !judgement.isLost;
+    const isJudging = this.#history.kept.at(-1)?.isSettling === false && !this.#isOff(asset);
+
+    return feeds.length + exchanges.length > 0 && !(isJudging && areWorking);
   }
 
   /** The named sources of an asset that can never count, a sentence each. */
@@ -213,6 +239,17 @@ export class Watcher {
     });
   }
 
+  #isOff(asset: Hex): boolean {
+    return GAP_RULES.every((rule) => this.plan.modeOf(asset, rule) === "off");
+  }
+
+  /** A doubt in either of the last two readings counts, so that one block's prices cannot remove it. */
+  #nameRivals({ evidence }: Trip<Seen>): readonly string[] {
+    const rivals = new Set(evidence.slice(-2).flatMap((reading) => reading.rivals ?? []));
+
+    return [...rivals].map((rival) => this.survey.assets.find(({ asset }) => asset === rival)?.name ?? rival);
+  }
+
   #look(block: Block): Promise<Look> {
     const isDeep = (asset: Hex, source: Hex) =>
       this.#trust.depthOf(asset, source, Number(block.timestamp)) >= this.plan.minDepthOf(asset);
@@ -223,6 +260,7 @@ export class Watcher {
     await this.#trust.learn(seen, head, pin(head, this.#deps));
     const { judgements, readings } = readingsOf(seen, assets, this.plan, this.#trust);
     this.#judgements = judgements;
+    this.#hasNewFailure = seen.hasNewFailure;
     return { block: seen.block, isSettling: seen.isSettling, readings };
   }
 

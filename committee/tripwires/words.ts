@@ -56,6 +56,7 @@ export function flawInWords(
     "bought-out": `${pool} has none left to sell, so it gives only a lower bound.`,
     shallow: `${pool} has little liquidity at its price, so it gives only a range.`,
     doubted: `${pool} pays in an asset whose price is in doubt, so it gives only a range.`,
+    dependent: `The source ${source} rests on a feed that the pool's own price rests on too. It can show a lost peg or a wrong rate, but not that this feed is wrong.`,
   };
   return sentences[flaw];
 }

@@ -50,8 +50,8 @@ export const FAULTS = {
   /** An asset without a source passes for watched. */
   "hides-blindness": {
     file: "tripwires/sources.ts",
-    text: "flaws, isBlind }",
-    by: "flaws, isBlind: false }",
+    text: "isBlind,\n      isLost",
+    by: "isBlind: false, isLost",
   },
   /** A peer that comes back is not told what it has missed. */
   "no-catching-up": { file: "network/exchange.ts", text: "if (!book?.own) return;", by: "return;" },

@@ -65,10 +65,10 @@ function summaryOf(watcher: Watcher): string {
 async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Examined): Promise<void> {
   const { config, rpc, roster, check, signal } = doctor;
   const { pool, asset, name, secondPrices, hasBacking, isBlind, faults } = watched;
-  const { feeds, exchanges, reserveFeed, escrow } = watcher.plan.sourcesOf(asset);
+  const { reserveFeed, escrow } = watcher.plan.sourcesOf(asset);
   const ids = marketsOf(roster.markets, pool, asset).map(({ id }) => id);
   const trips = watcher.findings().filter((one) => one.asset === asset);
-  const isMisnamed = feeds.length + exchanges.length > 0 && secondPrices === 0;
+  const isMisnamed = secondPrices === 0 && watcher.hasLostSources(asset);
   const isUnbacked = (reserveFeed ?? escrow) !== undefined && !hasBacking;
   if (ids.length + trips.length + faults.length + secondPrices === 0 && !hasBacking) return;
   const guardian = "member" in config ? guardianOf(config) : undefined;
@@ -86,7 +86,7 @@ async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Ex
       : null;
     return trueOf([
       `${secondPrices} second price(s), ${hasBacking ? "a" : "no"} backing.`,
-      isBlind === true && "It is blind: no rule would see a wrong price.",
+      isBlind === true && "It is blind: no rule would see a wrong feed.",
       ...faults,
       acts && secondPrices === 1 && "Whoever moves that one source can freeze the market: name three.",
       acts && secondPrices === 2 && "One wrong source of two hides a wrong price: name a third.",

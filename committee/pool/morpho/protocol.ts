@@ -8,6 +8,7 @@ import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readCapped } from "./caps.ts";
 import { bonusOf, openVault } from "./loans.ts";
+import { findExecutedRaise } from "./raises.ts";
 import { readVault } from "./vault.ts";
 
 export const morpho: Protocol = {
@@ -60,7 +61,7 @@ async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promis
     ],
     root: found.morpho === NOBODY ? vault : found.morpho,
     notBefore: Date.UTC(2023, 10) / 1_000,
-
+    findRaise: version === 2 ? (...search) => findExecutedRaise(vault, ...search) : undefined,
     liftOf: (asset) =>
       version === 2
         ? [
@@ -70,7 +71,7 @@ async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promis
         : [
             `submitCap(MARKET, CAP) on the vault ${vault} for the market of ${asset}`,
             "acceptCap(MARKET) once the vault's timelock has passed",
-            "setSupplyQueue with that market in it",
+            "setSupplyQueue with all markets that take deposits, since a freeze empties it",
           ],
   };
 }

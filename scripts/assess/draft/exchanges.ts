@@ -5,9 +5,12 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { tokenAbi } from "../../../committee/lib/token.ts";
 import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
 import { addressAt, answerAt } from "../../../committee/pool/gauge.ts";
+import { findPool } from "../../../committee/pool/protocols.ts";
 import { uniswapAbi } from "../../../committee/pool/uniswap.ts";
+import { readFeedsBehind } from "../../../committee/tripwires/own-oracle.ts";
 import { THRESHOLDS } from "../../../committee/tripwires/rules.ts";
 import type { TripwireSettings } from "../../../committee/tripwires/settings.ts";
+import { restsOnMore } from "../../../committee/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { watchPool } from "../chain/tripwires.ts";
@@ -38,7 +41,7 @@ const [PARTNERS, MEASURED, DRAFTED] = [10, 6, 3];
 export interface SecondPrices {
   /** What `--second` names, and the pools that were found. */
   readonly sources: Sources;
-  /** By token, how many of them count now. None makes it blind. */
+  /** By token, how many of them are independent of its feeds and count now. None makes it blind. */
   readonly counting: ReadonlyMap<Hex, number>;
   /** Why there may be more, or why a named one does not count; a sentence each. */
   readonly problems: readonly string[];
@@ -53,15 +56,14 @@ export async function findSecondPrices(
 ): Promise<SecondPrices> {
   const problems: string[] = [];
   try {
-    const found = await findPools(reserves, named, problems, (await chain.pin()).at);
+    const found = await findPools(pool, reserves, named, problems, (await chain.pin()).at);
     const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
-    const sources = withExchanges(
-      named,
-      new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)])),
-    );
+    const best = new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)]));
+    const sources = withPayingAssets(withExchanges(named, best), watcher);
     const counting = reserves.map(({ token }) => {
       const own = [...(sources[token]?.feeds ?? []), ...(sources[token]?.exchanges ?? [])];
-      return [token, pricesOf(token, watcher).filter(({ source }) => own.includes(source)).length] as const;
+      const counted = pricesOf(token, watcher).filter(({ source }) => own.includes(source));
+      return [token, counted.filter(({ source }) => !watcher.sharesFeed(token, source)).length] as const;
     });
     const mistakes = watcher.survey.assets
       .filter(({ asset }) => named[asset] !== undefined)
@@ -88,13 +90,28 @@ function withExchanges(named: Sources, found: ReadonlyMap<Hex, readonly Hex[]>):
   return { ...named, ...Object.fromEntries(entries) };
 }
 
+/** Nodes take the price of a paying asset without sources for right, and would freeze a sound asset if it were not. */
+function withPayingAssets(sources: Sources, watcher: Watcher): Sources {
+  const quotes = Object.entries(sources).flatMap(([token, { exchanges }]) =>
+    quotesOf(token as Hex, watcher).filter(({ source }) => exchanges.includes(source)),
+  );
+  const unwatched = quotes.filter(({ paidIn }) => sources[paidIn] === undefined);
+
+  return withExchanges(sources, new Map(unwatched.map(({ paidIn, source }) => [paidIn, [source]])));
+}
+
 const quotesOf = (token: Hex, { survey }: Watcher) =>
   survey.assets.find(({ asset }) => asset === token)?.quotes ?? [];
 
 const pricesOf = (token: Hex, watcher: Watcher) =>
   (watcher.seriesOf(token, "price-gap").at(-1)?.others ?? []).filter(({ range }) => range === undefined);
 
-/** The deepest pool of each paying asset comes first: pools of one pair cannot tell which of the two has moved. */
+/**
+ * Pools that are independent of the token's feeds come first, since only they can show that such a feed is wrong. Among them
+ * the deepest pool of each paying asset does: pools of one pair cannot tell which of the two has moved. The other pools fill
+ * up, because they show a lost peg. A token with an independent pool gets none that pays in an asset which is priced
+ * from it by a rate, as wstETH is from ether.
+ */
 function bestOf(token: Hex, pools: readonly Hex[], watcher: Watcher): readonly Hex[] {
   const paidIn = (pool: Hex) => quotesOf(token, watcher).find(({ source }) => source === pool)?.paidIn;
   const deep = pricesOf(token, watcher)
@@ -102,11 +119,37 @@ function bestOf(token: Hex, pools: readonly Hex[], watcher: Watcher): readonly H
     .sort((a, b) => (b.depthUsd ?? 0) - (a.depthUsd ?? 0))
     .map(({ source }) => source);
   const firsts = deep.filter((pool) => deep.find((one) => paidIn(one) === paidIn(pool)) === pool);
-  return [...new Set([...firsts, ...deep])].slice(0, DRAFTED);
+  const ordered = [...new Set([...firsts, ...deep])];
+
+  const independent = ordered.filter((pool) => !watcher.sharesFeed(token, pool));
+  const isDerived = (pool: Hex) =>
+    restsOnMore(watcher.feedsOf(paidIn(pool) ?? token), watcher.feedsOf(token));
+  const dependent = ordered.filter((pool) => independent.length === 0 || !isDerived(pool));
+
+  return [...new Set([...independent, ...dependent])].slice(0, DRAFTED);
 }
 
-/** By token, the pools that hold the most of another reserve. One that holds less than the least depth cannot have it. */
-async function findPools(reserves: readonly Reserve[], named: Sources, problems: string[], at: PinnedReader) {
+/** By reserve, the feeds that its price source names. */
+async function readFeeds(pool: Hex, at: PinnedReader): Promise<ReadonlyMap<Hex, ReadonlySet<Hex>>> {
+  const { assets = [] } = (await findPool(pool, at)) ?? {};
+  const read = assets.map(
+    async ({ asset, feed }) => [asset, new Set(await readFeedsBehind(feed, at))] as const,
+  );
+
+  return new Map(await Promise.all(read));
+}
+
+/**
+ * By token, the pools that hold the most of another reserve, first those whose reserves share no feed. One that holds less
+ * than the least depth cannot have it.
+ */
+async function findPools(
+  lender: Hex,
+  reserves: readonly Reserve[],
+  named: Sources,
+  problems: string[],
+  at: PinnedReader,
+) {
   const search = await openSearch(named, at);
   if (search === null) {
     problems.push(
@@ -118,10 +161,12 @@ async function findPools(reserves: readonly Reserve[], named: Sources, problems:
   const partners = priced
     .toSorted((a, b) => b.supplied * b.priceUsd - a.supplied * a.priceUsd)
     .slice(0, PARTNERS);
-  const held: { token: Hex; pool: Hex; usd: number }[] = [];
+  const feeds = await readFeeds(lender, at);
+  const held: { token: Hex; pool: Hex; usd: number; isDependent: boolean }[] = [];
   const note = async ({ token }: Reserve, paid: Reserve, pool: Hex) => {
     const balance = await answerAt(tokenAbi.at(paid.token).balanceOf(pool), at);
-    held.push({ token, pool, usd: (Number(balance) / 10 ** paid.decimals) * paid.priceUsd });
+    const isDependent = feeds.get(token)?.isDisjointFrom(feeds.get(paid.token) ?? new Set()) === false;
+    held.push({ token, pool, usd: (Number(balance) / 10 ** paid.decimals) * paid.priceUsd, isDependent });
   };
   for (const [place, partner] of partners.entries()) {
     const others = priced.filter((one) => !partners.slice(0, place + 1).includes(one));
@@ -131,7 +176,9 @@ async function findPools(reserves: readonly Reserve[], named: Sources, problems:
     };
     await Promise.all(others.map(searchPair));
   }
-  const rich = held.filter(({ usd }) => usd >= THRESHOLDS.minDepthUsd).sort((a, b) => b.usd - a.usd);
+  const rich = held
+    .filter(({ usd }) => usd >= THRESHOLDS.minDepthUsd)
+    .sort((a, b) => Number(a.isDependent) - Number(b.isDependent) || b.usd - a.usd);
   const poolsOf = (all: typeof rich) => [...new Set(all.map(({ pool }) => pool))].slice(0, MEASURED);
   return new Map([...Map.groupBy(rich, ({ token }) => token)].map(([token, all]) => [token, poolsOf(all)]));
 }

@@ -21,6 +21,7 @@ export const [POOL, GUARDIAN] = [named("pool"), named("guardian")];
 /** The pool's source of the asset is an adapter over this feed. */
 export const OWN_FEED = named("own feed");
 const [ADAPTER, MULTICALL] = [named("adapter"), named("multicall")];
+const TIMELOCK = named("timelock");
 
 /** A block comes every minute. Minute 0 is this block, and the chain is older than any feed's memory. */
 const [ORIGIN, ORIGIN_SECONDS] = [100_000, 1_700_000_000];
@@ -58,6 +59,8 @@ export class ScriptedPool {
     ASSETS.map((asset) => [asset, { feeds: [], exchanges: [] }]),
   );
   isFrozen: (minute: number) => boolean = () => false;
+  /** The minutes at which the DAO's timelock schedules and executes a call on the asset; null for a lifting that it has no share in. */
+  lifting: { readonly scheduled: number; readonly executed: number } | null = null;
   /** For how many minutes the endpoint keeps a block's state. */
   memory = Infinity;
   minute = -1;
@@ -73,7 +76,14 @@ export class ScriptedPool {
       "getSourceOfAsset(address)": (_, asset) => [asset === BigInt(ASSET) ? ADAPTER : 0],
     });
     this.#deploy(ADAPTER, { "ASSET_TO_USD_AGGREGATOR()": () => [OWN_FEED] });
-    this.#deploy(GUARDIAN, { "preview(bytes32)": (minute) => [this.isFrozen(minute) ? 3 : 0, 0, 0] });
+    this.#deploy(GUARDIAN, {
+      "preview(bytes32)": (minute) => [this.isFrozen(minute) ? 3 : 0, 0, 0],
+      "hasRole(bytes32,address)": () => [1],
+    });
+    this.#deploy(TIMELOCK, {
+      "getMinDelay()": () => [60],
+      "getTimestamp(bytes32)": () => [timeOf((this.lifting?.scheduled ?? 0) + 1)],
+    });
     for (const asset of ASSETS)
       this.#deploy(asset, { "decimals()": () => [18], "totalSupply()": () => [10n ** 27n] });
     this.feed((minute) => this.prices[ASSET]!(minute), { address: OWN_FEED });
@@ -145,7 +155,8 @@ export class ScriptedPool {
       block: (number) => Promise.resolve(this.#blockOf(Number(number) - ORIGIN)),
       call: (_, data, hash) => this.#call(data, numberOf(hash)),
       send: (method, [asked, tag]) => {
-        if (method === "eth_getLogs") return Promise.resolve([]);
+        if (method === "eth_getLogs")
+          return Promise.resolve("address" in (asked as object) ? [] : this.#executions());
         const { to, data } = asked as { to?: Hex; data: Hex };
         return to === undefined ? Promise.resolve("0x") : this.#call(data, numberOf(tag as Hex));
       },
@@ -154,11 +165,19 @@ export class ScriptedPool {
   }
 
   /** A node's watcher that starts at the present minute. */
-  watch(store?: BorrowerStore): Promise<Watcher> {
-    const tripwires = tripwiresSchema.parse({ assets: this.sources });
+  watch(store?: BorrowerStore, mode = "alert"): Promise<Watcher> {
+    const rules = { "price-gap": mode, "stuck-price": mode };
+    const tripwires = tripwiresSchema.parse({ assets: this.sources, rules });
     const feeds = { markets: {}, staleAfterSeconds: 7_200, staleAfterSecondsOf: {}, sequencer: undefined };
     const plan = planOf(POOL, { tripwires, pools: [], feeds }, () => []);
     return Watcher.open(plan, this.head, { ...this.deps, ...(store && { store }) });
+  }
+
+  #executions(): readonly object[] {
+    if (this.lifting === null || this.minute < this.lifting.executed) return [];
+
+    const blockNumber = toBeHex(ORIGIN + this.lifting.executed);
+    return [{ address: TIMELOCK, topics: [id("executed"), id("operation")], data: ASSET, blockNumber }];
   }
 
   #blockOf(minute: number): Block {

@@ -227,7 +227,7 @@ describe("Nodes with tripwires", () => {
     await diagnoseTripwires({ config, rpc, roster, check }, NEVER);
     expect(lines[0]).to.contain("without a second price: WETH, WBTC, wstETH, USDC, DAI; blind: WETH, WBTC");
     expect(lines).to.include(
-      "ok tripwires of DAI: 0 second price(s), no backing. It is blind: no rule would see a wrong price.",
+      "ok tripwires of DAI: 0 second price(s), no backing. It is blind: no rule would see a wrong feed.",
     );
     expect(lines.filter((line) => line.startsWith("FAIL")).join("\n")).to.match(
       /^FAIL tripwires of USDC: The exchange pool .* less than \$250,000.\nFAIL tripwires: no watched pool lists 0x/,

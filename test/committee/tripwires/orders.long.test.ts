@@ -9,6 +9,7 @@ import { eventually } from "../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
 import { memberKey } from "../../fixtures/deployOracle.ts";
+import { pushPrice } from "../pool/aMarketOf.ts";
 import { tokens } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";
 import { aReceiver, closeAll } from "./aWebhook.ts";
@@ -85,6 +86,37 @@ describe("The guarantees of the tripwires, on nodes and the real Aave", () => {
     expect([proposals, await world.guardian.ordersLeft(marketId, RUNG.freeze)]).to.deep.equal([[], 1n]);
   });
 
+  it("W6 order no second freeze after minutes in which only the pool's own feed stood in", async () => {
+    await pushPrice(world.connection, world.aave.feeds["LINK"]!, 4);
+    await mine();
+    await start(FIVE);
+    await depeg();
+    await freeze();
+    await lift();
+
+    await world.deep.quote(1.2, 0);
+    for (const seconds of [12, 330, 330]) await mine(nodes, seconds);
+    await world.deep.quote(1.2);
+    for (const seconds of [12, 160, 160, 12]) await mine(nodes, seconds);
+
+    expect(stateOf(nodes[0]!).alerts.at(-1)!.outcome).to.contain("The DAO has lifted the freeze");
+    expect(proposals).to.deep.equal([]);
+  });
+
+  it("W9 only alert, and say why, where two assets have only the pool of their pair", async () => {
+    const sources = { exchanges: [world.deep.address] };
+    await start([0], section("act", { assets: { [world.link]: sources, [world.usdc]: sources } }));
+
+    await depeg();
+
+    const { alerts } = stateOf(nodes[0]!);
+    expect(alerts.map(({ name, mode }) => `${name} ${mode}`)).to.have.members(["LINK alert", "USDC alert"]);
+    expect(alerts.find(({ name }) => name === "LINK")!.outcome).to.contain(
+      "cannot tell whether the price of LINK is wrong, or that of USDC",
+    );
+    expect(proposals).to.deep.equal([]);
+  });
+
   it("W6 keep a lifting that an earlier release has stored", async () => {
     const store = aLastingStore();
     await depeg();
@@ -158,6 +190,7 @@ describe("The guarantees of the tripwires, on nodes and the real Aave", () => {
 
   it("W8 show an asset whose source has gone as blind in status, metrics and log, until it is back", async () => {
     await start([0]);
+    const readiness = async () => (await fetch(`http://${nodes[0]!.httpAddress}/readyz`)).text();
     const shown = async () => {
       const metrics = await (await fetch(`http://${nodes[0]!.httpAddress}/metrics`)).text();
       const line = metrics
@@ -170,11 +203,14 @@ describe("The guarantees of the tripwires, on nodes and the real Aave", () => {
     await world.deep.quote(4, 0);
     await mine();
     expect([await shown(), said("tripwire.blind")]).to.deep.equal([[true, "1"], []]);
+    expect(await readiness()).not.to.contain("No source judges");
     await mine(nodes, 301);
     expect(said("tripwire.blind")).to.deep.equal([0]);
+    expect(await readiness()).to.contain("No source judges the price of LINK");
     await world.deep.quote(4);
     await mine();
     expect([await shown(), said("tripwire.sighted")]).to.deep.equal([[false, "0"], [0]]);
+    expect(await readiness()).not.to.contain("No source judges");
   });
 
   it("say after a restart that a trip is over which ended meanwhile", async () => {

@@ -34,8 +34,8 @@ export const RELEASED_FAULTS = {
   "a second pool of a pair puts the first in doubt": fault(
     "furtherHonestSource",
     "sources.ts",
-    "voices.filter(({ said }) => said.paidIn !== judged);",
-    "voices; if (heard.length > 1 && heard.some(({ said }) => !agree(said.price, price))) return 1e9;",
+    "const isHigher =",
+    "if (voices.length > 1 && voices.some(({ said }) => !agree(said.price, price))) return 1e9; const isHigher =",
   ),
   "every feed is stale after two hours": fault(
     "heartbeat",
@@ -70,8 +70,8 @@ export const RELEASED_FAULTS = {
   "an asset without a source passes for watched": fault(
     "blindness",
     "sources.ts",
-    "flaws, isBlind }",
-    "flaws, isBlind: false }",
+    "isBlind,\n      isLost",
+    "isBlind: false, isLost",
   ),
 };
 

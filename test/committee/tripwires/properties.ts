@@ -201,22 +201,27 @@ export const PROPERTIES = {
     expect(tripsOf(running)).to.include("price-gap");
   },
 
-  /** A gap brings a freeze, and changes before the DAO lifts it. Then it stays, widens, or closes and comes back. */
+  /**
+   * A gap brings a freeze, and changes before the DAO decides to lift it. Then it stays, widens before or after the lifting is
+   * executed, or closes and comes back. Where no timelock shows the decision, the gap had not widened before it.
+   */
   async lifting(dice: Dice): Promise<void> {
     const pool = new ScriptedPool();
     const [first, lifted, later] = [
       share(dice, 0.3, 0.91),
       share(dice, 0.3, 0.91),
-      dice.pick(["stays", "widens", "returns"]),
+      dice.pick(["stays", "widens", "returns", "widens in the timelock"]),
     ];
-    const [liftAt, changeAt, returnAt, endAt] = [25, 50, 65, 85];
+    const [liftAt, returnAt, endAt] = [40, 70, 90];
+    const changeAt = later === "widens in the timelock" ? dice.between(34, 38) : 55;
+    if (lifted < first || dice.chance(0.5)) pool.lifting = { scheduled: 32, executed: liftAt };
     const market: Path = (minute) => {
       if (minute < changeAt) return minute < 0 ? 1 : minute < 20 ? first : lifted;
       if (later === "returns") return minute < returnAt ? 1 : lifted;
-      return lifted * (later === "widens" ? 0.85 : 1 + 0.01 * (minute % 3));
+      return lifted * (later === "stays" ? 1 + 0.01 * (minute % 3) : 0.85);
     };
     // The pool's feed ticks now and then, which interrupts a rule.
-    pool.prices[ASSET] = (minute) => (minute < 28 ? 1 : 1.001);
+    pool.prices[ASSET] = (minute) => (minute < 43 ? 1 : 1.001);
     addSource(pool, dice, { [ASSET]: market });
     pool.memory = 200;
     const store = aStore();
@@ -244,6 +249,31 @@ export const PROPERTIES = {
       orders.map((minute) => minute >= changeAt),
       story,
     ).to.deep.equal(later === "stays" ? [false] : [false, true]);
+  },
+
+  /** Either of two assets is priced wrongly. They trade only with each other, or the one that pays has a second source. */
+  async pairOfAssets(dice: Dice): Promise<void> {
+    const pool = new ScriptedPool();
+    const wrong = dice.pick([ASSET, DOLLAR]);
+    const hasWitness = dice.chance(0.5);
+    pool.prices[wrong] = step(1, dice.pick([aFall(dice), 1 / share(dice, 0.6, 0.85)]));
+
+    const name = (pair: readonly [Hex, Hex]) => {
+      const address = pool.exchange(pair, steady(1), () => [WIDE]);
+      for (const asset of pair) pool.sources[asset]!.exchanges.push(address);
+    };
+    name([ASSET, DOLLAR]);
+    if (hasWitness) name([DOLLAR, ETHER]);
+
+    pool.memory = 200;
+    const watcher = await pool.watch(undefined, "act");
+    while (pool.minute < MINUTES) await pass(pool, [watcher]);
+
+    const assetsOn = (mode: string) => [
+      ...new Set(watcher.findings().flatMap((one) => (one.mode === mode ? one.asset : []))),
+    ];
+    expect(assetsOn("act"), "frozen").to.deep.equal(hasWitness ? [wrong] : []);
+    if (!hasWitness) expect(assetsOn("alert"), "alerted on").to.deep.equal([ASSET, DOLLAR]);
   },
 
   /** Whatever is named, an asset is blind or a fall trips a rule. */

@@ -43,6 +43,22 @@ describe("A watcher on real contracts", () => {
     expect(await tripsWithin(2)).to.deep.equal(["LINK price-gap"]);
   });
 
+  it("W1 does not count a named feed that passes the pool's own on and has no getter", async () => {
+    const copy = toBeHex(0xada, 20);
+    const own = lowerHex(world.aave.feeds["LINK"]!);
+    await world.connection.networkHelpers.setCode(
+      copy,
+      concat(["0x365f5f375f5f365f73", own, "0x5afa3d5f5f3e6029575f5ffd5b3d5ff3"]),
+    );
+    await pushPrice(world.connection, own, 4);
+    const { coverageOf, tripsWithin } = await watch({ feeds: [copy], exchanges: [world.deep.address] });
+
+    await world.deep.quote(1);
+
+    expect(await tripsWithin(2)).to.deep.equal(["LINK price-gap"]);
+    expect(coverageOf("LINK").faults.join()).to.contain(copy).and.contain("is the pool's own");
+  });
+
   it("W2 takes no price from a pool of Uniswap v3 that a swap of no tokens has moved", async () => {
     const pool = await aV3Pool(3.9, 4.1);
     const { tripsWithin, coverageOf } = await watch({ exchanges: [pool.address] });

@@ -200,14 +200,15 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
       secondPrices ? symbol : [],
     );
     expect(named).to.have.members(["WETH", "wstETH", "USDC", "USDT"]);
-    expect(reserves["WETH"]!.secondPrices!.exchanges).to.deep.equal([
-      deepest,
-      (await curve.getAddress()).toLowerCase(),
-      other,
-    ]);
+    // The pool of wstETH rests on ether's feed. It judges the rate of wstETH, and says nothing of WETH.
+    const ofRate = (await curve.getAddress()).toLowerCase();
+    const ofEther = reserves["WETH"]!.secondPrices!.exchanges;
+    expect(ofEther.slice(0, 2)).to.deep.equal([deepest, other]);
+    expect(ofEther).not.to.include(ofRate);
+    expect(reserves["wstETH"]!.secondPrices!.exchanges).to.deep.equal([ofRate]);
     expect(said)
       .to.contain("three second prices or more of WETH.")
-      .and.match(/^No rule would see a wrong price of .*WBTC.*LINK/m);
+      .and.match(/^No rule would see a wrong price of .*wstETH.*WBTC.*LINK/m);
     expect(said).to.match(/^LINK: The exchange pool \S+ has a standing depth of/m);
 
     // Beside pools that count, the oracle's own feed would be refused only by a node's `doctor`, after the deployment.
