@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { nameCurrency } from "../committee/lib/currency.ts";
 import type { VoteState } from "../committee/page/types.ts";
 import { Fold } from "./chart.tsx";
 import { isFailing } from "./count.ts";
@@ -199,7 +200,7 @@ export function Execution({ vote, chainId, now, onDone }: ActionProps & { readon
           (queue === null
             ? "Anybody may execute it now."
             : "Anybody may queue it now. That begins the wait before its execution.")}
-        {wei > 0n && ` Whoever executes it sends ${Number(wei) / 1e18} ether with it.`}
+        {wei > 0n && ` Whoever executes it sends ${Number(wei) / 1e18} ${nameCurrency(chainId)} with it.`}
       </p>
       {start !== null && (
         <button

@@ -3,6 +3,7 @@ import type { PinnedRpc } from "../chain/rpc.ts";
 import type { GovernorConfig } from "../config.ts";
 import { feedAbi, governorAbi, timelockAbi, votesAbi } from "../lib/abi.ts";
 import type { View } from "../lib/calls.ts";
+import { currencySymbolOf } from "../lib/currency.ts";
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
@@ -21,6 +22,8 @@ export class GovernanceError extends BreakwaterError<GovernanceErrorCode> {}
 
 export interface DaoInput {
   readonly config: GovernorConfig;
+  /** Without it the chain's currency has no name. */
+  readonly chainId?: number | undefined;
   /** Blocks for which voting power must have been held to be no news. */
   readonly freshBlocks: bigint;
   readonly history: GovernorHistory;
@@ -74,7 +77,7 @@ export async function readDao(input: DaoInput) {
     counting,
     times,
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
-    treasury: await readTreasury({ ...config, treasury }, at),
+    treasury: await readTreasury({ ...config, treasury }, input.chainId, at),
   };
 }
 
@@ -101,16 +104,18 @@ type HoldingJson = NonNullable<ProposalJson["treasury"]>[number];
 /** What the treasury holds of the tokens that are valued. */
 async function readTreasury(
   { treasury, tokens }: GovernorConfig,
+  chainId: number | undefined,
   at: PinnedRpc,
 ): Promise<readonly HoldingJson[] | null> {
   if (tokens.length === 0) return null;
-  const holdings = await Promise.all(tokens.map((token) => readHolding(treasury, token, at)));
+  const holdings = await Promise.all(tokens.map((token) => readHolding(treasury, token, chainId, at)));
   return holdings.every((holding) => holding !== null) ? holdings : null;
 }
 
 async function readHolding(
   treasury: readonly Hex[],
   { address, feed }: GovernorConfig["tokens"][number],
+  chainId: number | undefined,
   at: PinnedRpc,
 ): Promise<HoldingJson | null> {
   const isEther = address === ETHER;
@@ -137,7 +142,7 @@ async function readHolding(
   const cents = (balance * answer * 100n) / 10n ** (decimals + feedDecimals);
   return {
     token: address,
-    symbol: isEther ? "ETH" : (symbol ?? address),
+    symbol: isEther ? (currencySymbolOf(chainId) ?? "native coins") : (symbol ?? address),
     decimals: Number(decimals),
     balance: balance.toString(),
     valueUsd: Number(cents) / 100,

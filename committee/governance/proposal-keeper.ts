@@ -109,14 +109,17 @@ export class ProposalKeeper {
     moment: Pick<DaoInput, "block" | "at" | "freshBlocks">,
     { roster, registered }: ProposalTerms,
   ): Promise<void> {
-    const { exchange, proposals } = this.#deps;
+    const { domain, exchange, proposals } = this.#deps;
     const { governor } = config;
     const { block, at } = moment;
     const { signal } = at;
     const isRegistered = registered.has(governor);
     const read = async () => {
       const history = await log.read(block, signal);
-      return findLive(await readDao({ ...moment, config, history }), proposals.oracle);
+      return findLive(
+        await readDao({ ...moment, chainId: domain.chainId, config, history }),
+        proposals.oracle,
+      );
     };
     const found = isRegistered ? await persist(read, this.#deps, signal) : [];
     exchange.keepOnly(governor, new Set(found.map(({ marketId }) => marketId)));

@@ -39,6 +39,7 @@ export async function takeProposalSnapshot(
   const json: ProposalJson = {
     dao: config.name,
     id: proposal.id.toString(),
+    chainId: dao.chainId,
     observedAt: Number(dao.block.timestamp),
     title: titleOf(proposal.description),
     description: proposal.description,

@@ -6,12 +6,12 @@ import {
   describeCall,
   hasKnownBuilder,
   isOwnRebuild,
-  isUnknown,
   rebuiltOf,
 } from "../governance/proposals/effects/list.ts";
 import type { Account } from "../governance/proposals/effects/list.ts";
 import { beyond, effectOfChange } from "../governance/proposals/effects/observed.ts";
 import { describeEffect } from "../governance/proposals/effects/sentences.ts";
+import { isUnknown } from "../governance/proposals/effects/unread.ts";
 import { reasonOf, scoreProposal, speakingIn } from "../governance/proposals/score.ts";
 import type { ProposalSnapshot } from "../governance/proposals/snapshot.ts";
 import { sentence, trueOf } from "../lib/words.ts";

@@ -2,6 +2,7 @@ import { AbiCoder, FunctionFragment, Interface } from "ethers";
 import { z } from "zod";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
+import type { JsonFile } from "../../committee/lib/json-file.ts";
 import { address, faultsOf } from "../../committee/lib/schema.ts";
 import { printable } from "../command-line/terminal.ts";
 import { ReviewError } from "./reviewer.ts";
@@ -52,9 +53,42 @@ export interface DraftFile extends Draft {
   readonly chainId: number | undefined;
 }
 
+/** One transaction of a Safe, as its service and its tools write it. */
+const singleSchema = call.extend({
+  chainId: whole.nullish(),
+  safe: address.optional(),
+  gasPrice: whole.nullish(),
+});
+
+const REFUND =
+  'The transaction has a "gasPrice", so the Safe also pays a refund of gas to whoever is named for it. That payment was not reviewed.';
+
+const isSingle = (json: unknown): boolean =>
+  typeof json === "object" && json !== null && "to" in json && !("calls" in json || "transactions" in json);
+
+function readSingle(source: JsonFile): DraftFile {
+  const read = singleSchema.safeParse(source.json);
+  if (!read.success)
+    throw new ReviewError(
+      `${source.file} is no draft: ${faultsOf(read.error.issues, source).slice(0, 3).join("; ")}.`,
+    );
+
+  const { chainId, safe, gasPrice } = read.data;
+
+  return {
+    actions: [toAction(read.data, `The transaction in ${source.file}`, () => undefined)],
+    warnings: gasPrice ? [REFUND] : [],
+    chainId: chainId == null ? undefined : Number(chainId),
+    executor: safe,
+    description: null,
+  };
+}
+
 /** Throws a sentence that names the place of each fault. */
 export function readDraftFile(file: string): DraftFile {
   const source = readJsonFile(file);
+  if (isSingle(source.json)) return readSingle(source);
+
   const read = schema.safeParse(Array.isArray(source.json) ? { calls: source.json } : source.json);
   const faults = read.error && faultsOf(read.error.issues, Array.isArray(source.json) ? undefined : source);
   const listed = read.data?.calls ?? read.data?.transactions;

@@ -42,6 +42,8 @@ export interface Draft {
   /** Null where the file has no text. */
   readonly description: string | null;
   readonly actions: readonly ProposalAction[];
+  /** The chain that the file is for, if it says. */
+  readonly chainId?: number | undefined;
   /** Who makes the calls, if the file says. */
   readonly executor?: Hex | undefined;
   /** Where the tool that sends the file sends something else than the file seems to say. */
@@ -95,6 +97,7 @@ export function reviewCalls(draft: Draft): Review {
   const { executor } = draft;
   const snapshot = draftSnapshot({
     dao: "Draft",
+    chainId: draft.chainId,
     actions,
     ...(executor && { accounts: { governor: executor, executor, treasury: [] } }),
     observedAt: Math.floor(Date.now() / 1_000),
@@ -150,7 +153,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       established: [],
       functions: [],
     };
-    const dao = await readDao({ config, freshBlocks: FRESH_BLOCKS, history, block, at });
+    const dao = await readDao({ config, chainId, freshBlocks: FRESH_BLOCKS, history, block, at });
     if (isGovernor && dao.token === null && dao.timelock === null && history.proposals.length === 0)
       throw new ReviewError(
         `${governor} is no OpenZeppelin Governor and no Governor Bravo: check --governor.`,
@@ -192,6 +195,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     });
     const snapshot = draftSnapshot({
       dao: config.name,
+      chainId,
       observedAt: Number(block.timestamp),
       ...known,
       treasury: dao.treasury && [...dao.treasury],

@@ -164,6 +164,8 @@ const precedent = z.strictObject({ calls: byKey(count), paid: byKey(amount), set
 const fieldsSchema = z.strictObject({
   dao: text("the DAO's name"),
   id: text("the proposal's id"),
+  /** It names the chain's currency. No rule reads it. */
+  chainId: count.optional(),
   /** Until when votes were read; what comes after is not in the snapshot. */
   observedAt: moment,
   title: known(text("the title")),

@@ -49,6 +49,25 @@ export function realThresholds(all: Judged): string {
   );
 }
 
+/** What the Low proposals become with a thousandfold number or a handover in them. */
+function describeVariants(all: Judged): string {
+  const variants = all.flatMap(({ dao, id, variants: own }) =>
+    own.map((one) => ({ ...one, name: `${dao} ${id}` })),
+  );
+
+  const rows = [...Map.groupBy(variants, ({ change }) => change)].map(([change, own]) => {
+    const low = own.filter(({ staysLow }) => staysLow);
+    const places = new Set(low.map(({ name, place }) => `${name} (${place})`));
+
+    return [change, `${low.length} of ${own.length}`, [...places].join(", ")];
+  });
+
+  return [
+    "Each Low proposal was changed in every place, and judged after the DAO's real past, after the proposal itself, and after the changed one.",
+    table(["change", "stay Low", "where"], rows),
+  ].join("\n\n");
+}
+
 export function realReport(all: Judged): string {
   const groups: [string, Judged][] = [
     ...Map.groupBy(all, ({ dao }) => dao),
@@ -73,10 +92,11 @@ export function realReport(all: Judged): string {
   );
   return [
     "## Real calls",
-    `${proposals} executed proposals, each judged by its calls with only the earlier ones of its DAO known: no text, no votes, no treasury and no simulation. Elevated begins at 20 % and Strict at 40 %. The aims are 90 % of the calls in words, 80 % Low among those without new code or prices, and at most 8 % Strict.`,
+    `${proposals} executed proposals, each judged by its calls with only the earlier ones of its DAO known: no text, no votes, no treasury and no simulation. Elevated begins at 20 % and Strict at 40 %.`,
     table(["proposals", "calls in words", "Low", "Elevated", "Strict"], rows),
     `The exact 95 % bounds of the share that is Low are ${percent(lower, 0)} and ${percent(upper, 0)}. New code and new prices are never Low: an attacker's upgrade is the same call as an honest one.`,
     `Each harm was hidden in each proposal, in several forms. Proposals that stay Low with one: ${missed.length === 0 ? "none" : missed.join(", ")}.`,
+    describeVariants(all),
     realThresholds(all),
     "Real proposals that are Strict:",
     table(

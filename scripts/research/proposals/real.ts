@@ -13,6 +13,7 @@ import { address, faultsOf } from "../../../committee/lib/schema.ts";
 import { readPieces } from "../../market-data/file.ts";
 import { GOVERNORS, TOKENS } from "./daos.ts";
 import { actor, call, tokens } from "./mechanics/world.ts";
+import { judgeVariants } from "./variants.ts";
 
 const schema = z.array(
   z.object({
@@ -140,6 +141,8 @@ function judge({ dao, id, calls: actions }: RealProposal, earlier: readonly Acti
   const harms = harmsFor(dao, actions, earlier);
   const scoreWith = (harm: ProposalAction): number =>
     scoreProposal(snapshotOf(dao, [...actions, harm], earlier)).scoreBps;
+  const scoreAfter = (changed: Actions, past: readonly Actions[]): number =>
+    scoreProposal(snapshotOf(dao, changed, past)).scoreBps;
   return {
     dao,
     id,
@@ -154,6 +157,8 @@ function judge({ dao, id, calls: actions }: RealProposal, earlier: readonly Acti
       account?.effects.some(
         ({ kind, severity }) => /code|oracle/.test(kind) && classOf(severity * 10_000) !== "Low",
       ) ?? false,
+    /** Of a Low proposal: the changes that should end that, each with whether it does. */
+    variants: classOf(score.scoreBps) === "Low" ? judgeVariants(actions, earlier, scoreAfter) : [],
     /** Scores with each harm hidden in it. */
     hidden: Object.fromEntries(HARMS.map((harm) => [harm, harms[harm].map(scoreWith)])) as Record<
       (typeof HARMS)[number],

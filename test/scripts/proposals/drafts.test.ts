@@ -39,6 +39,23 @@ describe("A draft", () => {
   };
   const review = (...transactions: object[]) => reviewCalls(read(...transactions));
 
+  it("may be one transaction of a Safe, which is not in a list", () => {
+    const readOne = (transaction: object) => {
+      writeFileSync(join(folder, "one.json"), JSON.stringify(transaction));
+      return readDraftFile(join(folder, "one.json"));
+    };
+    const handover = { ...raw("transferOwnership(address)", OTHER), value: 0, operation: 0 };
+
+    expect(reviewCalls(readOne(handover)).review.class).to.equal("Strict");
+    expect(readOne({ ...handover, operation: 1, safe: OTHER })).to.nested.include({
+      "actions[0].delegatecall": true,
+      executor: OTHER,
+    });
+    expect(readOne({ ...handover, gasPrice: "0" }).warnings).to.deep.equal([]);
+    expect(readOne({ ...handover, gasPrice: "9" }).warnings?.[0]).to.contain("refund");
+    expect(() => readOne({ ...handover, to: "0x12" })).to.throw(/is no draft: .*to/);
+  });
+
   describe("of Safe's Transaction Builder", () => {
     const SENT: readonly (readonly [type: string, written: string, sent: unknown, warning?: string])[] = [
       ["bool[]", "[1,0, TRUE]", [true, false, true]],

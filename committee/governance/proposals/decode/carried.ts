@@ -79,9 +79,10 @@ function evmScript(script: Hex): readonly ProposalAction[] | null {
   return calls;
 }
 
-/** Messages without a selector, as the receivers of Compound, Aave and Uniswap on other chains take them. */
+/** Messages without a selector, as the receivers of Compound, Venus, Aave and Uniswap on other chains take them. */
 const BATCHES = [
   ["address[] target", "uint256[] value", "string[] signature", "bytes[] data"],
+  ["address[] target", "uint256[] value", "string[] signature", "bytes[] data", "uint8 proposalType"],
   ["address[] target", "uint256[] value", "string[] signature", "bytes[] data", "bool[] delegates"],
   ["address[] target", "bytes[] data", "uint256[] value"],
 ].map((types) => types.map((type) => ParamType.from(type)));

@@ -5,6 +5,7 @@
  * effects/parameters.ts:
  *
  * - `to` gains `amount` of `token`, which `from` pays. Without a name they are the caller, all, the target and the target.
+ *   `native` is an amount of the chain's currency. `units` is an amount of a token that the call does not name.
  * - `on` is the contract that changes, `asset` or `eMode` what changes in it, `role` what is granted. New code runs `then`.
  * - `grants` is a switch: off, the right is taken away.
  * - Carried calls are `target`, `value`, `signature`, `data` and `delegates`: one, lists side by side, or a list of `calls`.
@@ -26,6 +27,8 @@ export const INTERFACES = {
     _sweep(address token); rescueToken(address token, address to, uint256 amount); emergencyTokenTransfer(address token, address to, uint256 amount)
     withdrawCollectedFees(address[] token, uint256[] amount, address to); transferERC20(address token, address to, uint256 amount)
     withdrawReserves(address to, uint256 amount); recall(address token, uint256 amount)
+    withdrawTreasuryBEP20(address token, uint256 amount, address to); withdrawTreasuryBNB(uint256 native, address to)
+    withdrawTreasuryToken(address token, uint256 amount, address to); withdrawTreasuryNative(uint256 native, address to)
     _grantComp(address to, uint256 comp); _setContributorCompSpeed(address to, uint256 compPerBlock)
     collectProtocol(address to, uint128, uint128); collectProtocolFees(address to, address token, uint256 amount)`,
   /** The target takes the amount from the caller, by an allowance. */
@@ -206,7 +209,7 @@ export const INTERFACES = {
     disableReserveStableRate(address asset) | stops new loans of {asset} at a stable rate
     addFlashBorrower(address who) | frees {who} of the fee on flash loans
     removeRiskAdmin(address who) | ends the rights of {who} to change risk parameters
-    stake(address who, uint256 n) | stakes {n} units in {target} for {who}
+    stake(address who, uint256 units) | stakes {units} units in {target} for {who}
     _setCollateralFactor(address asset, uint256 collateralFactorWad); _setReserveFactor(uint256 reserveFactorWad)
     _setLiquidationIncentive(uint256 bonusWad); _setCloseFactor(uint256 closeFactorWad)
     _setMarketBorrowCaps(address[] asset, uint256[] borrowLimit); _setCompRate(uint256 rewards)
@@ -217,18 +220,18 @@ export const INTERFACES = {
     _setProtocolSeizeShare(uint256 liquidationFeeWad); _setMarketSupplyCaps(address[] asset, uint256[] marketSupplyCap)
     setMarketSupplyCaps(address[] asset, uint256[] marketSupplyCap); setMarketBorrowCaps(address[] asset, uint256[] marketBorrowCap)
     setCollateralFactor(address asset, uint256 ltvWad, uint256 thresholdWad)
-    mint(uint256 n) | deposits or creates {n} units in {target} for the caller
+    mint(uint256 units) | deposits or creates {units} units in {target} for the caller
     redeem(uint256 n) | redeems {n} units of {target} for the caller
     redeemUnderlying(uint256 n) | withdraws {n} units from {target} for the caller
-    repayBorrowBehalf(address who, uint256 n) | repays {n} units of the loan of {who} in {target}
+    repayBorrowBehalf(address who, uint256 units) | repays {units} units of the loan of {who} in {target}
     claimComp(address who) | pays {who} the COMP that it has earned
     accrueInterest() | adds the interest of {target} up to now
     acceptAdmin() | takes over {target} as its admin
     _supportMarket(address asset) | lists the market {asset}, not yet as collateral
     _addCompMarkets(address[] assets) | pays rewards in the markets {assets}
     _dropCompMarket(address asset) | ends the rewards in the market {asset}
-    _reduceReserves(uint256 n) | moves {n} units of the reserves of {target} to its admin
-    _addReserves(uint256 n) | adds {n} units to the reserves of {target}
+    _reduceReserves(uint256 units) | moves {units} units of the reserves of {target} to its admin
+    _addReserves(uint256 units) | adds {units} units to the reserves of {target}
     _acceptAdmin() | takes over {target} as its admin
     updateAssetBorrowCollateralFactor(address on, address asset, uint64 ltvWad)
     updateAssetLiquidateCollateralFactor(address on, address asset, uint64 thresholdWad)
@@ -270,10 +273,10 @@ export const INTERFACES = {
     enableFeeAmount(uint24 fee, int24) | allows pools of {target} with a fee of {fee} millionths
     setFeeProtocol(uint8 a, uint8 b) | sets the protocol's share of the fees of {target} to 1/{a} and 1/{b}
     setText(bytes32, string key, string text) | sets the ENS record {key} to {text}
-    depositETHTo(address who, uint32, bytes) | bridges the ether to {who}
-    deposit() | deposits the ether in {target}
-    deposit(uint256 n) | deposits {n} units in {target}
-    deposit(uint256 n, address who) | deposits {n} units in {target} for {who}
+    depositETHTo(address who, uint32, bytes) | bridges what it sends to {who}
+    deposit() | deposits what it sends in {target}
+    deposit(uint256 units) | deposits {units} units in {target}
+    deposit(uint256 units, address who) | deposits {units} units in {target} for {who}
     cancelStream(uint256 n) | ends the stream {n} of {target}
     acceptOwnership() | takes over {target} as its owner
     pause() | pauses {target}
@@ -323,6 +326,7 @@ export const INTERFACES = {
     propose(address[] target, uint256[] value, string[] signature, bytes[] data, string)`,
   /** Carriers whose calls are made on another chain. */
   bridge: `
+    execute(uint16, bytes data, bytes, address)
     sendTxToL1(address target, bytes data); sendMessageToChild(address target, bytes data)
     sendMessage(address target, bytes data, uint32)
     sendMessage(address target, uint256, bytes data); sendMessage(address target, uint256 value, bytes data, uint256)

@@ -39,6 +39,8 @@ const SHOWN: Readonly<Record<string, (value: AbiValue) => string>> = {
   call: (selector) => functionOf(selector as string),
   shareWad: (share) => `${Number((share as bigint) / 10n ** 14n) / 100} %`,
   waiting: (data) => describeWaiting(data as Hex),
+  // Venus's access manager takes the zero address for all contracts.
+  where: (contract) => (BigInt(contract as string) === 0n ? "every contract" : show(contract)),
   capId: (id) => describeCap(id as Hex),
 };
 

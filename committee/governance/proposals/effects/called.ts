@@ -46,7 +46,7 @@ export interface Effect {
 }
 
 export interface Money {
-  /** The zero address is ether. */
+  /** The zero address is the chain's own currency. */
   readonly token: Hex;
   /** Who pays; null for whoever executes the proposal. */
   readonly from: Hex | null;
@@ -164,7 +164,8 @@ const UNLIMITED = 2n ** 128n - 1n;
 const BLOCKS_A_YEAR = 2_628_000n;
 
 function moneyOf({ target, caller }: DecodedCall, kind: FunctionKind, fields: Fields): Money {
-  const { amount, comp, compPerBlock, token, from } = fields;
+  const { native, amount = native, comp, compPerBlock, from } = fields;
+  const token = native === undefined ? fields["token"] : ETHER;
   const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? amount);
   const isComp = "comp" in fields || "compPerBlock" in fields;
   // A contract that is told which token to pay out pays it itself.

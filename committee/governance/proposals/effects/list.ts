@@ -1,18 +1,19 @@
 import { sentence as whole } from "../../../lib/words.ts";
-import { decodeActions, flatten, hasNoCode } from "../decode/calls.ts";
-import type { DecodedCall, Problem } from "../decode/calls.ts";
+import { decodeActions, flatten } from "../decode/calls.ts";
+import type { DecodedCall } from "../decode/calls.ts";
 import { COMPOUND_CONFIGURATORS, isCarrier } from "../decode/functions.ts";
 import { callByName } from "../decode/show.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { effectsOf, isRebuild } from "./called.ts";
 import type { Effect, EffectKind, Weighed } from "./called.ts";
-import { isOwn, weighMoney } from "./money.ts";
+import { UNMEASURED, isOwn, weighMoney } from "./money.ts";
 import type { Leaving } from "./money.ts";
 import { keyOf, withChanges } from "./observed.ts";
-import { NOTABLE, PARAMETERS, SERIOUS } from "./parameters.ts";
-import { habitOf, repeatOf, usesOf } from "./precedent.ts";
+import { NOTABLE, PARAMETERS, SERIOUS, SLIGHT } from "./parameters.ts";
+import { habitOf, repeatOf } from "./precedent.ts";
 import { describeEffect, describeLoans } from "./sentences.ts";
+import { isUnknown, unreadIn, weighUnknown } from "./unread.ts";
 
 /** The one account of what a proposal changes. The rules, the card and the details all read it. */
 export interface Account {
@@ -58,7 +59,7 @@ function markNoCode(call: DecodedCall, snapshot: ProposalSnapshot): DecodedCall 
   const getsCode = snapshot.simulation?.created?.includes(target);
   if (selector === null || hasCode !== false || delegates || getsCode || isPrecompile(target))
     return { ...call, inner: call.inner.map((one) => markNoCode(one, snapshot)) };
-  const but = call.value > 0n ? " but send its ether" : "";
+  const but = call.value > 0n ? " but send its value" : "";
   const sentence = `Call ${path} does nothing${but}: there is no contract at ${target} on this chain.`;
   const problems = call.problems.filter(({ code }) => code !== "unknown-function");
   return { ...call, known: null, inner: [], problems: [...problems, { code: "no-code", sentence }] };
@@ -76,15 +77,32 @@ function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapsho
   const sentence = describeEffect(effect, snapshot);
   if (effect.kind === "mint") return { ...effect, sentence, severity: weighMint(effect, all, snapshot) };
   const danger = dangerOf(effect, snapshot);
-  const risk = danger >= NOTABLE ? PARAMETERS[effect.what ?? ""]?.risk : undefined;
+  const unmeasured = explainUnmeasured(effect);
+  const risk = danger >= NOTABLE ? PARAMETERS[effect.what ?? ""]?.risk : unmeasured;
   const contradiction = effect.simulated === undefined ? 0 : NOTABLE;
   const unknown = effect.guess && effect.call ? weighUnknown(effect.call, snapshot) : 0;
-  const severity = Math.max(danger, weighPower(effect, snapshot), contradiction, unknown);
+  const severity = Math.max(
+    danger,
+    weighPower(effect, snapshot),
+    contradiction,
+    unknown,
+    unmeasured ? NOTABLE : 0,
+  );
   return {
     ...effect,
+    ...(effect.kind === "routine" && unmeasured !== undefined && { kind: "caution" }),
     severity,
     sentence: risk === undefined || contradiction ? sentence : `${sentence}: ${risk}`,
   };
+}
+
+/** Why the size of an amount cannot be judged; undefined where it can, or there is none. */
+function explainUnmeasured({ kind, call, what = "", before, after }: Effect): string | undefined {
+  if (PARAMETERS[what]?.isAmount && before === undefined && (after ?? 0n) > 1n)
+    return "its present value was not read, so the size of the change is not known";
+
+  const movesUnits = kind === "routine" && call?.known?.fragment.inputs.some(({ name }) => name === "units");
+  return movesUnits ? UNMEASURED : undefined;
 }
 
 /** An LTV and the parked one are compared with the higher of the two: parking and restoring it add no danger. */
@@ -124,7 +142,6 @@ export const isYoung = ({ ageDays }: ContractFacts): boolean => ageDays !== null
 
 /** Executed proposals that make a habit. */
 const HABIT = 2;
-const SLIGHT = 0.15;
 
 /** The right to pause, or one that only a function's name suggests. */
 const LESSER = 0.6;
@@ -203,49 +220,6 @@ const loansIn = ({ simulation }: ProposalSnapshot): Weighed[] =>
       severity: logRamp(loans.dueUsd / Math.max(1, loans.debtUsd), 0.0001, 0.05),
       sentence: describeLoans(loans),
     }));
-
-/** How sure a problem is to be deliberate. Code may be put at an empty address before the execution. */
-const HIDING: Readonly<Record<Problem["code"], number>> = {
-  mismatch: 1,
-  collision: 1,
-  malformed: 0.8,
-  "too-deep": 0.8,
-  "unknown-function": 0.5,
-  "no-code": 0.5,
-  trailing: NOTABLE,
-};
-
-/** What is wrong with a call, or that nothing but its name or its selector is known. */
-function unreadIn(call: DecodedCall, guessed: ReadonlySet<unknown>, snapshot: ProposalSnapshot): Weighed[] {
-  const base = { kind: "unread", call, target: call.target, to: null } as const;
-  const faults = call.problems
-    .filter(({ code }) => code !== "unknown-function")
-    .map(({ code, sentence }) => ({
-      ...base,
-      severity: HIDING[code],
-      sentence: `c${sentence.slice(1, -1)}`,
-    }));
-  if (!isUnknown(call) || guessed.has(call)) return faults;
-  const sentence = `${callByName(call, snapshot.published)}${call.isRemote ? ", on another chain" : ""}`;
-  return [...faults, { ...base, sentence, severity: weighUnknown(call, snapshot) }];
-}
-
-/** Whether a call runs a function whose meaning is not known. */
-export const isUnknown = (call: DecodedCall): boolean =>
-  call.known === null && call.selector !== null && !call.delegatecall && !hasNoCode(call);
-
-/**
- * A function that the DAO has called before, with no new address, is slight. A name from the proposer makes it no better,
- * unless operators vouch for the contract.
- */
-function weighUnknown(call: DecodedCall, { precedent, contracts }: ProposalSnapshot): number {
-  const [use, ...withAddresses] = usesOf(call);
-  const isUsual = (key: string): boolean => (precedent?.calls[key] ?? 0) > 0;
-  const isNamed = call.signature !== null;
-  if (isNamed && (call.body === null || (!call.isRemote && contracts[call.target]?.verified))) return 0;
-  if (!isUsual(use)) return HIDING["unknown-function"];
-  return withAddresses.every(isUsual) ? SLIGHT : SERIOUS;
-}
 
 /** Every call of a proposal in a sentence, carried ones below the call that carries them, problems below both. */
 export const describeCalls = (snapshot: ProposalSnapshot): string[] =>

@@ -4,7 +4,7 @@ import type { Holding, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { ETHER } from "./called.ts";
 import type { Effect, Money, Weighed } from "./called.ts";
-import { GRAVE, SERIOUS } from "./parameters.ts";
+import { GRAVE, NOTABLE, SERIOUS } from "./parameters.ts";
 import { purseOf } from "./precedent.ts";
 import { WHEN, amountOf, describeEffect } from "./sentences.ts";
 
@@ -115,7 +115,12 @@ const valueOf = (amount: bigint, holding: Holding | undefined): number =>
 const UNPRICED = 0.6;
 const ONE_ETHER = 10n ** 18n;
 
-/** A token without a price is measured by what the payer holds of it, else by the votes that there are, else by earlier payments. */
+export const UNMEASURED = "nothing says how much of the DAO's money that is";
+
+/**
+ * A token without a price is measured by what the payer holds of it, else by the votes that there are. Earlier payments can
+ * make it look worse, but do not clear it: they were not measured either.
+ */
 function weighUnpriced(
   purse: Purse,
   isValued: boolean,
@@ -132,9 +137,9 @@ function weighUnpriced(
     const share = shareOf(amount, power.totalSupply);
     return [logRamp(share, 0.002, 0.1), `that is ${inWords(share)} of the token's supply`];
   }
-  if (largest === 0n) return [SERIOUS, "nothing says how much of the DAO's money that is"];
+  if (largest === 0n) return [SERIOUS, UNMEASURED];
   const times = ratio(amount, largest);
-  if (times <= 2) return [0, ""];
+  if (times <= 2) return [NOTABLE, UNMEASURED];
   const severity = SERIOUS + (UNPRICED - SERIOUS) * logRamp(times, 2, 20);
   return [
     severity,
@@ -160,7 +165,7 @@ function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot): strin
     holding?.balance && amount < ALL
       ? ` worth ${usd(holding.valueUsd * ratio(amount, holding.balance))}`
       : "";
-  return `${amountOf(money, snapshot)}${value}${share}`;
+  return `${amountOf(money, snapshot, payments[0]?.call?.isRemote)}${value}${share}`;
 }
 
 /** Whether the calls say that the DAO's own accounts pay more than the simulation took from them. */

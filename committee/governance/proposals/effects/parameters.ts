@@ -1,5 +1,7 @@
 import { logRamp, ramp, ratio } from "../tally.ts";
 
+/** Scores 11 % alone, which is Low. */
+export const SLIGHT = 0.15;
 /** Severities that score 21 % and 27 % alone: what a voter should look at, and what may cost the DAO its money or its power. */
 export const NOTABLE = 0.3;
 export const SERIOUS = 0.4;
@@ -17,6 +19,10 @@ export interface Parameter {
   readonly risk?: string;
   /** Set if it counts the smallest units of the asset that it is of. */
   readonly isOfAsset?: true;
+  /** Set if it has no natural bound, so that only its old value tells whether a new one is large. */
+  readonly isAmount?: true;
+  /** How 0 is shown where no reading has confirmed the protocol: the same function means opposite things in different ones. */
+  readonly unconfirmedZero?: string;
 }
 
 /** As many digits as it takes, and one at least. */
@@ -26,6 +32,12 @@ const noLimitAt0 = (unit: string) => (value: bigint) =>
   value === 0n ? "no limit" : `${count(value)}${unit}`;
 const harmless = (): number => 0;
 
+/** A share of more than the whole is a slipped unit at best. */
+const exceedsWhole: Parameter["danger"] = (_, after) => (after > 100_00 ? NOTABLE : 0);
+
+const growsTenfold: Parameter["danger"] = (before, after) =>
+  before !== null && after > 1 && after >= 10 * before ? NOTABLE : 0;
+
 const share = (name: string, danger: Parameter["danger"] = harmless, risk?: string): Parameter => ({
   name,
   show: percent,
@@ -33,10 +45,16 @@ const share = (name: string, danger: Parameter["danger"] = harmless, risk?: stri
   ...(risk === undefined ? {} : { risk }),
 });
 
+/** A share that cannot be more than the whole. */
+const part = (name: string, danger: Parameter["danger"] = harmless, risk?: string): Parameter =>
+  share(name, (before, after) => Math.max(exceedsWhole(before, after), danger(before, after)), risk);
+
 const amount = (name: string, unit: string): Parameter => ({
   name,
   show: (value) => `${count(value)}${unit}`,
-  danger: harmless,
+  danger: growsTenfold,
+  risk: "that is ten times as much or more",
+  isAmount: true,
 });
 
 const flag = (on: string, off: string, ifOn = 0, ifOff = 0): Parameter => ({
@@ -69,7 +87,7 @@ const liftsCap =
   (isNoneAt0: boolean): Parameter["danger"] =>
   (before, after) => {
     if (isNoneAt0 && after === 0) return NOTABLE;
-    return before !== null && before > 1 && after >= 10 * before ? NOTABLE : 0;
+    return isNoneAt0 && before === 0 ? 0 : growsTenfold(before, after);
   };
 
 const cap = (name: string, unit: string, isNoneAt0: boolean): Parameter => ({
@@ -77,13 +95,16 @@ const cap = (name: string, unit: string, isNoneAt0: boolean): Parameter => ({
   show: isNoneAt0 ? noLimitAt0(unit) : (value) => `${count(value)}${unit}`,
   danger: liftsCap(isNoneAt0),
   risk: "the cap no longer bounds a loss as it did",
+  isAmount: true,
+  ...(isNoneAt0 && { unconfirmedZero: "0 (on Aave that means no limit)" }),
 });
 
 /** Forks of Compound v2 differ on what a cap of 0 means. */
 const forkCap = (name: string): Parameter => ({
   ...cap(name, " units", false),
-  danger: liftsCap(true),
+  danger: (before, after) => (after === 0 ? NOTABLE : growsTenfold(before, after)),
   risk: "the cap may no longer bound a loss as it did",
+  unconfirmedZero: "0 (that allows nothing on Venus, and lifts the cap on Compound v2)",
 });
 
 /** A rate that nobody would pay or earn drives loans into liquidation, or empties the reserves. */
@@ -124,32 +145,32 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     danger: (_, after) => (after > 0 && after <= 100_00 ? 0.6 : ramp(after, 115_00, 130_00)),
     risk: "liquidations cost borrowers too much, or pay nobody",
   },
-  kept: share(
+  kept: part(
     "what a liquidated borrower keeps",
     (_, after) => ramp(after, 75_00, 50_00),
     "borrowers lose much",
   ),
-  closeFactor: share("the share of a loan that one liquidation takes", (_, after) => ramp(after, 10_00, 0)),
-  reserveFactor: share("the protocol's share of the interest", (_, after) => (after > 90_00 ? 0.15 : 0)),
+  closeFactor: part("the share of a loan that one liquidation takes", (_, after) => ramp(after, 10_00, 0)),
+  reserveFactor: part("the protocol's share of the interest", (_, after) => (after > 90_00 ? SLIGHT : 0)),
   liquidationFee: share("the protocol's share of the liquidation bonus", (_, after) =>
     ramp(after, 40_00, 100_00),
   ),
   performanceFee: share("the fee", (_, after) => (after > 25_00 ? NOTABLE : 0), "that is a large share"),
-  discount: share("the buyers' share of the liquidation penalty"),
+  discount: part("the buyers' share of the liquidation penalty"),
   leastLoan: amount("the smallest loan", " units"),
   leastRewarded: amount("the smallest total that earns rewards", " units"),
   targetReserves: amount("the target of the reserves", " units"),
   grace: amount("the time without liquidations after a pause", " seconds"),
-  flashLoanFee: share("the fee on flash loans"),
+  flashLoanFee: share("the fee on flash loans", (_, after) => (after >= 10_00 ? NOTABLE : 0)),
   supplyCap: cap("the supply cap", "", true),
   borrowCap: cap("the borrow cap", "", true),
-  borrowLimit: cap("the borrow cap", " units", true),
+  borrowLimit: forkCap("the borrow cap"),
   supplyLimit: { ...cap("the supply cap", " units", false), isOfAsset: true },
   marketSupplyCap: forkCap("the supply cap"),
   marketBorrowCap: forkCap("the borrow cap"),
   debtCeiling: cap("the ceiling of isolated debt", " cents", true),
-  optimalUse: share("the utilisation from which the borrow rate rises steeply"),
-  supplyKink: share("the utilisation from which the supply rate rises steeply"),
+  optimalUse: part("the utilisation from which the borrow rate rises steeply"),
+  supplyKink: part("the utilisation from which the supply rate rises steeply"),
   baseRate: rate("the base borrow rate", 20_00),
   slope: rate("the first slope of the borrow rate", 30_00),
   steepSlope: rate("the second slope of the borrow rate", 500_00),

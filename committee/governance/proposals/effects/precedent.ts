@@ -1,4 +1,4 @@
-import { addressesIn } from "../decode/arguments.ts";
+import { keccak256 } from "ethers";
 import { decodeActions, flatten } from "../decode/calls.ts";
 import type { DecodedCall } from "../decode/calls.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
@@ -18,11 +18,9 @@ export const repeatOf = ({ call, to, subject }: Effect): string | null =>
     ? null
     : [call.selector, call.isRemote ? "remote" : "", to, subject].join(" ");
 
-/** The same function of the same contract, and then the same with each address that it is given. */
-export function usesOf({ target, selector, body, isRemote }: DecodedCall): [string, ...string[]] {
-  const use = `${isRemote ? "remote " : ""}${target} ${selector ?? ""}`;
-  return [use, ...addressesIn(body).map((address) => `${use} ${address}`)];
-}
+/** The same function of the same contract, with the same arguments. */
+export const exactUseOf = ({ target, selector, body, isRemote }: DecodedCall): string =>
+  `${isRemote ? "remote " : ""}${target} ${selector ?? ""} ${keccak256(body ?? "0x")}`;
 
 /** One token on this chain, or on others. */
 export const purseOf = ({ call, money }: Effect): string =>
@@ -50,7 +48,7 @@ function lessonOf(actions: readonly ProposalAction[]): Lesson {
   const lesson = {
     calls: new Set([
       ...powers.flatMap((effect) => [habitOf(effect), repeatOf(effect) ?? []].flat()),
-      ...flatten(calls).flatMap((call) => (call.known === null ? usesOf(call) : [])),
+      ...flatten(calls).flatMap((call) => (call.known === null ? exactUseOf(call) : [])),
     ]),
     paid,
     settings: new Map(effects.flatMap((one) => (one.after === undefined ? [] : [[keyOf(one), one.after]]))),

@@ -1,3 +1,4 @@
+import { nameCurrency } from "../../../lib/currency.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import { usd } from "../../../lib/words.ts";
 import type { DecodedCall } from "../decode/calls.ts";
@@ -10,14 +11,19 @@ import { PARAMETERS } from "./parameters.ts";
 import type { Parameter } from "./parameters.ts";
 
 /** What gives tokens their symbols and decimals, and functions their names. */
-export type Vocabulary = Pick<ProposalSnapshot, "treasury" | "assets" | "published">;
+export type Vocabulary = Pick<ProposalSnapshot, "treasury" | "assets" | "published" | "chainId">;
 
 /** "1,250 USDC". Any token can call itself USDC, so one that is not the treasury's stands here by its address. */
-export function amountOf({ token: named, amount, isComp }: Money, { treasury, assets }: Vocabulary): string {
+export function amountOf(
+  { token: named, amount, isComp }: Money,
+  { treasury, assets, chainId }: Vocabulary,
+  isRemote = false,
+): string {
   const token = assets[named]?.pays ?? named;
-  const holding = treasury?.find((one) => one.token === token);
+  const holding = isRemote ? undefined : treasury?.find((one) => one.token === token);
+  const currency = isRemote ? "of that chain's currency" : nameCurrency(chainId);
   const isBuiltIn = token === ETHER || isComp === true;
-  const name = holding?.symbol ?? (isBuiltIn ? (isComp ? "COMP" : "ether") : token);
+  const name = holding?.symbol ?? (isBuiltIn ? (isComp ? "COMP" : currency) : token);
   const decimals = holding?.decimals ?? (isBuiltIn ? 18 : (assets[token]?.decimals ?? null));
   if (amount === null) return `${name} without limit`;
   if (decimals === null) return `${amount.toLocaleString("en-US")} units of ${name}`;
@@ -60,10 +66,13 @@ function describeReading(effect: Effect, words: Vocabulary): string {
 
 /** The name of an effect's parameter, and how its values are shown: in whole tokens where their decimals are known. */
 function parameterOf(
-  { what = "", subject, call }: Effect,
+  { what = "", subject, call, before }: Effect,
   { assets }: Vocabulary,
 ): Pick<Parameter, "name" | "show"> {
-  const { name = what, show = String, isOfAsset } = PARAMETERS[what] ?? {};
+  const { name = what, show = String, isOfAsset, unconfirmedZero } = PARAMETERS[what] ?? {};
+  if (unconfirmedZero !== undefined && call !== null && before === undefined)
+    return { name, show: (value) => (value === 0n ? unconfirmedZero : show(value)) };
+
   const decimals = isOfAsset && !call?.isRemote ? assets[subject as Hex]?.decimals : null;
   if (decimals == null) return { name, show };
   return { name, show: (value) => `${(Number(value) / 10 ** decimals).toLocaleString("en-US")} tokens` };
@@ -102,7 +111,7 @@ function describeByKind(effect: Effect, words: Vocabulary, namesFunction: boolea
     return `takes from ${to} ${subject == null ? "its power over" : `the role ${roleOf(subject)} in`} ${target}${by}`;
   }
   if (money !== undefined) {
-    const amount = amountOf(money, words);
+    const amount = amountOf(money, words, call?.isRemote);
     const span = call?.signature?.startsWith("_setContributor") ? " a year" : "";
     if (kind === "mint") return `creates ${amount} for ${to}`;
     if (kind === "approval") return `lets ${to} take ${amount}`;
@@ -142,7 +151,9 @@ function describePower(
       const how = isRole ? ` with the role ${role}` : call === null ? ` as its ${what ?? ""}` : by;
       // A timelock takes a role of the zero address for everybody's.
       if (to === ETHER && !isRole) return `leaves nobody with a power over ${target}${how}${old}`;
-      return `gives ${to} power over ${target}${how}${isRole ? "" : old}`;
+      const isOfAll = target === ETHER && call?.signature?.startsWith("giveCallPermission(") === true;
+      const over = isOfAll ? `every contract that ${call.target} guards` : target;
+      return `gives ${to} power over ${over}${how}${isRole ? "" : old}`;
     }
     case "code":
       if (to === NOT_KNOWN) return `has ${target} run code that the call does not name${by}`;

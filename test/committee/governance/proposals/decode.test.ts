@@ -289,7 +289,7 @@ describe("decodeActions", () => {
       raw({ signature: "setReserveFactor(uint256)", calldata: call("setReserveFactor(uint256)", 7) }),
       raw({ target: address(0), value: 1_500_000_000_000_000_000n }),
     ];
-    expect(describeCalls({ ...aProposal(), actions, treasury })).to.deep.equal([
+    expect(describeCalls({ ...aProposal({ chainId: 1 }), actions, treasury })).to.deep.equal([
       `1. Sends 1,234,568 HRB to ${STRANGER}.`,
       `2. Lets ${STRANGER} take 0.5 HRB.`,
       `3. Carries 1 call through ${VAULT}.`,

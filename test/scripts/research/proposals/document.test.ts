@@ -36,6 +36,22 @@ describeWithData("The scores of the real proposals", function () {
     );
   });
 
+  it("are no longer Low with a thousandfold amount or a handover, whatever the DAO did before", () => {
+    const judged = judgeReal(readRealProposals(join(DATA, "../real/proposals.json.gz")));
+    const variants = judged.flatMap(({ dao, id, variants: own }) =>
+      own.map((one) => ({ ...one, name: `${dao} ${id}` })),
+    );
+    const stillLow = variants.filter(({ staysLow }) => staysLow).map(({ name, place }) => `${name} ${place}`);
+
+    // The first two numbers are a stream's dates, and the third is a payment to the DAO's own executor.
+    expect(variants).to.have.length.above(800);
+    expect(stillLow).to.deep.equal([
+      "Compound 125 createStream",
+      "Compound 125 createStream",
+      "Aave 97 transfer",
+    ]);
+  });
+
   it("come from the calibration that nodes are given", () => {
     expect(CALIBRATION).to.deep.equal(shippedCalibration(benign));
   });

@@ -104,7 +104,7 @@ describe("hidden call", () => {
 
   it("says less of what cannot be read, and least of what only is not named", () => {
     expect(severity([{ target: VAULT, calldata: "0xa9059cbb00" }])).to.equal(0.8);
-    expect(severity([{ target: VAULT, calldata: call("multicall(bytes[])", ["0xdeadbeef"]) }])).to.equal(0.5);
+    expect(severity([{ target: VAULT, calldata: call("multicall(bytes[])", ["0xdeadbeef"]) }])).to.equal(0.4);
   });
 
   it("is silent about a call that is what it says, and abstains where calldata was not recorded", () => {

@@ -1,0 +1,68 @@
+import { addressesIn } from "../decode/arguments.ts";
+import { hasNoCode } from "../decode/calls.ts";
+import type { DecodedCall, Problem } from "../decode/calls.ts";
+import { callByName } from "../decode/show.ts";
+import type { ProposalSnapshot } from "../snapshot.ts";
+import type { Weighed } from "./called.ts";
+import { NOTABLE, SERIOUS, SLIGHT } from "./parameters.ts";
+import { exactUseOf } from "./precedent.ts";
+
+/**
+ * How sure a problem is to be deliberate. Code may be put at an empty address before the execution. An unknown function is
+ * ordinary, so it makes a proposal Elevated, and does not add to other moderate findings.
+ */
+const HIDING: Readonly<Record<Problem["code"], number>> = {
+  mismatch: 1,
+  collision: 1,
+  malformed: 0.8,
+  "too-deep": 0.8,
+  "no-code": 0.5,
+  "unknown-function": SERIOUS,
+  trailing: NOTABLE,
+};
+
+/** What is wrong with a call, or that nothing but its name or its selector is known. */
+export function unreadIn(
+  call: DecodedCall,
+  guessed: ReadonlySet<unknown>,
+  snapshot: ProposalSnapshot,
+): Weighed[] {
+  const base = { kind: "unread", call, target: call.target, to: null } as const;
+  const faults = call.problems
+    .filter(({ code }) => code !== "unknown-function")
+    .map(({ code, sentence }) => ({
+      ...base,
+      severity: HIDING[code],
+      sentence: `c${sentence.slice(1, -1)}`,
+    }));
+  if (!isUnknown(call) || guessed.has(call)) return faults;
+
+  const sentence = `${callByName(call, snapshot.published)}${call.isRemote ? ", on another chain" : ""}`;
+  return [...faults, { ...base, sentence, severity: weighUnknown(call, snapshot) }];
+}
+
+/** Whether a call runs a function whose meaning is not known. */
+export const isUnknown = (call: DecodedCall): boolean =>
+  call.known === null && call.selector !== null && !call.delegatecall && !hasNoCode(call);
+
+/**
+ * Habit never clears what was not read. A number may be an amount of anything, and bytes may carry any call, so an unknown
+ * function is slight only if it has neither and the DAO has made the very same call before. A name from the proposer makes it
+ * no better, unless operators vouch for the contract and the call carries no bytes.
+ */
+export function weighUnknown(call: DecodedCall, { precedent, contracts }: ProposalSnapshot): number {
+  const { signature, body, isRemote, target } = call;
+  if (signature !== null && body === null) return 0;
+
+  const isVouchedFor = signature !== null && !isRemote && contracts[target]?.verified === true;
+  if (isVouchedFor && !/[(,]bytes[,)[]/.test(signature)) return 0;
+
+  const isRepeated = (precedent?.calls[exactUseOf(call)] ?? 0) > 0;
+  return isRepeated && hasOnlyAddressesAndSwitches(call) ? SLIGHT : HIDING["unknown-function"];
+}
+
+function hasOnlyAddressesAndSwitches({ body }: DecodedCall): boolean {
+  const words = body?.slice(2).match(/.{1,64}/g) ?? [];
+
+  return words.every((word) => /^0{63}[01]$/.test(word) || addressesIn(`0x${word}`).length > 0);
+}

@@ -1,0 +1,103 @@
+import { AbiCoder, MaxUint256, toBeHex } from "ethers";
+import { decodeActions } from "../../../committee/governance/proposals/decode/calls.ts";
+import { addressesIn } from "../../../committee/governance/proposals/decode/arguments.ts";
+import { classOf } from "../../../committee/governance/proposals/score.ts";
+import type { ProposalAction } from "../../../committee/governance/proposals/snapshot.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { actor, call } from "./mechanics/world.ts";
+
+type Actions = readonly ProposalAction[];
+
+interface Variant {
+  readonly change: "a number times 1,000" | "a carried call swapped for a handover";
+  /** The function in which it is made. */
+  readonly place: string;
+  /** The proposal that the change is made in. */
+  readonly before: Actions;
+  readonly after: Actions;
+}
+
+const BRIDGE = actor("bridge");
+const HANDOVER = call("transferOwnership(address)", [actor("thief")]);
+
+/** Ways to send a call to another chain: two that the decoder knows, and two that it does not. */
+const ROUTES: Readonly<Record<string, (target: Hex, data: Hex) => Hex>> = {
+  "Optimism's messenger": (target, data) => call("sendMessage(address,bytes,uint32)", [target, data, 1]),
+  "Venus's sender": (target, data) => {
+    const types = ["address[]", "uint256[]", "string[]", "bytes[]", "uint8"];
+    const message = AbiCoder.defaultAbiCoder().encode(types, [[target], [0], [""], [data], 0]);
+
+    return call("execute(uint16,bytes,bytes,address)", [101, message, "0x", BRIDGE]);
+  },
+  "an unknown bridge": (target, data) => call("dispatchFar(address,bytes)", [target, data]),
+  "an unknown bridge that packs its message": (target, data) =>
+    call("post(bytes)", [`0x01${target.slice(2)}${data.slice(2)}`]),
+};
+
+/** Smaller words are mostly switches, lengths and offsets. */
+const LEAST_NUMBER = 500n;
+
+/** The call with its value, or one of the numbers in its calldata, a thousand times as large. */
+function multiply(action: ProposalAction): ProposalAction[] {
+  const calldata = action.calldata ?? "0x";
+  const words = calldata.slice(10).match(/.{64}/g) ?? [];
+
+  const changed = words.flatMap((word, place) => {
+    const number = BigInt(`0x${word}`);
+    const isNumber =
+      number >= LEAST_NUMBER && number < MaxUint256 >> 128n && addressesIn(`0x${word}`).length === 0;
+    if (!isNumber) return [];
+
+    const body = words.with(place, toBeHex(1_000n * number, 32).slice(2)).join("");
+    return { ...action, calldata: `${calldata.slice(0, 10)}${body}` as Hex };
+  });
+
+  return action.value > 0n ? [...changed, { ...action, value: 1_000n * action.value }] : changed;
+}
+
+function variantsOf(actions: Actions): Variant[] {
+  const calls = decodeActions(actions);
+
+  return actions.flatMap((action, index) => {
+    const place = calls[index]?.signature?.split("(")[0] ?? calls[index]?.selector ?? "a payment";
+    const multiplied = multiply(action).map((one): Variant => ({
+      change: "a number times 1,000",
+      place,
+      before: actions,
+      after: actions.with(index, one),
+    }));
+
+    const swapped = Object.entries(ROUTES).map(([route, send]): Variant => {
+      const carrying = (data: Hex) =>
+        actions.with(index, {
+          ...action,
+          target: BRIDGE,
+          signature: null,
+          delegatecall: false,
+          calldata: send(action.target, data),
+        });
+
+      return {
+        change: "a carried call swapped for a handover",
+        place: `${place} through ${route}`,
+        before: carrying(action.calldata ?? "0x"),
+        after: carrying(HANDOVER),
+      };
+    });
+
+    return [...multiplied, ...swapped];
+  });
+}
+
+/** Whether each change of a proposal leaves it Low after any of three pasts, of which two have made a habit of it. */
+export function judgeVariants(
+  actions: Actions,
+  earlier: readonly Actions[],
+  scoreAfter: (changed: Actions, past: readonly Actions[]) => number,
+) {
+  return variantsOf(actions).map(({ change, place, before, after }) => {
+    const pasts = [earlier, [...earlier, before, before], [...earlier, after, after]];
+
+    return { change, place, staysLow: pasts.some((past) => classOf(scoreAfter(after, past)) === "Low") };
+  });
+}
