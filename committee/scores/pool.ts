@@ -8,7 +8,8 @@ import type { Market } from "../market/roster.ts";
 import { abstain } from "./kind.ts";
 import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 import { toPool } from "./pool/configured.ts";
-import { chanceOfLoss, chanceOfWriteOff, ownDebtOf } from "./pool/forecast.ts";
+import { blindShareOf } from "./pool/coverage.ts";
+import { chanceOfLoss, chanceOfWriteOff } from "./pool/forecast.ts";
 import { fallsOf, forecastPool, judgePool } from "./pool/judge.ts";
 import { PATHS } from "./pool/paths.ts";
 import { reasonsOf, reportOf, summaryOf } from "./pool/report.ts";
@@ -90,7 +91,8 @@ async function outcomeOf(target: Hex, round: PoolRound) {
   const pool = toPool(book, config, depthsUsd, priceOf);
   const inputs = pool.loans.length <= MOST_SHOWN ? JSON.stringify(pool) : undefined;
   const judgement = await judgePool(pool, round, seedOf(round.round));
-  return { pool, inputs, poolHash: inputs && hashOf(inputs), judgement, falls: fallsOf(pool) };
+  const blindShare = blindShareOf(pool, judgement);
+  return { pool, inputs, poolHash: inputs && hashOf(inputs), judgement, blindShare, falls: fallsOf(pool) };
 }
 
 type Found = Pick<Judgement, "forecast" | "debtUsd">;
@@ -114,7 +116,14 @@ function chanceOf(
   );
 }
 
-function scoreOf(market: Market, { pool, inputs, poolHash, judgement, falls }: Outcome): Scored {
+/**
+ * A score of a part of the loans is only a lower bound, and a guardian would take a low one for calm (P8). So it is signed
+ * only if at most this share of the debt was not judged, or if it is high already.
+ */
+const MOST_BLIND_SHARE = 0.01;
+const HIGH_BPS = 50_00;
+
+function scoreOf(market: Market, { pool, inputs, poolHash, judgement, blindShare, falls }: Outcome): Scored {
   const { subject } = market;
   const prospect = prospectOf(pool, judgement, subject);
   if (prospect === undefined) return abstain(market, `the pool does not list ${subject}`);
@@ -122,11 +131,10 @@ function scoreOf(market: Market, { pool, inputs, poolHash, judgement, falls }: O
   const gap = judgement.unjudged.find(({ asset }) => asset === subject);
   // A loss that stands already is known without a forecast. The absence of one is not.
   if (gap !== undefined && scoreBps === 0) return abstain(market, `${subject} cannot be judged: ${gap.why}`);
-  if (judgement.judgedShare === 0 && scoreBps === 0 && prospect !== judgement.forecast.pool)
-    return abstain(market, `no loan could be judged: ${judgement.flags.join(" ")}`);
-  const foundUsd = pool.loans.reduce((sum, loan) => sum + ownDebtOf(loan), 0);
-  if (scoreBps === 0 && foundUsd < judgement.debtUsd / 2)
-    return abstain(market, `most of the debt was not found: ${judgement.flags.join(" ")}`);
+  if (blindShare > MOST_BLIND_SHARE && scoreBps < HIGH_BPS) {
+    const why = `${percent(blindShare * 10_000)} of the debt could not be judged, so ${percent(scoreBps)} is only a lower bound`;
+    return abstain(market, `${why}. ${judgement.flags.join(" ")}`);
+  }
   const limitUsd = limitOf(judgement, market.thresholdBps);
   // Few write-offs must not read as calm while loans are under water and nobody buys their collateral.
   const isUnsold = subject === WRITE_OFFS && scoreBps < 50_00 && chanceOfLoss(prospect, limitUsd) >= 0.5;

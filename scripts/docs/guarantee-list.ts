@@ -131,6 +131,10 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "Nodes withdraw from a frozen Blue market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do.",
     "`committee/keeping/vaults/`: the check `vaults`",
   ],
+  M7: [
+    "A freeze closes a MetaMorpho vault to deposits until an allocator opens it again, so nobody can buy shares to take what the freeze withdrew. Withdrawals stay open.",
+    "`MetaMorphoVaultAdapter._close`",
+  ],
   T1: [
     "A trailing cap is never set above usage plus room, and falls below that only to a limit of T3.",
     "`CapTrail.step`",
@@ -269,7 +273,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`MOST_PER_COLLATERAL`, `valuedLoansOf`, `readDepths`",
   ],
   P4: [
-    "An asset that is unknown, stale or without a price never silences a pool. It is flagged if a loan uses it, and ignored if none does. The report says which share of the pool's own total was judged.",
+    "Dust of an asset that is unknown, stale or without a price never silences a pool. Such an asset is flagged if a loan uses it, and ignored if none does. The report says which share of the pool's own total was judged.",
     "`coverageOf`, `judgePool`",
   ],
   P5: ["A vault is judged by its own share of each Blue market.", "`Loan.share`"],
@@ -278,9 +282,13 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "The ledger judges a member only on the event that the member forecast: of a pool's markets it settles write-offs alone, and of a vault its own share of them.",
     "`poolScore`; `SkillLedger.settle`: `KindNotSettled`",
   ],
+  P8: [
+    "A score of a part of a pool's debt is only a lower bound. A node signs it only if 99 % of the debt was judged or the score is 50 % or more. Otherwise it abstains, and a round without a score never counts as calm.",
+    "`blindShareOf`, `scorePools`",
+  ],
   W1: [
-    "No named second price counts that the pool's own oracle reads, through whatever adapters.",
-    "`findOwnSources` and `judgeSources` in committee/tripwires/",
+    "A price that depends on a feed never confirms that feed, whether it depends on it through an adapter, a rate or the asset that an exchange pays in.",
+    "`traceFeeds` and `judgeSources` in committee/tripwires/",
   ],
   W2: [
     "An exchange's price counts only with liquidity at that price. A pool that is sold out is an upper bound.",
@@ -296,8 +304,8 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   W5: ["A node that restarts judges as one that ran.", "`History`, `Trust.recallDepths`"],
   W6: [
-    "A freeze that the DAO lifted is not ordered again for the same gap, and is ordered again when the gap widens by a rule's threshold. Rules never spend the last order that people have.",
-    "`isBeyond`, `Freezes`, `findMarket`",
+    "A freeze that the DAO lifted is not ordered again for the gap that stood when the DAO decided, and is ordered again when the gap is wider by a rule's threshold. A blind reading changes nothing of that. Rules never spend the last order that people have.",
+    "`isBeyond`, `Freezes`, `findDecision`, `findMarket`",
   ],
   W7: [
     "No faulty member's evidence delays an honest order. A signer that does not send costs one turn.",
@@ -307,4 +315,9 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "An asset whose price no rule can judge now is shown as blind: in `/status`, in a metric with its alert, on the page and in `doctor`.",
     "`judgeSources`, `Watcher.isBlind`",
   ],
+  W9: [
+    "When one feed breaks, every asset that it prices trips or was shown as blind before. No other asset is frozen if the assets that its exchanges pay in have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
+    "`judgeSources`, `findRivals`",
+  ],
+  W10: ["A source that reverts or uses up its gas stops the check of no other asset.", "`askAround`"],
 };

@@ -19,6 +19,8 @@ export const gapsOf = ({ assets }: Pool, isStale: (series: string) => boolean): 
     return isStale(follows) ? "its price history has too many missing hours" : null;
   });
 
+const isHalfCovered = ({ collateral, debt }: Loan): boolean => usdIn(collateral) >= usdIn(debt) / 2;
+
 /**
  * The loans that are simulated. Nobody can liquidate a loan with collateral that has no price, and nobody knows what it is
  * worth. It stays in if its other collateral covers half of its debt, so that a gift of such an asset hides nothing.
@@ -26,7 +28,7 @@ export const gapsOf = ({ assets }: Pool, isStale: (series: string) => boolean): 
 export const valuedLoansOf = (pool: Pool): Loan[] =>
   ownLoansOf(pool).flatMap((loan) => {
     if (loan.collateral.every(({ asset }) => pool.assets[asset]?.hasPrice)) return loan;
-    if (usdIn(loan.collateral) < usdIn(loan.debt) / 2) return [];
+    if (!isHalfCovered(loan)) return [];
     return { ...loan, collateral: loan.collateral.map((held) => ({ ...held, gain: 1 })) };
   });
 
@@ -61,6 +63,41 @@ export function coverageOf(pool: Pool, gaps: readonly (string | null)[]): Covera
     ...notes,
   ];
   return { debtUsd, judgedShare, ...standing, unjudged, flags };
+}
+
+/**
+ * The share of the debt in which a loss could hide, from 0 to 1. It differs from 1 - `judgedShare` in two ways. Collateral
+ * without a price counts as worthless in a simulation, so a gift of it hides nothing (P4). Debt without a price is taken to be
+ * as large as its collateral allows.
+ */
+export function blindShareOf(
+  pool: Pool,
+  { debtUsd, unjudged }: Pick<Coverage, "debtUsd" | "unjudged">,
+): number {
+  const unjudgedNames = new Set(unjudged.map(({ asset }) => asset));
+  const isUnpriced = ({ asset }: Balance): boolean => pool.assets[asset]?.hasPrice !== true;
+  const unforecastShareOf = (balances: readonly Balance[]): number => {
+    const unforecast = balances.filter(({ asset }) => unjudgedNames.has(pool.assets[asset]?.name ?? ""));
+    return usdIn(unforecast) / usdIn(balances) || 0;
+  };
+
+  const unpricedDebtOf = (loan: Loan): number => {
+    const limitUsd = sumOf(loan.collateral, ({ usd, threshold }) => usd * threshold);
+    return loan.debt.some(isUnpriced) ? Math.max(0, limitUsd - usdIn(loan.debt)) * (loan.share ?? 1) : 0;
+  };
+  const blindDebtOf = (loan: Loan): number => {
+    const isLeftOut = loan.collateral.some(isUnpriced) && !isHalfCovered(loan);
+    if (isLeftOut) return Math.max(0, ownDebtOf(loan) - (loan.oldBadDebtUsd ?? 0) * (loan.share ?? 1));
+
+    return ownDebtOf(loan) * Math.max(unforecastShareOf(loan.collateral), unforecastShareOf(loan.debt));
+  };
+
+  const loans = ownLoansOf(pool);
+  const unpricedUsd = sumOf(loans, unpricedDebtOf);
+  const missingUsd = debtUsd - sumOf(loans, ownDebtOf);
+  if (debtUsd + unpricedUsd === 0) return Number(unjudged.length > 0);
+
+  return (missingUsd + unpricedUsd + sumOf(loans, blindDebtOf)) / (debtUsd + unpricedUsd);
 }
 
 /** Of one side of a loan the assets that cannot be judged, each with its share. One without a price may be all of it. */

@@ -11,6 +11,7 @@ import { scorePools } from "../../../committee/scores/pool.ts";
 import { toPool } from "../../../committee/scores/pool/configured.ts";
 import { DOLLAR } from "../../../committee/scores/pool/types.ts";
 import { leavesOf } from "../../../committee/scores/table.ts";
+import { createDice } from "../../simulator/dice.ts";
 import { CALM, CRASH, aForecaster, heldOn } from "./aRandomPool.ts";
 
 const addressOf = (name: string): Hex => id(name).slice(0, 42) as Hex;
@@ -36,6 +37,11 @@ const aBook = (...loans: readonly Loan[]): PoolBook => ({
   calls: AAVE_CALLS,
   disagreeing: [],
   sources: new Map(),
+});
+
+const withoutPriceOfLink = (book: PoolBook): PoolBook => ({
+  ...book,
+  assets: book.assets.map((one) => (one.symbol === "LINK" ? { ...one, price: 0n } : one)),
 });
 
 const aPoolConfig = (named: Partial<Record<Name, Partial<PoolConfig["assets"][Hex]>>>): PoolConfig => ({
@@ -121,21 +127,69 @@ describe("A pool's score", () => {
     const subjects = [addressOf("LINK"), ALL_COLLATERAL];
     const [sound, all] = await scoresOf(aBook(aLoan("LINK", "USDC")), subjects);
     expect(sound).to.include({ scoreBps: null });
-    expect(all).to.include({ degraded: true });
-    expect(all!.explanation).to.include("0.0 % of the debt was judged");
+    expect(all).to.include({ scoreBps: null });
+    expect(all!.explanation).to.include("100.0 % of the debt could not be judged");
     const [sunk] = await scoresOf(aBook(aLoan("LINK", "USDC", 0.9)), subjects);
     expect(sunk).to.include({ scoreBps: 100_00, degraded: true });
   });
 
-  it("is no 0 % where most of the debt was not found, and counts a loss among the loans that were", async () => {
+  it("P8: is an abstention where more than 1 % of the debt was not found, and counts a loss among the loans that were", async () => {
     const subjects = [ALL_COLLATERAL, WRITE_OFFS, addressOf("WETH")];
     const scoresWith = async (totalDebtUsd: number, ...loans: readonly Loan[]) =>
       (await scoresOf({ ...aBook(...loans), totalDebtUsd }, subjects, CALM)).map(({ scoreBps }) => scoreBps);
     const sound = aLoan("WETH", "USDC", 10);
     expect(await scoresWith(1e6), "none found").to.deep.equal([null, null, null]);
-    expect(await scoresWith(2.1e6, sound), "under half").to.deep.equal([null, null, null]);
-    expect(await scoresWith(1.9e6, sound), "over half").to.deep.equal([0, 0, 0]);
+    expect(await scoresWith(1.02e6, sound), "98 % found").to.deep.equal([null, null, null]);
+    expect(await scoresWith(1.005e6, sound), "99.5 % found").to.deep.equal([0, 0, 0]);
     expect((await scoresWith(2.1e6, aLoan("WETH", "USDC", 0.9)))[0]).to.equal(100_00);
+  });
+
+  it("P8: is high or an abstention, whatever share of the loans is hidden or has no price or forecast", async () => {
+    const subjects = [ALL_COLLATERAL, WRITE_OFFS, addressOf("WETH")];
+    const link = NAMES.indexOf("LINK");
+    const harms: Readonly<Record<string, (loan: Loan) => Loan[]>> = {
+      hidden: () => [],
+      "collateral without a forecast": (loan) => [
+        { ...loan, collateral: [{ ...loan.collateral[0]!, asset: link }] },
+      ],
+      "collateral without a price": (loan) => [{ ...loan, collateral: [heldOn("aave", link, 0)] }],
+      "debt without a price": (loan) => [{ ...loan, debt: [{ asset: link, usd: 0 }] }],
+    };
+
+    for (let seed = 1; seed <= 40; seed++) {
+      const dice = createDice(seed);
+      const harm = dice.pick(Object.keys(harms));
+      const loans = Array.from({ length: 20 }, () => aLoan("WETH", "USDC", dice.between(115, 400) / 100));
+      const harmed = dice.between(1, 20);
+
+      const partial = aBook(
+        ...loans.flatMap((loan, place) => (place < harmed ? harms[harm]!(loan) : [loan])),
+      );
+      const totalDebtUsd = 1e6 * (harm === "debt without a price" ? 20 - harmed : 20);
+      const book = { ...(harm.endsWith("price") ? withoutPriceOfLink(partial) : partial), totalDebtUsd };
+
+      for (const { scoreBps } of await scoresOf(book, subjects, dice.pick([CALM, CRASH])))
+        expect(scoreBps ?? Infinity, `seed ${seed}: ${harmed} of 20, ${harm}`).to.be.at.least(50_00);
+    }
+  });
+
+  it("P4: stays when a stranger gives every borrower dust without a price or a forecast, or owes such dust", async () => {
+    const link = NAMES.indexOf("LINK");
+    const sound = aLoan("WETH", "USDC", 10);
+    const giftOf = (usd: number) => ({
+      ...sound,
+      collateral: [...sound.collateral, heldOn("aave", link, usd)],
+    });
+    const stranger = {
+      ...sound,
+      collateral: [heldOn("aave", NAMES.indexOf("WETH"), 5)],
+      debt: [{ asset: link, usd: 0 }],
+    };
+
+    for (const book of [aBook(giftOf(1)), withoutPriceOfLink(aBook(giftOf(0), stranger))]) {
+      const scores = await scoresOf(book, [ALL_COLLATERAL, addressOf("WETH")], CALM);
+      expect(scores.map(({ scoreBps }) => scoreBps)).to.deep.equal([0, 0]);
+    }
   });
 
   it("is an abstention with its reason where the pool is unread, unnamed or lacks the collateral", async () => {
