@@ -22,7 +22,7 @@ import { listed } from "./words.ts";
 /** Between the sentences in the column `pool_flags`. */
 export const FLAG_SEPARATOR = " | ";
 
-type Options = Pick<AssessOptions, "pool" | "rules">;
+type Options = Pick<AssessOptions, "pool" | "rules"> & Partial<Pick<AssessOptions, "column">>;
 
 /**
  * The pools of a book, or the one that is named. Throws with file, line and way out.
@@ -36,10 +36,10 @@ export function readBook(path: string, options: Options, most = mostBalances()):
   }
 }
 
-function subjectsIn(path: string, { pool, rules }: Options, most: number): Subject[] {
+function subjectsIn(path: string, { pool, rules, column = [] }: Options, most: number): Subject[] {
   const unnamed = printable(basename(path)).replace(/(?:\.(?:csv|tsv|txt|gz|zip))+$/i, "");
   const protocol = protocolOf(rules);
-  const book = survey(path, { unnamed, pool, mostBalances: most });
+  const book = survey(path, { unnamed, pool, mostBalances: most, chosen: column });
   const { entries, remarks } = readEntries(book, unnamed, protocol);
   if (entries.length === 0 && remarks.size === 0 && book.otherPools.size > 0) {
     const names = listed([...book.otherPools].map(printable));

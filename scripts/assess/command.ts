@@ -4,6 +4,8 @@ import type { ValueKind } from "../../committee/lib/command-line/values.ts";
 import { URL_OF_ENDPOINT } from "../deploy/commands.ts";
 import { MomentReader } from "../market-data/cells.ts";
 import { HOUR_S } from "../market-data/hours.ts";
+import { MEANINGS } from "./book/meanings.ts";
+import type { Chosen } from "./book/meanings.ts";
 
 /** What an option says of one asset, or of all where it names none. */
 export interface Setting<Value> {
@@ -64,6 +66,17 @@ const SECOND = setting(
   ADDRESS.parse,
 );
 
+const COLUMN: ValueKind<Chosen> = {
+  name: "MEANING=HEADER",
+  expected: `a meaning and a header, such as threshold=max_ltv; the meanings are ${MEANINGS.join(", ")}`,
+  parse: (words) => {
+    const [, name = "", header = ""] = /^([^=]+)=(.+)$/s.exec(words) ?? [];
+    const meaning = MEANINGS.find((one) => one.toLowerCase() === name.trim().toLowerCase());
+
+    return meaning && { meaning, header: header.trim() };
+  },
+};
+
 /** Unix seconds of the full hour at or before a moment. */
 const TIME: ValueKind<number> = {
   name: "TIME",
@@ -101,6 +114,7 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
       value: text("RULES", "a protocol"),
       about: "whose rules a book's loans follow, such as aave or morpho (default by the pool's name)",
     },
+    column: { value: COLUMN, repeats: true, about: "what a column of the book means; repeatable" },
     html: { value: FILE, about: "write one self-contained report with charts" },
     json: { about: "one JSON object on standard output instead of tables" },
     "save-book": { value: FILE, about: "write the chain's loans as a book" },
@@ -137,6 +151,13 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     if (rpc !== undefined && ADDRESS.parse(pool ?? "") === undefined)
       throw new UsageError(`With --rpc, --pool must be ${ADDRESS.expected}`);
     if (rpc !== undefined && rules !== undefined) throw new UsageError("--rules goes with a book only");
+    if (book === undefined && values.column.length > 0)
+      throw new UsageError("--column goes with --book only");
+    const twice = values.column.find(
+      ({ meaning }, place, all) => all.findIndex((one) => one.meaning === meaning) < place,
+    );
+    if (twice !== undefined)
+      throw new UsageError(`--column names two columns for "${twice.meaning}": keep one`);
     const [feed] = values.feed;
     const ofChain = (["save-book", "from-block", "multicall"] as const).find(
       (name) => values[name] !== undefined,

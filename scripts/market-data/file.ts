@@ -55,8 +55,9 @@ const LONGEST_LINE = 2 ** 20;
 /**
  * The text of a CSV file, packed or not, in UTF-8 or UTF-16. It comes in pieces of whole lines, which end in a line feed,
  * so that nobody holds all of it.
+ * @param isTable false for text whose lines may have any length, such as JSON. A piece may then end after a comma or a space too.
  */
-export function* readPieces(path: string): Generator<string> {
+export function* readPieces(path: string, isTable = true): Generator<string> {
   let [decoder, lineEnd, rest]: [TextDecoder | undefined, string | undefined, string] = [
     undefined,
     undefined,
@@ -68,11 +69,14 @@ export function* readPieces(path: string): Generator<string> {
     const decoded = decoder.decode(bytes, { stream: true });
     lineEnd ??= ["\n", "\r"].find((end) => decoded.includes(end));
     const text = lineEnd === "\r" ? decoded.replaceAll("\r", "\n") : decoded;
-    const whole = text.lastIndexOf("\n") + 1;
+    const ends = isTable ? ["\n"] : ["\n", ",", " ", ";"];
+    const whole = Math.max(...ends.map((end) => text.lastIndexOf(end))) + 1;
     if (whole > 0) yield rest + text.slice(0, whole);
     rest = whole > 0 ? text.slice(whole) : rest + text;
     if (rest.length > LONGEST_LINE) {
-      const message = `${path} has a line of more than a million characters, so it is no table: name a CSV file.`;
+      const message = isTable
+        ? `${path} has a line of more than a million characters, so it is no table: name a CSV file.`
+        : `${path} has more than a million characters without a comma or a space: name a file of CSV, JSON or plain text.`;
       throw new MarketDataError("DATA_BROKEN", message, { path });
     }
   }

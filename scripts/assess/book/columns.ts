@@ -1,7 +1,5 @@
-import { Table } from "../../market-data/table.ts";
-import { AssessError } from "../subject.ts";
 import { familyOf } from "../symbols.ts";
-import { listed } from "../words.ts";
+import type { Meaning } from "./meanings.ts";
 
 export interface Column {
   readonly name: string;
@@ -21,6 +19,7 @@ export interface BalanceColumns {
 
 const HELD = "(market)?collateral(asset|token)?";
 const OWED = "(market)?(loan|debt|borrow|borrowed|base)(asset|token)?";
+const SUPPLIED = "(supply|supplied|deposit(s|ed)?|underlying)";
 const AMOUNT = "(assets?|amount|balance|value)?";
 const IN_USD = `(${AMOUNT}(in)?usd|usd${AMOUNT})`;
 
@@ -34,8 +33,10 @@ const NAMES = {
   usd: `usd ${IN_USD}`,
   asset: "asset (asset|token|reserve|underlying)?symbol token reserve",
   price: "price (asset|token|reserve)?(last)?price(in)?usd",
-  heldUsd: `(total)?collateral${IN_USD}`,
-  suppliedUsd: `(total)?(supply|supplied|deposit(s|ed)?|underlying)${IN_USD}`,
+  heldUsd: `collateral${IN_USD}`,
+  totalHeldUsd: `totalcollateral${IN_USD}`,
+  suppliedUsd: `${SUPPLIED}${IN_USD}`,
+  totalSuppliedUsd: `total${SUPPLIED}${IN_USD}`,
   owedUsd: `(debt|borrow(s|ed)?|loan)${IN_USD} total(debt|borrow(s|ed)?)${IN_USD}`,
   heldAsset: `${HELD}symbol (market)?inputtokensymbol ${HELD}`,
   owedAsset: `${OWED}symbol ${OWED}`,
@@ -44,7 +45,7 @@ const NAMES = {
   heldTokens: "collateral(assets|amount|balance)?",
   owedTokens: "(debt|borrow(ed)?)(assets|amount|balance)?",
   threshold:
-    "threshold (market)?lltv(pct|bps|wad)? (reserve|market){0,2}(liq|liquidation)?threshold(pct|bps)? " +
+    "threshold (market)?lltv(pct|bps|wad|raw)? (reserve|market){0,2}(liq|liquidation)?threshold(pct|bps)? " +
     "liquidationltv lt liquidat(e|ion)collateralfactor",
   liquidationPrice: "liquidationprice(usd)?",
   bonus: "bonus (reserve|market){0,2}(liq|liquidation)(bonus|penalty|incentive(factor)?)(pct|bps)? lif",
@@ -81,11 +82,23 @@ const fits = (pattern: string, { name }: Column): boolean =>
   new RegExp(`^(?:${pattern})$`).test(plainOf(name));
 
 /** Whether a column is called as exports call this field. */
-export const isCalledLike = (field: Field, column: Column): boolean =>
+const isCalledLike = (field: Field, column: Column): boolean =>
   fits(NAMES[field].replaceAll(" ", "|"), column);
 
-function finderIn(columns: readonly Column[]): (field: Field) => Column | undefined {
+/** The columns that the user has given a meaning. */
+export type Choices = ReadonlyMap<Meaning, Column>;
+
+/** Where a field's name is not its meaning. */
+const MEANING_OF: Readonly<Partial<Record<Field, Meaning>>> = {
+  heldAsset: "collateral_asset",
+  heldUsd: "collateral_usd",
+  owedAsset: "debt_asset",
+  owedUsd: "debt_usd",
+};
+
+function finderIn(columns: readonly Column[], choices: Choices): (field: Field) => Column | undefined {
   return (field) =>
+    choices.get(MEANING_OF[field] ?? (field as Meaning)) ??
     columns.find((column) => column.name === field && isCalledLike(field, column)) ??
     NAMES[field].split(" ").flatMap((pattern) => columns.find((column) => fits(pattern, column)) ?? [])[0];
 }
@@ -121,8 +134,11 @@ function byPosition(find: Find, columns: readonly Column[]): Record<Side, Found>
   };
   const debt = sideOf("owed", find("owedUsd"));
   // Beside a pair of assets, what is supplied is lent out and backs nothing.
-  const supplied = asset !== undefined && debt.asset === asset ? find("suppliedUsd") : undefined;
-  return { collateral: sideOf("held", find("heldUsd") ?? supplied), debt };
+  const findSupply = (field: Field) =>
+    asset !== undefined && debt.asset === asset ? find(field) : undefined;
+  // A row's own amount comes before a total, which may be the whole account's.
+  const own = find("heldUsd") ?? findSupply("suppliedUsd");
+  return { collateral: sideOf("held", own ?? find("totalHeldUsd") ?? findSupply("totalSuppliedUsd")), debt };
 }
 
 /** The one `collateral.cbBTC` beside `collateral.USD`. */
@@ -136,11 +152,19 @@ function tokensBeside(usd: Column | undefined, columns: readonly Column[]) {
   return another === undefined ? only : undefined;
 }
 
-/** A header's columns by their meaning, and the names of those that it lacks. */
-function layoutOf(table: Table) {
-  const columns = table.columns.map((name, place) => ({ name, place }));
-  const find = finderIn(columns);
-  const isBySide = (find("side") && find("usd")) ?? !(find("owedUsd") ?? find("heldUsd"));
+/** A header's columns by their meaning, and the meanings that it lacks. */
+export function layoutOf(all: readonly Column[], choices: Choices) {
+  const chosen = new Set(choices.values());
+  const columns = all.filter((column) => !chosen.has(column));
+  const find = finderIn(columns, choices);
+  const findAll = (meaning: Meaning, pattern: RegExp): Column[] => {
+    const named = choices.get(meaning);
+    return named === undefined ? columns.filter(({ name }) => pattern.test(plainOf(name))) : [named];
+  };
+
+  const isToldPosition = choices.has("collateral_usd") || choices.has("debt_usd");
+  const hasPosition = (find("owedUsd") ?? find("heldUsd") ?? find("totalHeldUsd")) !== undefined;
+  const isBySide = !isToldPosition && ((find("side") && find("usd")) ?? !hasPosition);
   const { collateral, debt } = isBySide ? bySide(find) : byPosition(find, columns);
   const [borrower, side, threshold] = [
     find("borrower"),
@@ -170,15 +194,17 @@ function layoutOf(table: Table) {
     threshold,
     /** Only where the threshold has to follow from it. */
     liquidationPrice,
-    markets: columns.filter(({ name }) => MARKET.test(plainOf(name))),
+    markets: findAll("market", MARKET),
     /** Say whether a supply is collateral. */
-    switches: columns.filter(({ name }) => SWITCH.test(plainOf(name))),
+    switches: findAll("isCollateral", SWITCH),
   };
   const read = new Set<unknown>(
     [layout, collateral, debt].flatMap((one) => Object.values<unknown>({ ...one }).flat()),
   );
-  const lacks = Object.entries(needed).flatMap(([name, column]) => (column === undefined ? `"${name}"` : []));
-  return { table, lacks, layout: { ...layout, unread: columns.filter((column) => !read.has(column)) } };
+  const lacks = Object.entries(needed).flatMap(([name, column]) =>
+    column === undefined ? (name as Meaning) : [],
+  );
+  return { lacks, layout: { ...layout, unread: all.filter((column) => !read.has(column)) } };
 }
 
 const OPTIONAL = [
@@ -187,26 +213,3 @@ const OPTIONAL = [
 ];
 
 export type Layout = ReturnType<typeof layoutOf>["layout"];
-
-/** No export has more; a line of JSON may. */
-const MOST_COLUMNS = 2_000;
-
-/** Finds a book's header. Throws with the columns that the nearest line lacks. */
-export function openBook(path: string): { readonly table: Table; readonly layout: Layout } {
-  const tables = Table.candidates(path).flat();
-  const firstLine = tables[0]?.columns.join(",").slice(0, 80);
-  if (firstLine === undefined) throw new AssessError(`${path} is empty: name another file.`);
-  const [nearest] = tables
-    .filter(({ columns }) => columns.length <= MOST_COLUMNS)
-    .map(layoutOf)
-    .sort((a, b) => a.lacks.length - b.lacks.length);
-  if (nearest?.lacks.length === 0) return nearest;
-  if (/^(?:\{|\[\s*(?:\{|$))/.test(firstLine))
-    throw new AssessError(
-      `${path} is JSON, and a book is a CSV file: flatten it to one row for each position, with columns such as user.address.`,
-    );
-  throw new AssessError(
-    `${path} is no book of loans. It has no column ${listed(nearest?.lacks ?? ['"borrower"'])}: its first line is ${JSON.stringify(firstLine)}. ` +
-      "Add or rename columns as docs/assess.md describes them; amounts are in dollars, not in tokens.",
-  );
-}

@@ -1,8 +1,11 @@
 import { trueOf } from "../../../committee/lib/words.ts";
 import { printable } from "../../command-line/terminal.ts";
 import { listed, several } from "../words.ts";
-import { isCalledLike, plainOf } from "./columns.ts";
+import { plainOf } from "./columns.ts";
 import type { Column } from "./columns.ts";
+import { quote } from "./header.ts";
+import type { Rival } from "./header.ts";
+import { optionFor } from "./meanings.ts";
 import type { Remark } from "./rows.ts";
 import type { Survey } from "./survey.ts";
 
@@ -40,20 +43,20 @@ const DOUBTS: readonly { readonly names: RegExp; readonly ifVaried?: true; reado
 const SAYS_NOTHING = /^(?:0(?:\.0+)?|false|no|usd)$/i;
 const MOST_NAMED = 30;
 
-const quoted = ({ name }: Column): string => `"${printable(name.slice(0, 100))}"`;
+const quoted = ({ name }: Column): string => quote(name);
+
+function describeRival({ meaning, read, other }: Rival, { layout }: Survey): string {
+  const unread = layout.unread.includes(other) ? "is not read" : `is not read as "${meaning}"`;
+  const option = printable(optionFor(meaning, read.name));
+
+  return `The column ${quoted(other)} ${unread}, and may change the result: ${quoted(read)} is read in its place. If that is right, say so with ${option}.`;
+}
 
 /** What is taken instead of a column that is not read; undefined if it changes nothing. */
 function doubtOf(column: Column, { values, layout }: Survey): string | undefined {
   const [own, name] = [values.get(column), plainOf(column.name)];
   // The layout's own column goes with thresholds that have the mode applied, and the health factors check that.
   if (own === undefined || (name === "emode" && values.has(layout.health))) return undefined;
-  const rivals = [
-    ["threshold", layout.threshold],
-    ["bonus", layout.bonus],
-    [layout.side ? "usd" : "owedUsd", layout.debt.usd],
-  ] as const;
-  const rival = rivals.find(([field]) => isCalledLike(field, column))?.[1];
-  if (rival !== undefined) return `${quoted(rival)} is read in its place`;
   const doubt = DOUBTS.find(({ names }) => names.test(name));
   // A switch that is off in every row says the most.
   const isTelling = !SAYS_NOTHING.test(own.first) || /collateral|enabled|pledged/.test(name);
@@ -71,7 +74,8 @@ export function wayOutOfRepeats({ layout, values }: Survey): string {
 /** What a report says about the columns of its book. Call it when the rows have been read. */
 export function notesOfColumns(survey: Survey): Notes {
   const { layout, values, numbers, units } = survey;
-  const byDoubt = Map.groupBy(layout.unread, (column) => doubtOf(column, survey));
+  const unrivalled = layout.unread.filter((column) => survey.rivals.every(({ other }) => other !== column));
+  const byDoubt = Map.groupBy(unrivalled, (column) => doubtOf(column, survey));
   const harmless = (byDoubt.get(undefined) ?? []).filter(({ name }) => !/^(?:emode)?$/.test(plainOf(name)));
   const unread = [...byDoubt].flatMap(([taken, columns]) =>
     taken === undefined ? [] : `${subjectOf(columns)} not read, and may change the result: ${taken}.`,
@@ -92,7 +96,12 @@ export function notesOfColumns(survey: Survey): Notes {
     return column && words !== undefined ? `The column ${quoted(column)} is read as ${words}.` : [];
   });
   return {
-    flags: [...unread, ...mixed, ...doubted],
+    flags: [
+      ...new Set(survey.rivals.map((rival) => describeRival(rival, survey))),
+      ...unread,
+      ...mixed,
+      ...doubted,
+    ],
     assumptions: trueOf([
       layout.side === undefined &&
         `Each row is a position, with collateral worth ${quoted(layout.collateral.usd)} and debt worth ${quoted(layout.debt.usd)}.`,

@@ -50,6 +50,9 @@ export const groupsOf = (entries: readonly Entry[], keyOf: (entry: Entry) => unk
 
 export const symbolOf = ({ asset }: Entry): string => asset.toLowerCase();
 
+/** A symbol as data frames and databases export a list that holds nothing else: ['WETH'], ["WETH"] or {WETH}. */
+const LIST_OF_ONE = /^[[{]\s*["']?([^"',\s[\]{}]+)["']?\s*[\]}]$/;
+
 /** Taken where a book gives none. */
 export const USUAL_BONUS = 1.05;
 
@@ -198,7 +201,8 @@ class EntryReader {
     if (typeof asset === "string") return printable(asset);
     if (this.#layout.side === undefined && /^[\d.,]+(?:e[+-]?\d+)?$/i.test(cellOf(row, asset)))
       throw wrong(row, asset, 'is no symbol; add the columns "collateral_asset" and "debt_asset"');
-    return this.#cells.name(row, asset);
+    const name = this.#cells.name(row, asset);
+    return this.#cells.kept(LIST_OF_ONE.exec(name)?.[1] ?? name);
   }
 
   /** A row that pairs a collateral with a debt names its market by them. */

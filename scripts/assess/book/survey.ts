@@ -1,8 +1,10 @@
 import { printable } from "../../command-line/terminal.ts";
 import type { Row, Table } from "../../market-data/table.ts";
-import { openBook } from "./columns.ts";
 import type { Column, Layout } from "./columns.ts";
+import { openBook } from "./header.ts";
+import type { Rival } from "./header.ts";
 import { tooManyBalances } from "./limits.ts";
+import type { Chosen } from "./meanings.ts";
 import { isEmpty, Numbers } from "./numbers.ts";
 import { copyOf, UnitFinder, withoutPercent } from "./units.ts";
 import type { Ratio, Unit } from "./units.ts";
@@ -32,6 +34,8 @@ export interface Survey {
   readonly units: Readonly<Record<Ratio, Unit | undefined>>;
   /** Of the chain, the protocol, the health and each column that is not read. */
   readonly values: ReadonlyMap<Column | undefined, Values>;
+  /** Those that differ in some row from the column that is read. */
+  readonly rivals: readonly Rival[];
   /** The pools, in small letters, that call some of their rows "collateral". */
   readonly namingCollateral: ReadonlySet<string>;
   /** The first of the pools that were not asked for. */
@@ -45,13 +49,15 @@ export interface Wanted {
   readonly unnamed: string;
   readonly pool: string | undefined;
   readonly mostBalances: number;
+  readonly chosen: readonly Chosen[];
 }
 
 const MOST_OTHER_POOLS = 1_000;
 
 /** Reads a book once without keeping its rows. Throws as soon as it has too many. */
 export function survey(path: string, wanted: Wanted): Survey {
-  const { table, layout } = openBook(path);
+  const { table, layout, rivals } = openBook(path, wanted.chosen);
+  const differing = new Set<Rival>();
   const numbers = new Numbers(table.delimiter);
   const finders = { threshold: new UnitFinder(), bonus: new UnitFinder() };
   const [numeric, watched] = [numericIn(layout), watchedIn(layout)];
@@ -64,6 +70,7 @@ export function survey(path: string, wanted: Wanted): Survey {
     if (balances > wanted.mostBalances) throw tooManyBalances(path, wanted.mostBalances);
     for (const column of numeric) numbers.show(column, withoutPercent(cellOf(row, column)));
     for (const column of watched) note(values, column, cellOf(row, column));
+    for (const rival of rivals) if (differsIn(row, rival)) differing.add(rival);
     const [side, pool] = [sideIn(cellOf(row, layout.side)), cellOf(row, layout.pool).toLowerCase()];
     if (side === "collateral" && !namingCollateral.has(pool)) namingCollateral.add(copyOf(pool));
     if (side === "debt") continue;
@@ -73,7 +80,15 @@ export function survey(path: string, wanted: Wanted): Survey {
   const unitOf = (ratio: Ratio, column = layout[ratio]) =>
     column && finders[ratio].unitOf(ratio, (text) => numbers.read(column, text, true));
   const units = { threshold: unitOf("threshold"), bonus: unitOf("bonus") };
-  return { layout, numbers, units, values, namingCollateral, otherPools, rows };
+  return { layout, numbers, units, values, rivals: [...differing], namingCollateral, otherPools, rows };
+}
+
+/** A column of amounts, or of addresses, is no rival of a column of symbols. */
+function differsIn(row: Row, { meaning, read, other }: Rival): boolean {
+  const cell = cellOf(row, other);
+  const isNoSymbol = meaning.endsWith("asset") && /^(?:[\d.,]*(?:e[+-]?\d+)?|0x[\da-f]{40})$/i.test(cell);
+
+  return !isNoSymbol && cell.toLowerCase() !== cellOf(row, read).toLowerCase();
 }
 
 function numericIn(layout: Layout): Column[] {

@@ -20,7 +20,7 @@ export function readBorrowers(files: readonly string[]): Hex[] {
   const all = new Set<Hex>();
   for (const file of files) {
     let isEmpty = true;
-    for (const piece of readPieces(file)) {
+    for (const piece of readPieces(file, false)) {
       for (const pattern of [ADDRESS, POSITION])
         for (const [, digits] of piece.matchAll(pattern)) {
           all.add(lowerHex(`0x${digits}`));

@@ -42,7 +42,7 @@ export type RealProposal = z.output<typeof schema>[number];
 
 /** Executed proposals with their calls, each DAO's oldest first. Throws a sentence. */
 export function readRealProposals(file: string): readonly RealProposal[] {
-  const source = parseJsonFile([...readPieces(file)].join(""), file);
+  const source = parseJsonFile([...readPieces(file, false)].join(""), file);
   const read = schema.min(1, "must list a proposal").safeParse(source.json);
   if (read.success) return read.data;
   const faults = faultsOf(read.error.issues, source).slice(0, 3).join("; ");

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { getAddress, id, zeroPadValue } from "ethers";
+import { getAddress, id, toBeHex, zeroPadValue } from "ethers";
 import { readBorrowers } from "../../../scripts/assess/chain/borrowers.ts";
 import { aFolder, refusalOf } from "./assessing.ts";
 
@@ -28,6 +28,12 @@ describe("A list of borrowers", () => {
       writeFileSync(folder.path("list"), content);
       expect(readBorrowers([folder.path("list")])).to.deep.equal([ONE, TWO]);
     });
+
+  it("is read whole from JSON in one line of several megabytes", () => {
+    const users = Array.from({ length: 60_000 }, (_, place) => toBeHex(0x100000 + place, 20));
+
+    expect(readBorrowers([folder.write("users.json", JSON.stringify(users))])).to.deep.equal(users);
+  });
 
   it("is refused before the endpoint is asked if it is missing, or holds no whole address", async () => {
     const refusal = (file: string) =>
