@@ -23,7 +23,11 @@ export interface Source<Pool, Account> {
   readonly value: (book: Book<Pool, Account>, priceOf: PriceOf) => ValuedBook;
 }
 
-export type ValuedBook = PoolBook & { readonly totalDebtUsd: number };
+export type ValuedBook = PoolBook & {
+  readonly totalDebtUsd: number;
+  /** Debt of a kind that is not read. No search can find it, so it is added to the total only afterwards. */
+  readonly unreadDebtUsd?: number;
+};
 
 export interface SourceReader {
   read(block: Block, at: PinnedReader, past?: Past): Promise<ValuedBook>;
@@ -78,12 +82,13 @@ export function followSource<Pool, Account>(
         readDayBefore(source, fromBlock, borrowers, past, at.signal);
       const loans = await withOldBadDebt(book, time, [...sightings.all.values()], dayBefore);
       const assets = await name(book.assets, at);
-      const doubts = doubtsOfPrices({ assets, loans }, prices.assumed, block);
-      if (missingUsd === 0) return { ...book, assets, loans, doubts };
+      const doubts = [...(book.doubts ?? []), ...doubtsOfPrices({ assets, loans }, prices.assumed, block)];
+      const totalDebtUsd = book.totalDebtUsd + (book.unreadDebtUsd ?? 0);
+      if (missingUsd === 0) return { ...book, assets, loans, totalDebtUsd, doubts };
       const disagreeing = [...new Set([...book.disagreeing, id])];
       const debt = `${dollars(missingUsd)} of the ${dollars(book.totalDebtUsd)} owed to ${id}`;
       doubts.push(doubtOfTotal(debt, found.oldestLogs, deps.search?.wayOut));
-      return { ...book, assets, loans, disagreeing, doubts };
+      return { ...book, assets, loans, totalDebtUsd, disagreeing, doubts };
     },
   };
 }

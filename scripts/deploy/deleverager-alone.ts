@@ -6,6 +6,7 @@ import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address, integer } from "../../committee/lib/schema.ts";
 import type { Committee } from "../../types/ethers-contracts/index.ts";
 import { aaveMarketAt } from "./aave.ts";
+import { requireAaveVersion } from "./aave-version.ts";
 import { createSender, openChain, waitForFinality } from "./chain.ts";
 import { checkCode } from "./check-code.ts";
 import { eventsOf, hashOf, roleDifferences } from "./check-roles.ts";
@@ -76,6 +77,7 @@ export async function openAlone(file: string, url: string) {
   );
 
   const { pool } = await aaveMarketAt(plan, addressesProvider, { tokens: {}, feeds: {} });
+  await requireAaveVersion(plan, addressesProvider, ["deleverager"]);
   const { admin, brake } = deleverager;
   const contract = plan.create("Deleverager", [addressesProvider, ZeroAddress, admin, brake ?? ZeroAddress]);
   return { name, folder, chain, plan, contract, record, isLive, admin, brake, pool: addressOf(pool) };

@@ -1,4 +1,5 @@
 import { aaveMarketAt, onAave } from "./aave.ts";
+import { requireAaveVersion, sectionsIn } from "./aave-version.ts";
 import { onComet } from "./comet.ts";
 import { onMetaMorpho, onVaultV2 } from "./morpho.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
@@ -17,6 +18,9 @@ export async function openProtocol(
   if (comet !== undefined) return onComet(reader, comet, reviewed);
   if (metaMorpho !== undefined) return onMetaMorpho(reader, metaMorpho, reviewed);
   if (morphoVaultV2 !== undefined) return onVaultV2(reader, morphoVaultV2.vault, reviewed);
+
   const aave = await aaveMarketAt(reader, addressesProvider, reviewed);
+  await requireAaveVersion(reader, addressesProvider, sectionsIn(parameters));
+
   return onAave(reader, { aave, parameters }, deployer);
 }

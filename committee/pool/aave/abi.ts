@@ -1,6 +1,6 @@
 import { Abi } from "../../lib/calls.ts";
 
-/** Aave v3's pool; v3.6 and v3.7 answer it. */
+/** Aave v3's pool. v3.6 and v3.7 answer all of it, and earlier versions a part. */
 export const poolAbi = new Abi([
   "event ReserveDataUpdated(address indexed reserve, uint256 liquidityRate, uint256, uint256 borrowRate, uint256, uint256)",
   "event ReserveUsedAsCollateralDisabled(address indexed reserve, address indexed user)",
@@ -12,11 +12,12 @@ export const poolAbi = new Abi([
   "function getEModeCategoryBorrowableBitmap(uint8 id) view returns (uint128)",
   "function getEModeCategoryCollateralBitmap(uint8 id) view returns (uint128)",
   "function getEModeCategoryCollateralConfig(uint8 id) view returns (uint16 ltv, uint16 threshold, uint16 bonus)",
+  "function getEModeCategoryData(uint8 id) view returns ((uint16 ltv, uint16 threshold, uint16 bonus, address priceSource, string label))",
   "function getEModeCategoryLtvzeroBitmap(uint8 id) view returns (uint128)",
   "function getIsEModeCategoryIsolated(uint8 id) view returns (bool)",
   "function getReserveAToken(address asset) view returns (address)",
   "function getReserveAddressById(uint16 id) view returns (address)",
-  "function getReserveData(address asset) view returns (uint256 configuration, uint128, uint128 liquidityRate, uint128, uint128, uint128, uint40 updatedAt, uint16 id, address aToken, address, address debtToken)",
+  "function getReserveData(address asset) view returns (uint256 configuration, uint128, uint128 liquidityRate, uint128, uint128, uint128, uint40 updatedAt, uint16 id, address aToken, address stableToken, address debtToken)",
   "function getReserveNormalizedIncome(address asset) view returns (uint256)",
   "function getReserveNormalizedVariableDebt(address asset) view returns (uint256)",
   "function getReserveVariableDebtToken(address asset) view returns (address)",
@@ -85,6 +86,8 @@ const FIELDS = {
   borrowCap: [80, 36],
   supplyCap: [116, 36],
   liquidationFee: [152, 16],
+  /** Before v3.2. */
+  eMode: [168, 8],
   debtCeiling: [212, 40],
 } as const;
 

@@ -58,6 +58,10 @@ export interface Account {
 /** The rules with the pool's own count of what is owed: the scaled debt of each reserve. */
 export interface AaveTotals extends AavePool {
   readonly owed: readonly bigint[];
+  /** Only where a pool before v3.2 has any: each reserve's debt at a stable rate, in its smallest units. No account has it. */
+  readonly stable?: readonly bigint[];
+  /** Only where a pool before v3.2 has any: the categories in use that price their assets by a source of their own. */
+  readonly repriced?: readonly number[];
 }
 
 export type AaveBook = Book<AaveTotals, Account>;
@@ -131,6 +135,33 @@ export function loansOf(pool: AavePool, accounts: ReadonlyMap<string, Account>):
 
 export const totalDebtUsd = ({ reserves, owed }: AaveTotals): number =>
   usd(reserves.reduce((sum, reserve, id) => sum + debtValue(owed[id] ?? 0n, reserve), 0n));
+
+export const stableDebtUsd = ({ reserves, stable = [] }: AaveTotals): number =>
+  usd(reserves.reduce((sum, { price, unit }, id) => sum + ((stable[id] ?? 0n) * price) / unit, 0n));
+
+/**
+ * Whether a pool before v3.6 gives an account the same figures but for its rounding. It rounds each balance to the nearest
+ * unit, and the account's average threshold down to a basis point.
+ */
+export function agreesRoughly(
+  pool: AavePool,
+  account: Account,
+  said: Record<keyof AccountData, bigint>,
+): boolean {
+  const { collateral, debt, health = 0n } = accountData(pool, account);
+  const slack = [...account.collateral, ...account.debt].reduce((sum, { reserve }) => {
+    const { price, unit } = reserveAt(pool.reserves, reserve);
+    return sum + price / unit + 2n;
+  }, 0n);
+  const isNear = (own: bigint, other: bigint, most: bigint): boolean =>
+    own - other <= most && other - own <= most;
+
+  if (!isNear(collateral, said.collateral, slack) || !isNear(debt, said.debt, slack)) return false;
+  if (debt <= slack) return true;
+
+  const healthSlack = ((collateral / ONE_BPS + slack + 1n) * WAD + slack * health) / (debt - slack);
+  return isNear(health, said.health, healthSlack);
+}
 
 const usd = (value: bigint): number => Number(value) / Number(DOLLAR);
 

@@ -25,10 +25,10 @@ export const findAaveTerms: FindTerms = async (contracts, sides, codeOf) => {
   return (await Promise.all(found)).filter((terms) => terms !== null);
 };
 
-/** Every field of a reserve's configuration that can change. */
+/** Every field of a reserve's configuration that can change, but for the eMode, which only pools before v3.2 keep there. */
 const CONFIGURED = Object.fromEntries(
   (Object.keys(decodeConfiguration(0n)) as (keyof Configuration)[])
-    .filter((name) => name !== "decimals")
+    .filter((name) => name !== "decimals" && name !== "eMode")
     .map((name) => [name, (packed: bigint) => decodeConfiguration(packed)[name]]),
 );
 

@@ -1,0 +1,164 @@
+import { expect } from "chai";
+import { dataSlice, id } from "ethers";
+import { network } from "hardhat";
+import { rmSync } from "node:fs";
+import { readChain } from "../../scripts/assess/chain/read.ts";
+import { savePrices } from "../../scripts/assess/files.ts";
+import { examplePrices } from "../../scripts/assess/prices.ts";
+import { FILE, aTrial } from "../fixtures/aTrial.ts";
+import { deployAaveV30 } from "../fixtures/deployAaveV30.ts";
+import { expectNearly } from "../fixtures/nearly.ts";
+import { anEndpoint } from "../scripts/assess/anEndpoint.ts";
+import type { Endpoint } from "../scripts/assess/anEndpoint.ts";
+import { aFolder, assessOne, listenToErrors, optionsOf } from "../scripts/assess/assessing.ts";
+
+const IMPLEMENTATION = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc";
+const MONTH = 30 * 86_400;
+
+const connection = await network.create();
+const { ethers, networkHelpers } = connection;
+
+/** Aave v3.0 a month after three borrowers came: one with one collateral, one with two, and one in the eMode. */
+async function aPoolWithLoans() {
+  const aave = await deployAaveV30(connection);
+  const [lender, plain, mixed, looped] = (await ethers.getSigners()).slice(2);
+
+  await aave.supply(lender!, "USDC", 500_000);
+  await aave.supply(lender!, "WETH", 1_000);
+
+  await aave.supply(plain!, "WETH", 100);
+  await aave.borrow(plain!, "USDC", 15_000);
+
+  await aave.supply(mixed!, "WETH", 33.3);
+  await aave.supply(mixed!, "wstETH", 71.7);
+  await aave.borrow(mixed!, "USDC", 12_345.67);
+
+  await aave.supply(looped!, "wstETH", 50);
+  await aave.enterEMode(looped!);
+  await aave.borrow(looped!, "WETH", 46);
+
+  await networkHelpers.time.increase(MONTH);
+  return { aave, borrowers: [plain!, mixed!, looped!] };
+}
+
+describe("An Aave pool before v3.6", () => {
+  const folder = aFolder();
+  let endpoint: Endpoint;
+
+  listenToErrors();
+  before(async () => {
+    savePrices(folder.path("data"), examplePrices(undefined));
+    endpoint = await anEndpoint(connection.provider);
+  });
+  after(() => endpoint.close());
+
+  describe("in assess", () => {
+    let readings = 0;
+
+    const argumentsFor = (pool: string): string[] => {
+      readings += 1;
+      return [
+        "--rpc",
+        endpoint.url,
+        "--pool",
+        pool,
+        "--data",
+        folder.path("data"),
+        "--cache",
+        folder.path(`cache-${readings}`),
+      ];
+    };
+    const read = async (pool: string) =>
+      (await readChain(endpoint.url, optionsOf(...argumentsFor(pool)))).pool;
+
+    it("has every loan of v3.0 with the health factor that the pool gives it, also in an eMode", async () => {
+      const { aave, borrowers } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const book = await read(await aave.pool.getAddress());
+
+      expect(book.loans).to.have.length(3);
+      expect(book.flags).to.deep.equal([]);
+
+      for (const { address } of borrowers) {
+        const said = (await aave.pool.getFunction("getUserAccountData")(address)) as { healthFactor: bigint };
+        const { collateral, debt } = book.loans.find(({ borrower }) => borrower === address.toLowerCase())!;
+        const covered = collateral.reduce((sum, { usd, threshold }) => sum + usd * threshold, 0);
+
+        expectNearly(covered / debt[0]!.usd, Number(said.healthFactor) / 1e18, 2e-4);
+      }
+    });
+
+    it("gets a whole assessment", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+
+      const assessment = await assessOne(...argumentsFor(await aave.pool.getAddress()));
+
+      expect(assessment).to.include({ loans: 3 });
+    });
+
+    it("says that debt at a stable rate is not judged, and counts it in the pool's total", async () => {
+      const { aave, borrowers } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const before = await read(await aave.pool.getAddress());
+
+      await aave.borrow(borrowers[1]!, "USDC", 2_000, "stable");
+      const book = await read(await aave.pool.getAddress());
+
+      expect(book.flags.join(" ")).to.match(/2,000 at a stable rate is not read/);
+      expectNearly(book.totalDebtUsd! - before.totalDebtUsd!, 2_000, 1);
+    });
+
+    it("says that an eMode's own price source is not read", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+
+      await aave.configure("setEModeCategory", 1, 90_00, 93_00, 101_00, aave.reserves.WETH.token, "Ether");
+      const book = await read(await aave.pool.getAddress());
+
+      expect(book.flags.join(" ")).to.include("The eMode 1 has a price source of its own");
+    });
+  });
+
+  describe("in deploy and check", () => {
+    let trial: Awaited<ReturnType<typeof aTrial>>;
+
+    beforeEach(async () => {
+      trial = await aTrial(endpoint.url);
+    });
+    afterEach(() => {
+      rmSync(trial.folder, { recursive: true });
+    });
+
+    /** Takes functions out of the dispatcher of the contract behind a proxy. */
+    async function removeFunctions(proxy: string, ...signatures: readonly string[]): Promise<void> {
+      const logic = dataSlice(await ethers.provider.getStorage(proxy, IMPLEMENTATION), 12);
+
+      let code = await ethers.provider.getCode(logic);
+      for (const signature of signatures)
+        code = code.replace(`63${id(signature).slice(2, 10)}14`, "63ffffffff14");
+
+      await networkHelpers.setCode(logic, code);
+      await networkHelpers.mine();
+    }
+
+    it("is refused before any transaction, with its version and the sections that cannot work", async () => {
+      const aave = await deployAaveV30(connection);
+      const addressesProvider = await aave.provider.getAddress();
+      trial.write(FILE, { ...trial.reviewed, addressesProvider });
+      const block = await ethers.provider.getBlockNumber();
+
+      expect(await trial.deploy("deployer").catch(String)).to.match(
+        /is older than Aave v3\.1: it lacks getPendingLtv\(\) of v3\.1.*"steward", "guardian".*Upgrade the pool to v3\.6/s,
+      );
+      expect(await ethers.provider.getBlockNumber()).to.equal(block);
+    });
+
+    it("fails the check where a pool has lost a function of v3.6 that a policy needs", async () => {
+      await trial.deploy("deployer");
+      const provider = await ethers.getContractAt("PoolAddressesProvider", trial.reviewed.addressesProvider);
+
+      await removeFunctions(await provider.getPoolConfigurator(), "setReserveLtvzero(address,bool)");
+
+      expect(await trial.check().catch(String)).to.match(
+        /older than Aave v3\.6: it lacks setReserveLtvzero\(\) of v3\.6\. So "guardian"/,
+      );
+    });
+  });
+});
