@@ -117,7 +117,7 @@ export class ProposalKeeper {
     const read = async () => {
       const history = await log.read(block, signal);
       return findLive(
-        await readDao({ ...moment, chainId: domain.chainId, config, history }),
+        await readDao({ ...moment, chainId: Number(domain.chainId), config, history }),
         proposals.oracle,
       );
     };

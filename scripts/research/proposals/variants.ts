@@ -40,7 +40,7 @@ const LEAST_NUMBER = 500n;
 /** The call with its value, or one of the numbers in its calldata, a thousand times as large. */
 function multiply(action: ProposalAction): ProposalAction[] {
   const calldata = action.calldata ?? "0x";
-  const words = calldata.slice(10).match(/.{64}/g) ?? [];
+  const words: readonly string[] = calldata.slice(10).match(/.{64}/g) ?? [];
 
   const changed = words.flatMap((word, place) => {
     const number = BigInt(`0x${word}`);
