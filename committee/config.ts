@@ -22,6 +22,7 @@ import {
   storeFile,
   timingSchema,
 } from "./config-sections.ts";
+import { FORECASTER_VERSIONS } from "./inference/forecasters.ts";
 import { BreakwaterError } from "./lib/errors.ts";
 import { readJsonFile } from "./lib/json-file.ts";
 import type { JsonFile } from "./lib/json-file.ts";
@@ -106,7 +107,11 @@ const keysSchema = z.strictObject({
   }),
   feeds: feedsSchema,
   model: text("the folder of the model, with model.onnx and manifest.json"),
-  withForecasters: isTrue,
+  withForecasters: z
+    .literal([false, true, ...FORECASTER_VERSIONS], {
+      error: "must be false, or the version of the forecasters: 1 (the same as true) or 2",
+    })
+    .default(false),
   keys: z.strictObject({
     report: keyUri,
     gas: keyUri,

@@ -7,6 +7,11 @@
 export const FORECASTERS = ["peg", "reserve"] as const;
 export type ForecasterName = (typeof FORECASTERS)[number];
 
+/** The forecasters of release 0.5.0 and before are version 1. Version 2 has another forecaster of reserves. */
+export const FORECASTER_VERSIONS = [1, 2] as const;
+export type ForecasterVersion = (typeof FORECASTER_VERSIONS)[number];
+export const NEWEST_FORECASTERS: ForecasterVersion = 2;
+
 /** Tensors of a forecaster: [N, 1, inputs] in; a probability for each threshold of its kind's grid out. */
 export const FORECASTER_INPUT = "inputs";
 export const NEAR_OUTPUT = "probability";
@@ -58,6 +63,18 @@ function* fieldsOf(message: Uint8Array): Generator<readonly [number: number, byt
     const [tag, length] = [varint(), varint()];
     if (tag % 8 === 2) yield [tag >> 3, message.subarray(at, (at += length))];
   }
+}
+
+/** In onnx.proto: the model's graph, its input, that input's type, tensor and shape, and the last dimension. */
+const PATH_TO_WIDTH = [7, 11, 2, 1, 2, 1];
+
+/** How many inputs a forecaster's file takes. A later version adds its inputs at the end, so an earlier one takes the first. */
+export function widthOf(forecaster: Uint8Array): number {
+  const enter = (message: Uint8Array, wanted: number): Uint8Array =>
+    [...fieldsOf(message)].findLast(([number]) => number === wanted)?.[1] ?? new Uint8Array();
+
+  const [, size = 0] = PATH_TO_WIDTH.reduce(enter, forecaster);
+  return size;
 }
 
 /** The forecaster of this name in a member's file; null where it carries none. */

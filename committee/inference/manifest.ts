@@ -7,7 +7,8 @@ import type { JsonFile } from "../lib/json-file.ts";
 import { faultsOf } from "../lib/schema.ts";
 import { FileError } from "../lib/text-file.ts";
 import { ModelError } from "./errors.ts";
-import type { ForecasterName } from "./forecasters.ts";
+import { NEWEST_FORECASTERS } from "./forecasters.ts";
+import type { ForecasterName, ForecasterVersion } from "./forecasters.ts";
 
 /**
  * Reads `manifest.json` of a folder, once it names the inputs that are computed here. Throws ModelError with a sentence for a
@@ -120,12 +121,12 @@ const { id, file, featureSchema } = modelFields;
 const forecasterSchema = z.object({ id, file, sha256, featureSchema });
 
 /** The folder of a forecaster that comes with the node. */
-export const forecasterFolder = (name: ForecasterName): string =>
-  join(import.meta.dirname, "../forecasters", name);
+export const forecasterFolder = (name: ForecasterName, version = NEWEST_FORECASTERS): string =>
+  join(import.meta.dirname, "../forecasters", name === "reserve" && version === 1 ? "reserve-1" : name);
 
 /** That folder, and what its manifest says of the file. Throws ModelError. */
-export function readForecasterManifest(name: ForecasterName) {
-  const folder = forecasterFolder(name);
+export function readForecasterManifest(name: ForecasterName, version?: ForecasterVersion) {
+  const folder = forecasterFolder(name, version);
   return [
     folder,
     readManifestOf(forecasterSchema, folder, "forecaster", (own) => own.featureSchema),

@@ -3,8 +3,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { FEATURE_COUNT } from "../features/schema.ts";
 import { ModelError } from "./errors.ts";
-import { EXCESS_OUTPUT, FAR_OUTPUT, NEAR_OUTPUT, withForecasters } from "./forecasters.ts";
-import type { ForecasterName } from "./forecasters.ts";
+import {
+  EXCESS_OUTPUT,
+  FAR_OUTPUT,
+  NEAR_OUTPUT,
+  forecasterIn,
+  widthOf,
+  withForecasters,
+} from "./forecasters.ts";
+import type { ForecasterName, ForecasterVersion } from "./forecasters.ts";
 import { readForecasterManifest, readManifest } from "./manifest.ts";
 import type { ModelManifest } from "./manifest.ts";
 import type { Runtime } from "./runtime.ts";
@@ -32,12 +39,14 @@ export interface Model {
     name: ForecasterName,
     inputs: readonly number[],
   ): Promise<{ readonly near: Float32Array; readonly far: Float32Array; readonly isUnfamiliar: boolean }>;
+  /** How many inputs each forecaster takes; absent where the file carries none. */
+  readonly widths?: Readonly<Record<ForecasterName, number>>;
   close(): Promise<void>;
 }
 
-/** Whether a member's file gets the forecasters that come with the node. Its model hash is another then. */
+/** Which version of the forecasters a member's file gets, if any; `true` is version 1. Each gives another model hash. */
 export interface ModelOptions {
-  readonly withForecasters?: boolean | undefined;
+  readonly withForecasters?: boolean | ForecasterVersion | undefined;
 }
 
 const hashOf = (bytes: Uint8Array): string => "0x" + createHash("sha256").update(bytes).digest("hex");
@@ -49,8 +58,11 @@ export function readMemberFile(
   manifest = readManifest(directory),
 ) {
   const own = readVerifiedModel(directory, manifest);
-  const shipped = (name: ForecasterName) => readVerifiedModel(...readForecasterManifest(name));
-  const bytes = options.withForecasters === true ? withForecasters(own, shipped) : own;
+  const asked = options.withForecasters ?? false;
+  if (asked === false) return { bytes: own, sha256: hashOf(own) };
+
+  const version = asked === true ? 1 : asked;
+  const bytes = withForecasters(own, (name) => readVerifiedModel(...readForecasterManifest(name, version)));
   return { bytes, sha256: hashOf(bytes) };
 }
 
@@ -63,8 +75,10 @@ export async function loadModel(directory: string, options: ModelOptions = {}): 
   const { id, output } = manifest;
   const { bytes, sha256 } = readMemberFile(directory, options, manifest);
   const session = await startSession(manifest, bytes);
+  const widthIn = (name: ForecasterName): number => widthOf(forecasterIn(bytes, name) ?? new Uint8Array());
+  const widths = { peg: widthIn("peg"), reserve: widthIn("reserve") };
   const forecast: NonNullable<Model["forecast"]> = async (name, inputs) => {
-    const row = Float32Array.from(inputs);
+    const row = Float32Array.from(inputs.slice(0, widths[name]));
     const [near = row, far = row, excess = row] = await session.run(
       row,
       1,
@@ -91,7 +105,7 @@ export async function loadModel(directory: string, options: ModelOptions = {}): 
       const [near = [], later] = await run(windows, [output.name, ...far]);
       return near.map((row, i) => ({ near: row, far: later?.[i] ?? null }));
     },
-    ...(session.hasForecasters && { forecast }),
+    ...(session.hasForecasters && { forecast, widths }),
     close: () => session.close(),
   };
 }

@@ -5,6 +5,8 @@ import type { Rpc } from "../chain/rpc.ts";
 import { parseConfig } from "../config.ts";
 import type { Config } from "../config.ts";
 import { readBond, readBondsAddress } from "../keeping/bonds.ts";
+import { FORECASTER_VERSIONS } from "../inference/forecasters.ts";
+import type { ForecasterVersion } from "../inference/forecasters.ts";
 import { modelFolder, modelNames, readManifest } from "../inference/manifest.ts";
 import { readMemberFile } from "../inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
@@ -81,7 +83,7 @@ export async function configure(input: MemberSetup): Promise<string> {
   const { index: member, modelHash } = seatOf(own.signer);
   const model = modelFolder(input.model ?? modelOf(modelHash));
   readManifest(model);
-  const withForecasters = hashWithForecasters(model) === modelHash;
+  const forecasters = findForecasters(model, modelHash);
   const config = {
     name: `breakwater-${member}`,
     member,
@@ -99,7 +101,8 @@ export async function configure(input: MemberSetup): Promise<string> {
       ...(uptimeFeed === undefined ? {} : { sequencer: { feed: uptimeFeed } }),
     },
     model: here(model),
-    ...(withForecasters && { withForecasters }),
+    // Release 0.5.0 knows version 1 only as `true`.
+    ...(forecasters !== undefined && { withForecasters: forecasters === 1 || forecasters }),
     keys: {
       report: `keystore://${here(join(input.keys, "report.json"))}`,
       gas: `keystore://${here(join(input.keys, "gas.json"))}`,
@@ -158,13 +161,16 @@ async function findUnrecordedPools(
   return [{ pool: await withRpc(read, { chainId, rpcUrls }, 10_000), assets: {} }];
 }
 
-const hashWithForecasters = (folder: string): string =>
-  readMemberFile(folder, { withForecasters: true }).sha256;
+/** The version of the forecasters with which the model in this folder has this hash, if there is one. */
+const findForecasters = (folder: string, hash: Hex): ForecasterVersion | undefined =>
+  FORECASTER_VERSIONS.find((withForecasters) => readMemberFile(folder, { withForecasters }).sha256 === hash);
 
 /** The model that the committee expects of a member. */
 const modelOf = (hash: Hex): string =>
-  modelNames().find((name) =>
-    [readManifest(modelFolder(name)).sha256, hashWithForecasters(modelFolder(name))].includes(hash),
+  modelNames().find(
+    (name) =>
+      readManifest(modelFolder(name)).sha256 === hash ||
+      findForecasters(modelFolder(name), hash) !== undefined,
   ) ??
   refuse(
     `The committee lists the model ${hash}, which does not come with the node: add --model with its folder.`,

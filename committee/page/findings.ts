@@ -2,7 +2,13 @@ import { id, sha256 } from "ethers";
 import { proposalLeaf, scoreProposal } from "../governance/proposals/score.ts";
 import type { ProposalScore } from "../governance/proposals/score.ts";
 import { parseSnapshot } from "../governance/proposals/snapshot.ts";
-import { FAR_OUTPUT, FORECASTER_INPUT, NEAR_OUTPUT, forecasterIn } from "../inference/forecasters.ts";
+import {
+  FAR_OUTPUT,
+  FORECASTER_INPUT,
+  NEAR_OUTPUT,
+  forecasterIn,
+  widthOf,
+} from "../inference/forecasters.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
@@ -216,7 +222,7 @@ const modelOf = (
     const file = forecasterIn(onnx, name);
     const output = manifest.output === FAR_OUTPUT ? FAR_OUTPUT : NEAR_OUTPUT;
     const tensors = { ...manifest, steps: 1, input: FORECASTER_INPUT, output };
-    return file === null ? null : await run(Float32Array.from(inputs), tensors, file);
+    return file === null ? null : await run(Float32Array.from(inputs.slice(0, widthOf(file))), tensors, file);
   },
 });
 

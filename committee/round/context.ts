@@ -14,6 +14,7 @@ import type { PoolReader, PoolReaderDeps } from "../pool/pools.ts";
 import { createReserveReader } from "../pool/aave/liquidity.ts";
 import { createScorer } from "../report/scorer.ts";
 import type { Scorer } from "../report/scorer.ts";
+import { reserveHoursFor } from "../scores/liquidity.ts";
 import { readsOf } from "../scores/table.ts";
 
 /** What follows from the configuration on chain, made anew when that changes. */
@@ -55,7 +56,11 @@ export function createContextKeeper(deps: ContextDeps): ContextSource {
   const panel = [config.feeds.panel.BTC, config.feeds.panel.ETH];
   const modelHash = lowerHex(deps.model.sha256);
   const pools = createPoolReaders(deps);
-  const withReserves = createReserveReader({ ...deps, multicall });
+  const withReserves = createReserveReader({
+    ...deps,
+    multicall,
+    hours: reserveHoursFor(deps.model.widths?.reserve ?? 0),
+  });
   let current: RoundContext | null = null;
 
   const create = (roster: Roster): RoundContext => {

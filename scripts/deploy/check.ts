@@ -48,10 +48,18 @@ const checkCommittee = async ({
 }: CheckInput): Promise<readonly string[]> => {
   const seats = members.map(({ signer, operator, modelHash }) => ({ signer, operator, modelHash }));
   const weights = members.map(({ weightBps }) => weightBps);
-  const reviewed = { ...parameters.committee, members: seats, suspended: 0 };
-  const [live, faults, minModels, minOperators, suspended] = await committee.configuration();
+  const { faults, minModels, minOperators } = parameters.committee;
+  const reviewed = { faults, minModels, minOperators, members: seats, suspended: 0 };
+  const [liveSeats, liveFaults, liveModels, liveOperators, suspended] = await committee.configuration();
+  const found = {
+    members: liveSeats,
+    faults: liveFaults,
+    minModels: liveModels,
+    minOperators: liveOperators,
+    suspended,
+  };
   return [
-    ...differencesOf(reviewed, { members: live, faults, minModels, minOperators, suspended }, ""),
+    ...differencesOf(reviewed, found, ""),
     ...differencesOf(weights, await committee.baseWeights(), "weightBps"),
   ];
 };

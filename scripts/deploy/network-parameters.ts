@@ -1,6 +1,8 @@
 import { basename } from "node:path";
 import { ZeroAddress, getAddress } from "ethers";
 import { z } from "zod";
+import { FORECASTER_VERSIONS } from "../../committee/inference/forecasters.ts";
+import type { ForecasterVersion } from "../../committee/inference/forecasters.ts";
 import { modelFolder, readManifest } from "../../committee/inference/manifest.ts";
 import { readMemberFile } from "../../committee/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
@@ -76,7 +78,12 @@ const schema = z.strictObject({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   ...markets,
   reserves: z.record(z.string(), reserveSchema),
-  committee: z.strictObject({ ...committee.shape, members: z.array(memberSchema) }),
+  committee: z.strictObject({
+    ...committee.shape,
+    members: z.array(memberSchema),
+    /** The version of the forecasters of pegs and reserves. Files from before version 2 have no such key. */
+    forecasters: z.literal(FORECASTER_VERSIONS, { error: "must be 1 or 2" }).optional(),
+  }),
   /** `proposers` decide afterwards: the DAO's executor. */
   timelock: z.strictObject({ ...timelock.shape, proposers: z.array(address) }),
   /** May suspend, retire, disable and cancel at once, besides the timelock. */
@@ -135,7 +142,7 @@ export const readNetworkParameters = (file: string) => {
     throw new ParametersError(
       `${file}: timelock.proposers is empty, so nobody could decide: name the DAO, or add "governance".`,
     );
-  const { members, faults } = parameters.committee;
+  const { members, faults, forecasters = 1 } = parameters.committee;
   if (members.length < 3 * faults + 1) {
     throw new ParametersError(
       `${file}: committee.members lists ${members.length}, and ${faults} faults take ${3 * faults + 1} or more: add each ` +
@@ -173,7 +180,10 @@ export const readNetworkParameters = (file: string) => {
     proposers,
     tokens: Object.fromEntries(reserves.map(([symbol, { token }]) => [symbol, token])),
     feeds: Object.fromEntries(reserves.flatMap(([symbol, { feed }]) => (feed ? [[symbol, feed]] : []))),
-    ...committeeOf(members, Object.keys({ ...parameters.pegs, ...parameters.liquidity }).length > 0),
+    ...committeeOf(
+      members,
+      Object.keys({ ...parameters.pegs, ...parameters.liquidity }).length > 0 && forecasters,
+    ),
   };
 };
 
@@ -183,13 +193,13 @@ const noticeOfUnfed = (symbol: string): string =>
 
 type Seat = z.infer<typeof memberSchema>;
 
-function readModel(model: Seat["model"], withForecasters: boolean): ModelInput {
+function readModel(model: Seat["model"], withForecasters: boolean | ForecasterVersion): ModelInput {
   if (typeof model !== "string") return model;
 
   const folder = modelFolder(model);
   const { id, sha256, featureSchema } = readManifest(folder);
   return {
-    modelHash: withForecasters ? readMemberFile(folder, { withForecasters }).sha256 : sha256,
+    modelHash: withForecasters === false ? sha256 : readMemberFile(folder, { withForecasters }).sha256,
     schemaHash: featureSchema,
     cardUri: `committee/models/${id}/manifest.json`,
   };
@@ -197,14 +207,14 @@ function readModel(model: Seat["model"], withForecasters: boolean): ModelInput {
 
 /**
  * Members as the contracts take them, with equal weights where none is given, and their models.
- * @param withForecasters whether the committee scores pegs or reserves too
+ * @param withForecasters the version of the forecasters, where the committee scores pegs or reserves too; `true` is version 1
  *
  * @example
  * const { members, models } = committeeOf(signers.map((signer, i) => ({ signer, model: modelNames()[i] })));
  */
 export function committeeOf(
   seats: readonly Seat[],
-  withForecasters = false,
+  withForecasters: boolean | ForecasterVersion = false,
 ): Pick<MarketInput, "members" | "models"> {
   const read = new Map(
     [...new Set(seats.map(({ model }) => model))].map((model) => [model, readModel(model, withForecasters)]),

@@ -63,7 +63,7 @@ describe("Peg and Liquidity markets in a deployment", () => {
   });
 
   const MODEL = "har-lstm-12h-20";
-  const read = (change: object) => {
+  const read = (change: object, committee: object = {}) => {
     const ethereum = JSON.parse(readFileSync("deployments/parameters/ethereum.json", "utf8")) as {
       committee: object;
     };
@@ -71,7 +71,7 @@ describe("Peg and Liquidity markets in a deployment", () => {
     const file = join(aFolder(), "own.json");
     writeFileSync(
       file,
-      JSON.stringify({ ...ethereum, committee: { ...ethereum.committee, members }, ...change }),
+      JSON.stringify({ ...ethereum, committee: { ...ethereum.committee, members, ...committee }, ...change }),
     );
     return readNetworkParameters(file);
   };
@@ -84,6 +84,14 @@ describe("Peg and Liquidity markets in a deployment", () => {
     const carrying = readMemberFile(modelFolder(MODEL), { withForecasters: true }).sha256;
     expect(hashesOf(read(LISTED))).to.deep.equal([carrying, carrying]);
     expect(hashesOf(read({}))).to.deep.equal(Array(2).fill(readManifest(modelFolder(MODEL)).sha256));
+  });
+
+  it("give the members the version of the forecasters that the file names", () => {
+    const newest = readMemberFile(modelFolder(MODEL), { withForecasters: 2 }).sha256;
+
+    expect(read(LISTED, { forecasters: 2 }).members[0]?.modelHash).to.equal(newest);
+    expect(read(LISTED, { forecasters: 1 }).members).to.deep.equal(read(LISTED).members);
+    expect(() => read(LISTED, { forecasters: 3 })).to.throw(/committee\.forecasters.* must be 1 or 2/);
   });
 
   it("are refused where no node would score them", () => {

@@ -1,5 +1,6 @@
 import { getAddress } from "ethers";
 import { z } from "zod";
+import { NEWEST_FORECASTERS } from "../../../committee/inference/forecasters.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { CapsParameters } from "../../deploy/caps-policy.ts";
 import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";
@@ -70,7 +71,13 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     notes: section(({ role, why }) => `${role}. ${why}`),
     chainId: decided.chainId,
     addressesProvider: getAddress(decided.provider),
-    committee: { faults, minModels: Math.min(3, quorum), minOperators: Math.min(5, quorum), members },
+    committee: {
+      faults,
+      minModels: Math.min(3, quorum),
+      minOperators: Math.min(5, quorum),
+      members,
+      forecasters: NEWEST_FORECASTERS,
+    },
     timelock: { ...example.timelock, proposers: [getAddress(decided.dao)] },
     brake: brake && getAddress(brake),
     bonds: { ...example.bonds, ...bondsIn(bond, example.bonds) },

@@ -1,8 +1,15 @@
-/** Inputs, and how many events of a grid came, from the mildest on. */
-export type Case = readonly [inputs: readonly number[], reached: number];
+/** Inputs, how many events of a grid came, from the mildest on, and how many of them stood already. */
+export type Case = readonly [inputs: readonly number[], reached: number, standing?: number];
 
-/** For each event the intercept and weights of a logistic regression: its chance once the milder one has come. */
-export type Chain = readonly (readonly number[])[];
+/** For each event, from the mildest on, the intercept and weights of a logistic regression. */
+export type Regressions = readonly (readonly number[])[];
+
+/**
+ * How the regressions give chances, so that a worse event is never likelier than a milder one.
+ * - "chain": each gives its event's chance once the milder one has come, and these chances are multiplied.
+ * - "separate": each gives its event's own chance where that does not stand yet, and a running minimum keeps the order.
+ */
+export type Design = "chain" | "separate";
 
 /** Hours of one episode say much the same, so slopes are held towards zero as if by so many cases. */
 const RIDGE = 10;
@@ -49,10 +56,12 @@ function stepOf(weights: readonly number[], cases: readonly Case[], level: numbe
   return solve(rows);
 }
 
-/** Fits by likelihood, which calibrates it. As a product of chances, a worse event is never likelier than a milder one. */
-export function fitChain(cases: readonly Case[], events: number): Chain {
+/** Fits by likelihood, which calibrates it on these cases. */
+export function fit(design: Design, cases: readonly Case[], events: number): Regressions {
   return Array.from({ length: events }, (_, level) => {
-    const atRisk = cases.filter(([, reached]) => reached >= level);
+    const atRisk = cases.filter(([, reached, standing = 0]) =>
+      design === "chain" ? reached >= level : standing <= level,
+    );
     let weights = Array<number>(1 + (cases[0]?.[0].length ?? 0)).fill(0);
     for (let done = 0; done < STEPS; done++) {
       const step = stepOf(weights, atRisk, level);
@@ -64,7 +73,12 @@ export function fitChain(cases: readonly Case[], events: number): Chain {
 }
 
 /** The chance of each event, from the mildest on. */
-export function chancesOf(chain: Chain, inputs: readonly number[]): number[] {
+export function chancesOf(design: Design, regressions: Regressions, inputs: readonly number[]): number[] {
   let chance = 1;
-  return chain.map((weights) => (chance *= sigmoid(linear(weights, inputs))));
+
+  return regressions.map((weights) => {
+    const own = sigmoid(linear(weights, inputs));
+    chance = design === "chain" ? chance * own : Math.min(chance, own);
+    return chance;
+  });
 }

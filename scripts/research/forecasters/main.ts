@@ -11,6 +11,7 @@ import type { ForecasterName } from "../../../committee/inference/forecasters.ts
 import { forecasterFolder, readForecasterManifest } from "../../../committee/inference/manifest.ts";
 import { readVerifiedModel } from "../../../committee/inference/model.ts";
 import { InferenceSession, Tensor } from "../../../committee/inference/runtime.ts";
+import { INPUTS_OF_THE_DAY } from "../../../committee/scores/liquidity.ts";
 import { table } from "../../command-line/report.ts";
 import { checkFolder } from "../../market-data/file.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
@@ -20,7 +21,8 @@ import { blocksOf, improvement } from "../metrics/bootstrap.ts";
 import { logLosses, mean } from "../metrics/probability.ts";
 import { averagePrecision, rank } from "../metrics/ranking.ts";
 import type { HourRange } from "../monitors/scored.ts";
-import { chancesOf, fitChain } from "./fit.ts";
+import { chancesOf, fit } from "./fit.ts";
+import type { Design } from "./fit.ts";
 import { toOnnx } from "./onnx.ts";
 import { TARGETS, readSamples } from "./samples.ts";
 import type { Sample } from "./samples.ts";
@@ -30,6 +32,7 @@ const CANDIDATES = {
   "base rate": () => [],
   "first input alone": ({ inputs }) => inputs.slice(0, 1),
   "monitor's LSTM": ({ network }) => network ?? [],
+  "version 1": ({ inputs }) => inputs.slice(0, INPUTS_OF_THE_DAY),
   forecaster: ({ inputs }) => inputs,
 } satisfies Record<string, (sample: Sample) => readonly number[]>;
 
@@ -42,9 +45,17 @@ const EMBARGO_S = 72 * HOUR_S;
 /** Some events are far rarer than half a basis point. */
 const FLOOR = 1e-7;
 
+/** Only the forecaster of reserves has an earlier version. */
+const candidatesOf = (name: ForecasterName): readonly Candidate[] =>
+  (Object.keys(CANDIDATES) as Candidate[]).filter((one) => name === "reserve" || one !== "version 1");
+
+const designOf = (name: ForecasterName, candidate: Candidate): Design =>
+  candidate === "version 1" ? "chain" : TARGETS[name].design;
+
 const fitOf = (name: ForecasterName, samples: readonly Sample[], candidate: Candidate, horizon: Horizon) =>
-  fitChain(
-    samples.map((one) => [CANDIDATES[candidate](one), one.reached[horizon]]),
+  fit(
+    designOf(name, candidate),
+    samples.map((one) => [CANDIDATES[candidate](one), one.reached[horizon], one.standing]),
     TARGETS[name].gridBps.length,
   );
 
@@ -55,21 +66,23 @@ function forecast(
   candidate: Candidate,
   horizon: Horizon,
 ): Chances {
-  const chain = fitOf(name, known, candidate, horizon);
-  return asked.map((one) => chancesOf(chain, CANDIDATES[candidate](one)));
+  const regressions = fitOf(name, known, candidate, horizon);
+  return asked.map((one) => chancesOf(designOf(name, candidate), regressions, CANDIDATES[candidate](one)));
 }
 
 /** The shipped file's own answers. */
 async function runShipped(
   name: ForecasterName,
   samples: readonly Sample[],
+  candidate: "forecaster" | "version 1",
   horizon: Horizon,
 ): Promise<Chances> {
-  const { inputs, gridBps, isWorstFirst } = TARGETS[name];
-  const session = await InferenceSession.create(readVerifiedModel(...readForecasterManifest(name)));
-  const rows = Float32Array.from(samples.flatMap((one) => one.inputs));
+  const { gridBps, isWorstFirst } = TARGETS[name];
+  const manifest = readForecasterManifest(name, candidate === "version 1" ? 1 : undefined);
+  const session = await InferenceSession.create(readVerifiedModel(...manifest));
+  const rows = Float32Array.from(samples.flatMap(CANDIDATES[candidate]));
   const results = await session.run({
-    [FORECASTER_INPUT]: new Tensor("float32", rows, [samples.length, 1, inputs.length]),
+    [FORECASTER_INPUT]: new Tensor("float32", rows, [samples.length, 1, rows.length / samples.length]),
   });
   const all = results[horizon === 0 ? NEAR_OUTPUT : FAR_OUTPUT]?.data as Float32Array;
   return samples.map((_, i) => {
@@ -111,6 +124,13 @@ function rowsOf(
         .map((one) => num(averagePrecision(rank(pOf(one)), y), 2))
         .join(" / "),
       num(mean(pOf("forecaster")) / mean(y), 2),
+      ...(said.has("version 1")
+        ? [
+            changeWithin(improvement(own, lossOf("first input alone"), blocks)),
+            changeWithin(improvement(own, lossOf("version 1"), blocks)),
+            num(mean(pOf("version 1")) / mean(y), 2),
+          ]
+        : []),
     ];
   });
 }
@@ -124,22 +144,27 @@ async function tableOf(
   const rows: string[][] = [];
   for (const horizon of [0, 1] as const) {
     const said = new Map<Candidate, Chances>();
-    for (const candidate of Object.keys(CANDIDATES) as Candidate[])
-      said.set(candidate, await ask(candidate, horizon));
+    for (const candidate of candidatesOf(name)) said.set(candidate, await ask(candidate, horizon));
     rows.push(...rowsOf(name, samples, horizon, said));
   }
   const first = TARGETS[name].inputs[0] ?? "";
   const head = ["threshold", "hours", "onsets", "forecaster", first, "monitor's LSTM"];
-  return table([...head, "PR-AUC: one input / LSTM / forecaster", "mean score / event rate"], rows);
+  const gains = ["gain over the one input", "gain over version 1", "version 1: mean score / event rate"];
+  const tail = ["PR-AUC: one input / LSTM / forecaster", "mean score / event rate"];
+  return table([...head, ...tail, ...(candidatesOf(name).includes("version 1") ? gains : [])], rows);
 }
 
 function write(name: ForecasterName, samples: readonly Sample[]): void {
-  const { inputs, gridBps, isWorstFirst } = TARGETS[name];
+  const { inputs, gridBps, isWorstFirst, design } = TARGETS[name];
   const extreme = (pick: (a: number, b: number) => number, valueOf: (sample: Sample) => number | undefined) =>
     samples.map((one) => valueOf(one) ?? NaN).reduce((a, b) => pick(a, b));
   const bounds = (pick: typeof Math.min) => inputs.map((_, i) => extreme(pick, (one) => one.inputs[i]));
   const [near, far] = [fitOf(name, samples, "forecaster", 0), fitOf(name, samples, "forecaster", 1)];
-  const onnx = toOnnx(name, { near, far, least: bounds(Math.min), most: bounds(Math.max) }, isWorstFirst);
+  const onnx = toOnnx(
+    name,
+    { design, near, far, least: bounds(Math.min), most: bounds(Math.max) },
+    isWorstFirst,
+  );
   const [from, to] = [Math.min, Math.max].map((pick) => dateOf(extreme(pick, ({ at }) => at)).slice(0, 10));
   const manifest = {
     id: name,
@@ -197,8 +222,8 @@ export async function main({ data, later, from, write: isWritten }: Options): Pr
     if (later === undefined) continue;
     const { common: unseen } = await read(name, later, { from, to: Infinity });
     const judged = await tableOf(name, unseen, (candidate, horizon) =>
-      candidate === "forecaster"
-        ? runShipped(name, unseen, horizon)
+      candidate === "forecaster" || candidate === "version 1"
+        ? runShipped(name, unseen, candidate, horizon)
         : forecast(name, common, unseen, candidate, horizon),
     );
     console.log(`\n## ${name}: the shipped file on ${later}\n\n${judged}`);

@@ -5,7 +5,7 @@ import {
   FORECASTER_INPUT,
   NEAR_OUTPUT,
 } from "../../../committee/inference/forecasters.ts";
-import type { Chain } from "./fit.ts";
+import type { Design, Regressions } from "./fit.ts";
 
 /** As much of onnx.proto as a forecaster takes. */
 const MODEL = protobuf
@@ -30,8 +30,9 @@ const FLOAT = 1;
 
 /** A fitted forecaster. */
 export interface Fitted {
-  readonly near: Chain;
-  readonly far: Chain;
+  readonly design: Design;
+  readonly near: Regressions;
+  readonly far: Regressions;
   /** Of each input in the hours that it was fitted on. */
   readonly least: readonly number[];
   readonly most: readonly number[];
@@ -50,7 +51,7 @@ const valueOf = (name: string, ...sizes: number[]) => ({
 });
 
 /** A chain's chances in the order of the grid. ln sigmoid(z) = -softplus(-z), and a matrix of ones adds these up. */
-function chainOf(output: string, chain: Chain, isWorstFirst: boolean) {
+function chainOf(output: string, chain: Regressions, isWorstFirst: boolean) {
   const [bias = [], ...weights] = (chain[0] ?? []).map((_, i) => chain.map((event) => -(event[i] ?? 0)));
   const levelOf = (column: number): number => (isWorstFirst ? chain.length - 1 - column : column);
   const sums = chain.map((_, level) => chain.map((__, column) => (level <= levelOf(column) ? -1 : 0)));
@@ -66,9 +67,44 @@ function chainOf(output: string, chain: Chain, isWorstFirst: boolean) {
   };
 }
 
+/** The chances of separate regressions in the order of the grid. Each matrix of picks moves them by one more event. */
+function separateOf(output: string, regressions: Regressions, isWorstFirst: boolean) {
+  const [bias = [], ...weights] = (regressions[0] ?? []).map((_, i) =>
+    regressions.map((event) => event[i] ?? 0),
+  );
+  const levels = [...regressions.keys()];
+  const columns = isWorstFirst ? levels.toReversed() : levels;
+  const pick = (shift: number): number[][] =>
+    levels.map((level) => columns.map((column) => Number(level === Math.max(0, column - shift))));
+  const own = (name: string): string => `${output}.${name}`;
+
+  return {
+    constants: [
+      matrix(own("weights"), weights),
+      matrix(own("bias"), [bias]),
+      ...levels.map((shift) => matrix(own(`picks${shift}`), pick(shift))),
+    ],
+    nodes: [
+      node("Gemm", ["row", own("weights"), own("bias")], own("odds")),
+      node("Sigmoid", [own("odds")], own("chances")),
+      ...levels.map((shift) => node("MatMul", [own("chances"), own(`picks${shift}`)], own(`milder${shift}`))),
+      node(
+        "Min",
+        levels.map((shift) => own(`milder${shift}`)),
+        output,
+      ),
+    ],
+  };
+}
+
 /** The ONNX file of a forecaster, with the tensors that committee/inference/forecasters.ts names. */
-export function toOnnx(name: string, { near, far, least, most }: Fitted, isWorstFirst: boolean): Uint8Array {
-  const chains = [chainOf(NEAR_OUTPUT, near, isWorstFirst), chainOf(FAR_OUTPUT, far, isWorstFirst)];
+export function toOnnx(
+  name: string,
+  { design, near, far, least, most }: Fitted,
+  isWorstFirst: boolean,
+): Uint8Array {
+  const partOf = design === "chain" ? chainOf : separateOf;
+  const chains = [partOf(NEAR_OUTPUT, near, isWorstFirst), partOf(FAR_OUTPUT, far, isWorstFirst)];
   const sides = least.map((_, i) => [1, -1].flatMap((sign) => least.map((__, j) => (i === j ? sign : 0))));
   const graph = {
     name,

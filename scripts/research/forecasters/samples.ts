@@ -1,8 +1,12 @@
 import { join } from "node:path";
 import type { ForecasterName } from "../../../committee/inference/forecasters.ts";
-import { RESERVE_HOURS } from "../../../committee/pool/aave/liquidity.ts";
 import type { ForecasterInput } from "../../../committee/scores/forecast.ts";
-import { RESERVE_GRID_BPS, RESERVE_INPUTS, seeReserve } from "../../../committee/scores/liquidity.ts";
+import {
+  RESERVE_GRID_BPS,
+  RESERVE_INPUTS,
+  WEEK_HOURS,
+  seeReserve,
+} from "../../../committee/scores/liquidity.ts";
 import { PEG_GRID_BPS, PEG_HOURS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { logit } from "../metrics/probability.ts";
@@ -15,6 +19,7 @@ import { scoreHistory } from "../monitors/scored.ts";
 import type { HourRange } from "../monitors/scored.ts";
 import { chainlinkSource, pegsSource, readExchangePegs, stethSource } from "../monitors/sources/pegs.ts";
 import { reservesSource } from "../monitors/sources/reserves.ts";
+import type { Design } from "./fit.ts";
 
 /** One hour of one series. */
 export interface Sample {
@@ -70,7 +75,7 @@ function readReserves(folder: string) {
     const free = state.map((lent) => Math.floor(10_000 * (1 - lent)));
     const hourly = Array.from(free, orNull);
     return {
-      see: (hour) => seeReserve(lastOf(hourly, hour, RESERVE_HOURS)),
+      see: (hour) => seeReserve(lastOf(hourly, hour, WEEK_HOURS)),
       worst: (hours) => lowestAhead(free, hours),
       now: (hour) => free[hour] ?? NaN,
     };
@@ -83,16 +88,25 @@ interface Target {
   readonly gridBps: readonly number[];
   /** Whether the grid's first event is its worst, and not its mildest. */
   readonly isWorstFirst: boolean;
+  readonly design: Design;
   readonly monitor: string;
   readonly read: (folder: string) => { history: MonitorHistory; pathOf: (series: SeriesHistory) => Path };
 }
 
 export const TARGETS: Readonly<Record<ForecasterName, Target>> = {
-  peg: { inputs: PEG_INPUTS, gridBps: PEG_GRID_BPS, isWorstFirst: false, monitor: "peg", read: readPegs },
+  peg: {
+    inputs: PEG_INPUTS,
+    gridBps: PEG_GRID_BPS,
+    isWorstFirst: false,
+    design: "chain",
+    monitor: "peg",
+    read: readPegs,
+  },
   reserve: {
     inputs: RESERVE_INPUTS,
     gridBps: RESERVE_GRID_BPS,
     isWorstFirst: true,
+    design: "separate",
     monitor: "utilisation",
     read: readReserves,
   },

@@ -202,6 +202,21 @@ describe("A new node", () => {
       expect(deleverager).to.deep.equal({ address: ETH, sellingCostBps: 30 });
     });
 
+    it("gets version 2 of the forecasters where the committee lists that hash", async () => {
+      const { sha256: modelHash } = readMemberFile(modelFolder("har-lstm-12h-20"), { withForecasters: 2 });
+      await activateModel(suite.registry, modelHash, SCHEMA_HASH, "file://README.md");
+      await suite.committee.configure(
+        suite.memberInputs.map((seat, i) => (i === 4 ? { ...seat, modelHash } : seat)),
+        2,
+        2,
+        2,
+      );
+
+      await configureAs(signers[4]!);
+
+      expect(loadConfig(at("node.json"))).to.include({ withForecasters: 2 });
+    });
+
     it("gets none before the DAO has added it, but the commands that deposit its bond", async () => {
       const { bonds, token, terms } = suite;
       const refusal = await configureAs(OTHER!).catch(String);

@@ -36,11 +36,11 @@ import { deployStewardOnAave } from "../../fixtures/deployStewardOnAave.ts";
 /** The markets, by their places in the oracle's list. */
 const [PEG, PEG_3_DAYS, RESERVE, EXCHANGE, FLOATING] = [0, 1, 2, 3, 4];
 const FRESH = 3n;
-const OPTIONS = { withForecasters: true };
+const OPTIONS = { withForecasters: 2 } as const;
 const FOLDERS = ["har-lstm-12h-20", "scale-lstm-24h-10"].map(modelFolder);
 const GATE = { enter: 30_00, exit: 10_00, maxScoreAge: 2 * HOUR };
 
-/** The real Aave, whose USDC has been half lent out for a day; a dollar that has held for 800 hours; a hook on each. */
+/** The real Aave, whose USDC has been half lent out for a week; a dollar that has held for 800 hours; a hook on each. */
 async function aWorld() {
   const connection = await network.create();
   const { ethers, networkHelpers } = connection;
@@ -50,7 +50,7 @@ async function aWorld() {
   await supply("USDC", lender, 100_000n * USDC);
   await supply("WETH", borrower, 2_000n * WETH);
   await borrow(50_000n);
-  await networkHelpers.mine(300, { interval: 300 });
+  await networkHelpers.mine(2_100, { interval: 300 });
   await (await ethers.getContractAt("DemoToken", usdc)).connect(borrower).approve(pool, MaxUint256);
   await borrow(10n);
   const chain = await deployCommitteeChain(connection);
@@ -155,8 +155,8 @@ describe("Nodes whose models carry the forecasters", function () {
       expect(status, said(market).explanation).to.equal(FRESH);
       expect(record.score).to.be.below(1_00);
     }
-    // The day before the nodes began is from Aave's events.
-    expect(said(RESERVE).forecast?.hours).to.have.length(24);
+    // The week before the nodes began is from Aave's events.
+    expect(said(RESERVE).forecast?.hours).to.have.length(168);
     for (const free of said(RESERVE).forecast!.hours!) expect(free).to.be.closeTo(50_00, 3);
     expect(await world.hook.fee()).to.equal(100n);
     expect(await world.door.maxDeposit(world.user)).to.be.above(0n);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { sha256, toUtf8Bytes } from "ethers";
 import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { FORECASTERS, forecasterIn } from "../../../committee/inference/forecasters.ts";
+import { FORECASTERS, FORECASTER_VERSIONS, forecasterIn } from "../../../committee/inference/forecasters.ts";
 import {
   forecasterFolder,
   modelFolder,
@@ -21,6 +21,7 @@ import {
   RESERVE_GRID_BPS,
   RESERVE_INPUTS,
   liquidityScore,
+  reserveHoursFor,
   seeReserve,
 } from "../../../committee/scores/liquidity.ts";
 import { PEG_GRID_BPS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
@@ -29,12 +30,14 @@ import { expectNearly } from "../../fixtures/nearly.ts";
 
 const FOLDER = modelFolder("har-lstm-12h-20");
 const times = <T>(count: number, value: T): T[] => Array<T>(count).fill(value);
+/** From 40 % free to 11 % within a day. */
+const DRAINING = Array.from({ length: 24 }, (_, hour) => Math.round(40_00 - (29_00 * hour) / 23));
 const held = (peg: number): number[] => times(720, peg).map((price, i) => price * (1 + (i % 3) / 10_000));
 
 describe("A member's file with forecasters", () => {
   let model: Model;
   before(async () => {
-    model = await loadModel(FOLDER, { withForecasters: true });
+    model = await loadModel(FOLDER, { withForecasters: 2 });
   });
   after(() => model.close());
 
@@ -43,13 +46,18 @@ describe("A member's file with forecasters", () => {
       const { bytes, sha256: plain } = readMemberFile(modelFolder(name));
       expect(plain).to.equal(readManifest(modelFolder(name)).sha256);
       expect(forecasterIn(bytes, "peg")).to.equal(null);
-      return [plain, readMemberFile(modelFolder(name), { withForecasters: true }).sha256];
+      return [
+        plain,
+        ...FORECASTER_VERSIONS.map(
+          (withForecasters) => readMemberFile(modelFolder(name), { withForecasters }).sha256,
+        ),
+      ];
     });
-    expect(new Set(hashes).size).to.equal(2 * modelNames().length);
+    expect(new Set(hashes).size).to.equal(3 * modelNames().length);
   });
 
   it("holds the shipped files, which were fitted on the inputs that the node computes", () => {
-    const { bytes } = readMemberFile(FOLDER, { withForecasters: true });
+    const { bytes } = readMemberFile(FOLDER, { withForecasters: 2 });
     expect(sha256(bytes)).to.equal(model.sha256);
     const schemas = { peg: [PEG_INPUTS, PEG_GRID_BPS], reserve: [RESERVE_INPUTS, RESERVE_GRID_BPS] };
     for (const name of FORECASTERS) {
@@ -65,6 +73,17 @@ describe("A member's file with forecasters", () => {
     const manual = readFileSync("docs/models.md", "utf8");
     for (const name of FORECASTERS)
       expect(manual).to.contain(readForecasterManifest(name)[1].sha256.slice(0, 18));
+  });
+
+  it("keeps the released hash and the released scores with version 1", async () => {
+    const released = await loadModel(FOLDER, { withForecasters: true });
+    const { near } = await released.forecast!("reserve", (seeReserve(DRAINING) as ForecasterInput).inputs);
+    await released.close();
+
+    expect(released.sha256).to.equal("0x2d86286b301301e9d0632227136acfb59c4d1eaf1d8faf6ce92372375cd9e340");
+    expect(readMemberFile(FOLDER, { withForecasters: 1 }).sha256).to.equal(released.sha256);
+    expectNearly(near[3], 0.184, 0.0005);
+    expect([released, model].map(({ widths }) => reserveHoursFor(widths!.reserve))).to.deep.equal([24, 168]);
   });
 
   it("forecasts prices as the file without them does", async () => {
@@ -99,6 +118,22 @@ describe("A member's file with forecasters", () => {
     expect([...calm.near]).to.deep.equal([...calm.near].sort((a, b) => a - b));
     expect(afterPeak.near[2]).to.be.above(3 * calm.near[2]!);
     expect((await ofReserve(times(24, 100_00))).isUnfamiliar).to.equal(false);
+  });
+
+  it("gives a draining reserve a higher chance than one that has refilled, at every threshold", async () => {
+    const draining = await ofReserve([...times(144, 40_00), ...DRAINING]);
+    const refilled = await ofReserve([...times(144, 40_00), ...DRAINING.toReversed()]);
+
+    for (const horizon of ["near", "far"] as const)
+      for (const [place, chance] of draining[horizon].entries())
+        expect(chance).to.be.above(refilled[horizon][place]!);
+  });
+
+  it("remembers a peak of five days ago", async () => {
+    const calm = await ofReserve(times(168, 15_00));
+    const afterPeak = await ofReserve(times(168, 15_00).with(48, 1_00));
+
+    expect(afterPeak.near[2]).to.be.above(calm.near[2]!);
   });
 
   it("is certain of a reserve that is dry now, also where it has not moved for a day", async () => {
