@@ -64,10 +64,10 @@ describe("The hooks on a MetaMorpho vault", () => {
     await deposit(300_000n * USDC);
     await rounds(70_00, 2);
     expect(await adapter.rungOf(subject.target, subject.asset)).to.equal(RUNG.freeze);
-    await deposit(100_000n * USDC);
+    await expect(vault.supplyQueue(0)).to.revert(ethers);
     expect(await held()).to.equal(300_000n * USDC);
-    await vault.connect(deployer).withdraw(400_000n * USDC, deployer, deployer);
-    expect(await usdc.balanceOf(deployer)).to.equal(400_000n * USDC);
+    await vault.connect(deployer).withdraw(300_000n * USDC, deployer, deployer);
+    expect(await usdc.balanceOf(deployer)).to.equal(300_000n * USDC);
     expect((await vault.config(steth.id)).enabled).to.equal(true);
   });
 

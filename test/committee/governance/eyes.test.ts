@@ -27,12 +27,12 @@ const missed = (moment: ViewId, thresholdBps: number): string[] => {
 };
 
 describe("The mechanics of attacks as a node reads them", () => {
-  it("stand out before the first vote, all but the vote that is bought late", () => {
-    expect(missed("before", 3_800)).to.deep.equal(["compound-289"]);
+  it("stand out before the first vote", () => {
+    expect(missed("before", 3_800)).to.deep.equal([]);
   });
 
-  it("stand out half-way, where a threshold that the aim allows is higher", () => {
-    expect(missed("half", 4_700)).to.deep.equal(["compound-289"]);
+  it("stand out half-way, where a threshold that the aim allows is higher, all but the vote that is bought late", () => {
+    expect(missed("half", 5_200)).to.deep.equal(["compound-289"]);
   });
 
   it("all show at the close", () => {

@@ -31,7 +31,7 @@ async function askAll(sources: readonly Source[]) {
   return { answers: views.map((view) => answers(view)), failed: views.map((view) => failed.has(view)) };
 }
 
-describe("W10 Sources that are asked together", () => {
+describe("Sources that are asked together", () => {
   const orders: readonly (readonly Source[])[] = [
     ["sound", "sound"],
     ["reverting", "sound", "sound"],
@@ -40,7 +40,7 @@ describe("W10 Sources that are asked together", () => {
   ];
 
   for (const sources of orders) {
-    it(`give the sound ones' answers, and name the others as failed: ${sources.join(", ")}`, async () => {
+    it(`W10 give the sound ones' answers, and name the others as failed: ${sources.join(", ")}`, async () => {
       const { answers, failed } = await askAll(sources);
 
       expect(answers).to.deep.equal(sources.map((source) => (source === "sound" ? 7n : null)));
