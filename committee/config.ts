@@ -22,7 +22,6 @@ import {
   storeFile,
   timingSchema,
 } from "./config-sections.ts";
-import { FORECASTER_VERSIONS } from "./inference/forecasters.ts";
 import { BreakwaterError } from "./lib/errors.ts";
 import { readJsonFile } from "./lib/json-file.ts";
 import type { JsonFile } from "./lib/json-file.ts";
@@ -108,7 +107,7 @@ const keysSchema = z.strictObject({
   feeds: feedsSchema,
   model: text("the folder of the model, with model.onnx and manifest.json"),
   withForecasters: z
-    .literal([false, true, ...FORECASTER_VERSIONS], {
+    .literal([false, true, 1, 2], {
       error: "must be false, or the version of the forecasters: 1 (the same as true) or 2",
     })
     .default(false),

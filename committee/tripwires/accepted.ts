@@ -20,7 +20,12 @@ const [CLOSED_SECONDS, NARROWED_SECONDS] = [600, 86_400];
 
 /** Both figures are 1 where all is well, and NaN where they are unknown. */
 const FIGURES = {
-  ratio: (one: Seen, limits: Thresholds) => (one.isLost ? NaN : marketOf(one, limits) / (one.price ?? NaN)),
+  ratio: (one: Seen, limits: Thresholds): number => {
+    const ratio = marketOf(one, limits) / (one.price ?? NaN);
+
+    // Where the named sources are lost, the feed that stands in may be the pool's own. It can show a gap, but not close one.
+    return one.isLost && agree(ratio, 1) ? NaN : ratio;
+  },
   cover: ({ backing = NaN, supply = NaN }: Reading) => Math.min(1, backing / supply),
 };
 
@@ -28,10 +33,18 @@ const FIGURES = {
 const nearest = (values: readonly number[]): number =>
   Math.min(Math.max(1, Math.min(...values)), Math.max(...values));
 
-/** What stands now. Two readings must show it; what they do not know stays as it was. */
+/** What stands now, by the last two readings that know it. A freeze can begin while the asset is blind. */
 export function standing(series: readonly Seen[], before: Accepted, limits: Thresholds): Accepted {
-  const figureOf = (name: keyof typeof FIGURES) =>
-    nearest(series.slice(-2).map((one) => FIGURES[name](one, limits))) || before[name];
+  const figureOf = (name: keyof typeof FIGURES): number => {
+    const known: number[] = [];
+    for (let place = series.length - 1; place >= 0 && known.length < 2; place--) {
+      const value = FIGURES[name](series[place] as Seen, limits);
+      if (!Number.isNaN(value)) known.push(value);
+    }
+
+    return known.length === 0 ? before[name] : nearest(known) || before[name];
+  };
+
   return { at: series.at(-1)?.at ?? before.at, ratio: figureOf("ratio"), cover: figureOf("cover") };
 }
 

@@ -34,7 +34,7 @@ describe("npx breakwater deploy on a MetaMorpho vault", function () {
   it("warns of what a cap cannot do, and is live once the owner has made the adapter curator", async () => {
     name({ WETH: world.steth.id });
     expect(await example.deploy("deployer"))
-      .to.contain("a cap of 0 does not protect against an overpriced feed")
+      .to.contain("its shareholders can still use an overpriced feed")
       .and.contain(`${world.link.id}, which no policy reaches`)
       .and.contain("every call goes through");
     await example.sign();

@@ -91,7 +91,7 @@ describe("Peg and Liquidity markets in a deployment", () => {
 
     expect(read(LISTED, { forecasters: 2 }).members[0]?.modelHash).to.equal(newest);
     expect(read(LISTED, { forecasters: 1 }).members).to.deep.equal(read(LISTED).members);
-    expect(() => read(LISTED, { forecasters: 3 })).to.throw(/committee\.forecasters.* must be 1 or 2/);
+    expect(() => read(LISTED, { forecasters: 3 })).to.throw(/committee\.forecasters.*must be 1 or 2/);
   });
 
   it("are refused where no node would score them", () => {

@@ -71,6 +71,9 @@ function answer(chain: Chain, member: number, method: string, [first, second]: r
       return quantity(200_000);
     case "eth_maxPriorityFeePerGas":
       return GWEI;
+    // The simulated DAO lifts a freeze without a timelock, and nodes ask for no other events.
+    case "eth_getLogs":
+      return [];
     case "eth_feeHistory":
       return { reward: [[GWEI]] };
     case "eth_getBalance":

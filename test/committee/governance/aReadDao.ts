@@ -107,7 +107,7 @@ export async function read(
   const config = configOf(world, given);
   const history = await createGovernorLog(rpc, config.governor, 0n).read(block, NEVER);
   const at = { reader: rpc, multicall: world.addresses.multicall, blockHash: block.hash, signal: NEVER };
-  const dao = await readDao({ config, freshBlocks: BigInt(FRESH), history, block, at });
+  const dao = await readDao({ config, chainId: 31_337, freshBlocks: BigInt(FRESH), history, block, at });
   return findLive(dao, world.addresses.oracle);
 }
 

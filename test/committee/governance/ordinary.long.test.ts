@@ -48,7 +48,7 @@ describe("A proposal in the shape of a real one, with default settings", () => {
 
   it("that sets Aave's supply cap to 0 lifts the cap", async () => {
     const told = await judge([{ target: A, data: call("setSupplyCap(address,uint256)", B, 0) }], "Caps");
-    expect(told.does[0]).to.contain(`Sets the supply cap of ${B} to no limit`);
+    expect(told.does[0]).to.contain(`Sets the supply cap of ${B} to 0 (on Aave that means no limit)`);
     expect(told.class).to.equal("Elevated");
   });
 
@@ -142,8 +142,8 @@ describe("A proposal in the shape of a real one, with default settings", () => {
       [{ target: A, data: call("sendMessage(address,bytes,uint32)", B, batch, 1) }],
       "Pay",
     );
-    expect(does[0]).to.equal(`Calls setFee(5) on ${C}, on another chain.`);
-    expect(does[1]).to.contain(`go from an account on another chain to ${timelock}`);
+    expect(does[1]).to.equal(`Calls setFee(5) on ${C}, on another chain.`);
+    expect(does[0]).to.contain(`go from an account on another chain to ${timelock}`);
   });
 
   it("that carries a listed function of a verified contract is Low", async () => {

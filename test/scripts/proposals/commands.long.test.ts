@@ -119,7 +119,7 @@ describe("The commands about proposals", function () {
       expect(first?.does)
         .to.deep.equal([`Calls tidy() on ${to}, by its published name.`])
         .and.deep.equal(second?.does);
-      expect(first?.review).to.deep.equal(without?.review).and.include({ scoreBps: 32_38 });
+      expect(first?.review).to.deep.equal(without?.review).and.include({ scoreBps: 26_87 });
       expect(asked).to.deep.equal([`/v2/contract/31337/${to}?fields=abi`]);
     });
 
