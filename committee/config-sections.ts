@@ -62,7 +62,7 @@ export const poolSchema = z.strictObject({
       feed: address.optional(),
       pricedBy: z.enum(["market", "rate"], { error: "must be market or rate" }).optional(),
       depthUsd: dollars(1e12),
-      soldIn: listOf(exchange, "exchange pools").default([]),
+      soldIn: listOf(exchange, "DEX pools").default([]),
     }),
   ),
   uniswapV4: z.strictObject({ positionManager: address, stateView: address }).optional(),
@@ -97,7 +97,7 @@ export function checkPools(pools: readonly z.infer<typeof poolSchema>[], report:
     for (const [asset, { soldIn }] of Object.entries(assets)) {
       const at = ["pools", String(i), "assets", asset, "soldIn"];
       // Its liquidity would count twice.
-      for (const one of repeatedIn(soldIn)) report(at, `names ${one} twice: list every exchange pool once`);
+      for (const one of repeatedIn(soldIn)) report(at, `names ${one} twice: list every DEX pool once`);
       if (uniswapV4 === undefined && soldIn.some((one) => isHex(one, 32)))
         report(at, `names a Uniswap v4 pool: name that version's contracts in "pools.${i}.uniswapV4"`);
     }

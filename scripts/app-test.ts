@@ -10,7 +10,7 @@ const LONGEST_MS = 60_000;
 
 const command = defineCommand({
   call: "npm run app:test --",
-  about: `Tests the page in Chromium, as a node serves it. Debian: apt-get install chromium. Elsewhere the variable CHROMIUM
+  about: `Tests the web app in Chromium, as a node serves it. Debian: apt-get install chromium. Elsewhere the variable CHROMIUM
 names the browser.`,
   options: {},
   words: "[FILE...]",

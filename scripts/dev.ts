@@ -6,12 +6,12 @@ import { compileFor } from "./hardhat/compile-for.ts";
 
 const command = defineCommand({
   call: "npx breakwater dev",
-  about: `Starts a local chain with Aave v3.6, Breakwater, a gated governor, four nodes, a keeper and the page, and runs until Ctrl-C.
-The page offers a funded account, and a panel that moves prices and skips time. Every start begins a new chain.
+  about: `Starts a local chain with Aave v3.6, Breakwater, a gated governor, four nodes, a keeper and the web app, and runs until Ctrl-C.
+The web app offers a funded account, and a panel that moves prices and skips time. Every start begins a new chain.
 docs/dev.md is the manual.`,
   options: {
     port: { value: whole(1, 65_535), default: "8545", about: "of the chain's endpoint" },
-    "page-port": { value: whole(1, 65_535), default: "7300", about: "of the page" },
+    "page-port": { value: whole(1, 65_535), default: "7300", about: "of the web app" },
   },
   example: "--port 8546 --page-port 7301",
   read: ({ port, "page-port": pagePort }) => {

@@ -68,7 +68,7 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
       value: SOCKET,
       about: "serves /livez, /readyz, /status and /metrics (default a free port of 127.0.0.1)",
     },
-    page: { value: SOCKET, about: 'serves the page "My loan" to borrowers' },
+    page: { value: SOCKET, about: 'serves the web app with "My loan" to borrowers' },
     store: { value: FILE, about: "remembers what was sent across restarts (default no file)" },
     "poll-ms": {
       value: whole(10, 60_000),
@@ -150,13 +150,13 @@ const verify = defineCommand({
   call: `${NODE} verify`,
   about: `Computes scores again. REPORT is a transaction's hash or the number of a round: the signatures, the quorum, the median and the
 flags must be those that the contract stored. With --page, the model of that node's member also runs on what it read, and must
-give what it signed. Without REPORT, the newest scores of the page are checked by the node's word alone. Needs no key. Ends
+give what it signed. Without REPORT, the newest scores of the web app are checked by the node's word alone. Needs no key. Ends
 with 1 where something differs; a line that begins with "skip" says what could not be checked.
 With --order, the blocks that a tripwire's order cites are read again, and its rule must trip on them.`,
   options: {
     rpc: { value: URLS, about: "an endpoint of the chain; old reports need one that keeps old states" },
     oracle: { value: ADDRESS, about: "the RiskOracle or ProposalOracle that took the report" },
-    page: { value: PAGE, about: "the page of a member's node" },
+    page: { value: PAGE, about: "the web app of a member's node" },
     market: { value: MARKET, about: "this market alone" },
     order: {
       value: text("ORDER", "a transaction's hash or a file"),
@@ -213,7 +213,7 @@ const explain = defineCommand({
 score. Checks that the node signed this explanation, and ends with 1 where it did not. With --rpc and --oracle the report is
 read from the chain, else from the node.`,
   options: {
-    page: { value: PAGE, required: true, about: "the page of a member's node" },
+    page: { value: PAGE, required: true, about: "the web app of a member's node" },
     round: {
       value: whole(1, Number.MAX_SAFE_INTEGER),
       about: "an earlier round than the newest; needs --rpc",

@@ -65,7 +65,7 @@ names. With --keeper-key it also repays loans, and with --page it serves "My loa
     deleverager: { value: ADDRESS, about: "without a seat: a Deleverager, where no deployment names it" },
     "keeper-key": { value: KEY_FILE, about: "without a seat: the keeper's keystore, or a file with its key" },
     webhook: { value: WEBHOOK, about: "without a seat: where alerts are posted" },
-    page: { value: SOCKET, about: "without a seat: where the page is served" },
+    page: { value: SOCKET, about: "without a seat: where the web app is served" },
     out: { value: FILE, default: "node.json", about: "a new file" },
   },
   words: "MEMBER...",

@@ -93,11 +93,7 @@ export async function verifyOrder(order: string, source: Source): Promise<readon
   const trip = tripOf(evidence);
   const verdict =
     trip === null ? "The rule does not trip on them." : sentenceOf(evidence.tripwire, name, trip);
-  const depth = stepOf(
-    "depth",
-    null,
-    "Each signer measured by itself that the cited exchange pools were deep.",
-  );
+  const depth = stepOf("depth", null, "Each signer measured by itself that the cited DEX pools were deep.");
   return [
     stepOf("order", true, found.text),
     stepOf(

@@ -130,7 +130,7 @@ async function* ofReports(
   }
   if (page === undefined) {
     const text =
-      "No model was run: with --page, the page of a member's node, its model runs on what it read.";
+      "No model was run: with --page, the web app of a member's node, its model runs on what it read.";
     yield { step: "score", ...OF_ALL, isFine: null, text };
   }
 }

@@ -138,7 +138,7 @@ function withDoubtsOfDepth(book: PoolBook, unread: readonly (readonly [number, s
     .filter(([place]) => held.has(place))
     .map(
       ([place, reason]) =>
-        `An exchange pool for ${nameOf(book.assets[place] as Priced)} counts as empty. ${reason}`,
+        `A DEX pool for ${nameOf(book.assets[place] as Priced)} counts as empty. ${reason}`,
     );
   return { ...book, doubts: [...(book.doubts ?? []), ...doubts.sort()] };
 }

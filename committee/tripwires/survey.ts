@@ -201,7 +201,7 @@ async function openSources(token: Token, tokens: readonly Token[], plan: Plan, a
     quotes: quotes.filter((quote) => quote !== null),
     faults: exchanges
       .filter((_, i) => quotes[i] === null)
-      .map((one) => `${one} does not trade it for another asset of the pool: name another exchange pool.`),
+      .map((one) => `${one} does not trade it for another asset of the pool: name another DEX pool.`),
     ...(await openAmounts(token, sources, at)),
   };
 }

@@ -46,7 +46,7 @@ export function flawInWords(
   source: Hex,
   [has, needs]: readonly [number, number] = [0, 0],
 ): string {
-  const pool = `The exchange pool ${source}`;
+  const pool = `The DEX pool ${source}`;
   const sentences = {
     own: `The source ${source} is the pool's own, since its oracle reads it: name another one.`,
     stale: `The feed ${source} is stale or gives no price.`,

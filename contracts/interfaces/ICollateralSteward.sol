@@ -102,6 +102,22 @@ interface ICollateralSteward {
     }
 
     /// @notice Why a market, or one of its parameters, stays as it is.
+    ///
+    /// - NoPolicy: the DAO has set no policy for the market.
+    /// - Disabled: the timelock or the brake has disabled the policy.
+    /// - MarketHeld: the market is frozen, paused or at an LTV of 0.
+    /// - ScoreUnknown, ScoreStale: the oracle has no score of the market's event, or only one that is too old.
+    /// - ScoreDegraded, OutOfDistribution: the score is flagged for missing or unfamiliar inputs, so it cannot loosen.
+    /// - SpreadTooWide, TooFewContributors: members disagree too much, or too few took part, for the score to loosen.
+    /// - AlreadyThere: the parameter has the value that the score calls for.
+    /// - TooSoon: the delay since the last change has not passed.
+    /// - BudgetSpent: the budget for tightening must recharge first.
+    /// - DriftReached: the change would go further from the anchor than the policy allows.
+    /// - GapViolated: the LTV would come closer to the liquidation threshold than `minGap`.
+    /// - NotQueued, StillWaiting, Expired: the loosening was not queued, is still waiting, or was not executed in time.
+    /// - AlreadyQueued: a loosening is queued already.
+    /// - AdapterFailed: the adapter or the protocol reverted. `MarketSkipped` has the revert data.
+    /// - NotAnnounced, NoticeRunning: a lower liquidation threshold was not announced, or its notice has not ended.
     enum Reason {
         None,
         NoPolicy,

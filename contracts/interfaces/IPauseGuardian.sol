@@ -80,6 +80,17 @@ interface IPauseGuardian {
     }
 
     /// @notice Why a market's ladder stays as it is.
+    ///
+    /// - NoPolicy: the DAO has set no policy for the market.
+    /// - Disabled: the timelock or the brake has disabled the policy.
+    /// - ScoreUnknown, ScoreStale: the oracle has no score of the market's event, or only one that is too old.
+    /// - RoundAlreadyUsed: this round's score has been counted already.
+    /// - NoBreach: the score calls for no rung that can be used now.
+    /// - Dwelling: the score is high enough for a rung, but not yet for `dwell` rounds in a row.
+    /// - AlreadyThere: the market is at that rung or a higher one.
+    /// - BudgetSpent: the policy allows no further raise in this period.
+    /// - AdapterFailed: the adapter or the protocol reverted. `MarketSkipped` has the revert data.
+    /// - AuthorityOver: no round was counted for `silence`, so the DAO must set the policy again.
     enum Reason {
         None,
         NoPolicy,

@@ -149,7 +149,7 @@ function assumptionsOf(subject: Subject, options: Options): string[] {
   return trueOf([
     unknown.length > 0 &&
       `No --depth says how much of ${listed(unknown)} sells within an hour at 2 % slippage. The thin case takes ${usd(thin)} of each, ` +
-        `as in one exchange pool; the deep case ${usd(deep)}, as ether has on all large exchanges. A small token may have less than either.`,
+        `as in one DEX pool; the deep case ${usd(deep)}, as ether has on all large exchanges. A small token may have less than either.`,
     `A liquidation costs ${usd(GAS_USD)} of gas, and nobody repays or adds collateral within the day.`,
   ]);
 }

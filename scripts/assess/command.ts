@@ -62,7 +62,7 @@ const FOLLOWS = setting(
 const FEED = setting("SERIES=ADDRESS", "a series and its feed in USD, such as ETH=0x5f4e...", ADDRESS.parse);
 const SECOND = setting(
   "ASSET=ADDRESS",
-  "an asset and a feed or an exchange pool, such as WETH=0x88e6...",
+  "an asset and a feed or a DEX pool, such as WETH=0x88e6...",
   ADDRESS.parse,
 );
 
@@ -123,7 +123,7 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     second: {
       value: SECOND,
       repeats: true,
-      about: "a second price for the tripwires: a feed in USD or an exchange pool",
+      about: "a reference price for the tripwires: a feed in USD or a DEX pool",
     },
     borrowers: {
       value: FILE,

@@ -64,7 +64,7 @@ function tripwires({ tripwires: found }: Assessment): Section | [] {
     points: trueOf([
       ...(trips ?? []).map(({ rule, evidence }) => `${rule}: ${evidence}`),
       withoutSecondPrice.length > 0 &&
-        `There is no second price for ${listed(withoutSecondPrice, 100)}, so a stuck or wrong feed would not show. Name one with --second ASSET=ADDRESS.`,
+        `There is no reference price for ${listed(withoutSecondPrice, 100)}, so a stuck or wrong feed would not show. Name one with --second ASSET=ADDRESS.`,
       ...faults,
     ]),
   };

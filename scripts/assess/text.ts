@@ -49,8 +49,6 @@ function sectionAsText({ title, lead, points = [], table: own }: Section): strin
 export function asText(assessments: readonly Assessment[]): string {
   const reports = assessments.flatMap((one) => [
     `# ${inline(one.pool)}`,
-    paragraph(one.verdict),
-    ...depthsOf([one]).map((text) => wrapped(text)),
     summaryOf(one),
     ...sectionsOf(one).map(sectionAsText),
   ]);

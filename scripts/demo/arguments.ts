@@ -34,12 +34,12 @@ Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folde
     port: {
       value: whole(0, 65_535),
       default: "0",
-      about: "where the chain listens on loopback, or the page of a --recording; 0 for a free one",
+      about: "where the chain listens on loopback, or the web app of a --recording; 0 for a free one",
     },
     out: { value: FOLDER, default: ".breakwater", about: "where runs are written" },
     recording: {
       value: text("FILE", "a run's file, such as run.jsonl"),
-      about: "shows a recorded run on the page, and starts nothing else",
+      about: "shows a recorded run on the web app, and starts nothing else",
     },
     json: { about: "one JSON object on standard output, progress on standard error" },
   },

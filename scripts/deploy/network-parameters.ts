@@ -71,7 +71,7 @@ const markets = {
 };
 
 /** Parameters of a deployment on a market that stands already. */
-const schema = z.strictObject({
+export const schema = z.strictObject({
   ...parametersSchema.shape,
   /** For the reviewers; no command reads them. */
   notes: z.record(z.string(), z.string()).optional(),

@@ -73,7 +73,7 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
   const { chain } = site;
   const { members, contracts, market, time } = await prepareChain(site);
 
-  say("Starting four nodes, a keeper and the page.");
+  say("Starting four nodes, a keeper and the web app.");
   const { nodes: started, pageUrl } = await startNodes(chain, members, market.router);
   nodes.push(...started);
 
@@ -146,7 +146,7 @@ Ready after ${Math.round(process.uptime())} s. Ctrl-C stops everything.
 
 Funded accounts. Everybody knows their keys, so never use them on another chain.
 
-  ${VISITOR.address} has ${VISITOR_VOTES.toLocaleString("en")} votes and a protected loan. The page offers it.
+  ${VISITOR.address} has ${VISITOR_VOTES.toLocaleString("en")} votes and a protected loan. The web app offers it.
     key ${VISITOR.privateKey}
   ${DEVELOPER.address} is Hardhat's first account, for your own scripts.
     key ${DEVELOPER.privateKey}

@@ -22,7 +22,7 @@ const figure = (gas: number): string => gas.toLocaleString("en-US");
 const sourceOf = (part: string): string => `(\`npm run bench -- ${part}\`)`;
 
 const hooks = ({ hooks: gas }: Gas): string =>
-  `On Aave v3.6 \`tighten\` costs ${figure(gas.tightenOne)} gas for one market that moves and ` +
+  `On Aave v3.6, \`tighten\` costs ${figure(gas.tightenOne)} gas for one market that changes, and ` +
   `${figure(gas.tightenFurther)} for each further one. \`trigger\` costs ${figure(gas.triggerCalm)} for a calm ` +
   `market and ${figure(gas.triggerRaise)} for a raise to LTV 0. \`update\` costs ${figure(gas.updateCap)} for a ` +
   `cap that rises ${sourceOf("hooks")}.`;
@@ -31,14 +31,14 @@ const deleverager = ({ hooks: gas }: Gas): string =>
   `On Aave v3.6 a borrower's first \`protect\` costs ${figure(gas.protect)} gas. \`deleverage\` costs ` +
   `${figure(gas.deleverage)}, and ${figure(gas.flashDeleverage)} with a flash loan and a withdrawal. Liquidating the same ` +
   `loan costs ${figure(gas.liquidation)}. The keeper's transaction costs ${figure(gas.executeOne)} for one loan with its sale, ` +
-  `${figure(gas.executeFurther)} for a further loan, and ${figure(gas.executeSkipped)} for one that a rival has served ${sourceOf("hooks")}.`;
+  `${figure(gas.executeFurther)} for a further loan, and ${figure(gas.executeSkipped)} for a loan that another keeper has already repaid ${sourceOf("hooks")}.`;
 
 const governance = ({ governance: { added } }: Gas): string =>
-  `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low one, ${figure(added.unscored)} to an ` +
+  `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low proposal, ${figure(added.unscored)} to an ` +
   `unscored one and ${figure(added.elevated)} to an Elevated one ${sourceOf("governance")}.`;
 
 const liquidity = ({ liquidity: { swap, warmSwap } }: Gas): string =>
-  `A swap costs ${figure(swap.more)} gas more, or ${figure(warmSwap.more)} if the oracle was read in the same ` +
+  `The hook adds ${figure(swap.more)} gas to a swap, or ${figure(warmSwap.more)} if the oracle was read in the same ` +
   `transaction ${sourceOf("liquidity")}.`;
 
 const contracts = ({ report, ledger: { oneMarket, tenMarkets } }: Gas): string => {

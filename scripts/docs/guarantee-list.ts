@@ -1,6 +1,6 @@
 /**
  * The numbered promises of contracts/, of a pool's score and of the tripwires: each in one plain sentence, and the functions, checks or events that enforce it. The one
- * source of docs/guarantees.txt and of the table in docs/security.md.
+ * source of docs/guarantees.txt and of the table in docs/audit.md.
  */
 export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enforcedBy: string]>> = {
   R1: [
@@ -108,7 +108,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
   ],
   M1: [
-    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle one has room. Anyone can repeat that while it is frozen, and at no other time.",
+    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while it is frozen, and at no other time.",
     "`WithdrawingFreeze.withdrawIdle`: `NotFrozen`; event `IdleWithdrawn`",
   ],
   M2: [
@@ -136,7 +136,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`MetaMorphoVaultAdapter._close`",
   ],
   T1: [
-    "A trailing cap is never set above usage plus room, and falls below that only to a limit of T3.",
+    "A trailing cap is never set above usage plus headroom, and falls below that only to a limit of T3.",
     "`CapTrail.step`",
   ],
   T2: [
@@ -152,7 +152,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`settled` in the adapter's `usageOf`: reason `Unsettled`",
   ],
   T5: [
-    "A higher risk never gives more room. A stale or unknown score gives a fixed share of it, a flagged one at most that, and no score takes all.",
+    "A higher risk never gives more headroom. A stale or unknown score gives a fixed share of it, a flagged one at most that, and no score takes all.",
     "`CapTrail.shareOf`, `CapPolicy`",
   ],
   T6: [
@@ -287,11 +287,11 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`blindShareOf`, `scorePools`",
   ],
   W1: [
-    "A price that depends on a feed never confirms that feed, whether it depends on it through an adapter, a rate or the asset that an exchange pays in.",
+    "A price that depends on a feed never confirms that feed, whether it depends on it through an adapter, a rate or the asset that a DEX pool quotes in.",
     "`traceFeeds` and `judgeSources` in committee/tripwires/",
   ],
   W2: [
-    "An exchange's price counts only with liquidity at that price. A pool that is sold out is an upper bound.",
+    "A DEX pool's price counts only with liquidity at that price. A pool that is sold out is an upper bound.",
     "`look`, `judgeSources`",
   ],
   W3: [
@@ -316,7 +316,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`judgeSources`, `Watcher.isBlind`",
   ],
   W9: [
-    "When one feed breaks, every asset that it prices trips or was shown as blind before. No other asset is frozen if the assets that its exchanges pay in have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
+    "When one feed breaks, every asset that it prices trips or was shown as blind before. No other asset is frozen if the quote assets of its DEX pools have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
     "`judgeSources`, `findRivals`",
   ],
   W10: ["A source that reverts or uses up its gas stops the check of no other asset.", "`askAround`"],

@@ -1,4 +1,5 @@
 import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { runCommand } from "../command-line/run.ts";
@@ -6,24 +7,25 @@ import { isLong } from "../hardhat/test-files.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
+import { renderCommands } from "./reference/commands.ts";
+import { renderContracts } from "./reference/contracts.ts";
 import { callerList } from "./roles.ts";
 import { scopeTable } from "./scope.ts";
 
-const PAGE = "docs/security.md";
+const PAGE = "docs/audit.md";
 const LIST = "docs/guarantees.txt";
 const CALLERS = "docs/callers.txt";
-const SCOPES = "contracts/README.md";
 const BEGIN = "<!-- generated: npm run docs -->";
-const CALLERS_HEAD = `Written by \`npm run docs\`: who may call each function that changes something. Capitals are roles (${SCOPES});
+const SCOPES_BEGIN = "<!-- generated from contracts/: npm run docs -->";
+const CALLERS_HEAD = `Written by \`npm run docs\`: who may call each function that changes something. Capitals are roles (contracts/README.md);
 steward, guardian, dao, owner and governance are accounts that the contract knows. A function that anybody may call checks
 what it is given: a bond's owner, a signature, a fresh score.`;
 const SOURCES = ["test/**/*.test.ts", "contracts/testing/*.ts", "test/**/*.t.sol"];
 
 const command = defineCommand({
   call: "npm run docs --",
-  about: `Writes ${LIST}, each guarantee with its checks and the tests that bear its number; ${CALLERS}, who may call
-which function; two tables: the guarantees in ${PAGE}, the scopes of an audit in ${SCOPES}; and the
-manual's gas figures, from their snapshot.`,
+  about: `Writes the generated parts of the manual: the reference, the tables in ${PAGE}, the gas figures,
+${LIST} with the tests of each guarantee, and ${CALLERS}, which says who may call each function.`,
   options: {
     check: { about: "write nothing, and fail where a file is out of date or a guarantee has no test" },
   },
@@ -66,13 +68,34 @@ function listOf(tests: readonly BearingTest[]): string {
   return `Written by \`npm run docs\`. One guarantee: sed -n '/^R3 /,/^$/p' ${LIST}\n\n${blocks.join("\n\n")}\n`;
 }
 
-function main({ check }: { readonly check: boolean }): void {
-  const promises = Object.entries(GUARANTEES).map(([id, [promise]]) => [id, promise]);
+/** A link to the file of quick tests in which most titles bear a guarantee's number. */
+function linkTests(id: string, tests: readonly BearingTest[]): string {
+  const quick = tests.filter(({ file, title }) => bears(title, id) && !isLong(file));
+  const files = [...Map.groupBy(quick, ({ file }) => file)].sort(([, a], [, b]) => b.length - a.length);
+  const file = files[0]?.[0] ?? "";
+
+  return `[${basename(file)}](../${file})`;
+}
+
+async function main({ check }: { readonly check: boolean }): Promise<void> {
+  // Loaded late, since --help must work before anything is installed.
+  const { renderNodeKeys, renderParameters } = await import("./reference/keys.ts");
+  const { renderMetrics, renderRoutes } = await import("./reference/monitoring.ts");
+
+  const tests = globSync(SOURCES).sort().flatMap(testsIn);
+  const promises = Object.entries(GUARANTEES).map(([id, [promise]]) => [id, promise, linkTests(id, tests)]);
+  const withScopes = withBlock(PAGE, SCOPES_BEGIN, scopeTable());
+
   const written: Record<string, string> = {
-    [LIST]: listOf(globSync(SOURCES).sort().flatMap(testsIn)),
+    [LIST]: listOf(tests),
     [CALLERS]: `${CALLERS_HEAD}\n\n${callerList()}\n`,
-    [PAGE]: withBlock(PAGE, BEGIN, pageTable(["", "promise"], promises)),
-    [SCOPES]: withBlock(SCOPES, BEGIN, scopeTable()),
+    [PAGE]: withBlock(PAGE, BEGIN, pageTable(["", "promise", "test"], promises), withScopes),
+    "docs/reference/contracts.md": renderContracts(),
+    "docs/reference/commands.md": await renderCommands(),
+    "docs/reference/parameters.md": renderParameters(),
+    "docs/reference/metrics.md": renderMetrics(),
+    "docs/reference/routes.md": renderRoutes(),
+    "docs/node-json.md": renderNodeKeys(),
   };
   for (const [page, block] of Object.entries(gasBlocks())) {
     written[page] = withBlock(page, GAS_BEGIN, block, written[page]);

@@ -10,7 +10,7 @@ import { count } from "../demo/screen.ts";
 import { PRICE_FILE } from "../market-data/closes.ts";
 import { checkFolder } from "../market-data/file.ts";
 import { pageTable, withBlock } from "./block.ts";
-import { drawHeadline, headlineOf } from "./headline.ts";
+import { headlineOf } from "./headline.ts";
 import type { Headline } from "./headline.ts";
 import { runDemo } from "./run-demo.ts";
 
@@ -44,7 +44,7 @@ const WINDOWS = [
 
 const command = defineCommand({
   call: "npm run results --",
-  about: `Runs every embedded scenario and writes the tables of ${PAGE}, the shipped recording, and from the second run on README's figures and picture.
+  about: `Runs every embedded scenario and writes the tables of ${PAGE}, the shipped recording, and from the second run on README's figures.
 Notes on each run and the other pictures go to reports/, which git ignores. Takes about six minutes for each.`,
   options: {
     data: { value: FOLDER, about: "run the same crises on these real hourly prices too" },
@@ -139,14 +139,7 @@ function keepRecording({ files }: CrisisResult): void {
   writeFileSync(RECORDING, gzipSync(readFileSync(join(dirname(files[0] ?? ""), "run.jsonl"))));
 }
 
-async function publish(headline: Headline): Promise<void> {
-  // Loaded late, since --help must work before anything is installed.
-  const { renderPng } = await import("../demo/picture.ts");
-  writeFileSync("README.md", withBlock("README.md", MARKER, headlineOf(headline)));
-  writeFileSync(join(PICTURES, "worth.png"), renderPng(drawHeadline(headline)));
-}
-
-async function main({ data, runs: most, resume }: ReturnType<typeof command.read>): Promise<void> {
+function main({ data, runs: most, resume }: ReturnType<typeof command.read>): void {
   if (data !== undefined) checkFolder(data, PRICE_FILE);
   const embedded = SCENARIOS.map((name) => ({ name, options: ["--scenario", name] }));
   const real = WINDOWS.map(([from, to]) => ({
@@ -163,7 +156,7 @@ async function main({ data, runs: most, resume }: ReturnType<typeof command.read
   if (seen !== undefined) keepRecording(seen);
   if (seen !== undefined && unseen !== undefined) {
     const stuckFeed = replay("stuck-feed", ["--scenario", "stuck-feed"], resume) as Headline["stuckFeed"];
-    await publish({ seen, unseen, stuckFeed });
+    writeFileSync("README.md", withBlock("README.md", MARKER, headlineOf({ seen, unseen, stuckFeed })));
   }
   const table = `${pageTable(HEAD, results.map(rowOf))}\n\n${pageTable(KEEPER_HEAD, results.map(listKeeperCells))}`;
   const notes = results.map(({ name, notes: all }) => `- ${name}: ${all.join(" ")}`);

@@ -83,5 +83,5 @@ export function scopeTable(): string {
   const lines = fork.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
   return `${pageTable(["scope", "what it does", "lines", "deployed by default"], rows)}
 
-**The smallest useful fork** is ${SMALLEST_FORK.map((name) => `\`${name}\``).join(", ")}, with what they import: ${lines} lines in ${fork.length} files. It scores a market and can stop it.`;
+**The smallest useful fork** is ${SMALLEST_FORK.map((name) => `\`${name}\``).join(", ")}. With their imports, these are ${lines} lines in ${fork.length} files. These contracts can score a market and stop it.`;
 }

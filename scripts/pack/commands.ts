@@ -111,7 +111,7 @@ const toJavaScriptPaths =
     return (source) => ts.visitEachChild(source, visit, context);
   };
 
-const PAGES = ["deployments/README.md", "docs/*.md"];
+const PAGES = ["deployments/README.md", "docs/*.md", "docs/reference/*.md"];
 
 /** The manual; a link to what is not in the package becomes its words. */
 function writePages(write: Write): void {

@@ -103,7 +103,7 @@ async function serve(first: Reviews, review: () => Promise<Reviews>, port: numbe
     shows: "node",
     routes: { "/api/state": state },
   });
-  say(`The page is at http://${server.address}/ until you press Ctrl-C.`);
+  say(`The web app is at http://${server.address}/ until you press Ctrl-C.`);
   await new Promise((stop) => process.once("SIGINT", stop).once("SIGTERM", stop));
   await server.close();
 }

@@ -123,7 +123,7 @@ describe("Node configuration", () => {
       `"pools.0.assets.${asset}.soldIn.0" must be the address of a pool of Uniswap v3 or Curve, or the id of a Uniswap v4 pool`,
     );
     expect(messageOf(sold(asset, asset))).to.include(
-      `soldIn" names ${asset} twice: list every exchange pool once`,
+      `soldIn" names ${asset} twice: list every DEX pool once`,
     );
     expect(messageOf(sold(`0x${"ab".repeat(32)}`))).to.include(
       `soldIn" names a Uniswap v4 pool: name that version's contracts in "pools.0.uniswapV4"`,

@@ -9,8 +9,8 @@ const withoutCode = (page: string): string =>
 
 /** As GitHub makes them from headings. */
 const anchorsOf = (page: string): string[] =>
-  [...withoutCode(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) =>
-    heading
+  [...withoutCode(page).matchAll(/^#+ (.+)$|<a id="(.+?)">/gm)].map(([, heading, kept = ""]) =>
+    (heading ?? kept)
       .toLowerCase()
       .replaceAll(/[^\w -]/g, "")
       .replaceAll(" ", "-"),
@@ -24,7 +24,9 @@ function leadsSomewhere(page: string, link: string): boolean {
 
 describe("The manual", () => {
   it("links only to files and headings that exist", () => {
-    const pages = globSync("{*,{docs,contracts,deployments,committee,scripts}/*}.md", { cwd: ROOT });
+    const pages = globSync("{*,{docs,docs/reference,contracts,deployments,committee,scripts}/*}.md", {
+      cwd: ROOT,
+    });
     const links = pages.flatMap((page) =>
       [...withoutCode(page).matchAll(/\]\((?!https?:)([^)]+)\)/g)].map(
         ([, link = ""]) => [page, link] as const,
@@ -36,5 +38,20 @@ describe("The manual", () => {
       false,
       false,
     ]);
+  });
+
+  it("keeps every page and heading to which the last release linked", () => {
+    const links = readFileSync(join(ROOT, "test/snapshots/released-links.txt"), "utf8").trim().split("\n");
+
+    expect(links.length).to.be.above(80);
+    expect(links.filter((link) => !leadsSomewhere("README.md", link))).to.deep.equal([]);
+  });
+
+  it("says in the runbook what to do after every alert", () => {
+    const rules = readFileSync(join(ROOT, "committee/operations/alerts.yml"), "utf8");
+    const alerts = [...rules.matchAll(/- alert: (\w+)/g)].map(([, name]) => name);
+    const explained = withoutCode("docs/runbook.md").match(/Breakwater[A-Z]\w+/g);
+
+    expect(explained).to.have.members(alerts);
   });
 });

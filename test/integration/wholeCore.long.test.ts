@@ -160,7 +160,7 @@ describe("Breakwater on all of an Aave with the reserves of Ethereum Core", func
     const said = await run("doctor", "--config", "node1.json").catch(String);
     expect(said).to.match(/^ok +feeds: \d+ feeds, 64 markets/m);
     expect(said).to.match(/^ok +tripwires: 67 assets/m);
-    expect(said).to.match(/^ok +tripwires of WBTC: 1 second price/m);
+    expect(said).to.match(/^ok +tripwires of WBTC: 1 reference price/m);
     for (const i of NODES) {
       const stdio = ["ignore", openSync(join(folder, `node${i}.log`), "w"), "inherit"] as const;
       nodes.push(

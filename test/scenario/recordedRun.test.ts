@@ -36,10 +36,11 @@ describe("The recorded Black Thursday", function () {
   });
 
   it("ends with the figures that README gives", async () => {
-    const { guarded, control } = (await readRecordedRun()).result;
+    const { guarded, control, worth } = (await readRecordedRun()).result;
+    const sides = [control, worth.fixedTrigger, worth.modelled.guarded, guarded];
     const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
     for (const key of ["borrowersPaidUsd", "badDebtUsd"] as const)
-      expect(readme).to.include(`| ${count(control[key])} → ${count(guarded[key])} |`);
+      expect(readme).to.include(`| ${sides.map((side) => count(side[key])).join(" | ")} |`);
   });
 
   it("has steward and guardian act on scores, and the guardian neither freeze nor set an LTV of 0", async () => {

@@ -58,7 +58,7 @@ function summaryOf(watcher: Watcher): string {
   const alone = all.filter(({ secondPrices }) => secondPrices === 0).map(({ name }) => name);
   const blind = all.filter(({ isBlind }) => isBlind).map(({ name }) => name);
   const past = `${Math.floor(watcher.span / 60)} min of their past`;
-  return `${all.length} assets of ${watcher.plan.pool}, and ${past}; without a second price: ${alone.join(", ") || "none"}; blind: ${blind.join(", ") || "none"}`;
+  return `${all.length} assets of ${watcher.plan.pool}, and ${past}; without a reference price: ${alone.join(", ") || "none"}; blind: ${blind.join(", ") || "none"}`;
 }
 
 /** A line for each asset that has sources or a market, or on which a rule trips. */
@@ -85,7 +85,7 @@ async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Ex
       ? await findMarket(ids, { rpc, contracts: { ...config.chain, guardian }, signal })
       : null;
     return trueOf([
-      `${secondPrices} second price(s), ${hasBacking ? "a" : "no"} backing.`,
+      `${secondPrices} reference price(s), ${hasBacking ? "a" : "no"} backing.`,
       isBlind === true && "It is blind: no rule would see a wrong feed.",
       ...faults,
       acts && secondPrices === 1 && "Whoever moves that one source can freeze the market: name three.",

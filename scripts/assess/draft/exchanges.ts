@@ -76,7 +76,7 @@ export async function findSecondPrices(
     }
     return { sources, counting: new Map(counting), problems: [...new Set(problems)] };
   } catch (error) {
-    const problem = `No exchange pool was drafted, and no second price checked. ${messageOf(error)}`;
+    const problem = `No DEX pool was drafted, and no reference price checked. ${messageOf(error)}`;
     return { sources: named, counting: new Map(), problems: [problem] };
   }
 }

@@ -124,7 +124,7 @@ function secondsInWords(choices: readonly Choice[], { seconds }: Decided): reado
     });
   const [blind, few, enough] = [having(0, 0), having(1, 2), having(3, Infinity)];
   return trueOf([
-    enough.length > 0 && `The tripwires have three second prices or more of ${listed(enough, 70)}.`,
+    enough.length > 0 && `The tripwires have three reference prices or more of ${listed(enough, 70)}.`,
     few.length > 0 &&
       `They have one or two of ${listed(few, 70)}: leave their rules on alert, or name more with --second.`,
     blind.length > 0 &&

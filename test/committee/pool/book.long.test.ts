@@ -103,7 +103,7 @@ describe("A pool's reading", () => {
     const [unsold] = (await snapshotWith(1e6, [ether])).pools as [PoolReading];
     expect(Math.max(...unsold.depthsUsd)).to.equal(0);
     expect(unsold.book!.doubts).to.deep.equal([
-      `An exchange pool for WETH (${ether}) counts as empty. ${ether} does not answer token0(): check the addresses in the configuration.`,
+      `A DEX pool for WETH (${ether}) counts as empty. ${ether} does not answer token0(): check the addresses in the configuration.`,
     ]);
   });
 });

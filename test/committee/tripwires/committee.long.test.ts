@@ -225,12 +225,14 @@ describe("Nodes with tripwires", () => {
     };
     const roster = await readRoster(config.chain.oracle, config.chain.committee, at);
     await diagnoseTripwires({ config, rpc, roster, check }, NEVER);
-    expect(lines[0]).to.contain("without a second price: WETH, WBTC, wstETH, USDC, DAI; blind: WETH, WBTC");
+    expect(lines[0]).to.contain(
+      "without a reference price: WETH, WBTC, wstETH, USDC, DAI; blind: WETH, WBTC",
+    );
     expect(lines).to.include(
-      "ok tripwires of DAI: 0 second price(s), no backing. It is blind: no rule would see a wrong feed.",
+      "ok tripwires of DAI: 0 reference price(s), no backing. It is blind: no rule would see a wrong feed.",
     );
     expect(lines.filter((line) => line.startsWith("FAIL")).join("\n")).to.match(
-      /^FAIL tripwires of USDC: The exchange pool .* less than \$250,000.\nFAIL tripwires: no watched pool lists 0x/,
+      /^FAIL tripwires of USDC: The DEX pool .* less than \$250,000.\nFAIL tripwires: no watched pool lists 0x/,
     );
   });
 });

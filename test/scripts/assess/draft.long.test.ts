@@ -207,9 +207,9 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
     expect(ofEther).not.to.include(ofRate);
     expect(reserves["wstETH"]!.secondPrices!.exchanges).to.deep.equal([ofRate]);
     expect(said)
-      .to.contain("three second prices or more of WETH.")
+      .to.contain("three reference prices or more of WETH.")
       .and.match(/^No rule would see a wrong price of .*wstETH.*WBTC.*LINK/m);
-    expect(said).to.match(/^LINK: The exchange pool \S+ has a standing depth of/m);
+    expect(said).to.match(/^LINK: The DEX pool \S+ has a standing depth of/m);
 
     // Beside pools that count, the oracle's own feed would be refused only by a node's `doctor`, after the deployment.
     const own = ["--second", `WETH=${core.feeds["ETH/USD"]!}`];

@@ -1,0 +1,186 @@
+import { globSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { renderPage } from "./page.ts";
+
+/** As much of a node of solc's syntax tree as the reference reads. */
+interface Declaration {
+  readonly nodeType: string;
+  readonly name?: string;
+  /** Offset and length in bytes, and the file's index. */
+  readonly src: string;
+  readonly visibility?: string;
+  readonly contractKind?: "contract" | "interface" | "library";
+  readonly documentation?: { readonly text: string };
+  readonly baseContracts?: readonly { readonly baseName: { readonly name: string } }[];
+  readonly nodes?: readonly Declaration[];
+  readonly members?: readonly Declaration[];
+  readonly body?: Declaration;
+}
+
+/** A contract, interface or library, or the declarations that a file has outside of these. */
+export interface Unit {
+  readonly name: string;
+  readonly file: string;
+  readonly source: Buffer;
+  readonly definition: Declaration | null;
+  readonly members: readonly Declaration[];
+}
+
+interface CompilerOutput {
+  readonly errors?: readonly { readonly severity: string; readonly formattedMessage: string }[];
+  readonly sources: Readonly<Record<string, { readonly ast: Declaration }>>;
+}
+
+/** Interfaces of other protocols and the tools for tests are left out. */
+const SOURCES = "contracts/{*,{adapters,feeds,governance,liquidity,interfaces,types}/*,libraries/**/*}.sol";
+
+const SECTIONS: readonly (readonly [heading: string, nodeTypes: readonly string[]])[] = [
+  ["Functions", ["FunctionDefinition", "VariableDeclaration"]],
+  ["Events", ["EventDefinition"]],
+  ["Errors", ["ErrorDefinition"]],
+  ["Types", ["StructDefinition", "EnumDefinition", "UserDefinedValueTypeDefinition"]],
+];
+
+/** Only parses, so it needs no imports and no build. */
+export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[] {
+  const solc = createRequire(import.meta.url)("solc") as { compile(input: string): string };
+  const input = {
+    language: "Solidity",
+    sources: Object.fromEntries([...sources].map(([file, source]) => [file, { content: source.toString() }])),
+    settings: { stopAfter: "parsing", outputSelection: { "*": { "": ["ast"] } } },
+  };
+
+  const output = JSON.parse(solc.compile(JSON.stringify(input))) as CompilerOutput;
+  const error = output.errors?.find(({ severity }) => severity === "error");
+  if (error !== undefined) throw new BreakwaterError("SOLIDITY_INVALID", error.formattedMessage);
+
+  return [...sources].flatMap(([file, source]) => {
+    const all = output.sources[file]?.ast.nodes ?? [];
+    const definitions = all.filter(({ contractKind }) => contractKind !== undefined);
+    const free = all.filter(({ contractKind }) => contractKind === undefined);
+
+    if (definitions.length === 0)
+      return { name: /(\w+)\.sol$/.exec(file)?.[1] ?? file, file, source, definition: null, members: free };
+
+    return definitions.map((definition, place) => {
+      const members = [...(place === 0 ? free : []), ...(definition.nodes ?? [])];
+      return { name: definition.name ?? "", file, source, definition, members };
+    });
+  });
+}
+
+/** NatSpec as Markdown: the notice as paragraphs, and parameters and results as a list. */
+function renderNatSpec({ documentation }: Declaration): string {
+  const text = (documentation?.text ?? "").replaceAll(/^ /gm, "").replaceAll(/<(?=[a-z])/gi, "&lt;");
+  const tags = text.split(/^(?=@\w)/m).map((part) => /^(?:@(\S+) )?([^]*)$/.exec(part.trim()) ?? []);
+
+  const prose = tags
+    .filter(([, tag = "notice"]) => tag === "notice" || tag === "dev")
+    .map(([, , words = ""]) => words);
+  const items = tags.flatMap(([, tag, words = ""]) => {
+    const line = words.replaceAll(/\s+/g, " ");
+    if (tag === "param") return `- ${line.replace(/^\w+/, "`$&`:")}`;
+    return tag === "return" ? `- Returns: ${line}` : [];
+  });
+
+  return [...prose, items.join("\n")].filter((part) => part !== "").join("\n\n");
+}
+
+/** The declaration on one line, without comments and without a function's body. */
+function renderSignature({ src, body }: Declaration, source: Buffer): string {
+  const [start = 0, length = 0] = src.split(":").map(Number);
+  const end = body === undefined ? start + length : Number.parseInt(body.src);
+
+  return source
+    .toString("utf8", start, end)
+    .replaceAll(/\/\/.*/g, "")
+    .replaceAll(/\s+/g, " ")
+    .replaceAll(/(?<=\() | (?=\))/g, "")
+    .replace(/( =[^>].*|[; ]+)$/, "");
+}
+
+function renderMember(member: Declaration, source: Buffer): string {
+  const values = member.nodeType === "EnumDefinition" ? (member.members ?? []) : [];
+  const explained = values
+    .filter(({ documentation }) => documentation !== undefined)
+    .map((value) => `- ${value.name ?? ""}: ${renderNatSpec(value).replaceAll(/\s+/g, " ")}`);
+  const parts = [`**\`${renderSignature(member, source)}\`**`, renderNatSpec(member), explained.join("\n")];
+
+  return parts.filter((part) => part !== "").join("\n\n");
+}
+
+function findBases({ definition }: Unit, units: readonly Unit[]): readonly Unit[] {
+  const names = (definition?.baseContracts ?? []).map(({ baseName }) => baseName.name);
+  const direct = units.filter(({ name }) => names.includes(name));
+
+  return [...direct, ...direct.flatMap((base) => findBases(base, units))];
+}
+
+/** What a caller can meet, and no base of the unit describes already. Of a library that is only its errors and events. */
+function listPublicMembers(unit: Unit, units: readonly Unit[]): readonly Declaration[] {
+  const inherited = new Set(findBases(unit, units).flatMap(({ members }) => members.map(({ name }) => name)));
+
+  return unit.members.filter((member) => {
+    const { nodeType, name, visibility = "" } = member;
+    if (nodeType === "ErrorDefinition" || nodeType === "EventDefinition") return true;
+    if (unit.definition?.contractKind === "library") return false;
+    if (nodeType !== "FunctionDefinition" && nodeType !== "VariableDeclaration") return true;
+    if (unit.file.includes("/types/")) return name?.startsWith("to") === true;
+
+    const isNew = name === "" || !inherited.has(name) || renderNatSpec(member) !== "";
+    return isNew && ["external", "public"].includes(visibility);
+  });
+}
+
+const linkTo = ({ name }: Unit): string => `[${name}](#${name.toLowerCase()})`;
+
+/** Null for a unit that shows nothing to a caller. */
+export function renderUnit(unit: Unit, units: readonly Unit[]): string | null {
+  const members = listPublicMembers(unit, units);
+  const sections = SECTIONS.flatMap(([heading, nodeTypes]) => {
+    const own = members.filter(({ nodeType }) => nodeTypes.includes(nodeType));
+    return own.length === 0
+      ? []
+      : [`#### ${heading}`, ...own.map((member) => renderMember(member, unit.source))];
+  });
+
+  const isLibrary = unit.definition?.contractKind === "library";
+  if (sections.length === 0 && (isLibrary || unit.definition === null)) return null;
+
+  const bases = [...new Set(findBases(unit, units))].map(linkTo);
+  const origin = `[${unit.file}](../../${unit.file})${bases.length === 0 ? "" : `. It inherits ${bases.join(", ")}.`}`;
+  const header = unit.definition === null || isLibrary ? "" : renderNatSpec(unit.definition);
+
+  return [`### ${unit.name}`, origin, header, ...sections].filter((part) => part !== "").join("\n\n");
+}
+
+function findGroup({ file }: Unit): string {
+  if (file.includes("/libraries/")) return "Libraries and base contracts";
+  return /\/(interfaces|types)\//.test(file) ? "Interfaces and types" : "Contracts";
+}
+
+const INTRODUCTION = `This page collects the NatSpec of the contracts. A function that implements an interface is described under that
+interface. Numbers such as H4 refer to [the guarantees](../audit.md#guarantees).
+
+If a call did nothing, look up its skip reason under the type \`Reason\` of [the steward](#icollateralsteward),
+[the guardian](#ipauseguardian), [the trailing caps](#itrailingcaps) or [the deleverager](#ideleverager).`;
+
+export function renderContracts(): string {
+  const files = globSync(SOURCES).sort();
+  const units = parseUnits(new Map(files.map((file) => [file, readFileSync(file)])));
+  const shown = units.filter((unit) => renderUnit(unit, units) !== null);
+
+  const groups = [...Map.groupBy(shown, findGroup)];
+  const contents = groups.map(([heading, own]) => `**${heading}:** ${own.map(linkTo).join(", ")}`);
+  const chapters = groups.flatMap(([heading, own]) => [
+    `## ${heading}`,
+    ...own.flatMap((unit) => renderUnit(unit, units) ?? []),
+  ]);
+
+  return renderPage("Contract reference", "the NatSpec in contracts/", [
+    INTRODUCTION,
+    ...contents,
+    ...chapters,
+  ]);
+}

@@ -1,0 +1,172 @@
+import type { Keys, Section } from "./keys.ts";
+
+const PROTOCOL: Keys = {
+  chainId: "The id of the chain.",
+  addressesProvider: "For Aave, the address of the `PoolAddressesProvider`.",
+  "comet.market": "For Compound v3, the address of the pool.",
+  "comet.configurator": "The address of Compound's configurator.",
+  "comet.proxyAdmin": "The address of Compound's proxy admin.",
+  "comet.pauseGuardian": "The present pause guardian, which keeps its power through the adapter.",
+  "metaMorpho.vault": "For MetaMorpho, the address of the vault.",
+  "metaMorpho.markets": "The id of each collateral's Blue market, by symbol.",
+  "morphoVaultV2.vault": "For a Morpho Vault V2, the address of the vault.",
+  ownProtocol: "For any other protocol. [`deployOnMarket`](../your-own-market.md#5-deploy) writes this key.",
+  notes: "Free text for reviewers, which no command reads.",
+};
+
+const RESERVES: Keys = {
+  "reserves.SYMBOL.token": "The address of the token.",
+  "reserves.SYMBOL.decimals": "The token's decimals.",
+  "reserves.SYMBOL.feed":
+    "An AggregatorV3 feed in USD, which a scored reserve needs. It may be the base feed that Aave's price adapter reads.",
+  "reserves.SYMBOL.ltvBps": {
+    meaning: "The reserve's LTV, which must equal the pool's.",
+    bounds: "0 to `liquidationThresholdBps`",
+  },
+  "reserves.SYMBOL.liquidationThresholdBps":
+    "The reserve's liquidation threshold, which must equal the pool's.",
+  "reserves.SYMBOL.depthUsd":
+    "How much of the token [can be sold](../../deployments/README.md#supply-caps) within an hour at 2 % slippage.",
+  "reserves.SYMBOL.depthSource": "Where the figure in `depthUsd` comes from.",
+  "reserves.SYMBOL.pricedBy": {
+    meaning:
+      "Whether the pool's oracle prices [a linked asset](../pool-score.md#assets) by its market price or by an exchange rate.",
+    bounds: "`market` or `rate`",
+  },
+  "reserves.SYMBOL.secondPrices.feeds":
+    "Feeds that the [tripwires](../tripwires.md) use as reference prices.",
+  "reserves.SYMBOL.secondPrices.exchanges": "DEX pools that the tripwires use as reference prices.",
+  "pegs.SYMBOL.fallBps": {
+    meaning: "Lists [a Peg market](../liquidity.md#peg-and-liquidity-markets) for a fall of this size.",
+    bounds: "50 to 1,000; up to 200 at a horizon of 72 hours",
+  },
+  "pegs.SYMBOL.feed": {
+    meaning: "A feed that prices the token in the asset to which it is pegged.",
+    fallback: "the reserve's `feed`",
+  },
+  "liquidity.SYMBOL.freeBps": {
+    meaning: "Lists a Liquidity market for the unborrowed share falling below this.",
+    bounds: "100 to 1,000",
+  },
+};
+
+const COMMITTEE: Keys = {
+  "committee.faults": {
+    meaning: "How many faulty members the committee tolerates. It needs at least 3f + 1 members.",
+    unit: "members",
+  },
+  "committee.minModels": {
+    meaning: "How many different models a report needs.",
+    unit: "models",
+    bounds: "1 to the number of models",
+  },
+  "committee.minOperators": {
+    meaning: "How many different operators a report needs.",
+    unit: "operators",
+    bounds: "1 to the number of operators",
+  },
+  "committee.forecasters": {
+    meaning:
+      "The [version of the forecasters](../models.md#pegs-and-reserves) for `pegs` and `liquidity`. Use 2 in a new deployment.",
+    bounds: "1 or 2",
+    fallback: "`1`",
+  },
+  "committee.members.signer": "The address of the member's report key.",
+  "committee.members.operator": {
+    meaning: "The address that owns the member's bond.",
+    fallback: "the signer",
+  },
+  "committee.members.model":
+    "The name of a folder in `committee/models/`, the path of another model, or an object with `modelHash`, `schemaHash` and `cardUri`.",
+  "committee.members.weightBps": {
+    meaning: "The member's initial weight in the median.",
+    bounds: "1 to 3,333; all add up to 10,000",
+    fallback: "equal weights",
+  },
+  "models.shadowTime": {
+    meaning: "The trial period of a model that is added later. The first models count at once.",
+    bounds: "0 to 180 days",
+  },
+  "oracle.roundLength": "The length of a round.",
+  "oracle.maxAge": {
+    meaning: "How long a score counts as fresh.",
+    unit: "seconds",
+    bounds: "`roundLength` to 7 days",
+  },
+  "oracle.horizon": {
+    meaning: "How far ahead the scores look. A live deployment may keep another value, but gets no scores.",
+    unit: "seconds",
+    bounds: "24 hours, or without `pool` also 72 hours; at least 4 times `maxAge`",
+  },
+  "timelock.minDelay": "The delay of Breakwater's timelock.",
+  "timelock.proposers": "The addresses that may schedule calls in the timelock, usually the DAO's executor.",
+  brake:
+    "The emergency multisig, which may suspend members, retire models, disable hooks and cancel changes at once.",
+};
+
+const BONDS: Keys = {
+  "bonds.token": "The symbol of the reserve whose token the bonds are held in.",
+  "bonds.minimumBond": {
+    meaning: "The bond that each member needs.",
+    unit: "whole tokens",
+    bounds: "1 to `maximumMinimumBond`",
+  },
+  "bonds.maximumMinimumBond": {
+    meaning: "The DAO can never raise the minimum bond above this.",
+    unit: "whole tokens",
+  },
+  "bonds.reporterShareBps": "The share of a slashed bond that goes to whoever proved the double signing.",
+  "bonds.challengeTime": "The time that is reserved for proofs of double signing before a bond can leave.",
+  "bonds.exitDelay": {
+    meaning: "The time between a request to withdraw a bond and the withdrawal.",
+    bounds: "more than `oracle.horizon` + `challengeTime`, up to 365 days",
+  },
+  "bonds.raiseNotice": {
+    meaning: "The notice that members get before a higher minimum bond applies.",
+    bounds: "7 to 365 days",
+  },
+  "ledger.gapLimit": {
+    meaning:
+      "An outcome is void if its feed was silent for longer. Choose more than the slowest feed's heartbeat.",
+    unit: "seconds",
+  },
+  "ledger.epochLength": "The time between two updates of the members' weights.",
+  "ledger.minEvents": {
+    meaning: "A member with fewer rated forecasts in an epoch keeps its weight.",
+    unit: "forecasts",
+  },
+  "ledger.learningRate":
+    "How strongly a member's weight reacts to a Brier loss that differs from the others'.",
+  "ledger.stepBps": "The largest change of a weight in one epoch.",
+  "ledger.floorBps": {
+    meaning: "The smallest weight of a member.",
+    bounds: "1 to the lower of the two caps",
+  },
+  "ledger.operatorCapBps": "The largest combined weight of one operator's members.",
+  "ledger.modelCapBps": "The largest combined weight of the members that run the same model.",
+};
+
+export const DEPLOYMENT_SECTIONS: readonly Section[] = [
+  {
+    heading: "Protocol",
+    introduction:
+      "A file names its lending pool with exactly one of `addressesProvider`, `comet`, `metaMorpho`, `morphoVaultV2` and `ownProtocol`.",
+    keys: PROTOCOL,
+  },
+  {
+    heading: "Reserves",
+    introduction:
+      "`reserves` must list every token that another section names. The sections `pegs` and `liquidity` are optional.",
+    keys: RESERVES,
+  },
+  {
+    heading: "Committee",
+    introduction: "`committee.members` is a list of up to 31 members.",
+    keys: COMMITTEE,
+  },
+  {
+    heading: "Bonds and ledger",
+    introduction: "The section `ledger` cannot be changed after the deployment.",
+    keys: BONDS,
+  },
+];

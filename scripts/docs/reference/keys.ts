@@ -1,0 +1,166 @@
+import { z } from "zod";
+import { configSchema } from "../../../committee/config.ts";
+import { schema as parametersSchema } from "../../deploy/network-parameters.ts";
+import { pageTable } from "../block.ts";
+import { DEPLOYMENT_SECTIONS } from "./deployment-keys.ts";
+import { NODE_KEYS } from "./node-keys.ts";
+import { renderPage, requireDescribed } from "./page.ts";
+import { POLICY_SECTIONS } from "./policy-keys.ts";
+
+export interface Key {
+  readonly meaning: string;
+  /** Where the key's name does not say it. */
+  readonly unit?: string;
+  /** Where other keys or the contracts bound it more narrowly than its schema does. */
+  readonly bounds?: string;
+  /** What holds without the key, where the schema has no plain value for that. */
+  readonly fallback?: string;
+}
+
+export type Keys = Readonly<Record<string, Key | string>>;
+
+export interface Section {
+  readonly heading: string;
+  readonly introduction: string;
+  readonly keys: Keys;
+}
+
+interface JsonSchema {
+  readonly type?: string;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
+  readonly additionalProperties?: JsonSchema | boolean;
+  readonly items?: JsonSchema;
+  readonly anyOf?: readonly JsonSchema[];
+  readonly required?: readonly string[];
+  readonly minimum?: number;
+  readonly maximum?: number;
+  readonly default?: unknown;
+}
+
+interface Leaf extends JsonSchema {
+  readonly isRequired: boolean;
+}
+
+/** Every key that holds a value, by its path. A map's own keys are written as `SYMBOL`; a list adds nothing to the path. */
+export function findLeaves(
+  schema: JsonSchema,
+  isWhole: (path: string) => boolean,
+  path = "",
+  isRequired = true,
+): (readonly [string, Leaf])[] {
+  const inner = schema.anyOf?.find(({ type }) => type !== "null") ?? schema.items;
+  const entry = typeof schema.additionalProperties === "object" ? schema.additionalProperties : undefined;
+  const leaf: readonly [string, Leaf] = [path, { ...schema, isRequired }];
+
+  if (isWhole(path)) return [leaf];
+  if (inner !== undefined) return findLeaves(inner, isWhole, path, isRequired);
+  if (entry !== undefined) return findLeaves(entry, isWhole, `${path}.SYMBOL`, isRequired);
+  if (schema.properties === undefined) return [leaf];
+
+  return Object.entries(schema.properties).flatMap(([name, property]) =>
+    findLeaves(
+      property,
+      isWhole,
+      path === "" ? name : `${path}.${name}`,
+      schema.required?.includes(name) === true,
+    ),
+  );
+}
+
+const toJsonSchema = (schema: z.ZodType): JsonSchema =>
+  z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as JsonSchema;
+
+const UNITS: readonly (readonly [ending: RegExp, unit: string])[] = [
+  [/Bps$/, "bps"],
+  [/Tokens$/, "whole tokens"],
+  [/Usd$/, "USD"],
+  [/Ms$/, "ms"],
+  [/Hours$/, "hours"],
+  [/Blocks?$/, "blocks"],
+  [/Gas$/, "gas"],
+  [/(Seconds|Delay|Period|Time|Length|Expiry|Notice)$/, "seconds"],
+];
+
+function renderBounds({ minimum, maximum }: JsonSchema): string {
+  if (minimum === undefined) return "";
+
+  const least = minimum.toLocaleString("en-US");
+  const isOpen = maximum === undefined || maximum === Number.MAX_SAFE_INTEGER;
+  return isOpen ? `${least} or more` : `${least} to ${maximum.toLocaleString("en-US")}`;
+}
+
+function renderKeys(keys: Keys, leaves: ReadonlyMap<string, Leaf>): string {
+  const rows = Object.entries(keys).map(([path, described]) => {
+    const key = typeof described === "string" ? { meaning: described } : described;
+    const leaf = leaves.get(path) ?? { isRequired: true };
+    const plain = leaf.default === undefined ? "none" : `\`${JSON.stringify(leaf.default)}\``;
+
+    return [
+      `\`${path}\``,
+      key.meaning,
+      key.unit ?? UNITS.find(([ending]) => ending.test(path))?.[1] ?? "",
+      key.bounds ?? renderBounds(leaf),
+      key.fallback ?? (leaf.isRequired ? "" : plain),
+    ];
+  });
+
+  return pageTable(["key", "meaning", "unit", "bounds", "default"], rows);
+}
+
+/** Keys that several parts of a policy share are described once. */
+const foldPath = (path: string): string =>
+  path
+    .replace(/\.(ltv|liquidationThreshold|supplyCap|borrowCap)\.(?=drift|tighten|budget|loosen)/, ".RULE.")
+    .replace(/\.(supplyCap|borrowCap)\./, ".CAP.")
+    .replace(/\.rungs\.\w+\./, ".rungs.RUNG.")
+    .replace(/\.(supply|borrow)\./, ".SIDE.");
+
+const PARAMETERS_INTRODUCTION = `These are the keys of the parameters file that [\`deploy\`](../../deployments/README.md) reads. One basis point (bps) is
+0.01 %, so 8000 means 80 %. \`SYMBOL\` stands for a key of \`reserves\`, such as \`WETH\`. A key without a default is required
+wherever its section is present. The letter f stands for \`committee.faults\`.`;
+
+export function renderParameters(): string {
+  const sections = [...POLICY_SECTIONS, ...DEPLOYMENT_SECTIONS];
+  const described = sections.flatMap(({ keys }) => Object.keys(keys));
+
+  const found = findLeaves(toJsonSchema(parametersSchema), (path) => described.includes(foldPath(path)));
+  const leaves = new Map(found.map(([path, leaf]) => [foldPath(path), leaf]));
+  requireDescribed(
+    [...leaves.keys()],
+    described,
+    "scripts/docs/reference/policy-keys.ts or deployment-keys.ts",
+  );
+
+  return renderPage("Deployment parameters", "scripts/docs/reference/policy-keys.ts and deployment-keys.ts", [
+    PARAMETERS_INTRODUCTION,
+    ...sections.flatMap(({ heading, introduction, keys }) => [
+      `## ${heading}`,
+      introduction,
+      renderKeys(keys, leaves),
+    ]),
+  ]);
+}
+
+const NODE_INTRODUCTION = `[\`npx breakwater config\`](operators.md#start-a-node) writes this file, and \`committee/node.example.json\` shows every
+section. The node refuses a key that is unknown or out of bounds, and names its line. Paths are relative to the folder of
+node.json. A key without a default is required wherever its section is present.
+
+A node [without a seat](operators.md#run-without-a-seat) uses only \`name\`, \`store\`, \`logLevel\`, \`dryRun\`, \`http\`, \`page\`,
+\`timing\`, \`tripwires\`, \`deleverager\` and \`pools\`. From the other sections, it uses \`chain.chainId\`, \`chain.rpcUrls\`,
+\`chain.multicall\`, \`keys.passwordFile\`, \`keys.signer\`, \`feeds.staleAfterSeconds\`, \`feeds.staleAfterSecondsOf\` and
+\`feeds.sequencer\`. If the file has any other key, the node takes it for a member's file, and requires all keys of a member.
+
+Without a seat, \`chain.multicall\` defaults to Multicall3's usual address, and \`pools.assets\` is optional. No tripwire may be
+set to \`act\`. If you set \`store\` to \`:memory:\`, the node saves nothing to disk.`;
+
+export function renderNodeKeys(): string {
+  const described = Object.keys(NODE_KEYS);
+  const leaves = new Map(findLeaves(toJsonSchema(configSchema), (path) => described.includes(path)));
+  requireDescribed([...leaves.keys()], described, "scripts/docs/reference/node-keys.ts");
+
+  return renderPage("The keys of node.json", "scripts/docs/reference/node-keys.ts", [
+    NODE_INTRODUCTION,
+    renderKeys(NODE_KEYS, leaves),
+    "If a guardian reads the scores, leave `due` at its default so that every round is reported, because the guardian counts consecutive rounds.",
+  ]);
+}

@@ -1,0 +1,71 @@
+import { readFileSync } from "node:fs";
+import { METRICS } from "../../../committee/lib/metrics.ts";
+import { pageTable } from "../block.ts";
+import { renderPage, requireDescribed } from "./page.ts";
+
+export function renderMetrics(): string {
+  const rows = Object.entries(METRICS)
+    .sort(([a], [b]) => Number(a > b) - Number(a < b))
+    .map(([name, { kind, labels, help }]) => [
+      `\`${name}\``,
+      kind,
+      labels.map((label) => `\`${label}\``).join(", "),
+      help,
+    ]);
+
+  return renderPage("Metrics", "committee/lib/metrics.ts", [
+    "A node serves these Prometheus metrics at [`/metrics`](routes.md#status-routes). Each also has the label `node`, which holds the node's name. " +
+      "A value that the node has not measured is absent rather than 0. [The runbook](../runbook.md#alerts) explains the alerts that use these metrics.",
+    pageTable(["metric", "type", "labels", "meaning"], rows),
+  ]);
+}
+
+type Routes = Readonly<Record<string, string>>;
+
+const STATUS_ROUTES: Routes = {
+  "/livez": "200 for as long as the process responds.",
+  "/readyz":
+    "200 if all health checks pass, and 503 otherwise. The body is `{ ready, checks: [{ name, ok, advice? }] }`, where `advice` says what to do.",
+  "/status": "The last round with its explanations, and the state of each job.",
+  "/metrics": "[The metrics](metrics.md), in Prometheus's text format.",
+};
+
+const linkTypes = (file: string): string => `[Fields](../../committee/page/${file}).`;
+
+const PUBLIC_ROUTES: Routes = {
+  "/api/state": `The votes, the markets, the last round, the health checks and the hooks' recent actions, at the newest block. ${linkTypes("types.ts")}`,
+  "/api/history?market=ID": `A week of hourly scores and prices. ${linkTypes("types.ts")}`,
+  "/api/check?market=ID": `The newest report on a market or a proposal, with the inputs that the node read before it signed. ${linkTypes("check-types.ts")}`,
+  "/api/grounds?market=ID&round=N": `The inputs of one of the node's last 1,000 rounds. For a proposal, the node keeps only the round that is on chain and the last three. ${linkTypes("check-types.ts")}`,
+  "/api/loan?address=ADDRESS": `The loans of an address, with their protection and their history. ${linkTypes("borrower/types.ts")}`,
+};
+
+/** The paths that a server's source answers, as keys of a table or as cases of a switch. */
+const findPaths = (file: string): readonly string[] =>
+  [...readFileSync(file, "utf8").matchAll(/"(\/[a-z/]+)":/g)].map(([, path = ""]) => path);
+
+function renderRouteTable(routes: Routes, server: string): string {
+  const paths = Object.keys(routes).map((route) => route.replace(/\?.*/, ""));
+  requireDescribed(findPaths(server), paths, "scripts/docs/reference/monitoring.ts");
+
+  return pageTable(
+    ["route", "answer"],
+    Object.entries(routes).map(([route, answer]) => [`\`${route}\``, answer]),
+  );
+}
+
+export function renderRoutes(): string {
+  const seatless = findPaths("committee/page/seatless.ts").map((path) => `\`${path}\``);
+
+  return renderPage("HTTP routes", "scripts/docs/reference/monitoring.ts", [
+    "A node runs up to two HTTP servers. Both answer only `GET` requests. Later releases may add fields to an answer, but never remove a field or change its meaning.",
+    "## Status routes",
+    "These routes are served on the address in `http.listen`. Keep that address private, because `/status` shows the node's configuration.",
+    renderRouteTable(STATUS_ROUTES, "committee/lib/http-server.ts"),
+    "## Public routes",
+    "These routes are served on the address in `page.listen`, together with [the web app](../page.md). They return JSON that any website may read. `ID` is a `marketId` from `/api/state`.",
+    renderRouteTable(PUBLIC_ROUTES, "committee/page/state.ts"),
+    `A node without a seat serves only ${seatless.join(" and ")}, and its state has the field \`seatless\`.`,
+    'An error has the body `{ "error": "a sentence" }`. The status is 404 for an unknown path, and 503 while the node has no data yet.',
+  ]);
+}

@@ -1,0 +1,154 @@
+import type { Keys } from "./keys.ts";
+
+export const NODE_KEYS: Keys = {
+  name: "The node's name in logs and metrics.",
+  member: "The member's index in the Committee contract. The report key must be that member's signer.",
+  model: "The folder with `model.onnx` and `manifest.json`.",
+  withForecasters:
+    "The version of [the forecasters](models.md#pegs-and-reserves) that the model includes: `2`, or `1`, which is the same as `true`. `config` sets it.",
+  store: "The node's SQLite file, which no other node may use.",
+  logLevel: "One of `debug`, `info`, `warn`, `error` and `silent`.",
+  dryRun: "If true, the node sends no transactions.",
+  "http.listen":
+    "The host and port of [the status routes](reference/routes.md#status-routes). Keep it on the loopback interface.",
+  "page.listen": { meaning: "The host and port of [the public web app](page.md).", fallback: "no web app" },
+  "keys.report":
+    "The key that signs scores and emergency orders: `keystore://FILE`, `file://FILE` or `signer://ADDRESS`.",
+  "keys.gas": "The key that pays for transactions, in one of the same forms.",
+  "keys.transport":
+    "The key that identifies the node to its peers: `file://FILE`, with an ed25519 private key in PEM.",
+  "keys.passwordFile": "The file with the password of all keystores.",
+  "keys.signer":
+    "The URL of [a remote signer](operators.md#remote-signer), for keys that are written as `signer://ADDRESS`.",
+  "transport.listen": "The host and port for peers. Members with a lower index connect to it.",
+  "transport.peers.member": "A peer's member index. List every other member once.",
+  "transport.peers.address": "The peer's host and port.",
+  "transport.peers.publicKey": "The peer's public transport key: `0x` and 32 bytes.",
+  "chain.chainId": "The chain that every endpoint must serve.",
+  "chain.rpcUrls":
+    "The [RPC endpoints](operators.md#endpoints), as `http(s)://` or `ws(s)://`, with the preferred one first.",
+  "chain.oracle": "The address of RiskOracle.",
+  "chain.committee": "The address of Committee.",
+  "chain.multicall": "The address of Multicall3.",
+  "chain.guardian":
+    "The address of PauseGuardian, which [emergency orders](runbook.md#sign-an-emergency-order) need.",
+  "chain.confirmations": {
+    meaning: "How many blocks must follow a round's block before the node signs.",
+    unit: "blocks",
+  },
+  "feeds.panel.BTC": "The [feed](operators.md#feeds) of bitcoin, which every model reads.",
+  "feeds.panel.ETH": "The feed of ether, which every model reads.",
+  "feeds.markets": "A feed for each market id whose `referenceFeed` does not price the market's asset.",
+  "feeds.historyHours": "How much price history the node keeps. The models need about 1,000 hours.",
+  "feeds.staleAfterSeconds": "No price counts as stale before it has this age.",
+  "feeds.staleAfterSecondsOf":
+    "The age in seconds at which a price is stale, by feed. It replaces the age that the node estimates.",
+  "feeds.sequencer.feed": "On a rollup, Chainlink's sequencer uptime feed.",
+  "feeds.sequencer.graceSeconds": "How long scores stay flagged after the sequencer has returned.",
+  "timing.pollMs":
+    "How often the node asks for the newest block. Below 250, it [reads every block](operators.md#endpoints).",
+  "timing.revealDelayMs": "The longest time between committing to an observation and revealing it.",
+  "timing.graceMs":
+    "How long the node waits for slower members after a quorum has committed, and again after it has revealed.",
+  "timing.roundTimeoutMs": "The node gives up a round after this time.",
+  "timing.stageMs":
+    "The length of a turn. The k-th member in a round's order waits k turns before it sends the report.",
+  "timing.rpcTimeoutMs": "The longest wait for an endpoint's answer.",
+  "due.deviationBps":
+    "The node reports a market if its score has moved by this much. If this and `maxAgeSeconds` are 0, it reports every round.",
+  "due.maxAgeSeconds": "The node also reports a market if its score on chain has this age.",
+  "due.markets": "Other values of `deviationBps` and `maxAgeSeconds`, by market id.",
+  "ledger.address": "The address of SkillLedger, in which the node records each round's observations.",
+  "ledger.keep":
+    "If true, the node also records the pools' losses, settles outcomes, closes epochs, and suspends members without a bond.",
+  "ledger.history": "The address of ScoreHistory, in which a node with `keep` records the scores.",
+  "ledger.stageMs": "The length of a turn among the nodes with `keep`. Use 0 if there is only one.",
+  "ledger.maxGas": "The gas limit of one ledger transaction.",
+  "ledger.shadow.address":
+    "The address of ShadowLedger, if the node also runs a [candidate model](models.md#try-a-model-in-shadow).",
+  "ledger.shadow.model": "The candidate model's folder.",
+  "ledger.maxFeedRounds": "The largest number of feed rounds that one call reads.",
+  "hooks.steward": "The address of the CollateralSteward to call.",
+  "hooks.guardian": { meaning: "The address of the PauseGuardian to call.", fallback: "`chain.guardian`" },
+  "hooks.caps": "The address of the TrailingCaps to call.",
+  "hooks.gas": { meaning: "The key of the account that pays for these calls.", fallback: "`keys.gas`" },
+  "hooks.stageMs": "The length of a turn among the nodes that call hooks. Use 0 if there is only one.",
+  "hooks.maxGas": "The gas limit of one call. The steward needs 8.3 million to be left before each market.",
+  "tripwires.rules": {
+    meaning: "`off`, `alert` or `act` for each [rule](tripwires.md). `act` needs a guardian.",
+    fallback: "`alert`",
+  },
+  "tripwires.thresholds": "Other values for the rules' thresholds, by name.",
+  "tripwires.assets":
+    "Each asset's [reference prices and backing](tripwires.md#set-them-up), and its own `rules` and `thresholds`, by address.",
+  "tripwires.webhook": "The URL to which the node posts [alerts](operators.md#alerts-of-the-tripwires).",
+  "tripwires.webhookForm": {
+    meaning: "One of `json`, `slack`, `discord`, `telegram`, `pagerduty` and `alertmanager`.",
+    fallback: "by the URL",
+  },
+  "tripwires.stageMs": "The length of a turn among the members that send a freeze order.",
+  "deleverager.address":
+    "The address of the Deleverager, whose [protection](deleverager.md) the web app offers. `config` sets it.",
+  "deleverager.keeper": {
+    meaning:
+      "The key with which the node [repays loans](operators.md#keeper-of-loans). Nothing else may use its account.",
+    fallback: "no keeper",
+  },
+  "deleverager.router": {
+    meaning: "The address of Uniswap's SwapRouter02, through which the keeper sells.",
+    fallback: "Uniswap's, on the six known chains",
+  },
+  "deleverager.gasFeed": {
+    meaning: "The USD feed of the chain's native currency.",
+    fallback: "`feeds.panel.ETH` where gas is paid in ether, else the pool's price of the wrapped currency",
+  },
+  "deleverager.sellingCostBps":
+    "What it costs you to sell collateral that the keeper has bought and kept, including slippage.",
+  "deleverager.capital.collaterals": {
+    meaning:
+      "The largest USD amount of each token that the keeper [may buy and hold](operators.md#own-capital) if it has no route to sell it.",
+    fallback: "WETH, up to half of the account",
+  },
+  "deleverager.capital.maxLoanUsd": {
+    meaning: "The most that the keeper spends on one such purchase.",
+    fallback: "no limit",
+  },
+  "deleverager.capital.maxHealthBps": "The keeper buys only from loans below this health factor.",
+  "mirrors.chainId":
+    "Another chain to which the node copies accepted reports. Each chain may have one mirror.",
+  "mirrors.rpcUrls": "That chain's RPC endpoints.",
+  "mirrors.oracle": "The address of its MirrorOracle.",
+  "mirrors.multicall": "The address of its Multicall3.",
+  "mirrors.gas": "The key of an account on that chain, which nothing else may use.",
+  "mirrors.stageMs": "The length of a turn among the nodes that copy reports.",
+  "pools.pool":
+    "The address of a lending pool that the node reads, for example for [its score](pool-score.md).",
+  "pools.protocol":
+    "`aave`, `comet` (Compound v3), `morpho`, or [your own](your-own-market.md#6-let-nodes-read-its-loans).",
+  "pools.fromBlock": "The search for borrowers goes back no further than this block.",
+  "pools.assets":
+    "Each asset's [`feed` and `pricedBy`](pool-score.md#assets), and its [`depthUsd` and `soldIn`](pool-score.md#what-sells), by address.",
+  "pools.uniswapV4.positionManager":
+    "The address of Uniswap v4's PositionManager, if `soldIn` names pools of that version.",
+  "pools.uniswapV4.stateView": "The address of Uniswap v4's StateView.",
+  "pools.gasUsd": "The assumed gas cost of one liquidation.",
+  "proposals.oracle": "The address of ProposalOracle, if the node scores governance proposals.",
+  "proposals.freshBlocks":
+    "Voting power counts as recently acquired, or as borrowed, if it was held for fewer blocks before the snapshot or after the vote.",
+  "proposals.sourcify":
+    "The URL of a Sourcify server, from which the node gets the names of unknown functions.",
+  "proposals.governors.governor": "The address of a governor that is registered with the oracle.",
+  "proposals.governors.name": "The DAO's name.",
+  "proposals.governors.fromBlock":
+    "The block in which the governor was deployed. The node reads its events from there at every start.",
+  "proposals.governors.treasury":
+    "The addresses whose holdings an outflow is compared with. If the list is empty, the node uses the timelock.",
+  "proposals.governors.tokens.address":
+    "A token of the treasury. The zero address stands for the chain's native currency.",
+  "proposals.governors.tokens.feed": "That token's USD feed.",
+  "proposals.governors.verified": "The contracts whose source is published.",
+  "proposals.governors.established":
+    "The contracts that the DAO uses, in addition to those of its executed proposals.",
+  "proposals.governors.functions":
+    "The signatures of harmless functions of the verified contracts, such as `setFee(uint256)`.",
+};

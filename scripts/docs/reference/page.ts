@@ -1,0 +1,29 @@
+import { BreakwaterError } from "../../../committee/lib/errors.ts";
+
+/** A whole page of the reference. `source` says where to change what it shows. */
+export function renderPage(title: string, source: string, parts: readonly string[]): string {
+  const notice = `<!-- \`npm run docs\` writes this page from ${source}. Do not edit it by hand. -->`;
+
+  return `${[notice, `# ${title}`, ...parts].join("\n\n")}\n`;
+}
+
+/** Throws unless the descriptions in a file are of exactly the names that the code has. */
+export function requireDescribed(
+  inCode: readonly string[],
+  described: readonly string[],
+  file: string,
+): void {
+  const missing = new Set(inCode).difference(new Set(described));
+  const unknown = new Set(described).difference(new Set(inCode));
+
+  if (missing.size > 0)
+    throw new BreakwaterError(
+      "UNDESCRIBED",
+      `${file} does not describe ${[...missing].join(", ")}: add it there.`,
+    );
+  if (unknown.size > 0)
+    throw new BreakwaterError(
+      "UNDESCRIBED",
+      `${file} describes ${[...unknown].join(", ")}, which the code lacks: remove it.`,
+    );
+}

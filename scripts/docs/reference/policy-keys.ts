@@ -1,0 +1,321 @@
+import type { Keys, Section } from "./keys.ts";
+
+// The bounds that are written out here are those of scripts/deploy/bounds.ts and caps-policy.ts.
+
+const STEWARD: Keys = {
+  "steward.SYMBOL.minGapBps": {
+    meaning: "The smallest distance that the steward leaves between the LTV and the liquidation threshold.",
+    bounds: "1 to 5,000, and at most the reserve's own distance",
+  },
+  "steward.SYMBOL.maxSpreadToLoosenBps":
+    "The steward does not loosen if the spread between the members is wider than this.",
+  "steward.SYMBOL.minContributorsToLoosen": {
+    meaning: "The steward does not loosen on a score from fewer members.",
+    unit: "members",
+    bounds: "1 to 2f + 1",
+  },
+  "steward.SYMBOL.dwell": {
+    meaning:
+      "How long the risk must stay in a higher band before the caps and the threshold follow. The LTV follows at once.",
+    unit: "rounds",
+  },
+  "steward.SYMBOL.loosenExpiry": {
+    meaning: "How long a queued loosening can be executed after its delay has passed.",
+    bounds: "1 hour to 30 days",
+  },
+  "steward.SYMBOL.RULE.driftBps": {
+    meaning:
+      "How far below the anchor the steward may ever take the value, whatever the score is. With an LTV of 80 % and a drift of 200, the LTV never goes below 78 %.",
+    bounds: "at least 1, and less than the anchor",
+  },
+  "steward.SYMBOL.RULE.tightenStepBps": {
+    meaning: "The largest cut in one step.",
+    bounds: "1 to `driftBps`",
+  },
+  "steward.SYMBOL.RULE.tightenDelay": {
+    meaning: "The shortest time between two cuts.",
+    bounds: "1 second to 7 days",
+  },
+  "steward.SYMBOL.RULE.tightenBudgetBps": {
+    meaning: "The budget from which all cuts are paid. It refills linearly.",
+    bounds: "`tightenStepBps` to 10,000",
+  },
+  "steward.SYMBOL.RULE.budgetPeriod": {
+    meaning: "How long the empty budget takes to refill.",
+    bounds: "1 hour to 30 days",
+  },
+  "steward.SYMBOL.RULE.loosenStepBps": {
+    meaning: "The largest increase in one step.",
+    bounds: "1 to `tightenStepBps`, and at most what the budget regains in `loosenDelay`",
+  },
+  "steward.SYMBOL.RULE.loosenDelay": {
+    meaning: "How long a loosening waits after it was queued, and after the previous change.",
+    bounds: "1 hour to 30 days, and at least `tightenDelay`",
+  },
+  "steward.SYMBOL.liquidationThreshold.notice": {
+    meaning: "The time between the announcement of a lower threshold and its first step.",
+    unit: "seconds",
+    bounds: "1 hour to 30 days",
+  },
+  "steward.SYMBOL.liquidationThreshold.expiry": {
+    meaning: "How long the announced steps can be executed after the notice has ended.",
+    unit: "seconds",
+    bounds: "1 hour to 30 days",
+  },
+  "steward.SYMBOL.liquidationThreshold.liquidationGrace": {
+    meaning: "How long liquidations are suspended after each step.",
+    unit: "seconds",
+    bounds: "1 second to 1 hour, and at most a tenth of `tightenDelay`",
+  },
+  "steward.SYMBOL.CAP.anchorTokens": "The cap in a calm market.",
+  "steward.SYMBOL.eModes.fromBand": {
+    meaning:
+      "The band from which the followed eModes are closed to new loans against the asset. The first band is 1.",
+    bounds: "1 to the number of bands",
+  },
+  "steward.SYMBOL.eModes.followed": {
+    meaning: "The ids of the eMode categories that the steward may close.",
+    bounds: "at most 32 ids",
+  },
+  "steward.SYMBOL.eModes.left":
+    "The ids of the asset's other eMode categories, which the steward leaves open.",
+  "steward.SYMBOL.bands.enterBps": {
+    meaning: "The risk, which is score plus spread, at which the band begins.",
+    bounds: "above that of the previous band, up to 10,000",
+  },
+  "steward.SYMBOL.bands.exitBps": {
+    meaning: "The market leaves the band when the risk falls below this.",
+    bounds: "above that of the previous band, and below `enterBps`",
+  },
+  "steward.SYMBOL.bands.ltvBps": {
+    meaning: "The band's target LTV.",
+    bounds: "within `driftBps` of the anchor, and not above the previous band's",
+  },
+  "steward.SYMBOL.bands.liquidationThresholdBps": {
+    meaning: "The band's target liquidation threshold, if the policy has that rule.",
+    bounds: "as for `ltvBps`",
+  },
+  "steward.SYMBOL.bands.supplyCapTokens": {
+    meaning: "The band's target supply cap, if the policy has that rule.",
+    bounds: "as for `ltvBps`",
+  },
+  "steward.SYMBOL.bands.borrowCapTokens": {
+    meaning: "The band's target borrow cap, if the policy has that rule.",
+    bounds: "as for `ltvBps`",
+  },
+};
+
+const GUARDIAN: Keys = {
+  "guardian.SYMBOL.market": {
+    meaning: "Which score the guardian follows, for a reserve without a steward's policy.",
+    bounds: "`pegs` or `liquidity`",
+    fallback: "the steward's score, or else that of a fall by 5 %",
+  },
+  "guardian.SYMBOL.budget": {
+    meaning: "How many times scores may raise a rung within `budgetPeriod`.",
+    unit: "raises",
+    bounds: "1 to 16",
+  },
+  "guardian.SYMBOL.budgetPeriod": {
+    meaning: "How long a raise counts against the budgets.",
+    bounds: "1 to 90 days",
+  },
+  "guardian.SYMBOL.silence": {
+    meaning: "The guardian loses its authority over the market if it counts no score for this long.",
+    unit: "seconds",
+    bounds: "1 to 90 days",
+  },
+  "guardian.SYMBOL.rungs.RUNG.enterBps": {
+    meaning: "The score from which a round counts towards this rung.",
+    bounds: "at least that of the lower rungs, up to 10,000",
+  },
+  "guardian.SYMBOL.rungs.RUNG.exitBps": {
+    meaning: "After the rung was raised, it can be raised again only once the score has fallen below this.",
+    bounds: "below `enterBps`",
+  },
+  "guardian.SYMBOL.rungs.RUNG.dwell": {
+    meaning: "How many consecutive rounds must reach `enterBps`.",
+    unit: "rounds",
+    bounds: "1 to 48",
+  },
+  "guardian.SYMBOL.rungs.RUNG.minContributors": {
+    meaning: "A score from fewer members does not count.",
+    unit: "members",
+    bounds: "1 to 2f + 1",
+  },
+  "guardian.SYMBOL.emergency.ceiling": {
+    meaning: "The highest rung that members may order without a score.",
+    bounds: "one of the four rungs",
+  },
+  "guardian.SYMBOL.emergency.signers": {
+    meaning: "How many members must sign an emergency order.",
+    unit: "members",
+    bounds: "2f + 1 to all members",
+  },
+  "guardian.SYMBOL.emergency.operators": {
+    meaning: "How many different operators these members must belong to.",
+    unit: "operators",
+    bounds: "1 to `signers`",
+  },
+  "guardian.SYMBOL.emergency.budget": {
+    meaning: "How many orders each rung accepts within `budgetPeriod`.",
+    unit: "orders",
+    bounds: "1 to the policy's `budget`",
+  },
+  "guardian.SYMBOL.emergency.validity": {
+    meaning: "The longest time for which a signed order may be valid.",
+    unit: "seconds",
+    bounds: "5 minutes to 1 day",
+  },
+  lent: "On Aave, the reserves whose borrowing the rungs `borrowOff` and `ltvZero` also stop. The examples list only USDC, so add your other stablecoins.",
+};
+
+const CAPS: Keys = {
+  "caps.SYMBOL.SIDE.ceilingTokens": "The cap is never set above this.",
+  "caps.SYMBOL.SIDE.roomBps": "The headroom in a calm market, as a share of current usage.",
+  "caps.SYMBOL.SIDE.minRoomTokens": {
+    meaning: "The smallest headroom in a calm market.",
+    bounds: "1 to `ceilingTokens`",
+  },
+  "caps.SYMBOL.SIDE.refillBps": {
+    meaning: "The share of the headroom by which the cap may rise in one `refillPeriod`.",
+    bounds: "1 to 10,000; this share of `minRoomTokens` must be at least one token",
+  },
+  "caps.SYMBOL.SIDE.refillPeriod": "The period for `refillBps`.",
+  "caps.SYMBOL.score.market": {
+    meaning: "The score that shrinks the headroom and the refill.",
+    bounds: "a scored reserve, `pegs.SYMBOL` or `pool`",
+  },
+  "caps.SYMBOL.score.calmBps": {
+    meaning: "Up to this risk, the full headroom applies.",
+    bounds: "below `alarmBps`",
+  },
+  "caps.SYMBOL.score.alarmBps": "From this risk on, only `leastShareBps` of the headroom remains.",
+  "caps.SYMBOL.score.leastShareBps": "The share of the headroom that always remains.",
+  "caps.SYMBOL.score.silentShareBps": {
+    meaning: "The share that remains while the score is stale or unknown.",
+    bounds: "`leastShareBps` to 10,000",
+  },
+};
+
+const DELEVERAGER: Keys = {
+  "deleverager.SYMBOL.calmBps": {
+    meaning: "Up to this score of the collateral, a borrower's lower trigger applies.",
+    bounds: "below `alarmBps`",
+  },
+  "deleverager.SYMBOL.alarmBps": "From this score on, a borrower's upper trigger applies.",
+};
+
+const POOL: Keys = {
+  "pool.lossBps": "The pool's score is the chance of losing more than this share of its debt.",
+  "pool.allCollateral": {
+    meaning: "Whether to also list a market for the new bad debt of all collaterals together.",
+    fallback: "`false`",
+  },
+  "pool.guardian":
+    "A [guardian's policy](#guardian), without `market`, that follows the losses on each scored collateral.",
+};
+
+const GOVERNANCE: Keys = {
+  "governance.name": "The governor's name.",
+  "governance.token": "The address of the ERC20Votes token.",
+  "governance.treasuryFeed": "The address of an AggregatorV3 feed of the treasury's value.",
+  "governance.votes.votingDelay": {
+    meaning: "The time from a proposal to the start of its vote.",
+    unit: "the token's clock",
+  },
+  "governance.votes.votingPeriod": { meaning: "The length of a vote.", unit: "the token's clock" },
+  "governance.votes.proposalThreshold": {
+    meaning: "The voting power that a proposer needs.",
+    unit: "whole tokens",
+  },
+  "governance.votes.quorumPercent": {
+    meaning: "The normal quorum, as a share of the token's supply.",
+    unit: "per cent",
+  },
+  "governance.votes.voteExtension": {
+    meaning: "The least time that remains for voting after the quorum has been reached.",
+    unit: "the token's clock",
+  },
+  "governance.risk.elevatedFromBps": {
+    meaning: "The score plus spread from which a proposal is Elevated.",
+    bounds: "1 to `strictFromBps`",
+  },
+  "governance.risk.strictFromBps": "The score plus spread from which a proposal is Strict.",
+  "governance.risk.elevatedQuorumBps": {
+    meaning:
+      "The quorum of an Elevated proposal, relative to the normal quorum. 15,000 means 1.5 times as much.",
+    bounds: "10,000 to `strictQuorumBps`",
+  },
+  "governance.risk.strictQuorumBps": {
+    meaning: "The quorum of a Strict proposal, relative to the normal quorum.",
+    bounds: "10,000 to `limits.quorumBps`",
+  },
+  "governance.risk.elevatedDelay": {
+    meaning: "The extra delay before an Elevated proposal can be executed.",
+    bounds: "0 to `strictDelay`",
+  },
+  "governance.risk.strictDelay": {
+    meaning: "The extra delay of a Strict proposal.",
+    bounds: "0 to `limits.extraDelay`",
+  },
+  "governance.risk.scoreWindow": {
+    meaning: "How long after the start of a vote a score can still fix the class.",
+    unit: "the token's clock",
+    bounds: "1 to half of `votingPeriod`",
+  },
+  "governance.limits.quorumBps": "The highest relative quorum that `risk` may ever set.",
+  "governance.limits.quorumShareBps": "The gate never raises a quorum above this share of all votes.",
+  "governance.limits.extraDelay": "The longest extra delay that `risk` may ever set.",
+  "governance.event.thresholdBps":
+    "The fall of the treasury's value that is recorded as the event of a proposal's market.",
+  "governance.event.horizon": {
+    meaning: "The time after the execution within which that fall counts.",
+    unit: "seconds",
+  },
+};
+
+export const POLICY_SECTIONS: readonly Section[] = [
+  {
+    heading: "Steward",
+    introduction: `A [steward's policy](../hooks.md#the-steward) has one rule for each value that it may change. \`RULE\` stands for \`ltv\`,
+\`liquidationThreshold\`, \`supplyCap\` or \`borrowCap\`, and \`CAP\` for one of the last two. Set a rule other than \`ltv\`, or
+\`eModes\`, to \`null\` to leave that value alone. \`bands\` is a list of one to eight ranges of risk.
+
+The anchor is the DAO's own value: the reserve's \`ltvBps\` or \`liquidationThresholdBps\`, or a cap's \`anchorTokens\`. For the two
+ratios, 100 bps of drift, step or budget are one percentage point. For a cap, they are 1 % of the anchor.
+
+The market's score is the chance of a price fall by \`1 - LTV / threshold\`. On a Morpho vault, the policy has only
+\`maxSpreadToLoosenBps\`, \`minContributorsToLoosen\`, \`dwell\`, \`loosenExpiry\`, \`supplyCap\`, and \`bands\` with supply caps.`,
+    keys: STEWARD,
+  },
+  {
+    heading: "Guardian",
+    introduction: `In a [guardian's policy](../hooks.md#the-guardian), \`RUNG\` stands for one of the four restriction levels \`borrowOff\`, \`ltvZero\`,
+\`freeze\` and \`pause\`. Set a rung to \`null\` if no score should raise it. Set \`emergency\` to \`null\` to allow no emergency orders.`,
+    keys: GUARDIAN,
+  },
+  {
+    heading: "Caps",
+    introduction: `This optional section deploys [trailing caps](../hooks.md#caps-that-trail-usage). \`SIDE\` stands for \`supply\` or \`borrow\`. Set
+a side to \`null\` to leave that cap alone. Set \`score\` to \`null\` if the headroom should not depend on a score.`,
+    keys: CAPS,
+  },
+  {
+    heading: "Deleverager",
+    introduction: `On Aave, this optional section deploys [the deleverager](../deleverager.md#what-the-score-does). A deleverager
+[without a committee](../../deployments/README.md#deploy-a-deleverager-alone) has a shorter file of its own.`,
+    keys: DELEVERAGER,
+  },
+  {
+    heading: "Pool",
+    introduction: "This optional section lists markets for [the pool's own losses](../pool-score.md).",
+    keys: POOL,
+  },
+  {
+    heading: "Governance",
+    introduction: `This optional section deploys [a risk-gated governor](../governance.md#set-it-up). The token's clock counts either blocks or
+seconds. Only \`votes\` and \`risk\` can be changed after the deployment.`,
+    keys: GOVERNANCE,
+  },
+];

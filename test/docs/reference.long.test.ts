@@ -1,0 +1,87 @@
+import { globSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { expect } from "chai";
+import { parseUnits, renderUnit } from "../../scripts/docs/reference/contracts.ts";
+import { requireDescribed } from "../../scripts/docs/reference/page.ts";
+
+const SOURCE = `pragma solidity 0.8.37;
+interface IDoor {
+    /// @notice Why it stays shut.
+    enum Reason { None,
+        /// @dev The key is wrong.
+        Locked }
+    /// @notice Opens it for 1 €.
+    /// @param key What to try,
+    /// on two lines.
+    function open(
+        uint256 key // any number
+    ) external;
+}
+contract Door is IDoor {
+    uint256 public constant KEY = 7;
+    uint256 private secret;
+    error Shut(Reason reason);
+    /// @inheritdoc IDoor
+    function open(uint256) external {}
+    function _turn() internal {}
+}`;
+
+function listKeys(value: unknown): string[] {
+  if (Array.isArray(value)) return value.flatMap(listKeys);
+  if (typeof value !== "object" || value === null) return [];
+
+  return Object.entries(value).flatMap(([key, inner]) => [key, ...listKeys(inner)]);
+}
+
+describe("The reference", () => {
+  it("shows what a caller of a contract can meet, once, with its NatSpec", () => {
+    const units = parseUnits(new Map([["contracts/Door.sol", Buffer.from(SOURCE)]]));
+    const [ofInterface, ofContract] = units.map((unit) => renderUnit(unit, units));
+
+    expect(ofInterface)
+      .to.include(
+        "**`function open(uint256 key) external`**\n\nOpens it for 1 €.\n\n- `key`: What to try, on two lines.",
+      )
+      .and.include("- Locked: The key is wrong.");
+    expect(ofContract)
+      .to.include("It inherits [IDoor](#idoor).")
+      .and.include("**`uint256 public constant KEY`**")
+      .and.include("**`error Shut(Reason reason)`**")
+      .and.not.match(/open|secret|_turn/);
+  });
+
+  it("is refused while a name lacks its description, or a description its name", () => {
+    expect(() => {
+      requireDescribed(["a", "b"], ["a"], "keys.ts");
+    }).to.throw("keys.ts does not describe b");
+    expect(() => {
+      requireDescribed(["a"], ["a", "c"], "keys.ts");
+    }).to.throw("keys.ts describes c, which the code lacks");
+  });
+
+  it("names every key of the example policies that a DAO must review", () => {
+    const words = new Set(readFileSync("docs/reference/parameters.md", "utf8").split(/\W+/));
+    const example = readFileSync("deployments/parameters/ethereum.json", "utf8");
+    const { steward, guardian } = JSON.parse(example) as Record<"steward" | "guardian", object>;
+    const keys = listKeys([Object.values(steward), Object.values(guardian)]);
+
+    expect(keys).to.include("driftBps");
+    expect(keys.filter((key) => !words.has(key))).to.deep.equal([]);
+  });
+});
+
+describe("The README's Solidity", () => {
+  it("compiles against the package's interfaces", () => {
+    const [, example] = /```solidity\n([^]*?)```/.exec(readFileSync("README.md", "utf8"))!;
+    const files = globSync("contracts/{interfaces/I{RiskOracle,Committee*,Roster},types/*}.sol");
+    const sources = Object.fromEntries(
+      files.map((file) => [`@breakwater/${file}`, { content: readFileSync(file, "utf8") }]),
+    );
+
+    const solc = createRequire(import.meta.url)("solc") as { compile(input: string): string };
+    const input = { language: "Solidity", sources: { ...sources, "Example.sol": { content: example } } };
+    const { errors } = JSON.parse(solc.compile(JSON.stringify(input))) as { errors: { severity: string }[] };
+
+    expect(errors.filter(({ severity }) => severity === "error")).to.deep.equal([]);
+  });
+});
