@@ -105,7 +105,8 @@ interface ICollateralSteward {
     ///
     /// - NoPolicy: the DAO has set no policy for the market.
     /// - Disabled: the timelock or the brake has disabled the policy.
-    /// - MarketHeld: the market is frozen, paused or at an LTV of 0.
+    /// - MarketHeld: the market is frozen, paused, or at an LTV or a vault's cap of 0. On Aave it may also have a pending
+    ///   LTV, and on Compound a staged change or another factory.
     /// - ScoreUnknown, ScoreStale: the oracle has no score of the market's event, or only one that is too old.
     /// - ScoreDegraded, OutOfDistribution: the score is flagged for missing or unfamiliar inputs, so it cannot loosen.
     /// - SpreadTooWide, TooFewContributors: members disagree too much, or too few took part, for the score to loosen.
@@ -116,7 +117,7 @@ interface ICollateralSteward {
     /// - GapViolated: the LTV would come closer to the liquidation threshold than `minGap`.
     /// - NotQueued, StillWaiting, Expired: the loosening was not queued, is still waiting, or was not executed in time.
     /// - AlreadyQueued: a loosening is queued already.
-    /// - AdapterFailed: the adapter or the protocol reverted. `MarketSkipped` has the revert data.
+    /// - AdapterFailed: the adapter or the protocol reverted, or too little gas was left for this market.
     /// - NotAnnounced, NoticeRunning: a lower liquidation threshold was not announced, or its notice has not ended.
     enum Reason {
         None,

@@ -89,7 +89,7 @@ interface IPauseGuardian {
     /// - Dwelling: the score is high enough for a rung, but not yet for `dwell` rounds in a row.
     /// - AlreadyThere: the market is at that rung or a higher one.
     /// - BudgetSpent: the policy allows no further raise in this period.
-    /// - AdapterFailed: the adapter or the protocol reverted. `MarketSkipped` has the revert data.
+    /// - AdapterFailed: the adapter or the protocol reverted, or too little gas was left for this market.
     /// - AuthorityOver: no round was counted for `silence`, so the DAO must set the policy again.
     enum Reason {
         None,

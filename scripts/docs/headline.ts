@@ -40,13 +40,13 @@ export function headlineOf({ seen, unseen, stuckFeed }: Headline): string {
     ["August 2024: borrowers' fees and penalties", ...listCells(unseen, "borrowersPaidUsd")],
     ["August 2024: bad debt", ...listCells(unseen, "badDebtUsd")],
   ]);
-  const { savedUsd, savedByHalfUsd } = seen.worth.modelled;
+  const { savedByHalfUsd } = seen.worth.modelled;
 
   return [
     table,
     `Compared with a fixed trigger, borrowers paid ${compareWithFixedTrigger(seen)} with the forecast in March 2020, ` +
-      `and ${compareWithFixedTrigger(unseen)} in August 2024. **Every borrower opted in.** If only half do, ` +
-      `their modelled saving in March 2020 falls from USD ${count(savedUsd)} to ${count(savedByHalfUsd)}. ` +
+      `and ${compareWithFixedTrigger(unseen)} in August 2024. **These replays assume that every borrower opted in.** If only half do, ` +
+      `their modelled saving in March 2020 is only USD ${count(savedByHalfUsd)}. ` +
       `In the replay of a stuck price feed, a circuit breaker reduced the bad debt from ` +
       `USD ${count(stuckFeed.control.badDebtUsd)} to ${count(stuckFeed.guarded.badDebtUsd)}.`,
   ].join("\n\n");

@@ -98,7 +98,7 @@ describe("A reader of the tutorial on protecting a loan", function () {
     };
 
     expect(printed).to.include('"ready":true');
-    expect(status.deleverager).to.include.keys("repayments");
+    expect(status.deleverager).to.include({ borrowers: 1 });
     await says(page, /A keeper repaid/, PATIENCE_MS);
   });
 });

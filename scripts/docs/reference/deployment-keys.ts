@@ -80,7 +80,7 @@ const COMMITTEE: Keys = {
     "The name of a folder in `committee/models/`, the path of another model, or an object with `modelHash`, `schemaHash` and `cardUri`.",
   "committee.members.weightBps": {
     meaning: "The member's initial weight in the median.",
-    bounds: "1 to 3,333; all add up to 10,000",
+    bounds: "1 to 3,333; all add up to 10,000, and the f heaviest weigh less than the f + 1 lightest",
     fallback: "equal weights",
   },
   "models.shadowTime": {
@@ -137,13 +137,17 @@ const BONDS: Keys = {
   },
   "ledger.learningRate":
     "How strongly a member's weight reacts to a Brier loss that differs from the others'.",
-  "ledger.stepBps": "The largest change of a weight in one epoch.",
+  "ledger.stepBps":
+    "How far a weight may change in one epoch, relative to its own size. With 1,000, a weight is multiplied by 0.9 to 1.1 before all weights are rescaled.",
   "ledger.floorBps": {
-    meaning: "The smallest weight of a member.",
+    meaning:
+      "The ledger never lowers a member's weight below this, although the DAO may configure a lower one.",
     bounds: "1 to the lower of the two caps",
   },
-  "ledger.operatorCapBps": "The largest combined weight of one operator's members.",
-  "ledger.modelCapBps": "The largest combined weight of the members that run the same model.",
+  "ledger.operatorCapBps":
+    "The ledger never raises the combined weight of one operator's members above this.",
+  "ledger.modelCapBps":
+    "The ledger never raises the combined weight of the members with the same model above this.",
 };
 
 export const DEPLOYMENT_SECTIONS: readonly Section[] = [

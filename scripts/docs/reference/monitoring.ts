@@ -58,7 +58,7 @@ export function renderRoutes(): string {
   const seatless = findPaths("committee/page/seatless.ts").map((path) => `\`${path}\``);
 
   return renderPage("HTTP routes", "scripts/docs/reference/monitoring.ts", [
-    "A node runs up to two HTTP servers. Both answer only `GET` requests. Later releases may add fields to an answer, but never remove a field or change its meaning.",
+    "A node runs up to two HTTP servers. Both answer only `GET` and `HEAD` requests. Later releases may add fields to an answer, but never remove a field or change its meaning.",
     "## Status routes",
     "These routes are served on the address in `http.listen`. Keep that address private, because `/status` shows the node's configuration.",
     renderRouteTable(STATUS_ROUTES, "committee/lib/http-server.ts"),

@@ -113,7 +113,10 @@ export const NODE_KEYS: Keys = {
     meaning: "The most that the keeper spends on one such purchase.",
     fallback: "no limit",
   },
-  "deleverager.capital.maxHealthBps": "The keeper buys only from loans below this health factor.",
+  "deleverager.capital.maxHealthBps": {
+    meaning: "The keeper buys only from loans below this health factor.",
+    fallback: "`13000`",
+  },
   "mirrors.chainId":
     "Another chain to which the node copies accepted reports. Each chain may have one mirror.",
   "mirrors.rpcUrls": "That chain's RPC endpoints.",

@@ -26,7 +26,7 @@ const STEWARD: Keys = {
   "steward.SYMBOL.RULE.driftBps": {
     meaning:
       "How far below the anchor the steward may ever take the value, whatever the score is. With an LTV of 80 % and a drift of 200, the LTV never goes below 78 %.",
-    bounds: "at least 1, and less than the anchor",
+    bounds: "at least 1; less than the anchor for a ratio, and less than 10,000 for a cap",
   },
   "steward.SYMBOL.RULE.tightenStepBps": {
     meaning: "The largest cut in one step.",
@@ -108,7 +108,7 @@ const STEWARD: Keys = {
 const GUARDIAN: Keys = {
   "guardian.SYMBOL.market": {
     meaning: "Which score the guardian follows, for a reserve without a steward's policy.",
-    bounds: "`pegs` or `liquidity`",
+    bounds: "`pegs` or `liquidity`, which must list the reserve; with `liquidity`, all rungs must be `null`",
     fallback: "the steward's score, or else that of a fall by 5 %",
   },
   "guardian.SYMBOL.budget": {
@@ -167,7 +167,7 @@ const GUARDIAN: Keys = {
     unit: "seconds",
     bounds: "5 minutes to 1 day",
   },
-  lent: "On Aave, the reserves whose borrowing the rungs `borrowOff` and `ltvZero` also stop. The examples list only USDC, so add your other stablecoins.",
+  lent: "On Aave, the reserves whose borrowing the rungs `borrowOff` and `ltvZero` also stop. The examples for public networks list only USDC, so add your other stablecoins.",
 };
 
 const CAPS: Keys = {
@@ -184,7 +184,7 @@ const CAPS: Keys = {
   "caps.SYMBOL.SIDE.refillPeriod": "The period for `refillBps`.",
   "caps.SYMBOL.score.market": {
     meaning: "The score that shrinks the headroom and the refill.",
-    bounds: "a scored reserve, `pegs.SYMBOL` or `pool`",
+    bounds: "a scored reserve, `pegs.SYMBOL`, or `pool` if `pool.allCollateral` is set",
   },
   "caps.SYMBOL.score.calmBps": {
     meaning: "Up to this risk, the full headroom applies.",

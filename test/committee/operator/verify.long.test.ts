@@ -99,7 +99,7 @@ describe("breakwater verify", function () {
       `ok    ${names[0]!}: Their median is 1.2 %, as the contract has it.`,
       `ok    ${names[1]!}: Their median is 2.2 %, as the contract has it.`,
       `ok    ${names[2]!}: Only 4 of them gave a score, too few for a median, as the contract has it.`,
-      "skip  No model was run: with --page, the page of a member's node, its model runs on what it read.",
+      "skip  No model was run: with --page, the web app of a member's node, its model runs on what it read.",
     ]);
     expect(isFine).to.equal(true);
     const json = await told(

@@ -32,6 +32,6 @@ describe("README's results", () => {
   });
 
   it("say that every borrower opted in, and what is saved if half do", () => {
-    expect(TEXT).to.match(/Every borrower opted in.*If only half do.*from USD 3,999 to 800/);
+    expect(TEXT).to.match(/every borrower opted in.*If only half do.*is only USD 800/);
   });
 });
