@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -55,7 +55,8 @@ describe("A reader of the tutorial on protecting a loan", function () {
   before(async () => {
     // With this, npx finds the command as it does in a project that has installed the package.
     mkdirSync(join(folder, "node_modules/.bin"), { recursive: true });
-    symlinkSync(BREAKWATER, join(folder, "node_modules/.bin/breakwater"));
+    const launcher = `#!/bin/sh\nexec "${process.execPath}" "${BREAKWATER}" "$@"\n`;
+    writeFileSync(join(folder, "node_modules/.bin/breakwater"), launcher, { mode: 0o755 });
 
     browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
     await startUntil(

@@ -28,7 +28,7 @@ const FOUND_AS: Record<(typeof FAULT_NAMES)[number], readonly [Violation["kind"]
   "trusts-evidence": ["false-freeze", 2],
   "forgets-report": ["false-status", 1],
   "forgets-order": ["order-missed", 20],
-  "counts-own-feed": ["false-status", 1],
+  "counts-own-feed": ["order-missed", 1],
   "trusts-one-source": ["order-missed", 1],
   "freezes-again": ["false-freeze", 1],
   "stays-lifted": ["order-missed", 1],

@@ -59,11 +59,11 @@ function describeModel({ modelled, fixedTrigger }: Policies): string[] {
   const gain =
     fixedTrigger.shareOfSaving === null
       ? `costs borrowers ${usd(fixedTrigger.borrowersPaidUsd)}`
-      : `gives ${whole(fixedTrigger.shareOfSaving)} of the saving`;
+      : `achieves ${whole(fixedTrigger.shareOfSaving)} of that saving`;
 
   return [
     `With modelled keepers they ${describeSaving(modelled.savedUsd)}, and ${describeSaving(modelled.savedByHalfUsd)} if half opt in.`,
-    `Modelled too: without any score, a fixed trigger ${gain}.`,
+    `In that model, a fixed trigger without any score ${gain}.`,
     `Modelled bad debt is ${usd(fixedTrigger.badDebtUsd)} with that trigger, and ${usd(modelled.guarded.badDebtUsd)} with Breakwater.`,
   ];
 }
