@@ -22,20 +22,22 @@ const figure = (gas: number): string => gas.toLocaleString("en-US");
 const sourceOf = (part: string): string => `(\`npm run bench -- ${part}\`)`;
 
 const hooks = ({ hooks: gas }: Gas): string =>
-  `On Aave v3.6, \`tighten\` costs ${figure(gas.tightenOne)} gas for one market that changes, and ` +
-  `${figure(gas.tightenFurther)} for each further one. \`trigger\` costs ${figure(gas.triggerCalm)} for a calm ` +
-  `market and ${figure(gas.triggerRaise)} for a raise to LTV 0. \`update\` costs ${figure(gas.updateCap)} for a ` +
+  `On Aave v3.6, the steward's \`tighten\` costs ${figure(gas.tightenOne)} gas if it changes one market. Each further market adds ` +
+  `${figure(gas.tightenFurther)}. The guardian's \`trigger\` costs ${figure(gas.triggerCalm)} gas for a calm ` +
+  `market, and ${figure(gas.triggerRaise)} if it sets an LTV of 0. \`TrailingCaps.update\` costs ${figure(gas.updateCap)} gas for a ` +
   `cap that rises ${sourceOf("hooks")}.`;
 
 const deleverager = ({ hooks: gas }: Gas): string =>
-  `On Aave v3.6 a borrower's first \`protect\` costs ${figure(gas.protect)} gas. \`deleverage\` costs ` +
-  `${figure(gas.deleverage)}, and ${figure(gas.flashDeleverage)} with a flash loan and a withdrawal. Liquidating the same ` +
-  `loan costs ${figure(gas.liquidation)}. The keeper's transaction costs ${figure(gas.executeOne)} for one loan with its sale, ` +
-  `${figure(gas.executeFurther)} for a further loan, and ${figure(gas.executeSkipped)} for a loan that another keeper has already repaid ${sourceOf("hooks")}.`;
+  `On Aave v3.6, a borrower's first call of \`protect\` costs ${figure(gas.protect)} gas. A repayment with \`deleverage\` costs ` +
+  `${figure(gas.deleverage)} gas, or ${figure(gas.flashDeleverage)} with a flash loan and a withdrawal. For comparison, liquidating the same ` +
+  `loan costs ${figure(gas.liquidation)} gas. Our keeper spends ${figure(gas.executeOne)} gas to repay one loan and sell its collateral. ` +
+  `Each further loan in the same transaction adds ${figure(gas.executeFurther)} gas. A loan that another keeper has already repaid ` +
+  `adds only ${figure(gas.executeSkipped)} ${sourceOf("hooks")}.`;
 
 const governance = ({ governance: { added } }: Gas): string =>
-  `Over a proposal's life the gate adds ${figure(added.low)} gas to a Low proposal, ${figure(added.unscored)} to an ` +
-  `unscored one and ${figure(added.elevated)} to an Elevated one ${sourceOf("governance")}.`;
+  `From its creation to its execution, a proposal costs ${figure(added.low)} gas more with the risk gate if it gets the lowest risk ` +
+  `class. The gate adds ${figure(added.elevated)} gas in the middle class, and ${figure(added.unscored)} if the proposal gets no ` +
+  `score ${sourceOf("governance")}.`;
 
 const liquidity = ({ liquidity: { swap, warmSwap } }: Gas): string =>
   `The hook adds ${figure(swap.more)} gas to a swap, or ${figure(warmSwap.more)} if the oracle was read in the same ` +

@@ -44,7 +44,7 @@ export function headlineOf({ seen, unseen, stuckFeed }: Headline): string {
 
   return [
     table,
-    `Compared with a fixed trigger, borrowers paid ${compareWithFixedTrigger(seen)} with the forecast in March 2020, ` +
+    `In the modelled runs, borrowers paid ${compareWithFixedTrigger(seen)} with the forecast than with a fixed trigger in March 2020, ` +
       `and ${compareWithFixedTrigger(unseen)} in August 2024. **These replays assume that every borrower opted in.** If only half do, ` +
       `their modelled saving in March 2020 is only USD ${count(savedByHalfUsd)}. ` +
       `In the replay of a stuck price feed, a circuit breaker reduced the bad debt from ` +

@@ -297,8 +297,9 @@ The market's score is the chance of a price fall by \`1 - LTV / threshold\`. On 
   },
   {
     heading: "Caps",
-    introduction: `This optional section deploys [trailing caps](../hooks.md#caps-that-trail-usage). \`SIDE\` stands for \`supply\` or \`borrow\`. Set
-a side to \`null\` to leave that cap alone. Set \`score\` to \`null\` if the headroom should not depend on a score.`,
+    introduction: `This optional section deploys [trailing caps](../hooks.md#caps-that-trail-usage), which stay a set headroom above current usage.
+\`SIDE\` stands for \`supply\` or \`borrow\`. Set
+a side to \`null\` to leave that cap alone. The headroom shrinks as a risk score rises; set \`score\` to \`null\` to keep it at its full size.`,
     keys: CAPS,
   },
   {

@@ -28,7 +28,9 @@ describe("README's results", () => {
   });
 
   it("credit the forecast only with its difference from a fixed trigger, also where that is a loss", () => {
-    expect(TEXT).to.include("paid 25 % less with the forecast in March 2020, and 10 % more in August 2024");
+    expect(TEXT).to.include(
+      "paid 25 % less with the forecast than with a fixed trigger in March 2020, and 10 % more in August 2024",
+    );
   });
 
   it("say that every borrower opted in, and what is saved if half do", () => {
