@@ -49,7 +49,7 @@ export function governanceTable({ proposals, gated, ungated }: GovernanceResult)
     pageTable(HEAD, proposals.map(rowOf)),
     "",
     lossLine("With the gate", gated),
-    lossLine("Without it", ungated),
+    lossLine("Without the gate", ungated),
     ...passed.map((proposal) => `- **${proposal.title}** ${passedInWords(proposal)}.`),
   ].join("\n");
 }
@@ -68,6 +68,6 @@ function rowOf({ title, gated, ungated }: ProposalResult): readonly string[] {
 }
 
 const lossLine = (name: string, { losses, ratio }: DaoResult): string =>
-  `- ${name} the treasury lost ${lostInWords(losses)}; the pool lends ${percent(ratio.ltvBps)} against WETH at the end.`;
+  `- ${name} the treasury lost ${lostInWords(losses).replace(", USD ", ", which is worth USD ")}. The LTV of WETH ended at ${percent(ratio.ltvBps)}.`;
 
 if (import.meta.main) await runCommand(command, () => ({ main }));

@@ -100,6 +100,8 @@ describe("A reader of the tutorial on protecting a loan", function () {
 
     expect(printed).to.include('"ready":true');
     expect(status.deleverager).to.include({ borrowers: 1 });
+
+    await press("Look");
     await says(page, /A keeper repaid/, PATIENCE_MS);
   });
 });

@@ -55,7 +55,7 @@ export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[
   const error = output.errors?.find(({ severity }) => severity === "error");
   if (error !== undefined) throw new BreakwaterError("SOLIDITY_INVALID", error.formattedMessage);
 
-  return [...sources].flatMap(([file, source]) => {
+  return [...sources].flatMap(([file, source]): Unit | Unit[] => {
     const all = output.sources[file]?.ast.nodes ?? [];
     const definitions = all.filter(({ contractKind }) => contractKind !== undefined);
     const free = all.filter(({ contractKind }) => contractKind === undefined);

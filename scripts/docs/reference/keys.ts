@@ -145,13 +145,13 @@ const NODE_INTRODUCTION = `[\`npx breakwater config\`](operators.md#start-a-node
 section. The node refuses a key that is unknown or out of bounds, and names its line. Paths are relative to the folder of
 node.json. A key without a default is required wherever its section is present.
 
-A node [without a seat](operators.md#run-without-a-seat) uses only \`name\`, \`store\`, \`logLevel\`, \`dryRun\`, \`http\`, \`page\`,
-\`timing\`, \`tripwires\`, \`deleverager\` and \`pools\`. From the other sections, it uses \`chain.chainId\`, \`chain.rpcUrls\`,
+A node that is [not a member of the committee](operators.md#run-without-a-seat) needs fewer keys. It may have \`name\`, \`store\`, \`logLevel\`, \`dryRun\`, \`http\`, \`page\`,
+\`timing\`, \`tripwires\`, \`deleverager\` and \`pools\`. From the other sections, it may have only \`chain.chainId\`, \`chain.rpcUrls\`,
 \`chain.multicall\`, \`keys.passwordFile\`, \`keys.signer\`, \`feeds.staleAfterSeconds\`, \`feeds.staleAfterSecondsOf\` and
 \`feeds.sequencer\`. If the file has any other key, the node takes it for a member's file, and requires all keys of a member.
 
-Without a seat, \`chain.multicall\` defaults to Multicall3's usual address, and \`pools.assets\` is optional. No tripwire may be
-set to \`act\`. If you set \`store\` to \`:memory:\`, the node saves nothing to disk.`;
+On a node that is not a member, \`chain.multicall\` defaults to Multicall3's usual address, and \`pools.assets\` is optional. Such a node cannot
+freeze a market, so it may not set a rule in \`tripwires.rules\` to \`act\`. If you set \`store\` to \`:memory:\`, the node saves nothing to disk.`;
 
 export function renderNodeKeys(): string {
   const described = Object.keys(NODE_KEYS);

@@ -65,7 +65,7 @@ export function renderRoutes(): string {
     "## Public routes",
     "These routes are served on the address in `page.listen`, together with [the web app](../page.md). They return JSON that any website may read. `ID` is a `marketId` from `/api/state`.",
     renderRouteTable(PUBLIC_ROUTES, "committee/page/state.ts"),
-    `A node without a seat serves only ${seatless.join(" and ")}, and its state has the field \`seatless\`.`,
+    `A node that is not a member of the committee serves only ${seatless.join(" and ")}, and its state has the field \`seatless\`.`,
     'An error has the body `{ "error": "a sentence" }`. The status is 404 for an unknown path, and 503 while the node has no data yet.',
   ]);
 }

@@ -90,10 +90,10 @@ describe("governanceTable", () => {
       "| Hand over control | 75.1 % | Strict | 91.6 % | 65,000 / 80,000 | 40,000 | defeated, 15,000 votes short | executed after 169 h |",
     );
     expect(page).to.include(
-      "- With the gate the treasury lost 60,000 VOTE, USD 240,000; the pool lends 80.0 %",
+      "- With the gate the treasury lost 60,000 VOTE, which is worth USD 240,000. The LTV of WETH ended at 80.0 %",
     );
     expect(page).to.include(
-      "lost 5,000 WETH, 2,980,000 USDC and 60,000 VOTE, USD 3,819,742; the pool lends 81.5 %",
+      "lost 5,000 WETH, 2,980,000 USDC and 60,000 VOTE, which is worth USD 3,819,742. The LTV of WETH ended at 81.5 %",
     );
   });
 
@@ -107,7 +107,7 @@ describe("governanceTable", () => {
   it("says that nothing was lost where the figures do", () => {
     const nothing = { WETH: 0, USDC: 0, VOTE: 0, usd: 0 };
     const spared = governanceTable({ ...RESULT, gated: { ...RESULT.gated, losses: nothing } });
-    expect(spared).to.include("- With the gate the treasury lost nothing; the pool lends 80.0 %");
+    expect(spared).to.include("- With the gate the treasury lost nothing. The LTV of WETH ended at 80.0 %");
   });
 
   it("is what docs/governance.md was written by: its table has these columns, and rows for all six", () => {
