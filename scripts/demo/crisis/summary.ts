@@ -63,7 +63,7 @@ function describeModel({ modelled, fixedTrigger }: Policies): string[] {
 
   return [
     `With modelled keepers they ${describeSaving(modelled.savedUsd)}, and ${describeSaving(modelled.savedByHalfUsd)} if half opt in.`,
-    `In that model, a fixed trigger without any score ${gain}.`,
+    `With modelled keepers, a fixed trigger without any score ${gain}.`,
     `Modelled bad debt is ${usd(fixedTrigger.badDebtUsd)} with that trigger, and ${usd(modelled.guarded.badDebtUsd)} with Breakwater.`,
   ];
 }

@@ -1,4 +1,4 @@
-import type { Keys, Section } from "./keys.ts";
+import type { Keys, Section } from "./page.ts";
 
 const PROTOCOL: Keys = {
   chainId: "The id of the chain.",

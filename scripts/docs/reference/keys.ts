@@ -5,25 +5,8 @@ import { pageTable } from "../block.ts";
 import { DEPLOYMENT_SECTIONS } from "./deployment-keys.ts";
 import { NODE_KEYS } from "./node-keys.ts";
 import { renderPage, requireDescribed } from "./page.ts";
+import type { Keys } from "./page.ts";
 import { POLICY_SECTIONS } from "./policy-keys.ts";
-
-export interface Key {
-  readonly meaning: string;
-  /** Where the key's name does not say it. */
-  readonly unit?: string;
-  /** Where other keys or the contracts bound it more narrowly than its schema does. */
-  readonly bounds?: string;
-  /** What holds without the key, where the schema has no plain value for that. */
-  readonly fallback?: string;
-}
-
-export type Keys = Readonly<Record<string, Key | string>>;
-
-export interface Section {
-  readonly heading: string;
-  readonly introduction: string;
-  readonly keys: Keys;
-}
 
 interface JsonSchema {
   readonly type?: string;
@@ -42,7 +25,7 @@ interface Leaf extends JsonSchema {
 }
 
 /** Every key that holds a value, by its path. A map's own keys are written as `SYMBOL`; a list adds nothing to the path. */
-export function findLeaves(
+function findLeaves(
   schema: JsonSchema,
   isWhole: (path: string) => boolean,
   path = "",

@@ -1,4 +1,4 @@
-import type { Keys } from "./keys.ts";
+import type { Keys } from "./page.ts";
 
 export const NODE_KEYS: Keys = {
   name: "The node's name in logs and metrics.",

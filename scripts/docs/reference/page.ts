@@ -1,5 +1,24 @@
 import { BreakwaterError } from "../../../committee/lib/errors.ts";
 
+/** What the reference says of one key of a file. */
+interface Key {
+  readonly meaning: string;
+  /** Where the key's name does not say it. */
+  readonly unit?: string;
+  /** Where other keys or the contracts bound it more narrowly than its schema does. */
+  readonly bounds?: string;
+  /** What holds without the key, where the schema has no plain value for that. */
+  readonly fallback?: string;
+}
+
+export type Keys = Readonly<Record<string, Key | string>>;
+
+export interface Section {
+  readonly heading: string;
+  readonly introduction: string;
+  readonly keys: Keys;
+}
+
 /** A whole page of the reference. `source` says where to change what it shows. */
 export function renderPage(title: string, source: string, parts: readonly string[]): string {
   const notice = `<!-- \`npm run docs\` writes this page from ${source}. Do not edit it by hand. -->`;

@@ -1,4 +1,4 @@
-import type { Keys, Section } from "./keys.ts";
+import type { Keys, Section } from "./page.ts";
 
 // The bounds that are written out here are those of scripts/deploy/bounds.ts and caps-policy.ts.
 
