@@ -68,6 +68,6 @@ function rowOf({ title, gated, ungated }: ProposalResult): readonly string[] {
 }
 
 const lossLine = (name: string, { losses, ratio }: DaoResult): string =>
-  `- ${name} the treasury lost ${lostInWords(losses).replace(", USD ", ", which is worth USD ")}. The LTV of WETH ended at ${percent(ratio.ltvBps)}.`;
+  `- ${name} the treasury lost ${lostInWords(losses)}. The LTV of WETH ended at ${percent(ratio.ltvBps)}.`;
 
 if (import.meta.main) await runCommand(command, () => ({ main }));

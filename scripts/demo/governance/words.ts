@@ -75,7 +75,7 @@ export function lostInWords({ WETH, USDC, VOTE, usd: value }: DaoResult["losses"
   if (value < 1) return "nothing";
   const parts = Object.entries({ WETH, USDC, VOTE }).filter(([, amount]) => Math.round(amount) !== 0);
   const words = parts.map(([asset, amount]) => `${count(amount)} ${asset}`);
-  return `${new Intl.ListFormat("en-GB").format(words)}, ${usd(value)}`;
+  return `${new Intl.ListFormat("en-GB").format(words)}, worth ${usd(value)}`;
 }
 
 /** What the gate did about an attack that it did not stop: how much later it was executed, and what was seen too late. */

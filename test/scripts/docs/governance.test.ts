@@ -90,10 +90,10 @@ describe("governanceTable", () => {
       "| Hand over control | 75.1 % | Strict | 91.6 % | 65,000 / 80,000 | 40,000 | defeated, 15,000 votes short | executed after 169 h |",
     );
     expect(page).to.include(
-      "- With the gate the treasury lost 60,000 VOTE, which is worth USD 240,000. The LTV of WETH ended at 80.0 %",
+      "- With the gate the treasury lost 60,000 VOTE, worth USD 240,000. The LTV of WETH ended at 80.0 %",
     );
     expect(page).to.include(
-      "lost 5,000 WETH, 2,980,000 USDC and 60,000 VOTE, which is worth USD 3,819,742. The LTV of WETH ended at 81.5 %",
+      "lost 5,000 WETH, 2,980,000 USDC and 60,000 VOTE, worth USD 3,819,742. The LTV of WETH ended at 81.5 %",
     );
   });
 

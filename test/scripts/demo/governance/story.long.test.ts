@@ -167,8 +167,10 @@ describe("Six proposals on a gated DAO and on its twin", function () {
       expect(result.gated.losses).to.deep.equal({ WETH: 0, USDC: 0, VOTE: 60_000, usd: 240_000 });
       expect(result.ungated.losses).to.deep.include({ WETH: 5_000, USDC: 2_980_000, VOTE: 60_000 });
       const lines = summary();
-      expect(lines).to.include("Lost with the gate: 60,000 VOTE, USD 240,000.");
-      expect(lines).to.include("Lost without the gate: 5,000 WETH, 2,980,000 USDC and 60,000 VOTE, USD ");
+      expect(lines).to.include("Lost with the gate: 60,000 VOTE, worth USD 240,000.");
+      expect(lines).to.include(
+        "Lost without the gate: 5,000 WETH, 2,980,000 USDC and 60,000 VOTE, worth USD ",
+      );
       expect(lines).to.include("with 5,000 votes more it would have passed, and waited 72 h longer");
       expect(lines).to.include("with 15,000 votes more it would have passed, and waited 72 h longer");
     });

@@ -71,9 +71,11 @@ describe("lostInWords", () => {
   it("names what is gone and nothing else, with its value at the end", () => {
     const nothing = { WETH: 0, USDC: 0, VOTE: 0, usd: 0 };
     expect(lostInWords(nothing)).to.equal("nothing");
-    expect(lostInWords({ ...nothing, VOTE: 60_000, usd: 240_000 })).to.equal("60,000 VOTE, USD 240,000");
+    expect(lostInWords({ ...nothing, VOTE: 60_000, usd: 240_000 })).to.equal(
+      "60,000 VOTE, worth USD 240,000",
+    );
     expect(lostInWords({ WETH: 5_000, USDC: 2_980_000, VOTE: 60_000, usd: 3_819_742.3 })).to.equal(
-      "5,000 WETH, 2,980,000 USDC and 60,000 VOTE, USD 3,819,742",
+      "5,000 WETH, 2,980,000 USDC and 60,000 VOTE, worth USD 3,819,742",
     );
   });
 });

@@ -1,0 +1,67 @@
+import type { Keys, Section } from "./page.ts";
+
+const GOVERNANCE: Keys = {
+  "governance.name": "The governor's name.",
+  "governance.token": "The address of the ERC20Votes token.",
+  "governance.treasuryFeed": "The address of an AggregatorV3 feed of the treasury's value.",
+  "governance.votes.votingDelay": {
+    meaning: "The time from a proposal to the start of its vote.",
+    unit: "the token's clock",
+  },
+  "governance.votes.votingPeriod": { meaning: "The length of a vote.", unit: "the token's clock" },
+  "governance.votes.proposalThreshold": {
+    meaning: "The voting power that a proposer needs.",
+    unit: "whole tokens",
+  },
+  "governance.votes.quorumPercent": {
+    meaning: "The normal quorum, as a share of the token's supply.",
+    unit: "per cent",
+  },
+  "governance.votes.voteExtension": {
+    meaning: "The least time that remains for voting after the quorum has been reached.",
+    unit: "the token's clock",
+  },
+  "governance.risk.elevatedFromBps": {
+    meaning: "The score plus spread from which a proposal is Elevated.",
+    bounds: "1 to `strictFromBps`",
+  },
+  "governance.risk.strictFromBps": "The score plus spread from which a proposal is Strict.",
+  "governance.risk.elevatedQuorumBps": {
+    meaning:
+      "The quorum of an Elevated proposal, relative to the normal quorum. 15,000 means 1.5 times as much.",
+    bounds: "10,000 to `strictQuorumBps`",
+  },
+  "governance.risk.strictQuorumBps": {
+    meaning: "The quorum of a Strict proposal, relative to the normal quorum.",
+    bounds: "10,000 to `limits.quorumBps`",
+  },
+  "governance.risk.elevatedDelay": {
+    meaning: "The extra delay before an Elevated proposal can be executed.",
+    bounds: "0 to `strictDelay`",
+  },
+  "governance.risk.strictDelay": {
+    meaning: "The extra delay of a Strict proposal.",
+    bounds: "0 to `limits.extraDelay`",
+  },
+  "governance.risk.scoreWindow": {
+    meaning: "How long after the start of a vote a score can still fix the class.",
+    unit: "the token's clock",
+    bounds: "1 to half of `votingPeriod`",
+  },
+  "governance.limits.quorumBps": "The highest relative quorum that `risk` may ever set.",
+  "governance.limits.quorumShareBps": "The gate never raises a quorum above this share of all votes.",
+  "governance.limits.extraDelay": "The longest extra delay that `risk` may ever set.",
+  "governance.event.thresholdBps":
+    "The fall of the treasury's value that is recorded as the event of a proposal's market.",
+  "governance.event.horizon": {
+    meaning: "The time after the execution within which that fall counts.",
+    unit: "seconds",
+  },
+};
+
+export const GOVERNANCE_SECTION: Section = {
+  heading: "Governance",
+  introduction: `This optional section deploys [a risk-gated governor](../governance.md#set-it-up). The token's clock counts either blocks or
+seconds. Only \`votes\` and \`risk\` can be changed after the deployment.`,
+  keys: GOVERNANCE,
+};
