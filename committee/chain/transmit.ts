@@ -152,13 +152,14 @@ export async function transmit(
     return null;
   };
 
+  const seen = deps.heads.count();
   const stored = await readStored();
   if (maskOf(stored) === 0n)
     return stored.some((record) => record.round >= round) ? BY_OTHER : { outcome: "nothing-due" };
   if (deps.dryRun) return { outcome: "dry-run" };
   const turn = turnOf({ configDigest, members }, round, deps.member);
   for (let stages = turn.rank; ; stages = turn.members) {
-    if (stages > 0 && (await lookWithin(stages * deps.stageMs, deps, isDone, signal))) return BY_OTHER;
+    if (stages > 0 && (await lookWithin(stages * deps.stageMs, deps, isDone, signal, seen))) return BY_OTHER;
     const sent = await attempt();
     if (sent !== null) return sent;
   }

@@ -101,7 +101,9 @@ export async function witnessRound(
   };
   const lookNow = async () => lookAt(await rpc.head(signal));
   if (held().length < quorum) return "too-few";
-  const standing = (await lookNow()) ?? (await lookWithin(waitMs, deps, lookAt, signal)) ?? (await lookNow());
+  const seen = deps.heads.count();
+  const standing =
+    (await lookNow()) ?? (await lookWithin(waitMs, deps, lookAt, signal, seen)) ?? (await lookNow());
   const head = await rpc.head(signal);
   if (standing === null) {
     if (head.timestamp > latest) return "too-late";

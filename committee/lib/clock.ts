@@ -65,11 +65,15 @@ export type Pulse<T> = ReturnType<typeof createPulse<T>>;
 export function createPulse<T>() {
   let waiting = new Set<(value: T) => void>();
   let count = 0;
+  let last: T | null = null;
   return {
     /** How often it has happened. */
     count: (): number => count,
+    /** The newest value; null before the first. */
+    last: (): T | null => last,
     fire: (value: T): void => {
       count += 1;
+      last = value;
       if (waiting.size === 0) return;
       const told = waiting;
       waiting = new Set();
@@ -93,19 +97,31 @@ export function createPulse<T>() {
   };
 }
 
-/** Looks at every new value for so many milliseconds: the first answer that a look gives, null where none does. */
+/**
+ * Looks at every new value for so many milliseconds: the first answer that a look gives, null where none does. Of the values
+ * that come during a look, the newest is looked at next.
+ * @param seenBefore the count of values when the caller began a look of its own, if it made one
+ */
 export async function lookWithin<T, R>(
   ms: number,
   { clock, heads }: { readonly clock: Clock; readonly heads: Pulse<T> },
   look: (value: T) => Promise<R | null>,
   signal: AbortSignal,
+  seenBefore = heads.count(),
 ): Promise<R | null> {
   const found = await withDeadline(clock, ms, signal, async (until) => {
-    for (let value = await heads.next(until); value !== null; value = await heads.next(until)) {
+    let seen = seenBefore;
+
+    for (;;) {
+      if (heads.count() === seen) await heads.next(until);
+
+      const value = heads.last();
+      if (until.aborted || value === null) return null;
+
+      seen = heads.count();
       const answer = await look(value);
       if (answer !== null) return answer;
     }
-    return null;
   });
   signal.throwIfAborted();
   return found;
