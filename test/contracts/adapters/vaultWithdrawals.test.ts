@@ -81,7 +81,10 @@ describe("A freeze on a Morpho Vault V2", () => {
     await borrow(stranger, { market: steth, held: 1_000n, owed: 150_000n });
     await freeze();
     expect(await inVault()).to.be.closeTo(133_000n * USDC, NEARLY);
-    expect((await preview()).left).to.be.closeTo(167_000n * USDC, NEARLY);
+
+    const { left, borrowable, failures } = await preview();
+    expect(left).to.be.closeTo(167_000n * USDC, NEARLY);
+    expect([borrowable, failures]).to.deep.equal([0n, 0n]);
   });
 
   it("M1 leaves the money in a MetaMorpho vault that has no market of the collateral", async () => {
@@ -160,6 +163,7 @@ describe("A freeze on a Morpho Vault V2", () => {
       expect(await inVault()).to.equal(30_000n * USDC);
       const failed = await adapter.queryFilter(adapter.filters.WithdrawalFailed());
       expect(failed.map(({ args }) => args.marketId)).to.deep.equal([steth.id]);
+      expect((await adapter.withdrawIdle.staticCall(address, asset)).failures).to.equal(1n);
       await irm.setFault(steth.oracle, FAULT.none);
       await adapter.withdrawIdle(address, asset);
       expect(await inVault()).to.equal(113_000n * USDC);
@@ -228,7 +232,7 @@ describe("A freeze on a MetaMorpho vault", () => {
   });
 
   it("M1 fills each idle market up to its cap, and says what can still be borrowed", async () => {
-    const { steth, addIdleMarket, freeze, preview, suppliedTo } =
+    const { adapter, steth, addIdleMarket, freeze, preview, suppliedTo } =
       await networkHelpers.loadFixture(aMetaMorpho);
     const idle = [
       await addIdleMarket(50_000n * USDC),
@@ -236,6 +240,10 @@ describe("A freeze on a MetaMorpho vault", () => {
     ];
     await freeze();
     expect(await Promise.all(idle.map(suppliedTo))).to.deep.equal([50_000n * USDC, 20_000n * USDC]);
+
+    const [event] = await adapter.queryFilter(adapter.filters.IdleWithdrawn());
+    expect(event!.args[1].withdrawn).to.equal(70_000n * USDC);
+
     const { withdrawn, borrowable, failures } = await preview();
     expect([withdrawn, borrowable, failures]).to.deep.equal([0n, 13_000n * USDC, 0n]);
   });
