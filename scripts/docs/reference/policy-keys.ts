@@ -25,7 +25,7 @@ const STEWARD: Keys = {
   },
   "steward.SYMBOL.RULE.driftBps": {
     meaning:
-      "How far below the anchor the steward may ever take the value, whatever the score is. With an LTV of 80 % and a drift of 200, the LTV never goes below 78 %.",
+      "How far below the anchor the steward may ever take the value, whatever the score is. With an LTV of 80 % and a drift of 200, the LTV never goes below 78 %. For a cap, a drift of 200 is 2 % of the anchor.",
     bounds: "at least 1; less than the anchor for a ratio, and less than 10,000 for a cap",
   },
   "steward.SYMBOL.RULE.tightenStepBps": {
