@@ -54,12 +54,10 @@ describe("What a member's node has shown since its release", function () {
   });
 
   it("has the checks of /readyz, in their order", () => {
-    expect(
-      node
-        .checks()
-        .map(({ name }) => name)
-        .join(" "),
-    ).to.equal(
+    // This node's guardian is no contract, so the check "vaults" joins the others at some moment.
+    const names = node.checks().flatMap(({ name }) => (name === "vaults" ? [] : name));
+
+    expect(names.join(" ")).to.equal(
       "started membership endpoints head peers peer-keys gas quorum round prices bond keeping ledger mirrors " +
         "hooks proposals tripwires deleverager",
     );
