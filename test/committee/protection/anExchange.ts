@@ -12,7 +12,10 @@ export async function anExchange(connection: NetworkConnection) {
   const { abi, bytecode } = createRequire(import.meta.url)(ROUTER) as { abi: object[]; bytecode: string };
   const factory = await aUniswapFactory(connection);
   // Uniswap's governance has added the lowest fee since the factory was created.
-  const fees = await ethers.getContractAt(["function enableFeeAmount(uint24, int24)"], factory.address);
+  const fees = await ethers.getContractAt(
+    ["function enableFeeAmount(uint24, int24)", "function feeAmountTickSpacing(uint24) view returns (int24)"],
+    factory.address,
+  );
   await fees.getFunction("enableFeeAmount")(100, 1);
 
   const [deployer] = await ethers.getSigners();
@@ -28,6 +31,10 @@ export async function anExchange(connection: NetworkConnection) {
    * @param depth whole tokens of `paid` for each 2 % that the price falls
    */
   const open = async (asset: string, paid: string, price: number, depth: number, fee = 500) => {
+    // Only some chains have the fees of 200, 300 and 400.
+    if ((await fees.getFunction("feeAmountTickSpacing")(fee)) === 0n)
+      await fees.getFunction("enableFeeAmount")(fee, fee / 50);
+
     const pool = await factory.open(asset, paid, price, fee);
     const drain = await pool.add(price / 4, price * 2, depth);
 
