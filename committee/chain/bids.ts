@@ -1,4 +1,4 @@
-import { above, higher } from "./fees.ts";
+import { above, findBaseFee, higher } from "./fees.ts";
 import type { Fees, Refusal } from "./fees.ts";
 
 const GWEI = 1_000_000_000n;
@@ -11,9 +11,6 @@ const SMALLEST_LIMIT = GWEI / 10n;
 const max = (...values: readonly bigint[]): bigint => values.reduce((a, b) => (a > b ? a : b));
 const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 
-/** The base fee that `readFees` saw. */
-const findBaseFee = (market: Fees): bigint => (market.maxFeePerGas - market.maxPriorityFeePerGas) / 2n;
-
 const findLeastRaise = (market: Fees): bigint => max(LEAST_RAISED_TIP, findBaseFee(market) / 32n);
 
 const withTip = (market: Fees, tip: bigint): Fees => ({
@@ -21,10 +18,14 @@ const withTip = (market: Fees, tip: bigint): Fees => ({
   maxPriorityFeePerGas: tip,
 });
 
+/** No tip above this is signed, whatever waits at the nonce, and whatever an endpoint asks for. */
+export const findTipCap = (market: Fees): bigint =>
+  MOST_TIMES_SUGGESTED * max(market.maxPriorityFeePerGas, findBaseFee(market), SMALLEST_LIMIT);
+
 /** The highest tip that is offered by choice. Negative where the base fee alone exceeds the transaction's worth. */
 export function findTipLimit(market: Fees, mostWeiPerGas: bigint | undefined): bigint {
   const baseFee = findBaseFee(market);
-  if (mostWeiPerGas !== undefined) return mostWeiPerGas - baseFee;
+  if (mostWeiPerGas !== undefined) return min(mostWeiPerGas - baseFee, findTipCap(market));
 
   return max(MOST_TIMES_SUGGESTED * market.maxPriorityFeePerGas, baseFee, SMALLEST_LIMIT);
 }
@@ -80,14 +81,14 @@ export interface Search {
  */
 export async function findPrice(first: Fees, offer: Offer, search: Search): Promise<Refusal | null> {
   const { market, mostWeiPerGas, mayDisplace } = search;
-  const limit = mostWeiPerGas === undefined ? null : findTipLimit(market, mostWeiPerGas);
+  const limit = mostWeiPerGas === undefined ? findTipCap(market) : findTipLimit(market, mostWeiPerGas);
   let fees = first;
   let refusal = await offer(first);
 
   const climb = async (answer: Refusal, steps: number, raise: (fees: Fees) => Fees): Promise<void> => {
     for (let step = 0; step < steps; step++) {
       const wanted = raise(fees);
-      const tip = min(wanted.maxPriorityFeePerGas, limit ?? wanted.maxPriorityFeePerGas);
+      const tip = min(wanted.maxPriorityFeePerGas, limit);
       const next = { ...wanted, maxPriorityFeePerGas: tip };
       if (tip === fees.maxPriorityFeePerGas && raise !== doubleCeiling) return;
 

@@ -9,7 +9,9 @@ type ChainErrorCode =
   | "NO_AGREEMENT"
   | "WRONG_MEMBER"
   | "NO_MULTICALL"
-  | "NO_GAS_MONEY";
+  | "NO_GAS_MONEY"
+  | "OVER_FEE_CAP"
+  | "TIP_LIMIT";
 
 /** The chain cannot be read, or refuses what was sent. */
 export class ChainError extends BreakwaterError<ChainErrorCode> {}

@@ -33,6 +33,9 @@ export async function readFees(chainId: number, rpc: Pick<Rpc, "send">, signal: 
   return { maxFeePerGas: 2n * BigInt(latest?.baseFeePerGas ?? "0x0") + tip, maxPriorityFeePerGas: tip };
 }
 
+/** The base fee that `readFees` saw. */
+export const findBaseFee = (market: Fees): bigint => (market.maxFeePerGas - market.maxPriorityFeePerGas) / 2n;
+
 /** Endpoints replace a waiting transaction only for at least a tenth more of both. */
 export function above({ maxFeePerGas, maxPriorityFeePerGas }: Fees): Fees {
   const raise = (fee: bigint) => fee + fee / 8n + 1n;
@@ -76,7 +79,7 @@ export type Refusal = "known" | "too low" | "tip too low" | "no money" | "over a
 const WORDS: readonly (readonly [Refusal, RegExp])[] = [
   ["known", /already ?known|known transaction|already imported/i],
   ["no money", /insufficient ?(funds|balance)|enough funds|exceeds account balance/i],
-  ["over a cap", /exceeds the configured cap/i],
+  ["over a cap", /exceeds the configured cap|fee cap exceeded/i],
   ["tip too low", /(?<!replacement )transaction underpriced|tip cap.*minimum|below (configured )?minimum/i],
   [
     "too low",

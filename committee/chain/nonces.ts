@@ -39,6 +39,8 @@ export interface UsedNonce {
   pushes: number;
   /** How many callers wait for it, and raise its tip. */
   watchers: number;
+  /** Set by whoever has seen a receipt. The outbox forgets the nonce only when the account's next one is higher. */
+  isMined?: boolean;
 }
 
 export type SentStore = Pick<Store, "recordSent" | "lastSent"> & Partial<Pick<Store, "sentAt">>;
@@ -97,8 +99,9 @@ export async function recallNonces(
   }
 }
 
-/** Of all that the reporting account sends, only an order belongs to no round. */
+/** Stores up to version 10 have no calls. Of all that the reporting account sends, only an order belongs to no round. */
 function recallCall(sent: SentTransaction, shown: ShownTransaction | null, lane: string): WalletCall | null {
+  if (sent.order !== undefined) return { ...sent.order, round: sent.round, priority: "order" };
   if (shown?.input === undefined || shown.gas === undefined) return null;
 
   const priority = lane === HOME_LANE && sent.round === 0n ? "order" : "replace";

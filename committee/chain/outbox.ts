@@ -1,17 +1,18 @@
-import { formatEther, Transaction } from "ethers";
-import { keccakOf } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
-import { addressOfKey, signTransaction } from "../lib/keys.ts";
+import { addressOfKey } from "../lib/keys.ts";
 import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
-import { bidAgain, bidFirst, findPrice, findTipLimit } from "./bids.ts";
+import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { ChainError } from "./errors.ts";
+import { findLowestCeiling } from "./fee-cap.ts";
 import { above, higher, postingGas, readFees, refusalOf } from "./fees.ts";
-import type { Fees, Refusal } from "./fees.ts";
+import type { Fees } from "./fees.ts";
 import { NO_FEES, readTransaction, recallNonces } from "./nonces.ts";
 import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
 import { readReceipt } from "./receipts.ts";
 import type { Rpc } from "./rpc.ts";
+import { Submission } from "./submission.ts";
+import type { FeeCap } from "./submission.ts";
 
 export interface OutboxDeps {
   readonly key: Key;
@@ -27,6 +28,8 @@ export interface OutboxDeps {
  */
 const MOST_UNSEEN_PUSHES = 20;
 
+const TOO_DEAR: ReadonlySet<ChainError["code"]> = new Set(["NO_GAS_MONEY", "OVER_FEE_CAP", "TIP_LIMIT"]);
+
 const NONCE_IS_USED = /nonce too low|nonce has already been used|OldNonce/i;
 
 /**
@@ -34,7 +37,7 @@ const NONCE_IS_USED = /nonce too low|nonce has already been used|OldNonce/i;
  *
  * - No transaction takes the nonce of a waiting order, except a later order for the same market.
  * - With `mostWeiPerGas`, base fee and tip together never exceed it when the transaction is signed.
- * - Every version is recorded before it is sent.
+ * - Every version goes through `Submission`, which enforces the cap on tips and fits the endpoint's cap on fees.
  */
 export class Outbox {
   readonly address: Hex;
@@ -42,7 +45,10 @@ export class Outbox {
   largestGas = 0n;
   readonly #deps: OutboxDeps;
   readonly #used = new Map<number, UsedNonce>();
+  readonly #feeCap: FeeCap = { wei: null };
   #hasRecalled = false;
+  /** The highest nonce that the account can have reached by the transactions that this process knows of. */
+  #expectedNonce = 0;
   /** The tip that the last replaced transaction came to. It fades with each that needs no raise. */
   #recentTip = 0n;
 
@@ -53,6 +59,17 @@ export class Outbox {
 
   find(nonce: number): UsedNonce | undefined {
     return this.#used.get(nonce);
+  }
+
+  /** The largest gas limit that fits the endpoint's cap on fees, also in place of what waits. Null while no cap is known. */
+  findMostGas(market: Fees): bigint | null {
+    if (this.#feeCap.wei === null) return null;
+
+    const ceilings = [...this.#used.values()]
+      .filter(({ isMined }) => isMined !== true)
+      .map(({ newest }) => above(newest.sent).maxFeePerGas);
+    const ceiling = ceilings.reduce((a, b) => (a > b ? a : b), findLowestCeiling(market));
+    return this.#feeCap.wei / (ceiling + 1n);
   }
 
   /** Resolves with null, and sends nothing, where the call's priority or worth says so. */
@@ -74,9 +91,12 @@ export class Outbox {
     } catch (error) {
       const refusal = refusalOf(error);
       const waiting = this.#used.get(nonce);
-      // A lost transaction must not keep the price beyond the account's means.
-      if (refusal === "no money" && waiting !== undefined && !(await this.#isShown(waiting, signal)))
-        this.#used.delete(nonce);
+      const isTooDear = error instanceof ChainError && TOO_DEAR.has(error.code);
+      if (isTooDear && waiting !== undefined) {
+        // A lost transaction must not keep the price beyond the account's means, or beyond a cap.
+        if (await this.#isShown(waiting, signal)) await this.#repeat(waiting, signal);
+        else this.#used.delete(nonce);
+      }
 
       const isOvertaken = error instanceof ChainError && NONCE_IS_USED.test(error.message);
       if (call.priority === "replace" && (refusal === "too low" || isOvertaken)) return null;
@@ -121,8 +141,7 @@ export class Outbox {
   }
 
   async #readNextNonce(signal: AbortSignal): Promise<number> {
-    const { rpc } = this.#deps;
-    const next = Number(await rpc.send("eth_getTransactionCount", [this.address, "latest"], signal));
+    const next = await this.#askNonce(signal);
 
     if (!this.#hasRecalled) {
       const recalled = await recallNonces(next, { ...this.#deps, address: this.address }, signal);
@@ -137,6 +156,18 @@ export class Outbox {
       this.#used.delete(nonce);
     }
     return next;
+  }
+
+  /** A nonce that no known transaction explains is put to the other endpoints too, and the lower answer counts. */
+  async #askNonce(signal: AbortSignal): Promise<number> {
+    const { rpc } = this.#deps;
+    const asked = [this.address, "latest"];
+    const first = await rpc.send("eth_getTransactionCount", asked, signal);
+    if (Number(first) <= this.#expectedNonce) return Number(first);
+
+    const second = await rpc.send("eth_getTransactionCount", asked, signal, first);
+    this.#expectedNonce = Math.max(this.#expectedNonce, Math.min(Number(first), Number(second)));
+    return Math.min(Number(first), Number(second));
   }
 
   async #choosePrice(
@@ -172,40 +203,24 @@ export class Outbox {
     market: Fees,
     signal: AbortSignal,
   ): Promise<SentTransaction> {
-    const { key, chainId, rpc, store, lane } = this.#deps;
-    const { round, to, data, mostWeiPerGas } = call;
-    const gasLimit = call.gas + (await postingGas(chainId, to, data, rpc, signal));
+    const { chainId, rpc, store, lane } = this.#deps;
+    const gasLimit = call.gas + (await postingGas(chainId, call.to, call.data, rpc, signal));
     if (gasLimit > this.largestGas) this.largestGas = gasLimit;
 
-    let sent: SentTransaction = { round, nonce, hash: "0x", ...first };
-    const errors = new Map<Refusal, unknown>();
-    const offer = async (fees: Fees): Promise<Refusal | null> => {
-      const transaction = Transaction.from({ type: 2, chainId, nonce, to, data, gasLimit, ...fees });
-      transaction.signature = await signTransaction(key, transaction, signal);
-      const { serialized } = transaction;
-      sent = { round, nonce, hash: keccakOf(serialized), ...fees };
-      store.recordSent(sent, lane);
+    const broadcast = (version: Version): Promise<unknown> => this.#broadcast(version, signal);
+    const waiting = this.#used.get(nonce)?.newest.sent ?? null;
+    const submission = new Submission(
+      { call, nonce, gasLimit, market, waiting },
+      { ...this.#deps, address: this.address, feeCap: this.#feeCap, broadcast, signal },
+    );
 
-      const error = await this.#broadcast({ sent, call, serialized }, signal);
-      if (error === null) return null;
-
-      const refusal = refusalOf(error) ?? "other";
-      errors.set(refusal, error);
-      return refusal;
-    };
-
-    const refusal = await findPrice(first, offer, {
-      market,
-      mostWeiPerGas,
-      mayDisplace: call.priority !== "idle",
-    });
-    if (refusal === null) return sent;
-
-    store.recordSent(this.#used.get(nonce)?.newest.sent ?? { ...sent, ...NO_FEES }, lane);
-    const refused = errors.get(refusal);
-    throw refusal === "no money"
-      ? describeLackOfMoney(this.address, gasLimit * sent.maxFeePerGas, refused)
-      : refused;
+    try {
+      return await submission.send(first);
+    } catch (error) {
+      const refused = { round: call.round, nonce, hash: "0x", ...NO_FEES } as const;
+      if (!signal.aborted) store.recordSent(this.#used.get(nonce)?.newest.sent ?? refused, lane);
+      throw error;
+    }
   }
 
   /** Resolves with the endpoint's error; null where it has taken the transaction. */
@@ -238,6 +253,7 @@ export class Outbox {
     used.versions.push(version);
     used.newest = version;
     this.#used.set(nonce, used);
+    this.#expectedNonce = Math.max(this.#expectedNonce, nonce + 1);
   }
 
   /** Sends the same bytes again, in case they were lost. An endpoint that has them refuses, which does no harm. */
@@ -254,13 +270,4 @@ export class Outbox {
     if (used.newest.call?.priority !== "order") return false;
     return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
   }
-}
-
-function describeLackOfMoney(address: Hex, most: bigint, cause: unknown): ChainError {
-  return new ChainError(
-    "NO_GAS_MONEY",
-    `The gas account ${address} cannot pay for a transaction, which may cost ${formatEther(most)}: send it some of the chain's currency.`,
-    { address },
-    cause,
-  );
 }

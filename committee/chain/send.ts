@@ -81,6 +81,7 @@ export async function sendAndWait(
     outgoing.onSent?.(sent);
     const receipt =
       (await readReceipt(sent.hash, deps.rpc, signal)) ?? (await wait(outgoing, used, deps, signal));
+    used.isMined = receipt !== null;
     return describeResult(outgoing, used, receipt, sent);
   } finally {
     used.watchers -= 1;

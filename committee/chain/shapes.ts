@@ -31,7 +31,8 @@ const SHAPES: Readonly<Partial<Record<string, Shape>>> = {
   eth_call: digits,
   eth_estimateGas: quantity,
   eth_getBalance: quantity,
-  eth_getTransactionCount: quantity,
+  // Flashbots Protect answers 1,000,000,001 after a dropped transaction. No account has sent so many.
+  eth_getTransactionCount: (value) => quantity(value) && Number(value) < 1e9,
   eth_getBlockByNumber: optional(
     objectOf({
       number: optional(quantity),

@@ -68,6 +68,8 @@ const MIGRATIONS = [
    INSERT INTO proposal_snapshots SELECT market, round, snapshot FROM proposal_scores;`,
   // Signed forecasts of a candidate model, until ShadowLedger has counted them.
   `CREATE TABLE shadow_forecasts (round INTEGER PRIMARY KEY, json TEXT NOT NULL) STRICT;`,
+  // The call of an emergency order that was sent, as JSON: a private mempool does not show it after a restart.
+  `ALTER TABLE sent ADD COLUMN order_call TEXT;`,
 ];
 
 /**

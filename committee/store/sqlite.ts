@@ -28,6 +28,13 @@ export interface SentTransaction {
   readonly hash: Hex;
   readonly maxFeePerGas: bigint;
   readonly maxPriorityFeePerGas: bigint;
+  /** The call of an emergency order, which must keep its nonce after a restart, even where no endpoint shows it. */
+  readonly order?: { readonly marketId: Hex; readonly to: Hex; readonly data: Hex; readonly gas: bigint };
+}
+
+function toOrder(json: string): NonNullable<SentTransaction["order"]> {
+  const order = JSON.parse(json) as Readonly<Record<"marketId" | "to" | "data" | "gas", Hex>>;
+  return { ...order, gas: BigInt(order.gas) };
 }
 
 const toSent = (row: Readonly<Record<string, unknown>>): SentTransaction => ({
@@ -36,6 +43,7 @@ const toSent = (row: Readonly<Record<string, unknown>>): SentTransaction => ({
   hash: row["hash"] as Hex,
   maxFeePerGas: BigInt(String(row["max_fee"])),
   maxPriorityFeePerGas: BigInt(String(row["max_priority_fee"])),
+  ...(typeof row["order_call"] === "string" && { order: toOrder(row["order_call"]) }),
 });
 
 export interface StoredObservation {
@@ -203,15 +211,16 @@ export function openSqliteStore(file: string) {
       ),
     /** `lane` is one account on one chain. */
     recordSent(sent: SentTransaction, lane: string): void {
-      const { round, nonce, hash, maxFeePerGas, maxPriorityFeePerGas } = sent;
+      const { round, nonce, hash, maxFeePerGas, maxPriorityFeePerGas, order } = sent;
       const fees = [maxFeePerGas.toString(), maxPriorityFeePerGas.toString()];
       insert(
-        "INTO sent (round, nonce, hash, max_fee, max_priority_fee, lane)",
+        "INTO sent (round, nonce, hash, max_fee, max_priority_fee, lane, order_call)",
         round,
         nonce,
         hash,
         ...fees,
         lane,
+        order === undefined ? null : toJson(order),
       );
     },
     /** The newest transaction sent in a lane, whatever became of it. */

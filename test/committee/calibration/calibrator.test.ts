@@ -32,7 +32,7 @@ function hourOf(index: number) {
 
 /** Undoes the store's later steps, which older stores do not know. */
 const AS_OF_VERSION_2 =
-  "DROP TABLE shadow_forecasts; DROP TABLE grounds; DROP TABLE past; DROP TABLE proposal_snapshots; DROP TABLE borrowers; DROP TABLE searched_pools; DROP TABLE signed_proposals; DROP TABLE proposal_scores; DROP TABLE kept_rounds; DROP TABLE searched; ALTER TABLE sent DROP COLUMN lane;";
+  "DROP TABLE shadow_forecasts; DROP TABLE grounds; DROP TABLE past; DROP TABLE proposal_snapshots; DROP TABLE borrowers; DROP TABLE searched_pools; DROP TABLE signed_proposals; DROP TABLE proposal_scores; DROP TABLE kept_rounds; DROP TABLE searched; ALTER TABLE sent DROP COLUMN order_call; ALTER TABLE sent DROP COLUMN lane;";
 
 describe("A calibrator", function () {
   // Every write waits for the disk.

@@ -15,6 +15,11 @@ const refuse = (message: string): never => {
   throw new ChainError("RPC_REFUSED", message);
 };
 
+const inEther = (wei: bigint): string => `${(Number(wei) / 1e18).toFixed(2)} ether`;
+
+export const describeOverCap = (wei: bigint, capWei: bigint): string =>
+  `tx fee (${inEther(wei)}) exceeds the configured cap (${inEther(capWei)})`;
+
 /** One account's part of a chain, with a mempool that replaces as geth's does. A test sets the market by its fields. */
 export class Mempool {
   baseFee = 5n * GWEI;
@@ -23,6 +28,9 @@ export class Mempool {
   minedTip = GWEI;
   /** A lower tip is refused. */
   acceptedTip = 0n;
+  /** A transaction that could cost more wei is refused, in geth's words. */
+  feeCap: bigint | null = null;
+  balance: bigint | null = null;
   isPrivate = false;
   reverts = false;
   readonly heads = createPulse<Block>();
@@ -96,6 +104,9 @@ export class Mempool {
     const exceeds = (fee: "maxFeePerGas" | "maxPriorityFeePerGas"): boolean =>
       before === undefined || (offer[fee]! > before[fee]! && 10n * offer[fee]! >= 11n * before[fee]!);
 
+    const mostWei = offer.gasLimit * offer.maxFeePerGas!;
+    if (this.feeCap !== null && mostWei > this.feeCap) refuse(describeOverCap(mostWei, this.feeCap));
+    if (this.balance !== null && mostWei > this.balance) refuse("insufficient funds for gas * price + value");
     if (offer.nonce < this.mined.length) refuse("nonce too low");
     if (offer.hash === before?.hash) refuse("already known");
     if (offer.maxPriorityFeePerGas! < this.acceptedTip) refuse("transaction underpriced");

@@ -9,7 +9,8 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { StoreError, toStoreError } from "../../../committee/store/database.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 
-const WITHOUT_SNAPSHOTS = "DROP TABLE shadow_forecasts; DROP TABLE proposal_snapshots;";
+const WITHOUT_ORDERS = "ALTER TABLE sent DROP COLUMN order_call;";
+const WITHOUT_SNAPSHOTS = `${WITHOUT_ORDERS} DROP TABLE shadow_forecasts; DROP TABLE proposal_snapshots;`;
 const WITHOUT_PAST = `${WITHOUT_SNAPSHOTS} DROP TABLE past;`;
 const WITHOUT_GROUNDS = `${WITHOUT_PAST} DROP TABLE grounds;`;
 const WITHOUT_POOLS = `${WITHOUT_GROUNDS} DROP TABLE borrowers; DROP TABLE searched_pools;`;
@@ -227,6 +228,23 @@ describe("The SQLite store", () => {
     store.recordSent({ ...sent, nonce: 6 }, "home");
     store.recordSent(sent, "home");
     expect(store.lastSent("home")).to.deep.equal(sent);
+    store.close();
+  });
+
+  it("brings a store of version 10 up with what it had sent, and keeps an order's call from then on", () => {
+    const report = { round: 3n, nonce: 7, hash: hash("tx"), maxFeePerGas: 5n, maxPriorityFeePerGas: 1n };
+    const order = { marketId: hash("market"), to: hash("guardian"), data: hash("call"), gas: 400_000n };
+    const before = openSqliteStore(file);
+    before.recordSent(report, "home");
+    before.close();
+
+    const old = new DatabaseSync(file);
+    old.exec(`${WITHOUT_ORDERS} PRAGMA user_version = 10;`);
+    old.close();
+
+    const store = openSqliteStore(file);
+    store.recordSent({ ...report, order }, "home");
+    expect(store.sentAt("home", 7)).to.deep.equal([report, { ...report, order }]);
     store.close();
   });
 

@@ -1,0 +1,57 @@
+import { formatEther, formatUnits, parseUnits } from "ethers";
+import { nameCurrency } from "../lib/currency.ts";
+import { messageOf } from "../lib/errors.ts";
+import { ChainError } from "./errors.ts";
+import { findBaseFee } from "./fees.ts";
+import type { Fees } from "./fees.ts";
+
+// A client refuses a transaction whose gas limit times its price ceiling (maxFeePerGas) exceeds the client's cap on fees.
+
+/** The default of geth, reth, Erigon, Besu and bor: 1 of the chain's currency. */
+export const DEFAULT_FEE_CAP = 10n ** 18n;
+
+export const RAISE_FEE_CAP =
+  "start the client with a higher --rpc.txfeecap (0 lifts the cap), or send through another endpoint";
+
+/** The lowest ceiling that the next block takes, whose base fee may be an eighth higher. */
+export const findLowestCeiling = (market: Fees): bigint =>
+  (9n * findBaseFee(market)) / 8n + market.maxPriorityFeePerGas;
+
+/** The base fee in wei above which a transaction with this gas limit no longer fits, its tip aside. */
+export const findHighestBaseFee = (gasLimit: bigint, capWei = DEFAULT_FEE_CAP): bigint =>
+  (8n * capWei) / (9n * gasLimit);
+
+/**
+ * The cap that an endpoint's refusal names: geth gives it in ether, rounded to two decimals, and reth in wei. Where it names
+ * none below the refused fee, the cap is guessed.
+ */
+export function readFeeCap(refusal: unknown, refusedWei: bigint): bigint {
+  const [, amount = "0", unit] = /cap \((\d+(?:\.\d{1,18})?) (ether|wei)\)/i.exec(messageOf(refusal)) ?? [];
+  const named = parseUnits(amount, unit === "wei" ? 0 : 18);
+  if (named > 0n && named < refusedWei) return named;
+
+  return refusedWei > DEFAULT_FEE_CAP ? DEFAULT_FEE_CAP : (3n * refusedWei) / 4n;
+}
+
+interface Misfit {
+  readonly chainId: number;
+  readonly gasLimit: bigint;
+  /** The lowest ceiling at which the transaction could be mined. */
+  readonly ceiling: bigint;
+  readonly capWei: bigint;
+}
+
+export function describeMisfit({ chainId, gasLimit, ceiling, capWei }: Misfit, cause: unknown): ChainError {
+  const gas = gasLimit.toLocaleString("en-US");
+  const cap = `${formatEther(capWei)} ${nameCurrency(chainId)}`;
+
+  return new ChainError(
+    "OVER_FEE_CAP",
+    `A transaction of ${gas} gas at ${formatGwei(ceiling)} exceeds the endpoint's cap on fees of ${cap}: ${RAISE_FEE_CAP}.`,
+    { gasLimit, capWei },
+    cause,
+  );
+}
+
+export const formatGwei = (wei: bigint): string =>
+  `${Number(formatUnits(wei, "gwei")).toLocaleString("en-US", { maximumSignificantDigits: 4 })} gwei`;

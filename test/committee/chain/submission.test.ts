@@ -1,0 +1,182 @@
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import { ChainError } from "../../../committee/chain/errors.ts";
+import { DEFAULT_FEE_CAP, readFeeCap } from "../../../committee/chain/fee-cap.ts";
+import { readFees } from "../../../committee/chain/fees.ts";
+import { sendAndWait } from "../../../committee/chain/send.ts";
+import type { Outgoing, SendDeps } from "../../../committee/chain/send.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import { GWEI, Mempool } from "./aMempool.ts";
+
+const { signal } = new AbortController();
+const REPORT: Outgoing = {
+  to: `0x${"0a".repeat(20)}`,
+  gas: 1_000_000n,
+  data: "0x01",
+  round: 1n,
+  priority: "report",
+  waitBlocks: 1,
+};
+const NEVER_MINED = 10n ** 9n * GWEI;
+
+let pool: Mempool;
+let deps: SendDeps;
+
+/** Resolves with the outcome, or with the error. */
+const send = (changes: Partial<Outgoing> = {}): Promise<string | ChainError> =>
+  pool.mineUntil(sendAndWait({ ...REPORT, ...changes }, deps, signal)).then(
+    ({ outcome }) => outcome,
+    (error: unknown) => error as ChainError,
+  );
+
+const findHighestTip = (): bigint =>
+  pool.accepted.reduce((most, { maxPriorityFeePerGas: tip }) => (tip! > most ? tip! : most), 0n);
+
+const findMostGas = async (): Promise<bigint | null> =>
+  deps.wallet.findMostGas(await readFees(1, pool.rpc, signal));
+
+describe("A node's transaction", () => {
+  beforeEach(() => {
+    pool = new Mempool();
+    deps = pool.start();
+  });
+
+  describe("under the cap on tips", () => {
+    for (const priority of ["report", "order", "replace"] as const) {
+      it(`N1: stays below 80 gwei where the endpoint shows every ${priority} and no block takes it`, async () => {
+        pool.minedTip = NEVER_MINED;
+        const worth = priority === "replace" ? { mostWeiPerGas: 10_000n * GWEI } : {};
+        for (let round = 1n; round <= 60n; round++)
+          await send({ round, priority, marketId: "0xaa", ...worth });
+
+        expect(findHighestTip()).to.be.within(60n * GWEI, 80n * GWEI);
+      });
+    }
+
+    it("N1: says that a waiting report cannot be outbid, and goes on once that is mined", async () => {
+      pool.minedTip = NEVER_MINED;
+      for (let round = 1n; round <= 60n; round++) await send({ round });
+      expect(await send()).to.include({ code: "TIP_LIMIT" });
+
+      pool.minedTip = GWEI;
+      pool.mine();
+      expect(await send()).to.equal("mined");
+    });
+
+    it("N1: gives in to an endpoint that wants 70 gwei, but not to one that wants 90", async () => {
+      pool.acceptedTip = 70n * GWEI;
+      expect(await send()).to.equal("mined");
+
+      pool.acceptedTip = 90n * GWEI;
+      const error = (await send()) as ChainError;
+      expect(error.code).to.equal("TIP_LIMIT");
+      expect(error.message).to.include("underpriced").and.to.include("cap on tips is 80 gwei");
+    });
+
+    it("N1: follows a rising base fee no further than the cap", async () => {
+      pool.minedTip = NEVER_MINED;
+      await send({ waitBlocks: 40 });
+      for (let block = 0; block < 200; block++) {
+        pool.baseFee = block % 2 === 0 ? 100n * GWEI : 5n * GWEI;
+        await deps.wallet.push(null, signal);
+      }
+
+      expect(findHighestTip()).to.be.at.most(1_600n * GWEI);
+    });
+  });
+
+  describe("under the endpoint's cap on fees", () => {
+    beforeEach(() => {
+      Object.assign(pool, { feeCap: DEFAULT_FEE_CAP, baseFee: 800n * GWEI });
+    });
+
+    it("N2: is mined with a lower ceiling, which still covers the next block's highest base fee", async () => {
+      expect(await send()).to.equal("mined");
+      expect(pool.mined[0]!.maxFeePerGas).to.be.within(901n * GWEI, 1_000n * GWEI);
+    });
+
+    it("N2: is refused with the cause and the client's option where no ceiling fits", async () => {
+      const error = (await send({ gas: 1_200_000n })) as ChainError;
+
+      expect(error.code).to.equal("OVER_FEE_CAP");
+      expect(error.message).to.match(/1,200,000 gas at 901 gwei .* 1\.0 ether.*--rpc\.txfeecap/);
+      expect(await send({ gas: 500_000n })).to.equal("mined");
+    });
+
+    it("N2: tells its sender how much gas fits, until the endpoint lifts the cap", async () => {
+      expect(await findMostGas()).to.equal(null);
+      await send({ gas: 5_000_000n });
+
+      const gas = (await findMostGas())!;
+      expect(await send({ gas: gas + 1_000n })).to.include({ code: "OVER_FEE_CAP" });
+      expect(await send({ gas })).to.equal("mined");
+      expect(await findMostGas()).to.equal(gas);
+
+      pool.feeCap = null;
+      await send({ gas });
+      expect(await findMostGas()).to.equal(null);
+    });
+
+    it("N2: replaces a batch at the cap by a smaller one", async () => {
+      pool.minedTip = 2n * GWEI;
+      await send({ gas: 5_000_000n });
+
+      for (let block = 0; block < 5 && pool.mined.length === 0; block++)
+        await send({ priority: "replace", gas: (await findMostGas())! });
+      expect(pool.mined).to.have.length(1);
+      expect(pool.mined[0]!.gasLimit).to.be.below(pool.accepted[0]!.gasLimit);
+    });
+
+    it("N2: outbids its own transaction after a restart without a store", async () => {
+      pool.minedTip = NEVER_MINED;
+      await send({ gas: 700_000n });
+
+      deps = pool.start();
+      pool.minedTip = GWEI;
+      await send({ gas: 700_000n, data: "0x02" });
+      expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x02"]);
+    });
+
+    it("N2: fits a cap that the operator has lowered", async () => {
+      pool.feeCap = parseEther("0.25");
+      expect(await send({ gas: 250_000n })).to.equal("mined");
+    });
+
+    it("gives up the ceiling's room where the account cannot pay for it", async () => {
+      Object.assign(pool, { feeCap: null, balance: parseEther("1") });
+      expect(await send()).to.equal("mined");
+      expect(await send({ gas: 1_200_000n })).to.include({ code: "NO_GAS_MONEY" });
+    });
+  });
+
+  it("keeps the nonce of an order across a restart, although a private mempool does not show it", async () => {
+    const store = openSqliteStore(":memory:");
+    Object.assign(pool, { isPrivate: true, minedTip: 2n * GWEI });
+    deps = pool.start(store);
+    await send({ round: 0n, priority: "order", marketId: "0xaa", data: "0x02" });
+
+    deps = pool.start(store);
+    await send({ waitBlocks: 8 });
+    expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x02", "0x01"]);
+  });
+});
+
+describe("readFeeCap", () => {
+  const refused = parseEther("3");
+  const cases = [
+    ["geth's words", "tx fee (3.00 ether) exceeds the configured cap (2.50 ether)", "2.5"],
+    ["reth's", `tx fee (${refused} wei) exceeds the configured cap (${parseEther("0.5")} wei)`, "0.5"],
+    ["Besu's, which name no cap", "Transaction fee cap exceeded", "1"],
+    ["a cap that is rounded to nothing", "tx fee (3.00 ether) exceeds the configured cap (0.00 ether)", "1"],
+  ] as const;
+
+  for (const [title, words, cap] of cases) {
+    it(`reads ${title}`, () => {
+      expect(readFeeCap(new ChainError("RPC_REFUSED", words), refused)).to.equal(parseEther(cap));
+    });
+  }
+
+  it("guesses below the refused fee where that is below the default", () => {
+    expect(readFeeCap(new Error("Transaction fee cap exceeded"), 400n)).to.equal(300n);
+  });
+});
