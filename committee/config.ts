@@ -57,7 +57,7 @@ const hooksSchema = z.strictObject({
   caps: address.optional(),
   gas: keyUri.optional(),
   stageMs,
-  // The steward wants 8.2M gas left before it begins with a market. Only Amsterdam's rules take more than 16.7M.
+  // A steward of 0.6.0 wants 8.3M gas left before each market. Only Amsterdam's rules take more than 16.7M.
   maxGas: integer(8_500_000, 200_000_000, "gas").default(15_000_000),
 });
 

@@ -37,7 +37,7 @@ import {MarketId, MarketKind} from "./types/MarketId.sol";
 /// - H7 A liquidation threshold goes down by announced steps, and the adapter keeps everybody from liquidating in the
 ///   transaction of a step.
 /// - H8 In a batch a duplicate meets the delay, one market's failure is an event, and so is what is due and stays, be it
-///   for want of gas.
+///   for want of gas. A batch with too little gas reverts: less gas never gives another result.
 ///
 /// Trusts: the oracle for scores, each policy's adapter to read and write its protocol, the holder of CONFIGURATOR_ROLE (a
 /// timelock) to choose both. Whoever sets the score at will (f + 1 colluding members with honest observations beside
@@ -176,7 +176,7 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
         if (marketIds.length > MAX_BATCH) revert BatchTooLong(marketIds.length, MAX_BATCH);
         for (uint256 i = 0; i < marketIds.length; ++i) {
             bytes memory call = abi.encodeWithSelector(step, marketIds[i]);
-            (bool ok, bytes memory out) = BoundedCall.callSelf(gasLimit, call, given);
+            (bool ok, bytes memory out) = BoundedCall.callSelfUpTo(gasLimit, call, given);
             Reason reason = ok ? abi.decode(out, (Reason)) : Reason.AdapterFailed;
             if (reason != Reason.None) emit MarketSkipped(marketIds[i], reason, ok ? bytes("") : out);
         }

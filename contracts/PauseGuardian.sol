@@ -31,7 +31,7 @@ import {MarketId} from "./types/MarketId.sol";
 ///   A committee that has shrunk below a policy's minimums acts with its own quorum.
 /// - G3 Repeating is an event and never reverts. At most `MAX_BATCH` markets a call, each bounded in gas; a market's
 ///   failure is an event, spends nothing, and may be tried again in the same round. So is a raise for which a whole
-///   transaction has no gas left.
+///   transaction has no gas left. A call with too little gas reverts: less gas never gives another result.
 /// - G4 Anyone may trigger. A round counts once; a stale score counts never; a rung that has had its effect stays spent
 ///   until the score falls below `exit`, also when the DAO lowers the ladder meanwhile. Orders that were signed before a
 ///   raise are dead after it: none outlives the DAO's undoing of that raise.
@@ -70,6 +70,12 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     mapping(MarketId marketId => BreachLadder.State) private _states;
     mapping(MarketId marketId => SpendingLog.Log) private _raises;
     mapping(MarketId marketId => EmergencyOrders.Book) private _orders;
+
+    modifier withSpareGas() {
+        uint256 left = gasleft();
+        _;
+        BoundedCall.requireSpareGas(left, RAISE_GAS);
+    }
 
     /// @param admin The DAO's timelock: holds every role, and alone grants them. No deployer keeps one.
     /// @param brake May disable besides the admin; zero for none.
@@ -124,7 +130,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
             bytes memory out = "";
             if (reason == Reason.None) {
                 bool ok;
-                (ok, out) = BoundedCall.callSelf(RAISE_GAS, abi.encodeCall(this.raiseOne, (marketIds[i])), given);
+                (ok, out) = BoundedCall.callSelfUpTo(RAISE_GAS, abi.encodeCall(this.raiseOne, (marketIds[i])), given);
                 (reason, out) = ok ? (abi.decode(out, (Reason)), bytes("")) : (Reason.AdapterFailed, out);
             }
             if (reason != Reason.None) emit MarketSkipped(marketIds[i], reason, out);
@@ -184,7 +190,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     function emergencyRaise(
         EmergencyRaise calldata order,
         MemberSignature[] calldata signatures
-    ) external override nonReentrant {
+    ) external override nonReentrant withSpareGas {
         // Check:
         MarketId marketId = order.marketId;
         Policy memory policy = _known(marketId);

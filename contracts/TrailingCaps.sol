@@ -103,7 +103,7 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
                 continue;
             }
             bytes memory call = abi.encodeCall(this.updateOne, (ids[i]));
-            (bool ok, bytes memory out) = BoundedCall.callSelf(MARKET_GAS, call, given);
+            (bool ok, bytes memory out) = BoundedCall.callSelfUpTo(MARKET_GAS, call, given);
             if (!ok) emit MarketSkipped(ids[i], Reason.AdapterFailed, out);
         }
     }

@@ -8,6 +8,8 @@ import {assertAtMost, assertTrue} from "../mocks/Vm.sol";
 contract BoundedCallTest {
     uint256 private constant MAX_RETURN = 256;
     uint256 private constant CALLEE_GAS = 100_000;
+    uint256 private constant WORK_GAS = 1_000_000;
+    uint256 private constant BOUND_GAS = 3_000_000;
     uint256 private constant RESERVE = 150_000;
     uint256 private constant MOST_GAS = 15_000_000;
     /// @dev What surrounds the call: reaching it, and looking at what it left.
@@ -32,6 +34,49 @@ contract BoundedCallTest {
     function ask(uint256 gasLimit, uint256 begun) external returns (bool ok, bytes memory out, uint256 left) {
         (ok, out) = BoundedCall.callSelf(gasLimit, abi.encodeCall(this.gasGiven, ()), begun);
         left = gasleft();
+    }
+
+    /// @dev Does work so many calls deep, and catches its failure right there, as an adapter may.
+    function work(uint256 depth) external view returns (bool isDone) {
+        if (depth > 1) return this.work(depth - 1);
+        try this.burn() {
+            return true;
+        } catch {
+            return false;
+        }
+    }
+
+    function burn() external view {
+        uint256 start = gasleft();
+        while (start - gasleft() < WORK_GAS) continue;
+    }
+
+    function askUpTo(bytes calldata call, uint256 begun) external returns (bool ok, bytes memory out) {
+        return BoundedCall.callSelfUpTo(BOUND_GAS, call, begun);
+    }
+
+    function testFuzz_H8_LittleGasNeverHidesBehindACaughtFailure(uint256 given, uint256 depth) external {
+        given = WORK_GAS / 2 + (given % WORK_GAS);
+        try this.askUpTo{gas: given}(abi.encodeCall(this.work, (1 + (depth % 7))), 0) returns (
+            bool ok,
+            bytes memory out
+        ) {
+            assertTrue(ok && abi.decode(out, (bool)), "the work was not done");
+        } catch {
+            assertAtMost(given, (WORK_GAS * 5) / 4, "refused with enough");
+        }
+    }
+
+    function testFuzz_H8_BlamesAMarketOnlyWithItsWholeBound(uint256 given) external {
+        uint256 needed = (BOUND_GAS * 64) / 63 + RESERVE;
+        given = needed - 10 * SLACK + (given % (20 * SLACK));
+        try this.askUpTo{gas: given}(abi.encodeCall(this.answer, ("", true)), 0) returns (bool ok, bytes memory) {
+            assertTrue(!ok, "did not fail");
+            assertAtMost(needed, given, "blamed with too little");
+        } catch (bytes memory reason) {
+            assertTrue(bytes4(reason) == BoundedCall.NotEnoughGas.selector, "another error");
+            assertAtMost(given, needed + SLACK, "refused with enough");
+        }
     }
 
     function testFuzz_G3_BringsBackTheFirst256BytesOfAnyAnswer(bytes calldata data, bool fails) external {

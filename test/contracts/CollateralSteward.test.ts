@@ -44,8 +44,10 @@ describe("CollateralSteward.tighten", () => {
   });
 
   it("H8 reverts with NotEnoughGas rather than fail a market for want of gas", async () => {
-    const { steward, id, score } = await networkHelpers.loadFixture(fixture);
+    const { steward, adapter, id, score } = await networkHelpers.loadFixture(fixture);
     await score({ score: 30_00 });
+    // It cannot be read: only a call with the market's whole bound may say so.
+    await adapter.setFault(assetAt(0), 7);
     const library = await ethers.getContractAt("BoundedCall", await steward.getAddress());
     // What a market or a step of a ramp may use, the 64th that a call leaves behind, and what the events need.
     const [market, step] = [8_126_984n + 150_000n, 7_111_111n + 150_000n];

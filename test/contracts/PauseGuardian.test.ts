@@ -52,9 +52,10 @@ describe("PauseGuardian.trigger", () => {
   });
 
   it("G3 reverts with NotEnoughGas rather than fail a raise for want of gas", async () => {
-    const { guardian, id, rounds, score } = await networkHelpers.loadFixture(fixture);
+    const { guardian, pauseAdapter, id, rounds, score } = await networkHelpers.loadFixture(fixture);
     await rounds([1, 45_00]);
     await score({ round: 2, score: 45_00 });
+    await pauseAdapter.setFault(assetAt(0), BURNS_ALL_GAS);
     const library = await ethers.getContractAt("BoundedCall", await guardian.getAddress());
     // A raise's 7,000,000 and the 64th that a call leaves behind, and what the events need.
     await expect(guardian.trigger([id], { gasLimit: 3_000_000 }))

@@ -254,7 +254,7 @@ describe("TrailingCaps.update on the real Aave", () => {
 
   it("T8 reverts rather than blame an asset for want of gas", async () => {
     const { caps, id } = await load();
-    await expect(caps.update([id], { gasLimit: 500_000 })).to.be.revertedWithCustomError(
+    await expect(caps.update([id], { gasLimit: 150_000 })).to.be.revertedWithCustomError(
       caps,
       "NotEnoughGas",
     );

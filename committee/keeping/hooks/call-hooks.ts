@@ -1,12 +1,13 @@
-import { revertIn } from "../../chain/oracle.ts";
+import { ChainError } from "../../chain/errors.ts";
 import type { ReceiptLog } from "../../chain/receipts.ts";
-import { quantity } from "../../chain/rpc.ts";
+import type { SendResult } from "../../chain/send.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { actionOf } from "./actions.ts";
 import type { HookAction } from "./actions.ts";
-import { ACTS, actsDue, callOf, capActsDue, cappedAssets, contractOf } from "./due.ts";
+import { ACTS, RAISE_REFUSED, actsDue, capActsDue, cappedAssets, contractOf } from "./due.ts";
 import type { Act, DueAct, HookDeps } from "./due.ts";
+import { fitCall } from "./gas-limit.ts";
 
 /** An act that stays undone, and why. */
 export interface UndoneAct extends DueAct {
@@ -36,19 +37,35 @@ export async function callHooks(listed: readonly Hex[], round: bigint, deps: Hoo
   await lookAt(marketIds);
   const sent: SentBatch[] = [];
   for (const act of deps.dryRun ? [] : ACTS) {
-    const isDue = (one: DueAct): boolean => one.act === act && one.refusal === null;
-    let left = marketIds.filter((id) => dueOf.get(id)?.some(isDue));
-    while (left.length > 0 && sent.at(-1)?.outcome !== "stopped") {
-      const batch = await sendBatch(act, left, round, deps);
-      sent.push(batch);
-      left = left.slice(batch.marketIds.length);
-      if (batch.outcome !== "stopped") await lookAt(batch.marketIds);
+    for (let left of groupDue(act, marketIds, dueOf)) {
+      while (left.length > 0 && sent.at(-1)?.outcome !== "stopped") {
+        const batch = await sendBatch(act, left, round, deps);
+        sent.push(batch);
+        left = left.slice(batch.marketIds.length);
+        if (batch.outcome !== "stopped") await lookAt(batch.marketIds);
+      }
     }
   }
   const undone: readonly UndoneAct[] = marketIds
     .flatMap((id) => dueOf.get(id) ?? [])
     .map((due) => ({ ...due, refusal: due.refusal ?? whyNot(due, sent) }));
   return { sent, undone };
+}
+
+/**
+ * The markets for which an act is due, in two groups. In the second, the guardian must count a round although the raise
+ * fails. Such a call asks for millions of gas, so it neither shares a transaction with the others nor goes before them.
+ */
+function groupDue(
+  act: Act,
+  marketIds: readonly Hex[],
+  dueOf: ReadonlyMap<Hex, readonly DueAct[]>,
+): (readonly Hex[])[] {
+  const has = (id: Hex, refusal: string | null): boolean =>
+    (dueOf.get(id) ?? []).some((one) => one.act === act && one.refusal === refusal);
+  const due = marketIds.filter((id) => has(id, null));
+
+  return [due.filter((id) => !has(id, RAISE_REFUSED)), due.filter((id) => has(id, RAISE_REFUSED))];
 }
 
 /** Why an act that the contracts would take was not made. */
@@ -70,62 +87,46 @@ export interface SentBatch {
   readonly reason?: string;
 }
 
-/** Calls an act for as many of the markets, from the first on, as one transaction may hold. */
+/**
+ * Calls an act for as many of the markets, from the first on, as one transaction may hold. Where the endpoint's cap on a
+ * transaction's fee is in the way, it halves the batch, and for a single market it gives up the margin of gas.
+ */
 async function sendBatch(act: Act, all: readonly Hex[], round: bigint, deps: HookDeps): Promise<SentBatch> {
-  const { marketIds, data, gas, refusal } = await fit(act, all, deps);
+  const { marketIds, data, limits, refusal } = await fitCall(act, all, deps);
   const batch = { act, marketIds, actions: [] };
-  if (refusal !== null) return { ...batch, outcome: "refused", reason: refusal };
-  try {
-    const to = contractOf(act, deps.contracts).target;
-    const sent = await deps.send({ round, to, data, gas }, deps.signal);
-    if (sent.outcome === "busy") return { ...batch, outcome: "stopped", reason: BUSY };
+  const to = contractOf(act, deps.contracts).target;
+  let reason = refusal ?? "";
 
-    const { txHash } = sent;
-    if (sent.outcome === "pending") return { ...batch, outcome: "stopped", txHash, reason: NOT_MINED };
-    if (sent.outcome === "reverted")
-      return { ...batch, outcome: "refused", txHash, reason: "the transaction failed" };
-    return { ...batch, outcome: "mined", txHash, actions: listActions(act, sent.logs, deps) };
-  } catch (error) {
-    deps.signal.throwIfAborted();
-    return { ...batch, outcome: "stopped", reason: messageOf(error) };
+  for (const gas of limits) {
+    try {
+      return describeResult(batch, await deps.send({ round, to, data, gas }, deps.signal), deps);
+    } catch (error) {
+      deps.signal.throwIfAborted();
+      reason = messageOf(error);
+      if (!isOverFeeCap(error)) return { ...batch, outcome: "stopped", reason };
+    }
+
+    if (marketIds.length > 1)
+      return sendBatch(act, marketIds.slice(0, Math.ceil(marketIds.length / 2)), round, deps);
   }
+  return { ...batch, outcome: "refused", reason };
+}
+
+const isOverFeeCap = (error: unknown): boolean =>
+  error instanceof ChainError && error.code === "OVER_FEE_CAP";
+
+function describeResult(batch: Omit<SentBatch, "outcome">, sent: SendResult, deps: HookDeps): SentBatch {
+  if (sent.outcome === "busy") return { ...batch, outcome: "stopped", reason: BUSY };
+
+  const { txHash } = sent;
+  if (sent.outcome === "pending") return { ...batch, outcome: "stopped", txHash, reason: NOT_MINED };
+  if (sent.outcome === "reverted")
+    return { ...batch, outcome: "refused", txHash, reason: "the transaction failed" };
+  return { ...batch, outcome: "mined", txHash, actions: listActions(batch.act, sent.logs, deps) };
 }
 
 const BUSY = "another transaction of the gas account waits to be mined";
 const NOT_MINED = "its transaction is not mined yet";
-
-/** PauseGuardian.MAX_BATCH, the smallest of the contracts'. */
-const MOST_MARKETS = 16;
-/** What the contracts want left when they begin with a market, and what an ordinary market takes of it at most. */
-const GUARD_GAS = 8_300_000n;
-const MARKET_GAS = 1_000_000n;
-/**
- * Under Amsterdam's rules a limit above this pays for new state, also within the contracts' bounds for one market. No
- * simulation shows that it is needed, since a market that runs out of gas reverts nothing. So such a limit is always given.
- */
-const MOST_EXECUTION_GAS = 1n << 24n;
-
-/** Halves the batch until the call goes through; `refusal` says why the contract takes it not even for one market. */
-async function fit(act: Act, all: readonly Hex[], { rpc, address, maxGas, contracts, signal }: HookDeps) {
-  for (let count = Math.min(all.length, MOST_MARKETS); ; count = Math.ceil(count / 2)) {
-    const marketIds = all.slice(0, count);
-    const { target, data } = callOf(act, marketIds, contracts);
-    const usual = GUARD_GAS + MARKET_GAS * BigInt(count);
-    let refusal = "";
-    for (const gas of usual < maxGas && maxGas <= MOST_EXECUTION_GAS ? [usual, maxGas] : [maxGas]) {
-      try {
-        const executed = quantity(gas < MOST_EXECUTION_GAS ? gas : MOST_EXECUTION_GAS);
-        await rpc.callPending({ from: address, to: target, data, gas: executed }, signal);
-        return { marketIds, data, gas, refusal: null };
-      } catch (error) {
-        const revert = revertIn(error);
-        if (revert === null) throw error;
-        refusal = `the contract refuses the call: ${revert}`;
-      }
-    }
-    if (count === 1) return { marketIds, data, gas: maxGas, refusal };
-  }
-}
 
 function listActions(
   act: Act,

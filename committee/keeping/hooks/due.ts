@@ -14,8 +14,8 @@ import type { Subject } from "./actions.ts";
 /** What anyone may call, in the order in which one pass calls it: what protects first, what gives back last. */
 export const ACTS = [
   "tighten",
-  "lowerThreshold",
   "trigger",
+  "lowerThreshold",
   "update",
   "queueLoosening",
   "executeLoosening",
@@ -119,6 +119,7 @@ export async function actsDue(marketId: Hex, deps: LookDeps): Promise<readonly D
 type Due = readonly [act: Act, refusal: string | null];
 const UNREADABLE = "the protocol cannot be read";
 const REFUSED = "the protocol refuses the change";
+export const RAISE_REFUSED = "the protocol refuses the raise";
 
 /** ICollateralSteward.Move and, of ICollateralSteward.Reason, what a call can still change. */
 const MOVE = { tighten: 1n, announce: 2n, lower: 3n, loosen: 4n } as const;
@@ -158,10 +159,10 @@ async function stewardActsDue(marketId: Hex, deps: LookDeps): Promise<readonly D
   if (tightening.before[1] === null) return []; // It has no policy for this market.
   if (before === null || then === null) return [["tighten", UNREADABLE]];
   const due: Due[] = [];
-  if (tightening.changes || (then.row === 1n && !(await isLookedAt(marketId, deps)))) {
-    due.push(["tighten", null]);
-  } else if (PROMISES.tighten(before)) {
+  if (!tightening.changes && PROMISES.tighten(before)) {
     due.push(["tighten", REFUSED]);
+  } else if (tightening.changes || (then.row === 1n && !(await isLookedAt(marketId, deps)))) {
+    due.push(["tighten", null]);
   }
   // Of a queued opening of eMode categories only a rehearsal tells whether its time has come, or has passed.
   const mayOpen = then.opening !== 0n && then.eModesOpenAt !== 0n;
@@ -203,7 +204,14 @@ async function isLookedAt(marketId: Hex, { rpc, contracts, signal }: LookDeps): 
 }
 
 /** IPauseGuardian.Reason. */
-const RAISE_REASON = { none: 0n, dwelling: 7n, budgetSpent: 9n, authorityOver: 11n } as const;
+const RAISE_REASON = {
+  none: 0n,
+  scoreUnknown: 3n,
+  scoreStale: 4n,
+  dwelling: 7n,
+  budgetSpent: 9n,
+  authorityOver: 11n,
+} as const;
 /** A round with such a preview is one of a row, and a row that is not counted is broken. */
 const IN_A_ROW: readonly bigint[] = [RAISE_REASON.none, RAISE_REASON.dwelling, RAISE_REASON.budgetSpent];
 /** Why nothing is done although the score, or the committee's silence, asks for it. */
@@ -233,11 +241,30 @@ async function guardianActsDue(marketId: Hex, deps: LookDeps): Promise<readonly 
   const renews = 2n * (after.authorityUntil - before.authorityUntil) >= silence;
   const isDue = raises || after.spent !== before.spent || (counts && (IN_A_ROW.includes(reason) || renews));
   const isRefused = reason === RAISE_REASON.none && !raises;
-  const refusal = isRefused ? "the protocol refuses the raise" : HELD.get(reason);
+  const refusal = isRefused ? RAISE_REFUSED : (HELD.get(reason) ?? (await warnOfSilence(before, deps)));
   return [
     ...(isDue ? [["trigger", null] as const] : []),
     ...(refusal === undefined ? [] : [["trigger", refusal] as const]),
   ];
+}
+
+type GuardianSight = NonNullable<ReturnType<typeof guardianSight>>;
+
+/**
+ * Only a counted round renews the guardian's authority, and a market on which members abstain has none to count. Says so
+ * once half of the policy's `silence` has passed, since the DAO needs time for a new policy.
+ */
+async function warnOfSilence(
+  { reason, silence, authorityUntil }: GuardianSight,
+  { rpc, signal }: LookDeps,
+): Promise<string | undefined> {
+  if (reason !== RAISE_REASON.scoreUnknown && reason !== RAISE_REASON.scoreStale) return undefined;
+
+  const head = (await rpc.send("eth_getBlockByNumber", ["latest", false], signal)) as { timestamp: string };
+  if (2n * (authorityUntil - BigInt(head.timestamp)) > silence) return undefined;
+
+  const end = new Date(Number(authorityUntil) * 1_000).toISOString().slice(0, 16).replace("T", " ");
+  return `the market has no fresh score, so the guardian's authority over it, emergency orders included, ends at ${end} UTC: mend what makes members abstain, or let the DAO set the policy again`;
 }
 
 /** What the guardian's views say of one market. */

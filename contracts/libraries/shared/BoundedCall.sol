@@ -9,22 +9,49 @@ library BoundedCall {
     uint256 private constant MAX_RETURN = 256;
     /// @dev Nearly all that a transaction may use (EIP-7825): whoever gave a batch as much could not give more.
     uint256 private constant MOST_GAS = 15_000_000;
+    /// @dev A call that runs out of gas leaves a 64th to each of its callers (EIP-150), and eight callers together keep
+    /// less than an eighth. So where an eighth of the gas is left, no call down to that depth has run out.
+    uint256 private constant SPARE_PART = 8;
 
     /// @notice Without this much gas a call could fail for want of gas and look like the market's own failure. A batch that
     /// was given little reverts with it, which also makes a gas estimate right: estimators look for the least gas with
     /// which the whole does not revert. In one that was given all, it is why a call was left out.
     error NotEnoughGas(uint256 left, uint256 needed);
 
-    /// @notice A contract's call to itself, for one market of a batch.
+    /// @notice A contract's call to itself, for one market of a batch, always with the whole of `gasLimit`.
     /// @param given What was left when the batch began.
     function callSelf(uint256 gasLimit, bytes memory data, uint256 given) internal returns (bool ok, bytes memory out) {
-        // EIP-150: a call gets at most 63/64 of the gas left.
-        uint256 needed = (gasLimit * 64) / 63 + RESERVE;
+        uint256 needed = _gasFor(gasLimit);
         if (gasleft() < needed) {
             if (given < MOST_GAS) revert NotEnoughGas(gasleft(), needed);
             return (false, abi.encodeWithSelector(NotEnoughGas.selector, gasleft(), needed));
         }
         return tryCall(gasLimit, address(this), 0, data);
+    }
+
+    /// @notice Like `callSelf`, but makes do with less than `gasLimit` where the call succeeds with gas to spare. Clients
+    /// cap a transaction's gas limit times its price, so a call must not ask for much more than it uses. Only a failure
+    /// needs the whole of `gasLimit`, to show that it is the market's own.
+    function callSelfUpTo(
+        uint256 gasLimit,
+        bytes memory data,
+        uint256 given
+    ) internal returns (bool ok, bytes memory out) {
+        if (given >= MOST_GAS) return callSelf(gasLimit, data, given);
+
+        uint256 needed = _gasFor(gasLimit);
+        uint256 left = gasleft();
+        (ok, out) = tryCall(gasLimit, address(this), 0, data);
+        if (!ok && left < needed) revert NotEnoughGas(left, needed);
+        requireSpareGas(left, gasLimit);
+    }
+
+    /// @notice Reverts where work that had less than `gasLimit` has left so little that a call within it may have run out
+    /// of gas. An adapter or a protocol may catch such a failure, and the sender's gas would then choose the result.
+    /// @param left What was left when the work began.
+    function requireSpareGas(uint256 left, uint256 gasLimit) internal view {
+        uint256 needed = _gasFor(gasLimit);
+        if (left < needed && gasleft() < left / SPARE_PART) revert NotEnoughGas(left, needed);
     }
 
     /// @return ok Whether it returned.
@@ -47,5 +74,10 @@ library BoundedCall {
             returndatacopy(add(out, 0x20), 0, size)
             mstore(0x40, add(add(out, 0x20), MAX_RETURN))
         }
+    }
+
+    /// @dev EIP-150: a call gets at most 63/64 of the gas left.
+    function _gasFor(uint256 gasLimit) private pure returns (uint256) {
+        return (gasLimit * 64) / 63 + RESERVE;
     }
 }

@@ -73,7 +73,7 @@ export const NODE_KEYS: Keys = {
   "hooks.caps": "The address of the TrailingCaps to call.",
   "hooks.gas": { meaning: "The key of the account that pays for these calls.", fallback: "`keys.gas`" },
   "hooks.stageMs": "The length of a turn among the nodes that call hooks. Use 0 if there is only one.",
-  "hooks.maxGas": "The gas limit of one call. The steward needs 8.3 million to be left before each market.",
+  "hooks.maxGas": "The highest gas limit of one call. A call asks for the chain's estimate and a margin.",
   "tripwires.rules": {
     meaning: "`off`, `alert` or `act` for each [rule](tripwires.md). `act` needs a guardian.",
     fallback: "`alert`",

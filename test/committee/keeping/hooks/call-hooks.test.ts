@@ -5,6 +5,7 @@ import { callHooks } from "../../../../committee/keeping/hooks/call-hooks.ts";
 import type { HookDeps } from "../../../../committee/keeping/hooks/due.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { RAMP, aFullPolicy } from "../../../fixtures/aFullPolicy.ts";
+import { STATUS } from "../../../fixtures/aScore.ts";
 import { aHookCallerOn } from "../../../fixtures/committee/aHookCaller.ts";
 import { RUNG, aCollateralState, assetAt, deployHooks } from "../../../fixtures/deployHooks.ts";
 
@@ -207,24 +208,27 @@ describe("A pass over the hooks", function () {
   it("splits a batch that does not fit into the gas of one transaction", async () => {
     const { hour, pauseAdapter, stranger, guardianAlone } = await networkHelpers.loadFixture(fixture);
     await hour([90_00, 90_00, 90_00], guardianAlone);
-    const { sent } = await hour([90_00, 90_00, 90_00], { ...guardianAlone, maxGas: 7_350_000n });
+    const { sent } = await hour([90_00, 90_00, 90_00], { ...guardianAlone, maxGas: 400_000n });
     expect(sent.length).to.be.above(1);
     for (const index of [0, 1, 2]) {
       expect(await pauseAdapter.rungOf(stranger, assetAt(index))).to.equal(RUNG.freeze);
     }
   });
 
-  it("gives the whole of a limit that only Amsterdam's rules take, since no simulation shows the need", async () => {
-    const { scores, pass } = await networkHelpers.loadFixture(fixture);
-    await scores([90_00, 90_00, 90_00]);
-    const limits: bigint[] = [];
-    const send: HookDeps["send"] = ({ gas }) => {
-      limits.push(gas);
-      return Promise.resolve({ outcome: "busy" });
-    };
-    await pass({ send });
-    await pass({ send, maxGas: 60_000_000n });
-    expect(limits).to.deep.equal([11_300_000n, 60_000_000n]);
+  it("G5 warns when abstentions have used up half of the guardian's authority, until a score renews it", async () => {
+    const { hour, pass, score, time, marketIds, guardianAlone } = await networkHelpers.loadFixture(fixture);
+    await hour(CALM, guardianAlone);
+    await score({ round: 1 }, { status: STATUS.stale });
+
+    await time.increase(14 * 86_400);
+    expect((await pass(guardianAlone)).undone).to.deep.equal([]);
+
+    await time.increase(2 * 86_400);
+    const { undone } = await pass(guardianAlone);
+    expect(undone.map(({ marketId }) => marketId)).to.deep.equal([marketIds[0]]);
+    expect(undone[0]!.refusal).to.match(/no fresh score.*authority.*ends at \d{4}-\d\d-\d\d \d\d:\d\d UTC/);
+
+    expect((await hour(CALM, guardianAlone)).undone).to.deep.equal([]);
   });
 
   it("says what is due where it may send nothing, or cannot pay", async () => {
