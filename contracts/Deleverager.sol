@@ -42,13 +42,15 @@ import {MarketId} from "./types/MarketId.sol";
 /// - D5 The contract needs no role in the pool, never swaps, and keeps no token and no allowance that a call brings.
 /// - D6 Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's
 ///   grace period or its sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel.
+///   Such dust is never sold below its highest price on record, and that record does not change while it is stopped.
 /// - D7 As the borrower's position manager, which it need not be, it only switches off dust with an LTV of 0, and only
 ///   within a repayment.
 ///
 /// Reads the score without its spread, so that doubt costs no fee. Degraded scores count: a crisis looks unfamiliar.
 ///
-/// Trusts: the pool and its price oracle. Whoever sets the score at will, and the holder of CONFIGURATOR_ROLE, can choose
-/// the trigger between a borrower's bounds and nothing else.
+/// Trusts: the pool and its price oracle. Whoever sets the score at will can choose the trigger between a borrower's bounds
+/// and nothing else. The holder of CONFIGURATOR_ROLE can do that too, enable a disabled asset again, and lower the recorded
+/// price of an asset that is not stopped, by half at most with each policy.
 contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, ReentrancyGuardTransient {
     using AaveReserve for uint256;
     using Dust for Dust.Prices;
@@ -98,7 +100,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         if (brake != address(0)) _grantRole(DISABLER_ROLE, brake);
 
         address[] memory assets = IAaveDebt(address(pool)).getReservesList();
-        for (uint256 i = 0; i < assets.length; ++i) _prices.note(address(newProvider), assets[i]);
+        for (uint256 i = 0; i < assets.length; ++i) _notePrice(assets[i]);
     }
 
     function protect(Terms calldata terms, Permit[] calldata permits) external override nonReentrant {
@@ -113,8 +115,8 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         // Effect:
         _borrowers.add(msg.sender);
         _terms[msg.sender] = terms;
-        _notePrices(terms.collaterals);
-        _notePrices(terms.debts);
+        for (uint256 i = 0; i < terms.collaterals.length; ++i) _notePrice(terms.collaterals[i]);
+        for (uint256 i = 0; i < terms.debts.length; ++i) _notePrice(terms.debts[i]);
         emit Protected(msg.sender, terms);
 
         // Interaction:
@@ -189,11 +191,10 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         requireInRange("alarm", alarm, hasScore ? 1 : 0, hasScore ? ONE_BPS : 0);
         requireInRange("calm", policy.calm.toUint(), 0, Math.saturatingSub(alarm, 1));
 
-        // Effect:
+        // Effect: anybody chooses when a timelock's waiting call runs, so it says nothing of a stopped asset's price.
+        if (!_isStopped(asset)) _prices.lower(address(provider), asset);
         _policies[asset] = policy;
         isDisabled[asset] = false;
-        delete _prices.highest[asset];
-        _prices.note(address(provider), asset);
         emit PolicySet(asset, policy);
     }
 
@@ -234,14 +235,17 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         uint16 lowTrigger
     ) external view override returns (bool) {
         uint256 asked = 0;
+        uint256 stopped = 0;
         for (uint256 i = 0; i < assets.length; ++i) {
             _aTokenOf(assets[i]);
             (, , , , , , , uint16 id) = pool.getReserveData(assets[i]);
-            asked |= (Dust.OWED | Dust.PLEDGED) << (2 * id);
+            uint256 sides = (Dust.OWED | Dust.PLEDGED) << (2 * id);
+            asked |= sides;
+            if (_isStopped(assets[i])) stopped |= sides;
         }
 
         (, uint256 debtValue, , , , ) = pool.getUserAccountData(borrower);
-        Dust.Loan memory loan = Dust.Loan(pool, address(provider), borrower, debtValue, lowTrigger);
+        Dust.Loan memory loan = Dust.Loan(pool, address(provider), borrower, debtValue, lowTrigger, stopped);
         return _prices.covers(loan, asked & pool.getUserConfiguration(borrower));
     }
 
@@ -298,13 +302,8 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
     }
 
     /// @dev A stopped asset's price is in doubt, and must not become its first one on record.
-    function _notePrices(address[] calldata assets) private {
-        for (uint256 i = 0; i < assets.length; ++i) {
-            uint256 configuration = pool.getConfiguration(assets[i]);
-            if (configuration.isFrozen() || configuration.isPaused() || isDisabled[assets[i]]) continue;
-
-            _prices.note(address(provider), assets[i]);
-        }
+    function _notePrice(address asset) private {
+        if (!_isStopped(asset)) _prices.note(address(provider), asset);
     }
 
     function _permit(Permit calldata permit) private {
@@ -366,6 +365,11 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         if (taken == loan.collateral.most) repaid = Math.max(repaid, _leastRepayment(loan.debt));
         // Safe cast: at most `maxFee`.
         (offer.fee, offer.repaid, offer.taken) = (Bps.wrap(uint16(fee)), repaid, taken);
+    }
+
+    function _isStopped(address asset) private view returns (bool) {
+        uint256 configuration = pool.getConfiguration(asset);
+        return configuration.isFrozen() || configuration.isPaused() || isDisabled[asset];
     }
 
     function _leastRepayment(Repayment.Side memory debt) private pure returns (uint256) {

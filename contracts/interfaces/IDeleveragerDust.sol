@@ -10,10 +10,13 @@ interface IDeleveragerDust {
     /// @notice Whether all that the loan pledges and owes of these assets is dust: together at most a hundredth of its debt,
     /// and at most a tenth of the margin between a health factor of 1 and `lowTrigger`.
     /// @dev Each asset counts at `highestPriceOf` or at the pool's price, whichever is higher, because the pool's price may
-    /// be the thing that is wrong. Without a `highestPriceOf`, only a millionth of a token is dust.
+    /// be the thing that is wrong. Without a `highestPriceOf`, only a millionth of a token is dust. A frozen, paused or
+    /// disabled asset counts a hundred times if the pool's price is below half of that record, or if the deleverager has
+    /// not seen a price of at least that half for seven days.
     function isDust(address borrower, address[] calldata assets, uint16 lowTrigger) external view returns (bool);
 
     /// @notice The highest price of the asset that the deleverager has seen, in the pool's base currency; zero for none. It
-    /// looks at all assets when it is created, and at those that new terms name. `setPolicy` starts an asset's record anew.
+    /// looks at all assets when it is created, and at those that new terms name. `setPolicy` lowers the record to the
+    /// pool's price, by half at most. The record of a frozen, paused or disabled asset never changes.
     function highestPriceOf(address asset) external view returns (uint256);
 }

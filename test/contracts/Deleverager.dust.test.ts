@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { MaxUint256, dataSlice, id } from "ethers";
+import { MaxUint256, ZeroHash, dataSlice, id } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { REASON, USDC, WETH, deployDeleverager } from "../fixtures/deployDeleverager.ts";
@@ -7,6 +7,7 @@ import { REASON, USDC, WETH, deployDeleverager } from "../fixtures/deployDelever
 const { ethers, networkHelpers } = await network.create();
 
 const LINK = 10n ** 18n;
+const NO_SCORE = { marketId: ZeroHash, calm: 0, alarm: 0 };
 const IMPLEMENTATION_SLOT = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc";
 
 /** The loan owes 10,000 USDC at a health of 1.079, so a hundred dollars are dust: 25 LINK. */
@@ -66,16 +67,91 @@ describe("Deleverager, with dust in the loan", () => {
     expect(await deleverager.isDust(borrower, [tokens.LINK], 100_01)).to.equal(false);
   });
 
-  it("D6: does not take a holding for dust because its feed has collapsed, until the DAO confirms the price", async () => {
-    const { deleverager, tokens, stranger, give, setPrice, protect, readReason } = await setUp();
-    await give("WBTC", 50_000_000n);
-    await setPrice("WBTC", 0.01);
-    await protect({ collaterals: [tokens.WBTC] }, stranger);
-    await deleverager.disable(tokens.WBTC);
-    expect(await readReason()).to.equal(REASON.assetStopped);
+  for (const moment of ["before", "after"] as const)
+    it(`D6: does not take a holding for dust because its feed has collapsed, with a policy set ${moment} the freeze`, async () => {
+      const { deleverager, aave, tokens, give, setPrice, protect, readReason } = await setUp();
+      const setPolicy = () => deleverager.setPolicy(tokens.WBTC, NO_SCORE);
+      await give("WBTC", 50_000_000n);
+      await setPrice("WBTC", 0.01);
+      await protect({ collaterals: [tokens.WETH, tokens.WBTC] });
 
-    await deleverager.setPolicy(tokens.WBTC, { marketId: ethers.ZeroHash, calm: 0, alarm: 0 });
-    await deleverager.disable(tokens.WBTC);
+      if (moment === "before") await setPolicy();
+      await aave.configurator.setReserveFreeze(tokens.WBTC, true);
+      if (moment === "after") await setPolicy();
+
+      expect(await readReason(tokens.WBTC)).to.equal(REASON.assetStopped);
+    });
+
+  it("D6: lets a policy lower a record to the pool's price, by half at most, and not while the asset is stopped", async () => {
+    const { deleverager, aave, tokens, setPrice } = await setUp();
+    const setPolicyAt = async (usd: number): Promise<bigint> => {
+      await setPrice("LINK", usd);
+      await deleverager.setPolicy(tokens.LINK, NO_SCORE);
+      return deleverager.highestPriceOf(tokens.LINK);
+    };
+    expect([await setPolicyAt(3), await setPolicyAt(0.01)]).to.deep.equal([3_0000_0000n, 1_5000_0000n]);
+
+    await deleverager.disable(tokens.LINK);
+    expect(await setPolicyAt(1)).to.equal(1_5000_0000n);
+    await aave.configurator.setReserveFreeze(tokens.LINK, true);
+    expect(await setPolicyAt(1)).to.equal(1_5000_0000n);
+  });
+
+  it("D6: records no price of an asset that is frozen when the deleverager is created", async () => {
+    const { aave, oracle, dao, brake, tokens } = await setUp();
+    await aave.configurator.setReserveFreeze(tokens.LINK, true);
+
+    const late = await ethers.deployContract("Deleverager", [aave.providerAddress, oracle, dao, brake]);
+
+    expect(await late.highestPriceOf(tokens.LINK)).to.equal(0n);
+    expect(await late.highestPriceOf(tokens.WETH)).to.equal(130_0000_0000n);
+  });
+
+  for (const [usd, amount] of [
+    [2.5, 10n * LINK],
+    [0.0001, LINK / 10n],
+  ] as const)
+    it(`D6: sells frozen dust at its recorded price of USD 4 while its feed says ${usd}`, async () => {
+      const { aave, tokens, give, setPrice, protect, quote, deleverage, readReason } = await setUp();
+      await give("LINK", amount);
+      await protect({ collaterals: [tokens.WETH, tokens.LINK] });
+      await setPrice("LINK", usd);
+      await aave.configurator.setReserveFreeze(tokens.LINK, true);
+
+      const { repaid, taken, fee } = await quote({ collateral: tokens.LINK });
+      await deleverage({ collateral: tokens.LINK });
+
+      expect(taken).to.equal(amount);
+      expect((repaid * (100_00n + fee)) / 100_00n).to.be.closeTo((4n * amount * USDC) / LINK, 2n);
+      expect(await readReason()).to.equal(REASON.none);
+    });
+
+  for (const doubt of ["is eight days old", "is more than twice the pool's price"] as const)
+    it(`D6: allows a hundredth as much stopped dust if the record ${doubt}`, async () => {
+      const { deleverager, tokens, borrower, time, give, setPrice, readReason } = await setUp();
+      const isDust = () => deleverager.isDust(borrower, [tokens.LINK], 115_00);
+      await give("LINK", LINK / 4n);
+      await (doubt === "is eight days old" ? time.increase(8 * 86_400) : setPrice("LINK", 1.9));
+      const undisturbed = await networkHelpers.takeSnapshot();
+
+      await give("LINK", LINK);
+      expect(await isDust(), "while the asset is not stopped").to.equal(true);
+      await deleverager.disable(tokens.LINK);
+      expect([await isDust(), await readReason()]).to.deep.equal([false, REASON.assetStopped]);
+
+      await undisturbed.restore();
+      await deleverager.disable(tokens.LINK);
+      expect([await isDust(), await readReason()]).to.deep.equal([true, REASON.none]);
+    });
+
+  it("D6: trusts an old record again once new terms have named the asset", async () => {
+    const { deleverager, tokens, stranger, time, give, protect, readReason } = await setUp();
+    await give("LINK", 20n * LINK);
+    await time.increase(8 * 86_400);
+
+    await protect({ collaterals: [tokens.LINK] }, stranger);
+    await deleverager.disable(tokens.LINK);
+
     expect(await readReason()).to.equal(REASON.none);
   });
 

@@ -69,6 +69,9 @@ library AaveLoan {
 
         IAaveOracle prices = IAaveOracle(IAaveOracleProvider(pair.provider).getPriceOracle());
         loan.collateral.price = prices.getAssetPrice(pair.collateral);
+        if (found.stopped & found.collateral != 0) {
+            loan.collateral.price = Math.max(loan.collateral.price, record.highest[pair.collateral]);
+        }
         loan.collateral.most = Math.min(allowance, aToken.balanceOf(pair.borrower));
         loan.debt.price = prices.getAssetPrice(pair.debt);
         loan.debt.most = IERC20(pair.pool.getReserveVariableDebtToken(pair.debt)).balanceOf(pair.borrower);
@@ -80,10 +83,17 @@ library AaveLoan {
         Findings memory found,
         Dust.Prices storage record
     ) private view returns (IDeleverager.Reason, uint256 toSwitchOff) {
-        Dust.Loan memory loan = Dust.Loan(pair.pool, pair.provider, pair.borrower, debtValue, pair.lowTrigger);
+        Dust.Loan memory loan = Dust.Loan(
+            pair.pool,
+            pair.provider,
+            pair.borrower,
+            debtValue,
+            pair.lowTrigger,
+            found.stopped
+        );
         bool namedIsClosed = found.closed & found.collateral != 0;
 
-        // Nothing is exchanged at a price in doubt, except dust that holds the other collateral back.
+        // No stopped asset is exchanged, except dust that holds the other collateral back.
         uint256 mustBeSound = found.debt | (namedIsClosed ? found.paused & found.collateral : found.collateral);
         if (found.stopped & mustBeSound != 0) return (IDeleverager.Reason.AssetStopped, 0);
         if (found.stopped != 0 && !record.covers(loan, found.stopped)) return (IDeleverager.Reason.AssetStopped, 0);
