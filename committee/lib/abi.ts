@@ -216,6 +216,7 @@ export const lossFeedAbi = new Abi([
 
 export const vaultAdapterAbi = new Abi([
   "function WITHDRAW_GAS() view returns (uint256)",
+  "function isLendingStopped(address target, address asset) view returns (bool)",
   "function loweredAt(bytes32 id) view returns (uint256)",
   "function revokeRaise(bytes data)",
   "function rungOf(address target, address asset) view returns (uint8)",

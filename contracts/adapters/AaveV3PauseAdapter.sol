@@ -74,8 +74,8 @@ contract AaveV3PauseAdapter is IPauseAdapter {
     /// categories are walked only where the answer hangs on them: borrowing off, and LTV 0 in the reserve.
     function rungOf(address target, address asset) public view virtual override returns (Rung) {
         uint256 configuration = AaveReserve.configurationOf(provider, target, asset);
-        if (configuration.isPaused()) return Rung.Pause;
-        if (configuration.isFrozen()) return Rung.Freeze;
+        // Another admin's pause is no freeze: the reserve would be open as soon as that pause is lifted.
+        if (configuration.isFrozen()) return configuration.isPaused() ? Rung.Pause : Rung.Freeze;
         if (configuration.isBorrowingOn()) return Rung.None;
         if (configuration.ltvBps() != 0) return Rung.BorrowOff;
         return _openEModes(target, asset) == 0 ? Rung.LtvZero : Rung.BorrowOff;

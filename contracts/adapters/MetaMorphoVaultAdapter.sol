@@ -7,7 +7,11 @@ import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IMetaMorpho} from "../interfaces/morpho/IMetaMorpho.sol";
 import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
 import {IMorphoPositions} from "../interfaces/morpho/IMorphoPositions.sol";
-import {IMetaMorphoDeposits, IMetaMorphoReallocation} from "../interfaces/morpho/IMorphoWithdrawals.sol";
+import {
+    IMetaMorphoDeposits,
+    IMetaMorphoReallocation,
+    IMetaMorphoSupplyQueue
+} from "../interfaces/morpho/IMorphoWithdrawals.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
 import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
@@ -27,7 +31,7 @@ import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 ///   parameter of the vault changes.
 /// - H6: a market with cap 0 is held. One that is not enabled, or about to be removed, has no other cap.
 ///
-/// The one rung: Freeze is cap 0. The vault supplies no more to the market, by deposit or by reallocation. Everybody withdraws,
+/// The one rung: Freeze is cap 0 and closed deposits. The vault supplies no more to the market. Everybody withdraws,
 /// repays and liquidates as before; what the vault has lent stays lent, and borrowers may draw what others supply, since
 /// Morpho Blue has nothing that stops borrowing or pauses: the other rungs do not exist.
 ///
@@ -142,13 +146,19 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
         state.held = cap == 0;
     }
 
-    /// @dev A raise that waits takes the rung away: anyone may accept it. A market that the vault has dropped is not
-    /// frozen: the vault may lend against the same collateral in another.
+    /// @dev A cap of 0 with open deposits is no freeze (M7).
     function rungOf(address target, address asset) public view override returns (Rung) {
+        if (!isLendingStopped(target, asset)) return Rung.None;
+        return IMetaMorphoSupplyQueue(address(vault)).supplyQueueLength() == 0 ? Rung.Freeze : Rung.None;
+    }
+
+    /// @dev Not while a raise waits: anyone may accept it. Nor in a market that the vault has dropped: the vault may lend
+    /// against the same collateral in another.
+    function isLendingStopped(address target, address asset) public view override returns (bool) {
         bytes32 marketId = marketOf(target, asset);
         (uint184 cap, bool enabled, ) = vault.config(marketId);
         (, uint64 validAt) = vault.pendingCap(marketId);
-        return enabled && cap == 0 && validAt == 0 ? Rung.Freeze : Rung.None;
+        return enabled && cap == 0 && validAt == 0;
     }
 
     /// @notice The Morpho market of a collateral. Reverts for another vault, and for a collateral that was not named.

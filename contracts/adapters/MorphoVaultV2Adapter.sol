@@ -45,6 +45,8 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
     address public immutable steward;
     /// @notice When a cap was last lowered here, by its id in the vault; 0 for never.
     mapping(bytes32 id => uint256) public loweredAt;
+    /// @dev Whether that lowering was to 0.
+    mapping(bytes32 id => bool) private _wasClosedHere;
 
     constructor(IMorphoVaultV2 newVault, address newSteward, address newGuardian) GuardedPause(newGuardian) {
         vault = newVault;
@@ -114,11 +116,28 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
         state.held = cap == 0;
     }
 
+    /// @dev A cap that only somebody else has set to 0 is no freeze: its earlier raises could not be revoked (M5).
     function rungOf(address target, address asset) public view override returns (Rung) {
-        if (!collateralState(target, asset).held) return Rung.None;
+        _requireVault(target);
+        if (!_isFrozen(_idDataOf(asset))) return Rung.None;
+
         uint256 count = vault.adaptersLength();
-        for (uint256 i = 0; i < count; ++i) if (_isOpenTo(vault.adapters(i), asset)) return Rung.None;
+        for (uint256 i = 0; i < count; ++i) {
+            address route = vault.adapters(i);
+            if (!_isFrozen(_idDataOfRoute(route)) && _leadsTo(route, asset)) return Rung.None;
+        }
         return Rung.Freeze;
+    }
+
+    function isLendingStopped(address target, address asset) public view override returns (bool) {
+        if (!collateralState(target, asset).held) return false;
+
+        uint256 count = vault.adaptersLength();
+        for (uint256 i = 0; i < count; ++i) {
+            address route = vault.adapters(i);
+            if (vault.absoluteCap(keccak256(_idDataOfRoute(route))) != 0 && _leadsTo(route, asset)) return false;
+        }
+        return true;
     }
 
     function _close(address, address asset) internal override {
@@ -126,7 +145,7 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
         uint256 count = vault.adaptersLength();
         for (uint256 i = 0; i < count; ++i) {
             address route = vault.adapters(i);
-            if (_isOpenTo(route, asset)) _lower(_idDataOfRoute(route), 0);
+            if (_leadsTo(route, asset)) _lower(_idDataOfRoute(route), 0);
         }
     }
 
@@ -159,24 +178,27 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
             }
         }
         for (uint256 i = 0; i < routes.length; ++i) {
-            IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(routes[i]);
-            if (address(inner) != address(0) && _hasMarketOf(inner, asset)) places = _with(places, routes[i], 0);
+            if (_leadsTo(routes[i], asset)) places = _with(places, routes[i], 0);
         }
     }
 
     function _lower(bytes memory idData, uint256 supplyCap) private {
-        loweredAt[keccak256(idData)] = block.timestamp;
+        bytes32 id = keccak256(idData);
+        loweredAt[id] = block.timestamp;
+        _wasClosedHere[id] = supplyCap == 0;
         vault.decreaseAbsoluteCap(idData, supplyCap);
     }
 
-    /// @dev Whether the vault may lend through this route to a MetaMorpho vault that has a market of the collateral.
-    function _isOpenTo(address route, address asset) private view returns (bool) {
-        IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(route);
-        if (address(inner) == address(0) || vault.absoluteCap(keccak256(_idDataOfRoute(route))) == 0) return false;
-        return _hasMarketOf(inner, asset);
+    function _isFrozen(bytes memory idData) private view returns (bool) {
+        bytes32 id = keccak256(idData);
+        return _wasClosedHere[id] && vault.absoluteCap(id) == 0;
     }
 
-    function _hasMarketOf(IMetaMorphoQueue inner, address asset) private view returns (bool) {
+    /// @dev Whether the route leads to a MetaMorpho vault that has a market of the collateral.
+    function _leadsTo(address route, address asset) private view returns (bool) {
+        IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(route);
+        if (address(inner) == address(0)) return false;
+
         (IMorphoDebt morpho, bytes32[] memory ids) = MorphoRoutes.queueOf(inner);
         for (uint256 i = 0; i < ids.length; ++i) {
             if (morpho.idToMarketParams(ids[i]).collateralToken == asset) return true;

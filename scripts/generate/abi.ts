@@ -66,7 +66,11 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   ],
   ["feedAbi", "AggregatorV3Interface", "decimals getRoundData latestRoundData"],
   ["lossFeedAbi", "PoolLossFeed", "parts pool record"],
-  ["vaultAdapterAbi", "MorphoVaultV2Adapter", "WITHDRAW_GAS loweredAt revokeRaise rungOf vault withdrawIdle"],
+  [
+    "vaultAdapterAbi",
+    "MorphoVaultV2Adapter",
+    "WITHDRAW_GAS isLendingStopped loweredAt revokeRaise rungOf vault withdrawIdle",
+  ],
   ["simulatorAbi", "IPayloadSimulator", "ask"],
   ["multicallAbi", "Multicall3", "aggregate3"],
 ];

@@ -75,6 +75,17 @@ export async function isFrozen(
   return rung === null ? null : Number(rung) >= FREEZE;
 }
 
+/**
+ * Whether the adapter may withdraw although it shows no freeze: somebody else set the caps to 0, or deposits are open
+ * again. An adapter of 0.6.0 or before does not answer, and shows a freeze in both cases.
+ */
+export async function isLendingStopped(
+  { adapter, vault, asset }: Guarded,
+  at: PinnedReader,
+): Promise<boolean> {
+  return (await readOptionalView(vaultAdapterAbi.at(adapter).isLendingStopped(vault, asset), at)) === true;
+}
+
 /** What a call would answer behind the transactions that wait; null where it would revert. */
 async function rehearse({ adapter, data, gas }: Pick<VaultCall, "adapter" | "data" | "gas">, at: Reader) {
   try {

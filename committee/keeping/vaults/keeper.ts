@@ -9,7 +9,14 @@ import type { Block } from "../../market/chain-reader.ts";
 import type { Roster } from "../../market/roster.ts";
 import { roundAt } from "../../market/rounds.ts";
 import type { NodeDeps } from "../../parts.ts";
-import { isFrozen, listOverdueRaises, readGuarded, revocationsDue, withdrawalDue } from "./due.ts";
+import {
+  isFrozen,
+  isLendingStopped,
+  listOverdueRaises,
+  readGuarded,
+  revocationsDue,
+  withdrawalDue,
+} from "./due.ts";
 import type { Due, Guarded, VaultCall } from "./due.ts";
 
 type Shared = "rpc" | "wallet" | "clock" | "heads" | "pollMs" | "stageMs" | "log" | "metrics" | "dryRun";
@@ -111,9 +118,12 @@ export class VaultKeeper {
       this.#noteSurvey(head, await readGuarded(guardian, ids, at));
     }
     const { at: surveyedAt = 0n, guarded = [] } = this.#survey ?? {};
-    const states = await Promise.all(guarded.map((one) => isFrozen(one, at)));
+    const [states, stops] = await Promise.all([
+      Promise.all(guarded.map((one) => isFrozen(one, at))),
+      Promise.all(guarded.map((one) => isLendingStopped(one, at))),
+    ]);
     // One that may be frozen is tried too, and its refusal is said.
-    const frozen = guarded.filter((_, i) => states[i] !== false);
+    const frozen = guarded.filter((_, i) => states[i] !== false || stops[i]);
     const withdrawals = await Promise.all(frozen.map((one) => withdrawalDue(one, at)));
     const turns = new Map<string, number>();
     // Before the search of events, which may take seconds.

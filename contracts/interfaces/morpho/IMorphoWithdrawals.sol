@@ -33,3 +33,9 @@ interface IMetaMorphoDeposits {
     /// @notice Sets the markets that deposits go to. With none, every deposit reverts. Only an allocator, the curator or the owner.
     function setSupplyQueue(bytes32[] calldata marketIds) external;
 }
+
+/// @notice Whether a MetaMorpho vault takes deposits.
+interface IMetaMorphoSupplyQueue {
+    /// @notice How many markets deposits go to.
+    function supplyQueueLength() external view returns (uint256);
+}

@@ -14,7 +14,7 @@ import {GuardedPause} from "./GuardedPause.sol";
 ///
 /// Guarantees
 /// - M1 The freezing transaction withdraws what the vault has in the collateral's markets and nobody has borrowed. Anyone
-///   may repeat that while the collateral is frozen, and at no other time.
+///   may repeat that while the vault's caps let it lend nothing against the collateral, and at no other time.
 /// - M2 Money only goes back into the vault, or into a market of it that has no collateral. No caller names a place, an
 ///   amount or a receiver, and the adapter never holds any.
 /// - M3 A market that fails, is empty or burns its gas stops neither the freeze nor the withdrawal from the next one.
@@ -36,7 +36,7 @@ abstract contract WithdrawingFreeze is IWithdrawingAdapter, GuardedPause {
     function withdrawIdle(address target, address asset) external override returns (Withdrawal memory sum) {
         // Check:
         if (gasleft() < WITHDRAW_GAS) revert NotEnoughGas(gasleft(), WITHDRAW_GAS);
-        if (rungOf(target, asset) != Rung.Freeze) revert NotFrozen(asset);
+        if (!isLendingStopped(target, asset)) revert NotFrozen(asset);
 
         // Interaction: each place but the last may use half of the gas, so that one which burns it leaves some.
         Place[] memory places = _placesOf(target, asset);
@@ -61,6 +61,10 @@ abstract contract WithdrawingFreeze is IWithdrawingAdapter, GuardedPause {
         if (msg.sender != address(this)) revert OnlySelf(msg.sender);
         return _withdrawFrom(place);
     }
+
+    /// @notice Whether the vault's caps let it lend nothing against the collateral, whoever set them. That is enough for
+    /// `withdrawIdle`. A freeze has further effects, and `rungOf` shows it only with all of them.
+    function isLendingStopped(address target, address asset) public view virtual returns (bool);
 
     function _raise(address target, address asset, Rung) internal override {
         // Check:

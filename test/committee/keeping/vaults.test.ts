@@ -13,7 +13,7 @@ import type { Roster } from "../../../committee/market/roster.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import released from "../../../scripts/deploy/released.json" with { type: "json" };
 import { VAULT_TIMELOCK } from "../../fixtures/adapters/deployMetaMorpho.ts";
-import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
+import { collateralIdData, deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
@@ -118,6 +118,16 @@ describe("The keeping of a Morpho vault", () => {
     expect(await look(3 * TURN_MS)).to.deep.equal([1, 0, 0]);
     expect(await inVault()).to.equal(89_000n * USDC);
     expect(first.check).to.deep.equal([{ name: "vaults", ok: true }]);
+  });
+
+  it("M1 withdraws without a freeze where the curator has set the cap to 0", async () => {
+    const { aCommittee: start, vault, steth, inVault } = await networkHelpers.loadFixture(aVault);
+    const { look } = await start();
+
+    await vault.decreaseAbsoluteCap(collateralIdData(steth), 0);
+
+    expect(await look()).to.deep.equal([1, 0, 0]);
+    expect(await inVault()).to.equal(83_000n * USDC);
   });
 
   it("M6 the next member steps in after its wait, and none in a dry run", async () => {

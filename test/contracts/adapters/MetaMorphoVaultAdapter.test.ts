@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { deployMetaMorpho, VAULT_TIMELOCK } from "../../fixtures/adapters/deployMetaMorpho.ts";
+import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
 
 const connection = await network.create();
@@ -65,6 +66,37 @@ describe("MetaMorphoVaultAdapter", () => {
 
     await vault.connect(allocator).setSupplyQueue([link.id]);
     await expect(deposit()).to.changeTokenBalance(ethers, usdc, stranger!, -USDC);
+  });
+
+  it("M7 the guardian closes deposits although the owner has set the cap to 0 before it", async () => {
+    const { address, vault, dao, steth, deposit } = await deployMetaMorpho(connection);
+    const subject = { target: address, asset: steth.params.collateralToken, admin: dao.address };
+    const { steward, guardian, id, rounds } = await deployHooksOn(connection, subject);
+    const adapter = await ethers.deployContract("MetaMorphoVaultAdapter", [
+      address,
+      [steth.id],
+      steward,
+      guardian,
+    ]);
+    await vault.setCurator(adapter);
+    await guardian.connect(dao).setPolicy(id, freezeOnly(subject, await adapter.getAddress()));
+
+    await vault.submitCap(steth.params, 0);
+    await deposit(USDC);
+    await rounds(70_00, 2);
+
+    await expect(deposit(USDC)).to.be.revertedWithCustomError(vault, "AllCapsReached");
+  });
+
+  it("M1 M7 shows no freeze once deposits are open again, and still lets anybody withdraw", async () => {
+    const { adapter, address, vault, steth, link } = await networkHelpers.loadFixture(fixture);
+    const asset = steth.params.collateralToken;
+    await adapter.raise(address, asset, RUNG.freeze);
+
+    await vault.setSupplyQueue([link.id]);
+
+    expect(await adapter.rungOf(address, asset)).to.equal(RUNG.none);
+    await expect(adapter.withdrawIdle(address, asset)).to.emit(adapter, "IdleWithdrawn");
   });
 
   it("tells which market follows a collateral's score", async () => {

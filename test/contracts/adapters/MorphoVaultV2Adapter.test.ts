@@ -115,6 +115,32 @@ describe("MorphoVaultV2Adapter", () => {
     expect(await capOf(steth)).to.equal(2_000_000n * USDC);
   });
 
+  it("M5 a freeze makes earlier raises revocable although the curator has set the caps to 0 before it", async () => {
+    const { adapter, address, vault, steth, toV1, addRoute, raiseOf, write, freeze } =
+      await networkHelpers.loadFixture(fixture);
+    await addRoute(toV1);
+    await write(700_000n * USDC);
+
+    const ofRoute = connection.ethers.AbiCoder.defaultAbiCoder().encode(
+      ["string", "address"],
+      ["this", toV1],
+    );
+    const raises = [
+      raiseOf(steth, 2_000_000n * USDC),
+      vault.interface.encodeFunctionData("increaseAbsoluteCap", [ofRoute, USDC]),
+    ];
+    for (const data of raises) await vault.submit(data);
+    for (const idData of [collateralIdData(steth), ofRoute]) await vault.decreaseAbsoluteCap(idData, 0);
+    expect(await adapter.rungOf(address, steth.params.collateralToken)).to.equal(RUNG.none);
+
+    await freeze();
+
+    for (const data of raises) {
+      await adapter.revokeRaise(data);
+      expect(await vault.executableAt(data)).to.equal(0n);
+    }
+  });
+
   it("H2 M5 reverts with NotRevocable for a later raise, another collateral's, and any other call", async () => {
     const { adapter, vault, steth, link, route, raiseOf, capOf, write, execute } =
       await networkHelpers.loadFixture(fixture);

@@ -199,6 +199,10 @@ contract MetaMorphoDouble is ERC4626, Ownable {
         if (withdrawn != supplied) revert InconsistentReallocation();
     }
 
+    function supplyQueueLength() external view returns (uint256) {
+        return supplyQueue.length;
+    }
+
     function withdrawQueueLength() external view returns (uint256) {
         return withdrawQueue.length;
     }
