@@ -97,6 +97,8 @@ export interface Snapshot {
   readonly poolLeaves?: readonly Hex[];
   /** By market; only where the liquidity of reserves is scored. */
   readonly reserves?: ReadonlyMap<Hex, ReserveHours>;
+  /** By pool market, the lowest score at which the guardian acts; only where the node knows the guardian. */
+  readonly actsFromBps?: ReadonlyMap<Hex, number>;
   readonly root: Hex;
 }
 

@@ -52,6 +52,7 @@ export function createScorer({ model, calibrator, clock, panel, feedOf }: Scorer
         hour: Number(snapshot.hour),
         readings: snapshot.pools ?? [],
         reserves: snapshot.reserves,
+        actsFromBps: snapshot.actsFromBps,
         timed: (step) => (ms[step] += lap()),
       };
       const scored = new Map<Hex, Scored>();

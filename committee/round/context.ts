@@ -15,6 +15,7 @@ import { createReserveReader } from "../pool/aave/liquidity.ts";
 import { createScorer } from "../report/scorer.ts";
 import type { Scorer } from "../report/scorer.ts";
 import { reserveHoursFor } from "../scores/liquidity.ts";
+import { withPolicies } from "../scores/pool/policies.ts";
 import { readsOf } from "../scores/table.ts";
 
 /** What follows from the configuration on chain, made anew when that changes. */
@@ -79,7 +80,9 @@ export function createContextKeeper(deps: ContextDeps): ContextSource {
     });
     const roundMs = Math.min(config.timing.roundTimeoutMs, 1_000 * Number(roster.roundLength));
     const budget = { ms: POOLS_PART * roundMs, clock: deps.clock };
-    const withBooks = withPools(taker, scored, deps.limitsPools === true ? budget : undefined);
+    const guardian = config.chain.guardian ?? config.hooks?.guardian;
+    const withLevels = withPolicies(taker, roster.markets, guardian, { reader: rpc, multicall });
+    const withBooks = withPools(withLevels, scored, deps.limitsPools === true ? budget : undefined);
     return {
       roster,
       modelHash,

@@ -74,6 +74,7 @@ export interface ScoringRound extends Forecaster, Pick<Sources, "feedOf"> {
   readonly hour: number;
   readonly readings: readonly PoolReading[];
   readonly reserves?: Snapshot["reserves"];
+  readonly actsFromBps?: Snapshot["actsFromBps"];
   readonly calibrator: Calibrator;
   /** Counts the time since the last call for a step of the round. */
   readonly timed: (step: "features" | "inference" | "calibrate" | "explain") => void;

@@ -12,6 +12,7 @@ import { blindShareOf } from "./pool/coverage.ts";
 import { chanceOfLoss, chanceOfWriteOff } from "./pool/forecast.ts";
 import { fallsOf, forecastPool, judgePool } from "./pool/judge.ts";
 import { PATHS } from "./pool/paths.ts";
+import { USUAL_ACTS_FROM_BPS } from "./pool/policies.ts";
 import { reasonsOf, reportOf, summaryOf } from "./pool/report.ts";
 import type { Judgement, Pool, Prospect } from "./pool/types.ts";
 
@@ -65,7 +66,7 @@ const MOST_SHOWN = 30_000;
 /** All members draw the same paths. */
 const seedOf = (round: bigint): number => Number(BigInt.asUintN(32, round));
 
-export type PoolRound = Forecaster & Pick<ScoringRound, "round" | "readings">;
+export type PoolRound = Forecaster & Pick<ScoringRound, "round" | "readings" | "actsFromBps">;
 
 /** The scores of markets of the kind Pool, in their order. Each pool is judged once. */
 export async function scorePools(markets: readonly Market[], round: PoolRound): Promise<readonly Scored[]> {
@@ -74,7 +75,10 @@ export async function scorePools(markets: readonly Market[], round: PoolRound): 
   for (const market of markets) {
     const outcome = outcomes.get(market.target) ?? (await outcomeOf(market.target, round));
     outcomes.set(market.target, outcome);
-    scores.push(typeof outcome === "string" ? abstain(market, outcome) : scoreOf(market, outcome));
+    const actsFromBps = round.actsFromBps?.get(market.id) ?? USUAL_ACTS_FROM_BPS;
+    scores.push(
+      typeof outcome === "string" ? abstain(market, outcome) : scoreOf(market, outcome, actsFromBps),
+    );
   }
   return scores;
 }
@@ -116,14 +120,29 @@ function chanceOf(
   );
 }
 
-/**
- * A score of a part of the loans is only a lower bound, and a guardian would take a low one for calm (P8). So it is signed
- * only if at most this share of the debt was not judged, or if it is high already.
- */
-const MOST_BLIND_SHARE = 0.01;
-const HIGH_BPS = 50_00;
+/** So little of a market's threshold silences no pool, because a stranger could make as much debt unjudged (P4). */
+const NEGLIGIBLE_PART = 0.01;
 
-function scoreOf(market: Market, { pool, inputs, poolHash, judgement, blindShare, falls }: Outcome): Scored {
+/**
+ * A score of a part of the loans is only a lower bound, and a guardian would take a low one for calm (P8). It misleads where
+ * the guardian would not act on it, but would if all debt that was not judged were lost.
+ */
+function isMisleading(
+  market: Market,
+  { pool, judgement, blindShare }: Outcome,
+  actsFromBps: number,
+): boolean {
+  const { subject, thresholdBps } = market;
+  const blindBps = blindShare * 10_000;
+  if (blindBps <= NEGLIGIBLE_PART * thresholdBps) return false;
+
+  const scoreAt = (lossBps: number): number =>
+    toScoreBps(chanceOf(pool, judgement, { subject, thresholdBps: lossBps }) ?? NaN);
+  return scoreAt(thresholdBps) < actsFromBps && scoreAt(thresholdBps - blindBps) >= actsFromBps;
+}
+
+function scoreOf(market: Market, outcome: Outcome, actsFromBps: number): Scored {
+  const { pool, inputs, poolHash, judgement, blindShare, falls } = outcome;
   const { subject } = market;
   const prospect = prospectOf(pool, judgement, subject);
   if (prospect === undefined) return abstain(market, `the pool does not list ${subject}`);
@@ -131,7 +150,7 @@ function scoreOf(market: Market, { pool, inputs, poolHash, judgement, blindShare
   const gap = judgement.unjudged.find(({ asset }) => asset === subject);
   // A loss that stands already is known without a forecast. The absence of one is not.
   if (gap !== undefined && scoreBps === 0) return abstain(market, `${subject} cannot be judged: ${gap.why}`);
-  if (blindShare > MOST_BLIND_SHARE && scoreBps < HIGH_BPS) {
+  if (isMisleading(market, outcome, actsFromBps)) {
     const why = `${percent(blindShare * 10_000)} of the debt could not be judged, so ${percent(scoreBps)} is only a lower bound`;
     return abstain(market, `${why}. ${judgement.flags.join(" ")}`);
   }

@@ -133,14 +133,15 @@ describe("A pool's score", () => {
     expect(sunk).to.include({ scoreBps: 100_00, degraded: true });
   });
 
-  it("P8: is an abstention where more than 1 % of the debt was not found, and counts a loss among the loans that were", async () => {
+  it("P8: is an abstention where the debt that was not found could be the whole loss, and counts a loss among the loans that were", async () => {
     const subjects = [ALL_COLLATERAL, WRITE_OFFS, addressOf("WETH")];
     const scoresWith = async (totalDebtUsd: number, ...loans: readonly Loan[]) =>
       (await scoresOf({ ...aBook(...loans), totalDebtUsd }, subjects, CALM)).map(({ scoreBps }) => scoreBps);
     const sound = aLoan("WETH", "USDC", 10);
     expect(await scoresWith(1e6), "none found").to.deep.equal([null, null, null]);
     expect(await scoresWith(1.02e6, sound), "98 % found").to.deep.equal([null, null, null]);
-    expect(await scoresWith(1.005e6, sound), "99.5 % found").to.deep.equal([0, 0, 0]);
+    expect(await scoresWith(1.002e6, sound), "99.8 % found").to.deep.equal([null, null, null]);
+    expect(await scoresWith(1.0005e6, sound), "99.95 % found").to.deep.equal([0, 0, 0]);
     expect((await scoresWith(2.1e6, aLoan("WETH", "USDC", 0.9)))[0]).to.equal(100_00);
   });
 
@@ -169,8 +170,47 @@ describe("A pool's score", () => {
       const book = { ...(harm.endsWith("price") ? withoutPriceOfLink(partial) : partial), totalDebtUsd };
 
       for (const { scoreBps } of await scoresOf(book, subjects, dice.pick([CALM, CRASH])))
-        expect(scoreBps ?? Infinity, `seed ${seed}: ${harmed} of 20, ${harm}`).to.be.at.least(50_00);
+        expect(scoreBps ?? Infinity, `seed ${seed}: ${harmed} of 20, ${harm}`).to.be.at.least(5_00);
     }
+  });
+
+  describe("P8: of a part of the loans", () => {
+    const scoreWith = async (book: PoolBook, thresholdBps: number, actsFromBps?: number) => {
+      const event = { kind: MARKET_KIND.Pool, target: POOL, horizonSeconds: 86_400, referenceFeed: FEED };
+      const market = { ...event, id: id("market") as Hex, subject: ALL_COLLATERAL, thresholdBps };
+      const [scored] = await scorePools([market], {
+        ...aForecaster(CRASH),
+        round: 7n,
+        readings: [{ config: CONFIG, book, depthsUsd: [0, 1e5, 1e5] }],
+        actsFromBps: new Map(actsFromBps === undefined ? [] : [[market.id, actsFromBps]]),
+      });
+      return scored!;
+    };
+
+    it("may miss more debt under a higher threshold", async () => {
+      const book = { ...aBook(aLoan("WETH", "USDC", 10)), totalDebtUsd: 1.02e6 };
+
+      expect((await scoreWith(book, 1_00)).scoreBps).to.equal(null);
+      expect((await scoreWith(book, 5_00)).scoreBps).to.equal(0);
+    });
+
+    it("may miss less than the threshold where the loans that were found come close to it", async () => {
+      const loans = [aLoan("USDC", "USDC", 0.9), aLoan("WETH", "USDC", 100)];
+      const scoreMissing = async (usd: number) =>
+        (await scoreWith({ ...aBook(...loans), totalDebtUsd: 2e6 + usd }, 10_00)).scoreBps;
+
+      expect([await scoreMissing(2e4), await scoreMissing(1.6e5)]).to.deep.equal([0, null]);
+    });
+
+    it("is signed from the score on at which the guardian acts, and flagged", async () => {
+      const book = { ...aBook(aLoan("WETH", "USDC", 1.1)), totalDebtUsd: 1.5e6 };
+      const { scoreBps, degraded } = await scoreWith(book, 10);
+      expect(scoreBps).to.be.within(5_00, 49_99);
+      expect(degraded).to.equal(true);
+
+      expect((await scoreWith(book, 10, scoreBps!)).scoreBps).to.equal(scoreBps);
+      expect((await scoreWith(book, 10, scoreBps! + 1)).scoreBps).to.equal(null);
+    });
   });
 
   it("P4: stays when a stranger gives every borrower dust without a price or a forecast, or owes such dust", async () => {
