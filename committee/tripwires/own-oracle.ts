@@ -1,12 +1,11 @@
-import { ChainError } from "../chain/errors.ts";
+import { id } from "ethers";
 import type { Rpc } from "../chain/rpc.ts";
-import type { Call } from "../lib/calls.ts";
 import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../market/feed.ts";
-import { wordsOf } from "../market/views.ts";
 import { addressAt } from "../pool/gauge.ts";
+import { sharesState, touchedBy } from "./access-costs.ts";
 import type { Watched } from "./survey.ts";
 
 /** Which feeds the prices of one lending pool rest on. */
@@ -74,16 +73,50 @@ export async function traceFeeds(
       : [];
     const restsOn = new Set([...(declared[place] ?? []), ...(touched ?? [])]);
 
-    return { asset, restsOn, own: await findOwn(watched, restsOn, trees, at), isTraced: touched !== null };
+    const own = await findOwn(watched, restsOn, trees, at);
+    const hidden = await findHidden(watched, restsOn, trees, rpc, at);
+
+    return {
+      asset,
+      restsOn: new Set([...restsOn, ...hidden]),
+      own,
+      isTraced: touched !== null,
+    };
   };
   const traced = await Promise.all(assets.map(traceAsset));
+  const listFeeds = (tree: Tree): Hex[] => [
+    ...feedsIn(tree),
+    ...[hiddenBehind(tree.feed)].filter((hidden) => traced.some(({ restsOn }) => restsOn.has(hidden))),
+  ];
 
   return {
     ofAssets: new Map(traced.map(({ asset, restsOn }) => [asset, restsOn])),
-    ofFeeds: new Map(trees.map((tree) => [tree.feed, new Set(feedsIn(tree))])),
+    ofFeeds: new Map(trees.map((tree) => [tree.feed, new Set(listFeeds(tree))])),
     own: new Map(traced.map(({ asset, own }) => [asset, own])),
     untraced: new Set(traced.filter(({ isTraced }) => !isTraced).map(({ asset }) => asset)),
   };
+}
+
+/** Stands for the feed of unknown address that a named feed shares with the pool's oracle. */
+const hiddenBehind = (feed: Hex): Hex => id(`hidden behind ${feed}`).slice(0, 42) as Hex;
+
+/**
+ * Two adapters without getters may read one feed that nobody names. Finds such feeds behind those of an asset's named feeds
+ * that share no known one with the pool's oracle. A feed that fails now is looked at with the next trace.
+ */
+async function findHidden(
+  { oracleCalls, feeds }: Watched,
+  restsOn: ReadonlySet<Hex>,
+  trees: readonly Tree[],
+  rpc: Pick<Rpc, "send">,
+  at: PinnedReader,
+): Promise<readonly Hex[]> {
+  const isApart = (source: Hex): boolean =>
+    trees.some((tree) => tree.feed === source && !feedsIn(tree).some((feed) => restsOn.has(feed)));
+  const apart = feeds.filter(({ source }) => isApart(source));
+
+  const shared = await Promise.all(apart.map(({ calls }) => sharesState(oracleCalls, calls, rpc, at)));
+  return apart.filter((_, i) => shared[i] === true).map(({ source }) => hiddenBehind(source));
 }
 
 /** A feed is the oracle's own too if the oracle reads all that the feed reads, as with a second proxy of one aggregator. */
@@ -103,62 +136,4 @@ async function findOwn(
   const pools = quotes.map(({ source }) => ({ feed: source, inner: [] }));
 
   return new Set([...named, ...pools].filter(isOwn).map(({ feed }) => feed));
-}
-
-const OP = {
-  sub: "03",
-  and: "16",
-  balance: "31",
-  pop: "50",
-  mstore: "52",
-  gas: "5a",
-  swap: "90",
-  return: "f3",
-  staticcall: "fa",
-};
-
-/** Nobody reads this address: it shows what a first access and a second one cost. */
-const UNTOUCHED: Hex = `0x${"c0".repeat(20)}`;
-
-function push(value: number | string): string {
-  const digits = typeof value === "number" ? value.toString(16).padStart(4, "0") : value;
-  return `${(0x5f + digits.length / 2).toString(16)}${digits}`;
-}
-
-/**
- * Which addresses the calls touch, through whatever contracts; null where the endpoint or a call fails. A first access to an
- * address costs more gas than a later one (EIP-2929). So code that is run but not deployed makes the calls, and then returns
- * what an access to each address costs, and whether all calls succeeded.
- */
-async function touchedBy(
-  calls: readonly Call[],
-  addresses: readonly Hex[],
-  rpc: Pick<Rpc, "send">,
-  { blockHash, signal }: PinnedReader,
-): Promise<readonly Hex[] | null> {
-  const makeCall = ({ target, data }: Call) => [
-    ...(data.slice(2).match(/.{1,64}/g) ?? []).flatMap((word, i) => [
-      push(word.padEnd(64, "0")),
-      push(32 * i),
-      OP.mstore,
-    ]),
-    ...[0, 0, data.length / 2 - 1, 0, target.slice(2)].map(push),
-    OP.gas + OP.staticcall + OP.and,
-  ];
-  const storeCost = (address: Hex, i: number) => [
-    OP.gas + push(address.slice(2)) + OP.balance + OP.pop + OP.gas + OP.swap + OP.sub,
-    push(32 * i) + OP.mstore,
-  ];
-  const asked = [...addresses, UNTOUCHED, UNTOUCHED];
-  const end = [push(32 * asked.length), OP.mstore, push(32 * asked.length + 32), push(0), OP.return];
-  const data = `0x${[push(1), ...calls.flatMap(makeCall), ...asked.flatMap(storeCost), ...end].join("")}`;
-  const answer = await rpc
-    .send("eth_call", [{ data }, { blockHash }], signal, "0x", true)
-    .catch((error: unknown) => {
-      if (!(error instanceof ChainError)) throw error;
-    });
-  if (!isHex(answer, 32 * asked.length + 32)) return null;
-  const costs = wordsOf(answer);
-  const [first = 0n, later = 0n, hasSucceeded] = costs.slice(-3);
-  return hasSucceeded === 1n && first > later ? addresses.filter((_, i) => costs[i] === later) : null;
 }

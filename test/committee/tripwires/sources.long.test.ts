@@ -59,6 +59,46 @@ describe("A watcher on real contracts", () => {
     expect(coverageOf("LINK").faults.join()).to.contain(copy).and.contain("is the pool's own");
   });
 
+  describe("with two adapters that have no getter", () => {
+    /** The pool's adapter reads LINK's feed, which nobody names. Gives a second adapter, of that feed or another one. */
+    async function placeAdapters(shared: boolean): Promise<string> {
+      const { connection, aave, dao, link } = world;
+      const own = lowerHex(aave.feeds["LINK"]!);
+      const other = await (await connection.ethers.deployContract("ScriptedAggregator")).getAddress();
+      const pools = toBeHex(0xada, 20);
+      const named = toBeHex(0xadb, 20);
+
+      for (const [adapter, feed] of [
+        [pools, own],
+        [named, shared ? own : other],
+      ] as const) {
+        const code = concat(["0x365f5f375f5f365f73", feed, "0x5afa3d5f5f3e6029575f5ffd5b3d5ff3"]);
+        await connection.networkHelpers.setCode(adapter, code);
+        await pushPrice(connection, feed, 4);
+      }
+      await aave.oracle.connect(dao).setAssetSources([link], [pools]);
+      return named;
+    }
+
+    it("W1 does not let them confirm each other where they read one hidden feed", async () => {
+      const { tripsWithin } = await watch({
+        feeds: [await placeAdapters(true)],
+        exchanges: [world.deep.address],
+      });
+
+      await world.deep.quote(1);
+
+      expect(await tripsWithin(2)).to.deep.equal(["LINK price-gap"]);
+    });
+
+    for (const shared of [true, false])
+      it(`W1 W8 calls the asset ${shared ? "blind if they read one feed" : "watched if they read two feeds"}`, async () => {
+        const { coverageOf } = await watch({ feeds: [await placeAdapters(shared)] });
+
+        expect(coverageOf("LINK").isBlind).to.equal(shared);
+      });
+  });
+
   it("W2 takes no price from a pool of Uniswap v3 that a swap of no tokens has moved", async () => {
     const pool = await aV3Pool(3.9, 4.1);
     const { tripsWithin, coverageOf } = await watch({ exchanges: [pool.address] });
