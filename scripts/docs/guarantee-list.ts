@@ -80,7 +80,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`CollateralSteward.lowerThreshold`, `StewardBounds`, `AaveGrace`",
   ],
   H8: [
-    "Listing a market twice in a batch does not get round a bound, and a failing market does not block the others, even if it burns its gas. Failed and skipped changes emit an event.",
+    "Listing a market twice in a batch does not get round a bound, and a failing market does not block the others, even if it burns its gas. Failed and skipped changes emit an event. A call with too little gas reverts, and never has another result.",
     "`BoundedCall`; events `MarketSkipped`, `ParameterSkipped`",
   ],
   G1: [
@@ -92,7 +92,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`BreachLadder`; `GuardianPolicy`: `RungWithoutHysteresis`",
   ],
   G3: [
-    "Repeating a call never reverts and never extends a pause. If one protocol burns its gas, the round still counts for the other markets.",
+    "Repeating a call never reverts and never extends a pause. If one protocol burns its gas, the round still counts for the other markets. A call with too little gas reverts, and never has another result.",
     "`PauseGuardian.trigger`, `BoundedCall`: `NotEnoughGas`",
   ],
   G4: [
@@ -108,7 +108,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
   ],
   M1: [
-    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while it is frozen, and at no other time.",
+    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while the collateral's caps are 0, and at no other time.",
     "`WithdrawingFreeze.withdrawIdle`: `NotFrozen`; event `IdleWithdrawn`",
   ],
   M2: [
@@ -132,7 +132,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`committee/keeping/vaults/`: the check `vaults`",
   ],
   M7: [
-    "A freeze closes a MetaMorpho vault to deposits until an allocator opens it again, so nobody can buy shares to take what the freeze withdrew. Withdrawals stay open.",
+    "A freeze closes a MetaMorpho vault to deposits until an allocator opens it again, so nobody can buy shares to take what the freeze withdrew. Withdrawals stay open. A cap of 0 with open deposits is no freeze.",
     "`MetaMorphoVaultAdapter._close`",
   ],
   T1: [
@@ -188,7 +188,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`Deleverager._exchange`",
   ],
   D6: [
-    "Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's grace period or sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel.",
+    "Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's grace period or sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel. Such dust is never sold below its highest price on record, and that record does not change while the asset is stopped.",
     "`AaveLoan.read`, `Dust.covers`: reasons `AssetStopped`, `GracePeriod`",
   ],
   D7: [
@@ -283,11 +283,11 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`poolScore`; `SkillLedger.settle`: `KindNotSettled`",
   ],
   P8: [
-    "A score of a part of a pool's debt is only a lower bound. A node signs it only if 99 % of the debt was judged or the score is 50 % or more. Otherwise it abstains, and a round without a score never counts as calm.",
+    "A score of a part of a pool's debt is only a lower bound. A node abstains if the guardian would not act on it, but would if the debt that was not judged were lost, and a round without a score never counts as calm.",
     "`blindShareOf`, `scorePools`",
   ],
   W1: [
-    "A price that depends on a feed never confirms that feed, whether it depends on it through an adapter, a rate or the asset that a DEX pool quotes in.",
+    "A price that depends on a feed never confirms that feed, whether it depends on it through an adapter, a rate or the asset that a DEX pool quotes in. The one exception is a DEX pool between two assets whose adapters hide a common feed that nobody names.",
     "`traceFeeds` and `judgeSources` in committee/tripwires/",
   ],
   W2: [

@@ -55,6 +55,18 @@ describe("A deployment with the contracts of an earlier release", () => {
   );
 
   it(
+    "of 0.6.0 passes check, which names the release for each contract that has changed since",
+    onTrial(async (trial) => {
+      for (const key of ["deployer", "dao"] as const) await trial.deploy(key, codeOf("0.6.0"));
+
+      const said = await trial.check();
+      for (const name of ["CollateralSteward", "PauseGuardian", "TrailingCaps", "Deleverager"])
+        expect(said).to.match(new RegExp(`code of ${name} at \\w+, as release 0.6.0 has it`));
+      expect(said).not.to.match(/DIFF +code of/);
+    }),
+  );
+
+  it(
     "of 0.4.0 passes check, which names the release",
     onTrial(async (trial) => {
       const supply = {
