@@ -1,13 +1,7 @@
 import type { KeeperActivity, ProtectionState } from "../committee/page/borrower/types.ts";
 import type { KeeperService } from "../committee/protection/service.ts";
-import { count, listNames, moment, usd, withNames } from "./format.ts";
-
-const GAPS: Readonly<Record<KeeperService["gaps"][number]["reason"], (names: string) => string>> = {
-  NoRoute: (names) => `it knows no way to sell ${names || "the collateral"} at a price that the fee covers`,
-  NoLiquidity: (names) => `the pool cannot lend or pay out enough ${names || "of its assets"} now`,
-  TooSmall: () => "the fee is too small for the gas",
-  Alert: (names) => `a check of this node has raised an alert on ${names || "one of its assets"}`,
-};
+import { describeGap, describeStoppage } from "./keeper-words.ts";
+import { count, moment, usd, withNames } from "./format.ts";
 
 interface KeepersProps extends Pick<ProtectionState, "keeper" | "activity" | "leastDebtUsd"> {
   readonly debtUsd: number;
@@ -45,7 +39,7 @@ function OwnKeeper({
   if (keeper === null)
     return <p class="doubt">This node's keeper has not said whether it would repay this loan.</p>;
 
-  const { isWorking, gaps } = keeper;
+  const { isWorking, stoppage, gaps } = keeper;
   if (isWorking && gaps.length === 0)
     return (
       <p>
@@ -55,10 +49,10 @@ function OwnKeeper({
 
   return (
     <>
-      {!isWorking && <p class="problem">This node's keeper is not working now.</p>}
-      {gaps.map(({ reason, names }) => (
-        <p key={reason} class="problem">
-          This node's keeper would not repay this loan: {withNames(GAPS[reason](listNames(names)), {})}.
+      {!isWorking && <p class="problem">{describeStoppage(stoppage)}</p>}
+      {gaps.map((gap) => (
+        <p key={gap.reason} class="problem">
+          {withNames(describeGap(gap), {})}
         </p>
       ))}
     </>

@@ -1,11 +1,15 @@
 import type { Hex } from "../lib/hex.ts";
 import { readViews } from "../market/views.ts";
 import { poolAbi } from "../pool/aave/abi.ts";
+import type { Backlog } from "./backlog.ts";
+import { findRiskRoom } from "./batch.ts";
 import type { Desk } from "./desk.ts";
+import type { Failures } from "./failures.ts";
+import type { Holdup } from "./holdup.ts";
 import { estimateLeg, findNamed, readHoldings } from "./offers.ts";
-import type { Holdings, Holdup, Leg, Loan, Offer } from "./offers.ts";
-import { readCurves } from "./order-books.ts";
-import { Planner, listRoutes } from "./planner.ts";
+import type { Holdings, Leg, Loan, Offer } from "./offers.ts";
+import type { Outlets } from "./outlets.ts";
+import { Planner } from "./planner.ts";
 import type { Plan } from "./planner.ts";
 import { toUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
@@ -20,11 +24,19 @@ const LEAST_SHARE_REPAID = 0.05;
 /** A loan that is repaid alone takes more gas than the planner reckons within a batch. */
 const GAS_CAUTION = 2;
 
+/** What the keeper remembers from its looks. */
+interface Assessor {
+  readonly backlog: Backlog;
+  readonly failures: Failures;
+  readonly readOutlets: (offers: readonly Offer[]) => Promise<Outlets>;
+}
+
 /** Plans the loan's repayment as the keeper would after a fall, with today's exchange, liquidity and price of gas. */
 export async function assessLoan(
   borrower: Hex,
   terms: Loan["terms"],
   desk: Desk,
+  { backlog, failures, readOutlets }: Assessor,
 ): Promise<Omit<KeeperService, "isWorking">> {
   const ask = poolAbi.at(desk.served.pool);
   const [flags, account] = await readViews(
@@ -37,12 +49,14 @@ export async function assessLoan(
 
   const holdings = await readHoldings(loan, desk);
   const offers = imagineOffers(loan, toUsd(account.collateral), holdings, desk);
-  const planner = new Planner(desk, await readCurves(listRoutes(offers, desk), desk.at));
+  const planner = new Planner(desk, await readOutlets(offers));
   const planned = offers.map((offer) => planner.choose([offer]));
 
   const gaps = planned.flatMap(findGap);
   if (holdings.alerted.length > 0) gaps.push({ reason: "Alert", names: holdings.alerted });
   if (offers.length === 0) gaps.push({ reason: "NoRoute", names: [] });
+  if (planned.some((plan) => "key" in plan && findRiskRoom(plan, failures) < desk.gas.repayment))
+    gaps.push({ reason: "FailureBudget", names: [] });
 
   // The gain grows with the debt, and the gas does not.
   const leastDebts = planned
@@ -52,7 +66,22 @@ export async function assessLoan(
       const shareRepaid = (trades.at(-1)?.repaidUsd ?? 0) / offer.main.repaidUsd;
       return (loan.debtUsd * shareRepaid * GAS_CAUTION * gasUsd) / gainUsd;
     });
-  return { gaps: mergeGaps(gaps), leastDebtUsd: leastDebts.length === 0 ? null : Math.max(...leastDebts) };
+  return {
+    gaps: [...findDelayGap(borrower, backlog), ...mergeGaps(gaps)],
+    leastDebtUsd: leastDebts.length === 0 ? null : Math.max(...leastDebts),
+  };
+}
+
+/** A loan that is due now and that the keeper does not serve has this gap, however well it would fare in a plan (K12). */
+function findDelayGap(borrower: Hex, backlog: Backlog): ServiceGap[] {
+  const delay = backlog.findDelay(borrower);
+  if (delay === null) return [];
+
+  const { reason = "Unmined", names = [] } = delay.holdup ?? {};
+  if (reason === "NotDue") return [];
+
+  const cause = reason === "CapitalLimit" || reason === "UnknownCost" ? "NoRoute" : reason;
+  return [{ reason: delay.isBlocked ? "Blocked" : "Overdue", cause, names: cause === "Failed" ? [] : names }];
 }
 
 /** One offer for each major debt and each collateral that the loan depends on. */
@@ -79,8 +108,10 @@ function imagineOffers(loan: Loan, collateralUsd: number, holdings: Holdings, de
 }
 
 function findGap(plan: Plan | Holdup): ServiceGap[] {
-  if ("reason" in plan)
-    return [{ reason: plan.reason === "NoLiquidity" ? "NoLiquidity" : "NoRoute", names: plan.names }];
+  if ("reason" in plan) {
+    const { reason, names } = plan;
+    return [{ reason: reason === "NoLiquidity" || reason === "FlashLoansOff" ? reason : "NoRoute", names }];
+  }
 
   const { offer, trades, gainUsd, gasUsd } = plan;
   if ((trades.at(-1)?.repaidUsd ?? 0) < LEAST_SHARE_REPAID * offer.main.repaidUsd)

@@ -1,7 +1,8 @@
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { usd } from "../lib/words.ts";
-import type { Holdup } from "./offers.ts";
+import { explainHoldup, isBlocking, isLasting, isUnpaid } from "./holdup.ts";
+import type { Holdup } from "./holdup.ts";
 import type { DueLoan, UnreadableLoan } from "./readings.ts";
 
 /** Anybody can open a smaller loan, or a healthier one with a high trigger, only to make the check fail (K7). */
@@ -17,25 +18,11 @@ const PATIENT_FALL = 0.5;
 /** A blocked loan is quoted again after this time. */
 const REST_MS = 30_000;
 
-/** The holdups that no fee overcomes, and what they mean. */
-const BLOCKS: Partial<Record<Holdup["reason"], (names: string) => string>> = {
-  AssetStopped: () => "one of its assets is frozen, paused or disabled",
-  LtvZero: (names) =>
-    `Aave lets no collateral leave before ${names}, whose LTV is 0, and the terms do not let a keeper take that`,
-  GracePeriod: () => "the pool is in a grace period",
-  Alert: (names) => `a tripwire has tripped on ${names || "one of its assets"}`,
-  NoRoute: (names) =>
-    `no route sells ${names}, and the keeper has no capital that may buy it: see "deleverager.router" and "deleverager.capital"`,
-  NoLiquidity: (names) =>
-    `the pool has too little ${names} to pay out: the keeper's own tokens can replace a flash loan, but not a withdrawal`,
-  Failed: (names) => `its repayment fails in the simulation (${names})`,
-  Unread: () => "the deleverager cannot quote it",
-};
+const ROUTELESS = new Set<Holdup["reason"] | undefined>(["NoRoute", "CapitalLimit", "UnknownCost"]);
+const UNQUOTED: Holdup = { reason: "Unquoted", names: [] };
 
-const WAITS: Partial<Record<Holdup["reason"], (names: string) => string>> = {
-  Price: (names) => `the exchange pays too little for ${names}`,
-  TooSmall: () => "its fee does not pay for the gas",
-};
+export const isSerious = ({ debtUsd, health }: Pick<DueLoan, "debtUsd" | "health">): boolean =>
+  debtUsd >= LEAST_SERIOUS_USD && health < MOST_HEALTH;
 
 /** How far a loan has fallen from its trigger towards liquidation, from 0 to 1. Its fee rises with that. */
 export const measureFall = ({ health, trigger }: DueLoan): number => (trigger - health) / (trigger - 1);
@@ -80,18 +67,20 @@ export class Backlog {
   }
 
   get lacksRoute(): boolean {
-    return [...this.#entries.values()].some(({ holdup }) => holdup?.reason === "NoRoute");
+    return [...this.#entries.values()].some(({ holdup }) => ROUTELESS.has(holdup?.reason));
   }
 
-  findHoldup(borrower: Hex): Holdup | null {
-    return this.#entries.get(borrower)?.holdup ?? null;
+  /** Whether a loan of any size is blocked or overdue, and why; null where it is neither. */
+  findDelay(borrower: Hex): { readonly isBlocked: boolean; readonly holdup: Holdup | null } | null {
+    const entry = this.#entries.get(borrower);
+    if (entry === undefined || !(isBlocked(entry) || this.#isOverdue(entry))) return null;
+    return { isBlocked: isBlocked(entry), holdup: entry.holdup };
   }
 
   /** Whether a recent look found that no fee would help the loan. */
   isResting(borrower: Hex): boolean {
     const { holdup = null, judgedAt = 0 } = this.#entries.get(borrower) ?? {};
-    const isHopeless = holdup !== null && (holdup.reason in BLOCKS || holdup.reason === "NotDue");
-    return isHopeless && this.#clock.now() - judgedAt < REST_MS;
+    return holdup !== null && isLasting(holdup) && this.#clock.now() - judgedAt < REST_MS;
   }
 
   /** Every loan is quoted again. */
@@ -100,17 +89,18 @@ export class Backlog {
       this.#entries.set(borrower, { ...entry, judgedAt: -Infinity });
   }
 
-  /** A loan that this look has not judged keeps the holdup that it had. */
+  /** A loan that this look has not judged keeps a lasting holdup. Any other may be gone, so it is not repeated. */
   update(due: readonly DueLoan[], judged: ReadonlyMap<Hex, Holdup | null>): void {
     const now = this.#clock.now();
     const entries = due.map((loan): [Hex, Entry] => {
       const before = this.#entries.get(loan.borrower);
       const holdup = judged.get(loan.borrower);
+      const kept = before?.holdup != null && isLasting(before.holdup) ? before.holdup : UNQUOTED;
       const goesOn = before !== undefined && before.holdup?.reason !== "NotDue";
 
       const entry = {
         loan,
-        holdup: holdup === undefined ? (before?.holdup ?? null) : holdup,
+        holdup: holdup === undefined ? kept : holdup,
         judgedAt: holdup === undefined ? (before?.judgedAt ?? -Infinity) : now,
         dueSince: goesOn ? before.dueSince : now,
         looks: goesOn ? before.looks + 1 : 1,
@@ -154,33 +144,33 @@ export class Backlog {
 
   /** The largest first. */
   #findSerious(): Entry[] {
-    const isSerious = ({ debtUsd, health, terms }: DueLoan): boolean =>
-      debtUsd >= LEAST_SERIOUS_USD &&
-      health < MOST_HEALTH &&
+    const couldPay = ({ debtUsd, terms }: DueLoan): boolean =>
       (debtUsd * (terms.maxFeeBps - LEAST_COST_BPS)) / 10_000 >= this.leastFeeUsd;
 
     return [...this.#entries.values()]
-      .filter(({ loan, holdup }) => holdup?.reason !== "NotDue" && isSerious(loan))
+      .filter(({ loan }) => isSerious(loan) && couldPay(loan))
       .sort((a, b) => b.loan.debtUsd - a.loan.debtUsd);
   }
 
   #findBlocked(): Entry[] {
-    return this.#findSerious().filter(({ holdup }) => holdup !== null && holdup.reason in BLOCKS);
+    return this.#findSerious().filter(isBlocked);
   }
 
   #findOverdue(): Entry[] {
-    return this.#findSerious().filter(({ loan, holdup, dueSince, looks }) => {
-      const isLong = this.#clock.now() - dueSince >= OVERDUE_MS && looks >= OVERDUE_LOOKS;
-      return isLong && (holdup === null || (holdup.reason in WAITS && measureFall(loan) >= PATIENT_FALL));
-    });
+    return this.#findSerious().filter((entry) => this.#isOverdue(entry));
+  }
+
+  #isOverdue({ loan, holdup, dueSince, looks }: Entry): boolean {
+    if (holdup !== null && (isLasting(holdup) || isBlocking(holdup))) return false;
+
+    const isLong = this.#clock.now() - dueSince >= OVERDUE_MS && looks >= OVERDUE_LOOKS;
+    return isLong && (holdup === null || !isUnpaid(holdup) || measureFall(loan) >= PATIENT_FALL);
   }
 }
 
-function describeEntry({ loan, holdup }: Entry): string {
-  const explain = holdup === null ? undefined : (BLOCKS[holdup.reason] ?? WAITS[holdup.reason]);
-  const reason =
-    explain?.(holdup?.names.join(" and ") ?? "") ??
-    'the keeper has got no repayment of it into a block: check its gas money and "chain.rpcUrls"';
+const isBlocked = ({ holdup }: Entry): boolean => holdup !== null && isBlocking(holdup);
 
+function describeEntry({ loan, holdup }: Entry): string {
+  const reason = explainHoldup(holdup);
   return `The largest is that of ${loan.borrower}, ${usd(Math.round(loan.debtUsd))} at a health of ${loan.health.toFixed(3)}: ${reason}.`;
 }

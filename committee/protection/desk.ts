@@ -4,6 +4,8 @@ import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { readGasCost } from "./cost.ts";
 import type { CostConfig, GasCost } from "./cost.ts";
+import { readGasNeeds } from "./gas-needs.ts";
+import type { GasNeeds } from "./gas-needs.ts";
 import { readListing, readPrices, readServed, readStocks } from "./reserves.ts";
 import type { Listing, Served, Stock } from "./reserves.ts";
 import { RouteMap, readRouteMap } from "./routes.ts";
@@ -16,6 +18,7 @@ export interface Desk extends Moment {
   readonly settings: KeeperSettings;
   readonly stocks: readonly Stock[];
   readonly cost: GasCost;
+  readonly gas: GasNeeds;
   /** Of a flash loan, as a share of its amount. */
   readonly premium: number;
   readonly routes: RouteMap;
@@ -46,6 +49,7 @@ export class DeskReader {
   lacksRoute = false;
   readonly #deps: DeskDeps;
   #served: Served | null = null;
+  #gas: GasNeeds | null = null;
   #listing: Listing | null = null;
   #listedAt = -Infinity;
   #routes = new RouteMap([]);
@@ -80,12 +84,15 @@ export class DeskReader {
       rpc.send("eth_getBalance", [account, "latest"], at.signal),
     ]);
 
+    this.#gas ??= await readGasNeeds(account, served, rpc, at.signal);
+
     const tripped = alerts().filter(({ isActive, pool }) => isActive && pool === served.pool);
     return {
       ...moment,
       settings,
       stocks,
       cost,
+      gas: this.#gas,
       premium: this.#listing?.premium ?? 0,
       routes: await this.#readRoutes(moment, stocks),
       gasMoney: BigInt(gasMoney as string),

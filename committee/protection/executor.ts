@@ -12,7 +12,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
 import { answerIn, readOptionalViews } from "../market/views.ts";
-import { CLEARING_SLACK, findMargin } from "./planner.ts";
+import { CLEARING_SLACK, findMargin, isPurchase } from "./planner.ts";
 import type { Plan, Trade } from "./planner.ts";
 import { unitsForUsd } from "./reserves.ts";
 import type { Served } from "./reserves.ts";
@@ -80,7 +80,6 @@ export function writeOrder(plan: Plan, gasUsd: number, gasLimit: number) {
   }));
 
   const advance = steps.reduce((sum, { maxRepay }) => sum + maxRepay, 0n);
-  const keepsCollateral = trades.some(({ disposal }) => disposal === "Withdraw");
   const rivalsRepayment = advance / RIVAL_SHARE;
   return {
     borrower: offer.loan.borrower,
@@ -88,7 +87,7 @@ export function writeOrder(plan: Plan, gasUsd: number, gasLimit: number) {
     minDebt: offer.owed > rivalsRepayment ? offer.owed - rivalsRepayment : 0n,
     minSpotBps: findLeastSpotBps(plan, gasUsd),
     usesCapital,
-    minGain: keepsCollateral ? -advance : 0n,
+    minGain: isPurchase(plan) ? -advance : 0n,
     gasLimit,
     steps,
   };
@@ -131,27 +130,34 @@ export interface Trial {
   readonly gasUsed: number;
   /** Why it failed. */
   readonly error: string;
+  /** It failed with an error that a lack of gas cannot cause. */
+  readonly isExplained: boolean;
 }
 
 /** Ethereum takes no transaction with more than 2^24 gas (EIP-7825). A rollup adds its posting to this. */
 export const MOST_GAS = 15_000_000;
 
-export async function simulate(
-  orders: readonly Order[],
+/** Simulates a transaction with these orders, and with this gas limit or else the largest. */
+export type Simulator = (orders: readonly Order[], gasLimit?: number) => Promise<Trial[]>;
+
+export function createSimulator(
   { account, executor }: Readonly<Record<"account" | "executor", Hex>>,
   rpc: Rpc,
   { blockHash, signal }: PinnedReader,
-): Promise<Trial[]> {
-  const view = callRepayLoans(executor, orders);
-  const call = { from: account, to: executor, data: view.data, gas: quantity(MOST_GAS) };
-  const results = answerIn(view, await rpc.send("eth_call", [call, { blockHash }], signal, "0x"));
+): Simulator {
+  return async (orders, gasLimit = MOST_GAS) => {
+    const view = callRepayLoans(executor, orders);
+    const call = { from: account, to: executor, data: view.data, gas: quantity(gasLimit) };
+    const results = answerIn(view, await rpc.send("eth_call", [call, { blockHash }], signal, "0x"));
 
-  return results.map(({ outcome, gain, gasUsed, reason }) => ({
-    outcome: OUTCOMES[Number(outcome)] ?? "Failed",
-    gain,
-    gasUsed: Number(gasUsed),
-    error: OUTCOMES[Number(outcome)] === "Skipped" ? "skipped by the executor" : describeFailure(reason),
-  }));
+    return results.map(({ outcome, gain, gasUsed, reason }) => ({
+      outcome: OUTCOMES[Number(outcome)] ?? "Failed",
+      gain,
+      gasUsed: Number(gasUsed),
+      error: OUTCOMES[Number(outcome)] === "Skipped" ? "skipped by the executor" : describeFailure(reason),
+      isExplained: nameFailure(reason) !== null,
+    }));
+  };
 }
 
 /** What an order can end in besides the deleverager's errors: the executor's own, and Aave's. */
@@ -166,12 +172,14 @@ const failuresAbi = new Abi([
   "error ReservePaused()",
 ]);
 
-function describeFailure(reason: Hex): string {
+function nameFailure(reason: Hex): string | null {
   const selector = reason.slice(0, 10);
   const known =
     selector.length === 10 ? (failuresAbi.getError(selector) ?? executorAbi.getError(selector)) : null;
-  return known?.name ?? describeRevert(reason);
+  return known?.name ?? null;
 }
+
+const describeFailure = (reason: Hex): string => nameFailure(reason) ?? describeRevert(reason);
 
 /** A repayment as the executor's event tells it. */
 export interface Repaid {

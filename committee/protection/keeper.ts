@@ -1,33 +1,40 @@
-import { ChainError } from "../chain/errors.ts";
 import { createGasWallet } from "../chain/gas-wallet.ts";
+import type { GasWallet } from "../chain/gas-wallet.ts";
 import type { SentStore } from "../chain/nonces.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
 import type { Clock, Pulse } from "../lib/clock.ts";
-import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Key } from "../lib/keys.ts";
 import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
+import { trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { Job } from "../tripwires/job.ts";
 import { assessLoan } from "./assess.ts";
 import { Backlog } from "./backlog.ts";
+import { Bookkeeper } from "./bookkeeper.ts";
 import { priceOrder } from "./cost.ts";
 import type { CostConfig } from "./cost.ts";
 import { DeskReader } from "./desk.ts";
 import type { Desk, DeskDeps } from "./desk.ts";
+import { Failures } from "./failures.ts";
+import type { Holdup } from "./holdup.ts";
 import { LiquidationWatch } from "./liquidations.ts";
-import type { Holdup } from "./offers.ts";
+import { LookRecord, readBlockOf } from "./looks.ts";
+import { createOutletReader } from "./outlets.ts";
+import type { OutletReader } from "./outlets.ts";
 import type { DueLoan, Moment } from "./readings.ts";
 import { Sender } from "./sender.ts";
+import { describeStoppage } from "./service.ts";
 import type { KeeperService, LoanKeeper } from "./service.ts";
 import type { KeeperSettings } from "./settings.ts";
-import { findOwnProblems, listHoldings } from "./state.ts";
-import type { KeeperState } from "./state.ts";
+import { listHoldings, listProblems } from "./state.ts";
+import type { KeeperState, Problem } from "./state.ts";
 import { surveyLoans } from "./survey.ts";
 import type { Terms } from "./terms.ts";
+import { Turns } from "./turns.ts";
 import { Watchlist } from "./watchlist.ts";
 
 /** What a keeper reads of node.json, with a seat or without. */
@@ -60,8 +67,7 @@ const IDLE_POLLS = 4;
 const LEAST_GAS = 300_000;
 /** A loan counts in the check only if its largest fee on all of its debt would pay for this gas. */
 const SERIOUS_GAS = 2_000_000;
-/** One look may fail. So many in a row are told. */
-const BLIND_AFTER = 3;
+const HANGING = 'A look of the keeper has not ended for two minutes: check "chain.rpcUrls".';
 /** The executor's creation, two approvals and the batch: a look that gets each mined at once sends them all. */
 const MOST_PASSES = 4;
 
@@ -77,53 +83,82 @@ const MOST_PASSES = 4;
  * - K4 A loan that cannot be read or repaid holds up no other. Once the loans are known, a look's requests are bounded.
  * - K5 It repays no loan with more than dust of an asset on which a tripwire of this node has tripped.
  * - K6 It keeps collateral only where no route sells it, and only of the assets and within the limits that the operator accepts.
+ *   What it holds counts at cost, across restarts too. An unknown cost leaves no room.
  * - K7 A loan that stays due, is blocked, cannot be read or was liquidated under terms fails its check. A dust loan does not.
+ * - K8 A due loan with n due loans ahead of it is quoted within n / 30 + 1 looks, whatever they promise. One that pays but
+ *   finds no room twice gets a reserved place in a batch, the longest waiting first.
+ * - K9 It remembers the pools that failed, and never leaves out the deepest route. New liquidity counts as no depth.
+ * - K10 It sends no transaction whose failure could take the last hour's failures past `failureGasPerHour`.
+ * - K11 It fits each batch to the endpoint's cap on fees, with gas limits from the chain. If no repayment fits, its check says so.
+ * - K12 It does not tell the page that it serves a loan that is overdue or blocked, nor any loan while it is stopped or behind.
  */
 export class ProtectionKeeper implements LoanKeeper {
   readonly #deps: KeeperDeps;
-  readonly #account: Hex;
+  readonly #wallet: GasWallet;
   readonly #stop = new AbortController();
   readonly #job = new Job(() => this.#look());
   readonly #watchlist = new Watchlist();
+  readonly #turns = new Turns();
+  readonly #looks: LookRecord;
   readonly #backlog: Backlog;
+  readonly #failures: Failures;
   readonly #liquidations: LiquidationWatch;
   readonly #reader: DeskReader;
+  readonly #readOutlets: OutletReader;
+  readonly #bookkeeper: Bookkeeper;
   readonly #sender: Sender;
   /** The newest that the node has told of; null where the next look has to ask. */
   #head: Block | null = null;
-  /** The last look's block. */
-  #seen: Block | null = null;
   #desk: Desk | null = null;
   #deskAt = -Infinity;
   #nextLookAt = -Infinity;
-  #failures = 0;
-  #failure: string | null = null;
 
   constructor(deps: KeeperDeps, settings: KeeperSettings) {
     const { config, rpc, store, clock, key } = deps;
     const wallet = createGasWallet(key, config.chain.chainId, rpc, store, LANE);
+    const failures = new Failures(settings.failureGasPerHour, clock);
+    const bookkeeper = new Bookkeeper({ ...deps, failures });
+
     this.#deps = deps;
-    this.#account = wallet.address;
+    this.#wallet = wallet;
+    this.#failures = failures;
+    this.#bookkeeper = bookkeeper;
+    this.#looks = new LookRecord(deps);
     this.#backlog = new Backlog(clock);
     this.#liquidations = new LiquidationWatch(deps);
     this.#reader = new DeskReader({ ...deps, settings, account: wallet.address });
-    this.#sender = new Sender({ ...deps, ...config.timing, dryRun: config.dryRun, wallet });
+    this.#readOutlets = createOutletReader({ ...deps, failures, account: wallet.address });
+    this.#sender = new Sender({
+      ...deps,
+      ...config.timing,
+      dryRun: config.dryRun,
+      wallet,
+      failures,
+      bookkeeper,
+    });
   }
 
   get state(): KeeperState {
+    const { seen, failure, isHanging } = this.#looks;
+    const problems = [
+      ...trueOf([isHanging && HANGING]),
+      ...this.#listProblems(this.#desk).map(({ sentence }) => sentence),
+      ...this.#backlog.describe(),
+      ...this.#liquidations.describe(),
+    ];
+
     return {
-      account: this.#account,
+      account: this.#wallet.address,
       executor: this.#sender.executor,
-      block: this.#seen && Number(this.#seen.number),
+      block: seen && Number(seen.number),
       borrowers: this.#watchlist.count,
       ...this.#backlog.tally,
       liquidated: this.#liquidations.count,
-      ...this.#sender.takings,
+      ...this.#bookkeeper.takings,
+      failureGas: Math.round(this.#failures.lostGas),
       holds: listHoldings(this.#desk?.stocks ?? []),
-      problems: this.#deps.config.dryRun
-        ? []
-        : [...this.#findOwnProblems(), ...this.#backlog.describe(), ...this.#liquidations.describe()],
-      failure: this.#failure,
+      problems: this.#deps.config.dryRun ? [] : problems,
+      failure: failure?.sentence ?? null,
     };
   }
 
@@ -151,19 +186,30 @@ export class ProtectionKeeper implements LoanKeeper {
   }
 
   async readService(borrower: Hex, terms: Omit<Terms, "expiry">, at: PinnedReader): Promise<KeeperService> {
-    if (this.#seen === null || this.#failure !== null)
-      return { isWorking: false, leastDebtUsd: null, gaps: [] };
+    const { seen, failure, isHanging } = this.#looks;
+    if (failure !== null) return describeStoppage(failure.stoppage);
+    if (seen === null) return describeStoppage("Starting");
 
-    const { executor } = this.#sender;
-    const moment = await this.#reader.readMoment(Number(this.#seen.timestamp), at);
-    const desk = await this.#reader.readDesk(moment, executor);
-    const isWorking =
-      !this.#deps.config.dryRun && findOwnProblems(this.#account, executor, desk).length === 0;
-    return { isWorking, ...(await assessLoan(borrower, terms, desk)) };
+    const block = at.blockHash === seen.hash ? seen : await readBlockOf(at, this.#deps.rpc);
+    if (block === null || isHanging || this.#looks.isBehind(block)) return describeStoppage("Behind");
+
+    const moment = await this.#reader.readMoment(Number(block.timestamp), at);
+    const desk = await this.#reader.readDesk(moment, this.#sender.executor);
+    const assessment = await assessLoan(borrower, terms, desk, {
+      backlog: this.#backlog,
+      failures: this.#failures,
+      readOutlets: (offers) => this.#readOutlets(offers, desk, block.number),
+    });
+
+    const stoppage = this.#deps.config.dryRun ? "DryRun" : this.#listProblems(desk)[0]?.stoppage;
+    return { isWorking: stoppage === undefined, ...(stoppage !== undefined && { stoppage }), ...assessment };
   }
 
-  #findOwnProblems(): string[] {
-    return this.#desk === null ? [] : findOwnProblems(this.#account, this.#sender.executor, this.#desk);
+  #listProblems(desk: Desk | null): Problem[] {
+    if (desk === null) return [];
+
+    const limits = { mostGas: this.#wallet.findMostGas(desk.cost.fees), failures: this.#failures };
+    return listProblems(this.#wallet.address, this.#sender.executor, desk, limits);
   }
 
   async #look(): Promise<void> {
@@ -172,62 +218,53 @@ export class ProtectionKeeper implements LoanKeeper {
     if (pauseMs > 0 && !(await sleepUnlessAborted(clock, pauseMs, this.#stop.signal))) return;
     this.#nextLookAt = clock.now() + IDLE_POLLS * config.timing.pollMs;
 
+    this.#looks.noteStart();
     try {
       await withDeadline(clock, LONGEST_MS, this.#stop.signal, async (signal) => {
         for (let pass = 0; pass < MOST_PASSES; pass++) if (!(await this.#seeTo(signal))) return;
       });
-      this.#failures = 0;
-      this.#failure = null;
+      this.#looks.noteSuccess();
 
-      const look = { block: Number(this.#seen?.number), behind: this.#watchlist.behind };
+      const look = { block: Number(this.#looks.seen?.number), behind: this.#watchlist.behind };
       log.debug({ event: "deleverager.looked", ...look }, "A look has ended.");
     } catch (error) {
       if (this.#stop.signal.aborted) return;
-      this.#noteFailure(error);
+      this.#looks.noteFailure(error);
     }
 
-    if (this.#seen === null) return;
+    if (this.#looks.seen === null) return;
     const { due, ...troubled } = this.#backlog.tally;
     metrics.set("breakwater_deleverager_due", due);
     for (const [state, count] of Object.entries(troubled))
       metrics.set("breakwater_deleverager_loans", count, { state });
   }
 
-  #noteFailure(error: unknown): void {
-    const { log, metrics } = this.#deps;
-    metrics.count("breakwater_deleverager_total", { outcome: "look-failed" });
-    const reason = messageOf(error);
-    log.debug({ event: "deleverager.missed", reason }, "A look has failed.");
-    const isPassing = error instanceof ChainError && error.code !== "NO_GAS_MONEY";
-    if (++this.#failures < BLIND_AFTER && isPassing) return;
-
-    if (this.#failure === null) log.warn({ event: "deleverager.failed", reason }, "The keeper cannot work.");
-    this.#failure = reason;
-  }
-
-  /** One pass at the newest block. Resolves with whether a preparing transaction was mined, so that another pass can go on. */
+  /** One pass at the newest block. Resolves with whether a transaction was mined meanwhile, so that another pass can go on. */
   async #seeTo(signal: AbortSignal): Promise<boolean> {
     const { config, rpc, clock } = this.#deps;
     await this.#sender.settle(signal);
     const hasMined = this.#takeMined();
     const told = hasMined ? null : this.#head;
-    const head = told !== null && told.number >= (this.#seen?.number ?? 0n) ? told : await rpc.head(signal);
+    const head =
+      told !== null && told.number >= (this.#looks.seen?.number ?? 0n) ? told : await rpc.head(signal);
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
 
     this.#noteLeap(head);
     const moment = await this.#reader.readMoment(Number(head.timestamp), at);
-    await this.#sender.search(moment);
+    await this.#sender.search(moment, head);
+    await this.#bookkeeper.judgeMisses(at);
     await this.#liquidations.search(head.number, moment, this.#watchlist);
     await this.#watchlist.refresh(moment);
     this.#liquidations.noteDebts(this.#watchlist);
     this.#backlog.noteUnreadable(this.#watchlist.unreadable);
 
     const due = this.#watchlist.estimateDue(moment).filter(({ health }) => health >= 1);
+    this.#turns.advance(due);
     const judged = new Map<Hex, Holdup | null>();
     try {
       const isStale = hasMined || clock.now() - this.#deskAt >= DESK_MS;
       if (isStale || this.#findWorthQuoting(due).length > 0 || this.#needsExecutor())
-        return await this.#work(due, await this.#readDesk(moment), judged);
+        return await this.#work(due, await this.#readDesk(moment), head, judged);
 
       this.#sender.giveUp();
       return false;
@@ -236,14 +273,15 @@ export class ProtectionKeeper implements LoanKeeper {
         if (feeUsd < this.#watchlist.leastFeeUsd) judged.set(borrower, { reason: "TooSmall", names: [] });
       this.#backlog.update(due, judged);
       this.#reader.lacksRoute = this.#backlog.lacksRoute;
-      for (const borrower of this.#sender.peekMined()) this.#backlog.remove(borrower);
-      this.#seen = head;
+      for (const borrower of this.#bookkeeper.peekRepaid()) this.#backlog.remove(borrower);
+      this.#looks.seen = head;
     }
   }
 
   /** Where the chain's time leaps, as in a replay, the price of gas and the holdups are old whatever the clock says. */
   #noteLeap({ timestamp }: Block): void {
-    if (this.#seen === null || 1_000 * Number(timestamp - this.#seen.timestamp) < DESK_MS) return;
+    const { seen } = this.#looks;
+    if (seen === null || 1_000 * Number(timestamp - seen.timestamp) < DESK_MS) return;
 
     this.#deskAt = -Infinity;
     this.#backlog.endRests();
@@ -251,12 +289,15 @@ export class ProtectionKeeper implements LoanKeeper {
 
   /** Whether a transaction of the keeper was mined since the last pass, which a head that was told before does not have. */
   #takeMined(): boolean {
-    const repaid = this.#sender.takeMined();
-    for (const borrower of repaid ?? []) {
+    const mined = this.#bookkeeper.takeMined();
+    if (mined === null) return false;
+
+    for (const borrower of mined.repaid) this.#backlog.remove(borrower);
+    for (const borrower of [...mined.repaid, ...mined.missed]) {
       this.#watchlist.forget(borrower);
-      this.#backlog.remove(borrower);
+      this.#turns.end(borrower);
     }
-    return repaid !== null;
+    return true;
   }
 
   async #readDesk(moment: Moment): Promise<Desk> {
@@ -274,29 +315,42 @@ export class ProtectionKeeper implements LoanKeeper {
     return due.filter(({ borrower, feeUsd }) => feeUsd >= leastFeeUsd && !this.#backlog.isResting(borrower));
   }
 
-  /** It is created as soon as there is a loan to look after, not in the middle of a crash. */
+  /**
+   * It is created as soon as there is a loan to look after, not in the middle of a crash. Only an attempt tells whether the
+   * endpoint's cap on fees has been raised.
+   */
   #needsExecutor(): boolean {
-    const canCreate = !this.#deps.config.dryRun && this.#findOwnProblems().length === 0;
-    return this.#sender.executor === null && this.#watchlist.hasLoans && canCreate;
+    if (this.#sender.executor !== null || !this.#watchlist.hasLoans || this.#deps.config.dryRun) return false;
+    return this.#listProblems(this.#desk).every(({ stoppage }) => stoppage === "FeeCap");
   }
 
   /** @param judged gets each loan that was quoted, with its holdup if it has one */
-  async #work(due: readonly DueLoan[], desk: Desk, judged: Map<Hex, Holdup | null>): Promise<boolean> {
-    if (this.#needsExecutor()) return this.#sender.createExecutor(desk);
+  async #work(
+    due: readonly DueLoan[],
+    desk: Desk,
+    head: Block,
+    judged: Map<Hex, Holdup | null>,
+  ): Promise<boolean> {
+    if (this.#needsExecutor()) {
+      for (const { borrower } of due) judged.set(borrower, { reason: "NoExecutor", names: [] });
+      return this.#sender.createExecutor(desk);
+    }
 
-    const findHoldup = (borrower: Hex) => this.#backlog.findHoldup(borrower);
-    const survey = await surveyLoans(
-      this.#findWorthQuoting(due),
-      { account: this.#account, findHoldup },
-      desk,
-    );
+    const surveyor = {
+      account: this.#wallet.address,
+      turns: this.#turns,
+      failures: this.#failures,
+      readOutlets: this.#readOutlets,
+    };
+    const survey = await surveyLoans(this.#findWorthQuoting(due), surveyor, desk, head.number);
     try {
-      const sent = await this.#sender.repay(survey, desk);
-      if (sent === "batch") this.#nextLookAt = -Infinity;
-      return sent === "approval";
+      const progress = await this.#sender.repay(survey, desk);
+      if (progress === "batch") this.#nextLookAt = -Infinity;
+      if (progress === "again") this.#head = null;
+      return progress === "again";
     } finally {
-      for (const [first] of survey.offers) if (first !== undefined) judged.set(first.loan.borrower, null);
-      for (const [borrower, holdup] of survey.holdups) judged.set(borrower, holdup);
+      this.#turns.note(survey.quoted, survey);
+      for (const { borrower } of survey.quoted) judged.set(borrower, survey.holdups.get(borrower) ?? null);
     }
   }
 }

@@ -8,6 +8,8 @@ import type { Quote } from "./contract.ts";
 import type { Desk } from "./desk.ts";
 import { isOwed, isPledged, readRatioTable } from "./holdings.ts";
 import type { RatioTable, Ratios } from "./holdings.ts";
+import type { Holdup } from "./holdup.ts";
+import { choosePairs } from "./pairs.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import { repaymentOf } from "./terms.ts";
@@ -39,28 +41,6 @@ export type Loan = Pick<DueLoan, "borrower" | "flags" | "debtUsd" | "health" | "
   readonly terms: Omit<DueLoan["terms"], "expiry">;
 };
 
-/** Why a due loan is not repaid. */
-export interface Holdup {
-  /**
-   * Besides the contract's reasons and those of `ServiceGap`: Price, the exchange pays too little for now; Failed, the
-   * simulation did; Unread, the contract did not answer; NotDue, the loan is healthy or its owner has withdrawn consent.
-   */
-  readonly reason:
-    | "AssetStopped"
-    | "LtvZero"
-    | "GracePeriod"
-    | "Alert"
-    | "NoRoute"
-    | "NoLiquidity"
-    | "TooSmall"
-    | "Price"
-    | "Failed"
-    | "Unread"
-    | "NotDue";
-  /** The assets that it concerns, or the error. */
-  readonly names: readonly string[];
-}
-
 const ONE_BPS = 10_000;
 
 /** The collaterals and debts of a loan that its terms name. */
@@ -91,6 +71,8 @@ export interface Holdings {
   readonly alerted: readonly string[];
   /** By the aToken or the debt token. */
   readonly balances: ReadonlyMap<Hex, bigint>;
+  /** For the deleverager, by the aToken. */
+  readonly allowances: ReadonlyMap<Hex, bigint>;
 }
 
 export async function readHoldings(loan: Loan, desk: Desk): Promise<Holdings> {
@@ -98,13 +80,19 @@ export async function readHoldings(loan: Loan, desk: Desk): Promise<Holdings> {
   const tokens = [...collaterals.map(({ aToken }) => aToken), ...debts.map(({ debtToken }) => debtToken)];
   const readBalance = async (token: Hex) =>
     [token, await readView(tokenAbi.at(token).balanceOf(loan.borrower), desk.at)] as const;
+  const readAllowance = async ({ aToken }: Stock) =>
+    [
+      aToken,
+      await readView(tokenAbi.at(aToken).allowance(loan.borrower, desk.served.deleverager), desk.at),
+    ] as const;
 
-  const [findRatios, alerted, balances] = await Promise.all([
+  const [findRatios, alerted, balances, allowances] = await Promise.all([
     readRatioTable(desk.served.pool, loan.borrower, desk.at),
     readAlerted(loan, desk),
     Promise.all(tokens.map(readBalance)),
+    Promise.all(collaterals.map(readAllowance)),
   ]);
-  return { findRatios, alerted, balances: new Map(balances) };
+  return { findRatios, alerted, balances: new Map(balances), allowances: new Map(allowances) };
 }
 
 interface QuotedPair {
@@ -117,12 +105,15 @@ interface QuotedPair {
 /** For each loan the ways in which it can be repaid now, or why there is none. */
 export async function readOffers(
   loans: readonly Loan[],
+  countAttempts: (borrower: Hex) => number,
   desk: Desk,
 ): Promise<Map<Hex, readonly Offer[] | Holdup>> {
-  const pairs = loans.flatMap((loan) => {
-    const { collaterals, debts } = findNamed(loan, desk.stocks);
-    return debts.flatMap((debt) => collaterals.map((collateral) => ({ loan, collateral, debt })));
-  });
+  const holdings = await Promise.all(loans.map((loan) => readHoldings(loan, desk)));
+  const pairs = loans.flatMap((loan, index) =>
+    choosePairs(findNamed(loan, desk.stocks), holdings[index] as Holdings, countAttempts(loan.borrower)).map(
+      (pair) => ({ loan, ...pair }),
+    ),
+  );
   const asked = pairs.map(({ loan, collateral, debt }) => ({
     borrower: loan.borrower,
     collateral: collateral.asset,
@@ -130,11 +121,7 @@ export async function readOffers(
     maxRepay: MaxUint256,
   }));
 
-  const [quotes, holdings] = await Promise.all([
-    readQuotes(desk.served.deleverager, asked, desk.at),
-    Promise.all(loans.map((loan) => readHoldings(loan, desk))),
-  ]);
-
+  const quotes = await readQuotes(desk.served.deleverager, asked, desk.at);
   const quoted = Map.groupBy(
     pairs.map((pair, index): QuotedPair => ({ ...pair, quote: quotes[index] ?? null })),
     ({ loan }) => loan,

@@ -4,22 +4,25 @@ import type { SaleCurve } from "../pool/uniswap.ts";
 import type { Hop, Route } from "./routes.ts";
 
 /** No fee pays for a sale that moves a price further. */
-const DEEPEST_FALL = 0.05;
+export const DEEPEST_FALL = 0.05;
 /** The sale of one such part of an amount moves no price. */
 const PROBES = 1e6;
 
-const identify = ({ pool, sold }: Hop): string => pool + sold;
+export const identifyHop = ({ pool, sold }: Hop): string => pool + sold;
 
 /** What each hop's pool would pay at one block. */
 export type Curves = ReadonlyMap<string, SaleCurve>;
 
-export async function readCurves(routes: readonly Route[], at: PinnedReader): Promise<Curves> {
-  const hops = new Map(routes.flat().map((hop) => [identify(hop), hop]));
-  const curves = [...hops].map(
-    async ([key, { pool, sold }]) => [key, await readSaleCurve(pool, sold, DEEPEST_FALL, at)] as const,
+export async function readCurves(hops: readonly Hop[], at: PinnedReader): Promise<Curves> {
+  const curves = [...new Set(hops)].map(
+    async (hop) => [identifyHop(hop), await readSaleCurve(hop.pool, hop.sold, DEEPEST_FALL, at)] as const,
   );
   return new Map(await Promise.all(curves));
 }
+
+/** Whether the route's pools were read, and have any liquidity near their prices. */
+export const isOpen = (route: Route, curves: Curves): boolean =>
+  route.every((hop) => curves.get(identifyHop(hop))?.stretches.some(({ liquidity }) => liquidity > 0));
 
 /** The exchange as a batch finds it: each sale slips further down the pools that the sales before it have used. */
 export class OrderBooks {
@@ -28,13 +31,6 @@ export class OrderBooks {
 
   constructor(curves: Curves) {
     this.#curves = curves;
-  }
-
-  /** Whether the route's pools had any liquidity near their prices before the batch. */
-  isOpen(route: Route): boolean {
-    return route.every((hop) =>
-      this.#curves.get(identify(hop))?.stretches.some(({ liquidity }) => liquidity > 0),
-    );
   }
 
   /** The base units that a sale would bring; 0 where the pools cannot take all of it. */
@@ -52,16 +48,16 @@ export class OrderBooks {
     let sold = amount;
     for (const hop of route) {
       const bought = this.#swap(hop, sold);
-      this.#sold.set(identify(hop), (this.#sold.get(identify(hop)) ?? 0) + sold);
+      this.#sold.set(identifyHop(hop), (this.#sold.get(identifyHop(hop)) ?? 0) + sold);
       sold = bought;
     }
   }
 
   #swap(hop: Hop, amount: number): number {
-    const curve = this.#curves.get(identify(hop));
+    const curve = this.#curves.get(identifyHop(hop));
     if (curve === undefined) return 0;
 
-    const before = this.#sold.get(identify(hop)) ?? 0;
+    const before = this.#sold.get(identifyHop(hop)) ?? 0;
     const after = walkCurve(curve, before + amount);
     return after === null ? 0 : after - (walkCurve(curve, before) ?? 0);
   }

@@ -3,9 +3,11 @@ import { decodeConfiguration } from "../pool/aave/abi.ts";
 import { CapitalLimits } from "./capital.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
-import type { Holdup, Leg, Offer } from "./offers.ts";
+import type { RatedRoute } from "./exchange.ts";
+import type { Holdup } from "./holdup.ts";
+import type { Leg, Offer } from "./offers.ts";
 import { OrderBooks } from "./order-books.ts";
-import type { Curves } from "./order-books.ts";
+import type { Outlets } from "./outlets.ts";
 import { unitsForUsd, valueInUsd } from "./reserves.ts";
 import { encodePath } from "./routes.ts";
 import type { Route } from "./routes.ts";
@@ -28,12 +30,25 @@ export interface Plan {
   readonly offer: Offer;
   readonly trades: readonly Trade[];
   readonly usesCapital: boolean;
+  /** Of the main trade's route. A plan that needs no pool counts as one on the deepest route. */
+  readonly rating: RatedRoute["rating"];
   /** Before gas. */
   readonly gainUsd: number;
   readonly gasUsd: number;
   /** Tells this choice of assets and route from the loan's others. */
   readonly key: string;
 }
+
+export interface PlanningRules {
+  /** Keys of plans that have failed in a simulation. */
+  readonly rejected: ReadonlySet<string>;
+  /** A pool has failed lately, so the deepest route is taken wherever it pays (K9). */
+  readonly isWary: boolean;
+  /** The only borrowers from whom collateral may be bought; null for all. */
+  readonly sellers: ReadonlySet<Hex> | null;
+}
+
+const NO_RULES: PlanningRules = { rejected: new Set(), isWary: false, sellers: null };
 
 /** What an order takes within a batch, to choose by. The simulation then measures it. */
 export const STEP_GAS = 350_000;
@@ -47,23 +62,21 @@ const MARGIN = 0.001;
 const GAIN_KEPT = 0.25;
 /** A repayment that the exchange cannot bear whole is tried at these shares. */
 const SIZES = Array.from({ length: 48 }, (_, step) => 0.85 ** step);
+/** A batch risks so many orders on doubtful routes. */
+const MOST_DOUBTFUL = 2;
 /** An advance is this much larger than a repayment that has to take all of a collateral, in case prices move. */
 export const CLEARING_SLACK = 1.1;
 
 export const findMargin = ({ fee }: Leg): number => Math.min(MARGIN, fee / 4);
 
-/** Every route that these offers might sell through. */
-export function listRoutes(offers: readonly Offer[], { routes }: Desk): Route[] {
-  return offers.flatMap(({ clearing, main, debt }) =>
-    [...clearing, main].flatMap(({ collateral }) =>
-      collateral === debt ? [] : routes.find(collateral.asset, debt.asset),
-    ),
-  );
-}
+export const pays = ({ gainUsd, gasUsd }: Plan): boolean => gainUsd > gasUsd;
+export const isPurchase = ({ trades }: Plan): boolean =>
+  trades.some(({ disposal }) => disposal === "Withdraw");
+export const listRoutes = ({ trades }: Plan): Route[] => trades.map(({ route }) => route);
 
 /** A plan that would pay, but for collateral that must leave first and that no route sells, is held up by that collateral. */
 function blameUnsold(plan: Plan | Holdup): Plan | Holdup {
-  if ("reason" in plan || plan.gainUsd > plan.gasUsd) return plan;
+  if ("reason" in plan || pays(plan)) return plan;
 
   const unsold = plan.trades.filter(({ disposal }) => disposal === "Transfer");
   const lostUsd = unsold.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
@@ -76,33 +89,46 @@ export class Planner {
   readonly #desk: Desk;
   readonly #books: OrderBooks;
   readonly #capital: CapitalLimits;
-  readonly #rejected: ReadonlySet<string>;
+  readonly #outlets: Outlets;
+  readonly #rules: PlanningRules;
   readonly #withdrawnUsd = new Map<Hex, number>();
+  #doubtful = 0;
 
-  /** @param rejected keys of plans that have failed in a simulation */
-  constructor(desk: Desk, curves: Curves, rejected: ReadonlySet<string> = new Set()) {
+  constructor(desk: Desk, outlets: Outlets, rules = NO_RULES) {
     this.#desk = desk;
-    this.#books = new OrderBooks(curves);
-    this.#capital = new CapitalLimits(desk.settings, desk.stocks);
-    this.#rejected = rejected;
+    this.#outlets = outlets;
+    this.#books = new OrderBooks(outlets.curves);
+    this.#capital = new CapitalLimits(desk.settings, desk.stocks, outlets.heldUsd);
+    this.#rules = rules;
   }
 
-  /** The plan that gains most among a loan's offers, whether or not that pays for its gas; or why the largest has none. */
+  /**
+   * The plan that gains most among a loan's offers, whether or not that pays for its gas; or why the largest has none. A route
+   * that is in doubt is taken only where no other pays.
+   */
   choose(offers: readonly Offer[]): Plan | Holdup {
+    const { rejected, isWary } = this.#rules;
     const tried = offers
       .toSorted((a, b) => b.main.repaidUsd - a.main.repaidUsd)
       .flatMap((offer) => this.#planOffer(offer).map(blameUnsold));
-    const plans = tried.filter((plan) => "key" in plan).filter(({ key }) => !this.#rejected.has(key));
+    const plans = tried.filter((plan) => "key" in plan).filter(({ key }) => !rejected.has(key));
 
-    const [best] = plans.sort((a, b) => b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd));
+    const doubts = { Deepest: 0, Sound: isWary ? 1 : 0, Doubtful: 2 };
+    const findDoubt = (plan: Plan): number => (pays(plan) ? doubts[plan.rating] : 3);
+    const [best] = plans.sort(
+      (a, b) => findDoubt(a) - findDoubt(b) || b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd),
+    );
+
     const holdup = tried.find((plan) => "reason" in plan);
     // A remnant that could be sold says nothing of why the loan waits.
-    if (best !== undefined && (best.gainUsd > best.gasUsd || holdup !== tried[0])) return best;
+    if (best !== undefined && (pays(best) || holdup !== tried[0])) return best;
     return holdup ?? { reason: "Failed", names: [] };
   }
 
   /** Takes a plan into the batch. */
-  commit({ offer, trades }: Plan): void {
+  commit({ offer, trades, rating }: Plan): void {
+    if (rating === "Doubtful") this.#doubtful += 1;
+
     for (const { leg, repaidUsd, disposal, route } of trades) {
       const { collateral } = leg;
       const takenUsd = repaidUsd * (1 + leg.fee);
@@ -115,7 +141,7 @@ export class Planner {
   }
 
   #planOffer(offer: Offer): (Plan | Holdup)[] {
-    const { main, debt, loan } = offer;
+    const { main, debt } = offer;
     const clearing = offer.clearing.map((leg) => this.#planClearing(leg, offer));
     const clearingUsd = CLEARING_SLACK * clearing.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
     const slack = main.takesAll ? CLEARING_SLACK : 1;
@@ -126,33 +152,49 @@ export class Planner {
     const ownUsd = (this.#capital.findBalanceUsd(debt) - clearingUsd) / slack;
 
     const routes = this.#findRoutes(main, offer);
-    if (routes.length === 0) {
-      const roomUsd = this.#capital.findRoomUsd(main.collateral, loan.health) / (1 + main.fee);
-      const purchase = this.#planPurchase(main, Math.min(wantedUsd, ownUsd, roomUsd));
-      const plan = this.#assemble(offer, [...clearing, purchase], true);
-      const isBound = purchase.repaidUsd < main.repaidUsd && plan.gainUsd <= plan.gasUsd;
-      const reason = wantedUsd < Math.min(main.repaidUsd, ownUsd, roomUsd) ? "NoLiquidity" : "NoRoute";
-      return [isBound ? { reason, names: [main.collateral.name] } : plan];
-    }
+    if (routes.length === 0) return [this.#planHolding(offer, clearing, wantedUsd, ownUsd)];
 
     const usesCapital = flashUsd < wantedUsd && ownUsd > flashUsd;
     const mostUsd = Math.min(wantedUsd, usesCapital ? ownUsd : flashUsd);
-    return routes.map((route): Plan | Holdup => {
-      const sale = this.#planSale(main, offer, route, mostUsd, usesCapital);
-      const plan = sale && this.#assemble(offer, [...clearing, sale], usesCapital);
-      if (plan !== null && plan.gainUsd > plan.gasUsd) return plan;
+    const shortage: Holdup =
+      mostUsd < wantedUsd
+        ? { reason: canLend ? "NoLiquidity" : "FlashLoansOff", names: [debt.name] }
+        : { reason: "NoLiquidity", names: [main.collateral.name] };
 
-      if (mostUsd < main.repaidUsd / 2)
-        return { reason: "NoLiquidity", names: [mostUsd < wantedUsd ? debt.name : main.collateral.name] };
+    return routes.map(({ route, rating }): Plan | Holdup => {
+      const sale = this.#planSale(main, offer, route, mostUsd, usesCapital);
+      const plan = sale && this.#assemble(offer, [...clearing, sale], usesCapital, rating);
+      if (plan !== null && pays(plan)) return plan;
+      if (mostUsd < main.repaidUsd / 2) return shortage;
+
       const isWhole = sale?.repaidUsd === mostUsd;
       return plan !== null && isWhole ? plan : { reason: "Price", names: [main.collateral.name] };
     });
   }
 
-  /** Collateral that is the debt asset has a route without hops. */
-  #findRoutes({ collateral }: Leg, { debt }: Offer): readonly Route[] {
-    if (collateral === debt) return [[]];
-    return this.#desk.routes.find(collateral.asset, debt.asset).filter((route) => this.#books.isOpen(route));
+  /** For collateral that no route sells. */
+  #planHolding(offer: Offer, clearing: readonly Trade[], wantedUsd: number, ownUsd: number): Plan | Holdup {
+    const { main, loan } = offer;
+    const names = [main.collateral.name];
+    const room = this.#capital.findRoom(main.collateral, loan.health);
+    const roomUsd = room.roomUsd / (1 + main.fee);
+
+    const purchase = this.#planPurchase(main, Math.min(wantedUsd, ownUsd, roomUsd));
+    const plan = this.#assemble(offer, [...clearing, purchase], true, "Deepest");
+    if (pays(plan))
+      return this.#rules.sellers?.has(loan.borrower) === false ? { reason: "Crowded", names: [] } : plan;
+    if (purchase.repaidUsd >= main.repaidUsd) return plan;
+
+    if (wantedUsd < Math.min(main.repaidUsd, ownUsd, roomUsd)) return { reason: "NoLiquidity", names };
+    return { reason: roomUsd <= ownUsd ? room.reason : "NoRoute", names };
+  }
+
+  /** The deepest first. Collateral that is the debt asset has a route without hops. */
+  #findRoutes({ collateral }: Leg, { debt }: Offer): readonly RatedRoute[] {
+    if (collateral === debt) return [{ route: [], rating: "Deepest" }];
+
+    const routes = this.#outlets.findRoutes(collateral.asset, debt.asset);
+    return routes.filter(({ rating }) => rating !== "Doubtful" || this.#doubtful < MOST_DOUBTFUL);
   }
 
   /** A little is left over, because interest and others' transactions change the liquidity before the batch is mined. */
@@ -196,8 +238,9 @@ export class Planner {
 
     const weigh = ({ gainUsd, route, disposal }: Trade): number =>
       gainUsd - (disposal === "Sell" ? (1 + route.length) * HOP_GAS * this.#desk.cost.usdPerGas + 0.01 : 0);
-    const sales = this.#findRoutes(leg, offer).map((route) => this.#sellAt(leg, offer, route, repaidUsd));
-    return sales.reduce((best, sale) => (weigh(sale) > weigh(best) ? sale : best), unsold);
+    const [deepest] = this.#findRoutes(leg, offer);
+    const sale = deepest && this.#sellAt(leg, offer, deepest.route, repaidUsd);
+    return sale !== undefined && weigh(sale) > weigh(unsold) ? sale : unsold;
   }
 
   #planPurchase(leg: Leg, mostUsd: number): Trade {
@@ -206,7 +249,7 @@ export class Planner {
     return { leg, repaidUsd, disposal: "Withdraw", route: [], spotUsd: 0, gainUsd: worthUsd - repaidUsd };
   }
 
-  #assemble(offer: Offer, trades: readonly Trade[], usesCapital: boolean): Plan {
+  #assemble(offer: Offer, trades: readonly Trade[], usesCapital: boolean, rating: Plan["rating"]): Plan {
     const gas = trades.reduce((sum, { route }) => sum + STEP_GAS + route.length * HOP_GAS, 0);
     const choices = trades.map(({ leg, route }) => leg.collateral.asset + encodePath(route));
 
@@ -214,6 +257,7 @@ export class Planner {
       offer,
       trades,
       usesCapital,
+      rating,
       gainUsd: trades.reduce((sum, { gainUsd }) => sum + gainUsd, 0),
       gasUsd: priceOrder(gas, this.#desk.cost),
       key: [offer.loan.borrower, offer.debt.asset, ...choices].join(),

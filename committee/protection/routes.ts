@@ -22,13 +22,9 @@ export type Route = readonly Hop[];
 
 const factoryAbi = new Abi(["function getPool(address a, address b, uint24 fee) view returns (address)"]);
 
-const FEES = [100, 500, 3_000, 10_000];
+const FEES = [100, 200, 300, 400, 500, 3_000, 10_000];
 /** A pool with less is not worth a swap's gas. */
 const LEAST_POOL_USD = 1_000;
-/** Beside the direct pools, so many routes through other assets are tried for a pair. */
-const MOST_DETOURS = 4;
-/** In ranking routes, each hop weighs as much as this fee. */
-const HOP_AS_FEE = 1_000;
 
 /** The pools of Uniswap v3 between a lending pool's assets, and the routes through them. */
 export class RouteMap {
@@ -39,17 +35,12 @@ export class RouteMap {
     this.#hopsFrom = Map.groupBy(hops, ({ sold }) => sold);
   }
 
-  /**
-   * The routes of up to three hops that are worth pricing. They are ranked by the tokens that their pools hold, because a
-   * stranger can fake a pool's price and its liquidity near that price with little money, but not its balance.
-   */
+  /** All routes of up to three hops. */
   find(sold: Hex, bought: Hex): readonly Route[] {
     const known = this.#routes.get(sold + bought);
     if (known !== undefined) return known;
 
-    const all = this.#walk([], sold, bought);
-    const detours = all.filter((route) => route.length > 1).sort((a, b) => rank(b) - rank(a));
-    const routes = [...all.filter((route) => route.length === 1), ...detours.slice(0, MOST_DETOURS)];
+    const routes = this.#walk([], sold, bought);
     this.#routes.set(sold + bought, routes);
     return routes;
   }
@@ -64,11 +55,7 @@ export class RouteMap {
   }
 }
 
-const rank = (route: Route): number =>
-  Math.min(...route.map(({ holdsUsd }) => holdsUsd)) /
-  route.reduce((sum, { fee }) => sum + fee + HOP_AS_FEE, 0);
-
-/** Asks the factory for every pair of the assets at every fee: some 35 requests for 67 assets. */
+/** Asks the factory for every pair of the assets at every fee: some 55 requests for 67 assets. */
 export async function readRouteMap(
   factory: Hex,
   stocks: readonly Stock[],

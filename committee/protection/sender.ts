@@ -1,91 +1,87 @@
 import { MaxUint256 } from "ethers";
-import { topicOf } from "../chain/logs.ts";
+import { ChainError } from "../chain/errors.ts";
 import { findReceipt } from "../chain/receipts.ts";
 import type { Receipt } from "../chain/receipts.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { sendAndWait } from "../chain/send.ts";
 import type { Outgoing, SendDeps } from "../chain/send.ts";
-import { deleveragerAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import { tokenAbi } from "../lib/token.ts";
-import { buildBatch, planBatch } from "./batch.ts";
+import type { Block } from "../market/chain-reader.ts";
+import { planBatch } from "./batch.ts";
+import type { Bookkeeper, Sent } from "./bookkeeper.ts";
 import type { Desk } from "./desk.ts";
-import { callRepayLoans, encodeCreation, findExecutor, findFailed, findRepaid } from "./executor.ts";
+import { callRepayLoans, createSimulator, encodeCreation, findExecutor } from "./executor.ts";
+import type { Failures } from "./failures.ts";
+import { estimateGasLimit } from "./gas-needs.ts";
+import { packBatch } from "./packing.ts";
+import type { Batch } from "./packing.ts";
+import { recallLosses } from "./past-losses.ts";
+import { isPurchase } from "./planner.ts";
 import type { Plan } from "./planner.ts";
+import type { Moment } from "./readings.ts";
 import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
-import type { Moment } from "./readings.ts";
+import { Trials } from "./trials.ts";
+import type { TriedPlan } from "./trials.ts";
 
 export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;
   readonly log: Logger;
   readonly metrics: Metrics;
+  readonly failures: Failures;
+  readonly bookkeeper: Bookkeeper;
   readonly dryRun: boolean;
 }
 
-/** What the keeper's transactions have come to since it was started. */
-export interface Takings {
-  readonly repayments: number;
-  /** Transactions that were mined and reverted. */
-  readonly reverted: number;
-  /** What sales left over, at the prices of their time. Collateral that was bought and kept is not counted. */
-  readonly gainUsd: number;
-  readonly gasUsd: number;
+/** All that was sent with a nonce and is not known to be mined. */
+interface Waiting {
+  readonly nonce: number;
+  /** By their hashes, the oldest first. */
+  readonly versions: Map<Hex, Sent>;
+  /** No loan needs it any more, so looks do not ask what became of it until they have something to send. */
+  isGivenUp: boolean;
 }
 
-/** Versions of a waiting transaction whose receipts a look asks for. */
-const HASHES_ASKED = 2;
-const DELEVERAGED = topicOf(deleveragerAbi, "Deleveraged");
+/** `again`: the account has changed since the look's block, so another pass has to plan afresh. */
+type Progress = "again" | "batch" | null;
 
-/** Sends the keeper's transactions, each in place of the one that still waits (K2), and counts what they bring. */
+/** A batch that the endpoint refuses for its cap on fees is packed anew, up to so many times in a look. */
+const MOST_PACKINGS = 3;
+
+/** Sends the keeper's transactions, each in place of the one that still waits (K2). */
 export class Sender {
-  takings: Takings = { repayments: 0, reverted: 0, gainUsd: 0, gasUsd: 0 };
   /** Null until it is found or created. */
   executor: Hex | null = null;
   readonly #deps: SenderDeps;
-  #waiting: { readonly hashes: readonly Hex[]; readonly desk: Desk } | null = null;
-  #mined: Hex[] | null = null;
+  #waiting: Waiting | null = null;
   #hasSearched = false;
+  #isFirstReserved = false;
 
   constructor(deps: SenderDeps) {
     this.#deps = deps;
   }
 
-  /** The loans that were repaid since the last `takeMined`. */
-  peekMined(): readonly Hex[] {
-    return this.#mined ?? [];
-  }
-
-  /** The loans that were repaid since the last call; null where no transaction was mined. */
-  takeMined(): readonly Hex[] | null {
-    const mined = this.#mined;
-    this.#mined = null;
-    return mined;
-  }
-
   /** Books a transaction that was mined after the wait for it had ended. */
   async settle(signal: AbortSignal): Promise<void> {
-    if (this.#waiting === null) return;
-
-    const { hashes, desk } = this.#waiting;
-    const receipt = await findReceipt(hashes.slice(-HASHES_ASKED), this.#deps.rpc, signal);
-    if (receipt !== null) this.#book(receipt, desk);
+    if (this.#waiting?.isGivenUp === false) await this.#bookWaiting(signal);
   }
 
   /** Nothing is left to send. What waits still is harmless, and the next transaction replaces it. */
   giveUp(): void {
-    this.#waiting = null;
+    if (this.#waiting !== null) this.#waiting.isGivenUp = true;
   }
 
-  /** Looks for an executor that this account has created before. */
-  async search({ served, at }: Moment): Promise<void> {
+  /** Looks for an executor that this account has created before, and for what its failures have cost. */
+  async search({ served, at }: Moment, head: Block): Promise<void> {
     if (this.executor !== null || this.#hasSearched) return;
 
-    this.executor = await findExecutor(this.#deps.wallet.address, served, this.#deps.rpc, at);
+    const executor = await findExecutor(this.#deps.wallet.address, served, this.#deps.rpc, at);
+    if (executor !== null) await recallLosses(executor, head, this.#deps, at.signal);
+    this.executor = executor;
     this.#hasSearched = true;
   }
 
@@ -95,32 +91,88 @@ export class Sender {
     return this.#prepare(null, encodeCreation(desk.served), desk);
   }
 
-  /**
-   * Sends the batch of a survey, or first an approval that the batch needs. Resolves with `approval` only once that is mined.
-   * Loans whose repayment fails in the simulation are added to the survey's holdups.
-   */
-  async repay(survey: Survey, desk: Desk): Promise<"approval" | "batch" | null> {
-    const { rpc, wallet, log, dryRun } = this.#deps;
+  /** Sends the batch of a survey, or first an approval that the batch needs. Why loans are left out goes into the survey. */
+  async repay(survey: Survey, desk: Desk): Promise<Progress> {
+    const { rpc, wallet, log, failures, dryRun } = this.#deps;
     const { executor } = this;
-    const plans = planBatch(survey, desk);
+    // A replacement keeps the order of the batch that it replaces.
+    if (this.#waiting?.isGivenUp !== false) this.#isFirstReserved = !this.#isFirstReserved;
+
+    const rules = { failures, sellers: this.#listSellers(), isFirstReserved: this.#isFirstReserved };
+    const plans = planBatch(survey, desk, rules);
     for (const plan of dryRun ? plans : [])
       log.info({ event: "deleverager.skipped", ...describePlan(plan) }, "A dry run: the loan is not repaid.");
+    for (const { offer } of executor === null ? plans : [])
+      survey.holdups.set(offer.loan.borrower, { reason: "NoExecutor", names: [] });
     if (executor === null || dryRun) return null;
 
     const unapproved = plans.find(lacksApproval)?.offer.debt;
-    if (unapproved !== undefined)
-      return (await this.#approve(unapproved, executor, desk)) ? "approval" : null;
+    if (unapproved !== undefined) return (await this.#approve(unapproved, executor, desk)) ? "again" : null;
 
-    const batch = await buildBatch(survey, desk, { account: wallet.address, executor }, rpc);
+    const simulate = createSimulator({ account: wallet.address, executor }, rpc, desk.at);
+    const tried = await new Trials(survey, desk, rules).run(plans, simulate);
     this.#tellRefusals(survey);
-    if (batch === null) {
-      this.giveUp();
-      return null;
-    }
+    if (tried.length > 0 && (await this.#isOutdated(tried, desk))) return "again";
 
-    const { data } = callRepayLoans(executor, batch.orders);
-    await this.#send({ to: executor, data, gas: batch.gasLimit, mostWeiPerGas: batch.mostWeiPerGas }, desk);
-    return "batch";
+    const pack = (mostGas: number) => packBatch(tried, { survey, desk, failures, mostGas }, simulate);
+    const progress = await this.#sendWithinCap(pack, executor, survey, desk);
+    if (progress === null) this.giveUp();
+    return progress;
+  }
+
+  /**
+   * A purchase that waits may be mined just before its replacement is signed. So the replacement buys only from the same
+   * loans, whose orders the executor then skips (K6).
+   */
+  #listSellers(): ReadonlySet<Hex> | null {
+    if (this.#waiting?.isGivenUp !== false) return null;
+
+    const orders = [...this.#waiting.versions.values()].flatMap((sent) => sent.orders);
+    const sellers = orders.filter(({ plan }) => isPurchase(plan)).map(({ order }) => order.borrower);
+    return sellers.length === 0 ? null : new Set(sellers);
+  }
+
+  /** Whether a transaction was mined that the limits on capital and failures do not count yet (K6, K10). */
+  async #isOutdated(tried: readonly TriedPlan[], { at }: Desk): Promise<boolean> {
+    if (await this.#bookWaiting(at.signal)) return true;
+    if (!tried.some(({ plan }) => isPurchase(plan))) return false;
+
+    const then = await this.#readNonce({ blockHash: at.blockHash }, at.signal);
+    return (await this.#readNonce("latest", at.signal)) > then;
+  }
+
+  /** Packs a smaller batch where the endpoint refuses one for its cap on fees (K11). */
+  async #sendWithinCap(
+    pack: (mostGas: number) => Promise<Batch | null>,
+    executor: Hex,
+    survey: Survey,
+    desk: Desk,
+  ): Promise<Progress> {
+    const findMostGas = (): number => Number(this.#deps.wallet.findMostGas(desk.cost.fees) ?? Infinity);
+    const isOverCap = (): boolean => [...survey.holdups.values()].some(({ reason }) => reason === "FeeCap");
+    let refusedGas = Infinity;
+
+    for (let packing = 1; ; packing++) {
+      let batch = await pack(Math.min(findMostGas(), 0.9 * refusedGas));
+      // Only the endpoint can tell whether its cap has been raised since it last refused.
+      if (batch === null && packing === 1 && isOverCap()) batch = await pack(Infinity);
+      if (batch === null) return null;
+
+      const { orders, gasLimit, mostWeiPerGas } = batch;
+      const { data } = callRepayLoans(
+        executor,
+        orders.map(({ order }) => order),
+      );
+      try {
+        await this.#send({ to: executor, data, gas: BigInt(gasLimit), mostWeiPerGas }, { desk, orders });
+        return "batch";
+      } catch (error) {
+        const isRefused = error instanceof ChainError && error.code === "OVER_FEE_CAP";
+        if (!isRefused || packing === MOST_PACKINGS) throw error;
+        // The wallet has learned the cap, unless the batch was packed for it already.
+        if (gasLimit <= findMostGas()) refusedGas = gasLimit;
+      }
+    }
   }
 
   #tellRefusals({ holdups }: Survey): void {
@@ -144,78 +196,72 @@ export class Sender {
 
   async #prepare(to: Hex | null, data: Hex, desk: Desk): Promise<boolean> {
     const { rpc, wallet } = this.#deps;
-    const call = { from: wallet.address, to: to ?? undefined, data };
-    const gas = BigInt((await rpc.send("eth_estimateGas", [call, "latest"], desk.at.signal)) as string);
-    return this.#send({ to, data, gas: (5n * gas) / 4n }, desk);
+    const gas = await estimateGasLimit(
+      { from: wallet.address, to: to ?? undefined, data },
+      rpc,
+      desk.at.signal,
+    );
+    return this.#send({ to, data, gas }, { desk, orders: [] });
   }
 
   /** It waits for one block. What that block leaves out, the next look plans afresh and sends at a higher tip. */
-  async #send(call: Pick<Outgoing, "to" | "data" | "gas" | "mostWeiPerGas">, desk: Desk): Promise<boolean> {
-    const { log } = this.#deps;
-    const isReplacing = this.#waiting !== null;
-    const onSent: Outgoing["onSent"] = ({ hash: txHash, nonce }) => {
-      if (isReplacing)
-        log.warn(
-          { event: "deleverager.replaced", nonce, txHash },
-          "A waiting transaction of the keeper is replaced.",
-        );
+  async #send(call: Pick<Outgoing, "to" | "data" | "gas" | "mostWeiPerGas">, sent: Sent): Promise<boolean> {
+    const { cost, at } = sent.desk;
+    const onSent: Outgoing["onSent"] = ({ hash, nonce }) => {
+      this.#noteSent(hash, nonce, sent);
     };
 
-    const outgoing = { ...call, priority: "replace", fees: desk.cost.fees, waitBlocks: 1, onSent } as const;
-    const result = await sendAndWait(outgoing, this.#deps, desk.at.signal);
+    const outgoing = { ...call, priority: "replace", fees: cost.fees, waitBlocks: 1, onSent } as const;
+    const result = await sendAndWait(outgoing, this.#deps, at.signal);
     if (result.outcome === "busy") return false;
     if (result.outcome === "pending") {
-      this.#waiting = { hashes: result.hashes, desk };
+      const { versions } = this.#waiting ?? {};
+      for (const hash of result.hashes) versions?.set(hash, versions.get(hash) ?? sent);
       return false;
     }
 
-    this.#book(result, desk);
+    this.#book(result, this.#waiting?.versions.get(result.txHash) ?? sent);
     return result.outcome === "mined";
   }
 
-  #book({ outcome, txHash, paidWei, logs, contractAddress }: Receipt, { cost, stocks }: Desk): void {
-    const { log, metrics } = this.#deps;
-    let { repayments, reverted, gainUsd } = this.takings;
-    this.#waiting = null;
-    this.#mined ??= [];
-
-    if (outcome === "reverted") {
-      reverted += 1;
-      metrics.count("breakwater_deleverager_total", { outcome: "reverted" });
-      log.warn({ event: "deleverager.reverted", txHash }, "A transaction of the keeper reverted.");
-    } else if (contractAddress !== null) {
-      this.executor = contractAddress;
-      log.info(
-        { event: "deleverager.created", executor: contractAddress, txHash },
-        "The keeper has its executor.",
+  #noteSent(txHash: Hex, nonce: number, sent: Sent): void {
+    const earlier = this.#waiting?.nonce === nonce ? this.#waiting : null;
+    if (earlier?.isGivenUp === false)
+      this.#deps.log.warn(
+        { event: "deleverager.replaced", nonce, txHash },
+        "A waiting transaction of the keeper is replaced.",
       );
+
+    this.#waiting = { nonce, versions: new Map(earlier?.versions).set(txHash, sent), isGivenUp: false };
+  }
+
+  /** Resolves with whether what waited has been mined. It takes one request while it has not. */
+  async #bookWaiting(signal: AbortSignal): Promise<boolean> {
+    const waiting = this.#waiting;
+    if (waiting === null || (await this.#readNonce("latest", signal)) <= waiting.nonce) return false;
+
+    const receipt = await findReceipt([...waiting.versions.keys()], this.#deps.rpc, signal);
+    const sent = receipt === null ? undefined : waiting.versions.get(receipt.txHash);
+    if (receipt === null || sent === undefined) return false;
+
+    this.#book(receipt, sent);
+    return true;
+  }
+
+  async #readNonce(block: "latest" | { readonly blockHash: Hex }, signal: AbortSignal): Promise<number> {
+    const { rpc, wallet } = this.#deps;
+    return Number(await rpc.send("eth_getTransactionCount", [wallet.address, block], signal));
+  }
+
+  #book(receipt: Receipt, sent: Sent): void {
+    const { outcome, contractAddress: executor, txHash } = receipt;
+    this.#waiting = null;
+
+    if (outcome === "mined" && executor !== null) {
+      this.executor = executor;
+      this.#deps.log.info({ event: "deleverager.created", executor, txHash }, "The keeper has its executor.");
     }
-
-    for (const { borrower, debt, gain } of this.executor === null ? [] : findRepaid(logs, this.executor)) {
-      const stock = stocks.find(({ asset }) => asset === debt);
-      repayments += 1;
-      gainUsd += stock !== undefined && gain > 0n ? valueInUsd(gain, stock) : 0;
-      this.#mined.push(borrower);
-
-      metrics.count("breakwater_deleverager_total", { outcome: "repaid" });
-      const fields = {
-        event: "deleverager.repaid",
-        borrower,
-        ...describeTrades(logs, borrower, stocks),
-        txHash,
-      };
-      log.info({ ...fields, gain: stock && amountInWords(gain, stock) }, "A part of a loan is repaid.");
-    }
-
-    for (const failure of this.executor === null ? [] : findFailed(logs, this.executor))
-      log.warn({ event: "deleverager.undone", ...failure, txHash }, "A repayment failed in its block.");
-
-    this.takings = {
-      repayments,
-      reverted,
-      gainUsd,
-      gasUsd: this.takings.gasUsd + Number(paidWei) * cost.usdPerWei,
-    };
+    this.#deps.bookkeeper.book(receipt, sent, this.executor);
   }
 }
 
@@ -234,23 +280,5 @@ function describePlan({ offer, trades }: Plan) {
     borrower: offer.loan.borrower,
     repaid: trades.map(({ repaidUsd }) => describe(repaidUsd, offer.debt)).join(", "),
     taken: trades.map(({ repaidUsd, leg }) => describe(repaidUsd * (1 + leg.fee), leg.collateral)).join(", "),
-  };
-}
-
-/** What the deleverager's events say was repaid and taken of one loan. */
-function describeTrades(logs: Receipt["logs"], borrower: Hex, stocks: readonly Stock[]) {
-  const describe = (amount: unknown, asset: unknown): string => {
-    const stock = stocks.find((known) => known.asset === lowerHex(String(asset)));
-    return stock === undefined
-      ? `${String(amount)} of ${String(asset)}`
-      : amountInWords(amount as bigint, stock);
-  };
-
-  const trades = logs
-    .flatMap((log) => (log.topics[0] === DELEVERAGED ? (deleveragerAbi.parseLog(log) ?? []) : []))
-    .filter(({ args }) => lowerHex(String(args["borrower"])) === borrower);
-  return {
-    repaid: trades.map(({ args }) => describe(args["repaid"], args["debt"])).join(", "),
-    taken: trades.map(({ args }) => describe(args["taken"], args["collateral"])).join(", "),
   };
 }

@@ -1,14 +1,46 @@
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
+import type { Holdup } from "./holdup.ts";
 import type { Terms } from "./terms.ts";
+
+/** What the keeper holds is not public, so a limit on its capital is told as the lack of a route. */
+export type DelayCause = Exclude<Holdup["reason"], "NotDue" | "CapitalLimit" | "UnknownCost"> | "Unmined";
+
+/**
+ * Why a keeper repays no loan at all. Starting: it has not read the loans yet. Failing: its looks end in errors. Behind: its last
+ * look is old. ChainStalled: the node sees no new blocks. FeeCap: not even one repayment fits the endpoint's cap on fees.
+ */
+export type Stoppage =
+  | "Starting"
+  | "Failing"
+  | "Behind"
+  | "ChainStalled"
+  | "DryRun"
+  | "NoGasMoney"
+  | "NoRouter"
+  | "FeeCap"
+  | "TipLimit"
+  | "FailureBudget";
 
 /** Why a keeper would not repay a loan. */
 export interface ServiceGap {
   /**
    * NoRoute: the collateral cannot be sold at a price that the fee covers. NoLiquidity: the pool cannot lend the debt asset
    * or pay out the collateral. TooSmall: the fee does not pay for the gas. Alert: a tripwire of this node has tripped.
+   * FlashLoansOff: the pool has switched them off for the debt asset. FailureBudget: failures have used up the gas that the
+   * keeper may risk on this loan. Blocked, Overdue: the loan is due now, and the keeper cannot repay it, or has not for a minute.
    */
-  readonly reason: "NoRoute" | "NoLiquidity" | "TooSmall" | "Alert";
+  readonly reason:
+    | "NoRoute"
+    | "NoLiquidity"
+    | "TooSmall"
+    | "Alert"
+    | "FlashLoansOff"
+    | "FailureBudget"
+    | "Blocked"
+    | "Overdue";
+  /** Of Blocked and Overdue. Unmined: the keeper's transaction gets into no block, or fails there. */
+  readonly cause?: DelayCause;
   /** The assets that it concerns; empty where it is the whole loan. */
   readonly names: readonly string[];
 }
@@ -17,10 +49,19 @@ export interface ServiceGap {
 export interface KeeperService {
   /** Its looks succeed, it has gas money, and it is no dry run. */
   readonly isWorking: boolean;
+  /** Why it is not working. Absent where it is, and in older recordings. */
+  readonly stoppage?: Stoppage;
   /** The smallest debt whose fee pays for gas and selling under these terms, at today's price of gas; null if unknown. */
   readonly leastDebtUsd: number | null;
   readonly gaps: readonly ServiceGap[];
 }
+
+export const describeStoppage = (stoppage: Stoppage): KeeperService => ({
+  isWorking: false,
+  stoppage,
+  leastDebtUsd: null,
+  gaps: [],
+});
 
 /** A keeper as the page asks it. */
 export interface LoanKeeper {

@@ -4,9 +4,11 @@ import { deleveragerAbi } from "../../lib/abi.ts";
 import type { Clock } from "../../lib/clock.ts";
 import { isHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
+import type { HealthCheck } from "../../lib/http-server.ts";
 import type { Logger } from "../../lib/logger.ts";
 import { readView } from "../../market/views.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
+import { describeStoppage } from "../../protection/service.ts";
 import type { LoanKeeper } from "../../protection/service.ts";
 import { refuse } from "../report.ts";
 import { createPoolReader, describeAavePool } from "./loans.ts";
@@ -31,6 +33,21 @@ export interface LoanRouteDeps {
   readonly clock: Pick<Clock, "now">;
   /** The node's own. */
   readonly keeper?: LoanKeeper | undefined;
+  readonly checks?: () => readonly HealthCheck[];
+}
+
+/** While one of these fails, the keeper and the page may both be looking at the past. */
+const CHAIN_CHECKS = ["head", "endpoints"];
+
+/** The node's keeper, which counts as stopped while the node sees no new blocks. */
+function gateKeeper({ keeper, checks }: LoanRouteDeps): LoanKeeper | undefined {
+  if (keeper === undefined || checks === undefined) return keeper;
+
+  const isStalled = (): boolean => checks().some(({ name, ok }) => !ok && CHAIN_CHECKS.includes(name));
+  return {
+    readService: async (...question) =>
+      isStalled() ? describeStoppage("ChainStalled") : keeper.readService(...question),
+  };
 }
 
 /** What a node knows of loans besides the chain. */
@@ -43,7 +60,7 @@ interface Knowledge<More> {
 /** Answers GET /api/loan. */
 export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowledge: Knowledge<More>) {
   const { config, rpc, clock } = deps;
-  const source = { ...deps, deleverager: config.deleverager?.address };
+  const source = { ...deps, keeper: gateKeeper(deps), deleverager: config.deleverager?.address };
   const listReaders = createReaderList(config, (entry) =>
     createPoolReader(entry, source, knowledge.createJudge(entry)),
   );

@@ -19,7 +19,7 @@ interface Moment extends AtBlock {
   readonly votes: readonly VoteState[];
 }
 
-export type BorrowerDeps = Pick<LoanRouteDeps, "keeper"> &
+export type BorrowerDeps = Pick<LoanRouteDeps, "keeper" | "checks"> &
   Pick<NodeDeps, "config" | "rpc" | "store" | "log" | "clock" | "model" | "contexts">;
 
 /** Answers GET /api/loan on a member's node, which knows forecasts and votes. */

@@ -125,7 +125,9 @@ describe("A keeper with capital and a route", () => {
       await kept.moveEther(130);
       const { look, advice, keeper } = aKeeper(kept);
       await look();
-      expect(advice()).to.include("the pool has too little USDC");
+      expect(advice()).to.include(
+        obstacle === "is fully lent" ? "the pool has too little USDC" : "switched off flash loans of USDC",
+      );
 
       await usdc.mint(KEEPER, 5_000n * USDC);
       await usdc.connect(new Wallet(KEEPER_KEY, ethers.provider)).approve(keeper.state.executor!, 1);

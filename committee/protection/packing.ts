@@ -1,0 +1,133 @@
+import { CROWDED, findRiskRoom } from "./batch.ts";
+import type { Desk } from "./desk.ts";
+import { MOST_GAS, writeOrder } from "./executor.ts";
+import type { Order, Simulator } from "./executor.ts";
+import type { Failures } from "./failures.ts";
+import type { Holdup } from "./holdup.ts";
+import type { Survey } from "./survey.ts";
+import { CALLDATA_GAS_OF_ORDER } from "./trials.ts";
+import type { TriedPlan } from "./trials.ts";
+
+/** An order, and the simulation that it comes from. */
+export interface PackedOrder extends TriedPlan {
+  readonly order: Order;
+}
+
+/** One transaction of the keeper. */
+export interface Batch {
+  readonly orders: readonly PackedOrder[];
+  readonly gasLimit: number;
+  /** The price of gas at which the batch would gain nothing. */
+  readonly mostWeiPerGas: bigint;
+}
+
+export interface PackingRules {
+  readonly survey: Survey;
+  readonly desk: Desk;
+  readonly failures: Failures;
+  /** The largest gas limit under the endpoint's cap on fees. */
+  readonly mostGas: number;
+}
+
+const GAS_OF_TRANSACTION = 21_000;
+/** What the executor keeps back before each order, and what it spends around the orders. */
+const GAS_OF_EXECUTOR = 110_000;
+/** An order may cross more ticks in its block than in the simulation. */
+const SPARE_SHARE = 0.25;
+/** A later order also takes more gas if those before it are skipped, because it is then the first to access the contracts. */
+const SPARE_GAS_OF_LATER_ORDER = 450_000;
+/** Where storage is refunded at once, an order needs more gas on its way than it has used at its end. */
+const SPARE_MULTIPLES = [1, 2.5, 6];
+/** A batch that is alone at a limit gives up its spare gas, down to this share. */
+const LEAST_SPARE_SHARE = 0.02;
+
+/**
+ * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If an order lacks gas
+ * there, all get more to spare. Null where no order is left.
+ */
+export async function packBatch(
+  tried: readonly TriedPlan[],
+  rules: PackingRules,
+  simulate: Simulator,
+): Promise<Batch | null> {
+  for (const multiple of SPARE_MULTIPLES) {
+    const { orders, gasLimit, tightBy } = fillBatch(tried, multiple, rules);
+    if (orders.length === 0) return null;
+
+    const trials = await simulate(
+      orders.map(({ order }) => order),
+      gasLimit,
+    );
+    const lacksGas = trials.some(({ outcome }) => outcome === "NoGas" || outcome === "Failed");
+    if (lacksGas && tightBy === null && multiple !== SPARE_MULTIPLES.at(-1)) continue;
+
+    const good = orders.filter((_, index) => trials[index]?.outcome === "Repaid");
+    for (const [index, { order }] of orders.entries()) {
+      const { outcome, error = "" } = trials[index] ?? {};
+      const holdup: Holdup = tightBy ?? {
+        reason: "Failed",
+        names: [outcome === "NoGas" ? "out of gas" : error],
+      };
+      if (outcome !== "Repaid") rules.survey.holdups.set(order.borrower, holdup);
+    }
+    return good.length === 0
+      ? null
+      : { orders: good, gasLimit, mostWeiPerGas: findMostWeiPerGas(good, rules.desk) };
+  }
+  return null;
+}
+
+/** The transaction's gas limit at which the executor still begins an order, after those before it have used `usedGas`. */
+const findGasLimit = (usedGas: number, orderLimit: number): number =>
+  Math.ceil(GAS_OF_TRANSACTION + usedGas + CALLDATA_GAS_OF_ORDER + (orderLimit * 64) / 63 + GAS_OF_EXECUTOR);
+
+/** `tightBy` is the limit for which the only order has given up spare gas. */
+function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: PackingRules) {
+  const { survey, desk } = rules;
+  // An endpoint takes a transaction only if the account could pay all its gas at its highest price.
+  const affordableGas = Number(desk.gasMoney) / (1.25 * Number(desk.cost.fees.maxFeePerGas + 1n));
+  const orders: PackedOrder[] = [];
+  let tightBy: Holdup | null = null;
+  let usedGas = 0;
+  let gasLimit = 0;
+
+  for (const one of tried) {
+    const { borrower } = one.plan.offer.loan;
+    const { roomGas, holdup } = findRoom(one, rules);
+    const spareGas = Math.max(SPARE_SHARE * one.gasUsed, one.wasFirst ? 0 : SPARE_GAS_OF_LATER_ORDER);
+    const wantedGas = one.gasUsed + multiple * spareGas;
+    const fittingGas = ((roomGas - findGasLimit(usedGas, 0) - 1) * 63) / 64;
+
+    // The first order goes out whatever the account holds, so that the endpoint's refusal says what is missing.
+    const fits =
+      orders.length === 0
+        ? fittingGas >= (1 + LEAST_SPARE_SHARE) * one.gasUsed
+        : fittingGas >= wantedGas && tightBy === null && findGasLimit(usedGas, wantedGas) <= affordableGas;
+    if (!fits) {
+      survey.holdups.set(borrower, orders.length === 0 ? holdup : CROWDED);
+      continue;
+    }
+
+    const orderLimit = Math.floor(Math.min(wantedGas, fittingGas));
+    if (fittingGas < wantedGas) tightBy = holdup;
+    survey.holdups.delete(borrower);
+    orders.push({ ...one, order: writeOrder(one.plan, one.gasUsd, orderLimit) });
+
+    gasLimit = Math.max(gasLimit, findGasLimit(usedGas, orderLimit));
+    usedGas += 1.03 * one.gasUsed + CALLDATA_GAS_OF_ORDER;
+  }
+  return { orders, gasLimit, tightBy };
+}
+
+/** The largest gas limit of a transaction with this plan, and what sets it. */
+function findRoom({ plan }: TriedPlan, { failures, mostGas }: PackingRules) {
+  const riskGas = findRiskRoom(plan, failures);
+  const holdup: Holdup = { reason: riskGas < mostGas ? "FailureBudget" : "FeeCap", names: [] };
+  return { roomGas: Math.min(MOST_GAS, mostGas, riskGas), holdup };
+}
+
+function findMostWeiPerGas(orders: readonly PackedOrder[], { cost }: Desk): bigint {
+  const gainUsd = orders.reduce((sum, order) => sum + order.gainUsd - cost.postingUsd, 0);
+  const gas = orders.reduce((sum, { gasUsed }) => sum + gasUsed + CALLDATA_GAS_OF_ORDER, GAS_OF_TRANSACTION);
+  return BigInt(Math.floor(gainUsd / cost.usdPerWei / gas));
+}
