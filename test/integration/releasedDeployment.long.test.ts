@@ -15,6 +15,15 @@ const codeOf = (release: string) => [
   new URL(`../fixtures/releasedCode.ts?${release}`, import.meta.url).href,
 ];
 
+const SUPPLY = {
+  ceilingTokens: 9_000,
+  minRoomTokens: 100,
+  roomBps: 0,
+  refillBps: 50_00,
+  refillPeriod: 3_600,
+};
+const CAPS = { USDC: { supply: SUPPLY, borrow: null, score: null } };
+
 describe("A deployment with the contracts of an earlier release", () => {
   /** Runs the test on a new chain with a test market. */
   const onTrial = (
@@ -57,6 +66,7 @@ describe("A deployment with the contracts of an earlier release", () => {
   it(
     "of 0.6.0 passes check, which names the release for each contract that has changed since",
     onTrial(async (trial) => {
+      trial.edit((file) => (file.caps = CAPS));
       for (const key of ["deployer", "dao"] as const) await trial.deploy(key, codeOf("0.6.0"));
 
       const said = await trial.check();
@@ -69,14 +79,7 @@ describe("A deployment with the contracts of an earlier release", () => {
   it(
     "of 0.4.0 passes check, which names the release",
     onTrial(async (trial) => {
-      const supply = {
-        ceilingTokens: 9_000,
-        minRoomTokens: 100,
-        roomBps: 0,
-        refillBps: 50_00,
-        refillPeriod: 3_600,
-      };
-      trial.edit((file) => (file.caps = { USDC: { supply, borrow: null, score: null } }));
+      trial.edit((file) => (file.caps = CAPS));
       for (const key of ["deployer", "dao"] as const) await trial.deploy(key, codeOf("0.4.0"));
       expect(await trial.check()).to.match(/code of TrailingCaps at \w+, as release 0.4.0 has it/);
     }),
