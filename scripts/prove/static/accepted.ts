@@ -129,7 +129,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   "calls-loop": {
     "KeeperExecutor._dispose, KeeperExecutor._runSteps, KeeperExecutor._sweep, KeeperExecutor._try, KeeperExecutor._valueAtSpot":
       "The owner's own orders. Each runs in calls of its own with bounded gas, so its failure stops no other.",
-    "Deleverager.isDust, Deleverager._notePrices, Deleverager._switchOff":
+    "Deleverager.isDust, Deleverager._isStopped, Deleverager._switchOff":
       "The caller's own list, or the assets of one loan: a failure stops no other loan.",
     "AaveV3LendingPauseAdapter.constructor, AaveV3LendingPauseAdapter.raise, AaveV3LendingPauseAdapter._stillLent":
       "The lent reserves of one pool, fixed at deployment; the guardian bounds the gas (G3).",
@@ -146,7 +146,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "SafePauseAdapter._isPaused": "Each approved call is tried once, when the adapter is deployed.",
     "PoolLossFeed._writtenOff, PoolLossFeed._owed, PoolLossFeed._value, CometLossFeed._takeStock, CometLossFeed._rebook, MetaMorphoLossFeed._lossOf, MetaMorphoLossFeed._ownShares":
       "A loss may lie in any reserve, collateral or market, so that each is asked; the protocol bounds how many there are.",
-    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._close, MorphoVaultV2Adapter._placesOf, MorphoVaultV2Adapter._hasMarketOf, MorphoVaultV2Adapter._isOpenTo":
+    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._close, MorphoVaultV2Adapter._placesOf, MorphoVaultV2Adapter._leadsTo, MorphoVaultV2Adapter.isLendingStopped":
       "Each route of the vault is asked. The curator, who is trusted with them, adds routes through a timelock.",
     "MetaMorphoVaultAdapter._withdrawFrom":
       "A vault has at most 30 markets, and a failure here stops no freeze (M3).",
@@ -225,7 +225,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "AaveReserve.eModes": "Aave returns the whole reserve; only its index is wanted.",
     "CometV3PauseAdapter.rungOf": "Called so that a target or an asset that is not the adapter's reverts.",
     "CometV3PauseAdapter._supported": "Whether a market has the getter is asked, not what it says.",
-    "MetaMorphoVaultAdapter.constructor, MetaMorphoVaultAdapter.rungOf, MetaMorphoVaultAdapter._lower":
+    "MetaMorphoVaultAdapter.constructor, MetaMorphoVaultAdapter.isLendingStopped, MetaMorphoVaultAdapter._lower":
       "The vault tells a market's cap together with what else it keeps of it; the rest has no bearing on the rung.",
     "ScoreGatedVault.withdraw":
       "The shares are burnt before the assets leave, as many as the vault previewed: it may take fewer and never more.",
