@@ -1,19 +1,24 @@
+import type { Rpc } from "../chain/rpc.ts";
 import type { Hex } from "../lib/hex.ts";
+import type { PinnedReader } from "../market/chain-reader.ts";
 import { readViews } from "../market/views.ts";
 import { poolAbi } from "../pool/aave/abi.ts";
 import type { Backlog } from "./backlog.ts";
 import { findRiskRoom } from "./batch.ts";
-import type { Desk } from "./desk.ts";
+import type { Desk, DeskReader } from "./desk.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
+import { readBlockOf } from "./looks.ts";
+import type { LookRecord } from "./looks.ts";
 import { estimateLeg, findNamed, readHoldings } from "./offers.ts";
 import type { Holdings, Leg, Loan, Offer } from "./offers.ts";
-import type { Outlets } from "./outlets.ts";
+import type { OutletReader } from "./outlets.ts";
 import { Planner } from "./planner.ts";
 import type { Plan } from "./planner.ts";
 import { toUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
-import type { KeeperService, ServiceGap } from "./service.ts";
+import { describeStoppage } from "./service.ts";
+import type { KeeperService, ServiceGap, Stoppage } from "./service.ts";
 
 /** A loan counts as served if the keeper would repay it once it has fallen this far from its lower trigger towards 1. */
 const FALL = 0.75;
@@ -24,18 +29,47 @@ const LEAST_SHARE_REPAID = 0.05;
 /** A loan that is repaid alone takes more gas than the planner reckons within a batch. */
 const GAS_CAUTION = 2;
 
-/** What the keeper remembers from its looks. */
+/** The keeper that is asked, and what it remembers from its looks. */
 interface Assessor {
+  readonly rpc: Rpc;
+  readonly looks: LookRecord;
   readonly backlog: Backlog;
   readonly failures: Failures;
-  readonly readOutlets: (offers: readonly Offer[]) => Promise<Outlets>;
+  readonly reader: DeskReader;
+  readonly executor: Hex | null;
+  readonly readOutlets: OutletReader;
+  readonly findStoppage: (desk: Desk) => Stoppage | undefined;
+}
+
+/** What the keeper would do for a loan. Of a block that its looks have not kept up with, it promises nothing (K12). */
+export async function readService(
+  borrower: Hex,
+  terms: Loan["terms"],
+  at: PinnedReader,
+  assessor: Assessor,
+): Promise<KeeperService> {
+  const { rpc, looks, reader, executor, findStoppage } = assessor;
+  const { seen, failure, isHanging } = looks;
+  if (failure !== null) return describeStoppage(failure.stoppage);
+  if (seen === null) return describeStoppage("Starting");
+
+  const block = at.blockHash === seen.hash ? seen : await readBlockOf(at, rpc);
+  if (block === null || isHanging || looks.isBehind(block)) return describeStoppage("Behind");
+
+  const desk = await reader.readDesk(await reader.readMoment(Number(block.timestamp), at), executor);
+  const assessment = await assessLoan(borrower, terms, desk, block.number, assessor);
+  const stoppage = findStoppage(desk);
+  return stoppage === undefined
+    ? { isWorking: true, ...assessment }
+    : { isWorking: false, stoppage, ...assessment };
 }
 
 /** Plans the loan's repayment as the keeper would after a fall, with today's exchange, liquidity and price of gas. */
-export async function assessLoan(
+async function assessLoan(
   borrower: Hex,
   terms: Loan["terms"],
   desk: Desk,
+  block: bigint,
   { backlog, failures, readOutlets }: Assessor,
 ): Promise<Omit<KeeperService, "isWorking">> {
   const ask = poolAbi.at(desk.served.pool);
@@ -49,7 +83,7 @@ export async function assessLoan(
 
   const holdings = await readHoldings(loan, desk);
   const offers = imagineOffers(loan, toUsd(account.collateral), holdings, desk);
-  const planner = new Planner(desk, await readOutlets(offers));
+  const planner = new Planner(desk, await readOutlets(offers, desk, block));
   const planned = offers.map((offer) => planner.choose([offer]));
 
   const gaps = planned.flatMap(findGap);

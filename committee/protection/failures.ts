@@ -8,19 +8,24 @@ const AVOIDED_MS = [60_000, 240_000, 960_000];
 /** For so long after any pool has failed, the deepest route is preferred to a better price. */
 const WARY_MS = 600_000;
 
-/** Counts the failures of each address, and forgets them an hour after the last. */
+/** A loan's failures count for longer than the budget's hour, so a stranger needs new loans to spend the next one. */
+const LOAN_KEPT_MS = 24 * HOUR_MS;
+
+/** Counts the failures of each address, and forgets them some time after the last. */
 class FailureCounts {
   readonly #clock: Pick<Clock, "now">;
+  readonly #keptMs: number;
   readonly #counts = new Map<Hex, { readonly count: number; readonly at: number }>();
 
-  constructor(clock: Pick<Clock, "now">) {
+  constructor(keptMs: number, clock: Pick<Clock, "now">) {
+    this.#keptMs = keptMs;
     this.#clock = clock;
   }
 
   find(address: Hex): { readonly count: number; readonly ageMs: number } {
     const { count = 0, at = -Infinity } = this.#counts.get(address) ?? {};
     const ageMs = this.#clock.now() - at;
-    return { count: ageMs < HOUR_MS ? count : 0, ageMs };
+    return { count: ageMs < this.#keptMs ? count : 0, ageMs };
   }
 
   add(address: Hex): void {
@@ -33,7 +38,7 @@ class FailureCounts {
   }
 }
 
-/** What has failed in the last hour: which pools, which loans, and at what cost in gas (K9, K10). */
+/** What has failed lately: which pools, which loans, and at what cost in gas (K9, K10). */
 export class Failures {
   /** The gas that failures may cost in an hour. */
   readonly budgetGas: number;
@@ -46,8 +51,8 @@ export class Failures {
   constructor(budgetGas: number, clock: Pick<Clock, "now">) {
     this.budgetGas = budgetGas;
     this.#clock = clock;
-    this.#pools = new FailureCounts(clock);
-    this.#loans = new FailureCounts(clock);
+    this.#pools = new FailureCounts(HOUR_MS, clock);
+    this.#loans = new FailureCounts(LOAN_KEPT_MS, clock);
   }
 
   get isWary(): boolean {

@@ -11,8 +11,8 @@ export interface GasNeeds {
 }
 
 /** An executor's first repayment is its dearest. It takes this much besides its new storage slots, which are so many. */
-const REPAYMENT_GAS = 700_000n;
-const REPAYMENT_SLOTS = 12n;
+const REPAYMENT_GAS = 830_000n;
+const REPAYMENT_SLOTS = 6n;
 
 /** Creation code that stores nothing, and creation code that writes one new storage slot. */
 const WRITES_NOTHING: Hex = "0x600160015050";

@@ -12,7 +12,7 @@ import type { Metrics } from "../lib/metrics.ts";
 import { trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { Job } from "../tripwires/job.ts";
-import { assessLoan } from "./assess.ts";
+import { readService } from "./assess.ts";
 import { Backlog } from "./backlog.ts";
 import { Bookkeeper } from "./bookkeeper.ts";
 import { priceOrder } from "./cost.ts";
@@ -22,17 +22,16 @@ import type { Desk, DeskDeps } from "./desk.ts";
 import { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
 import { LiquidationWatch } from "./liquidations.ts";
-import { LookRecord, readBlockOf } from "./looks.ts";
+import { LookRecord } from "./looks.ts";
 import { createOutletReader } from "./outlets.ts";
-import type { OutletReader } from "./outlets.ts";
 import type { DueLoan, Moment } from "./readings.ts";
 import { Sender } from "./sender.ts";
-import { describeStoppage } from "./service.ts";
 import type { KeeperService, LoanKeeper } from "./service.ts";
 import type { KeeperSettings } from "./settings.ts";
 import { listHoldings, listProblems } from "./state.ts";
 import type { KeeperState, Problem } from "./state.ts";
 import { surveyLoans } from "./survey.ts";
+import type { Surveyor } from "./survey.ts";
 import type { Terms } from "./terms.ts";
 import { Turns } from "./turns.ts";
 import { Watchlist } from "./watchlist.ts";
@@ -98,13 +97,11 @@ export class ProtectionKeeper implements LoanKeeper {
   readonly #stop = new AbortController();
   readonly #job = new Job(() => this.#look());
   readonly #watchlist = new Watchlist();
-  readonly #turns = new Turns();
+  readonly #surveyor: Surveyor;
   readonly #looks: LookRecord;
   readonly #backlog: Backlog;
-  readonly #failures: Failures;
   readonly #liquidations: LiquidationWatch;
   readonly #reader: DeskReader;
-  readonly #readOutlets: OutletReader;
   readonly #bookkeeper: Bookkeeper;
   readonly #sender: Sender;
   /** The newest that the node has told of; null where the next look has to ask. */
@@ -117,17 +114,18 @@ export class ProtectionKeeper implements LoanKeeper {
     const { config, rpc, store, clock, key } = deps;
     const wallet = createGasWallet(key, config.chain.chainId, rpc, store, LANE);
     const failures = new Failures(settings.failureGasPerHour, clock);
+    const account = wallet.address;
+    const readOutlets = createOutletReader({ ...deps, failures, account });
     const bookkeeper = new Bookkeeper({ ...deps, failures });
 
     this.#deps = deps;
     this.#wallet = wallet;
-    this.#failures = failures;
+    this.#surveyor = { account, failures, readOutlets, turns: new Turns() };
     this.#bookkeeper = bookkeeper;
     this.#looks = new LookRecord(deps);
     this.#backlog = new Backlog(clock);
     this.#liquidations = new LiquidationWatch(deps);
-    this.#reader = new DeskReader({ ...deps, settings, account: wallet.address });
-    this.#readOutlets = createOutletReader({ ...deps, failures, account: wallet.address });
+    this.#reader = new DeskReader({ ...deps, settings, account });
     this.#sender = new Sender({
       ...deps,
       ...config.timing,
@@ -155,7 +153,7 @@ export class ProtectionKeeper implements LoanKeeper {
       ...this.#backlog.tally,
       liquidated: this.#liquidations.count,
       ...this.#bookkeeper.takings,
-      failureGas: Math.round(this.#failures.lostGas),
+      failureGas: Math.round(this.#surveyor.failures.lostGas),
       holds: listHoldings(this.#desk?.stocks ?? []),
       problems: this.#deps.config.dryRun ? [] : problems,
       failure: failure?.sentence ?? null,
@@ -185,30 +183,22 @@ export class ProtectionKeeper implements LoanKeeper {
     await this.#job.done;
   }
 
-  async readService(borrower: Hex, terms: Omit<Terms, "expiry">, at: PinnedReader): Promise<KeeperService> {
-    const { seen, failure, isHanging } = this.#looks;
-    if (failure !== null) return describeStoppage(failure.stoppage);
-    if (seen === null) return describeStoppage("Starting");
-
-    const block = at.blockHash === seen.hash ? seen : await readBlockOf(at, this.#deps.rpc);
-    if (block === null || isHanging || this.#looks.isBehind(block)) return describeStoppage("Behind");
-
-    const moment = await this.#reader.readMoment(Number(block.timestamp), at);
-    const desk = await this.#reader.readDesk(moment, this.#sender.executor);
-    const assessment = await assessLoan(borrower, terms, desk, {
+  readService(borrower: Hex, terms: Omit<Terms, "expiry">, at: PinnedReader): Promise<KeeperService> {
+    return readService(borrower, terms, at, {
+      ...this.#surveyor,
+      rpc: this.#deps.rpc,
+      looks: this.#looks,
       backlog: this.#backlog,
-      failures: this.#failures,
-      readOutlets: (offers) => this.#readOutlets(offers, desk, block.number),
+      reader: this.#reader,
+      executor: this.#sender.executor,
+      findStoppage: (desk) => (this.#deps.config.dryRun ? "DryRun" : this.#listProblems(desk)[0]?.stoppage),
     });
-
-    const stoppage = this.#deps.config.dryRun ? "DryRun" : this.#listProblems(desk)[0]?.stoppage;
-    return { isWorking: stoppage === undefined, ...(stoppage !== undefined && { stoppage }), ...assessment };
   }
 
   #listProblems(desk: Desk | null): Problem[] {
     if (desk === null) return [];
 
-    const limits = { mostGas: this.#wallet.findMostGas(desk.cost.fees), failures: this.#failures };
+    const limits = { mostGas: this.#wallet.findMostGas(desk.cost.fees), failures: this.#surveyor.failures };
     return listProblems(this.#wallet.address, this.#sender.executor, desk, limits);
   }
 
@@ -259,7 +249,7 @@ export class ProtectionKeeper implements LoanKeeper {
     this.#backlog.noteUnreadable(this.#watchlist.unreadable);
 
     const due = this.#watchlist.estimateDue(moment).filter(({ health }) => health >= 1);
-    this.#turns.advance(due);
+    this.#surveyor.turns.advance(due);
     const judged = new Map<Hex, Holdup | null>();
     try {
       const isStale = hasMined || clock.now() - this.#deskAt >= DESK_MS;
@@ -295,7 +285,7 @@ export class ProtectionKeeper implements LoanKeeper {
     for (const borrower of mined.repaid) this.#backlog.remove(borrower);
     for (const borrower of [...mined.repaid, ...mined.missed]) {
       this.#watchlist.forget(borrower);
-      this.#turns.end(borrower);
+      this.#surveyor.turns.end(borrower);
     }
     return true;
   }
@@ -336,20 +326,14 @@ export class ProtectionKeeper implements LoanKeeper {
       return this.#sender.createExecutor(desk);
     }
 
-    const surveyor = {
-      account: this.#wallet.address,
-      turns: this.#turns,
-      failures: this.#failures,
-      readOutlets: this.#readOutlets,
-    };
-    const survey = await surveyLoans(this.#findWorthQuoting(due), surveyor, desk, head.number);
+    const survey = await surveyLoans(this.#findWorthQuoting(due), this.#surveyor, desk, head.number);
     try {
       const progress = await this.#sender.repay(survey, desk);
       if (progress === "batch") this.#nextLookAt = -Infinity;
       if (progress === "again") this.#head = null;
       return progress === "again";
     } finally {
-      this.#turns.note(survey.quoted, survey);
+      this.#surveyor.turns.note(survey.quoted, survey);
       for (const { borrower } of survey.quoted) judged.set(borrower, survey.holdups.get(borrower) ?? null);
     }
   }

@@ -30,7 +30,7 @@ export interface Survey extends Findings {
 }
 
 /** The keeper that surveys, and what it remembers. */
-interface Surveyor {
+export interface Surveyor {
   readonly account: Hex;
   readonly turns: Turns;
   readonly failures: Failures;

@@ -87,6 +87,11 @@ describe("Is my loan safe?", () => {
       [because("LtvZero", "DAI"), "DAI is closed to new loans"],
       [keptBy({ ...working, isWorking: false }), "This node's keeper is not working now."],
       [keptBy({ ...working, gaps: [{ reason: "NoRoute", names: ["WETH"] }] }), "knows no way to sell WETH"],
+      [keptBy({ ...working, isWorking: false, stoppage: "FeeCap" }), "exceeds its endpoint's cap on fees"],
+      [
+        keptBy({ ...working, gaps: [{ reason: "Overdue", cause: "Price", names: ["WETH"] }] }),
+        "has not repaid it: the exchange pays too little for WETH",
+      ],
       [keptBy(null), "has not said whether it would repay"],
       [unkept, "Which keepers have repaid loans lately could not be read."],
       [null, "The protection could not be read."],

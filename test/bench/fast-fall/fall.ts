@@ -1,5 +1,8 @@
 import { MaxUint256, SigningKey, Wallet, id, toQuantity } from "ethers";
+import { aFeeCap } from "../../committee/protection/aFeeCap.ts";
 import { aSteppedKeeper } from "../../committee/protection/aSteppedKeeper.ts";
+import { openBait, openDecoy } from "../../committee/protection/strangers.ts";
+import type { Bait } from "../../committee/protection/strangers.ts";
 import { BLOCKS, DECIMALS, findPrices } from "./market.ts";
 import type { Asset, Loan, Market, Prices } from "./market.ts";
 
@@ -9,6 +12,8 @@ export interface Run {
   readonly capitalUsd?: number;
   /** The base fee rises by an eighth in each of blocks 61 to 80, to over ten times its start. */
   readonly isJammed?: boolean;
+  /** The endpoint has the default cap on fees, and strangers have opened decoy loans and a bait pool. */
+  readonly isHostile?: boolean;
   /** The checkout whose keeper runs, where that is not this one. Such a keeper is given no router. */
   readonly beside?: string;
 }
@@ -22,6 +27,7 @@ const DEVIATION = 0.005;
 const GAP_LEFT = Math.exp(-BLOCK_SECONDS / 60);
 /** Blocks before the fall, in which a keeper reads the loans and creates its executor. */
 const CALM_BLOCKS = 3;
+const DECOYS = 40;
 const MOVING = ["WETH", "WBTC", "wstETH"] as const;
 
 /** One run of the fall. Each block has the liquidators, who have endless money, then the feeds, arbitrage, and last the keepers. */
@@ -39,33 +45,45 @@ class Fall {
   };
   readonly liquidated = new Set<number>();
   readonly #market: Market;
+  readonly #bait: Bait | null;
   readonly #loans: Map<string, Loan>;
   readonly #fed = findPrices(0);
   readonly #gaps = new Map<string, number>();
 
-  constructor(market: Market) {
+  constructor(market: Market, bait: Bait | null) {
     this.#market = market;
+    this.#bait = bait;
     this.#loans = new Map(market.loans.map((loan) => [loan.user, loan]));
   }
 
   async mine(block: number, baseFee: number): Promise<void> {
-    const { connection, pools } = this.#market;
-    const { ethers, networkHelpers } = connection;
+    const { pools } = this.#market;
     const prices = findPrices(block);
     const before = { ...this.#fed };
 
+    await this.#bait?.pull();
     const under = [...this.#loans.values()].filter((loan) => this.#isUnderWater(loan));
     if (under.length > 0) await this.#market.liquidate(under);
     await this.#writeFeeds(findPrices(Math.max(0, block - 1)));
     for (const { address, asset, paid, moveTo } of pools)
       await moveTo((prices[asset] / prices[paid]) * (1 - (this.#gaps.get(address) ?? 0) * GAP_LEFT));
 
-    await ethers.provider.send("hardhat_setNextBlockBaseFeePerGas", [toQuantity(baseFee)]);
-    await ethers.provider.send("evm_mine", [(await networkHelpers.time.latest()) + BLOCK_SECONDS]);
+    await this.#seal(baseFee, this.#bait === null ? BLOCK_SECONDS : BLOCK_SECONDS - 1);
 
     for (const { address, asset, paid, readPrice } of pools)
       this.#gaps.set(address, 1 - (await readPrice()) / (prices[asset] / prices[paid]));
     await this.#count(before);
+    if (this.#bait === null) return;
+
+    // The stage's transactions outbid the keepers', so what comes last in a block is mined a second later.
+    await this.#bait.lay(prices.WETH);
+    await this.#seal(baseFee, 1);
+  }
+
+  async #seal(baseFee: number, afterSeconds: number): Promise<void> {
+    const { ethers, networkHelpers } = this.#market.connection;
+    await ethers.provider.send("hardhat_setNextBlockBaseFeePerGas", [toQuantity(baseFee)]);
+    await ethers.provider.send("evm_mine", [(await networkHelpers.time.latest()) + afterSeconds]);
   }
 
   #isUnderWater({ collateral, debt, pledged, owed, threshold }: Loan): boolean {
@@ -130,7 +148,16 @@ class Fall {
   }
 }
 
-async function startKeeper(market: Market, { capitalUsd = 0, beside }: Run, index: number) {
+async function inviteStrangers(market: Market): Promise<Bait> {
+  for (let index = 0; index < DECOYS; index++) await openDecoy(market, index);
+
+  const { WETH: asset, USDC: paid } = market.tokens;
+  const bait = await openBait(market.exchange, { asset, paid, price: findPrices(0).WETH });
+  await bait.lay();
+  return bait;
+}
+
+async function startKeeper(market: Market, { capitalUsd = 0, isHostile, beside }: Run, index: number) {
   const { connection, deleverager, aave, router, multicall } = market;
   const key = new SigningKey(id(`keeper ${index}`));
   const wallet = new Wallet(key, connection.ethers.provider);
@@ -147,7 +174,9 @@ async function startKeeper(market: Market, { capitalUsd = 0, beside }: Run, inde
     gasFeed: aave.feeds.WETH,
     ...(beside === undefined && { router }),
   };
-  const tamper = (method: string) => (method === "eth_maxPriorityFeePerGas" ? toQuantity(TIP) : undefined);
+  const suggestTip = (method: string) =>
+    method === "eth_maxPriorityFeePerGas" ? toQuantity(TIP) : undefined;
+  const tamper = isHostile === true ? aFeeCap(suggestTip).tamper : suggestTip;
   return {
     address: wallet.address,
     ...(await aSteppedKeeper(connection, { key, multicall, settings, tamper, root: beside })),
@@ -169,11 +198,12 @@ async function readWorthUsd({ token, aToken }: Market, account: string): Promise
 export async function playFall(market: Market, run: Run) {
   const { ethers, networkHelpers } = market.connection;
   const start = await networkHelpers.takeSnapshot();
+  const bait = run.isHostile === true ? await inviteStrangers(market) : null;
   const keepers = [];
   for (let index = 0; index < run.keepers; index++) keepers.push(await startKeeper(market, run, index));
   await ethers.provider.send("evm_setAutomine", [false]);
 
-  const fall = new Fall(market);
+  const fall = new Fall(market, bait);
   const requests: number[] = [];
   for (let block = 1 - CALM_BLOCKS; block <= BLOCKS; block++) {
     const rises = run.isJammed === true ? Math.min(20, Math.max(0, block - 60)) : 0;

@@ -177,7 +177,17 @@ export async function openMarket(book: keyof typeof BOOKS) {
         debtToCover: MaxUint256,
       })),
     );
-  return { ...suite, connection, loans, pools, router: exchange.router, multicall, liquidators, liquidate };
+  return {
+    ...suite,
+    connection,
+    loans,
+    pools,
+    exchange,
+    router: exchange.router,
+    multicall,
+    liquidators,
+    liquidate,
+  };
 }
 
 export type Market = Awaited<ReturnType<typeof openMarket>>;

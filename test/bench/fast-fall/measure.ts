@@ -60,6 +60,8 @@ export async function measureFastFall(beside: string | undefined) {
     ether: await measureBook("ether", {
       keeper,
       gasTenfold: { keepers: 1, isJammed: true },
+      hostile: { keepers: 1, isHostile: true },
+      hostileGasTenfold: { keepers: 1, isHostile: true, isJammed: true },
       twoKeepers: { keepers: 2 },
       ...ofClone,
     }),

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { HealthCheck } from "../../../committee/lib/http-server.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
 import { openSeatlessPage } from "../../../committee/page/seatless.ts";
@@ -19,7 +20,7 @@ describe("The page of a node without a seat", function () {
   });
 
   /** The statuses and answers of /api/state and /api/loan, where node.json has no `pools`. */
-  async function ask(deleverager: string | undefined) {
+  async function ask(deleverager: string | undefined, checks: readonly HealthCheck[] = []) {
     const server = await openSeatlessPage({
       config: {
         chain: { chainId: 31_337, multicall: lowerHex(kept.multicall) },
@@ -30,7 +31,7 @@ describe("The page of a node without a seat", function () {
       rpc: hardhatRpc(kept.connection.provider),
       log: silentLogger,
       clock: { now: () => 0 },
-      checks: () => [],
+      checks: () => checks,
       keeper: aLoanKeeper(),
     });
 
@@ -57,6 +58,18 @@ describe("The page of a node without a seat", function () {
       true,
       null,
     ]);
+  });
+
+  it("K12: calls no loan protected while the node sees no new blocks, whatever its keeper says", async () => {
+    const readVerdict = async (name: string) => {
+      const { loan } = await ask(kept.address, [{ name, ok: false }]);
+      const { isProtected, keeper } = loan.pools[0]!.protection!;
+      return [isProtected, keeper?.stoppage];
+    };
+
+    expect(await readVerdict("head")).to.deep.equal([false, "ChainStalled"]);
+    expect(await readVerdict("endpoints")).to.deep.equal([false, "ChainStalled"]);
+    expect(await readVerdict("tripwires")).to.deep.equal([true, undefined]);
   });
 
   it("knows no loans without a deleverager, and refuses to answer where that does not name its pool", async () => {

@@ -1,10 +1,14 @@
 import { expect } from "chai";
 import { MaxUint256, Wallet } from "ethers";
 import { network } from "hardhat";
+import { ChainError } from "../../../committee/chain/errors.ts";
+import { askChain } from "../../../scripts/demo/stage/rpc.ts";
 import { USDC } from "../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deployKept, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Kept } from "./aKeeper.ts";
+import { GWEI, aMempool } from "./aMempool.ts";
+import { aSteppedKeeper } from "./aSteppedKeeper.ts";
 
 const { ethers, networkHelpers } = await network.create();
 const { networkHelpers: withoutRoute } = await network.create();
@@ -65,6 +69,86 @@ describe("A keeper with capital and no route", () => {
     });
     for (let looks = 0; looks < 3; looks++) await accepting.look(60_000);
     expectNearly(4 * (await readHeld(kept, "LINK")), 20_000, 1);
+  });
+
+  const acceptLink = (usd: number) => ({ capital: { collaterals: { [kept.tokens.LINK]: usd } } });
+
+  /** LINK halves, and the stranger adds as much again, so that the loan stays due. */
+  async function halveLink(): Promise<void> {
+    await kept.setPrice("LINK", 2);
+    await kept.supply(kept.stranger, "LINK", 250_000);
+  }
+
+  for (const isRestarted of [false, true])
+    it(`K6: counts what it holds at cost${isRestarted ? ", after a restart too" : ""}, until some of it is sold`, async () => {
+      await offerCollateral("LINK", 250_000, 1.2);
+      const first = aKeeper(kept, { settings: acceptLink(20_000) });
+      await first.look();
+      await halveLink();
+
+      const { look, advice } = isRestarted ? aKeeper(kept, { settings: acceptLink(20_000) }) : first;
+      await look(60_000);
+      expectNearly(await readHeld(kept, "LINK"), 5_000, 1);
+      expect(advice()).to.include("has bought as much of it as it may");
+
+      const wallet = new Wallet(KEEPER_KEY, kept.connection.ethers.provider);
+      await (await kept.token("LINK")).connect(wallet).transfer(kept.dao, 1_000n * 10n ** 18n);
+      for (let looks = 0; looks < 2; looks++) await look(60_000);
+      expectNearly(await readHeld(kept, "LINK"), 4_000 + 2_000, 1);
+    });
+
+  it("K6: counts a purchase at its own prices where the debt's token has fallen too", async () => {
+    await kept.supply(kept.stranger, "LINK", 250_000);
+    await kept.borrow(kept.stranger, "WETH", 3_000);
+    const terms = { collaterals: [kept.tokens.LINK], debts: [kept.tokens.WETH] };
+    await kept.protect({ ...terms, lowTrigger: 200_00, highTrigger: 200_00 }, kept.stranger);
+    await (await kept.token("WETH")).mint(KEEPER, 1_000n * 10n ** 18n);
+    await aKeeper(kept, { settings: acceptLink(20_000) }).look();
+
+    await kept.setPrice("LINK", 2);
+    await kept.setPrice("WETH", 100);
+    await aKeeper(kept, { settings: acceptLink(20_000) }).look();
+
+    expectNearly(await readHeld(kept, "LINK"), 5_000, 1);
+  });
+
+  for (const [fault, answerLogs] of [
+    ["refuses logs", () => Promise.reject(new ChainError("RPC_REFUSED", "the method does not exist"))],
+    ["has none of the logs", () => []],
+  ] as const)
+    it(`K6: buys nothing more where the endpoint ${fault}, and says so`, async () => {
+      await offerCollateral("LINK", 250_000, 1.2);
+      await aKeeper(kept, { settings: acceptLink(10_000) }).look();
+
+      const tamper = (method: string) => (method === "eth_getLogs" ? answerLogs() : undefined);
+      const { look, advice } = aKeeper(kept, { settings: acceptLink(20_000), tamper });
+      await look();
+
+      expectNearly(await readHeld(kept, "LINK"), 2_500, 1);
+      expect(advice()).to.include("does not show what its LINK cost");
+    });
+
+  it("K6: counts the purchase of an earlier process that is mined in the middle of a look", async () => {
+    const { connection, multicall, address, aave } = kept;
+    await offerCollateral("LINK", 250_000, 1.2);
+    const mempool = aMempool(connection, { suggested: GWEI, taken: GWEI });
+    const settings = { address, gasFeed: aave.feeds.WETH, ...acceptLink(20_000) };
+    const earlier = await aSteppedKeeper(connection, {
+      key: KEEPER_KEY,
+      multicall,
+      settings,
+      tamper: mempool.tamper,
+    });
+    await earlier.liveBlock();
+    await earlier.keeper.close();
+
+    const tamper = (method: string, params: readonly unknown[]) =>
+      method === "eth_getBalance" && mempool.isWaiting()
+        ? mempool.mine().then(() => askChain(connection.provider, method, params))
+        : undefined;
+    await aKeeper(kept, { settings: acceptLink(20_000), tamper }).look();
+
+    expectNearly(await readHeld(kept, "LINK"), 5_000, 1);
   });
 
   it("K6: buys from no loan above the highest health, and spends at most half of its money on ether", async () => {

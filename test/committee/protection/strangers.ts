@@ -1,5 +1,7 @@
 import { id, parseEther } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
+import { askChain } from "../../../scripts/demo/stage/rpc.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
 import type { Exchange } from "./anExchange.ts";
 
@@ -44,6 +46,28 @@ export async function openDecoy(market: Market, index: number) {
   await market.deleverager.connect(owner).protect(terms, []);
   return owner;
 }
+
+/** A safe loan of ether that is always due, and really pays a higher fee than any honest one, up to its allowance. */
+export async function openGreedyLoan(
+  market: Market,
+  index: number,
+  weth: number,
+  debt: "USDC" | "DAI" = "USDC",
+) {
+  const owner = await aStranger(market, `greedy ${index}`);
+  await market.supply(owner, "WETH", weth);
+  await market.borrow(owner, debt, 0.66 * weth * (await readPriceUsd(market, "WETH")));
+  await market.protect({ ...GREEDY_TERMS, debts: [market.tokens[debt]] }, owner);
+
+  const aWeth = (await market.aToken("WETH")).connect(owner);
+  return { owner, allow: (tokens: number) => aWeth.approve(market.deleverager, parseEther(String(tokens))) };
+}
+
+/** Lets a stranger act just ahead of each transaction that goes through an endpoint. */
+export const aheadOfEachTransaction =
+  ({ provider }: NetworkConnection, act: () => Promise<unknown>): Tamper =>
+  (method, params) =>
+    method === "eth_sendRawTransaction" ? act().then(() => askChain(provider, method, params)) : undefined;
 
 export interface BaitOptions {
   readonly asset: string;

@@ -1,0 +1,87 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { ChainError } from "../../../committee/chain/errors.ts";
+import { readPoolView } from "../page/aLoanView.ts";
+import { aKeeper, deploySelling } from "./aKeeper.ts";
+import type { Selling } from "./aKeeper.ts";
+
+const MINUTE = 60_000;
+
+const { networkHelpers } = await network.create();
+
+describe("What a keeper tells the page of a loan", () => {
+  let kept: Selling;
+  beforeEach(async () => {
+    kept = await networkHelpers.loadFixture(deploySelling);
+    await kept.protect();
+  });
+
+  /** "protected", or else the reasons against it. */
+  async function ask({ keeper }: ReturnType<typeof aKeeper>): Promise<string> {
+    const { isProtected, keeper: service } = (await readPoolView(kept, { keeper })).protection!;
+    const gaps = service!.gaps.map(({ reason, cause, names }) =>
+      [reason, cause ?? [], names].flat().join(" "),
+    );
+    return isProtected === true ? "protected" : [service!.stoppage ?? [], gaps].flat().join(", ");
+  }
+
+  it("K12: does not serve it before its first look, or once that look is old", async () => {
+    const node = aKeeper(kept);
+    expect(await ask(node)).to.equal("Starting");
+
+    await node.look();
+    await networkHelpers.mine(3, { interval: 12 });
+    expect(await ask(node)).to.equal("protected");
+
+    await networkHelpers.mine(10, { interval: 12 });
+    expect(await ask(node)).to.equal("Behind");
+
+    await node.look(2 * MINUTE);
+    expect(await ask(node)).to.equal("protected");
+  });
+
+  it("K12: does not serve it while its looks fail", async () => {
+    let isDown = false;
+    const tamper = () => (isDown ? Promise.reject(new ChainError("RPC_TIMEOUT", "No answer.")) : undefined);
+    const node = aKeeper(kept, { tamper });
+    await node.look();
+
+    isDown = true;
+    for (let looks = 0; looks < 3; looks++) {
+      node.keeper.onHead();
+      await node.keeper.idle;
+    }
+    isDown = false;
+
+    expect(await ask(node)).to.equal("Failing");
+  });
+
+  it("K12: does not serve a loan that has been due for a minute, although a plan for it looks good", async () => {
+    let isLosing = false;
+    const tamper = (method: string) =>
+      isLosing && method === "eth_sendRawTransaction"
+        ? Promise.reject(new ChainError("RPC_REFUSED", "replacement transaction underpriced"))
+        : undefined;
+    const node = aKeeper(kept, { tamper });
+    await node.look();
+
+    isLosing = true;
+    await kept.moveEther(130);
+    await node.look();
+    expect(await ask(node)).to.equal("protected");
+
+    for (let looks = 0; looks < 2; looks++) await node.look(MINUTE);
+    expect(await ask(node)).to.equal("Overdue Unmined");
+  });
+
+  it("K12: names flash loans that are switched off, before the loan is due and then", async () => {
+    await kept.aave.configurator.setReserveFlashLoaning(kept.tokens.USDC, false);
+    const node = aKeeper(kept);
+    await node.look();
+    expect(await ask(node)).to.equal("FlashLoansOff USDC");
+
+    await kept.moveEther(130);
+    await node.look();
+    expect(await ask(node)).to.equal("Blocked FlashLoansOff USDC, FlashLoansOff USDC");
+  });
+});
