@@ -83,9 +83,11 @@ const findGasLimit = (usedGas: number, orderLimit: number): number =>
 
 /** `tightBy` is the limit for which the only order has given up spare gas. */
 function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: PackingRules) {
-  const { survey, desk } = rules;
+  const { survey, desk, failures } = rules;
   // An endpoint takes a transaction only if the account could pay all its gas at its highest price.
   const affordableGas = Number(desk.gasMoney) / (1.25 * Number(desk.cost.fees.maxFeePerGas + 1n));
+  // A batch risks half of what is left at most, so the loans that it leaves out get their turn before the budget is gone.
+  const sharedGas = Math.min(affordableGas, (failures.budgetGas - failures.lostGas) / 2);
   const orders: PackedOrder[] = [];
   let tightBy: Holdup | null = null;
   let usedGas = 0;
@@ -102,7 +104,7 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
     const fits =
       orders.length === 0
         ? fittingGas >= (1 + LEAST_SPARE_SHARE) * one.gasUsed
-        : fittingGas >= wantedGas && tightBy === null && findGasLimit(usedGas, wantedGas) <= affordableGas;
+        : fittingGas >= wantedGas && tightBy === null && findGasLimit(usedGas, wantedGas) <= sharedGas;
     if (!fits) {
       survey.holdups.set(borrower, orders.length === 0 ? holdup : CROWDED);
       continue;

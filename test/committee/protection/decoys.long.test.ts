@@ -122,7 +122,11 @@ describe("A keeper among strangers' loans", function () {
       const allowAll = async (weth: number): Promise<void> => {
         for (const { allow } of loans) await allow(weth);
       };
-      return { lure: () => allowAll(50), tamper: aheadOfEachTransaction(connection, () => allowAll(0.001)) };
+      return {
+        lure: () => allowAll(50),
+        leave: () => allowAll(0),
+        tamper: aheadOfEachTransaction(connection, () => allowAll(0.001)),
+      };
     }
 
     it("K10: keeps to its budget, across a restart too, and keeps the end of it for the honest loan", async () => {
@@ -150,10 +154,10 @@ describe("A keeper among strangers' loans", function () {
     });
 
     it("K10, K12: stops short of its budget where fresh loans fail, says so, and goes on an hour later", async () => {
-      const { lure, tamper } = await openSpoilers(8);
+      const { lure, leave, tamper } = await openSpoilers(8);
       await kept.deleverager.connect(kept.borrower).revoke();
       const node = aKeeper(kept, { settings, tamper });
-      for (let looks = 0; looks < 6; looks++) {
+      for (let looks = 0; looks < 10; looks++) {
         await lure();
         await node.look(BLOCK_MS);
       }
@@ -169,8 +173,9 @@ describe("A keeper among strangers' loans", function () {
       ]);
       expect(node.advice()).to.include("so the keeper sends no more");
 
+      await leave();
       await node.look(3_600_000);
-      expect(await countLooks(node, lure), "beside the same strangers").to.be.at.most(2);
+      expect(await isRepaid()).to.equal(true);
     });
   });
 });

@@ -85,21 +85,6 @@ describe("A keeper behind a client's cap on fees", function () {
     expect((await readHealthy()).isProtected).to.equal(true);
   });
 
-  it("K11, K12: names the cap where the executor's creation does not fit, and creates it once gas is cheaper", async () => {
-    await kept.protect();
-    const { look, keeper, advice } = aKeeper(kept, { tamper: aFeeCap().tamper });
-
-    await mineAt(800n);
-    await look();
-    expect(advice()).to.include("creation of the keeper's executor").and.include("--rpc.txfeecap");
-    const { protection } = await readPoolView(kept, { keeper });
-    expect(protection).to.nested.include({ isProtected: false, "keeper.stoppage": "FeeCap" });
-
-    await mineAt(300n);
-    await look(12_000);
-    expect([keeper.state.executor === null, advice()]).to.deep.equal([false, ""]);
-  });
-
   it("K2, K11: replaces a full batch that a block has left out by a smaller one at a higher tip", async () => {
     await start(12);
     const mempool = aMempool(connection, { suggested: GWEI, taken: 2n * GWEI });

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { readPoolView } from "../page/aLoanView.ts";
+import { aFeeCap } from "./aFeeCap.ts";
 import { aKeeper, deploySelling } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 
@@ -72,6 +73,22 @@ describe("What a keeper tells the page of a loan", () => {
 
     for (let looks = 0; looks < 2; looks++) await node.look(MINUTE);
     expect(await ask(node)).to.equal("Overdue Unmined");
+  });
+
+  it("K11, K12: names the cap on fees where its executor's creation does not fit, until gas is cheaper", async () => {
+    const node = aKeeper(kept, { tamper: aFeeCap().tamper });
+    const lookAt = async (gwei: number): Promise<void> => {
+      await networkHelpers.setNextBlockBaseFeePerGas(gwei * 1e9);
+      await networkHelpers.mine();
+      await node.look(12_000);
+    };
+
+    await lookAt(800);
+    expect(node.advice()).to.include("creation of the keeper's executor").and.include("--rpc.txfeecap");
+    expect(await ask(node)).to.equal("FeeCap");
+
+    await lookAt(300);
+    expect([node.keeper.state.executor === null, node.advice()]).to.deep.equal([false, ""]);
   });
 
   it("K12: names flash loans that are switched off, before the loan is due and then", async () => {
