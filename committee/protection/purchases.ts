@@ -18,8 +18,8 @@ import type { Stock } from "./reserves.ts";
 /** Tokens that came into the keeper's account at once. */
 interface Lot {
   readonly units: bigint;
-  /** What a base unit was worth when it was bought; null for tokens that were not bought from a loan. */
-  readonly unitUsd: number | null;
+  /** What a base unit was worth when it was bought from a loan, or else when the keeper first saw it. */
+  readonly unitUsd: number;
 }
 
 /** The lots that make up a balance at a block, the newest first. */
@@ -69,7 +69,7 @@ export class Purchases {
     let heldUsd = 0;
     for (const { units, unitUsd } of lots) {
       const held = units < left ? units : left;
-      heldUsd += Math.max(valueInUsd(held, stock), Number(held) * (unitUsd ?? 0));
+      heldUsd += Math.max(valueInUsd(held, stock), Number(held) * unitUsd);
       left -= held;
     }
     return heldUsd;
@@ -142,7 +142,8 @@ export class Purchases {
       if (sumUnits(lots) >= wanted) break;
 
       const repayment = repayments.find((log) => log.transactionHash === transactionHash);
-      const unitUsd = repayment === undefined ? null : await readUnitUsd(repayment, stock, desk);
+      const unitUsd =
+        repayment === undefined ? valueInUsd(1, stock) : await readUnitUsd(repayment, stock, desk);
       lots.push({ units: BigInt(data), unitUsd });
     }
     return lots;
