@@ -210,7 +210,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   E4: ["The executor keeps no token and no aToken that an order brings.", "`KeeperExecutor._sweep`"],
   K1: [
     "The keeper sends only what it has simulated, and only if the gain covers the gas. While a price or the cost of gas is unknown, it repays nothing.",
-    "`committee/protection/batch.ts`, `cost.ts`",
+    "`committee/protection/trials.ts`, `packing.ts`, `cost.ts`",
   ],
   K2: [
     "At most one of its transactions waits at a time, across restarts too. One that a block leaves out is replaced at a higher tip, as far as the gain pays for that.",
@@ -222,19 +222,39 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   K4: [
     "A loan that it cannot read or repay holds up no other. Once it knows the loans, the requests of a look are bounded.",
-    "`committee/protection/watchlist.ts`, `survey.ts`, `batch.ts`",
+    "`committee/protection/watchlist.ts`, `turns.ts`, `trials.ts`",
   ],
   K5: [
     "It repays no loan with more than dust of an asset on which one of its node's tripwires has tripped.",
     "`committee/protection/offers.ts`",
   ],
   K6: [
-    "It keeps collateral only where no route sells it, and only of the assets and within the limits that its operator accepts.",
-    "`committee/protection/capital.ts`, `planner.ts`",
+    "It keeps collateral only where no route sells it, and only of the assets and within the limits that its operator accepts. What it holds counts at cost, across restarts too, and an unknown cost leaves no room.",
+    "`committee/protection/capital.ts`, `purchases.ts`, `sender.ts`",
   ],
   K7: [
     "A loan that stays due, is blocked or was liquidated under terms fails its check. A stranger's dust loan does not.",
     "`committee/protection/backlog.ts`, `liquidations.ts`",
+  ],
+  K8: [
+    "A due loan with n due loans ahead of it is quoted within n / 30 + 1 looks, whatever they promise. One that pays but twice finds no room gets a reserved place in a batch, the longest waiting first.",
+    "`committee/protection/turns.ts`, `pairs.ts`, `batch.ts`",
+  ],
+  K9: [
+    "It remembers the pools that failed, and never leaves out the deepest route. Liquidity that was added in the last ten blocks counts as no depth.",
+    "`committee/protection/exchange.ts`, `depth.ts`, `failures.ts`",
+  ],
+  K10: [
+    "It sends no transaction whose failure could take the gas that it has lost in the last hour past `deleverager.failureGasPerHour`. After a restart it counts the orders that failed, but not those that were skipped.",
+    "`committee/protection/failures.ts`, `packing.ts`, `past-losses.ts`",
+  ],
+  K11: [
+    "It fits each batch to the endpoint's cap on fees, with gas limits from the chain. If not even one repayment fits, its check says so.",
+    "`committee/protection/packing.ts`, `gas-needs.ts`, `state.ts`",
+  ],
+  K12: [
+    "The web app calls no loan protected that the keeper reports as overdue or blocked, and none at all while the keeper is stopped or behind the chain.",
+    "`committee/protection/assess.ts`, `looks.ts`, `committee/page/borrower/answers.ts`",
   ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",
