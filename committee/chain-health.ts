@@ -9,6 +9,12 @@ export interface ChainHealth {
   /** Milliseconds since the head was last read. */
   readonly headAgeMs: number;
   readonly headMaxAgeMs: number;
+  /** A sentence for each endpoint that has stalled, trails or is doubted. */
+  readonly endpointFaults?: readonly string[];
+  /** Why the head is stale although an endpoint answers. */
+  readonly staleness?: string | false;
+  readonly storeFailure?: string | null;
+  readonly sendingFailure?: string | false;
 }
 
 /** What is wrong by the name of its check, with what to do about it; false where all is well. */
@@ -20,6 +26,21 @@ export const toChecks = (problems: Problems): readonly HealthCheck[] =>
   );
 
 export const NO_ENDPOINT = `No RPC endpoint answers: check "chain.rpcUrls".`;
+
+export function describeNoEndpoint({ healthyEndpoints, endpointFaults = [] }: ChainHealth): string | false {
+  if (healthyEndpoints > 0) return false;
+
+  return endpointFaults.length === 0
+    ? NO_ENDPOINT
+    : `${endpointFaults.join(" ")} No other answers: check "chain.rpcUrls".`;
+}
+
+/** The checks of what every job needs: a fresh head, a store, and a way into blocks. */
+export const listMachineProblems = (health: ChainHealth): Problems => ({
+  head: describeOldHead(health) || (health.staleness ?? false),
+  store: health.storeFailure ?? false,
+  sending: health.sendingFailure ?? false,
+});
 
 export const describeOldHead = ({ headAgeMs, headMaxAgeMs }: ChainHealth): string | false =>
   headAgeMs > headMaxAgeMs &&

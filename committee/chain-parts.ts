@@ -1,8 +1,9 @@
-import { openEndpoint } from "./chain/endpoint.ts";
+import { openEndpoints } from "./chain/endpoint.ts";
 import type { Endpoint } from "./chain/endpoint.ts";
 import { openKey } from "./chain/open-key.ts";
 import { createRpc } from "./chain/rpc.ts";
 import type { Rpc } from "./chain/rpc.ts";
+import { SendingHealth } from "./chain/sending-health.ts";
 import type { NodeConfig } from "./config.ts";
 import { createPulse, systemClock } from "./lib/clock.ts";
 import type { Clock, Pulse } from "./lib/clock.ts";
@@ -12,8 +13,9 @@ import type { Logger } from "./lib/logger.ts";
 import { createMetrics } from "./lib/metrics.ts";
 import type { Metrics } from "./lib/metrics.ts";
 import type { Block } from "./market/chain-reader.ts";
-import { openSqliteStore } from "./store/sqlite.ts";
 import type { Store } from "./store/sqlite.ts";
+import { openStoreOrMemory, tolerateFailedWrites } from "./store/tolerant.ts";
+import type { TolerantStore } from "./store/tolerant.ts";
 
 /** What every node runs on, with a seat in a committee or without; tests bring their own. */
 export interface ChainParts {
@@ -21,15 +23,18 @@ export interface ChainParts {
   readonly log: Logger;
   readonly metrics: Metrics;
   readonly endpoints: readonly Endpoint[];
+  /** Of `chain.sendUrls`. */
+  readonly sendEndpoints?: readonly Endpoint[] | undefined;
   readonly store: Store;
   /** Of `deleverager.keeper`. */
   readonly keeperKey?: Key | undefined;
 }
 
 /** What all jobs of a node share. */
-export interface ChainDeps<Config extends NodeConfig = NodeConfig> extends ChainParts {
+export interface ChainDeps<Config extends NodeConfig = NodeConfig> extends ChainParts, TolerantStore {
   readonly config: Config;
   readonly rpc: Rpc;
+  readonly sending: SendingHealth;
   /** Fires with each new head that the node follows. */
   readonly heads: Pulse<Block>;
   readonly pollMs: number;
@@ -38,11 +43,12 @@ export interface ChainDeps<Config extends NodeConfig = NodeConfig> extends Chain
 }
 
 /** A reader over the endpoints of a chain, which counts their failures. */
-export function connect(chainId: number, { endpoints, clock, log, metrics }: ChainParts): Rpc {
+export function connect(chainId: number, parts: ChainParts): Rpc {
+  const { endpoints, sendEndpoints, clock, log, metrics } = parts;
   const onFailure = (host: string, reason: string): void => {
     metrics.count("breakwater_endpoint_failures_total", { host, reason });
   };
-  return createRpc({ endpoints, chainId, clock, log, onFailure });
+  return createRpc({ endpoints, sendEndpoints, chainId, clock, log, onFailure });
 }
 
 export function assembleChain<Config extends NodeConfig>(
@@ -51,8 +57,20 @@ export function assembleChain<Config extends NodeConfig>(
 ): ChainDeps<Config> {
   const { pollMs, stageMs } = config.timing;
   const rpc = connect(config.chain.chainId, parts);
+  const tolerant = tolerateFailedWrites(parts);
+  const sending = new SendingHealth(parts.clock);
 
-  return { ...parts, config, rpc, heads: createPulse(), pollMs, stageMs, dryRun: config.dryRun };
+  return {
+    ...parts,
+    ...tolerant,
+    config,
+    rpc,
+    sending,
+    heads: createPulse(),
+    pollMs,
+    stageMs,
+    dryRun: config.dryRun,
+  };
 }
 
 /** Opens the keeper's key, the store and the endpoints as the configuration says. `keeperKey` is that key, if it is open already. */
@@ -65,7 +83,7 @@ export async function openChainParts(config: NodeConfig, keeperKey?: Key): Promi
     log: createLogger(config.logLevel, { node: name }),
     metrics: createMetrics(name),
     keeperKey: keeperKey ?? (uri === undefined ? undefined : await openKey("keeper's key", uri, config)),
-    endpoints: chain.rpcUrls.map((url) => openEndpoint(url, timing.rpcTimeoutMs)),
-    store: openSqliteStore(config.store),
+    ...openEndpoints(chain, timing.rpcTimeoutMs),
+    store: openStoreOrMemory(config.store),
   };
 }

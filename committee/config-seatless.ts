@@ -3,6 +3,7 @@ import { MULTICALL } from "./chain/multicall.ts";
 import {
   checkPools,
   checkSigner,
+  checkWebhooks,
   endpoints,
   feedsSchema,
   hasActingRule,
@@ -18,7 +19,7 @@ import {
 import type { ReportFault } from "./config-sections.ts";
 import { address, socket } from "./lib/schema.ts";
 import { deleveragerSchema } from "./protection/settings.ts";
-import { tripwiresSchema } from "./tripwires/settings.ts";
+import { alertsSchema, tripwiresSchema } from "./tripwires/settings.ts";
 
 /** As `store`: nothing is kept beyond the process's end. */
 export const NO_FILE = ":memory:";
@@ -74,6 +75,7 @@ const keysSchema = z.strictObject({
   chain: z.strictObject({
     chainId: endpoints.chainId,
     rpcUrls: endpoints.rpcUrls,
+    sendUrls: endpoints.sendUrls,
     multicall: address.default(MULTICALL),
   }),
   feeds: feedsSchema
@@ -84,6 +86,7 @@ const keysSchema = z.strictObject({
   page: z.strictObject({ listen: socket }).optional(),
   store: storeFile,
   timing: timingSchema,
+  alerts: alertsSchema.optional(),
   tripwires: tripwiresSchema.optional(),
   deleverager: deleveragerSchema.optional(),
   pools: listOf(poolSchema.extend({ assets: poolSchema.shape.assets.default({}) }), "lending pools").default(
@@ -106,6 +109,7 @@ function checkTogether(config: SeatlessConfig, context: z.core.$RefinementCtx<Se
 
   checkSigner(keys.signer, [deleverager?.keeper], report);
   checkPools(pools, report);
+  checkWebhooks(config, report);
 
   if (hasActingRule(tripwires))
     report(

@@ -3,7 +3,7 @@ import { isHex } from "./lib/hex.ts";
 import { LOG_LEVELS } from "./lib/logger.ts";
 import { address, hex, integer, rpcUrl, SIGNER_SCHEME, text } from "./lib/schema.ts";
 import { PROTOCOL_NAMES } from "./pool/protocols.ts";
-import type { TripwireSettings } from "./tripwires/settings.ts";
+import type { TripwireSettings, WebhookConfig } from "./tripwires/settings.ts";
 
 // The parts of node.json that are the same with a seat in a committee and without.
 
@@ -33,6 +33,7 @@ export const keyAccess = {
 export const endpoints = {
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   rpcUrls: listOf(rpcUrl, "RPC URLs").min(1, "must name one RPC URL or more"),
+  sendUrls: listOf(rpcUrl, "RPC URLs").min(1, "must name one RPC URL or more, or be left out").optional(),
   oracle: address,
   multicall: address,
 };
@@ -77,6 +78,7 @@ export const timingSchema = z
     roundTimeoutMs: ms(100, 3_600_000).default(120_000),
     stageMs: ms(10, 600_000).default(12_000),
     rpcTimeoutMs: ms(100, 120_000).default(10_000),
+    stallMs: ms(1_000, 86_400_000).optional(),
   })
   .prefault({});
 
@@ -102,6 +104,14 @@ export function checkPools(pools: readonly z.infer<typeof poolSchema>[], report:
         report(at, `names a Uniswap v4 pool: name that version's contracts in "pools.${i}.uniswapV4"`);
     }
   });
+}
+
+export function checkWebhooks({ alerts, tripwires }: WebhookConfig, report: ReportFault): void {
+  if (alerts !== undefined && tripwires?.webhook !== undefined)
+    report(
+      ["tripwires", "webhook"],
+      'is set beside "alerts.webhook", and a node has one webhook: keep one of them',
+    );
 }
 
 export const hasActingRule = (tripwires: TripwireSettings | undefined): boolean =>

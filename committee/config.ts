@@ -6,6 +6,7 @@ import {
   block,
   checkPools,
   checkSigner,
+  checkWebhooks,
   endpoints,
   feedsSchema,
   hasActingRule,
@@ -40,7 +41,7 @@ import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { fragmentOf } from "./governance/proposals/decode/calls.ts";
 import { deleveragerSchema } from "./protection/settings.ts";
-import { tripwiresSchema } from "./tripwires/settings.ts";
+import { alertsSchema, tripwiresSchema } from "./tripwires/settings.ts";
 
 /** The configuration cannot be used; the message names the file, the key and the remedy. */
 export class ConfigError extends BreakwaterError<"CONFIG_INVALID"> {}
@@ -136,6 +137,7 @@ const keysSchema = z.strictObject({
     .prefault({}),
   ledger: ledgerSchema.optional(),
   hooks: hooksSchema.optional(),
+  alerts: alertsSchema.optional(),
   tripwires: tripwiresSchema.optional(),
   deleverager: deleveragerSchema.optional(),
   proposals: proposalsSchema.optional(),
@@ -242,10 +244,9 @@ function withAbsolutePaths(config: Config, folder: string): Config {
 }
 
 /** What no key of node.json can say alone. */
-function checkTogether(
-  { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires, keys, deleverager }: Config,
-  context: z.core.$RefinementCtx<Config>,
-): void {
+function checkTogether(config: Config, context: z.core.$RefinementCtx<Config>): void {
+  const { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires, keys, deleverager } =
+    config;
   const report = (path: string[], message: string): void => {
     context.addIssue({ code: "custom", path, message });
   };
@@ -269,6 +270,7 @@ function checkTogether(
   for (const governor of repeatedIn((proposals?.governors ?? []).map((one) => one.governor)))
     report(["proposals", "governors"], `names ${governor} twice: list every governor once`);
   checkPools(pools, report);
+  checkWebhooks(config, report);
 }
 
 /** The configuration as /status may show it: endpoints by host only, keys by kind only. */

@@ -1,4 +1,4 @@
-import { NO_ENDPOINT, describeOldHead, showResults, toChecks } from "./chain-health.ts";
+import { describeNoEndpoint, listMachineProblems, showResults, toChecks } from "./chain-health.ts";
 import type { ChainHealth, Problems } from "./chain-health.ts";
 import { bondAdvice, isBondSafe } from "./keeping/bonds.ts";
 import { shortId } from "./keeping/types.ts";
@@ -40,12 +40,14 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
     started: !input.started && "The node is still reading the chain and the price history: wait.",
     membership: input.membership ?? false,
     endpoints:
-      healthyEndpoints === 0
-        ? NO_ENDPOINT
-        : endpoints > 1 &&
-          healthyEndpoints === 1 &&
+      describeNoEndpoint(input) ||
+      (endpoints > 1 &&
+        healthyEndpoints === 1 &&
+        joined([
+          ...(input.endpointFaults ?? []),
           `1 of ${endpoints} RPC endpoints answer. Rounds go on, but no second endpoint confirms the blocks that they are read at: check "chain.rpcUrls".`,
-    head: describeOldHead(input),
+        ])),
+    ...listMachineProblems(input),
     peers:
       connectedPeers < quorum - 1 &&
       `${connectedPeers} peers are connected, a quorum needs ${quorum - 1}: ask the other operators, check "transport.peers" and the firewall.`,

@@ -1,3 +1,5 @@
+import { keepComparing } from "./chain/heads.ts";
+import { CheckAlerts } from "./check-alerts.ts";
 import type { Config } from "./config.ts";
 import { assembleProposals } from "./governance/proposal-keeper.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
@@ -38,6 +40,7 @@ export const MEMBER_JOBS = {
   }),
   hooks: ({ hooks }) =>
     hooks && {
+      onHead: hooks.onHead.bind(hooks),
       onRound: hooks.onRound.bind(hooks),
       status: () => ({ hooks: hooks.state }),
       close: () => hooks.close(),
@@ -49,6 +52,8 @@ export const MEMBER_JOBS = {
       status: () => ({ proposals: proposals.state.proposals }),
       close: () => proposals.close(),
     },
+  mirrors: compareMirrorHeads,
+  alerts: ({ deps }, node) => new CheckAlerts(deps, node),
   page: ({ deps, rounds }, node) =>
     servePage(() =>
       openPage({
@@ -87,7 +92,7 @@ export async function startNode(config: Config, parts: NodeParts): Promise<Runni
 }
 
 function openSeat(deps: NodeDeps, parts: NodeParts, node: NodeView): Seat {
-  const { channels, exchange } = assembleNetwork(deps.config, parts);
+  const { channels, exchange } = assembleNetwork(deps.config, { ...parts, store: deps.store });
 
   return {
     deps,
@@ -108,6 +113,22 @@ function openVaults({ deps }: Seat): NodeJob | null {
   return (
     vaults && { onHead: vaults.onHead.bind(vaults), checks: () => vaults.check, close: () => vaults.close() }
   );
+}
+
+/** A mirror is written to once a round, so its endpoints are compared less often than the home chain's. */
+const MIRROR_COMPARE_MS = 60_000;
+
+function compareMirrorHeads({ deps: { mirrors, clock } }: Seat): NodeJob | null {
+  const stop = new AbortController();
+  const comparing = mirrors
+    .filter(({ mirror }) => mirror.rpcUrls.length > 1)
+    .map(({ rpc }) => keepComparing({ rpc, clock }, () => undefined, stop.signal, MIRROR_COMPARE_MS));
+
+  const close = async (): Promise<void> => {
+    stop.abort();
+    await Promise.all(comparing);
+  };
+  return comparing.length > 0 ? { close } : null;
 }
 
 function openVitals({ vitals }: Seat, node: NodeView): NodeJob {

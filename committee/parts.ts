@@ -1,7 +1,7 @@
 import { createNodeCalibrator } from "./calibration/calibrator.ts";
 import { assembleChain, connect, openChainParts } from "./chain-parts.ts";
 import type { ChainParts } from "./chain-parts.ts";
-import { openEndpoint } from "./chain/endpoint.ts";
+import { openEndpoints } from "./chain/endpoint.ts";
 import type { Endpoint } from "./chain/endpoint.ts";
 import { createGasWallet } from "./chain/gas-wallet.ts";
 import type { Config, MirrorConfig } from "./config.ts";
@@ -20,6 +20,7 @@ import { createContextKeeper } from "./round/context.ts";
 interface MirrorParts {
   readonly config: MirrorConfig;
   readonly endpoints: readonly Endpoint[];
+  readonly sendEndpoints?: readonly Endpoint[] | undefined;
   readonly gasKey: Key;
 }
 
@@ -41,13 +42,13 @@ export type NodeDeps = ReturnType<typeof assemble>;
 
 /** Puts together what a node reads chains with, signs with and pays with. */
 export function assemble(config: Config, parts: NodeParts) {
-  const { store } = parts;
   const { chainId, oracle } = config.chain;
   const chain = assembleChain(config, parts);
+  const { store } = chain;
   const home = { rpc: chain.rpc, wallet: createGasWallet(parts.gasKey, chainId, chain.rpc, store) };
   const domain: SigningDomain = { chainId: BigInt(chainId), oracle };
   const signer = createObservationSigner(parts.reportKey, domain, store);
-  const calibrator = createNodeCalibrator(parts);
+  const calibrator = createNodeCalibrator({ ...parts, store });
   return {
     ...parts,
     ...chain,
@@ -57,13 +58,14 @@ export function assemble(config: Config, parts: NodeParts) {
     contexts: createContextKeeper({
       ...parts,
       ...home,
+      store,
       config,
       calibrator,
       signer: signer.address,
       limitsPools: true,
     }),
-    mirrors: parts.mirrors.map(({ config: mirror, endpoints, gasKey }) => {
-      const rpc = connect(mirror.chainId, { ...parts, endpoints });
+    mirrors: parts.mirrors.map(({ config: mirror, endpoints, sendEndpoints, gasKey }) => {
+      const rpc = connect(mirror.chainId, { ...parts, endpoints, sendEndpoints });
       const wallet = createGasWallet(gasKey, mirror.chainId, rpc, store, `mirror ${mirror.chainId}`);
       return { mirror, gasKey, rpc, wallet };
     }),
@@ -74,7 +76,6 @@ export function assemble(config: Config, parts: NodeParts) {
 export async function openParts(config: Config): Promise<NodeParts> {
   const { keys, chain, hooks, timing, member } = config;
   const loadKey = (what: string, uri: string) => openKey(what, uri, config);
-  const open = (urls: readonly string[]) => urls.map((url) => openEndpoint(url, timing.rpcTimeoutMs));
   const transportKey = loadTransportKey(keys.transport);
   const reportKey = await loadKey("report key", keys.report);
   const gasKey = await loadKey("gas key", keys.gas);
@@ -82,7 +83,7 @@ export async function openParts(config: Config): Promise<NodeParts> {
   const mirrors = await Promise.all(
     config.mirrors.map(async (mirror) => ({
       config: mirror,
-      endpoints: open(mirror.rpcUrls),
+      ...openEndpoints(mirror, timing.rpcTimeoutMs),
       gasKey: await loadKey(`gas key of chain ${mirror.chainId}`, mirror.gas),
     })),
   );

@@ -2,6 +2,7 @@ import { sha256, toUtf8Bytes } from "ethers";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
 import { followHeads } from "./chain/heads.ts";
+import { Progress } from "./chain/progress.ts";
 import { redactConfig } from "./config.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
 import { messageOf } from "./lib/errors.ts";
@@ -24,6 +25,7 @@ export class RunningNode implements NodeView {
   readonly #plan: NodePlan;
   readonly #stop = new AbortController();
   readonly #startedAt: number;
+  readonly #progress: Progress;
   #jobs: readonly NodeJob[] = [];
   #server: StatusServer | null = null;
   #following: Promise<void> = Promise.resolve();
@@ -36,6 +38,14 @@ export class RunningNode implements NodeView {
     this.#plan = plan;
     this.#startedAt = plan.deps.clock.now();
     this.#headAt = this.#startedAt;
+
+    const { config, clock } = plan.deps;
+    this.#progress = new Progress({
+      ...config.chain,
+      ...config.timing,
+      clock,
+      readTime: () => Date.now() / 1_000,
+    });
   }
 
   /** Rejects with a sentence when the node may not run, and closes all that it was given then. */
@@ -66,7 +76,7 @@ export class RunningNode implements NodeView {
   }
 
   get chainHealth(): ChainHealth {
-    const { rpc, endpoints, clock, config } = this.#plan.deps;
+    const { rpc, endpoints, describeStoreFailure, sending, clock, config } = this.#plan.deps;
     const { pollMs, rpcTimeoutMs } = config.timing;
 
     return {
@@ -75,6 +85,10 @@ export class RunningNode implements NodeView {
       endpoints: endpoints.length,
       headAgeMs: clock.now() - this.#headAt,
       headMaxAgeMs: 3 * (rpcTimeoutMs + pollMs * 20),
+      endpointFaults: rpc.faults,
+      staleness: this.#progress.describe(),
+      storeFailure: describeStoreFailure(),
+      sendingFailure: sending.describe(),
     };
   }
 
@@ -160,6 +174,7 @@ export class RunningNode implements NodeView {
 
   #noteHead(head: Block): void {
     this.#head = head;
+    this.#progress.note(head);
     this.#headAt = this.#plan.deps.clock.now();
   }
 

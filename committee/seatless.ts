@@ -1,7 +1,8 @@
-import { describeOldHead, NO_ENDPOINT, showResults, toChecks } from "./chain-health.ts";
+import { describeNoEndpoint, listMachineProblems, showResults, toChecks } from "./chain-health.ts";
 import { assembleChain, connect } from "./chain-parts.ts";
 import type { ChainDeps, ChainParts } from "./chain-parts.ts";
 import { lendMulticall, needsMulticallLent } from "./chain/multicall.ts";
+import { CheckAlerts } from "./check-alerts.ts";
 import type { SeatlessConfig } from "./config-seatless.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
@@ -17,6 +18,7 @@ const SEATLESS_JOBS = {
   signer: checkSigner,
   tripwires: (deps, node) => openTripwires(deps, node),
   deleverager: openKeeper,
+  alerts: (deps, node) => new CheckAlerts(deps, node),
   page: (deps, node) =>
     servePage(() =>
       openSeatlessPage({
@@ -59,8 +61,8 @@ function checkChain({ metrics }: SeatlessDeps, node: NodeView): NodeJob {
       const health = node.chainHealth;
       return toChecks({
         started: !health.started && "The node is still reading the chain: wait.",
-        endpoints: health.healthyEndpoints === 0 && NO_ENDPOINT,
-        head: describeOldHead(health),
+        endpoints: describeNoEndpoint(health),
+        ...listMachineProblems(health),
       });
     },
     measure: () => {

@@ -1,4 +1,5 @@
 import { messageOf } from "../lib/errors.ts";
+import { createProxyAgent, describeProxy, fetchThroughProxy } from "../lib/proxy.ts";
 import { guardOutput, hideKeysOf, hostOf } from "../lib/secrets.ts";
 import { readResult, readRetryAfter } from "./answers.ts";
 import { ChainError } from "./errors.ts";
@@ -20,10 +21,10 @@ export interface Endpoint {
 }
 
 /** Opens an endpoint; from then on nothing that this process writes holds the URL's keys. */
-export function openEndpoint(url: string, timeoutMs: number): Endpoint {
+export function openEndpoint(url: string, timeoutMs: number, { usesProxy = true } = {}): Endpoint {
   if (hideKeysOf(url)) guardOutput();
-  const socket = /^wss?:/.test(url) ? new SocketLine(url, timeoutMs) : null;
-  const ask = socket?.ask.bind(socket) ?? askOverHttp(url);
+  const socket = /^wss?:/.test(url) ? new SocketLine(url, timeoutMs, createProxyAgent(url)) : null;
+  const ask = socket?.ask.bind(socket) ?? askOverHttp(url, usesProxy ? fetchThroughProxy : fetch);
   return {
     url,
     get pushes() {
@@ -42,20 +43,36 @@ export function openEndpoint(url: string, timeoutMs: number): Endpoint {
         signal.throwIfAborted();
         if (error instanceof ChainError) throw error;
         const { host } = asked;
+        const way = usesProxy ? describeProxy(url) : "";
         if (timeout.aborted)
           throw new ChainError(
             "RPC_TIMEOUT",
-            `${host} did not answer ${method} within ${timeoutMs} ms.`,
+            `${host} did not answer ${method} within ${timeoutMs} ms${way}.`,
             asked,
           );
-        throw new ChainError("NO_ENDPOINT", `${host} cannot be asked ${method}: ${causeOf(error)}`, asked);
+        throw new ChainError(
+          "NO_ENDPOINT",
+          `${host} cannot be asked ${method}: ${causeOf(error)}${way}`,
+          asked,
+        );
       }
     },
   };
 }
 
+export interface ChainUrls {
+  readonly rpcUrls: readonly string[];
+  readonly sendUrls?: readonly string[] | undefined;
+}
+
+/** Opens the endpoints that a chain is read through, and those for sending where it has a list of them. */
+export function openEndpoints({ rpcUrls, sendUrls }: ChainUrls, timeoutMs: number) {
+  const open = (url: string): Endpoint => openEndpoint(url, timeoutMs);
+  return { endpoints: rpcUrls.map(open), sendEndpoints: sendUrls?.map(open) };
+}
+
 /** JSON-RPC over HTTP, one request at a time: the node decides itself what to read together (multicall). */
-function askOverHttp(url: string): SocketLine["ask"] {
+function askOverHttp(url: string, post: typeof fetchThroughProxy): SocketLine["ask"] {
   // fetch takes no URL with a user and a password in it.
   const target = new URL(url);
   const user = `${decodeURIComponent(target.username)}:${decodeURIComponent(target.password)}`;
@@ -63,7 +80,7 @@ function askOverHttp(url: string): SocketLine["ask"] {
   target.password = "";
   const authorization = `Basic ${Buffer.from(user).toString("base64")}`;
   return async (method, params, signal, timeout) => {
-    const response = await fetch(target, {
+    const response = await post(target, {
       method: "POST",
       headers: { "content-type": "application/json", ...(user === ":" ? {} : { authorization }) },
       body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),

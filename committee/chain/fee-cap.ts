@@ -13,6 +13,9 @@ export const DEFAULT_FEE_CAP = 10n ** 18n;
 export const RAISE_FEE_CAP =
   "start the client with a higher --rpc.txfeecap (0 lifts the cap), or send through another endpoint";
 
+export const isOverFeeCap = (error: unknown): boolean =>
+  error instanceof ChainError && error.code === "OVER_FEE_CAP";
+
 /** The lowest ceiling that the next block takes, whose base fee may be an eighth higher. */
 export const findLowestCeiling = (market: Fees): bigint =>
   (9n * findBaseFee(market)) / 8n + market.maxPriorityFeePerGas;

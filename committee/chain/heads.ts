@@ -5,6 +5,7 @@ import type { Logger } from "../lib/logger.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Endpoint } from "./endpoint.ts";
 import type { Rpc } from "./rpc.ts";
+import { COMPARE_MS } from "./standings.ts";
 
 interface HeadDeps {
   readonly rpc: Rpc;
@@ -37,12 +38,12 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
   const { rpc, endpoints, pollMs, clock, log, onPoll } = deps;
   const pushes = createPulse<true>();
   let pushCount = 0;
-  for (const endpoint of endpoints) {
-    endpoint.onHead(() => {
-      pushCount += 1;
-      pushes.fire(true);
-    });
-  }
+  const wake = (): void => {
+    pushCount += 1;
+    pushes.fire(true);
+  };
+  for (const endpoint of endpoints) endpoint.onHead(wake);
+  const comparing = endpoints.length > 1 ? keepComparing(deps, wake, signal) : null;
   const readHead = async (): Promise<Block | null> => {
     try {
       const head = await rpc.head(signal);
@@ -78,5 +79,18 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
     isTold =
       pushCount > countBefore ||
       (await withDeadline(clock, waitMs, signal, (until) => pushes.next(until))) !== null;
+  }
+  await comparing;
+}
+
+/** Compares the endpoints' heads until the signal fires, and calls back when their order has changed. Never rejects. */
+export async function keepComparing(
+  { rpc, clock }: Pick<HeadDeps, "rpc" | "clock">,
+  onChange: () => void,
+  signal: AbortSignal,
+  everyMs = COMPARE_MS,
+): Promise<void> {
+  while (await sleepUnlessAborted(clock, everyMs, signal)) {
+    if (await rpc.compareHeads(signal).catch(() => false)) onChange();
   }
 }

@@ -14,7 +14,7 @@ export async function openKey(
 ): Promise<Key> {
   if (!uri.startsWith(SIGNER_SCHEME)) return loadSigningKey(what, uri, keys.passwordFile);
   const address = lowerHex(uri.slice(SIGNER_SCHEME.length));
-  return new RemoteKey(address, openEndpoint(keys.signer ?? "", timing.rpcTimeoutMs));
+  return new RemoteKey(address, openEndpoint(keys.signer ?? "", timing.rpcTimeoutMs, { usesProxy: false }));
 }
 
 /** The same, and rejects unless a remote signer says now that it holds the key. */

@@ -8,15 +8,23 @@ import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
 import { Slot, blocksOf } from "./slot.ts";
 import type { SlotDeps } from "./slot.ts";
+import { Standings } from "./standings.ts";
 
 interface RpcDeps extends SlotDeps {
   readonly endpoints: readonly Endpoint[];
+  /** If given, transactions go to these endpoints and to no others, and nothing is read from them (N4). */
+  readonly sendEndpoints?: readonly Endpoint[] | undefined;
+  /** The machine's time in unix seconds. */
+  readonly readTime?: (() => number) | undefined;
 }
+
+const SEND = "eth_sendRawTransaction";
 
 /** Longest that a request waits for endpoints that ask to be left alone. */
 const PATIENCE_MS = 10_000;
 
 const ALL_RESTING = new ChainError("NO_ENDPOINT", "Every endpoint asks to be left alone for a while.");
+const ALL_STALE = new ChainError("NO_ENDPOINT", "No endpoint that keeps up with the chain answers.");
 const isPause = (error: unknown): boolean =>
   error === ALL_RESTING || (error instanceof ChainError && error.data["pauseMs"] !== undefined);
 const NEVER_GIVEN = Symbol("no answer equals this");
@@ -32,19 +40,37 @@ export const createRpc = (deps: RpcDeps): Rpc => new FailoverRpc(deps);
 
 /** A reader over several endpoints, and what only the transmission needs. */
 class FailoverRpc implements ChainReader {
+  readonly #deps: SlotDeps;
   readonly #clock: Clock;
   readonly #slots: readonly Slot[];
+  /** Without a list of their own, these are the same endpoints: one that limits reads still takes transactions. */
+  readonly #senders: readonly Slot[];
+  readonly #sendEndpoints: readonly Endpoint[];
   readonly #agreement: Agreement;
+  readonly #standings: Standings;
 
-  constructor({ endpoints, ...deps }: RpcDeps) {
+  constructor({ endpoints, sendEndpoints, readTime = () => Date.now() / 1_000, ...deps }: RpcDeps) {
+    this.#deps = deps;
     this.#clock = deps.clock;
     this.#slots = endpoints.map((endpoint) => new Slot(endpoint, deps));
-    this.#agreement = new Agreement({
-      ...deps,
-      slots: this.#slots,
-      blockAt: async (slot, number, signal) =>
-        toBlock(await slot.ask("eth_getBlockByNumber", [quantity(number), false], signal)),
-    });
+    this.#senders = (sendEndpoints ?? endpoints).map((endpoint) => new Slot(endpoint, deps));
+    this.#sendEndpoints = sendEndpoints ?? [];
+
+    const blockAt = async (slot: Slot, number: bigint | "latest", signal: AbortSignal) =>
+      toBlock(
+        await slot.ask(
+          "eth_getBlockByNumber",
+          [number === "latest" ? number : quantity(number), false],
+          signal,
+        ),
+      );
+    this.#agreement = new Agreement({ ...deps, slots: this.#slots, blockAt });
+    this.#standings = new Standings({ ...deps, slots: this.#slots, blockAt, readTime });
+  }
+
+  /** A sentence for each endpoint that has stalled, trails or is doubted. */
+  get faults(): readonly string[] {
+    return this.#slots.flatMap(({ fault }) => fault ?? []);
   }
 
   get healthy(): number {
@@ -65,15 +91,18 @@ class FailoverRpc implements ChainReader {
     mayFail = false,
   ): Promise<unknown> {
     for (let waited = 0; ;) {
-      const outcome = await this.#askInTurn(method, params, signal, nothing, mayFail);
+      const slots = this.#listSlots(method, params);
+      if (slots.length === 0) throw ALL_STALE;
+
+      const outcome = await this.#askInTurn(slots, method, params, signal, nothing, mayFail);
       if ("answer" in outcome) return outcome.answer;
       if (outcome.isFinal) throw outcome.error;
-      const trials = this.#slots.flatMap(({ trial }) => trial ?? []);
+      const trials = slots.flatMap(({ trial }) => trial ?? []);
       if (trials.length > 0) {
         await Promise.race(trials);
         continue;
       }
-      const pauses = this.#slots.map(({ pauseMs }) => pauseMs).filter((ms) => ms > 0);
+      const pauses = slots.map(({ pauseMs }) => pauseMs).filter((ms) => ms > 0);
       // A pause may have ended since the endpoints were chosen.
       const wait = pauses.length === 0 && isPause(outcome.error) ? 1 : Math.min(...pauses);
       waited += wait;
@@ -82,7 +111,16 @@ class FailoverRpc implements ChainReader {
     }
   }
 
+  /** A head that is further than time allows is first held against the other endpoints. */
   async head(signal: AbortSignal): Promise<Block> {
+    const head = await this.#readHead(signal);
+    if (!this.#standings.isUnexpected(head)) return head;
+
+    await this.compareHeads(signal);
+    return this.#readHead(signal);
+  }
+
+  async #readHead(signal: AbortSignal): Promise<Block> {
     const block = toBlock(await this.send("eth_getBlockByNumber", ["latest", false], signal));
     if (block !== null) return block;
     throw new ChainError("NO_ENDPOINT", "The endpoint has no newest block.");
@@ -121,14 +159,42 @@ class FailoverRpc implements ChainReader {
         if (isWrong || this.#slots.length === 1) throw error;
       }
     }
+
+    await Promise.all(this.#sendEndpoints.map((endpoint) => this.#assertSender(endpoint, signal)));
+    await this.compareHeads(signal);
+  }
+
+  /** Puts the endpoints that keep up with the chain first. Resolves with whether the order has changed. */
+  async compareHeads(signal: AbortSignal): Promise<boolean> {
+    return this.#slots.length > 1 && this.#standings.compare(signal);
   }
 
   close(): void {
     for (const { endpoint } of this.#slots) endpoint.close();
+    for (const endpoint of this.#sendEndpoints) endpoint.close();
+  }
+
+  /** Some block builders answer nothing but transactions, so only the id of another chain is refused. */
+  async #assertSender(endpoint: Endpoint, signal: AbortSignal): Promise<void> {
+    await new Slot(endpoint, this.#deps).prove(signal, "chain.sendUrls").catch((error: unknown) => {
+      if (error instanceof ChainError && error.code === "WRONG_CHAIN") throw error;
+    });
+  }
+
+  /** The endpoints that may be asked, the preferred one first. */
+  #listSlots(method: string, [first]: readonly unknown[]): readonly Slot[] {
+    if (method === "eth_getBlockByNumber" && first === "latest")
+      return this.#slots.filter(({ givesHeads }) => givesHeads);
+    if (method !== SEND) return this.#slots;
+
+    const isUnfit = ({ endpoint }: Slot): boolean =>
+      this.#slots.some((slot) => slot.endpoint === endpoint && !slot.isReachable);
+    return this.#senders.toSorted((a, b) => Number(isUnfit(a)) - Number(isUnfit(b)));
   }
 
   /** The first answer, or the failure that says most: what an endpoint answered says more than that one is down. */
   async #askInTurn(
+    slots: readonly Slot[],
     method: string,
     params: readonly unknown[],
     signal: AbortSignal,
@@ -138,7 +204,7 @@ class FailoverRpc implements ChainReader {
     let empty: { readonly answer: unknown } | null = null;
     let refusal: ChainError | null = null;
     let last: unknown = ALL_RESTING;
-    for (const slot of this.#inOrder(blocksOf(method, params))) {
+    for (const slot of this.#inOrder(slots, blocksOf(method, params))) {
       if (empty !== null && !slot.isWell) break;
       try {
         const answer = await slot.ask(method, params, signal, mayFail);
@@ -157,9 +223,10 @@ class FailoverRpc implements ChainReader {
   }
 
   /** Endpoints in the order of preference, those in quarantine last: a last resort is better than none. */
-  #inOrder(blocks: number | null): readonly Slot[] {
-    const rank = (slot: Slot) => (slot.isWell ? 0 : 2) + (blocks === null || slot.mayTake(blocks) ? 0 : 1);
-    return this.#slots
+  #inOrder(slots: readonly Slot[], blocks: number | null): readonly Slot[] {
+    const rank = (slot: Slot) =>
+      (slot.givesHeads ? 0 : 4) + (slot.isWell ? 0 : 2) + (blocks === null || slot.mayTake(blocks) ? 0 : 1);
+    return slots
       .filter((slot) => slot.pauseMs === 0 && slot.trial === null)
       .toSorted((a, b) => rank(a) - rank(b));
   }

@@ -1,10 +1,12 @@
 import { lookWithin, withDeadline } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
+import { isOverFeeCap } from "./fee-cap.ts";
 import type { Fees } from "./fees.ts";
 import type { GasWallet, SentRecord } from "./gas-wallet.ts";
 import type { Priority, UsedNonce, Version } from "./nonces.ts";
 import { findReceipt, readReceipt } from "./receipts.ts";
 import type { Receipt, ReceiptDeps } from "./receipts.ts";
+import type { SendingHealth } from "./sending-health.ts";
 
 export type { ReceiptDeps };
 
@@ -13,6 +15,8 @@ export interface Outgoing {
   readonly to: Hex | null;
   readonly data: Hex;
   readonly gas: bigint;
+  /** Whether the call needs more gas than an estimate shows. Otherwise `gas` is cut to one where the cap on fees asks for that. */
+  readonly needsAllGas?: boolean;
   readonly round?: bigint;
   readonly priority: Priority;
   /** Of an order. */
@@ -40,6 +44,8 @@ export type SendResult =
 
 export interface SendDeps extends ReceiptDeps {
   readonly wallet: GasWallet;
+  /** Of a node. A command has none, because it tells its user. */
+  readonly sending?: SendingHealth | undefined;
 }
 
 /** A patience that only the signal ends: the longest that a timer can wait. */
@@ -65,8 +71,11 @@ export async function sendAndWait(
   deps: SendDeps,
   signal: AbortSignal,
 ): Promise<SendResult> {
-  const { wallet } = deps;
-  const sent = await submit(outgoing, wallet, signal);
+  const { wallet, sending } = deps;
+  const sent = await submitWithinCap(outgoing, deps, signal).catch((error: unknown) => {
+    if (!signal.aborted) sending?.noteRefused(wallet.address, outgoing.to, error);
+    throw error;
+  });
   if (sent === null) {
     // Whoever sent what is in the way may have given up waiting for it.
     if (outgoing.priority === "idle") await wallet.push(null, signal);
@@ -78,10 +87,14 @@ export async function sendAndWait(
 
   used.watchers += 1;
   try {
+    sending?.noteWaiting(wallet.address, outgoing.to, used);
     outgoing.onSent?.(sent);
     const receipt =
       (await readReceipt(sent.hash, deps.rpc, signal)) ?? (await wait(outgoing, used, deps, signal));
     used.isMined = receipt !== null;
+    if (used.isMined) sending?.noteMined(wallet.address, outgoing.to);
+    else sending?.noteWaiting(wallet.address, outgoing.to, used);
+
     return describeResult(outgoing, used, receipt, sent);
   } finally {
     used.watchers -= 1;
@@ -101,6 +114,29 @@ export async function sendPatiently(
   };
 
   return (await attempt()) ?? (await lookWithin(patienceMs, deps, attempt, signal)) ?? { outcome: "busy" };
+}
+
+/** A gas limit usually has a margin. Where the transaction exceeds the cap on fees with it, it is sent without. */
+async function submitWithinCap(
+  outgoing: Outgoing,
+  deps: SendDeps,
+  signal: AbortSignal,
+): Promise<SentRecord | null> {
+  const { wallet, rpc } = deps;
+  const { to, data, priority, needsAllGas = priority === "replace" } = outgoing;
+
+  try {
+    return await submit(outgoing, wallet, signal);
+  } catch (error) {
+    if (needsAllGas || !isOverFeeCap(error)) throw error;
+
+    const call = { from: wallet.address, to: to ?? undefined, data };
+    const estimate = await rpc.send("eth_estimateGas", [call, "pending"], signal).catch(() => null);
+    const gas = typeof estimate === "string" ? (51n * BigInt(estimate)) / 50n : outgoing.gas;
+    if (gas >= outgoing.gas) throw error;
+
+    return submit({ ...outgoing, gas }, wallet, signal);
+  }
 }
 
 function submit(outgoing: Outgoing, wallet: GasWallet, signal: AbortSignal): Promise<SentRecord | null> {

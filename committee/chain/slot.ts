@@ -1,6 +1,7 @@
 import type { Clock } from "../lib/clock.ts";
 import type { Logger } from "../lib/logger.ts";
 import { hostOf } from "../lib/secrets.ts";
+import type { Block } from "../market/chain-reader.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
 import { assertShape } from "./shapes.ts";
@@ -22,6 +23,15 @@ const REASONS = {
   quarantined: "An endpoint failed and is left alone for a while.",
 };
 
+/** What the comparison of heads says of an endpoint. */
+export type Standing = "current" | "trailing" | "stalled" | "doubted";
+
+const FAULTS = {
+  trailing: "trails the other endpoints",
+  stalled: "has stalled, while another endpoint has newer blocks",
+  doubted: "announces blocks that the other endpoints do not confirm",
+};
+
 /** One endpoint of several, and how it is doing. */
 export class Slot {
   readonly endpoint: Endpoint;
@@ -37,6 +47,7 @@ export class Slot {
     quarantined: { times: 0, until: 0 },
   };
   #trial: Promise<void> | null = null;
+  #standing: Standing = "current";
 
   constructor(endpoint: Endpoint, deps: SlotDeps) {
     this.endpoint = endpoint;
@@ -46,13 +57,37 @@ export class Slot {
 
   get isWell(): boolean {
     const now = this.#deps.clock.now();
-    return Object.values(this.#rests).every(({ until }) => until <= now);
+    return this.#standing === "current" && Object.values(this.#rests).every(({ until }) => until <= now);
+  }
+
+  get standing(): Standing {
+    return this.#standing;
+  }
+
+  /** Whether the node follows its heads, if no better endpoint answers. */
+  get givesHeads(): boolean {
+    return this.#standing === "current" || this.#standing === "trailing";
+  }
+
+  /** Whether it has just failed, or asks to be left alone. */
+  get isResting(): boolean {
+    return this.pauseMs > 0 || this.#rests.quarantined.until > this.#deps.clock.now();
+  }
+
+  /** Whether it is fit to take a transaction. A limit on reads says nothing about that. */
+  get isReachable(): boolean {
+    return this.#standing === "current" && this.#rests.quarantined.until <= this.#deps.clock.now();
+  }
+
+  /** What is wrong with its chain, as a sentence; null where nothing is. */
+  get fault(): string | null {
+    return this.#standing === "current" ? null : `The endpoint ${this.#host} ${FAULTS[this.#standing]}.`;
   }
 
   /** Whether it is worth while to ask it about a block: one failure may be an accident, more are none. */
   get isPresent(): boolean {
     const { lagging, quarantined } = this.#rests;
-    if (this.pauseMs > 0 || lagging.until > this.#deps.clock.now()) return false;
+    if (!this.givesHeads || this.pauseMs > 0 || lagging.until > this.#deps.clock.now()) return false;
     return this.isWell || quarantined.times < 2;
   }
 
@@ -72,14 +107,14 @@ export class Slot {
   }
 
   /** Refuses an endpoint of another chain; one that does not answer is asked again before it is first relied upon. */
-  async prove(signal: AbortSignal): Promise<void> {
+  async prove(signal: AbortSignal, key = "chain.rpcUrls"): Promise<void> {
     this.#isUnproven = true;
     const found = Number(await this.ask("eth_chainId", [], signal));
     const { chainId } = this.#deps;
     if (found !== chainId) {
       throw new ChainError(
         "WRONG_CHAIN",
-        `${this.#host} serves chain ${found}, the configuration says ${chainId}: correct "chain.chainId" or "chain.rpcUrls".`,
+        `${this.#host} serves chain ${found}, the configuration says ${chainId}: correct "chain.chainId" or "${key}".`,
         { host: this.#host, found },
       );
     }
@@ -114,6 +149,22 @@ export class Slot {
       if (isTrial) this.#trial = null;
       ended.resolve(undefined);
     }
+  }
+
+  /** Says whether the standing is a new one. */
+  stand(standing: Standing, head: Block): boolean {
+    if (standing === this.#standing) return false;
+    this.#standing = standing;
+
+    const { log, onFailure } = this.#deps;
+    const fields = { event: `endpoint.${standing}`, host: this.#host, blockNumber: Number(head.number) };
+    if (this.fault === null) {
+      log.info(fields, "An endpoint keeps up with the chain again.");
+    } else {
+      log.warn(fields, this.fault);
+      onFailure(this.#host, standing.toUpperCase());
+    }
+    return true;
   }
 
   /** It did not know a block in time that another one has. */

@@ -1,4 +1,5 @@
 import { EventEmitter, once } from "node:events";
+import type { Agent } from "node:http";
 import { WebSocket } from "ws";
 import { readRetryAfter } from "./answers.ts";
 import type { Reply } from "./answers.ts";
@@ -10,6 +11,7 @@ const LONGEST_RECONNECT_MS = 30_000;
 export class SocketLine {
   readonly #url: string;
   readonly #timeoutMs: number;
+  readonly #agent: Agent | undefined;
   readonly #listeners: (() => void)[] = [];
   /** Emits each answer under the id of its request; any number may be under way. */
   readonly #answers = new EventEmitter().setMaxListeners(0);
@@ -24,10 +26,11 @@ export class SocketLine {
   #isClosed = false;
   pushes = false;
 
-  constructor(url: string, timeoutMs: number) {
+  constructor(url: string, timeoutMs: number, agent?: Agent) {
     // A WebSocket takes no URL with a fragment.
     this.#url = url.replace(/#.*$/, "");
     this.#timeoutMs = timeoutMs;
+    this.#agent = agent;
   }
 
   /** Rejects when a signal fires, or where nothing comes back. */
@@ -74,7 +77,8 @@ export class SocketLine {
   #connect(): WebSocket {
     if (this.#socket !== null) return this.#socket;
     clearTimeout(this.#reconnect);
-    const socket = new WebSocket(this.#url, { handshakeTimeout: this.#timeoutMs }).setMaxListeners(0);
+    const options = { handshakeTimeout: this.#timeoutMs, agent: this.#agent };
+    const socket = new WebSocket(this.#url, options).setMaxListeners(0);
     const end = new AbortController();
     [this.#socket, this.#end] = [socket, end];
     socket

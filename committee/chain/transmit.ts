@@ -7,6 +7,7 @@ import type { Block } from "../market/chain-reader.ts";
 import type { Voters } from "../market/roster.ts";
 import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
 import { ChainError } from "./errors.ts";
+import { isOverFeeCap } from "./fee-cap.ts";
 import { encodeSubmit, isOnlyEarly, readScores, revertIn } from "./oracle.ts";
 import type { StoredScore } from "./oracle.ts";
 import type { Rpc } from "./rpc.ts";
@@ -126,9 +127,12 @@ export async function transmit(
     dueMask(round, observedAt, report.preview, stored, deps.policyOf);
   const isDone = async (head?: Block) => maskOf(await readStored(head)) === 0n || null;
   /** One turn: simulate, send, wait for the receipt. Null when the turn brought nothing and others should go on. */
-  const attempt = async (): Promise<TransmitResult | null> => {
-    const mask = maskOf(await readStored());
-    if (mask === 0n) return BY_OTHER;
+  const attempt = async (mostMarkets = Infinity): Promise<TransmitResult | null> => {
+    const due = maskOf(await readStored());
+    if (due === 0n) return BY_OTHER;
+
+    const bits = listBits(due).slice(0, mostMarkets);
+    const mask = bits.reduce((all, bit) => all | bit, 0n);
     const data = (deps.encode ?? encodeSubmit)(report, mask);
     const usual = gasLimit(report.observations.length, markets.length);
     try {
@@ -141,9 +145,13 @@ export async function transmit(
       const result = deps.isPatient
         ? await sendPatiently({ ...call, priority: "idle" }, UNTIL_CALLED_OFF_MS, deps, signal)
         : await sendAndWait({ ...call, priority: "report" }, deps, signal);
+      if (result.outcome === "mined" && mask !== due) return await attempt(mostMarkets);
       if (result.outcome === "mined") return { outcome: "accepted", by: "self", txHash: result.txHash };
     } catch (error) {
       signal.throwIfAborted();
+      // The oracle takes the markets of a round in several reports too.
+      if (isOverFeeCap(error) && bits.length > 1) return attempt(Math.ceil(bits.length / 2));
+
       const revert = revertIn(error);
       const fields = { event: "report.refused", round: round.toString(), reason: revert ?? messageOf(error) };
       log.warn(fields, "The report was not taken.");
@@ -164,6 +172,10 @@ export async function transmit(
     if (sent !== null) return sent;
   }
 }
+
+/** The bits of a mask, the lowest first. */
+const listBits = (mask: bigint): bigint[] =>
+  Array.from(mask.toString(2), (_, place) => mask & (1n << BigInt(place))).filter((bit) => bit !== 0n);
 
 /** What the oracle refuses only because the snapshot's block is not past yet, it takes in the next block. */
 function throwUnlessEarly(error: unknown): null {

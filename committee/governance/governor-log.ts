@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { readStretches } from "../chain/logs.ts";
+import { LogCursor, settledBefore } from "../chain/log-cursor.ts";
 import type { RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Hex } from "../lib/hex.ts";
@@ -48,8 +48,7 @@ async function readEvents(logs: readonly RawLog[], signal: AbortSignal): Promise
   return events;
 }
 
-/** Blocks that are read again each time: an endpoint that lagged may have kept the newest events to itself. */
-export const SETTLED_BLOCKS = 64n;
+export { UNSETTLED_BLOCKS as SETTLED_BLOCKS } from "../chain/log-cursor.ts";
 
 /** All logs of a governor up to a block. */
 export interface KnownLogs {
@@ -66,8 +65,8 @@ export function createGovernorLog(
 ) {
   // All topics: an event that is not understood may announce a proposal.
   const query = { address: governor, topics: [] };
-  /** Read up to this block, and not again for as long as the anchor stands: a block that is not below any of them. */
-  let upTo = known?.upTo.number ?? fromBlock - 1n;
+  /** What lies before it is not read again for as long as the anchor stands: a block that is not below any of those. */
+  let cursor = new LogCursor(known === undefined ? fromBlock : known.upTo.number + 1n);
   let kept: GovernorEvent[] = known?.logs.map(readEvent) ?? [];
   let anchor = known?.upTo ?? null;
   const holdsAt = async (block: Block, signal: AbortSignal): Promise<boolean> =>
@@ -76,18 +75,14 @@ export function createGovernorLog(
     (await rpc.block(anchor.number, signal))?.hash === anchor.hash;
   return {
     async read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
-      if (!(await holdsAt(block, signal))) [upTo, kept] = [fromBlock - 1n, []];
-      const settled = await pastBlock(
-        rpc,
-        block.number > SETTLED_BLOCKS ? block.number - SETTLED_BLOCKS : 0n,
-        signal,
-      );
+      if (!(await holdsAt(block, signal))) [cursor, kept] = [new LogCursor(fromBlock), []];
+      const settledBlock = await pastBlock(rpc, settledBefore(block.number), signal);
       const newest: GovernorEvent[] = [];
-      for await (const { logs, to } of readStretches(rpc, query, upTo + 1n, block.number, signal)) {
-        for (const event of await readEvents(logs, signal))
-          (event.at.blockNumber <= settled.number ? kept : newest).push(event);
+      for await (const { settled, unsettled, next } of cursor.read(rpc, query, block.number, signal)) {
+        for (const event of await readEvents(unsettled, signal)) newest.push(event);
         // A reading that is called off leaves what it has: the next one goes on from there.
-        if (settled.number > upTo) [upTo, anchor] = [to < settled.number ? to : settled.number, settled];
+        for (const event of await readEvents(settled, signal)) kept.push(event);
+        if (next > cursor.next) anchor = settledBlock;
       }
       // What was read by numbers is of this block only if the block still stands at its number.
       await assertCanonical(rpc, block, signal);

@@ -1,5 +1,6 @@
 import { Interface } from "ethers";
 import type { InterfaceAbi } from "ethers";
+import { fetchThroughProxy } from "../lib/proxy.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { SimulatingReader } from "./simulation/run.ts";
 
@@ -61,9 +62,12 @@ async function loadAbi(
   address: string,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const response = await fetch(`${server.replace(/\/$/, "")}/v2/contract/${chainId}/${address}?fields=abi`, {
-    signal,
-  });
+  const response = await fetchThroughProxy(
+    `${server.replace(/\/$/, "")}/v2/contract/${chainId}/${address}?fields=abi`,
+    {
+      signal,
+    },
+  );
   if (response.status === 404) return [];
   if (!response.ok) throw new Error(`Sourcify answers ${response.status}.`);
   const { abi } = (await response.json()) as {

@@ -1,3 +1,4 @@
+import { LogCursor } from "../chain/log-cursor.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
@@ -38,7 +39,7 @@ export async function readMissed(
     return (await findSnapshotBlock(rpc, head, start, signal)).number;
   };
   const searchedTo = store.searchedTo();
-  const from = searchedTo === null ? await firstBlock() : searchedTo + 1n;
+  const from = searchedTo === null ? await firstBlock() : LogCursor.after(searchedTo).next;
   let [found, requests] = [0, 0];
   for await (const { reports, to } of readAccepted(
     rpc,

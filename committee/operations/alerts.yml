@@ -9,11 +9,17 @@ groups:
         annotations:
           summary: A node does not answer. Read the end of its log.
       - alert: BreakwaterNotReady
-        expr: breakwater_check_ok{check!~"gas|peer-keys|keeper|signer"} == 0
+        expr: breakwater_check_ok{check!~"gas|peer-keys|keeper|signer|head|sending|store"} == 0
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: The check {{ $labels.check }} fails. /readyz says why, and what to do.
+      - alert: BreakwaterCannotAct
+        expr: breakwater_check_ok{check=~"head|sending|store"} == 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: The node sees no new blocks, or cannot send or record. /readyz says why the check {{ $labels.check }} fails.
       - alert: BreakwaterRoundsStalled
         expr: time() / breakwater_round_length_seconds - breakwater_round > 2
         for: 5m

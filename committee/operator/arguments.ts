@@ -3,7 +3,7 @@ import { ADDRESS, DAY, FILE, MARKET, oneOf, text, whole } from "../lib/command-l
 import type { ValueKind } from "../lib/command-line/values.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { KEY_FILE, NODE, PARENT, SOCKET, URLS } from "./options.ts";
+import { KEY_FILE, NODE, PARENT, SOCKET, URLS, WEBHOOK } from "./options.ts";
 import { config, keys } from "./setup-arguments.ts";
 
 const CONFIG = {
@@ -56,6 +56,7 @@ const keeper = defineCommand({
 no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" makes.`,
   options: {
     rpc: { value: URLS, required: true, about: "endpoints of the chain, the preferred one first" },
+    "send-rpc": { value: URLS, about: "the only endpoints that get transactions, such as a private mempool" },
     deleverager: { value: ADDRESS, required: true, about: "the Deleverager contract" },
     key: {
       value: KEY_FILE,
@@ -69,6 +70,7 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
       about: "serves /livez, /readyz, /status and /metrics (default a free port of 127.0.0.1)",
     },
     page: { value: SOCKET, about: 'serves the web app with "My loan" to borrowers' },
+    webhook: { value: WEBHOOK, about: "where the keeper posts why it cannot repay" },
     store: { value: FILE, about: "remembers what was sent across restarts (default no file)" },
     "poll-ms": {
       value: whole(10, 60_000),
@@ -81,11 +83,12 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
   example: "--rpc wss://rpc.example --deleverager 0x... --key keys/keeper.json",
   read: ({
     "password-file": passwordFile,
+    "send-rpc": sendUrls,
     "poll-ms": pollMs,
     "dry-run": dryRun,
     "exit-when-stdin-closes": exitWhenStdinCloses,
     ...named
-  }) => ({ ...named, passwordFile, pollMs, dryRun, exitWhenStdinCloses }),
+  }) => ({ ...named, passwordFile, sendUrls, pollMs, dryRun, exitWhenStdinCloses }),
 });
 
 const doctor = defineCommand({

@@ -1,4 +1,5 @@
 import { openEndpoint } from "../chain/endpoint.ts";
+import { fetchThroughProxy } from "../lib/proxy.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 
 import type { Hex } from "../lib/hex.ts";
@@ -17,7 +18,7 @@ export async function readPage<Answer extends object>(page: string, path: string
   const url = new URL(path, page);
   let answer: Answer | { readonly error: unknown };
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(LONGEST_MS) });
+    const response = await fetchThroughProxy(url, { signal: AbortSignal.timeout(LONGEST_MS) });
     answer = (await response.json()) as typeof answer;
   } catch (error) {
     return refuse(page, messageOf(error), error);

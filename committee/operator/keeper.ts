@@ -74,7 +74,7 @@ export async function readServedPool(
 export async function prepareKeeper(
   input: InputOf<"keeper">,
 ): Promise<{ readonly config: SeatlessConfig; readonly key: Key }> {
-  const { rpc: rpcUrls, deleverager, router, dryRun } = input;
+  const { rpc: rpcUrls, sendUrls, webhook, deleverager, router, dryRun } = input;
   const { scheme, file, passwordFile } = inspectKeyFile(input.key, input.passwordFile);
   const keeper = `${scheme}://${file}`;
   const key = await loadSigningKey("keeper's key", keeper, passwordFile).catch(explainWrongPassword);
@@ -97,7 +97,8 @@ export async function prepareKeeper(
 
   const json = {
     name: `keeper-${account.slice(2, 10).toLowerCase()}`,
-    chain: { chainId, rpcUrls },
+    chain: { chainId, rpcUrls, sendUrls },
+    ...(webhook !== undefined && { alerts: { webhook } }),
     http: { listen: input.status ?? "127.0.0.1:0" },
     ...(input.page !== undefined && { page: { listen: input.page }, pools: [{ pool }] }),
     store: input.store ?? NO_FILE,

@@ -1,4 +1,5 @@
-import { openEndpoint } from "../chain/endpoint.ts";
+import { openEndpoint, openEndpoints } from "../chain/endpoint.ts";
+import type { ChainUrls } from "../chain/endpoint.ts";
 import { lendMulticall, needsMulticallLent } from "../chain/multicall.ts";
 import { createRpc } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
@@ -16,21 +17,21 @@ export class EndpointError extends BreakwaterError<"UNUSABLE_ENDPOINT"> {
   }
 }
 
-interface ChainAt {
+interface ChainAt extends ChainUrls {
   readonly chainId: number;
-  readonly rpcUrls: readonly string[];
   /** Whether the chain is lent Multicall3 for each call. */
   readonly lacksMulticall?: boolean;
 }
 
 /** A reader over the endpoints of a chain, for a command: nothing but `say` tells which of them fail. */
 export function openRpc(
-  { chainId, rpcUrls, lacksMulticall = false }: ChainAt,
+  { chainId, lacksMulticall = false, ...urls }: ChainAt,
   timeoutMs: number,
   say: (line: string) => void = () => undefined,
 ): Rpc {
-  const endpoints = rpcUrls.map((url) => openEndpoint(url, timeoutMs));
+  const { endpoints, sendEndpoints } = openEndpoints(urls, timeoutMs);
   return createRpc({
+    sendEndpoints,
     endpoints: lacksMulticall ? endpoints.map(lendMulticall) : endpoints,
     chainId,
     clock: systemClock,

@@ -1,3 +1,4 @@
+import { text } from "../lib/command-line/values.ts";
 import type { ValueKind } from "../lib/command-line/values.ts";
 
 export const NODE = "npx breakwater";
@@ -21,6 +22,12 @@ export const URLS: ValueKind<readonly string[]> = {
     const urls = words.split(",").map((url) => url.trim());
     return urls.every((url) => /^(https?|wss?):\/\/\S+$/.test(url)) ? urls : undefined;
   },
+};
+
+/** Its path holds a key. */
+export const WEBHOOK: ValueKind<string> = {
+  ...text("URL", "an http:// or https:// URL", /^https?:\/\/\S+$/),
+  isSecret: true,
 };
 
 /** A key on a command line would stand in the shell's history and in the list of processes. */

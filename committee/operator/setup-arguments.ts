@@ -1,7 +1,6 @@
 import { defineCommand, UsageError } from "../lib/command-line/command.ts";
-import { ADDRESS, FILE, FOLDER, text } from "../lib/command-line/values.ts";
-import type { ValueKind } from "../lib/command-line/values.ts";
-import { KEY_FILE, NODE, SOCKET, URLS } from "./options.ts";
+import { ADDRESS, FILE, FOLDER } from "../lib/command-line/values.ts";
+import { KEY_FILE, NODE, SOCKET, URLS, WEBHOOK } from "./options.ts";
 
 export const keys = defineCommand({
   call: `${NODE} keys`,
@@ -32,12 +31,6 @@ writes member.json, which is public, for the DAO and the other operators. With -
     };
   },
 });
-
-/** Its path holds a key. */
-const WEBHOOK: ValueKind<string> = {
-  ...text("URL", "an http:// or https:// URL", /^https?:\/\/\S+$/),
-  isSecret: true,
-};
 
 export const config = defineCommand({
   call: `${NODE} config`,

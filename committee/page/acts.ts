@@ -1,3 +1,4 @@
+import { LogCursor } from "../chain/log-cursor.ts";
 import { readStretches } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
 import { actionOf } from "../keeping/hooks/actions.ts";
@@ -13,8 +14,6 @@ import type { ActState, MarketState, PageState } from "./types.ts";
 
 const WEEK = 7n * 86_400n;
 const MOST_ACTS = 200;
-/** Blocks that are read again each time, since a reorg may change them. */
-const UNSETTLED_BLOCKS = 64n;
 /** For the first reading, where endpoints give few blocks at a time. */
 const LONGEST_MS = 600_000;
 /** An answer waits no longer for the newest events. */
@@ -69,8 +68,7 @@ export function createActsReader({ rpc, config: { chain, hooks }, log }: ActsDep
   const readOn = async (head: Block): Promise<void> => {
     const signal = AbortSignal.timeout(LONGEST_MS);
     const first = known?.from ?? (await findSnapshotBlock(rpc, head, head.timestamp - WEEK, signal)).number;
-    const settled = known === null ? first : known.to.number - UNSETTLED_BLOCKS;
-    const from = settled > first ? settled : first;
+    const from = known === null ? first : LogCursor.after(known.to.number, first).next;
     const old = known?.events.filter((event) => BigInt(event.log.blockNumber) < from) ?? [];
     const events = [...old, ...(await readEvents(from, head.number, signal))].slice(-MOST_ACTS);
     known = { events, from: first, to: head };

@@ -1,4 +1,5 @@
-import { readStretches, topicOf } from "../chain/logs.ts";
+import { LogCursor } from "../chain/log-cursor.ts";
+import { topicOf } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
 import type { Config } from "../config.ts";
 import { oracleAbi } from "../lib/abi.ts";
@@ -135,6 +136,8 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
   const { chainId, oracle, committee, multicall, confirmations } = config.chain;
   const kept = store.pastOf(oracle);
   let read = kept === null ? null : (JSON.parse(kept) as Read);
+  /** The same with the events of the unsettled blocks, which are not stored. */
+  let shown = read;
 
   const begin = async (head: Block, last: bigint, since: bigint, signal: AbortSignal): Promise<Read> => {
     const first = await findSnapshotBlock(rpc, head, since, signal);
@@ -170,8 +173,8 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
 
   return {
     at: (marketId: Hex, hour: number): number | null =>
-      read?.scores[read.events[marketId] ?? ""]?.[hour] ?? null,
-    orderedFrom: (): number => read?.orderedFrom ?? Infinity,
+      shown?.scores[shown.events[marketId] ?? ""]?.[hour] ?? null,
+    orderedFrom: (): number => shown?.orderedFrom ?? Infinity,
     async readOn(): Promise<void> {
       const signal = AbortSignal.timeout(LONGEST_MS);
       const head = await rpc.head(signal);
@@ -179,16 +182,22 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
       const since = head.timestamp - BigInt(HOURS * HOUR);
       const known = (read ??= await begin(head, last, since, signal));
       const query = { address: oracle, topics: [[CONFIGURED, UPDATED]] };
-      for await (const { logs, to } of readStretches(rpc, query, BigInt(known.next), last, signal)) {
-        for (const log of logs) take(log, known);
-        known.next = Number(to) + 1;
-        if (logs.length > 0) keep(known, Number(since));
+      const cursor = new LogCursor(BigInt(known.next));
+      const newest: RawLog[] = [];
+      for await (const { settled, unsettled, next } of cursor.read(rpc, query, last, signal)) {
+        for (const log of settled) take(log, known);
+        known.next = Number(next);
+        if (settled.length > 0) keep(known, Number(since));
+        newest.push(...unsettled);
       }
       // No change has shown: the events were the same all the time.
-      if (!known.isSure) {
+      if (!known.isSure && newest.every(({ topics }) => topics[0] !== CONFIGURED)) {
         known.isSure = true;
         keep(known, Number(since));
       }
+
+      shown = structuredClone(known);
+      for (const log of newest) take(log, shown);
     },
   };
 }

@@ -1,4 +1,5 @@
-import { isRefused, readAllLogs, readStretches, readStretchesBack } from "../chain/logs.ts";
+import { LogCursor, settledBefore } from "../chain/log-cursor.ts";
+import { isRefused, readAllLogs, readStretchesBack } from "../chain/logs.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
@@ -21,8 +22,6 @@ export interface BookReader<Pool, Account> {
   read(block: Block, at: PinnedReader): Promise<Book<Pool, Account>>;
 }
 
-/** Blocks whose events are read again each time: a reorg may change them, and an endpoint that lagged may have missed some. */
-const UNSETTLED_BLOCKS = 64n;
 /** Accounts that are read before they are stored: what was read stays when a long reading ends early. More take more memory. */
 const ACCOUNTS_AT_ONCE = 500;
 /** Borrowers whose figures are compared with the pool's own in a round. */
@@ -97,16 +96,16 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
     }
     if (known === null) return null;
     if ([...known.accounts.values()].some((json) => json !== null)) return known.upTo;
-    for await (const { logs, to } of readStretches(
+    const cursor = new LogCursor(known.upTo + 1n);
+    for await (const { settled, unsettled, next } of cursor.read(
       rpc,
       survey.borrowing,
-      known.upTo + 1n,
       block.number,
       signal,
     )) {
-      const named = logs.flatMap(survey.namedIn);
+      const named = [...settled, ...unsettled].flatMap(survey.namedIn);
       for (const one of named) unread.add(one);
-      store.saveBorrowers(pool, toBeRead(named), least(to, settledBefore(block.number)));
+      store.saveBorrowers(pool, toBeRead(named), least(next - 1n, settledBefore(block.number)));
     }
     return null;
   }
@@ -176,14 +175,18 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
     if (settled.length > 0) store.saveBorrowers(pool, this.#toStore(settled), from);
     const events = new Map<string, { readonly block: bigint; readonly named: readonly Hex[] }>();
     // Each stretch is stored: after a long one the endpoint may have forgotten the block's state, and the next reading goes on.
-    for await (const { logs, to } of readStretches(rpc, survey.changing, from, later, signal)) {
-      const found = logs.map((log) => ({ log, named: survey.namedIn(log) }));
+    const cursor = new LogCursor(from);
+    for await (const stretch of cursor.read(rpc, survey.changing, later, signal)) {
+      const found = [...stretch.settled, ...stretch.unsettled].map((log) => ({
+        log,
+        named: survey.namedIn(log),
+      }));
       for (const { log, named } of found)
         events.set(`${log.blockHash} ${log.logIndex}`, { block: BigInt(log.blockNumber), named });
       store.saveBorrowers(
         pool,
         toBeRead(found.flatMap(({ named }) => named)),
-        least(to, settledBefore(later)),
+        stretch.next > from ? stretch.next - 1n : from,
       );
     }
     const gone = [...this.#seen].filter(([place, { block }]) => block >= from && !events.has(place));
@@ -247,8 +250,7 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
   }
 }
 
-export const settledBefore = (block: bigint): bigint =>
-  block > UNSETTLED_BLOCKS ? block - UNSETTLED_BLOCKS : 0n;
+export { settledBefore };
 
 const least = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 

@@ -1,10 +1,9 @@
 import { id } from "ethers";
-import { readStretches } from "../chain/logs.ts";
+import { LogCursor } from "../chain/log-cursor.ts";
 import type { LogQuery, RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
 import { Past, recentBlocks } from "./past.ts";
-import { settledBefore } from "./bookkeeper.ts";
 
 /** Liquidity counts if it stood for most of this time. */
 const SECONDS = 10_800;
@@ -68,12 +67,14 @@ async function readLogs(
   const known =
     found !== undefined && found.from <= from && found.to >= from ? found : { to: from - 1n, logs: [] };
   const stretches = [known.logs];
-  for await (const { logs } of readStretches(rpc, query, known.to + 1n, to, signal)) stretches.push(logs);
+  const cursor = new LogCursor(known.to + 1n);
+  for await (const { settled, unsettled } of cursor.read(rpc, query, to, signal))
+    stretches.push(settled, unsettled);
   const within = (first: bigint, last: bigint) =>
     stretches.flat().filter(({ blockNumber }) => BigInt(blockNumber) >= first && BigInt(blockNumber) <= last);
   // A round may ask for a block shortly before the one that was read last, so its window may begin earlier.
   const first = known === found ? max(found.from, 2n * from - to) : from;
-  const last = max(known.to, settledBefore(to));
+  const last = cursor.next - 1n;
   kept.set(key, { from: first, to: last, logs: within(first, last) });
   return within(from, to);
 }

@@ -41,6 +41,8 @@ export class Delivery {
   readonly #deps: NodeDeps;
   /** The newest block that was known to lack nothing, and how many observations had come by then. */
   #checked: { readonly block: Block; readonly observations: number } | null = null;
+  /** The report whose sending was begun and not finished. */
+  #unfinished: QuorumReport | null = null;
 
   constructor(gathered: Gathered, record: RoundRecord, deps: NodeDeps) {
     this.#gathered = gathered;
@@ -54,18 +56,20 @@ export class Delivery {
     const { config, wallet, metrics, log } = deps;
     const counting: typeof wallet = {
       ...wallet,
-      send: (...call) => {
+      submit: (...call) => {
         metrics.count("breakwater_reports_sent_total");
-        return wallet.send(...call);
+        return wallet.submit(...call);
       },
     };
     delete record.outcome;
     delete record.txHash;
     record.aggregate = report.preview;
+    this.#unfinished = report;
     await assertCanonical(deps.rpc, this.#gathered.block, signal);
     const { oracle, multicall } = config.chain;
     const own = { member: config.member, oracle, multicall, policyOf: this.#policyOf, wallet: counting };
     const result = await transmit(report, this.#gathered.roster, { ...deps, ...own }, signal);
+    this.#unfinished = null;
     record.outcome = result.outcome;
     delete record.reason;
     if (result.outcome !== "accepted") return;
@@ -76,9 +80,11 @@ export class Delivery {
 
   /**
    * The report, if the chain lacks a score of it at a new head: its block was reorganised away, or an observation that came
-   * late has given another market its quorum. Null otherwise.
+   * late has given another market its quorum. Also a report whose sending has failed, whoever has sent it since. Null otherwise.
    */
   async missingAt(head: Block, signal: AbortSignal): Promise<QuorumReport | null> {
+    if (this.#unfinished !== null) return this.#unfinished;
+
     const { header, roster, shared } = this.#gathered;
     const observations = shared.accepted.size + shared.copies().length;
     if (

@@ -23,8 +23,10 @@ const RETRY: ReadonlySet<string> = new Set([...PASSING, "ROUND_REORGED"]);
 const mayPass = (error: unknown): error is ChainError | MarketError =>
   (error instanceof ChainError || error instanceof MarketError) && RETRY.has(error.code);
 
+const isTimeout = (error: unknown): boolean => error instanceof DOMException && error.name === "TimeoutError";
+
 /** After these, a round's report is held against every new block. */
-const WATCHED: readonly RoundRecord["outcome"][] = ["accepted", "nothing-due", "no-quorum"];
+const WATCHED: readonly RoundRecord["outcome"][] = ["accepted", "nothing-due", "no-quorum", "failed"];
 
 /** Where heads are skipped, holding one against the round takes two requests: that is done this often. */
 const FAST_CHAIN_CHECK_MS = 30_000;
@@ -63,7 +65,10 @@ export class RoundKeeper {
     // Only now: a reorganisation that could not be looked into is looked into at the next head.
     this.#head = head;
     this.#headAt = this.#deps.clock.now();
-    if (notes !== undefined && !isDropped && round <= notes.record.round) {
+    // A round that was begun on a head from the future, and scored nothing, must not hold up the true ones.
+    const wasPremature =
+      notes !== undefined && round < notes.record.round && notes.record.scores.length === 0;
+    if (notes !== undefined && !isDropped && !wasPremature && round <= notes.record.round) {
       this.#sameRound.fire(head);
       return;
     }
@@ -145,7 +150,7 @@ export class RoundKeeper {
         );
       } catch (error) {
         this.#noteFailure(record, error, signal);
-        if (!mayPass(error)) return;
+        if (!mayPass(error) && !isTimeout(error)) return;
         continue;
       }
       this.#onEnded(record);

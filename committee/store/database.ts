@@ -93,19 +93,24 @@ export function openDatabase(file: string): DatabaseSync {
 }
 
 const [SQLITE_BUSY, SQLITE_LOCKED, SQLITE_FULL] = [5, 6, 13];
+/** SQLITE_IOERR_WRITE and SQLITE_IOERR_SHMSIZE, with which a quota or a limit on the size of files shows. */
+const NO_ROOM: ReadonlySet<number> = new Set([778, 4_874]);
 
 /** SQLite's result code in a sentence. */
 export function toStoreError(file: string, error: unknown): StoreError {
   if (error instanceof StoreError) return error;
   const refuse = (code: StoreError["code"], sentence: string) =>
     new StoreError(code, `The store ${file} ${sentence}.`, { file }, error);
-  const primary = ((error as { errcode?: number }).errcode ?? 0) & 0xff;
+  const { errcode = 0 } = error as { errcode?: number };
+  const primary = errcode & 0xff;
   if (primary === SQLITE_BUSY || primary === SQLITE_LOCKED)
     return refuse(
       "STORE_LOCKED",
       'is in use by another process: stop that node, or give this one its own "store"',
     );
   const reason = messageOf(error);
+  if (NO_ROOM.has(errcode))
+    return refuse("STORE_FULL", `takes no writes (${reason}): check the disk's free space and quota`);
   if (primary === SQLITE_FULL || reason.includes("disk is full"))
     return refuse("STORE_FULL", "is on a disk that is full: free some space; nothing is signed until then");
   return refuse(

@@ -37,8 +37,8 @@ const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
 
 /** Tells log, metrics, page and webhook of each trip once, and of what came of it. */
 export class Alerts {
+  readonly outbox: Outbox;
   readonly #deps: AlertDeps;
-  readonly #outbox: Outbox;
   readonly #active = new Map<Hex, Episode>();
   /** Trips that an earlier run told and never saw the end of. */
   readonly #inherited: Set<Fields>;
@@ -50,8 +50,8 @@ export class Alerts {
 
   constructor(deps: AlertDeps) {
     this.#deps = deps;
-    this.#outbox = new Outbox(deps);
-    const open = this.#outbox.open.map(({ fields }) => fields);
+    this.outbox = new Outbox(deps);
+    const open = this.outbox.open.map(({ fields }) => fields).filter(({ check }) => check === undefined);
     this.#inherited = new Set(open.filter(({ rule }) => rule !== undefined));
     this.#blind = new Set(open.filter(({ rule }) => rule === undefined).map(subjectKeyOf));
   }
@@ -170,7 +170,7 @@ export class Alerts {
 
   #tell(event: string, about: object, text: string): void {
     this.#deps.log.warn({ event, ...about }, text);
-    this.#outbox.add(event, about, text);
+    this.outbox.add(event, about, text);
   }
 }
 

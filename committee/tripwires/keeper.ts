@@ -3,11 +3,11 @@ import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Block } from "../market/chain-reader.ts";
-import type { BorrowerStore } from "../pool/store.ts";
 import type { Actor, ActorParts } from "./actor.ts";
 import { Alerts } from "./alerts.ts";
 import { Job } from "./job.ts";
 import { UnknownPoolError } from "./listings.ts";
+import type { Outbox } from "./outbox.ts";
 import { marketsOf, planOf, poolsOf } from "./plans.ts";
 import type { TripwireConfig } from "./plans.ts";
 import { GAP_RULES } from "./rules.ts";
@@ -49,7 +49,6 @@ export class TripwireKeeper {
   readonly #config: TripwireConfig;
   readonly #stop = new AbortController();
   readonly #posts = new Map<Hex, Post>();
-  readonly #store: BorrowerStore;
   readonly #alerts: Alerts;
   readonly #actor: Actor | null;
   #head: Block | null = null;
@@ -58,11 +57,19 @@ export class TripwireKeeper {
     const { signal } = this.#stop;
     this.#deps = { ...deps, signal };
     this.#config = config;
-    this.#store = forgiving(deps);
     this.#alerts = new Alerts(this.#deps);
     this.#actor =
-      openActor?.({ store: this.#store, alerts: this.#alerts, turnMs: config.tripwires.stageMs, signal }) ??
-      null;
+      openActor?.({
+        store: this.#deps.store,
+        alerts: this.#alerts,
+        turnMs: config.tripwires.stageMs,
+        signal,
+      }) ?? null;
+  }
+
+  /** The node's one queue to its webhook. */
+  get outbox(): Outbox {
+    return this.#alerts.outbox;
   }
 
   get state(): TripwiresState {
@@ -198,7 +205,7 @@ export class TripwireKeeper {
     const { rpc, config, signal, log, metrics } = this.#deps;
     const [head, deps] = [
       this.#head as Block,
-      { rpc, multicall: config.chain.multicall, signal, store: this.#store },
+      { rpc, multicall: config.chain.multicall, signal, store: this.#deps.store },
     ];
     const age = head.timestamp - post.surveyedAt;
     if (post.watcher === null) {
@@ -244,20 +251,6 @@ export class TripwireKeeper {
     }
   }
 }
-
-/** A full disk must not stop a freeze. */
-const forgiving = ({ store, log }: ChainDeps): BorrowerStore => ({
-  borrowersOf: (key) => store.borrowersOf(key),
-  forgetAccounts: () => undefined,
-  saveBorrowers: (...notes) => {
-    try {
-      store.saveBorrowers(...notes);
-    } catch (error) {
-      const fields = { event: "tripwire.unstored", reason: messageOf(error) };
-      log.warn(fields, "The store failed: after a restart the tripwires will know less.");
-    }
-  },
-});
 
 /** Null where the configuration has no section `tripwires`. */
 export function assembleTripwires(deps: ChainDeps, openActor?: OpenActor): TripwireKeeper | null {

@@ -11,6 +11,7 @@ import { post } from "./post.ts";
 import type { Answer } from "./post.ts";
 import { isEnd, lackOf, receiverOf, subjectOf } from "./receivers.ts";
 import type { Alert, Fields, Receiver } from "./receivers.ts";
+import { findWebhook } from "./settings.ts";
 
 interface OutboxDeps extends Pick<ChainDeps, "config" | "log" | "metrics" | "clock"> {
   readonly store: BorrowerStore;
@@ -61,7 +62,8 @@ export class Outbox {
   readonly done: Promise<void>;
 
   constructor(deps: OutboxDeps) {
-    const { chain, tripwires: { webhook, webhookForm } = {} } = deps.config;
+    const { chain } = deps.config;
+    const { webhook, webhookForm } = findWebhook(deps.config);
     this.#deps = deps;
     if (webhook !== undefined) hideKeysOf(webhook);
     this.#receiver = webhook === undefined ? null : receiverOf(webhook, webhookForm);
@@ -102,9 +104,10 @@ export class Outbox {
   }
 
   async #run(receiver: Receiver): Promise<void> {
-    const { clock, signal, log } = this.#deps;
+    const { config, clock, signal, log } = this.#deps;
     const lack = lackOf(receiver);
-    if (lack !== null) log.warn({ event: "tripwire.unaddressed" }, `"tripwires.webhook" ${lack}.`);
+    if (lack !== null)
+      log.warn({ event: "tripwire.unaddressed" }, `"${findWebhook(config).section}.webhook" ${lack}.`);
     while (!signal.aborted) {
       const next = this.#next();
       const pauseMs = await (next === undefined ? this.#idle(receiver) : this.#send(receiver, next));

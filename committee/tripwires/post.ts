@@ -2,6 +2,7 @@ import { z } from "zod";
 import { withDeadline } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
+import { fetchThroughProxy } from "../lib/proxy.ts";
 import { redact } from "../lib/secrets.ts";
 import { requestOf } from "./receivers.ts";
 import type { Alert, Form, Receiver } from "./receivers.ts";
@@ -39,7 +40,11 @@ export async function post(
     return await withDeadline(clock, ANSWER_MS, stop, async (signal) => {
       const { url, body } = requestOf(receiver, alert);
       const request = { method: "POST", headers: { "content-type": "application/json" }, signal };
-      const response = await fetch(url, { ...request, body: JSON.stringify(body), redirect: "manual" });
+      const response = await fetchThroughProxy(url, {
+        ...request,
+        body: JSON.stringify(body),
+        redirect: "manual",
+      });
       return answerOf(receiver.form, response);
     });
   } catch (error) {

@@ -14,6 +14,8 @@ export interface Fields {
   readonly pool?: Hex;
   readonly asset?: Hex;
   readonly rule?: string;
+  /** Of an alert about a health check. */
+  readonly check?: string;
 }
 
 export interface Alert {
@@ -55,12 +57,12 @@ export function lackOf({ form, url }: Receiver): string | null {
   return null;
 }
 
-/** The same for all alerts about one trip, or one blindness, from its beginning to its end. */
-export const subjectOf = ({ chainId, pool, asset, rule }: Fields): Hex =>
-  id([chainId, pool, asset, rule].join(" ")) as Hex;
+/** The same for all alerts about one trip, one blindness or one failing check, from its beginning to its end. */
+export const subjectOf = ({ chainId, pool, asset, rule, check }: Fields): Hex =>
+  id([chainId, pool, asset, rule ?? check].join(" ")) as Hex;
 
 export const isEnd = ({ event }: Fields): boolean =>
-  event === "tripwire.cleared" || event === "tripwire.sighted";
+  event === "tripwire.cleared" || event === "tripwire.sighted" || event === "check.recovered";
 
 /** Where an alert is posted to, and as what. */
 export function requestOf({ form, url }: Receiver, alert: Alert): { url: URL; body: unknown } {
@@ -108,7 +110,7 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
   }),
   // prometheus/alertmanager, docs/alerts_api.md. Labels are an alert's identity, so none changes while it lasts.
   alertmanager: (alert) => {
-    const { text, node, chainId, pool, asset, rule } = alert.fields;
+    const { text, node, chainId, pool, asset, rule, check } = alert.fields;
     const name = nameOf(alert.fields);
     const severity = name === "AssetBlind" ? "ticket" : "page";
     const labels = {
@@ -119,14 +121,16 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
       pool,
       asset,
       rule,
+      check,
     };
     return [{ labels, annotations: { summary: text }, ...spanOf(alert) }];
   },
 };
 
 /** As in committee/operations/alerts.yml. */
-function nameOf({ event, asset, rule }: Fields): string {
+function nameOf({ event, asset, rule, check }: Fields): string {
   if (event === TEST_EVENT) return "Test";
+  if (check !== undefined) return "CannotAct";
   if (rule !== undefined) return "TripwireTripped";
   return asset === undefined ? "TripwiresBlind" : "AssetBlind";
 }

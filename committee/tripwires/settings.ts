@@ -53,13 +53,29 @@ const tuning = {
 const WEBHOOK = "an http:// or https:// URL without a user name";
 const isWebhook = (url: string): boolean => /^https?:\/\/[^/@]+(?:\/|$)/.test(url) && URL.canParse(url);
 
+/** The section `alerts` of node.json, which a node without tripwires can have too. */
+export const alertsSchema = z.strictObject({
+  webhook: text(WEBHOOK).refine(isWebhook, `must be ${WEBHOOK}`),
+  webhookForm: z.enum(FORMS, { error: `must be one of ${FORMS.join(", ")}` }).optional(),
+});
+
 /** The section `tripwires` of node.json. */
 export const tripwiresSchema = z.strictObject({
   ...tuning,
   assets: z.record(address, sourcesSchema.extend(tuning)).default({}),
-  webhook: text(WEBHOOK).refine(isWebhook, `must be ${WEBHOOK}`).optional(),
-  webhookForm: z.enum(FORMS, { error: `must be one of ${FORMS.join(", ")}` }).optional(),
+  ...alertsSchema.partial().shape,
   stageMs: integer(0, 600_000, "milliseconds").default(3_000),
 });
 
 export type TripwireSettings = z.infer<typeof tripwiresSchema>;
+
+export interface WebhookConfig {
+  readonly alerts?: z.infer<typeof alertsSchema> | undefined;
+  readonly tripwires?: TripwireSettings | undefined;
+}
+
+/** A node's one webhook, and the section of node.json that names it. */
+export function findWebhook({ alerts, tripwires }: WebhookConfig) {
+  const { webhook, webhookForm } = alerts ?? tripwires ?? {};
+  return { webhook, webhookForm, section: alerts === undefined ? "tripwires" : "alerts" };
+}

@@ -340,4 +340,32 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`judgeSources`, `findRivals`",
   ],
   W10: ["A source that reverts or uses up its gas stops the check of no other asset.", "`askAround`"],
+  N1: [
+    "A node signs no tip above 16 times the highest of the suggested tip, the base fee and 0.1 gwei, whatever waits at the nonce and whatever an endpoint asks for.",
+    "`Submission` in committee/chain/, the only code of a node that signs a transaction",
+  ],
+  N2: [
+    "A transaction that exceeds the client's cap on fees is offered again with the lowest price ceiling that the next block takes. If that does not fit either, its sender is told so, and how much gas fits.",
+    "`Submission`, `findMostGas`",
+  ],
+  N3: [
+    "An endpoint that stalls or trails loses its place to one with a newer head. An endpoint cannot take the lead by announcing blocks while the preferred one keeps up with the chain.",
+    "`Standings`, `Progress`",
+  ],
+  N4: [
+    "With `chain.sendUrls`, transactions go to these endpoints and to no others, and no nonce is read from them.",
+    "`FailoverRpc`",
+  ],
+  N5: [
+    "Only the record against double signing can block an action. Any other write that fails warns, and fails the check `store`.",
+    "`tolerateFailedWrites`, `openStoreOrMemory`",
+  ],
+  N6: [
+    "A check that fails because the node cannot act is posted to the webhook with its cause, also while no blocks arrive.",
+    "`CheckAlerts`, `SendingHealth`",
+  ],
+  N7: [
+    "A reader of logs reads the newest 64 blocks again each time, so it misses nothing to a reorganisation or to logs that trail the head by no more than that.",
+    "`LogCursor`",
+  ],
 };

@@ -5,7 +5,8 @@ import { ChainError } from "../../committee/chain/errors.ts";
 import { readStretches } from "../../committee/chain/logs.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
-import { SETTLED_BLOCKS, createGovernorLog } from "../../committee/governance/governor-log.ts";
+import { UNSETTLED_BLOCKS } from "../../committee/chain/log-cursor.ts";
+import { createGovernorLog } from "../../committee/governance/governor-log.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { pastBlock } from "../../committee/market/rounds.ts";
 import { hasCode } from "../command-line/chain.ts";
@@ -53,7 +54,7 @@ export async function openLog(
   const { number: head } = await rpc.head(signal);
   if (head - BigInt(named ?? 0) < SHORT_CHAIN)
     return { ...createGovernorLog(rpc, governor, BigInt(named ?? 0)), forget };
-  const upTo = await pastBlock(rpc, head - SETTLED_BLOCKS, signal);
+  const upTo = await pastBlock(rpc, head - UNSETTLED_BLOCKS, signal);
   const anchor = { number: Number(upTo.number), hash: upTo.hash };
   const search = {
     ...((await load(file, named, chain)) ?? (await begin(governor, named, anchor, chain))),

@@ -58,7 +58,7 @@ describe("What a member's node has shown since its release", function () {
     const names = node.checks().flatMap(({ name }) => (name === "vaults" ? [] : name));
 
     expect(names.join(" ")).to.equal(
-      "started membership endpoints head peers peer-keys gas quorum round prices bond keeping ledger mirrors " +
+      "started membership endpoints head store sending peers peer-keys gas quorum round prices bond keeping ledger mirrors " +
         "hooks proposals tripwires deleverager",
     );
   });

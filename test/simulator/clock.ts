@@ -19,6 +19,18 @@ export class VirtualClock implements Clock {
   #now = 0;
   /** The next one last. */
   readonly #timers: Timer[] = [];
+  #work: Promise<unknown> | null = null;
+  #isRunning = false;
+
+  /** Whether timers fire. In between, time stands still. */
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
+  /** For a timer's action: no other timer fires until this real work, such as a request to Hardhat's chain, has ended. */
+  waitFor(work: Promise<unknown>): void {
+    this.#work = work;
+  }
 
   now(): number {
     return this.#now;
@@ -50,6 +62,7 @@ export class VirtualClock implements Clock {
   async runUntil(time: number): Promise<void> {
     const real = globalThis.setTimeout;
     Object.assign(globalThis, { setTimeout: (action: () => void, ms = 1) => this.after(ms, action) });
+    this.#isRunning = true;
     try {
       await settled();
       while ((this.#timers.at(-1)?.at ?? Infinity) < time) {
@@ -57,11 +70,14 @@ export class VirtualClock implements Clock {
         if (action === null) continue;
         this.#now = at;
         action();
+        if (this.#work !== null) await this.#work;
+        this.#work = null;
         await settled();
       }
       this.#now = time;
     } finally {
       globalThis.setTimeout = real;
+      this.#isRunning = false;
     }
   }
 }

@@ -3,6 +3,7 @@ import { openSqliteStore } from "../../committee/store/sqlite.ts";
 import type { Store } from "../../committee/store/sqlite.ts";
 
 const DEATH = "The process has died.";
+const SQLITE_FULL = 13;
 
 /** Whether an error is only the end of a process that was killed. */
 export const isDeath = (error: unknown): boolean => String(error).includes(DEATH);
@@ -24,6 +25,7 @@ export class Disk {
   edgesLeft = Infinity;
   /** How many writes have been made, also by a process that died right after one. */
   writes = 0;
+  isFull = false;
   readonly #store = openSqliteStore(":memory:");
 
   /** The store as one process has it. Once that has died, nothing is read or written. */
@@ -34,6 +36,7 @@ export class Disk {
     };
     const watch = <T>(write: () => T): T => {
       edge();
+      if (this.isFull) throw Object.assign(new Error("database or disk is full"), { errcode: SQLITE_FULL });
       const result = write();
       this.writes += 1;
       edge();

@@ -1,4 +1,4 @@
-import { ChainError } from "../../chain/errors.ts";
+import { isOverFeeCap } from "../../chain/fee-cap.ts";
 import type { ReceiptLog } from "../../chain/receipts.ts";
 import type { SendResult } from "../../chain/send.ts";
 import { messageOf } from "../../lib/errors.ts";
@@ -111,9 +111,6 @@ async function sendBatch(act: Act, all: readonly Hex[], round: bigint, deps: Hoo
   }
   return { ...batch, outcome: "refused", reason };
 }
-
-const isOverFeeCap = (error: unknown): boolean =>
-  error instanceof ChainError && error.code === "OVER_FEE_CAP";
 
 function describeResult(batch: Omit<SentBatch, "outcome">, sent: SendResult, deps: HookDeps): SentBatch {
   if (sent.outcome === "busy") return { ...batch, outcome: "stopped", reason: BUSY };

@@ -42,12 +42,15 @@ export interface HooksState {
 
 /** Longest that one turn may take. */
 const LONGEST_MS = 1_200_000;
+/** A turn that could not read or send is made again after this time, because the next round may be an hour away. */
+const RETRY_MS = 12_000;
 const KEPT_ACTIONS = 32;
 
 /** After each round lets steward and guardian do what the score asks for: in turn with the other members. */
 export class HookTurns extends Turns {
   readonly #deps: HookTurnsDeps;
   #state: Omit<HooksState, "failure"> = { round: null, done: [], undone: [] };
+  #retry: { readonly round: bigint; readonly at: number } | null = null;
 
   constructor(deps: HookTurnsDeps) {
     super(
@@ -71,18 +74,38 @@ export class HookTurns extends Turns {
     const roster = this.#deps.roster();
     // Of a round whose block is gone another attempt follows.
     if (roster === undefined || outcome === "dropped") return;
-    this.replace(round, (signal) => this.#turn(round, roster, signal));
+
+    this.#retry = null;
+    this.replace(round, async (signal) => {
+      let isHindered = true;
+      try {
+        isHindered = await this.#turn(round, roster, signal);
+      } finally {
+        const isReplaced = signal.aborted && (signal.reason as Error).name !== "TimeoutError";
+        if (isHindered && !isReplaced) this.#retry = { round, at: this.#deps.hooks.clock.now() + RETRY_MS };
+      }
+    });
   }
 
-  /** The own turn and, where something stays undone, another look once everybody had one. */
-  async #turn(round: bigint, roster: Roster, signal: AbortSignal): Promise<void> {
+  /** There is a new block. Returns at once. */
+  onHead(): void {
+    if (this.#retry !== null && this.#deps.hooks.clock.now() >= this.#retry.at) this.onRound(this.#retry);
+  }
+
+  /**
+   * The own turn and, where something stays undone, another look once everybody had one. Resolves with whether a call
+   * stays undone that did not reach a block. One that reverted there is not paid for again.
+   */
+  async #turn(round: bigint, roster: Roster, signal: AbortSignal): Promise<boolean> {
     const { hooks, member, turnStageMs, log, metrics } = this.#deps;
     const { rank, members } = turnOf(roster, round, member);
     const marketIds = roster.markets.map(({ id }) => id);
+    let lastSent: readonly SentBatch[] = [];
     const callAfter = async (stages: number): Promise<readonly UndoneAct[]> => {
       if (!(await sleepUnlessAborted(hooks.clock, stages * turnStageMs, signal))) signal.throwIfAborted();
       const { sent, undone } = await callHooks(marketIds, round, { ...hooks, signal });
       this.#noteSent(round, sent);
+      lastSent = sent;
       return undone;
     };
     let undone = await callAfter(rank);
@@ -94,6 +117,10 @@ export class HookTurns extends Turns {
     }
     this.#state = { ...this.#state, undone, round };
     log.info({ event: "hooks.finished", round: round.toString() }, "Steward and guardian seen to.");
+    return (
+      undone.length > 0 &&
+      lastSent.some(({ outcome, txHash }) => outcome === "stopped" || txHash === undefined)
+    );
   }
 
   #noteSent(round: bigint, sent: readonly SentBatch[]): void {
@@ -139,8 +166,8 @@ export function assembleHooks(deps: NodeDeps): HookTurns | null {
    */
   const send: HookDeps["send"] = (call, signal) =>
     wallet === reporting
-      ? sendPatiently({ ...call, priority: "idle" }, stageMs, deps, signal)
-      : sendAndWait({ ...call, priority: "report" }, { ...deps, wallet }, signal);
+      ? sendPatiently({ ...call, needsAllGas: true, priority: "idle" }, stageMs, deps, signal)
+      : sendAndWait({ ...call, needsAllGas: true, priority: "report" }, { ...deps, wallet }, signal);
   const contracts = hookContracts(config);
   const subjectOf: HookDeps["subjectOf"] = (marketId) => {
     const market = contexts.current?.roster.markets.find(({ id }) => id === marketId);

@@ -15,14 +15,18 @@ import { findOwnProblems, listHoldings } from "../../protection/state.ts";
 import { decodeConfiguration } from "../../pool/aave/abi.ts";
 import { moneyOf } from "./check.ts";
 import type { Doctor } from "./check.ts";
+import type { SentAction } from "./sending.ts";
 
-/** Checks the section `deleverager`: the contract and, for a keeper, its account, the price of gas and its routes. */
+/**
+ * Checks the section `deleverager`: the contract and, for a keeper, its account, the price of gas and its routes. Resolves
+ * with what the keeper sends.
+ */
 export async function diagnoseDeleverager(
   { config, rpc, check, keys }: Doctor<NodeConfig> & { readonly keys: readonly (Key | null)[] },
   signal: AbortSignal,
-): Promise<void> {
+): Promise<readonly SentAction[]> {
   const settings = config.deleverager;
-  if (settings === undefined) return;
+  if (settings === undefined) return [];
   const { address, keeper } = settings;
 
   const readContract = async () => {
@@ -37,7 +41,7 @@ export async function diagnoseDeleverager(
     readContract,
     ({ served }) => `serves the pool ${served.pool}; this node ${role}`,
   );
-  if (found === null || keeper === undefined) return;
+  if (found === null || keeper === undefined) return [];
 
   const openOwnKey = async (): Promise<Key> => {
     const own = await openCheckedKey("keeper's key", keeper, config);
@@ -49,7 +53,7 @@ export async function diagnoseDeleverager(
     return own;
   };
   const key = await check("keeper's key", openOwnKey, addressOfKey);
-  if (key === null) return;
+  if (key === null) return [];
   await check("keeper's gas money", () => moneyOf(key, rpc, signal));
 
   const account = addressOfKey(key);
@@ -59,7 +63,7 @@ export async function diagnoseDeleverager(
     async () => reader.readDesk(await reader.readMoment(found.now, found.at), null),
     ({ cost }) => `a million gas cost USD ${priceOrder(1_000_000, cost).toFixed(2)}`,
   );
-  if (desk === null) return;
+  if (desk === null) return [];
 
   await check("keeper's capital", async () => {
     const problems = findOwnProblems(account, await findExecutor(account, found.served, rpc, found.at), desk);
@@ -67,6 +71,11 @@ export async function diagnoseDeleverager(
     return listHoldings(desk.stocks).join(", ") || "none, and flash loans need none";
   });
   if (desk.served.router !== null) await check("keeper's routes", () => describeRoutes(desk));
+
+  return [
+    { name: "the creation of the keeper's executor", gas: desk.gas.creation },
+    { name: "one repayment", gas: desk.gas.repayment },
+  ];
 }
 
 /** Throws where no collateral can be sold for any asset that is lent. */

@@ -26,6 +26,7 @@ import { diagnoseHooks } from "./hooks.ts";
 import { diagnoseKeeping } from "./keeping.ts";
 import { diagnoseStoreAndPorts } from "./machine.ts";
 import { diagnoseProposals } from "./proposals.ts";
+import { diagnoseSending, listActionsOfSeat } from "./sending.ts";
 import { diagnoseTripwires } from "./tripwires.ts";
 import { diagnoseWebhook } from "./webhook.ts";
 
@@ -83,8 +84,11 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
     await diagnoseKeeping({ config, rpc, roster, signer, check }, signal);
     await diagnoseHooks({ config, rpc, roster, check }, signal);
     await diagnoseTripwires({ config, rpc, roster, check }, signal);
-    await diagnoseDeleverager({ config, rpc, check, keys: [report, gas] }, signal);
+    const ofKeeper = await diagnoseDeleverager({ config, rpc, check, keys: [report, gas] }, signal);
     await diagnoseProposals({ config, rpc, check }, signal);
+
+    const ofSeat = await listActionsOfSeat({ config, rpc, roster }, signal);
+    await diagnoseSending({ config, rpc, check }, [...ofSeat, ...ofKeeper], signal);
   }
   for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);

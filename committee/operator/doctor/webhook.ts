@@ -4,6 +4,7 @@ import { hideKeysOf, hostOf } from "../../lib/secrets.ts";
 import { post } from "../../tripwires/post.ts";
 import { lackOf, receiverOf, TEST_EVENT } from "../../tripwires/receivers.ts";
 import type { Receiver } from "../../tripwires/receivers.ts";
+import { findWebhook } from "../../tripwires/settings.ts";
 import type { Doctor } from "./check.ts";
 
 /** Says how the webhook is spoken to. Sends nothing but the one test alert that is asked for. */
@@ -12,14 +13,14 @@ export async function diagnoseWebhook(
   sendsTest: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const { webhook, webhookForm } = config.tripwires ?? {};
+  const { webhook, webhookForm, section } = findWebhook(config);
   if (webhook === undefined && !sendsTest) return;
   await check("webhook", async () => {
     if (webhook === undefined) throw new Error('there is none to test: name its URL in "tripwires.webhook"');
     hideKeysOf(webhook);
     const receiver = receiverOf(webhook, webhookForm);
     const lack = lackOf(receiver);
-    if (lack !== null) throw new Error(`"tripwires.webhook" ${lack}`);
+    if (lack !== null) throw new Error(`"${section}.webhook" ${lack}`);
     const who = `${hostOf(webhook)}, in the form ${receiver.form},`;
     return sendsTest ? sendTest(receiver, who, config, signal) : `${who} was not tried: add --test-alert`;
   });
@@ -37,6 +38,8 @@ async function sendTest(
   const { verdict, reason } = await post(receiver, alert, systemClock, signal);
   if (verdict === "taken") return `${who} took a test alert. ${reason} See that it has reached you.`;
   const remedy =
-    verdict === "busy" ? "see that it runs, and try again" : 'check its URL and "tripwires.webhookForm"';
+    verdict === "busy"
+      ? "see that it runs, and try again"
+      : `check its URL and "${findWebhook(config).section}.webhookForm"`;
   throw new Error(`${who} did not take a test alert: ${remedy}. ${reason}`);
 }

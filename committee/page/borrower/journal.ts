@@ -1,3 +1,4 @@
+import { LogCursor } from "../../chain/log-cursor.ts";
 import { readStretchesBack, topicOf } from "../../chain/logs.ts";
 import type { LogQuery, RawLog } from "../../chain/logs.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
@@ -144,10 +145,12 @@ async function extend(before: Pages | null, query: LogQuery, oldest: number, mom
 
   try {
     if (before !== null) {
-      await readBackTo(before.to + 1);
-      if (from === before.to + 1) {
-        entries = [...entries, ...before.entries];
+      await readBackTo(Number(LogCursor.after(BigInt(before.to), BigInt(before.from)).next));
+      if (from <= before.to + 1) {
+        entries = [...entries, ...before.entries.filter((entry) => entry.block < from)];
         from = before.from;
+        // Reading the unsettled blocks again must not keep the history from growing.
+        stretches = 0;
       }
     }
     await readBackTo(oldest);

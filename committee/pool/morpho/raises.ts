@@ -1,4 +1,5 @@
 import { zeroPadBytes } from "ethers";
+import { LogCursor } from "../../chain/log-cursor.ts";
 import { readStretches, topicOf } from "../../chain/logs.ts";
 import type { RawLog } from "../../chain/logs.ts";
 import type { Rpc } from "../../chain/rpc.ts";
@@ -24,8 +25,6 @@ const [CREATED, SUBMITTED] = [topicOf(vaultAbi, "Constructor"), topicOf(vaultAbi
 const RAISE = zeroPadBytes(vaultAbi.selectorOf("increaseAbsoluteCap"), 32);
 /** The search goes back so many blocks at a time: recent raises matter most, and nobody tells how old the vault is. */
 const STEP_BLOCKS = 10_000n;
-/** So many of the newest blocks are searched again: they may have been replaced, or an endpoint lagged. */
-const UNSURE_BLOCKS = 64n;
 /** One call ends after so many requests or so long, since the watching waits for it. */
 const [MOST_REQUESTS, LONGEST_MS] = [200, 5_000];
 const GOES_ON = "the search goes on";
@@ -66,7 +65,7 @@ class Search {
   async #search(signal: AbortSignal): Promise<string | null> {
     const { number: head } = await this.#rpc.head(signal);
     const [oldest, newest] = this.#span ?? [head + 1n, head];
-    if (this.#span !== null) this.#gaps.unshift({ from: back(newest, UNSURE_BLOCKS), to: head });
+    if (this.#span !== null) this.#gaps.unshift({ from: LogCursor.after(newest).next, to: head });
     this.#span = [oldest, head];
     const query = { address: this.#vault, topics: [[CREATED, SUBMITTED]] };
     let requests = 0;

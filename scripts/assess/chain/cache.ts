@@ -5,7 +5,7 @@ import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
 import { pastBlock } from "../../../committee/market/rounds.ts";
-import { settledBefore } from "../../../committee/pool/bookkeeper.ts";
+import { settledBefore } from "../../../committee/chain/log-cursor.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { Store } from "../../../committee/store/sqlite.ts";
 import type { Chain } from "../../command-line/chain.ts";

@@ -27,6 +27,11 @@ export const NODE_KEYS: Keys = {
   "chain.chainId": "The chain that every endpoint must serve.",
   "chain.rpcUrls":
     "The [RPC endpoints](operators.md#endpoints), as `http(s)://` or `ws(s)://`, with the preferred one first.",
+  "chain.sendUrls": {
+    meaning:
+      "[The only endpoints that get transactions](operators.md#endpoints-for-sending), such as a private mempool, with the preferred one first. Nothing is read from them.",
+    fallback: "`chain.rpcUrls`",
+  },
   "chain.oracle": "The address of RiskOracle.",
   "chain.committee": "The address of Committee.",
   "chain.multicall": "The address of Multicall3.",
@@ -54,6 +59,11 @@ export const NODE_KEYS: Keys = {
   "timing.stageMs":
     "The length of a turn. The k-th member in a round's order waits k turns before it sends the report.",
   "timing.rpcTimeoutMs": "The longest wait for an endpoint's answer.",
+  "timing.stallMs": {
+    meaning:
+      "The check `head` fails when no new block has come for this long, or when the newest block is twice this old.",
+    fallback: "60000",
+  },
   "due.deviationBps":
     "The node reports a market if its score has moved by this much. If this and `maxAgeSeconds` are 0, it reports every round.",
   "due.maxAgeSeconds": "The node also reports a market if its score on chain has this age.",
@@ -81,9 +91,14 @@ export const NODE_KEYS: Keys = {
   "tripwires.thresholds": "Other values for the rules' thresholds, by name.",
   "tripwires.assets":
     "Each asset's [reference prices and backing](tripwires.md#set-them-up), and its own `rules` and `thresholds`, by address.",
-  "tripwires.webhook": "The URL to which the node posts [alerts](operators.md#alerts-of-the-tripwires).",
-  "tripwires.webhookForm": {
+  "alerts.webhook": "The URL to which the node posts [its alerts](operators.md#alerts).",
+  "alerts.webhookForm": {
     meaning: "One of `json`, `slack`, `discord`, `telegram`, `pagerduty` and `alertmanager`.",
+    fallback: "by the URL",
+  },
+  "tripwires.webhook": "The same as `alerts.webhook`. Set only one of the two.",
+  "tripwires.webhookForm": {
+    meaning: "The form of `tripwires.webhook`, as in `alerts.webhookForm`.",
     fallback: "by the URL",
   },
   "tripwires.stageMs": "The length of a turn among the members that send a freeze order.",
@@ -122,6 +137,10 @@ export const NODE_KEYS: Keys = {
   "mirrors.chainId":
     "Another chain to which the node copies accepted reports. Each chain may have one mirror.",
   "mirrors.rpcUrls": "That chain's RPC endpoints.",
+  "mirrors.sendUrls": {
+    meaning: "The only endpoints that get that chain's transactions.",
+    fallback: "`mirrors.rpcUrls`",
+  },
   "mirrors.oracle": "The address of its MirrorOracle.",
   "mirrors.multicall": "The address of its Multicall3.",
   "mirrors.gas": "The key of an account on that chain, which nothing else may use.",

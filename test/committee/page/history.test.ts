@@ -31,8 +31,10 @@ describe("A loan's history, as /api/loan gives it", function () {
   /** A journal behind an endpoint that takes so many blocks at once, with the ranges that it has given. */
   const openLimited = (mostBlocks: number) => {
     const ranges: (readonly [from: number, to: number])[] = [];
+    const logs = { areBehind: false };
     const rpc = hardhatRpc(connection.provider, undefined, (method, [filter]) => {
       if (method !== "eth_getLogs") return null;
+      if (logs.areBehind) return [];
       const { fromBlock, toBlock } = filter as Readonly<Record<string, string>>;
       if (Number(toBlock) - Number(fromBlock) >= mostBlocks)
         throw new ChainError("RPC_REFUSED", "block range is too wide");
@@ -47,7 +49,7 @@ describe("A loan's history, as /api/loan gives it", function () {
       return journal.read({ block: Number(number), time: Number(timestamp), at });
     };
 
-    return { rpc, ranges, read };
+    return { logs, rpc, ranges, read };
   };
 
   it("lists repayments with the fee that the borrower paid, and liquidations, the newest first", async () => {
@@ -89,7 +91,7 @@ describe("A loan's history, as /api/loan gives it", function () {
     expect([history, protection!.activity]).to.deep.equal([null, null]);
   });
 
-  it("makes ten requests a reading, goes on where it ended, and reads no block twice", async () => {
+  it("makes ten requests for the newest blocks, and ten more from where it ended", async () => {
     await repayAt(130);
     await connection.networkHelpers.mine(25);
     const { ranges, read } = openLimited(2);
@@ -100,8 +102,19 @@ describe("A loan's history, as /api/loan gives it", function () {
     await repayAt(115);
     const second = await read();
     expect(second.entries).to.have.length(2);
-    expect(ranges).to.have.length(20);
-    expect(ranges.reduce((sum, [from, to]) => sum + to - from + 1, 0)).to.equal(second.to - second.from + 1);
+    expect(ranges).to.have.length(30);
+    expect(second.from).to.equal(first.from - 20);
+  });
+
+  it("N7: finds a repayment whose log the endpoint gave only later", async () => {
+    const { logs, read } = openLimited(Infinity);
+    await repayAt(130);
+    logs.areBehind = true;
+    expect((await read()).entries).to.have.length(0);
+
+    logs.areBehind = false;
+    await connection.networkHelpers.mine();
+    expect((await read()).entries).to.have.length(1);
   });
 
   it("forgets a repayment that a reorganisation took back", async () => {

@@ -43,6 +43,7 @@ async function anOracle() {
     multicall: multicallAt!,
   };
   return {
+    mine: networkHelpers.mine.bind(networkHelpers),
     ...suite,
     /** Gives both markets a score in the next round; says when. */
     score: async (scoreBps: number): Promise<number> => {
@@ -128,13 +129,15 @@ describe("A market's past", function () {
     expect(await scoresIn(await start({ store: after.store, isArchive: false }))).to.deep.equal(back);
   });
 
-  it("is read once: a node that is started again asks for the new blocks alone", async () => {
-    const { score, start } = await anOracle();
+  it("is read once: a node that is started again asks for the unsettled blocks alone", async () => {
+    const { score, start, mine } = await anOracle();
     await score(1_000);
+    await mine(64);
     const before = await start();
     const again = await start({ store: before.store });
     expect(await scoresIn(again)).to.deep.equal([[1_000], [1_000]]);
     expect(before.asked.length).to.be.at.least(10);
-    expect([...new Set(again.asked)]).to.deep.equal(["eth_getBlockByNumber"]);
+    expect([...new Set(again.asked)]).to.deep.equal(["eth_getBlockByNumber", "eth_getLogs"]);
+    expect(again.asked.length).to.be.below(before.asked.length);
   });
 });

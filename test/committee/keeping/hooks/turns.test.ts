@@ -131,6 +131,29 @@ describe("The members' turns at the hooks", function () {
     await turns.close();
   });
 
+  it("makes a turn again with a later block where the endpoint refused its call, and not once that is done", async () => {
+    const { score, aMember, ltv } = await networkHelpers.loadFixture(fixture);
+    await score({ score: 30_00, round: 7 });
+    const { send } = await aHookCallerOn(connection, await deployHooks(connection));
+    let isRefusing = true;
+    const { clock, turns } = aMember(0, {
+      send: (...call) => (isRefusing ? Promise.reject(new Error("no tip is taken")) : send(...call)),
+    });
+    expect((await seenTo(turns, 7n)).undone[0]).to.include({ refusal: "no tip is taken" });
+
+    isRefusing = false;
+    clock.now = () => 60_000;
+    turns.onHead();
+    await eventually("it is done", () => turns.state.undone.length === 0);
+    expect(await ltv()).to.equal(75_00n);
+
+    const waits = clock.waits.length;
+    clock.now = () => 120_000;
+    turns.onHead();
+    await setImmediate();
+    expect(clock.waits).to.have.length(waits);
+  });
+
   it("begins no turn for the round that ends with the node", async () => {
     const { clock, turns } = (await networkHelpers.loadFixture(fixture)).aMember(0);
     await turns.close();

@@ -1,0 +1,120 @@
+import type { ChainDeps } from "./chain-parts.ts";
+import type { NodeJob, NodeView } from "./jobs.ts";
+import { sleepUnlessAborted } from "./lib/clock.ts";
+import type { HealthCheck } from "./lib/http-server.ts";
+import { Outbox } from "./tripwires/outbox.ts";
+
+/** The checks that fail while a report, a hook call, a freeze or a repayment cannot be made. Tripwires alert by themselves. */
+const URGENT_CHECKS: ReadonlySet<string> = new Set([
+  "endpoints",
+  "head",
+  "store",
+  "sending",
+  "signer",
+  "gas",
+  "membership",
+  "quorum",
+  "round",
+  "hooks",
+  "vaults",
+  "deleverager",
+]);
+
+/** The checks are read by the clock, because a node without new blocks must alert too. */
+const READ_MS = 5_000;
+/** A check must fail for so long before it is told, and hold for three times as long before its end is. */
+const SETTLE_MS = 15_000;
+/** A check that goes on failing is told again only for another cause, and at most this often. */
+const RETELL_MS = 30_000;
+
+/** One check, from its first failure until it has held for a while. */
+interface Failure {
+  readonly since: number;
+  lastAt: number;
+  toldAt: number;
+  readonly causes: Set<string>;
+}
+
+/** The sentences of an advice, without the numbers and addresses that change while its causes stay the same. */
+const listCauses = (advice: string): string[] =>
+  advice.split(/(?<=\.) /).map((sentence) => sentence.replace(/0x[\da-f]+|\d[\d,.]*/gi, "#"));
+
+/** N6: posts a failing check's advice to the webhook, and says when the check holds again. */
+export class CheckAlerts implements NodeJob {
+  readonly #deps: ChainDeps;
+  readonly #node: NodeView;
+  readonly #stop = new AbortController();
+  readonly #outbox: Outbox;
+  readonly #failures = new Map<string, Failure>();
+  #reading: Promise<void> = Promise.resolve();
+
+  constructor(deps: ChainDeps, node: NodeView) {
+    this.#deps = deps;
+    this.#node = node;
+    this.#outbox = node.running.tripwires?.outbox ?? new Outbox({ ...deps, signal: this.#stop.signal });
+
+    // What an earlier run told is still open at a pager, so this run tells its end.
+    const now = deps.clock.now();
+    for (const { check, text } of this.#outbox.open.map(({ fields }) => fields)) {
+      const causes = new Set(listCauses(text.replace(/^.*? fails\. /, "")));
+      if (check !== undefined) this.#failures.set(check, { since: now, lastAt: now, toldAt: now, causes });
+    }
+  }
+
+  start(): Promise<void> {
+    this.#reading = this.#keepReading();
+    return Promise.resolve();
+  }
+
+  async close(): Promise<void> {
+    this.#stop.abort();
+    await this.#reading;
+  }
+
+  async #keepReading(): Promise<void> {
+    const { clock } = this.#deps;
+
+    while (await sleepUnlessAborted(clock, READ_MS, this.#stop.signal)) {
+      const failing = this.#node.checks().filter(({ name, ok }) => !ok && URGENT_CHECKS.has(name));
+      for (const check of failing) this.#noteFailing(check);
+      this.#noteRecovered();
+    }
+  }
+
+  #noteFailing({ name, advice = "" }: HealthCheck): void {
+    const now = this.#deps.clock.now();
+    const failure = this.#failures.get(name) ?? {
+      since: now,
+      lastAt: now,
+      toldAt: -Infinity,
+      causes: new Set(),
+    };
+    failure.lastAt = now;
+    this.#failures.set(name, failure);
+
+    const causes = listCauses(advice);
+    const isNews = causes.some((cause) => !failure.causes.has(cause));
+    if (!isNews || now - failure.since < SETTLE_MS || now - failure.toldAt < RETELL_MS) return;
+
+    failure.toldAt = now;
+    for (const cause of causes) failure.causes.add(cause);
+    this.#tell("check.failed", name, `The check "${name}" fails. ${advice}`);
+  }
+
+  #noteRecovered(): void {
+    const now = this.#deps.clock.now();
+
+    for (const [name, { lastAt, causes }] of this.#failures) {
+      const wasTold = causes.size > 0;
+      if (now - lastAt < (wasTold ? 3 * SETTLE_MS : SETTLE_MS)) continue;
+
+      this.#failures.delete(name);
+      if (wasTold) this.#tell("check.recovered", name, `The check "${name}" holds again.`);
+    }
+  }
+
+  #tell(event: string, check: string, text: string): void {
+    this.#deps.log.warn({ event, check }, text);
+    this.#outbox.add(event, { check }, text);
+  }
+}
