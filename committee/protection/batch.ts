@@ -3,7 +3,7 @@ import { isSerious } from "./backlog.ts";
 import type { Desk } from "./desk.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
-import { Planner, pays } from "./planner.ts";
+import { Planner, isOnDeepest, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
 import type { Survey } from "./survey.ts";
 
@@ -22,8 +22,9 @@ export interface BatchRules extends Pick<PlanningRules, "sellers"> {
 }
 
 /** The gas that a transaction with this plan may put at risk (K10). */
-export function findRiskRoom({ offer, rating }: Plan, failures: Failures): number {
-  return failures.findRoomGas(offer.loan.borrower, isSerious(offer.loan), rating === "Deepest");
+export function findRiskRoom(plan: Plan, failures: Failures): number {
+  const { loan } = plan.offer;
+  return failures.findRoomGas(loan.borrower, isSerious(loan), isOnDeepest(plan));
 }
 
 /**

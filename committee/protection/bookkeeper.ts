@@ -12,7 +12,7 @@ import type { Desk } from "./desk.ts";
 import { findFailed, findRepaid } from "./executor.ts";
 import type { Failures } from "./failures.ts";
 import type { PackedOrder } from "./packing.ts";
-import { listRoutes } from "./planner.ts";
+import { isOnDeepest, listRoutes } from "./planner.ts";
 import { amountInWords, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 
@@ -125,8 +125,7 @@ export class Bookkeeper {
     failures.noteRoutes(listAllRoutes(failed), listAllRoutes(repaid));
 
     for (const { order } of repaid) failures.noteLoan(order.borrower, "repaid");
-    for (const { plan, order } of failed)
-      if (plan.rating === "Deepest") failures.noteLoan(order.borrower, "failed");
+    for (const { plan, order } of failed) if (isOnDeepest(plan)) failures.noteLoan(order.borrower, "failed");
     this.#unjudged = { repaid: [], missed: [] };
   }
 

@@ -15,14 +15,17 @@ import type { Hop, Route } from "./routes.ts";
 /** A route, and how far the keeper relies on it. */
 export interface RatedRoute {
   readonly route: Route;
-  /** Doubtful: one of its pools has failed in the last hour, or most of its liquidity has just been added. */
-  readonly rating: "Deepest" | "Sound" | "Doubtful";
+  /**
+   * Deepest: the first in rank. Demoted: it is deeper than that one, but was the last to fail. Doubtful: one of its pools has
+   * failed in the last hour, or most of its liquidity has just been added.
+   */
+  readonly rating: "Deepest" | "Demoted" | "Sound" | "Doubtful";
 }
 
 /** Uniswap at one block, as far as some offers need it. */
 export interface Exchange {
   readonly curves: Curves;
-  /** The routes that have liquidity, the deepest first. That one is never left out, whatever has failed (K9). */
+  /** The routes that have liquidity, the first in rank first. The deepest is never left out, whatever has failed (K9). */
   readonly findRoutes: (sold: Hex, bought: Hex) => readonly RatedRoute[];
 }
 
@@ -78,13 +81,16 @@ export class ExchangeReader {
   /** A pool that was never measured may be as deep as its balance, so it must not displace those that are known to be good. */
   #listCandidates(routes: readonly Route[]): Route[] {
     const measured = routes.filter((route) => route.every((hop) => this.#findDepth(hop) !== null));
-    return [...this.#choose(routes), ...this.#choose(measured)];
+    return [...this.#choose(routes), ...this.#choose(measured), ...this.#findDeepest(measured)];
   }
 
   /** The direct routes and the best detours, the deepest first. */
   #choose(routes: readonly Route[]): Route[] {
     const ranked = routes
-      .map((route) => ({ route, rank: this.#rank(route) }))
+      .map((route) => ({
+        route,
+        rank: this.#rankByDepth(route) / FAILURE_DIVISOR ** this.#countFailures(route),
+      }))
       .sort((a, b) => b.rank - a.rank)
       .map(({ route }) => route);
 
@@ -92,30 +98,56 @@ export class ExchangeReader {
     return ranked.filter((route) => route.length === 1 || detours.includes(route));
   }
 
-  #rank(route: Route): number {
+  #rankByDepth(route: Route): number {
     const depthsUsd = route.map((hop) => {
       const depth = this.#findDepth(hop);
       return depth === null ? hop.holdsUsd : depth.standingUsd + WEIGHT_OF_NEW * depth.totalUsd;
     });
     const fees = route.reduce((sum, { fee }) => sum + fee + HOP_AS_FEE, 0);
-    const failed = route.reduce((sum, { pool }) => sum + this.#deps.failures.countOfPool(pool), 0);
 
-    return Math.min(...depthsUsd) / fees / FAILURE_DIVISOR ** failed;
+    return Math.min(...depthsUsd) / fees;
+  }
+
+  #countFailures(route: Route): number {
+    return route.reduce((sum, { pool }) => sum + this.#deps.failures.countOfPool(pool), 0);
+  }
+
+  /**
+   * A borrower can make its own order fail in any pool. So failures put the deepest route behind another only until that one has
+   * failed too, and it gets every second attempt at least.
+   */
+  #wasLastToFail(deepest: Route, routes: readonly Route[]): boolean {
+    const findQuietMs = ({ pool }: Hop): number => this.#deps.failures.findQuietMs(pool);
+    const quietMs = Math.max(...deepest.map(findQuietMs));
+    const otherHops = routes.flat().filter((hop) => !deepest.includes(hop));
+
+    return quietMs < Infinity && otherHops.every((hop) => findQuietMs(hop) >= quietMs);
+  }
+
+  /** By depth alone; none where there is no route. */
+  #findDeepest(routes: readonly Route[]): Route[] {
+    const ranks = routes.map((route) => this.#rankByDepth(route));
+    const place = ranks.indexOf(ranks.reduce((a, b) => Math.max(a, b), 0));
+    return routes.slice(place, place + 1);
   }
 
   #rate(routes: readonly Route[]): RatedRoute[] {
     const { failures } = this.#deps;
-    const [deepest, ...others] = this.#choose(routes);
+    const chosen = this.#choose(routes);
+    const [deepest] = this.#findDeepest(routes);
     if (deepest === undefined) return [];
 
-    const rated = others.flatMap((route): RatedRoute[] => {
-      const ownHops = route.filter((hop) => !deepest.includes(hop));
+    const first = this.#wasLastToFail(deepest, routes) ? (chosen[0] ?? deepest) : deepest;
+    return [...new Set([first, deepest, ...chosen])].flatMap((route): RatedRoute[] => {
+      if (route === first) return [{ route, rating: "Deepest" }];
+      if (route === deepest) return [{ route, rating: "Demoted" }];
+
+      const ownHops = route.filter((hop) => !first.includes(hop));
       if (ownHops.some(({ pool }) => failures.isAvoided(pool))) return [];
 
       const isDoubtful = ownHops.some((hop) => failures.countOfPool(hop.pool) > 0 || this.#isNew(hop));
       return [{ route, rating: isDoubtful ? "Doubtful" : "Sound" }];
     });
-    return [{ route: deepest, rating: "Deepest" }, ...rated];
   }
 
   #isNew(hop: Hop): boolean {

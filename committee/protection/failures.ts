@@ -68,6 +68,12 @@ export class Failures {
     return this.#pools.find(pool).count;
   }
 
+  /** The time since the pool's last failure; infinite where it has none on record. */
+  findQuietMs(pool: Hex): number {
+    const { count, ageMs } = this.#pools.find(pool);
+    return count === 0 ? Infinity : ageMs;
+  }
+
   /** How often the loan's order has failed on the deepest route. Its owner may be the cause. */
   countOfLoan(borrower: Hex): number {
     return this.#loans.find(borrower).count;

@@ -69,6 +69,10 @@ export const CLEARING_SLACK = 1.1;
 
 export const findMargin = ({ fee }: Leg): number => Math.min(MARGIN, fee / 4);
 
+const isInDoubt = (rating: Plan["rating"]): boolean => rating === "Doubtful" || rating === "Demoted";
+
+/** A failure on such a route is held against the loan too, and the end of the budget for failures is open to it. */
+export const isOnDeepest = ({ rating }: Plan): boolean => rating === "Deepest" || rating === "Demoted";
 export const pays = ({ gainUsd, gasUsd }: Plan): boolean => gainUsd > gasUsd;
 export const isPurchase = ({ trades }: Plan): boolean =>
   trades.some(({ disposal }) => disposal === "Withdraw");
@@ -113,8 +117,8 @@ export class Planner {
       .flatMap((offer) => this.#planOffer(offer).map(blameUnsold));
     const plans = tried.filter((plan) => "key" in plan).filter(({ key }) => !rejected.has(key));
 
-    const doubts = { Deepest: 0, Sound: isWary ? 1 : 0, Doubtful: 2 };
-    const findDoubt = (plan: Plan): number => (pays(plan) ? doubts[plan.rating] : 3);
+    const doubts = { Deepest: 0, Demoted: 1, Sound: isWary ? 2 : 0, Doubtful: 3 };
+    const findDoubt = (plan: Plan): number => (pays(plan) ? doubts[plan.rating] : 4);
     const [best] = plans.sort(
       (a, b) => findDoubt(a) - findDoubt(b) || b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd),
     );
@@ -127,7 +131,7 @@ export class Planner {
 
   /** Takes a plan into the batch. */
   commit({ offer, trades, rating }: Plan): void {
-    if (rating === "Doubtful") this.#doubtful += 1;
+    if (isInDoubt(rating)) this.#doubtful += 1;
 
     for (const { leg, repaidUsd, disposal, route } of trades) {
       const { collateral } = leg;
@@ -194,7 +198,7 @@ export class Planner {
     if (collateral === debt) return [{ route: [], rating: "Deepest" }];
 
     const routes = this.#outlets.findRoutes(collateral.asset, debt.asset);
-    return routes.filter(({ rating }) => rating !== "Doubtful" || this.#doubtful < MOST_DOUBTFUL);
+    return routes.filter(({ rating }) => !isInDoubt(rating) || this.#doubtful < MOST_DOUBTFUL);
   }
 
   /** A little is left over, because interest and others' transactions change the liquidity before the batch is mined. */

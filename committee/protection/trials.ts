@@ -5,7 +5,7 @@ import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, writeOrder } from "./executor.ts";
 import type { Simulator, Trial } from "./executor.ts";
-import { isPurchase, listRoutes } from "./planner.ts";
+import { isOnDeepest, isPurchase, listRoutes } from "./planner.ts";
 import type { Plan } from "./planner.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
@@ -85,7 +85,7 @@ export class Trials {
     }
 
     // On another route the pool may be at fault, so the loan is judged on the deepest.
-    if (trial.outcome !== "Repaid" && plan.rating !== "Deepest") return [];
+    if (trial.outcome !== "Repaid" && !isOnDeepest(plan)) return [];
 
     const gasUsd = priceOrder(trial.gasUsed + CALLDATA_GAS_OF_ORDER, this.#desk.cost);
     const gainUsd = isPurchase(plan) ? plan.gainUsd : valueInUsd(trial.gain, plan.offer.debt);
@@ -138,7 +138,7 @@ export class Trials {
   /** A stranger's pool can burn any amount, so an order on another route falls back to the deepest instead. */
   #mayLackGas({ plan, trial }: Attempt): boolean {
     const isUnexplained = trial.outcome === "Failed" && !trial.isExplained;
-    return isUnexplained && plan.rating === "Deepest" && !this.#withMoreGas.has(plan.key);
+    return isUnexplained && isOnDeepest(plan) && !this.#withMoreGas.has(plan.key);
   }
 
   #settleHoldups(tried: readonly TriedPlan[]): void {
@@ -153,7 +153,7 @@ export class Trials {
   /** A route that failed is at fault, unless the loan has failed on the deepest route and succeeded on no other (K9). */
   #blameRoutes(tried: readonly TriedPlan[]): void {
     const isAtFault = ({ plan }: Attempt): boolean =>
-      plan.rating === "Deepest"
+      isOnDeepest(plan)
         ? tried.some((one) => one.plan.offer === plan.offer)
         : this.#survey.trials.get(borrowerOf({ plan })) !== false;
 

@@ -5,7 +5,7 @@ import { ChainError } from "../../../committee/chain/errors.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { KEEPER, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
-import { aheadOfEachTransaction, openBait } from "./strangers.ts";
+import { aheadOfEachTransaction, openBait, openGreedyLoan } from "./strangers.ts";
 import type { Bait } from "./strangers.ts";
 
 const BLOCK_MS = 12_000;
@@ -150,6 +150,48 @@ describe("A keeper among strangers' pools", function () {
       await look(BLOCK_MS);
       expect(keeper.state.repayments).to.equal(repayments);
     }
+  });
+
+  it("K9: comes back to the deep pool at once where a decoy has made it fail again and again", async () => {
+    await kept.deleverager.connect(kept.borrower).revoke();
+    const { allow } = await openGreedyLoan(kept, 0, 100);
+    const baits: Bait[] = [];
+    const tamper = aheadOfEachTransaction(connection, async () => {
+      await allow(0.001);
+      for (const bait of baits) await bait.pull();
+    });
+    baits.push(...(await openBaits(kept.tokens.WETH, kept.tokens.USDC, 130, [100, 200, 300])));
+    const { look, keeper } = aKeeper(kept, { tamper });
+    for (const bait of baits) await bait.lay();
+    for (const bait of baits) await bait.pull();
+    for (let looks = 0; looks < 8; looks++) {
+      await allow(50);
+      await look(BLOCK_MS);
+    }
+
+    await kept.protect();
+    for (let looks = 0; looks < 2; looks++) {
+      for (const bait of baits) await bait.lay();
+      await look(BLOCK_MS);
+    }
+
+    expect(keeper.state.repayments).to.equal(1);
+  });
+
+  it("K9: goes on with the deep pool after it has failed, where the next in rank pays too little", async () => {
+    await (await openCheaperPool()).moveTo(126);
+    let isAttacked = true;
+    const tamper = aheadOfEachTransaction(connection, () => kept.ether.moveTo(isAttacked ? 120 : 130));
+    const { look, keeper } = aKeeper(kept, { tamper });
+    for (let looks = 0; looks < 3; looks++) {
+      await look(BLOCK_MS);
+      await kept.ether.moveTo(130);
+    }
+    expect(keeper.state.repayments).to.equal(0);
+
+    isAttacked = false;
+    await look(BLOCK_MS);
+    expect(keeper.state.repayments).to.equal(1);
   });
 
   it("K9: holds it against no pool that a rival was first", async () => {
