@@ -1,4 +1,5 @@
 import { formatEther } from "ethers";
+import { DEFAULT_FEE_CAP } from "../chain/fee-cap.ts";
 import { readFees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { messageOf } from "../lib/errors.ts";
@@ -126,7 +127,9 @@ export class Vitals extends Turns {
       const wei = BigInt(answer as string);
       // The offer has room for twice the base fee, which is not paid.
       const price = (fees.maxFeePerGas + fees.maxPriorityFeePerGas) / 2n || 1n;
-      const free = wei - largestGas * fees.maxFeePerGas;
+      // A transaction is fitted to the client's cap, so it needs no more than that however dear gas is.
+      const largestWei = largestGas * fees.maxFeePerGas;
+      const free = wei - (largestWei < DEFAULT_FEE_CAP ? largestWei : DEFAULT_FEE_CAP);
       const roundsLeft = Math.max(0, Number(free / (price * gasOfRound(quorum, markets.length))));
       const balance = formatEther(wei);
       metrics.set("breakwater_gas_balance", Number(balance), labels);

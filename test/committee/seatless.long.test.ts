@@ -2,18 +2,21 @@ import { expect } from "chai";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { ZeroAddress, parseEther } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../committee/config.ts";
 import type { BorrowerState } from "../../committee/page/borrower/types.ts";
 import type { KeeperState } from "../../committee/protection/state.ts";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { holdingHead, serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import type { RpcSource } from "../../scripts/demo/stage/rpc.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { KEYS } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { startCommand } from "../fixtures/committee/aProcess.ts";
 import type { RunningCommand } from "../fixtures/committee/aProcess.ts";
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { KEEPER, KEEPER_KEY } from "./protection/aKeeper.ts";
 import { anExchange } from "./protection/anExchange.ts";
 import { aReceiver, closeAll } from "./tripwires/aWebhook.ts";
 
@@ -98,6 +101,8 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
       "started",
       "endpoints",
       "head",
+      "store",
+      "sending",
       "tripwires",
     ]);
     expect(await (await node.get("/metrics")).text()).to.match(
@@ -254,6 +259,8 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
       "started",
       "endpoints",
       "head",
+      "store",
+      "sending",
       "deleverager",
     ]);
 
@@ -261,6 +268,54 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     expect(taken.code).to.equal(2);
     expect(taken.output).to.contain("the port is in use. Free it or change --status.");
     expect((await keeper.stop()).code).to.equal(0);
+  });
+
+  it("repays past a stalled endpoint through its endpoint for sending, and alerts while that refuses", async () => {
+    const { aave, connection, url, address, folder } = world;
+    const exchange = await anExchange(connection);
+    await exchange.open(aave.tokens["WETH"]!, aave.tokens["USDC"]!, 130, 1_000_000);
+    await world.protect();
+    await connection.networkHelpers.setBalance(KEEPER, parseEther("1"));
+    writeFileSync(join(folder, "keeper.key"), KEEPER_KEY.privateKey);
+
+    const relay = { isRefusing: true };
+    const request: RpcSource["request"] = (call) =>
+      relay.isRefusing ? Promise.reject(new Error("the relay is closed")) : connection.provider.request(call);
+    const stalling = holdingHead(connection.provider);
+    const servers = [await serveRpc(stalling, 0), await serveRpc({ request, on: () => undefined }, 0)];
+    const [stallingUrl, relayUrl] = servers.map(({ port }) => `http://127.0.0.1:${port}`) as [string, string];
+    const receiver = await aReceiver();
+
+    const chain = ["--rpc", `${stallingUrl},${url}`, "--send-rpc", relayUrl, "--router", exchange.router];
+    const keeper = start(
+      "keeper",
+      ...chain,
+      "--deleverager",
+      address,
+      "--key",
+      "keeper.key",
+      "--webhook",
+      receiver.url,
+    );
+    const mineUntil = (what: string, isSo: () => boolean | Promise<boolean>): Promise<void> =>
+      eventually(what, () =>
+        setTimeout(500)
+          .then(() => connection.networkHelpers.mine())
+          .then(isSo),
+      );
+
+    await keeper.waitFor("node.ready");
+    await stalling.hold(async () => {
+      await world.setPrice("WETH", 130);
+      await mineUntil("the alert", () => receiver.taken.join().includes("the relay is closed"));
+      expect(await connection.ethers.provider.getTransactionCount(KEEPER)).to.equal(0);
+
+      relay.isRefusing = false;
+      await mineUntil("the repayment", async () => (await world.healthOf()) > 1.15);
+    });
+
+    expect(await keeper.waitFor("endpoint.stalled")).to.include({ host: new URL(stallingUrl).host });
+    await Promise.all(servers.map((server) => server.close()));
   });
 
   it("refuses a keeper's wrong input with a sentence", async () => {

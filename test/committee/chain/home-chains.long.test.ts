@@ -1,5 +1,8 @@
 import { expect } from "chai";
+import { Transaction } from "ethers";
 import { network } from "hardhat";
+import type { Endpoint } from "../../../committee/chain/endpoint.ts";
+import { ChainError } from "../../../committee/chain/errors.ts";
 import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
 import type { SentRecord } from "../../../committee/chain/gas-wallet.ts";
 import { transmissionOrder } from "../../../committee/chain/transmit.ts";
@@ -31,8 +34,13 @@ function untilRefused() {
   return { signal: over.signal, log: { ...silentLogger, warn } };
 }
 
-/** A report as the node holds it, of a single market. */
-function toQuorumReport(report: Report, configDigest: Hex, marketId: Hex, modelHash: Hex): QuorumReport {
+/** A report as the node holds it. */
+function toQuorumReport(
+  report: Report,
+  configDigest: Hex,
+  marketIds: readonly Hex[],
+  modelHash: Hex,
+): QuorumReport {
   const { round, observedAt, blockNumber } = report;
   const header = { configDigest, round, observedAt, blockNumber, blockHash: report.blockHash as Hex };
   const hex = (value: string) => value as Hex;
@@ -50,15 +58,29 @@ function toQuorumReport(report: Report, configDigest: Hex, marketId: Hex, modelH
       r: hex(r),
       vs: hex(vs),
     })),
-    preview: [{ marketId, contributors: report.observations.length, scoreBps: 100, spreadBps: 0 }],
+    preview: marketIds.map((marketId) => ({
+      marketId,
+      contributors: report.observations.length,
+      scoreBps: 100,
+      spreadBps: 0,
+    })),
   };
 }
 
+/** An endpoint whose cap on fees allows so much gas, however low the price ceiling is. */
+const withFeeCap = (endpoint: Endpoint, mostGas: number): Endpoint => ({
+  ...endpoint,
+  send: (method, params, signal) =>
+    method === "eth_sendRawTransaction" && Transaction.from(params[0] as string).gasLimit > mostGas
+      ? Promise.reject(new ChainError("RPC_REFUSED", "Transaction fee cap exceeded"))
+      : endpoint.send(method, params, signal),
+});
+
 /** The first member in turn sends a report of the newest block that the chain's endpoint shows. */
-async function reportOn(home: HomeChain) {
+async function reportOn(home: HomeChain, markets = 1, mostGas = Infinity) {
   const connection = await network.create({ override: { chainId: home.chainId } });
   const { ethers, provider, networkHelpers } = connection;
-  const suite = await deployOracle(ethers);
+  const suite = await deployOracle(ethers, { markets });
   const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
   if (home.ahead > 0n) await becomeArbitrum(connection);
   await networkHelpers.setBalance(gasKey(0).address, 10n ** 18n);
@@ -66,7 +88,7 @@ async function reportOn(home: HomeChain) {
   await networkHelpers.mine(home.pendingBehind);
 
   const { chainId } = home;
-  const endpoints = [homeEndpoint(provider, home)];
+  const endpoints = [withFeeCap(homeEndpoint(provider, home), mostGas)];
   const { signal, log } = untilRefused();
   const clock = systemClock;
   const rpc = createRpc({ endpoints, chainId, clock, log, onFailure: () => undefined });
@@ -88,9 +110,9 @@ async function reportOn(home: HomeChain) {
     lastSent: () => sent.at(-1) ?? null,
   });
   const members = roster.members.map(({ index }) => index);
-  const market = roster.markets[0]!.id;
+  const marketIds = roster.markets.map(({ id }) => id);
   const result = await transmit(
-    toQuorumReport(report, roster.configDigest, market, roster.members[0]!.modelHash),
+    toQuorumReport(report, roster.configDigest, marketIds, roster.members[0]!.modelHash),
     roster,
     {
       rpc,
@@ -108,8 +130,16 @@ async function reportOn(home: HomeChain) {
     },
     signal,
   );
-  const [record] = await suite.oracle.score(market);
-  return { result, sent, record, head };
+  const [record] = await suite.oracle.score(marketIds[0]!);
+  const rounds = await Promise.all(marketIds.map(async (id) => (await suite.oracle.score(id)).record.round));
+  return {
+    result,
+    sent,
+    record,
+    head,
+    rounds,
+    reports: await ethers.provider.getTransactionCount(wallet.address),
+  };
 }
 
 describe("A report of the newest block", () => {
@@ -119,6 +149,22 @@ describe("A report of the newest block", () => {
       expect(result).to.deep.equal({ outcome: "accepted", by: "self", txHash: sent[0]!.hash });
       expect(sent).to.have.length(1);
       expect(record.blockNumber).to.equal(head.number);
+    });
+  }
+});
+
+describe("A report of 24 markets under a cap on fees", () => {
+  for (const [mostGas, title, isWhole] of [
+    [1_100_000, "is sent whole where it fits without its margin of gas", true],
+    [400_000, "is split where it does not", false],
+  ] as const) {
+    it(`N2: ${title}`, async () => {
+      const { result, rounds, reports, record } = await reportOn(HOME_CHAINS[0]!, 24, mostGas);
+
+      expect(result).to.include({ outcome: "accepted", by: "self" });
+      expect(record.round).to.be.above(0n);
+      expect(new Set(rounds)).to.deep.equal(new Set([record.round]));
+      expect(reports === 1).to.equal(isWhole);
     });
   }
 });

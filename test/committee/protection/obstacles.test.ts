@@ -140,6 +140,36 @@ describe("A keeper and a loan with something in its way", () => {
     expect([advice(), keeper.state.liquidated]).to.deep.equal(["", 1]);
   });
 
+  it("N7: counts a liquidation once, although the endpoint first hides its log and then fails", async () => {
+    const logs = { answer: undefined as unknown };
+    const tamper = (method: string): unknown => {
+      if (method === "eth_getLogs" && logs.answer instanceof Error) throw logs.answer;
+      return method === "eth_getLogs" ? logs.answer : undefined;
+    };
+    const { look, advice, keeper } = aKeeper(kept, { tamper });
+    await look();
+
+    await kept.moveEther(110);
+    await (await kept.token("USDC")).connect(kept.keeper).approve(kept.pool, MaxUint256);
+    await kept.aave.pool
+      .connect(kept.keeper)
+      .liquidationCall(kept.tokens.WETH, kept.tokens.USDC, kept.borrower, MaxUint256, false);
+
+    const counts: [liquidated: number, isUnread: boolean][] = [];
+    for (const answer of [[], new Error("The logs are down."), undefined, undefined]) {
+      logs.answer = answer;
+      await kept.connection.networkHelpers.mine();
+      await look(MINUTE);
+      counts.push([keeper.state.liquidated, advice().includes("logs could not be read")]);
+    }
+    expect(counts).to.deep.equal([
+      [0, false],
+      [0, true],
+      [1, false],
+      [1, false],
+    ]);
+  });
+
   it("K7: tells of a liquidation in a fall that came and went between two looks", async () => {
     const { look, advice, keeper } = aKeeper(kept);
     await look();
