@@ -51,7 +51,7 @@ export async function fetchThroughProxy(url: string | URL, request: RequestInit)
   const dispatcher = dispatchers.get(proxy) ?? new undici.ProxyAgent({ uri: proxy, proxyTunnel: false });
   dispatchers.set(proxy, dispatcher);
 
-  return undici.fetch(url, { ...(request as object), dispatcher }) as unknown as Promise<Response>;
+  return undici.fetch(url, { ...(request as object), dispatcher });
 }
 
 /** The agent of a WebSocket; undefined where it is reached directly. */

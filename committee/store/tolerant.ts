@@ -5,7 +5,9 @@ import { openSqliteStore } from "./sqlite.ts";
 import type { Store } from "./sqlite.ts";
 
 /** The methods that only write. A new one must be entered in the table below, or the type check fails. */
-type Write = { [Name in keyof Store]: ReturnType<Store[Name]> extends void ? Name : never }[keyof Store];
+type Write = {
+  [Name in keyof Store]: ReturnType<Store[Name]> extends ReturnType<Store["close"]> ? Name : never;
+}[keyof Store];
 
 /** Whether a failed write must end what asked for it: only the record against double signing does (N5). */
 const BLOCKS: Readonly<Record<Exclude<Write, "close"> | "claim" | "claimProposal", boolean>> = {
@@ -47,7 +49,7 @@ export function tolerateFailedWrites({ store, clock, log }: TolerantDeps): Toler
   const guard = (name: keyof typeof BLOCKS) =>
     function write(...values: unknown[]): unknown {
       try {
-        const result: unknown = Reflect.apply(store[name], store, values);
+        const result: unknown = Reflect.apply(store[name].bind(store), undefined, values);
         if (failure !== null && clock.now() - failure.at >= TOLD_MS) failure = null;
         return result;
       } catch (error) {

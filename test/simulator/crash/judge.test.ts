@@ -1,5 +1,4 @@
 import { expect } from "chai";
-import type { Transaction } from "ethers";
 import { GWEI } from "./chain.ts";
 import { DEADLINES, Judge } from "./judge.ts";
 import type { CrashNode } from "./node.ts";
@@ -53,15 +52,12 @@ describe("The judge of a simulated crash", () => {
 
   it("notes a tip above the cap, a false nonce, and a private transaction in public", () => {
     const judge = new Judge({ ...CALM, hasPrivateMempool: true });
-    const offer = { from: "0x01", nonce: 7, maxPriorityFeePerGas: 16n * GWEI } as Transaction;
+    const offer = { from: "0x01", nonce: 7, maxPriorityFeePerGas: 16n * GWEI };
 
     judge.seeOffer(offer, "private.org");
     expect(judge.violations).to.deep.equal([]);
 
-    judge.seeOffer(
-      { from: "0x01", nonce: 1_000_000_001, maxPriorityFeePerGas: 17n * GWEI } as Transaction,
-      "public-0.org",
-    );
+    judge.seeOffer({ from: "0x01", nonce: 1_000_000_001, maxPriorityFeePerGas: 17n * GWEI }, "public-0.org");
     expect(judge.violations.map(({ kind }) => kind)).to.deep.equal(["tip", "nonce", "leak"]);
   });
 });

@@ -92,7 +92,10 @@ export class Judge {
   }
 
   /** No tip above the documented cap, no false nonce, and nothing private in public. */
-  seeOffer({ from, nonce, maxPriorityFeePerGas: tip }: Transaction, host: string): void {
+  seeOffer(
+    { from, nonce, maxPriorityFeePerGas: tip }: Pick<Transaction, "from" | "nonce" | "maxPriorityFeePerGas">,
+    host: string,
+  ): void {
     const capWei = 16n * [TIP, findBaseFee(this.#plan, this.#block + 1)].reduce((a, b) => (a > b ? a : b));
     const account = from ?? "";
 
