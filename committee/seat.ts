@@ -30,7 +30,8 @@ export interface Seat {
 export class Membership implements NodeJob {
   readonly #seat: Seat;
   readonly #node: NodeView;
-  #missedRounds = 0;
+  /** Those since the last one with a report. A round that is tried again counts once. */
+  readonly #missedRounds = new Set<bigint>();
 
   constructor(seat: Seat, node: NodeView) {
     this.#seat = seat;
@@ -55,12 +56,13 @@ export class Membership implements NodeJob {
     vitals.read(head);
   }
 
-  onRound({ outcome = "failed", aggregate }: RoundRecord): void {
+  onRound({ round, outcome = "failed", aggregate }: RoundRecord): void {
     const hasNoScore = aggregate.length > 0 && aggregate.every(({ scoreBps }) => scoreBps === null);
     const isMissed = outcome === "failed" || outcome === "no-quorum" || hasNoScore;
 
-    if (outcome !== "dropped") this.#missedRounds = isMissed ? this.#missedRounds + 1 : 0;
-    this.#seat.deps.metrics.set("breakwater_rounds_missed", this.#missedRounds);
+    if (isMissed && outcome !== "dropped") this.#missedRounds.add(round);
+    else if (outcome !== "dropped") this.#missedRounds.clear();
+    this.#seat.deps.metrics.set("breakwater_rounds_missed", this.#missedRounds.size);
   }
 
   checks(): readonly HealthCheck[] {

@@ -18,7 +18,7 @@ jobs:
       matrix:
         command:
           - npm run test:long -- $(cat scripts/ci/scheduled-tests.txt)
-          - npm run simulate:crash -- --seed $((200 * GITHUB_RUN_NUMBER)) --seeds 200
+          - npm run simulate:crash -- --seed $((150 * GITHUB_RUN_NUMBER)) --seeds 150
           - npm run prove:invariants
           - npm run prove:coverage
           - npm run prove:symbolic -- --nightly

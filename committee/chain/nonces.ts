@@ -39,8 +39,6 @@ export interface UsedNonce {
   pushes: number;
   /** How many callers wait for it, and raise its tip. */
   watchers: number;
-  /** Set by whoever has seen a receipt. The outbox forgets the nonce only when the account's next one is higher. */
-  isMined?: boolean;
 }
 
 export type SentStore = Pick<Store, "recordSent" | "lastSent"> & Partial<Pick<Store, "sentAt">>;

@@ -61,15 +61,9 @@ export class Outbox {
     return this.#used.get(nonce);
   }
 
-  /** The largest gas limit that fits the endpoint's cap on fees, also in place of what waits. Null while no cap is known. */
+  /** The largest gas limit that fits the endpoint's cap on fees at a free nonce. Null while no cap is known. */
   findMostGas(market: Fees): bigint | null {
-    if (this.#feeCap.wei === null) return null;
-
-    const ceilings = [...this.#used.values()]
-      .filter(({ isMined }) => isMined !== true)
-      .map(({ newest }) => above(newest.sent).maxFeePerGas);
-    const ceiling = ceilings.reduce((a, b) => (a > b ? a : b), findLowestCeiling(market));
-    return this.#feeCap.wei / (ceiling + 1n);
+    return this.#feeCap.wei === null ? null : this.#feeCap.wei / (findLowestCeiling(market) + 1n);
   }
 
   /** Resolves with null, and sends nothing, where the call's priority or worth says so. */

@@ -91,8 +91,7 @@ export async function sendAndWait(
     outgoing.onSent?.(sent);
     const receipt =
       (await readReceipt(sent.hash, deps.rpc, signal)) ?? (await wait(outgoing, used, deps, signal));
-    used.isMined = receipt !== null;
-    if (used.isMined) sending?.noteMined(wallet.address, outgoing.to);
+    if (receipt !== null) sending?.noteMined(wallet.address, outgoing.to);
     else sending?.noteWaiting(wallet.address, outgoing.to, used);
 
     return describeResult(outgoing, used, receipt, sent);

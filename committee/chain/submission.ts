@@ -71,21 +71,23 @@ export class Submission {
 
   /** The usual ceiling has room for the base fee to double. That room is given up where the cap or the balance lacks it. */
   async #offerFitted(fees: Fees): Promise<Refusal | null> {
-    const { gasLimit } = this.#subject;
+    const { gasLimit, market } = this.#subject;
     const isFirst = this.#last === null;
     const refusal = await this.#offer(fees);
     if (refusal !== "over a cap" && !(refusal === "no money" && isFirst)) return refusal;
 
     const capWei = refusal === "over a cap" ? this.#deps.feeCap.wei : null;
     const highest = capWei === null ? fees.maxFeePerGas - 1n : capWei / gasLimit;
-    const lowest = this.#findNeededCeiling();
-    if (lowest > highest) return refusal;
+    if (findLowestCeiling(market) > highest) return refusal;
 
     // A low ceiling leaves room under the cap for replacements, each of which must offer a tenth more.
-    const wanted = lowest + fees.maxPriorityFeePerGas;
-    const lowered = await this.#offer(withCeiling(fees, wanted < highest ? wanted : highest));
-    const mustOutbid = lowered === "too low" && capWei !== null && wanted < highest;
-    return mustOutbid ? this.#offer(withCeiling(fees, highest)) : lowered;
+    const wanted = this.#findNeededCeiling() + fees.maxPriorityFeePerGas;
+    let lowered = await this.#offer(withCeiling(fees, wanted < highest ? wanted : highest));
+    if (lowered === "too low" && capWei !== null && wanted < highest)
+      lowered = await this.#offer(withCeiling(fees, highest));
+
+    // What waits was offered for in vain, in case it was lost. It stands, and the cap leaves no room to outbid it.
+    return lowered === "too low" && this.#findNeededCeiling() > highest ? refusal : lowered;
   }
 
   #findNeededCeiling(): bigint {

@@ -6,6 +6,7 @@ import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { MarketError, PASSING } from "../market/chain-reader.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { roundAt } from "../market/rounds.ts";
+import { StoreError } from "../store/database.ts";
 import { STEPS, runRound } from "./round.ts";
 import type { RoundDeps, RoundNotes, RoundRecord } from "./round.ts";
 
@@ -13,6 +14,8 @@ interface Running {
   readonly stop: AbortController;
   readonly notes: RoundNotes;
   readonly done: Promise<void>;
+  /** When the round is begun anew, where it failed before it had a report for a reason that may pass. */
+  retryAt?: number;
 }
 
 /** Where a round's time went, in milliseconds. */
@@ -24,6 +27,11 @@ const mayPass = (error: unknown): error is ChainError | MarketError =>
   (error instanceof ChainError || error instanceof MarketError) && RETRY.has(error.code);
 
 const isTimeout = (error: unknown): boolean => error instanceof DOMException && error.name === "TimeoutError";
+
+const isDiskFull = (error: unknown): boolean => error instanceof StoreError && error.code === "STORE_FULL";
+
+/** The pause before a failed round is begun anew. The next round may be an hour away. */
+const RETRY_MS = 30_000;
 
 /** After these, a round's report is held against every new block. */
 const WATCHED: readonly RoundRecord["outcome"][] = ["accepted", "nothing-due", "no-quorum", "failed"];
@@ -68,7 +76,8 @@ export class RoundKeeper {
     // A round that was begun on a head from the future, and scored nothing, must not hold up the true ones.
     const wasPremature =
       notes !== undefined && round < notes.record.round && notes.record.scores.length === 0;
-    if (notes !== undefined && !isDropped && !wasPremature && round <= notes.record.round) {
+    const isDueAgain = round === notes?.record.round && this.#headAt >= (this.#running?.retryAt ?? Infinity);
+    if (notes !== undefined && !isDropped && !wasPremature && !isDueAgain && round <= notes.record.round) {
       this.#sameRound.fire(head);
       return;
     }
@@ -126,6 +135,9 @@ export class RoundKeeper {
       );
     } catch (error) {
       this.#noteFailure(notes.record, error, signal);
+
+      const mayRecover = notes.delivery === undefined && (isTimeout(error) || isDiskFull(error));
+      if (mayRecover && this.#running?.notes === notes) this.#running.retryAt = clock.now() + RETRY_MS;
     }
     this.#finish(notes, clock.now() - startedAt);
     await this.#watch(notes, signal);

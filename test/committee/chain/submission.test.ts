@@ -117,14 +117,19 @@ describe("A node's transaction", () => {
       expect(await findMostGas()).to.equal(null);
     });
 
-    it("N2: replaces a batch at the cap by a smaller one", async () => {
-      pool.minedTip = 2n * GWEI;
+    it("N2: replaces a batch at the cap only by a smaller one, unless it was lost", async () => {
+      pool.minedTip = NEVER_MINED;
       await send({ gas: 5_000_000n });
+      const batch = { priority: "replace", gas: (await findMostGas())! } as const;
 
-      for (let block = 0; block < 5 && pool.mined.length === 0; block++)
-        await send({ priority: "replace", gas: (await findMostGas())! });
-      expect(pool.mined).to.have.length(1);
-      expect(pool.mined[0]!.gasLimit).to.be.below(pool.accepted[0]!.gasLimit);
+      await send(batch);
+      pool.waiting.clear();
+      expect(await send(batch)).to.equal("pending");
+      expect(await send(batch)).to.include({ code: "OVER_FEE_CAP" });
+
+      pool.minedTip = GWEI;
+      expect(await send({ ...batch, gas: (9n * batch.gas) / 10n, data: "0x02" })).to.equal("mined");
+      expect(pool.mined[0]!.data).to.equal("0x02");
     });
 
     it("N2: outbids its own transaction after a restart without a store", async () => {

@@ -1,13 +1,16 @@
+import { GWEI } from "./chain.ts";
 import type { CrashChain } from "./chain.ts";
 import type { Duty, Judge } from "./judge.ts";
 import { CAPITAL_USD } from "./market.ts";
 import type { Loan, Market } from "./market.ts";
 import type { CrashNode } from "./node.ts";
-import { CRASH_BLOCK, ROUND_BLOCKS, findObstacle } from "./plan.ts";
+import { CRASH_BLOCK, ROUND_BLOCKS, findBaseFee, findObstacle } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 
-/** The fee is nothing at the trigger of 1.15, and rises as the health falls. From here on a repayment is owed. */
-const OWED_BELOW = 1.13;
+/** The fee is nothing at the trigger of 1.15, and rises as the health falls. Below this it pays for gas, so a repayment is owed. */
+const findOwedHealth = ({ gwei }: Plan): number => (gwei > 200 ? 1.1 : 1.13);
+/** Above this base fee, the default cap on fees has room for only one repayment in a transaction. */
+const ONE_FITS_FROM = 500n * GWEI;
 /** So many blocks after a repayment became owed, or every endpoint stalled, the web app must not say "protected" any more. */
 const UNSERVED_BLOCKS = 8;
 /** The default of `deleverager.failureGasPerHour`. */
@@ -31,7 +34,7 @@ export class Duties {
   readonly #deps: DutiesDeps;
   readonly #members: readonly CrashNode[];
   readonly #keepers: readonly CrashNode[];
-  /** Since which block each loan has been below `OWED_BELOW`. */
+  /** Since which block each loan has been owed a repayment. */
   readonly #owedSince = new Map<Loan, number>();
   #firstLtv: bigint | null = null;
 
@@ -58,9 +61,13 @@ export class Duties {
     const isBlind =
       findObstacle(plan, height) === "every endpoint stalls" &&
       height - plan.obstacle!.from === UNSERVED_BLOCKS;
-    const unserved = [...this.#owedSince].filter(
-      ([, since]) => height > since && (height - since) % UNSERVED_BLOCKS === 0,
-    );
+    // A keeper that sees the chain again after a stall is serving its loans.
+    const stall =
+      plan.obstacle?.kind === "every endpoint stalls" && height >= plan.obstacle.to ? plan.obstacle.to : 0;
+    const unserved = [...this.#owedSince].filter(([, since]) => {
+      const blocks = height - Math.max(since, stall);
+      return blocks > 0 && blocks % UNSERVED_BLOCKS === 0;
+    });
 
     for (const loan of [...unserved.map(([one]) => one), ...(isBlind ? [healthiest] : [])]) {
       const health = this.healths.get(loan)!.toFixed(3);
@@ -135,11 +142,14 @@ export class Duties {
   async #listOfLoans(): Promise<Duty[]> {
     const { plan, market, chain } = this.#deps;
 
+    let isQueued = false;
     for (const loan of market.loans) {
       const health =
         Number((await market.aave.pool.getUserAccountData(loan.address, AT)).healthFactor) / 1e18;
+      isQueued ||=
+        health > (this.healths.get(loan) ?? Infinity) && findBaseFee(plan, chain.height) > ONE_FITS_FROM;
       this.healths.set(loan, health);
-      if (health >= OWED_BELOW) this.#owedSince.delete(loan);
+      if (health >= findOwedHealth(plan)) this.#owedSince.delete(loan);
       else if (!this.#owedSince.has(loan)) this.#owedSince.set(loan, chain.height);
     }
 
@@ -149,6 +159,7 @@ export class Duties {
         action: "repayment",
         name: `The repayment of ${address}`,
         nodes: this.#keepers,
+        isQueued,
       }));
 
     // A keeper knows only of the liquidations since its start.

@@ -35,6 +35,8 @@ export interface Duty {
   readonly name: string;
   /** Who could do it. */
   readonly nodes: readonly CrashNode[];
+  /** Whether this block's only place went to another duty of its kind. The block does not count then. */
+  readonly isQueued?: boolean;
 }
 
 export interface Alert {
@@ -114,6 +116,8 @@ export class Judge {
     const { action, name } = duty;
     const open = this.#open.get(name) ?? { duty, since: block, unexcusedSince: block };
     this.#open.set(name, open);
+
+    if (duty.isQueued === true && open.unexcusedSince < block) open.unexcusedSince += 1;
 
     const obstacle = this.#findExcuse(action, block);
     if (obstacle !== null) {
