@@ -1,7 +1,9 @@
+import { isOverFeeCap } from "../chain/fee-cap.ts";
 import { mayLackGas } from "../chain/gas-wallet.ts";
 import { describeRevert } from "../chain/oracle.ts";
 import { quantity } from "../chain/rpc.ts";
 import { sendAndWait } from "../chain/send.ts";
+import type { Hex } from "../lib/hex.ts";
 import { decodeResults, encodeAggregate3 } from "../market/views.ts";
 import type { KeepingCall, KeepingDeps } from "./types.ts";
 
@@ -28,37 +30,91 @@ export async function deliver(
   round: bigint,
   deps: KeepingDeps,
 ): Promise<Delivery> {
-  const { metrics, log, contracts, signal } = deps;
   const fitting = fit(calls, deps.maxGas);
   const { accepted, times } =
     fitting.length === 0 ? { accepted: [], times: 1n } : await simulate(fitting, deps);
   const refused = fitting.length - accepted.length;
-  const [first] = accepted;
-  if (first === undefined) {
+  if (accepted.length === 0) {
     const left = calls.slice(fitting.length);
     if (left.length === 0) return { outcome: "nothing", sent: [], refused };
     const later = await deliver(left, round, deps);
     return { ...later, refused: refused + later.refused };
   }
   if (deps.dryRun) return { outcome: "dry-run", sent: accepted, refused };
-  const together = { target: contracts.multicall, data: encodeAggregate3(accepted) };
-  const { target, data } = accepted.length === 1 ? first : together;
+
+  try {
+    return { ...(await sendWithinCap(accepted, times, round, deps)), refused };
+  } catch (error) {
+    if (!isOverFeeCap(error)) throw error;
+
+    // The first call alone is too large. It holds up no other, and its error is told once the others are made.
+    const later = await deliver(
+      calls.filter((call) => call !== accepted[0]),
+      round,
+      deps,
+    );
+    if (later.sent.length === 0) throw error;
+    return later;
+  }
+}
+
+type Sending = Omit<Delivery, "refused">;
+
+/** Halves a batch until it fits the endpoint's cap on fees. */
+async function sendWithinCap(
+  calls: readonly KeepingCall[],
+  times: bigint,
+  round: bigint,
+  deps: KeepingDeps,
+): Promise<Sending> {
+  try {
+    return await send(calls, timesGas(calls, times), round, deps);
+  } catch (error) {
+    if (calls.length === 1 || !isOverFeeCap(error)) throw error;
+
+    return sendWithinCap(calls.slice(0, Math.ceil(calls.length / 2)), times, round, deps);
+  }
+}
+
+function encodeCalls(calls: readonly KeepingCall[], { contracts }: KeepingDeps): { to: Hex; data: Hex } {
+  const [first] = calls;
+  if (first !== undefined && calls.length === 1) return { to: first.target, data: first.data };
+
+  return { to: contracts.multicall, data: encodeAggregate3(calls) };
+}
+
+async function send(
+  calls: readonly KeepingCall[],
+  gas: bigint,
+  round: bigint,
+  deps: KeepingDeps,
+): Promise<Sending> {
+  const { metrics, log, signal } = deps;
   const onSent = (): void => {
-    for (const { job } of accepted) metrics.count("breakwater_keeping_calls_total", { job, outcome: "sent" });
+    for (const { job } of calls) metrics.count("breakwater_keeping_calls_total", { job, outcome: "sent" });
     metrics.count("breakwater_keeping_transactions_total");
   };
 
-  const gas = timesGas(accepted, times);
-  const result = await sendAndWait({ to: target, data, gas, round, priority: "idle", onSent }, deps, signal);
-  if (result.outcome === "busy") return { outcome: "busy", sent: [], refused };
+  // With an estimate as its limit, a multicall would succeed although its last calls run out of gas.
+  const needsAllGas = calls.length > 1;
+  const outgoing = {
+    ...encodeCalls(calls, deps),
+    gas,
+    round,
+    priority: "idle",
+    needsAllGas,
+    onSent,
+  } as const;
+  const result = await sendAndWait(outgoing, deps, signal);
+  if (result.outcome === "busy") return { outcome: "busy", sent: [] };
 
   const { outcome, txHash } = result;
-  const jobs = accepted.map(({ job, about }) => ({ job, ...about }));
+  const jobs = calls.map(({ job, about }) => ({ job, ...about }));
   const fields = { event: "keeping.sent", txHash, outcome, jobs };
   if (outcome === "reverted") log.warn(fields, "The transaction for the ledger reverted.");
   else
     log.info(fields, outcome === "mined" ? "The ledger was kept." : "The transaction for the ledger waits.");
-  return { outcome, sent: accepted, refused };
+  return { outcome, sent: calls };
 }
 
 const gasOf = (calls: readonly KeepingCall[]): bigint =>
