@@ -66,6 +66,11 @@ export class Backlog {
     };
   }
 
+  /** How many due loans do not fit the endpoint's cap on fees, even alone. */
+  get overCap(): number {
+    return [...this.#entries.values()].filter(({ holdup }) => holdup?.reason === "FeeCap").length;
+  }
+
   get lacksRoute(): boolean {
     return [...this.#entries.values()].some(({ holdup }) => ROUTELESS.has(holdup?.reason));
   }

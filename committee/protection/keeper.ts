@@ -216,7 +216,10 @@ export class ProtectionKeeper implements LoanKeeper {
       this.#looks.noteSuccess();
 
       const look = { block: Number(this.#looks.seen?.number), behind: this.#watchlist.behind };
-      log.debug({ event: "deleverager.looked", ...look }, "A look has ended.");
+      log.debug(
+        { event: "deleverager.looked", ...look, overCap: this.#backlog.overCap },
+        "A look has ended.",
+      );
     } catch (error) {
       if (this.#stop.signal.aborted) return;
       this.#looks.noteFailure(error);

@@ -76,7 +76,10 @@ export class LookRecord {
     const reason = messageOf(error);
     this.#noteEnd();
     metrics.count("breakwater_deleverager_total", { outcome: "look-failed" });
-    log.debug({ event: "deleverager.missed", reason }, "A look has failed.");
+    log.debug(
+      { event: "deleverager.missed", block: this.seen && Number(this.seen.number), reason },
+      "A look has failed.",
+    );
 
     const refusal = error instanceof ChainError ? REFUSALS[error.code] : undefined;
     const isPassing = error instanceof ChainError && refusal === undefined;
