@@ -27,6 +27,7 @@ import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
 import { sumSales } from "./crisis/sales.ts";
 import { detailsOf, drawCrisis, tellCrisis } from "./crisis/show.ts";
+import { findUnsentOfNodes } from "./crisis/unsent.ts";
 import { scoresOf, worthOf } from "./crisis/worth.ts";
 import { STORIES } from "./incident/stories.ts";
 import type { RunLine } from "./recording.ts";
@@ -40,7 +41,7 @@ import type { AcceptedReport } from "./stage/committee.ts";
 const SETUP_S = 4 * HOUR_S;
 
 /** What a crisis is decided by: prices, and who borrows and liquidates. */
-export interface CrisisPlot extends Plot, Pick<Embedded, "seed" | "economy"> {}
+export interface CrisisPlot extends Plot, Pick<Embedded, "seed"> {}
 
 type Choice = Pick<DemoOptions, "scenario" | "data"> & Partial<Pick<DemoOptions, "hours">>;
 
@@ -169,14 +170,14 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   const playPhase = async (now: StageHour, round: number, report: AcceptedReport | undefined) => {
     // Steward and guardian act on the new scores.
     await chain.startPhase();
-    const actions = await callHooks(round);
+    const called = await callHooks(round);
     const scored = await readMarkets(breakwater, aave, report);
     const [guardedBps = null, controlBps = null] = await Promise.all(pools.map(lossOf));
     const assetLossBps: Record<string, number | null> = {};
     for (const part of breakwater.pools)
       if (part.symbol !== null) assetLossBps[part.symbol] = await lossOf(part);
 
-    // Gas has a price in the keeper's turn, which a node's witness of the round would not offer.
+    // A node that still has to witness the round must see the newest block.
     if (report !== undefined) await committee.allSay("keeping.finished", round);
 
     // In both markets the same people repay or look after their loans, come for new ones, and liquidate what is due. In
@@ -185,14 +186,14 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
       for (const market of markets) await market.live(now, scoresOf(scored));
     });
 
-    return { actions, scored, lossBps: { guarded: guardedBps, control: controlBps }, assetLossBps };
+    return { called, scored, lossBps: { guarded: guardedBps, control: controlBps }, assetLossBps };
   };
 
   for (const now of people.hours) {
     const hour = path.hours[path.from + now.hour] ?? 0;
     const round = hour / HOUR_S;
     const { report, ...begun } = await stage.beginRound(hour);
-    const { actions, scored, lossBps, assetLossBps } = await playPhase(now, round, report);
+    const { called, scored, lossBps, assetLossBps } = await playPhase(now, round, report);
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);
@@ -202,7 +203,13 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     ]);
 
     const sides = { guarded: guarded.side, control: control.side };
-    const done = { actions, sales: sumSales(keeper.repayments, begun.prices) };
+    const unsent = [
+      ...findUnsentOfNodes(committee, round, begun.accepted),
+      ...called.unsent,
+      ...keeper.unsent,
+    ];
+    const sales = sumSales(keeper.repayments, begun.prices);
+    const done = { actions: called.actions, sales, gasGwei: now.conditions.gasGwei, unsent };
     stage.record({ kind: "hour", ...begun, markets: scored, ...done, ...sides, lossBps, assetLossBps });
     stage.record({ kind: "loans", hour, loans });
   }

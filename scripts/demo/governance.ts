@@ -123,6 +123,7 @@ function plotOf(lastHour: number): Plot {
       })),
     },
     path: { ...path, from, to: from + lastHour },
+    economy: scenario.economy,
     setupS: SETUP_S,
     // Before any class is fixed.
     killAfter: 0,

@@ -44,7 +44,8 @@ const ASSUMED =
  * block of one of them, and freeze it when a rule trips.
  */
 export function incident(name: string, story: Story): Scenario<IncidentBlock, IncidentSum> {
-  const calm = reconstruct(loadScenario("calm"));
+  const scenario = loadScenario("calm");
+  const calm = reconstruct(scenario);
   const scale = story.market.from / pricesAt(calm, calm.from)[PLAYED];
   const usd = { ...calm.usd, [PLAYED]: calm.usd[PLAYED].map((price) => price && price * scale) };
   const plot: Plot = {
@@ -63,6 +64,7 @@ export function incident(name: string, story: Story): Scenario<IncidentBlock, In
       to: calm.from,
       notes: [...story.notes, ASSUMED, ...(story.hasVaults ? [VAULT_NOTE] : [])],
     },
+    economy: scenario.economy,
     setupS: SETUP_S,
     killAfter: 0,
   };

@@ -7,6 +7,8 @@ import type { DeploymentParameters } from "../deploy/parameters.ts";
 import { HOUR_S, formatHour } from "../market-data/hours.ts";
 import { byCollateral, pricesAt } from "../simulation/price-path.ts";
 import type { PricePath, Prices } from "../simulation/price-path.ts";
+import type { Economy } from "../simulation/scenario.ts";
+import { findGasGwei } from "../simulation/stage.ts";
 import { DemoError, MEMBERS } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { drawPicture } from "./picture.ts";
@@ -28,6 +30,8 @@ export interface Plot {
   readonly head: Omit<RunLine, "kind" | "from" | "to" | "notes" | "members" | "quorum" | "levels">;
   /** Something happens from its first scored hour to its last one. */
   readonly path: PricePath;
+  /** It holds the price of gas. */
+  readonly economy: Economy;
   /** How long before the first hour the chain's clock begins. */
   readonly setupS: number;
   /** The share of the hours after which nodes are killed, unless the command line says when. */
@@ -121,7 +125,7 @@ async function perform<H extends Hour, Own>(
   say(`The chain listens on ${chain.httpUrl}.`);
   const members = await makeMembers(folder, models, MEMBERS);
   const site = await deployAssets({ chain, parameters, seats: members, say }, plot.path);
-  const rounds = createRounds(site, members, plot.path, { kill: options.kill, killAt }, cleanups);
+  const rounds = createRounds(site, members, plot, { kill: options.kill, killAt }, cleanups);
   const atEnd = (cleanup: () => Promise<void>): void => {
     cleanups.push(cleanup);
   };
@@ -146,7 +150,7 @@ async function perform<H extends Hour, Own>(
 function createRounds(
   site: AssetSite,
   members: readonly Member[],
-  path: PricePath,
+  { path, economy }: Plot,
   { kill, killAt }: { readonly kill: number; readonly killAt: number },
   cleanups: Cleanups,
 ) {
@@ -160,6 +164,7 @@ function createRounds(
       contracts: Omit<CommitteeInput, keyof AssetSite | "members">,
       beforehand?: () => Promise<void>,
     ): Promise<Committee> => {
+      await chain.setGasPrice(findGasGwei(economy.liquidators, path, path.from - 1));
       await chain.mineAt(first - HOUR_S);
       // While no block comes, all nodes ask the same, and the chain answers once.
       await beforehand?.();
@@ -172,7 +177,7 @@ function createRounds(
       return started;
     },
     /**
-     * Begins the round of an hour: prices reach the feeds, with them what `also` pushes; the nodes see the block and send
+     * Begins the round of an hour, at its price of gas: prices reach the feeds, with them what `also` pushes; the nodes see the block and send
      * one report.
      */
     beginRound: async (hour: number, also?: (prices: Prices) => Promise<void>) => {
@@ -183,6 +188,7 @@ function createRounds(
         committee?.kill(kill);
         say(`killed ${kill} of the ${MEMBERS} nodes`);
       }
+      await chain.setGasPrice(findGasGwei(economy.liquidators, path, index));
       await chain.setNextTime(hour);
       await pushPrices(index);
       await also?.(prices);

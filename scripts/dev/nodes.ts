@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { MEMBER_FILE } from "../../committee/operator/keys.ts";
 import { configure } from "../../committee/operator/setup.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
-import { PLAIN_KEYS, makeMembers, readModels, startNode } from "../demo/stage/members.ts";
+import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startNode } from "../demo/stage/members.ts";
 import type { Member } from "../demo/stage/members.ts";
 import { KEEPER } from "./accounts.ts";
 import { RECORD_FILE, writeKey } from "./deployment.ts";
@@ -12,7 +12,7 @@ import { HOST } from "./ports.ts";
 const MEMBERS = 4;
 
 /** An hour passes in a second here, so a node waits less for the others. Its endpoint shares the machine with four nodes. */
-const TIMING = { pollMs: 250, stageMs: 2_000, rpcTimeoutMs: 60_000 };
+const TIMING = { pollMs: 250, stageMs: 2_000, rpcTimeoutMs: 60_000, stallMs: STALL_MS };
 
 export type RunningNode = ReturnType<typeof startNode>;
 

@@ -100,6 +100,7 @@ const KEEPER_HEAD = [
   "keeper: repayments",
   "reverted",
   "gain after gas",
+  "rounds with something unsent",
   "borrowers save",
   "modelled: they save",
   "modelled: if half opt in",
@@ -108,12 +109,13 @@ const KEEPER_HEAD = [
 ];
 
 /** The shipped keeper on the chain, then the same run in memory. */
-function listKeeperCells({ name, guarded, control, keeper, worth }: NamedResult): readonly string[] {
+function listKeeperCells({ name, guarded, control, keeper, unsent, worth }: NamedResult): readonly string[] {
   const { modelled, fixedTrigger } = worth;
   const figures = [
     keeper.repayments,
     keeper.reverted,
     keeper.gainUsd,
+    new Set(unsent.map(({ hour }) => hour)).size,
     control.borrowersPaidUsd - guarded.borrowersPaidUsd,
     modelled.savedUsd,
     modelled.savedByHalfUsd,

@@ -181,12 +181,21 @@ export function quantile(table: Quantiles, q: number): number {
   return low[1] + ((high[1] - low[1]) * (q - low[0])) / (high[0] - low[0]);
 }
 
+/** The price of gas at an hour of the path: it is high while ether is stressed. */
+export const findGasGwei = (
+  { stressDrawdown, gasGwei }: Economy["liquidators"],
+  path: PricePath,
+  index: number,
+): number => (drawdown24h(path, "WETH", index) >= stressDrawdown ? gasGwei.stressed : gasGwei.calm);
+
 function conditionsAt(
-  { depthUsd, stressDrawdown, gasGwei, gasPerLiquidation }: Economy["liquidators"],
+  liquidators: Economy["liquidators"],
   path: PricePath,
   index: number,
   step: number,
 ): HourConditions {
+  const { depthUsd, stressDrawdown, gasPerLiquidation } = liquidators;
+  const gasGwei = findGasGwei(liquidators, path, index);
   const moodOf = (asset: Collateral): keyof typeof depthUsd =>
     drawdown24h(path, asset, index) >= stressDrawdown ? "stressed" : "calm";
   const prices = pricesAt(path, index);
@@ -198,7 +207,7 @@ function conditionsAt(
       return before === null ? 0 : prices[asset] / before - 1;
     }),
     depthUsd: byCollateral((asset) => depthUsd[moodOf(asset)][asset] * step),
-    gasGwei: gasGwei[moodOf("WETH")],
-    gasUsd: gasPerLiquidation * gasGwei[moodOf("WETH")] * 1e-9 * prices.WETH,
+    gasGwei,
+    gasUsd: gasPerLiquidation * gasGwei * 1e-9 * prices.WETH,
   };
 }

@@ -1,74 +1,124 @@
-import { readReceipt } from "../../../committee/chain/receipts.ts";
+import { SigningKey, id, toQuantity } from "ethers";
+import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
+import { createRpc } from "../../../committee/chain/rpc.ts";
+import type { Rpc } from "../../../committee/chain/rpc.ts";
+import { sendAndWait } from "../../../committee/chain/send.ts";
 import type { Subject } from "../../../committee/keeping/hooks/actions.ts";
 import { callHooks } from "../../../committee/keeping/hooks/call-hooks.ts";
+import type { UndoneAct } from "../../../committee/keeping/hooks/call-hooks.ts";
+import { contractOf } from "../../../committee/keeping/hooks/due.ts";
 import type { HookDeps } from "../../../committee/keeping/hooks/due.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
+import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { Block } from "../../../committee/market/chain-reader.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { addressOf } from "../../deploy/plan.ts";
 import type { LocalChain } from "../stage/chain.ts";
+import { GAS_MONEY, applyFeeCap } from "../stage/gas.ts";
 import { askChain } from "../stage/rpc.ts";
 import type { Action } from "./result.ts";
+import { blamesFeeCap } from "./unsent.ts";
+import type { Unsent } from "./unsent.ts";
 
 type Contracts = Pick<Breakwater, "steward" | "guardian" | "oracle" | "markets" | "pools">;
+type Chain = Pick<LocalChain, "connection" | "chainId" | "stamp">;
+
+/** What steward and guardian did in a round, and the calls that did not fit the cap on fees. */
+export interface HookRound {
+  readonly actions: readonly Action[];
+  readonly unsent: readonly Unsent[];
+}
 
 const MAX_GAS = 15_000_000n;
+/** The key is only for the local chain. */
+const KEY = new SigningKey(id("The caller of the hooks in Breakwater's demo"));
+/** The chain mines each transaction before it answers, so nothing is waited for. */
+const TIMING = { pollMs: 100, stageMs: 0 };
 
 /**
- * Calls steward and guardian once a round, with the node's own code; resolves to what was done, and why. The demo's nodes do
- * not call them: whatever moves a market must carry the phase's time, or two runs would differ by the seconds that a machine
- * took.
+ * Calls steward and guardian once a round, with the node's own code and wallet. The demo's nodes do not call them: whatever
+ * moves a market must carry the phase's time, or two runs would differ by the seconds that a machine took.
  */
 export async function createHookCaller(
   { steward, guardian, oracle, markets, pools }: Contracts,
-  { connection: { ethers, provider }, stamp }: Pick<LocalChain, "connection" | "stamp">,
+  chain: Chain,
   multicall: string,
-): Promise<(round: number) => Promise<readonly Action[]>> {
-  const [, anyone] = await ethers.getSigners();
-  if (anyone === undefined) throw new Error("The chain has no account that could call the hooks.");
-  const hooks: HookDeps = {
-    contracts: {
-      steward: lowerHex(addressOf(steward)),
-      guardian: lowerHex(addressOf(guardian)),
-      oracle: lowerHex(addressOf(oracle)),
-      multicall: lowerHex(multicall),
-    },
-    rpc: {
-      send: (method, params) => askChain(provider, method, params),
-      callPending: async (tx) => {
-        await stamp();
-        return (await askChain(provider, "eth_call", [tx, "pending"])) as Hex;
-      },
-    },
-    address: lowerHex(anyone.address),
-    send: async ({ to, data, gas: gasLimit }, signal) => {
-      await stamp();
-      const sent = await anyone.sendTransaction({ to, data, gasLimit });
-      const txHash = sent.hash as Hex;
-      const receipt = await readReceipt(txHash, hooks.rpc, signal);
-      return receipt
-        ? { ...receipt, isEarlierCall: false }
-        : { outcome: "pending", txHash, hashes: [txHash] };
-    },
-    clock: systemClock,
-    maxGas: MAX_GAS,
-    dryRun: false,
-    signal: new AbortController().signal,
-  };
+): Promise<(round: number) => Promise<HookRound>> {
   // The guardian hears what the pool stands to lose on a collateral, too; nobody acts on whole pools.
   const parts = pools.flatMap(({ marketId, symbol }) => (symbol === null ? [] : { marketId, symbol }));
   const subjects = new Map<Hex, Subject>([
     ...markets.map(({ marketId, symbol: name }) => [lowerHex(marketId), { name, kind: "price" }] as const),
     ...parts.map(({ marketId, symbol: name }) => [lowerHex(marketId), { name, kind: "pool" }] as const),
   ]);
-  const subjectOf = (marketId: Hex) => subjects.get(marketId);
+  const nameOf = (marketId: Hex): string => subjects.get(marketId)?.name ?? "?";
+
+  const hooks: HookDeps = {
+    ...(await openAccount(chain)),
+    contracts: {
+      steward: lowerHex(addressOf(steward)),
+      guardian: lowerHex(addressOf(guardian)),
+      oracle: lowerHex(addressOf(oracle)),
+      multicall: lowerHex(multicall),
+    },
+    subjectOf: (marketId) => subjects.get(marketId),
+    maxGas: MAX_GAS,
+    dryRun: false,
+    signal: new AbortController().signal,
+  };
+
+  const describe = ({ act, marketId, refusal: why }: UndoneAct): Unsent => {
+    const { by } = contractOf(act, hooks.contracts);
+    const score = subjects.get(marketId)?.kind === "pool" ? "'s loss risk" : "";
+    return { by, what: `the ${by}'s ${act} for ${nameOf(marketId)}${score}`, why };
+  };
+
   return async (round) => {
-    const { sent } = await callHooks([...subjects.keys()], BigInt(round), { ...hooks, subjectOf });
+    const { sent, undone } = await callHooks([...subjects.keys()], BigInt(round), hooks);
     const stopped = sent.find(({ outcome }) => outcome === "stopped");
     if (stopped !== undefined) throw new Error(`${stopped.act} could not be called: ${stopped.reason ?? ""}`);
-    return sent.flatMap(({ actions }) =>
-      actions.map(({ marketId, ...action }) => ({ market: subjectOf(marketId)?.name ?? "?", ...action })),
-    );
+
+    const actions = sent.flatMap((batch) => batch.actions);
+    return {
+      actions: actions.map(({ marketId, ...action }) => ({ market: nameOf(marketId), ...action })),
+      unsent: undone.filter(({ refusal }) => blamesFeeCap(refusal)).map(describe),
+    };
   };
+}
+
+/** A node's gas wallet, with money. */
+async function openAccount(chain: Chain): Promise<Pick<HookDeps, "rpc" | "address" | "send" | "clock">> {
+  const rpc = connect(chain);
+  const wallet = createGasWallet(KEY, chain.chainId, rpc, openSqliteStore(":memory:"));
+  const params = [wallet.address, toQuantity(GAS_MONEY)];
+  await chain.connection.provider.request({ method: "hardhat_setBalance", params });
+
+  const deps = { ...TIMING, rpc, wallet, clock: systemClock, heads: createPulse<Block>() };
+  return {
+    rpc,
+    clock: systemClock,
+    address: wallet.address,
+    send: (call, signal) => sendAndWait({ ...call, needsAllGas: true, priority: "report" }, deps, signal),
+  };
+}
+
+/** The chain behind its cap on fees. Whatever is simulated in the next block, or sent, gets the phase's time. */
+function connect({ connection, chainId, stamp }: Chain): Rpc {
+  const source = applyFeeCap(connection.provider);
+  const send = async (method: string, params: readonly unknown[]): Promise<unknown> => {
+    if (method === "eth_sendRawTransaction" || params[1] === "pending") await stamp();
+    return askChain(source, method, params);
+  };
+
+  const ignore = (): void => undefined;
+  const endpoint = { url: "http://127.0.0.1", pushes: false, onHead: ignore, close: ignore, send };
+  return createRpc({
+    endpoints: [endpoint],
+    chainId,
+    clock: systemClock,
+    log: silentLogger,
+    onFailure: ignore,
+  });
 }

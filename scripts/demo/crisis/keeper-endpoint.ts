@@ -1,12 +1,12 @@
 import { EventEmitter } from "node:events";
-import { keccak256, toQuantity } from "ethers";
+import { keccak256 } from "ethers";
 import type { RpcSource } from "../stage/rpc.ts";
 
 const SUBSCRIPTION = "0x1";
 
 /**
  * The chain as the demo's keeper sees it. It learns of new blocks only in its turn, so it acts after the round's report and
- * the liquidators however fast the machine is. Its transactions are mined at the phase's time and the round's price of gas.
+ * the liquidators however fast the machine is. Its transactions are mined at the phase's time.
  */
 export class KeeperEndpoint implements RpcSource {
   readonly #chain: Pick<RpcSource, "request">;
@@ -14,7 +14,7 @@ export class KeeperEndpoint implements RpcSource {
   readonly #events = new EventEmitter();
   #head: { readonly number: string } | null = null;
   /** Null outside the keeper's turn. */
-  #turn: { readonly weiPerGas: bigint; readonly sent: string[] } | null = null;
+  #turn: { readonly sent: string[] } | null = null;
 
   /** @param stamp gives the next block the phase's time */
   constructor(chain: Pick<RpcSource, "request">, stamp: () => Promise<void>) {
@@ -28,8 +28,8 @@ export class KeeperEndpoint implements RpcSource {
   }
 
   /** Begins the keeper's turn with the block that `mine` makes. */
-  async open(weiPerGas: bigint, mine: () => Promise<unknown>): Promise<void> {
-    this.#turn = { weiPerGas, sent: [] };
+  async open(mine: () => Promise<unknown>): Promise<void> {
+    this.#turn = { sent: [] };
 
     await this.show(mine);
   }
@@ -39,17 +39,15 @@ export class KeeperEndpoint implements RpcSource {
     if (this.#turn === null) throw new Error("It is not the keeper's turn.");
 
     await this.#stamp();
-    await this.#setBaseFee(this.#turn.weiPerGas);
     // The chain answers with an error for a transaction that it has mined and that reverted.
     return mine().finally(() => this.#tellHead());
   }
 
-  /** Ends the turn, and makes gas free again. Resolves to the hashes of the transactions that the keeper sent in it. */
-  async close(): Promise<readonly string[]> {
+  /** Ends the turn. Returns the hashes of the transactions that the keeper sent in it. */
+  close(): readonly string[] {
     const sent = this.#turn?.sent ?? [];
     this.#turn = null;
 
-    await this.#setBaseFee(0n);
     return sent;
   }
 
@@ -62,17 +60,10 @@ export class KeeperEndpoint implements RpcSource {
     if (method === "eth_subscribe") return SUBSCRIPTION;
     if (method === "eth_blockNumber") return this.#head?.number;
     if (method === "eth_getBlockByNumber" && params[0] === "latest") return this.#head;
-    // The scenario's price of gas is the whole price.
-    if (method === "eth_maxPriorityFeePerGas") return "0x0";
     if (method !== "eth_sendRawTransaction") return this.#chain.request(call);
 
     this.#turn?.sent.push(keccak256(String(params[0])));
     return this.show(() => this.#chain.request(call));
-  }
-
-  async #setBaseFee(weiPerGas: bigint): Promise<void> {
-    const params = [toQuantity(weiPerGas)];
-    await this.#chain.request({ method: "hardhat_setNextBlockBaseFeePerGas", params });
   }
 
   async #tellHead(): Promise<void> {

@@ -1,12 +1,17 @@
 import { join } from "node:path";
-import { Wallet, id, parseEther, toQuantity } from "ethers";
+import { Wallet, id, toQuantity } from "ethers";
+import { explainHoldup } from "../../../committee/protection/holdup.ts";
 import { DemoError } from "../arguments.ts";
 import { writeFile } from "../run-folder.ts";
 import type { Stage } from "../run.ts";
 import { SHARING_CORES } from "../stage/committee.ts";
-import { freePorts, startNode } from "../stage/members.ts";
+import { GAS_MONEY, applyFeeCap } from "../stage/gas.ts";
+import { STALL_MS, freePorts, startNode } from "../stage/members.ts";
+import type { NodeEvent } from "../stage/members.ts";
 import { serveRpc } from "../stage/rpc.ts";
 import type { KeeperEndpoint } from "./keeper-endpoint.ts";
+import { blamesFeeCap } from "./unsent.ts";
+import type { Unsent } from "./unsent.ts";
 
 export type KeeperSite = Pick<Stage, "chain" | "assets" | "multicall" | "folder" | "atEnd">;
 
@@ -15,15 +20,16 @@ export interface KeeperProcess {
   readonly awaitRest: () => Promise<void>;
   /** Whether its last look had no room for all the loans that it wants to read again. */
   readonly isBehind: () => boolean;
+  /** What its last look could not send because of the cap on fees. */
+  readonly listUnsent: () => readonly Unsent[];
 }
 
 /** A keeper orders its loans by its own address, so every run gives it the same. The key is only for the local chain. */
 const WALLET = new Wallet(id("The keeper of Breakwater's demo"));
 export const KEEPER_ACCOUNT = WALLET.address;
 
-const GAS_MONEY = parseEther("1000");
 /** Its endpoint tells it of every block, so faster polls would only take time from the nodes. */
-const TIMING = { pollMs: 200, rpcTimeoutMs: 120_000 };
+const TIMING = { pollMs: 200, rpcTimeoutMs: 120_000, stallMs: STALL_MS };
 /** Only a stuck keeper takes so long, on whatever machine. */
 const STUCK_MS = 600_000;
 
@@ -37,7 +43,7 @@ export async function startKeeperProcess(
   const params = [KEEPER_ACCOUNT, toQuantity(GAS_MONEY)];
   await chain.connection.provider.request({ method: "hardhat_setBalance", params });
 
-  const server = await serveRpc(endpoint, 0);
+  const server = await serveRpc(applyFeeCap(endpoint), 0);
   atEnd(server.close);
 
   const name = "keeper";
@@ -61,6 +67,16 @@ export async function startKeeperProcess(
   );
   atEnd(node.stop);
 
+  return watchKeeper(node, endpoint);
+}
+
+function watchKeeper(node: ReturnType<typeof startNode>, endpoint: KeeperEndpoint): KeeperProcess {
+  /** The end of the look at the newest block; undefined while that look goes on. */
+  const findLook = (): NodeEvent | undefined =>
+    [node.saidLast("deleverager.looked"), node.saidLast("deleverager.missed")].find(
+      (look) => look?.block === endpoint.head,
+    );
+
   const fail = (what: string): DemoError =>
     new DemoError("failed", `The keeper ${what}; read ${node.logFile}.`);
 
@@ -68,10 +84,10 @@ export async function startKeeperProcess(
     if (!node.isAlive()) throw fail(`has ended (${node.lastWords() || "without a word"})`);
 
     // A look that failed may have left loans out, and the result would pass for the keeper's best.
-    const failure = node.said(["deleverager.missed"]);
-    if (failure !== undefined) throw fail(`failed (${failure.reason ?? "no reason given"})`);
+    const { reason } = node.saidLast("deleverager.missed") ?? {};
+    if (reason !== undefined && !blamesFeeCap(reason)) throw fail(`failed (${reason})`);
 
-    return node.saidLast("deleverager.looked")?.block === endpoint.head;
+    return findLook() !== undefined;
   };
 
   const awaitRest = async (): Promise<void> => {
@@ -83,5 +99,19 @@ export async function startKeeperProcess(
       });
   };
 
-  return { awaitRest, isBehind: () => node.saidLast("deleverager.looked")?.behind !== 0 };
+  return {
+    awaitRest,
+    isBehind: () => (findLook()?.behind ?? 0) > 0,
+    listUnsent: () => describeUnsent(findLook() ?? {}, node.said(["deleverager.created"]) !== undefined),
+  };
+}
+
+function describeUnsent({ reason, overCap = 0 }: Partial<NodeEvent>, hasExecutor: boolean): Unsent[] {
+  const refused = hasExecutor ? "a transaction of the keeper" : "the creation of the keeper's executor";
+  if (reason !== undefined) return [{ by: "keeper", what: refused, why: reason }];
+  if (overCap === 0) return [];
+
+  const what = `the repayment of ${overCap === 1 ? "one loan" : `${overCap} loans`}`;
+  const why = `For each loan, ${explainHoldup({ reason: "FeeCap", names: [] })}.`;
+  return [{ by: "keeper", what, why }];
 }

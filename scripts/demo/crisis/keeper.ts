@@ -8,6 +8,7 @@ import type { Exchange } from "./exchange.ts";
 import { KeeperEndpoint } from "./keeper-endpoint.ts";
 import { KEEPER_ACCOUNT, startKeeperProcess } from "./keeper-process.ts";
 import type { KeeperProcess, KeeperSite } from "./keeper-process.ts";
+import type { Unsent } from "./unsent.ts";
 
 /** What the keeper's transactions came to, counted from the chain. */
 export interface KeeperSum {
@@ -35,6 +36,8 @@ const LOAN_REPAID = topicOf(executorAbi, "LoanRepaid");
 export class KeeperTurns {
   /** Those of the last turn. */
   repayments: readonly Repayment[] = [];
+  /** What did not fit the cap on fees at the end of the last turn. */
+  unsent: readonly Unsent[] = [];
   readonly #site: KeeperSite;
   readonly #deleverager: string;
   readonly #exchange: Exchange;
@@ -60,11 +63,11 @@ export class KeeperTurns {
   async take(books: Books): Promise<readonly Repayment[]> {
     const { ethers, provider } = this.#site.chain.connection;
     const before = this.#sum ?? (await this.#readStart(books.prices));
-    const gasPrice = BigInt(Math.round(books.gasGwei * 1e9));
+    await this.#site.chain.setGasPrice(books.gasGwei);
 
     const renewal = await this.#exchange.renew(books);
     const maker = await ethers.provider.getSigner(0);
-    await this.#endpoint.open(gasPrice, () => maker.sendTransaction({ ...renewal, gasPrice }));
+    await this.#endpoint.open(() => maker.sendTransaction(renewal));
 
     const settings = { address: this.#deleverager, router: this.#exchange.router };
     this.#process ??= await startKeeperProcess(this.#site, this.#endpoint, settings);
@@ -76,7 +79,9 @@ export class KeeperTurns {
       await this.#process.awaitRest();
     }
 
-    const hashes = await this.#endpoint.close();
+    this.unsent = this.#process.listUnsent();
+
+    const hashes = this.#endpoint.close();
     const receipts = await Promise.all(hashes.map((hash) => ethers.provider.getTransactionReceipt(hash)));
     this.#book(
       before,

@@ -10,6 +10,8 @@ import type { Common, Hour, RunLine } from "../recording.ts";
 import type { Seat } from "../stage/assets.ts";
 import type { KeeperSum } from "./keeper.ts";
 import type { Sale } from "./sales.ts";
+import { listUnsent } from "./unsent.ts";
+import type { Unsent } from "./unsent.ts";
 import type { Worth } from "./worth.ts";
 
 /** Two markets in a crisis, and what Breakwater did on the guarded one. */
@@ -17,6 +19,9 @@ export interface CrisisHour extends Hour {
   readonly actions: readonly Action[];
   /** What the keeper did. Older recordings lack it. */
   readonly sales?: readonly Sale[];
+  /** The price of gas, and what did not fit the cap on fees at that price. Older recordings lack both. */
+  readonly gasGwei?: number;
+  readonly unsent?: readonly Unsent[];
   readonly guarded: Side;
   readonly control: Side;
   /** The chance that each pool has new bad debt above the stated share of its debt within a day; null before a score. */
@@ -61,6 +66,8 @@ export function resultOf(
     actions: hours.flatMap(({ hour, actions }) =>
       actions.map((action) => ({ hour: formatHour(hour), ...action })),
     ),
+    /** What was due and did not fit the endpoint's cap on fees, once for each round in which it was due. */
+    unsent: listUnsent(hours),
     /** The guarded pool's score beside what both pools lost, and what falls would do to it at the end. */
     pool: {
       scores: hours.map(({ hour, lossBps, guarded, control }) => ({

@@ -9,6 +9,7 @@ import type { MarketHour, RunLine } from "../recording.ts";
 import { DETAILS_FILE, committeeRow, count, rowOf, short, usd } from "../screen.ts";
 import type { Teller } from "../screen.ts";
 import type { CrisisHour, CrisisResult } from "./result.ts";
+import { describeUnsentHour } from "./unsent.ts";
 import { isLendingOff } from "./worth.ts";
 
 /** What the guardian left of new loans. */
@@ -38,6 +39,7 @@ export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
       ...poolRows(line),
       ...line.actions.map((action) => `    ${actInWords(action)}`),
       ...(line.sales ?? []).map(({ words }) => `    ${words}`),
+      ...describeUnsentHour(line).map((words) => `    ${words}`),
     ];
   };
 }

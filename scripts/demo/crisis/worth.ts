@@ -14,6 +14,8 @@ import { usd } from "../screen.ts";
 import type { KeeperSum } from "./keeper.ts";
 import { exact, summarise, whole } from "./summary.ts";
 import type { Outcome, Policies } from "./summary.ts";
+import { listUnsent, summariseUnsent } from "./unsent.ts";
+import type { UnsentHour } from "./unsent.ts";
 
 /** Shares of the loans that are repaid and taken anew a day; real turnover is only known from below. */
 const TURNOVERS = [0.01, 0.025, 0.1, 0.3];
@@ -30,7 +32,7 @@ export interface Played {
   readonly seed: number;
   readonly opening: Opening;
   readonly protection: Protection;
-  readonly hours: readonly (Pick<Hour, "hour" | "markets"> & Both<Side>)[];
+  readonly hours: readonly (Pick<Hour, "hour" | "markets"> & UnsentHour & Both<Side>)[];
 }
 
 interface Both<T> {
@@ -71,7 +73,10 @@ export async function worthOf(played: Played, keeper: KeeperSum): Promise<Worth>
   const byTurnover = ranges.flatMap(rangeInWords);
   const policies = await otherPolicies(played);
   const summary = summaryOf(played, policies, byTurnover.length === 0 ? null : DRAWS);
-  const lines = summarise(lastOf(played.hours), keeper, policies);
+  const lines = [
+    ...summarise(lastOf(played.hours), keeper, policies),
+    ...summariseUnsent(listUnsent(played.hours)),
+  ];
   return { lines, ...policies, draws: DRAWS, ranges, summary, byTurnover };
 }
 

@@ -1,5 +1,6 @@
 import type { ContractTransactionResponse, TransactionReceipt, TransactionResponse } from "ethers";
 import { network } from "hardhat";
+import { applyFeeCap, holdGasPrice } from "./gas.ts";
 import { holdingHead, serveRpc, sharingAnswers } from "./rpc.ts";
 
 /** Seconds between the last block before a phase and the phase. */
@@ -12,7 +13,7 @@ export type Send = () => Promise<ContractTransactionResponse>;
 export type LocalChain = Awaited<ReturnType<typeof startChain>>;
 
 /**
- * Starts a chain whose clock stands at `time`, unix seconds.
+ * Starts a chain whose clock stands at `time`, unix seconds. Its endpoint has geth's default cap on fees.
  * Hardhat's own server would serve a chain of its own, not this one.
  */
 export async function startChain(time: number, port: number) {
@@ -21,9 +22,10 @@ export async function startChain(time: number, port: number) {
   // By default a contract is read in a pending block, whose time would follow the wall clock.
   const call = ethers.provider.call.bind(ethers.provider);
   ethers.provider.call = (tx) => call({ ...tx, blockTag: tx.blockTag ?? "latest" });
+  const setGasPrice = holdGasPrice(provider);
   const shared = sharingAnswers(provider);
   const served = holdingHead(shared);
-  const server = await serveRpc(served, port);
+  const server = await serveRpc(applyFeeCap(served), port);
   let phase = 0;
   /** Time of the newest block. */
   const now = async (): Promise<number> => (await ethers.provider.getBlock("latest"))?.timestamp ?? 0;
@@ -52,6 +54,7 @@ export async function startChain(time: number, port: number) {
     setNextTime,
     mineAt,
     stamp,
+    setGasPrice,
     holdHead: served.hold,
     httpUrl: `http://127.0.0.1:${server.port}`,
     wsUrl: `ws://127.0.0.1:${server.port}`,

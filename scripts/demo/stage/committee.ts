@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { toQuantity } from "ethers";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PageState, PoolState } from "../../../committee/page/types.ts";
 import { unpackScores } from "../../../committee/report/scores.ts";
@@ -9,7 +10,8 @@ import type { Collateral } from "../../simulation/price-path.ts";
 import { DemoError } from "../arguments.ts";
 import type { MarketHour, Vote } from "../recording.ts";
 import type { LocalChain } from "./chain.ts";
-import { PLAIN_KEYS, startNode } from "./members.ts";
+import { GAS_MONEY } from "./gas.ts";
+import { PLAIN_KEYS, STALL_MS, startNode } from "./members.ts";
 import type { Member } from "./members.ts";
 
 /** The contracts that the nodes report to, and what they read. */
@@ -38,7 +40,6 @@ export type Committee = Awaited<ReturnType<typeof startCommittee>>;
 /** The member whose node keeps the ledger and serves the page. */
 const KEEPER = 0;
 const HOST = "127.0.0.1";
-const GAS_MONEY = `0x${(10n ** 21n).toString(16)}`;
 /** Timings for a chain that makes an hour pass in a second: seven nodes share the machine with it. */
 const TIMING = {
   pollMs: 100,
@@ -74,7 +75,8 @@ const STATUSES = ["unknown", "stale", "degraded", "fresh"] as const;
 export async function startCommittee(input: CommitteeInput) {
   const { chain, members, breakwater } = input;
   for (const { gasPayer } of members) {
-    await chain.connection.provider.request({ method: "hardhat_setBalance", params: [gasPayer, GAS_MONEY] });
+    const params = [gasPayer, toQuantity(GAS_MONEY)];
+    await chain.connection.provider.request({ method: "hardhat_setBalance", params });
   }
   const quorum = Number(await breakwater.committee.quorum());
   const nodes = members.map((member) =>
@@ -125,6 +127,9 @@ export async function startCommittee(input: CommitteeInput) {
     /** Waits until the keeper has logged one of these events in a round. */
     keeperSays: (round: number, ...events: readonly string[]): Promise<void> =>
       until(() => !keeper?.isAlive() || keeper.said(events, round) !== undefined),
+    /** The reasons that the nodes have logged with an event in a round. */
+    listReasons: (event: string, round: number): readonly string[] =>
+      nodes.flatMap((node) => node.said([event], round)?.reason ?? []),
     hasSaid: (event: string): boolean => haveSaid(event) > 0,
     allSay: (event: string, round?: number): Promise<void> =>
       until(() => haveSaid(event, round) === living().length),
@@ -171,7 +176,8 @@ function configOf({ index, name, model, peer, httpPort, pagePort }: Member, inpu
     member: index,
     model: model.folder,
     store: "store.sqlite",
-    timing: { ...TIMING, ...(pools && PATIENCE) },
+    // Another release may not know `stallMs`.
+    timing: { ...TIMING, ...(pools && PATIENCE), ...(input.main === undefined && { stallMs: STALL_MS }) },
     chain: {
       chainId: chain.chainId,
       rpcUrls: [chain.wsUrl],

@@ -67,6 +67,9 @@ export const PLAIN_KEYS = {
   transport: "file://keys/transport.pem",
 };
 
+/** `timing.stallMs` on a local chain, whose next block waits for the run's next step, however long the machine takes. */
+export const STALL_MS = 86_400_000;
+
 /** Makes members with new keys, which live for one run on a local chain: they are not encrypted. */
 export async function makeMembers(runFolder: string, models: readonly DemoModel[], count: number) {
   const ports = await freePorts(3 * count);
@@ -115,6 +118,7 @@ export interface NodeEvent {
   readonly reason?: string;
   readonly block?: number;
   readonly behind?: number;
+  readonly overCap?: number;
 }
 
 const MAIN = join(import.meta.dirname, "../../../committee/main.ts");

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { createHookCaller } from "../../../../scripts/demo/crisis/hooks.ts";
+import { holdGasPrice } from "../../../../scripts/demo/stage/gas.ts";
 import { RAMP, aFullPolicy } from "../../../fixtures/aFullPolicy.ts";
 import { aCollateralState, assetAt, deployHooks } from "../../../fixtures/deployHooks.ts";
 
@@ -24,14 +25,14 @@ describe("The demo's calls of the hooks", function () {
       if ((await hooks.time.latest()) < phase) await hooks.time.setNextBlockTimestamp(phase);
     };
     const contracts = { steward, guardian, oracle, markets, pools: [] } as never;
-    const callHooks = await createHookCaller(contracts, { connection, stamp }, multicall);
+    const callHooks = await createHookCaller(contracts, { connection, chainId: 31_337, stamp }, multicall);
     let round = 0;
     const hour = async (seconds = HOUR) => {
       phase += seconds;
       round += 1;
       await hooks.score({ score: 30_00, round });
       await hooks.score({ score: 1_00, round }, { market: 1 });
-      return callHooks(round);
+      return (await callHooks(round)).actions;
     };
     expect((await hour())[0]).to.deep.equal({
       market: "M0",
@@ -50,5 +51,35 @@ describe("The demo's calls of the hooks", function () {
       why: "the announced step is due",
       what: "lowered the liquidation threshold of M0 from 83.0 % to 82.5 %",
     });
+  });
+
+  it("names a call that exceeds the cap on fees, does not count it as done, and makes it once gas is cheaper", async () => {
+    const connection = await network.create();
+    const setGasPrice = holdGasPrice(connection.provider);
+    const hooks = await deployHooks(connection);
+    await hooks.steward.setPolicy(hooks.id, await hooks.stewardPolicy());
+    const markets = [{ symbol: "WETH", asset: assetAt(0), marketId: hooks.id }];
+    const multicall = await (await connection.ethers.deployContract("Multicall3")).getAddress();
+    const chain = { connection, chainId: 31_337, stamp: () => Promise.resolve() };
+    const callHooks = await createHookCaller({ ...hooks, markets, pools: [] } as never, chain, multicall);
+
+    const playRound = async (round: number, gwei: number) => {
+      await setGasPrice(gwei);
+      await hooks.score({ score: 30_00, round });
+      return callHooks(round);
+    };
+
+    const dear = await playRound(1, 20_000);
+    expect(dear.actions).to.deep.equal([]);
+    expect(dear.unsent.map(({ what }) => what)).to.deep.equal(["the steward's tighten for WETH"]);
+    expect(dear.unsent[0]?.why).to.include("cap on fees of 1.0").and.include("--rpc.txfeecap");
+    expect(await hooks.ltv()).to.equal(80_00n);
+
+    expect((await playRound(2, 800)).unsent).to.deep.equal([]);
+    expect(await hooks.ltv()).to.equal(75_00n);
+    const [hash] = (await connection.ethers.provider.getBlock("latest"))!.transactions;
+    expect((await connection.ethers.provider.getTransactionReceipt(hash!))?.gasPrice).to.equal(
+      800n * 10n ** 9n,
+    );
   });
 });
