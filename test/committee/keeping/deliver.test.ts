@@ -5,6 +5,7 @@ import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
 import { deliver } from "../../../committee/keeping/deliver.ts";
 import type { KeepingCall, KeepingDeps } from "../../../committee/keeping/types.ts";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
+import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createMetrics } from "../../../committee/lib/metrics.ts";
@@ -76,7 +77,7 @@ describe("The ledger's calls behind a client's cap on fees", function () {
     const { calls, deliver, readMade } = await setUp("800", [90, 10]);
 
     expect((await deliver(calls)).sent).to.deep.equal(calls.slice(1));
-    await expect(deliver(calls.slice(0, 1))).to.be.rejectedWith("--rpc.txfeecap");
+    expect(await deliver(calls.slice(0, 1)).catch(messageOf)).to.include("--rpc.txfeecap");
     expect(await readMade()).to.deep.equal([false, true]);
   });
 });

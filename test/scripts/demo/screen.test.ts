@@ -145,6 +145,7 @@ describe("createScreen", () => {
       files: ["runs/first/run.svg"],
       hours: 85,
       actions: [],
+      unsent: [],
       committee: { members: 7, killed: 0, reportsAccepted: 85, reportsMissed: 0 },
       ledger: { epochsClosed: 3, members: [{ ...skill, weightBps: 16_22, baseWeightBps: 14_29 }] },
       guarded: side,

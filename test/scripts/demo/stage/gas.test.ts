@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { Wallet, ZeroAddress, id, parseEther, parseUnits } from "ethers";
 import { network } from "hardhat";
 import { readFees } from "../../../../committee/chain/fees.ts";
+import { messageOf } from "../../../../committee/lib/errors.ts";
 import { applyFeeCap, holdGasPrice } from "../../../../scripts/demo/stage/gas.ts";
 import { askChain } from "../../../../scripts/demo/stage/rpc.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
@@ -58,7 +59,9 @@ describe("The demo's cap on fees", function () {
     const { send } = await setUp();
     const words = "tx fee (1.25 ether) exceeds the configured cap (1.00 ether)";
 
-    await expect(send("a", 1_250_000n, ceiling)).to.be.rejectedWith(words);
-    await expect(send("b", 1_250_000n, { type: 0, gasPrice: 1_000n * GWEI })).to.be.rejectedWith(words);
+    expect(await send("a", 1_250_000n, ceiling).catch(messageOf)).to.include(words);
+    expect(await send("b", 1_250_000n, { type: 0, gasPrice: 1_000n * GWEI }).catch(messageOf)).to.include(
+      words,
+    );
   });
 });
