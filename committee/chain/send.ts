@@ -17,6 +17,8 @@ export interface Outgoing {
   readonly gas: bigint;
   /** Whether the call needs more gas than an estimate shows. Otherwise `gas` is cut to one where the cap on fees asks for that. */
   readonly needsAllGas?: boolean;
+  /** Whether its sender splits it if it exceeds the cap on fees. Then only the refusal of a part fails the check `sending`. */
+  readonly isDivisible?: boolean;
   readonly round?: bigint;
   readonly priority: Priority;
   /** Of an order. */
@@ -73,7 +75,8 @@ export async function sendAndWait(
 ): Promise<SendResult> {
   const { wallet, sending } = deps;
   const sent = await submitWithinCap(outgoing, deps, signal).catch((error: unknown) => {
-    if (!signal.aborted) sending?.noteRefused(wallet.address, outgoing.to, error);
+    const willBeSplit = outgoing.isDivisible === true && isOverFeeCap(error);
+    if (!signal.aborted && !willBeSplit) sending?.noteRefused(wallet.address, outgoing.to, error);
     throw error;
   });
   if (sent === null) {

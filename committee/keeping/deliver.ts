@@ -96,15 +96,8 @@ async function send(
   };
 
   // With an estimate as its limit, a multicall would succeed although its last calls run out of gas.
-  const needsAllGas = calls.length > 1;
-  const outgoing = {
-    ...encodeCalls(calls, deps),
-    gas,
-    round,
-    priority: "idle",
-    needsAllGas,
-    onSent,
-  } as const;
+  const limit = { gas, needsAllGas: calls.length > 1, isDivisible: calls.length > 1 };
+  const outgoing = { ...encodeCalls(calls, deps), ...limit, round, priority: "idle", onSent } as const;
   const result = await sendAndWait(outgoing, deps, signal);
   if (result.outcome === "busy") return { outcome: "busy", sent: [] };
 

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { SigningKey, id, parseEther, parseUnits, toQuantity } from "ethers";
 import { network } from "hardhat";
 import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
+import { SendingHealth } from "../../../committee/chain/sending-health.ts";
 import { deliver } from "../../../committee/keeping/deliver.ts";
 import type { KeepingCall, KeepingDeps } from "../../../committee/keeping/types.ts";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
@@ -37,10 +38,12 @@ async function setUp(gwei: string, slots: readonly number[]) {
 
   const waiting = { clock: systemClock, heads: createPulse(), pollMs: 10, stageMs: 10 };
   const telling = { log: silentLogger, metrics: createMetrics("test"), signal: new AbortController().signal };
-  const deps = { ...waiting, ...telling, rpc, wallet, contracts: { multicall }, maxGas: 5_000_000n };
+  const sending = new SendingHealth(systemClock);
+  const deps = { ...waiting, ...telling, sending, rpc, wallet, contracts: { multicall }, maxGas: 5_000_000n };
 
   return {
     calls,
+    sending,
     deliver: (some: readonly KeepingCall[]) => deliver(some, 1n, deps as unknown as KeepingDeps),
     readMade: () =>
       Promise.all(
@@ -66,6 +69,13 @@ describe("The ledger's calls behind a client's cap on fees", function () {
     expect(await readMade()).to.deep.equal([true, true, false, false]);
   });
 
+  it("fail no check where their parts fit", async () => {
+    const { calls, deliver, sending } = await setUp("800", [30, 30]);
+
+    expect((await deliver(calls)).sent).to.deep.equal(calls.slice(0, 1));
+    expect(sending.describe()).to.equal(false);
+  });
+
   it("do without the margin of a single call", async () => {
     const { calls, deliver, readMade } = await setUp("800", [45]);
 
@@ -74,10 +84,11 @@ describe("The ledger's calls behind a client's cap on fees", function () {
   });
 
   it("pass a call that cannot fit, and name the cap once nothing else is left", async () => {
-    const { calls, deliver, readMade } = await setUp("800", [90, 10]);
+    const { calls, deliver, readMade, sending } = await setUp("800", [90, 10]);
 
     expect((await deliver(calls)).sent).to.deep.equal(calls.slice(1));
     expect(await deliver(calls.slice(0, 1)).catch(messageOf)).to.include("--rpc.txfeecap");
     expect(await readMade()).to.deep.equal([false, true]);
+    expect(sending.describe()).to.include("--rpc.txfeecap");
   });
 });
