@@ -21,6 +21,8 @@ export interface WalletCall {
   readonly priority: Priority;
   readonly marketId?: Hex | undefined;
   readonly mostWeiPerGas?: bigint | undefined;
+  /** The account's nonce when the call was planned. It is not sent if another transaction has been mined since. */
+  readonly plannedAtNonce?: number | undefined;
 }
 
 /** One signed transaction. Of one from before a restart, the call and the bytes may be unknown. */

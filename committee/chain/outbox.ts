@@ -74,7 +74,7 @@ export class Outbox {
   ): Promise<SentTransaction | null> {
     const { chainId, rpc } = this.#deps;
     const nonce = await this.#chooseNonce(call, signal);
-    if (nonce === null) return null;
+    if (nonce === null || nonce > (call.plannedAtNonce ?? nonce)) return null;
 
     const market = known ?? (await readFees(chainId, rpc, signal));
     const fees = await this.#choosePrice(call, this.#used.get(nonce), market, signal);

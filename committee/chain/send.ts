@@ -25,6 +25,8 @@ export interface Outgoing {
   readonly marketId?: Hex;
   /** The base fee and tip that this is worth at most. Where that buys no place, the outcome is `busy`. */
   readonly mostWeiPerGas?: bigint;
+  /** With the priority `replace`: the outcome is `busy` if the account's nonce has passed this one. */
+  readonly plannedAtNonce?: number | undefined;
   /** What `readFees` has just given, which saves two requests. */
   readonly fees?: Fees;
   /** Gives up once so many new heads have come without it, if that is sooner than a stage. */
@@ -142,10 +144,14 @@ async function submitWithinCap(
 }
 
 function submit(outgoing: Outgoing, wallet: GasWallet, signal: AbortSignal): Promise<SentRecord | null> {
-  const { round = 0n, to, data, gas, priority, marketId, mostWeiPerGas, fees } = outgoing;
+  const { round = 0n, to, data, gas, priority, marketId, mostWeiPerGas, plannedAtNonce, fees } = outgoing;
   if (priority === "idle") return wallet.sendWhenIdle(round, to, data, gas, signal, { mostWeiPerGas, fees });
 
-  return wallet.submit({ round, to, data, gas, priority, marketId, mostWeiPerGas }, fees, signal);
+  return wallet.submit(
+    { round, to, data, gas, priority, marketId, mostWeiPerGas, plannedAtNonce },
+    fees,
+    signal,
+  );
 }
 
 /** The receipt of whatever was mined with the nonce; null where nothing was in time. */

@@ -19,6 +19,7 @@ import { toUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import { describeStoppage } from "./service.ts";
 import type { KeeperService, ServiceGap, Stoppage } from "./service.ts";
+import { createFreshMemory } from "./single-look.ts";
 
 /** A loan counts as served if the keeper would repay it once it has fallen this far from its lower trigger towards 1. */
 const FALL = 0.75;
@@ -57,7 +58,7 @@ export async function readService(
   if (block === null || isHanging || looks.isBehind(block)) return describeStoppage("Behind");
 
   const desk = await reader.readDesk(await reader.readMoment(Number(block.timestamp), at), executor);
-  const assessment = await assessLoan(borrower, terms, desk, block.number, assessor);
+  const assessment = await assessLoan(borrower, terms, desk, { ...assessor, block: block.number });
   const stoppage = findStoppage(desk);
   return stoppage === undefined
     ? { isWorking: true, ...assessment }
@@ -65,13 +66,13 @@ export async function readService(
 }
 
 /** Plans the loan's repayment as the keeper would after a fall, with today's exchange, liquidity and price of gas. */
-async function assessLoan(
+export async function assessLoan(
   borrower: Hex,
   terms: Loan["terms"],
   desk: Desk,
-  block: bigint,
-  { backlog, failures, readOutlets }: Assessor,
+  memory?: Pick<Assessor, "backlog" | "failures" | "readOutlets"> & { readonly block: bigint },
 ): Promise<Omit<KeeperService, "isWorking">> {
+  const { backlog, failures, readOutlets, block } = memory ?? (await createFreshMemory(desk));
   const ask = poolAbi.at(desk.served.pool);
   const [flags, account] = await readViews(
     [ask.getUserConfiguration(borrower), ask.getUserAccountData(borrower)],

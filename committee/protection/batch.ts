@@ -5,7 +5,10 @@ import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
 import { Planner, isOnDeepest, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
+import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
+
+export { buildBatch } from "./packing.ts";
 
 /** About as many as one transaction's gas allows. */
 const MOST_ORDERS = 32;
@@ -35,8 +38,8 @@ export function findRiskRoom(plan: Plan, failures: Failures): number {
 export function planBatch(
   survey: Survey,
   desk: Desk,
-  { failures, sellers, isFirstReserved }: BatchRules,
   rejected: ReadonlySet<string> = new Set(),
+  { failures, sellers, isFirstReserved }: BatchRules = createFreshRules(),
 ): Plan[] {
   const rules = { rejected, sellers, isWary: failures.isWary || rejected.size > 0 };
   const planner = new Planner(desk, survey.outlets, rules);

@@ -12,7 +12,7 @@ import type { Desk } from "./desk.ts";
 import { findFailed, findRepaid } from "./executor.ts";
 import type { Failures } from "./failures.ts";
 import type { PackedOrder } from "./packing.ts";
-import { isOnDeepest, listRoutes } from "./planner.ts";
+import { isOnDeepest, listPlannedRoutes } from "./planner.ts";
 import { amountInWords, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 
@@ -121,7 +121,8 @@ export class Bookkeeper {
     const owed = missed.length === 0 ? [] : await readOptionalViews(views, at);
 
     const failed = missed.filter(({ order }, index) => (owed[index] ?? order.minDebt) >= order.minDebt);
-    const listAllRoutes = (orders: readonly PackedOrder[]) => orders.flatMap(({ plan }) => listRoutes(plan));
+    const listAllRoutes = (orders: readonly PackedOrder[]) =>
+      orders.flatMap(({ plan }) => listPlannedRoutes(plan));
     failures.noteRoutes(listAllRoutes(failed), listAllRoutes(repaid));
 
     for (const { order } of repaid) failures.noteLoan(order.borrower, "repaid");

@@ -68,7 +68,7 @@ export class ExchangeReader {
       const hops = routes.flat().filter((hop) => !curves.has(identifyHop(hop)));
       if (hops.length === 0) break;
 
-      for (const [key, curve] of await readCurves(hops, desk.at)) curves.set(key, curve);
+      for (const [key, curve] of await readCurves([hops], desk.at)) curves.set(key, curve);
       if (hasChoice) await this.#measure(hops, curves, desk, block);
     }
 

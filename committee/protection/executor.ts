@@ -140,24 +140,31 @@ export const MOST_GAS = 15_000_000;
 /** Simulates a transaction with these orders, and with this gas limit or else the largest. */
 export type Simulator = (orders: readonly Order[], gasLimit?: number) => Promise<Trial[]>;
 
-export function createSimulator(
-  { account, executor }: Readonly<Record<"account" | "executor", Hex>>,
+type Sender = Readonly<Record<"account" | "executor", Hex>>;
+
+export const createSimulator =
+  (sender: Sender, rpc: Rpc, at: PinnedReader): Simulator =>
+  (orders, gasLimit) =>
+    simulate(orders, sender, rpc, at, gasLimit);
+
+export async function simulate(
+  orders: readonly Order[],
+  { account, executor }: Sender,
   rpc: Rpc,
   { blockHash, signal }: PinnedReader,
-): Simulator {
-  return async (orders, gasLimit = MOST_GAS) => {
-    const view = callRepayLoans(executor, orders);
-    const call = { from: account, to: executor, data: view.data, gas: quantity(gasLimit) };
-    const results = answerIn(view, await rpc.send("eth_call", [call, { blockHash }], signal, "0x"));
+  gasLimit = MOST_GAS,
+): Promise<Trial[]> {
+  const view = callRepayLoans(executor, orders);
+  const call = { from: account, to: executor, data: view.data, gas: quantity(gasLimit) };
+  const results = answerIn(view, await rpc.send("eth_call", [call, { blockHash }], signal, "0x"));
 
-    return results.map(({ outcome, gain, gasUsed, reason }) => ({
-      outcome: OUTCOMES[Number(outcome)] ?? "Failed",
-      gain,
-      gasUsed: Number(gasUsed),
-      error: OUTCOMES[Number(outcome)] === "Skipped" ? "skipped by the executor" : describeFailure(reason),
-      isExplained: nameFailure(reason) !== null,
-    }));
-  };
+  return results.map(({ outcome, gain, gasUsed, reason }) => ({
+    outcome: OUTCOMES[Number(outcome)] ?? "Failed",
+    gain,
+    gasUsed: Number(gasUsed),
+    error: OUTCOMES[Number(outcome)] === "Skipped" ? "skipped by the executor" : describeFailure(reason),
+    isExplained: nameFailure(reason) !== null,
+  }));
 }
 
 /** What an order can end in besides the deleverager's errors: the executor's own, and Aave's. */

@@ -3,6 +3,8 @@ import type { Hex } from "../lib/hex.ts";
 import type { Route } from "./routes.ts";
 
 export const HOUR_MS = 3_600_000;
+/** Where `deleverager.failureGasPerHour` is not set. */
+export const USUAL_BUDGET_GAS = 40_000_000;
 /** A pool is avoided for so long after its first failure, its second, and each later one. */
 const AVOIDED_MS = [60_000, 240_000, 960_000];
 /** For so long after any pool has failed, the deepest route is preferred to a better price. */
@@ -48,8 +50,8 @@ export class Failures {
   #poolFailedAt = -Infinity;
   #losses: { readonly gas: number; readonly at: number }[] = [];
 
-  constructor(budgetGas: number, clock: Pick<Clock, "now">) {
-    this.budgetGas = budgetGas;
+  constructor(budgetGas: number | undefined, clock: Pick<Clock, "now">) {
+    this.budgetGas = budgetGas ?? USUAL_BUDGET_GAS;
     this.#clock = clock;
     this.#pools = new FailureCounts(HOUR_MS, clock);
     this.#loans = new FailureCounts(LOAN_KEPT_MS, clock);

@@ -329,7 +329,11 @@ export class ProtectionKeeper implements LoanKeeper {
       return this.#sender.createExecutor(desk);
     }
 
-    const survey = await surveyLoans(this.#findWorthQuoting(due), this.#surveyor, desk, head.number);
+    const survey = await surveyLoans(
+      this.#findWorthQuoting(due),
+      { ...this.#surveyor, block: head.number },
+      desk,
+    );
     try {
       const progress = await this.#sender.repay(survey, desk);
       if (progress === "batch") this.#nextLookAt = -Infinity;

@@ -13,7 +13,8 @@ export const identifyHop = ({ pool, sold }: Hop): string => pool + sold;
 /** What each hop's pool would pay at one block. */
 export type Curves = ReadonlyMap<string, SaleCurve>;
 
-export async function readCurves(hops: readonly Hop[], at: PinnedReader): Promise<Curves> {
+export async function readCurves(routes: readonly Route[], at: PinnedReader): Promise<Curves> {
+  const hops = routes.flat();
   const curves = [...new Set(hops)].map(
     async (hop) => [identifyHop(hop), await readSaleCurve(hop.pool, hop.sold, DEEPEST_FALL, at)] as const,
   );

@@ -1,11 +1,13 @@
-import { CROWDED, findRiskRoom } from "./batch.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import { CROWDED, findRiskRoom, planBatch } from "./batch.ts";
 import type { Desk } from "./desk.ts";
-import { MOST_GAS, writeOrder } from "./executor.ts";
+import { MOST_GAS, createSimulator, writeOrder } from "./executor.ts";
 import type { Order, Simulator } from "./executor.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
+import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
-import { CALLDATA_GAS_OF_ORDER } from "./trials.ts";
+import { CALLDATA_GAS_OF_ORDER, Trials } from "./trials.ts";
 import type { TriedPlan } from "./trials.ts";
 
 /** An order, and the simulation that it comes from. */
@@ -40,6 +42,23 @@ const SPARE_GAS_OF_LATER_ORDER = 450_000;
 const SPARE_MULTIPLES = [1, 2.5, 6];
 /** A batch that is alone at a limit gives up its spare gas, down to this share. */
 const LEAST_SPARE_SHARE = 0.02;
+
+/** Plans, simulates and packs the batch of a survey, for an endpoint without a cap on fees. */
+export async function buildBatch(
+  survey: Survey,
+  desk: Desk,
+  sender: Parameters<typeof createSimulator>[0],
+  rpc: Rpc,
+) {
+  const rules = createFreshRules();
+  const simulate = createSimulator(sender, rpc, desk.at);
+  const tried = await new Trials(survey, desk, rules).run(planBatch(survey, desk), simulate);
+
+  const batch = await packBatch(tried, { ...rules, survey, desk, mostGas: Infinity }, simulate);
+  return (
+    batch && { ...batch, orders: batch.orders.map(({ order }) => order), gasLimit: BigInt(batch.gasLimit) }
+  );
+}
 
 /**
  * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If an order lacks gas

@@ -76,7 +76,16 @@ export const isOnDeepest = ({ rating }: Plan): boolean => rating === "Deepest" |
 export const pays = ({ gainUsd, gasUsd }: Plan): boolean => gainUsd > gasUsd;
 export const isPurchase = ({ trades }: Plan): boolean =>
   trades.some(({ disposal }) => disposal === "Withdraw");
-export const listRoutes = ({ trades }: Plan): Route[] => trades.map(({ route }) => route);
+
+/** Every route that these offers might sell through. */
+export const listRoutes = (offers: readonly Offer[], { routes }: Desk): Route[] =>
+  offers.flatMap(({ clearing, main, debt }) =>
+    [...clearing, main].flatMap(({ collateral }) =>
+      collateral === debt ? [] : routes.find(collateral.asset, debt.asset),
+    ),
+  );
+
+export const listPlannedRoutes = ({ trades }: Plan): Route[] => trades.map(({ route }) => route);
 
 /** A plan that would pay, but for collateral that must leave first and that no route sells, is held up by that collateral. */
 function blameUnsold(plan: Plan | Holdup): Plan | Holdup {

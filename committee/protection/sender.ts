@@ -60,6 +60,8 @@ export class Sender {
   #waiting: Waiting | null = null;
   #hasSearched = false;
   #isFirstReserved = false;
+  /** Where this look buys collateral: the account's nonce at the block whose holdings it has counted. */
+  #purchaseNonce: number | undefined;
 
   constructor(deps: SenderDeps) {
     this.#deps = deps;
@@ -99,7 +101,7 @@ export class Sender {
     if (this.#waiting?.isGivenUp !== false) this.#isFirstReserved = !this.#isFirstReserved;
 
     const rules = { failures, sellers: this.#listSellers(), isFirstReserved: this.#isFirstReserved };
-    const plans = planBatch(survey, desk, rules);
+    const plans = planBatch(survey, desk, new Set(), rules);
     for (const plan of dryRun ? plans : [])
       log.info({ event: "deleverager.skipped", ...describePlan(plan) }, "A dry run: the loan is not repaid.");
     for (const { offer } of executor === null ? plans : [])
@@ -135,10 +137,12 @@ export class Sender {
   /** Whether a transaction was mined that the limits on capital and failures do not count yet (K6, K10). */
   async #isOutdated(tried: readonly TriedPlan[], { at }: Desk): Promise<boolean> {
     if (await this.#bookWaiting(at.signal)) return true;
+
+    this.#purchaseNonce = undefined;
     if (!tried.some(({ plan }) => isPurchase(plan))) return false;
 
-    const then = await this.#readNonce({ blockHash: at.blockHash }, at.signal);
-    return (await this.#readNonce("latest", at.signal)) > then;
+    this.#purchaseNonce = await this.#readNonce({ blockHash: at.blockHash }, at.signal);
+    return (await this.#readNonce("latest", at.signal)) > this.#purchaseNonce;
   }
 
   /** Packs a smaller batch where the endpoint refuses one for its cap on fees (K11). */
@@ -164,7 +168,14 @@ export class Sender {
         orders.map(({ order }) => order),
       );
       try {
-        await this.#send({ to: executor, data, gas: BigInt(gasLimit), mostWeiPerGas }, { desk, orders });
+        const call = {
+          to: executor,
+          data,
+          gas: BigInt(gasLimit),
+          mostWeiPerGas,
+          plannedAtNonce: this.#purchaseNonce,
+        };
+        await this.#send(call, { desk, orders });
         return "batch";
       } catch (error) {
         const isRefused = error instanceof ChainError && error.code === "OVER_FEE_CAP";
@@ -205,7 +216,10 @@ export class Sender {
   }
 
   /** It waits for one block. What that block leaves out, the next look plans afresh and sends at a higher tip. */
-  async #send(call: Pick<Outgoing, "to" | "data" | "gas" | "mostWeiPerGas">, sent: Sent): Promise<boolean> {
+  async #send(
+    call: Pick<Outgoing, "to" | "data" | "gas" | "mostWeiPerGas" | "plannedAtNonce">,
+    sent: Sent,
+  ): Promise<boolean> {
     const { cost, at } = sent.desk;
     const onSent: Outgoing["onSent"] = ({ hash, nonce }) => {
       this.#noteSent(hash, nonce, sent);

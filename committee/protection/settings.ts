@@ -12,7 +12,7 @@ export const deleveragerSchema = z.strictObject({
   router: address.optional(),
   gasFeed: address.optional(),
   sellingCostBps: integer(0, 1_000, "basis points").default(30),
-  failureGasPerHour: integer(5_000_000, 1e12, "units of gas").default(40_000_000),
+  failureGasPerHour: integer(5_000_000, 1e12, "units of gas").optional(),
   capital: z
     .strictObject({
       collaterals: z.record(address, dollars).optional(),

@@ -5,7 +5,7 @@ import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, writeOrder } from "./executor.ts";
 import type { Simulator, Trial } from "./executor.ts";
-import { isOnDeepest, isPurchase, listRoutes } from "./planner.ts";
+import { isOnDeepest, isPurchase, listPlannedRoutes } from "./planner.ts";
 import type { Plan } from "./planner.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
@@ -62,7 +62,7 @@ export class Trials {
       tried = attempts.flatMap((attempt, index) => this.#judge(attempt, index === 0));
       if (!this.#learn(attempts, tried) || round === MOST_SIMULATIONS) break;
 
-      plans = planBatch(this.#survey, this.#desk, this.#rules, this.#rejected);
+      plans = planBatch(this.#survey, this.#desk, this.#rejected, this.#rules);
       if (plans.every(({ key }) => tried.some(({ plan }) => plan.key === key))) break;
     }
 
@@ -157,8 +157,8 @@ export class Trials {
         ? tried.some((one) => one.plan.offer === plan.offer)
         : this.#survey.trials.get(borrowerOf({ plan })) !== false;
 
-    const working = new Set(tried.flatMap(({ plan }) => listRoutes(plan).flat()));
-    const hops = this.#failed.filter(isAtFault).flatMap(({ plan }) => listRoutes(plan).flat());
+    const working = new Set(tried.flatMap(({ plan }) => listPlannedRoutes(plan).flat()));
+    const hops = this.#failed.filter(isAtFault).flatMap(({ plan }) => listPlannedRoutes(plan).flat());
     this.#rules.failures.noteRoutes([hops.filter((hop) => !working.has(hop))], []);
   }
 }

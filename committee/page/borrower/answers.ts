@@ -36,14 +36,14 @@ export interface LoanRouteDeps {
   readonly checks?: () => readonly HealthCheck[];
 }
 
-/** While one of these fails, the keeper and the page may both be looking at the past. */
-const CHAIN_CHECKS = ["head", "endpoints"];
+/** While this check fails, the keeper and the page may both be looking at the past. One endpoint of two may be down without that. */
+const CHAIN_CHECK = "head";
 
 /** The node's keeper, which counts as stopped while the node sees no new blocks. */
 function gateKeeper({ keeper, checks }: LoanRouteDeps): LoanKeeper | undefined {
   if (keeper === undefined || checks === undefined) return keeper;
 
-  const isStalled = (): boolean => checks().some(({ name, ok }) => !ok && CHAIN_CHECKS.includes(name));
+  const isStalled = (): boolean => checks().some(({ name, ok }) => !ok && name === CHAIN_CHECK);
   return {
     readService: async (...question) =>
       isStalled() ? describeStoppage("ChainStalled") : keeper.readService(...question),

@@ -119,8 +119,11 @@ export const NODE_KEYS: Keys = {
   },
   "deleverager.sellingCostBps":
     "What it costs you to sell collateral that the keeper has bought and kept, including slippage.",
-  "deleverager.failureGasPerHour":
-    "The most gas that [failed and skipped repayments](operators.md#failed-repayments) may cost the keeper in an hour.",
+  "deleverager.failureGasPerHour": {
+    meaning:
+      "The most gas that [failed and skipped repayments](operators.md#failed-repayments) may cost the keeper in an hour.",
+    fallback: "40000000",
+  },
   "deleverager.capital.collaterals": {
     meaning:
       "The largest USD amount of each token that the keeper [may buy and hold](operators.md#own-capital) if it has no route to sell it, counted at cost.",

@@ -154,6 +154,12 @@ describe("A node's transaction", () => {
     });
   });
 
+  it("K6: is not sent where another has been mined since it was planned", async () => {
+    expect(await send({ priority: "replace", plannedAtNonce: 0 })).to.equal("mined");
+    expect(await send({ priority: "replace", plannedAtNonce: 0 })).to.equal("busy");
+    expect(await send({ priority: "replace", plannedAtNonce: 1 })).to.equal("mined");
+  });
+
   it("keeps the nonce of an order across a restart, although a private mempool does not show it", async () => {
     const store = openSqliteStore(":memory:");
     Object.assign(pool, { isPrivate: true, minedTip: 2n * GWEI });

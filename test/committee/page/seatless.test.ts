@@ -68,7 +68,7 @@ describe("The page of a node without a seat", function () {
     };
 
     expect(await readVerdict("head")).to.deep.equal([false, "ChainStalled"]);
-    expect(await readVerdict("endpoints")).to.deep.equal([false, "ChainStalled"]);
+    expect(await readVerdict("endpoints")).to.deep.equal([true, undefined]);
     expect(await readVerdict("tripwires")).to.deep.equal([true, undefined]);
   });
 

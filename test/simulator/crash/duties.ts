@@ -1,3 +1,4 @@
+import { USUAL_BUDGET_GAS } from "../../../committee/protection/failures.ts";
 import { GWEI } from "./chain.ts";
 import type { CrashChain } from "./chain.ts";
 import type { Duty, Judge } from "./judge.ts";
@@ -13,8 +14,6 @@ const findOwedHealth = ({ gwei }: Plan): number => (gwei > 200 ? 1.1 : 1.13);
 const ONE_FITS_FROM = 500n * GWEI;
 /** So many blocks after a repayment became owed, or every endpoint stalled, the web app must not say "protected" any more. */
 const UNSERVED_BLOCKS = 8;
-/** The default of `deleverager.failureGasPerHour`. */
-const FAILURE_GAS = 40_000_000n;
 const FREEZE = 3n;
 const AT = { blockTag: "latest" };
 
@@ -102,7 +101,7 @@ export class Duties {
       const { logs, gasUsed } = (await connection.ethers.provider.getTransactionReceipt(hash!))!;
       if (logs.every(({ address }) => address !== market.address)) wastedGas += gasUsed;
     }
-    if (wastedGas > FAILURE_GAS)
+    if (wastedGas > USUAL_BUDGET_GAS)
       judge.note("budget", "", `The keeper burnt ${wastedGas} gas in transactions that repaid nothing.`);
   }
 

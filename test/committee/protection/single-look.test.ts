@@ -1,0 +1,42 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { assessLoan } from "../../../committee/protection/assess.ts";
+import { buildBatch, planBatch } from "../../../committee/protection/batch.ts";
+import { DeskReader } from "../../../committee/protection/desk.ts";
+import { simulate } from "../../../committee/protection/executor.ts";
+import { listRoutes } from "../../../committee/protection/planner.ts";
+import { surveyLoans } from "../../../committee/protection/survey.ts";
+import { Watchlist } from "../../../committee/protection/watchlist.ts";
+import { KEEPER, aKeeper, deploySelling } from "./aKeeper.ts";
+
+const { signal } = new AbortController();
+
+describe("The steps of a look, called as in release 0.6.0", () => {
+  it("assess a loan, and lead to a batch that repays it", async () => {
+    const kept = await deploySelling(await network.create());
+    await kept.protect();
+    const deps = aKeeper(kept);
+    await deps.look();
+    await kept.moveEther(130);
+
+    const { rpc, config, keeper } = deps;
+    const sender = { account: lowerHex(KEEPER), executor: keeper.state.executor! };
+    const head = await rpc.head(signal);
+    const at = { reader: rpc, multicall: lowerHex(kept.multicall), blockHash: head.hash, signal };
+    const reader = new DeskReader({ ...deps, settings: config.deleverager!, account: sender.account });
+    const desk = await reader.readDesk(await reader.readMoment(Number(head.timestamp), at), sender.executor);
+
+    const watchlist = new Watchlist();
+    await watchlist.refresh(desk);
+    const survey = await surveyLoans(watchlist.estimateDue(desk), sender, desk);
+    const [{ offer }] = planBatch(survey, desk) as [ReturnType<typeof planBatch>[number]];
+    const batch = await buildBatch(survey, desk, sender, rpc);
+
+    expect(listRoutes([offer], desk)).to.have.length(1);
+    expect((await assessLoan(offer.loan.borrower, offer.loan.terms, desk)).gaps).to.deep.equal([]);
+    expect((await simulate(batch!.orders, sender, rpc, at)).map(({ outcome }) => outcome)).to.deep.equal([
+      "Repaid",
+    ]);
+  });
+});
