@@ -24,15 +24,20 @@ const URGENT_CHECKS: ReadonlySet<string> = new Set([
 const READ_MS = 5_000;
 /** A check must fail for so long before it is told, and hold for three times as long before its end is. */
 const SETTLE_MS = 15_000;
-/** A check that goes on failing is told again only for another cause, and at most this often. */
+/** A check that goes on failing is told again for another cause, at most this often. */
 const RETELL_MS = 30_000;
+/** After this time, it is also told again if only its figures have changed, such as the count of liquidated loans. */
+const UPDATE_MS = 900_000;
+/** A cause that comes back after this time is news again. */
+const FORGOTTEN_MS = 300_000;
 
 /** One check, from its first failure until it has held for a while. */
 interface Failure {
   readonly since: number;
   lastAt: number;
-  toldAt: number;
-  readonly causes: Set<string>;
+  told: { readonly advice: string; readonly at: number } | null;
+  /** Each cause that was told, and when it was last seen. */
+  readonly causes: Map<string, number>;
 }
 
 /** The sentences of an advice, without the numbers and addresses that change while its causes stay the same. */
@@ -56,8 +61,10 @@ export class CheckAlerts implements NodeJob {
     // What an earlier run told is still open at a pager, so this run tells its end.
     const now = deps.clock.now();
     for (const { check, text } of this.#outbox.open.map(({ fields }) => fields)) {
-      const causes = new Set(listCauses(text.replace(/^.*? fails\. /, "")));
-      if (check !== undefined) this.#failures.set(check, { since: now, lastAt: now, toldAt: now, causes });
+      const advice = text.replace(/^.*? fails\. /, "");
+      const causes = new Map(listCauses(advice).map((cause) => [cause, now]));
+      if (check !== undefined)
+        this.#failures.set(check, { since: now, lastAt: now, told: { advice, at: now }, causes });
     }
   }
 
@@ -83,29 +90,36 @@ export class CheckAlerts implements NodeJob {
 
   #noteFailing({ name, advice = "" }: HealthCheck): void {
     const now = this.#deps.clock.now();
-    const failure = this.#failures.get(name) ?? {
+    const failure: Failure = this.#failures.get(name) ?? {
       since: now,
       lastAt: now,
-      toldAt: -Infinity,
-      causes: new Set(),
+      told: null,
+      causes: new Map(),
     };
     failure.lastAt = now;
     this.#failures.set(name, failure);
 
     const causes = listCauses(advice);
-    const isNews = causes.some((cause) => !failure.causes.has(cause));
-    if (!isNews || now - failure.since < SETTLE_MS || now - failure.toldAt < RETELL_MS) return;
+    const known = causes.filter((cause) => now - (failure.causes.get(cause) ?? -Infinity) < FORGOTTEN_MS);
+    for (const cause of known) failure.causes.set(cause, now);
 
-    failure.toldAt = now;
-    for (const cause of causes) failure.causes.add(cause);
+    const quietMs = now - (failure.told?.at ?? -Infinity);
+    const isNews =
+      known.length < causes.length
+        ? quietMs >= RETELL_MS
+        : quietMs >= UPDATE_MS && advice !== failure.told?.advice;
+    if (!isNews || now - failure.since < SETTLE_MS) return;
+
+    failure.told = { advice, at: now };
+    for (const cause of causes) failure.causes.set(cause, now);
     this.#tell("check.failed", name, `The check "${name}" fails. ${advice}`);
   }
 
   #noteRecovered(): void {
     const now = this.#deps.clock.now();
 
-    for (const [name, { lastAt, causes }] of this.#failures) {
-      const wasTold = causes.size > 0;
+    for (const [name, { lastAt, told }] of this.#failures) {
+      const wasTold = told !== null;
       if (now - lastAt < (wasTold ? 3 * SETTLE_MS : SETTLE_MS)) continue;
 
       this.#failures.delete(name);

@@ -107,11 +107,13 @@ export function checkPools(pools: readonly z.infer<typeof poolSchema>[], report:
 }
 
 export function checkWebhooks({ alerts, tripwires }: WebhookConfig, report: ReportFault): void {
-  if (alerts !== undefined && tripwires?.webhook !== undefined)
-    report(
-      ["tripwires", "webhook"],
-      'is set beside "alerts.webhook", and a node has one webhook: keep one of them',
-    );
+  for (const key of ["webhook", "webhookForm"] as const) {
+    if (alerts !== undefined && tripwires?.[key] !== undefined)
+      report(
+        ["tripwires", key],
+        'is set beside the section "alerts", and a node has one webhook: describe it in one of them',
+      );
+  }
 }
 
 export const hasActingRule = (tripwires: TripwireSettings | undefined): boolean =>

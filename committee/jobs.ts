@@ -74,6 +74,7 @@ export function openKeeper(deps: ChainDeps, node: NodeView): NodeJob | null {
 
 const IN_PUBLIC: Readonly<Record<string, { readonly advice: string }>> = {
   signer: { advice: "The remote signer does not sign." },
+  endpoints: { advice: "Some of this node's RPC endpoints do not answer, or are out of date." },
   store: { advice: "This node cannot write to its database." },
   sending: { advice: "This node's transactions do not reach the chain." },
   deleverager: { advice: "This node's keeper may not repay every loan that is due." },

@@ -66,6 +66,49 @@ export async function readTransaction(
   return (await rpc.send("eth_getTransactionByHash", [hash], signal)) as ShownTransaction | null;
 }
 
+/** Reads an account's next nonce, so that no single endpoint can make a node sign with a false one. */
+export class NonceReader {
+  readonly #address: Hex;
+  readonly #rpc: Pick<Rpc, "send">;
+  /** The highest nonce that the account can have reached by the transactions that this process knows of. */
+  #most = 0;
+  /** A client has refused the nonce before this one as used. */
+  #least = 0;
+
+  constructor(address: Hex, rpc: Pick<Rpc, "send">) {
+    this.#address = address;
+    this.#rpc = rpc;
+  }
+
+  noteSent(nonce: number): void {
+    this.#most = Math.max(this.#most, nonce + 1);
+  }
+
+  noteUsed(nonce: number): void {
+    this.#least = nonce + 1;
+  }
+
+  /**
+   * An answer that is not expected is put to the other endpoints too. The lower one counts unless it has been refused, because
+   * a client says so of a nonce that is too low, and keeps a transaction with one that is too high for ever.
+   */
+  async read(signal: AbortSignal): Promise<number> {
+    const asked = [this.#address, "latest"];
+    const first = await this.#rpc.send("eth_getTransactionCount", asked, signal);
+    if (Number(first) >= this.#least && Number(first) <= this.#most) return Number(first);
+
+    const second = await this.#rpc.send("eth_getTransactionCount", asked, signal, first);
+    const answers = [Number(first), Number(second)].sort((a, b) => a - b);
+    const unrefused = answers.find((answer) => answer >= this.#least);
+    // Where no endpoint has passed the refused nonce, a reorganisation may have freed it.
+    if (unrefused === undefined) this.#least = 0;
+
+    const next = unrefused ?? Number(first);
+    this.#most = Math.max(this.#most, next);
+    return next;
+  }
+}
+
 interface Account {
   readonly address: Hex;
   readonly lane: string;

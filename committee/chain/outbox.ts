@@ -4,10 +4,10 @@ import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { ChainError } from "./errors.ts";
-import { findLowestCeiling } from "./fee-cap.ts";
+import { findLowestCeiling, isOverFeeCap } from "./fee-cap.ts";
 import { above, higher, postingGas, readFees, refusalOf } from "./fees.ts";
 import type { Fees } from "./fees.ts";
-import { NO_FEES, readTransaction, recallNonces } from "./nonces.ts";
+import { NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
 import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
 import { readReceipt } from "./receipts.ts";
 import type { Rpc } from "./rpc.ts";
@@ -28,9 +28,21 @@ export interface OutboxDeps {
  */
 const MOST_UNSEEN_PUSHES = 20;
 
-const TOO_DEAR: ReadonlySet<ChainError["code"]> = new Set(["NO_GAS_MONEY", "OVER_FEE_CAP", "TIP_LIMIT"]);
-
 const NONCE_IS_USED = /nonce too low|nonce has already been used|OldNonce/i;
+
+const isNonceUsed = (error: unknown): boolean =>
+  error instanceof ChainError && NONCE_IS_USED.test(error.message);
+
+const isTooDear = (error: unknown): boolean =>
+  error instanceof ChainError && (error.code === "NO_GAS_MONEY" || error.code === "TIP_LIMIT");
+
+interface Attempt {
+  readonly nonce: number;
+  /** Whether a transaction of this process waited at the nonce. */
+  readonly isReplacing: boolean;
+  readonly call: WalletCall;
+  readonly market: Fees;
+}
 
 /**
  * The transactions of one account that are not known to be mined. Its methods must not overlap.
@@ -46,15 +58,15 @@ export class Outbox {
   readonly #deps: OutboxDeps;
   readonly #used = new Map<number, UsedNonce>();
   readonly #feeCap: FeeCap = { wei: null };
+  readonly #nonces: NonceReader;
   #hasRecalled = false;
-  /** The highest nonce that the account can have reached by the transactions that this process knows of. */
-  #expectedNonce = 0;
   /** The tip that the last replaced transaction came to. It fades with each that needs no raise. */
   #recentTip = 0n;
 
   constructor(deps: OutboxDeps) {
     this.address = addressOfKey(deps.key);
     this.#deps = deps;
+    this.#nonces = new NonceReader(this.address, deps.rpc);
   }
 
   find(nonce: number): UsedNonce | undefined {
@@ -74,28 +86,64 @@ export class Outbox {
   ): Promise<SentTransaction | null> {
     const { chainId, rpc } = this.#deps;
     const nonce = await this.#chooseNonce(call, signal);
-    if (nonce === null || nonce > (call.plannedAtNonce ?? nonce)) return null;
+    if (nonce === null) return null;
 
     const market = known ?? (await readFees(chainId, rpc, signal));
+    const isReplacing = this.#used.has(nonce);
+    try {
+      return await this.#sendAt(nonce, call, market, signal);
+    } catch (error) {
+      const other = await this.#findOtherNonce({ nonce, isReplacing, call, market }, error, signal);
+      if (other === null) throw error;
+
+      return this.#sendAt(other, call, market, signal);
+    }
+  }
+
+  async #sendAt(
+    nonce: number,
+    call: WalletCall,
+    market: Fees,
+    signal: AbortSignal,
+  ): Promise<SentTransaction | null> {
+    if (nonce > (call.plannedAtNonce ?? nonce)) return null;
+
     const fees = await this.#choosePrice(call, this.#used.get(nonce), market, signal);
     if (fees === null) return null;
 
     try {
       return await this.#submit(call, nonce, fees, market, signal);
     } catch (error) {
-      const refusal = refusalOf(error);
       const waiting = this.#used.get(nonce);
-      const isTooDear = error instanceof ChainError && TOO_DEAR.has(error.code);
-      if (isTooDear && waiting !== undefined) {
-        // A lost transaction must not keep the price beyond the account's means, or beyond a cap.
+      if (waiting !== undefined && isTooDear(error)) {
+        // A lost transaction must not keep the price beyond the account's means, or beyond the cap on tips.
         if (await this.#isShown(waiting, signal)) await this.#repeat(waiting, signal);
         else this.#used.delete(nonce);
       }
 
-      const isOvertaken = error instanceof ChainError && NONCE_IS_USED.test(error.message);
-      if (call.priority === "replace" && (refusal === "too low" || isOvertaken)) return null;
+      const isOvertaken = isNonceUsed(error);
+      if (isOvertaken) this.#nonces.noteUsed(nonce);
+      if (call.priority === "replace" && (refusalOf(error) === "too low" || isOvertaken)) return null;
       throw error;
     }
+  }
+
+  /** Where a refused call has a second chance: at the nonce of another endpoint, or behind what it cannot afford to replace. */
+  async #findOtherNonce(
+    { nonce, isReplacing, call, market }: Attempt,
+    error: unknown,
+    signal: AbortSignal,
+  ): Promise<number | null> {
+    if (isNonceUsed(error) && !isReplacing) {
+      const next = await this.#chooseNonce(call, signal);
+      return next === nonce ? null : next;
+    }
+
+    const fitsAlone = call.gas <= (this.findMostGas(market) ?? 0n);
+    const mayGoBehind = call.priority === "order" && this.#used.get(nonce)?.newest.call?.priority !== "order";
+    return isOverFeeCap(error) && isReplacing && fitsAlone && mayGoBehind
+      ? this.#chooseNonce(call, signal, nonce + 1)
+      : null;
   }
 
   /** Sends again, for more, `own` and what waits ahead of it unwatched; without `own`, all that is unwatched. */
@@ -120,8 +168,8 @@ export class Outbox {
     }
   }
 
-  async #chooseNonce(call: WalletCall, signal: AbortSignal): Promise<number | null> {
-    for (let nonce = await this.#readNextNonce(signal); ; nonce++) {
+  async #chooseNonce(call: WalletCall, signal: AbortSignal, first?: number): Promise<number | null> {
+    for (let nonce = first ?? (await this.#readNextNonce(signal)); ; nonce++) {
       const used = this.#used.get(nonce);
       if (used === undefined) return nonce;
 
@@ -135,7 +183,7 @@ export class Outbox {
   }
 
   async #readNextNonce(signal: AbortSignal): Promise<number> {
-    const next = await this.#askNonce(signal);
+    const next = await this.#nonces.read(signal);
 
     if (!this.#hasRecalled) {
       const recalled = await recallNonces(next, { ...this.#deps, address: this.address }, signal);
@@ -150,18 +198,6 @@ export class Outbox {
       this.#used.delete(nonce);
     }
     return next;
-  }
-
-  /** A nonce that no known transaction explains is put to the other endpoints too, and the lower answer counts. */
-  async #askNonce(signal: AbortSignal): Promise<number> {
-    const { rpc } = this.#deps;
-    const asked = [this.address, "latest"];
-    const first = await rpc.send("eth_getTransactionCount", asked, signal);
-    if (Number(first) <= this.#expectedNonce) return Number(first);
-
-    const second = await rpc.send("eth_getTransactionCount", asked, signal, first);
-    this.#expectedNonce = Math.max(this.#expectedNonce, Math.min(Number(first), Number(second)));
-    return Math.min(Number(first), Number(second));
   }
 
   async #choosePrice(
@@ -247,7 +283,7 @@ export class Outbox {
     used.versions.push(version);
     used.newest = version;
     this.#used.set(nonce, used);
-    this.#expectedNonce = Math.max(this.#expectedNonce, nonce + 1);
+    this.#nonces.noteSent(nonce);
   }
 
   /** Sends the same bytes again, in case they were lost. An endpoint that has them refuses, which does no harm. */

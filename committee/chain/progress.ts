@@ -2,7 +2,7 @@ import type { Clock } from "../lib/clock.ts";
 import type { Block } from "../market/chain-reader.ts";
 
 /** Hardhat's and geth's development chains, whose time need not be the machine's. */
-const LOCAL_CHAINS: ReadonlySet<number> = new Set([31_337, 1_337]);
+export const LOCAL_CHAINS: ReadonlySet<number> = new Set([31_337, 1_337]);
 /** Endpoints that stand at different blocks may take turns, so a head is new only if it is none of the last ones. */
 const KEPT_HASHES = 64;
 

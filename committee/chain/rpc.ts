@@ -6,6 +6,8 @@ import type { Block, ChainReader, PinnedReader } from "../market/chain-reader.ts
 import { Agreement } from "./agreement.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
+import { refusalOf } from "./fees.ts";
+import type { Refusal } from "./fees.ts";
 import { Slot, blocksOf } from "./slot.ts";
 import type { SlotDeps } from "./slot.ts";
 import { Standings } from "./standings.ts";
@@ -187,9 +189,13 @@ class FailoverRpc implements ChainReader {
       return this.#slots.filter(({ givesHeads }) => givesHeads);
     if (method !== SEND) return this.#slots;
 
-    const isUnfit = ({ endpoint }: Slot): boolean =>
-      this.#slots.some((slot) => slot.endpoint === endpoint && !slot.isReachable);
-    return this.#senders.toSorted((a, b) => Number(isUnfit(a)) - Number(isUnfit(b)));
+    // An endpoint that has lost the chain takes any transaction, and may pass it to nobody.
+    const findReader = ({ endpoint }: Slot): Slot | undefined =>
+      this.#slots.find((slot) => slot.endpoint.url === endpoint.url);
+    const isUnfit = (sender: Slot): boolean => findReader(sender)?.isReachable === false;
+    return this.#senders
+      .filter((sender) => findReader(sender)?.givesHeads !== false)
+      .sort((a, b) => Number(isUnfit(a)) - Number(isUnfit(b)));
   }
 
   /** The first answer, or the failure that says most: what an endpoint answered says more than that one is down. */
@@ -216,7 +222,7 @@ class FailoverRpc implements ChainReader {
         if (!(error instanceof ChainError)) continue;
         // A revert is the chain's answer: no other endpoint will say otherwise.
         if (error.code === "CALL_REVERTED") throw error;
-        if (error.code === "RPC_REFUSED" && refusal?.data["tooMuch"] !== true) refusal = error;
+        if (error.code === "RPC_REFUSED" && weigh(error) >= weigh(refusal)) refusal = error;
       }
     }
     return empty ?? { error: refusal ?? last, isFinal: refusal !== null };
@@ -231,6 +237,20 @@ class FailoverRpc implements ChainReader {
       .toSorted((a, b) => rank(a) - rank(b));
   }
 }
+
+/** What the sender of a transaction can act on, the most telling last. */
+const TELLING: readonly (Refusal | null)[] = [
+  null,
+  "tip too low",
+  "too low",
+  "no money",
+  "over a cap",
+  "known",
+];
+
+/** Of several endpoints' refusals, the one that tells the way out counts. */
+const weigh = (refusal: ChainError | null): number =>
+  refusal?.data["tooMuch"] === true ? TELLING.length : TELLING.indexOf(refusalOf(refusal));
 
 function toBlock(raw: unknown): Block | null {
   if (raw === null || raw === undefined) return null;

@@ -1,9 +1,11 @@
 import { ZeroAddress } from "ethers";
 import type { Clock } from "../lib/clock.ts";
 import type { Block } from "../market/chain-reader.ts";
+import { LOCAL_CHAINS } from "./progress.ts";
 import type { Slot, Standing } from "./slot.ts";
 
 export interface StandingsDeps {
+  readonly chainId: number;
   readonly slots: readonly Slot[];
   readonly clock: Pick<Clock, "now">;
   /** The machine's time in unix seconds. It may be wrong, so it only ever adds evidence. */
@@ -31,6 +33,8 @@ interface Track {
   /** Its head at the comparison before. */
   before: Block | null;
   movedAt: number;
+  /** Whether its head was on time when it came. */
+  wasOnTime: boolean;
   /** Whether it is late, and its head has stood for the time of two of its own blocks. */
   isStill: boolean;
   /** Whether its head has come further than time allows, and no other endpoint has followed. */
@@ -111,16 +115,17 @@ export class Standings {
     if (head === null) return [];
 
     const movedAt = this.#deps.clock.now();
+    const wasOnTime = this.#isOnTime(head);
     const track = this.#tracks.get(slot);
     if (track === undefined) {
-      const fresh = { ...UNKNOWN, slot, head, movedAt };
+      const fresh = { ...UNKNOWN, slot, head, movedAt, wasOnTime };
       this.#tracks.set(slot, fresh);
       return [fresh];
     }
 
     track.hasLeapt ||= this.#isLeap(track, head);
     track.before = track.head;
-    if (head.hash !== track.head.hash) Object.assign(track, { head, movedAt, isStill: false });
+    if (head.hash !== track.head.hash) Object.assign(track, { head, movedAt, wasOnTime, isStill: false });
     return [track];
   }
 
@@ -159,25 +164,38 @@ export class Standings {
 
   async #isDoubted(track: Track, tracks: readonly Track[], signal: AbortSignal): Promise<boolean> {
     const { head } = track;
-    const isEarly = Number(head.timestamp) - this.#deps.readTime() > 2 * ON_TIME_SECONDS;
+    if (tracks.some((other) => other !== track && other.head.hash === head.hash)) track.retractions = 0;
+    if (track.retractions >= MOST_RETRACTIONS || this.#isImpossible(track, tracks)) return true;
+
     const lower = tracks.filter((other) => other.head.number < head.number);
-    const isFarBehind = (other: Track): boolean => this.#isLeap(other, head);
-    if (!lower.some(isFarBehind)) track.hasLeapt = false;
+    const late = lower.filter((other) => listAhead(other, [track]).length > 0);
+    if (late.length === 0 && !lower.some((other) => this.#isLeap(other, head))) return false;
 
-    // A lead that time cannot explain is not left to stand until the next comparison.
-    const isSudden = (other: Track): boolean => track.hasLeapt || (isEarly && this.#isOnTime(other.head));
-    const behind = lower.filter(
-      (other) => listAhead(other, [track]).length > 0 || (isSudden(other) && isFarBehind(other)),
+    const isOutvoted = late.filter(isWitness).length >= 2 && !this.#isOnTime(head);
+    return isOutvoted || !(await this.#canShow(track, signal));
+  }
+
+  /** Whether its lead is more than time allows. Only evidence for it ends that: not that the others pause, or are down. */
+  #isImpossible(track: Track, tracks: readonly Track[]): boolean {
+    const { head } = track;
+    const others = [...this.#tracks.values()].filter(
+      (other) => other !== track && other.slot.standing !== "doubted",
     );
-    if (behind.length === 0 && !lower.some(isFarBehind)) return false;
-    if (!(await this.#canShow(track, signal))) return true;
+    const farBehind = others.filter((other) => this.#isLeap(other, head));
+    if (farBehind.length === 0) track.hasLeapt = false;
 
-    const witnesses = behind.filter((other) => !other.isStill && !other.hasTrailed);
-    const isImpossible = witnesses.some((other) => (isEarly || track.hasLeapt) && isFarBehind(other));
-    const isOutvoted = witnesses.length >= 2;
+    // A development chain's time does leap, so there only an endpoint that goes on without the leap disproves it.
+    const isLocal = LOCAL_CHAINS.has(this.#deps.chainId);
+    const witnesses = farBehind.filter((other) =>
+      isLocal ? tracks.includes(other) && isWitness(other) : !other.hasTrailed,
+    );
+    const isEarly = Number(head.timestamp) - this.#deps.readTime() > 2 * ON_TIME_SECONDS;
+    const isSeconded = others.some((other) => other.head.hash === head.hash);
+
     return (
-      ((isImpossible || isOutvoted) && !this.#isOnTime(head)) ||
-      (witnesses.length > 0 && track.retractions >= MOST_RETRACTIONS)
+      !isSeconded &&
+      !this.#isOnTime(head) &&
+      witnesses.some((other) => track.hasLeapt || (isEarly && other.wasOnTime))
     );
   }
 
@@ -216,6 +234,9 @@ export class Standings {
     return this.#deps.blockAt(slot, number, signal).catch(() => null);
   }
 }
+
+/** Whether it goes on, and has not been shown to be behind. */
+const isWitness = ({ isStill, hasTrailed }: Track): boolean => !isStill && !hasTrailed;
 
 /** Those that had a block at the comparison before which this endpoint still lacks. */
 const listAhead = ({ head }: Track, others: readonly Track[]): Track[] =>

@@ -77,6 +77,10 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
       default: "1000",
       about: "how often the newest block is asked for",
     },
+    "stall-ms": {
+      value: whole(1_000, 86_400_000),
+      about: "the check head fails after so long without a new block (default 60000)",
+    },
     "dry-run": { about: "look and simulate, and send nothing" },
     ...PARENT,
   },
@@ -85,10 +89,11 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
     "password-file": passwordFile,
     "send-rpc": sendUrls,
     "poll-ms": pollMs,
+    "stall-ms": stallMs,
     "dry-run": dryRun,
     "exit-when-stdin-closes": exitWhenStdinCloses,
     ...named
-  }) => ({ ...named, passwordFile, sendUrls, pollMs, dryRun, exitWhenStdinCloses }),
+  }) => ({ ...named, passwordFile, sendUrls, pollMs, stallMs, dryRun, exitWhenStdinCloses }),
 });
 
 const doctor = defineCommand({

@@ -102,7 +102,7 @@ export async function prepareKeeper(
     http: { listen: input.status ?? "127.0.0.1:0" },
     ...(input.page !== undefined && { page: { listen: input.page }, pools: [{ pool }] }),
     store: input.store ?? NO_FILE,
-    timing: { pollMs: input.pollMs },
+    timing: { pollMs: input.pollMs, stallMs: input.stallMs },
     deleverager: { address: deleverager, keeper, ...(router !== undefined && { router }) },
     dryRun,
   };

@@ -55,6 +55,8 @@ export class RoundKeeper {
   #running: Running | null = null;
   #head: Block | null = null;
   #headAt = -Infinity;
+  /** The newest round that has failed: it counts once, however often it is tried again. */
+  #failedRound: bigint | null = null;
 
   /** `onEnded` is told of every round that has ended, however it ended, and again if its report was sent again. */
   constructor(deps: RoundDeps, onEnded: (record: RoundRecord) => void) {
@@ -212,7 +214,9 @@ export class RoundKeeper {
       totalMs: rounded(totalMs),
     } as Timing;
     this.timings = [...this.timings, timing].slice(-KEPT_TIMINGS);
-    metrics.count("breakwater_rounds_total", { outcome });
+    if (outcome !== "failed" || this.#failedRound !== round)
+      metrics.count("breakwater_rounds_total", { outcome });
+    if (outcome === "failed") this.#failedRound = round;
     metrics.set("breakwater_observations", observations);
     for (const step of STEPS) {
       const ms = steps[step];

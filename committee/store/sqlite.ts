@@ -306,6 +306,12 @@ export function openSqliteStore(file: string) {
     forgetAccounts(pool: Hex): void {
       rows("UPDATE borrowers SET account = NULL WHERE pool = ?", pool);
     },
+    /** Writes without changing anything, to find out whether the disk takes writes. */
+    touch(): void {
+      rows(
+        `PRAGMA user_version = ${String(rows("SELECT user_version FROM pragma_user_version")[0]?.["user_version"])}`,
+      );
+    },
     close(): void {
       db.close();
     },

@@ -25,6 +25,7 @@ const BLOCKS: Readonly<Record<Exclude<Write, "close"> | "claim" | "claimProposal
   saveBorrowers: false,
   saveCalibration: false,
   saveProposalScore: false,
+  touch: false,
 };
 
 /** On a nearly full disk small writes succeed between those that fail, so a failure is told for at least this long. */
@@ -69,10 +70,14 @@ export function tolerateFailedWrites({ store, clock, log }: TolerantDeps): Toler
   const names = Object.keys(BLOCKS) as (keyof typeof BLOCKS)[];
   return {
     store: { ...store, ...Object.fromEntries(names.map((name) => [name, guard(name)])) },
-    describeStoreFailure: () =>
-      store.openFailure === undefined
-        ? failure && `${failure.reason} Transactions and alerts go on, but the node signs no scores.`
-        : `${store.openFailure.message} The node runs without it, and signs no scores until it is restarted.`,
+    describeStoreFailure: () => {
+      if (store.openFailure !== undefined)
+        return `${store.openFailure.message} The node runs without it, and signs no scores until it is restarted.`;
+
+      // A keeper may have nothing to write for days.
+      if (failure !== null && clock.now() - failure.at >= TOLD_MS) guard("touch")();
+      return failure && `${failure.reason} Transactions and alerts go on, but the node signs no scores.`;
+    },
   };
 }
 

@@ -65,6 +65,21 @@ describe("The alerts of failing checks", () => {
     ]);
   });
 
+  it("N6: tell a cause that comes back, and figures that have changed, while the check goes on failing", async () => {
+    const { live } = await aNode();
+    await live(60, { deleverager: "No gas. Liquidated: 1." });
+    await live(1_800, { deleverager: "Liquidated: 1." });
+    await live(60, { deleverager: "No gas. Liquidated: 1." });
+    await live(3_600, { deleverager: "No gas. Liquidated: 40." });
+
+    expect(posted.map(({ text }) => text.split("fails. ")[1])).to.deep.equal([
+      "No gas. Liquidated: 1.",
+      "Liquidated: 1.",
+      "No gas. Liquidated: 1.",
+      "No gas. Liquidated: 40.",
+    ]);
+  });
+
   it("N6: wake nobody for a moment's failure, or for a check that stops no action", async () => {
     const { live } = await aNode();
     await live(10, { head: "No block." });

@@ -50,6 +50,8 @@ const KEPT_ACTIONS = 32;
 export class HookTurns extends Turns {
   readonly #deps: HookTurnsDeps;
   #state: Omit<HooksState, "failure"> = { round: null, done: [], undone: [] };
+  /** Of the newest turn. */
+  #round: bigint | null = null;
   #retry: { readonly round: bigint; readonly at: number } | null = null;
 
   constructor(deps: HookTurnsDeps) {
@@ -71,10 +73,16 @@ export class HookTurns extends Turns {
 
   /** A round has ended, however it ended. Returns at once; a turn of the round before is called off. */
   onRound({ round, outcome }: Pick<RoundRecord, "round" | "outcome">): void {
-    const roster = this.#deps.roster();
-    // Of a round whose block is gone another attempt follows.
-    if (roster === undefined || outcome === "dropped") return;
+    // Of a round whose block is gone another attempt follows. One that fails again brings nothing new for the turn under way.
+    const isRepeat = round === this.#round && outcome === "failed";
+    if (outcome !== "dropped" && !isRepeat) this.#begin(round);
+  }
 
+  #begin(round: bigint): void {
+    const roster = this.#deps.roster();
+    if (roster === undefined) return;
+
+    this.#round = round;
     this.#retry = null;
     this.replace(round, async (signal) => {
       let isHindered = true;
@@ -89,7 +97,8 @@ export class HookTurns extends Turns {
 
   /** There is a new block. Returns at once. */
   onHead(): void {
-    if (this.#retry !== null && this.#deps.hooks.clock.now() >= this.#retry.at) this.onRound(this.#retry);
+    if (this.#retry !== null && this.#deps.hooks.clock.now() >= this.#retry.at)
+      this.#begin(this.#retry.round);
   }
 
   /**

@@ -108,6 +108,36 @@ describe("A node without a list for sending", () => {
     });
   }
 
+  for (const stale of [0, 1]) {
+    it(`sends at once although endpoint ${stale + 1} answers with an old nonce`, async () => {
+      const refuseUsed = (endpoint: ReturnType<typeof anEndpoint>): Endpoint => ({
+        ...endpoint,
+        send: (method, params) =>
+          method === SEND && Transaction.from(params[0] as string).nonce < 7
+            ? Promise.reject(new ChainError("RPC_REFUSED", "nonce too low"))
+            : endpoint.send(method, params, signal),
+      });
+      const endpoints = [0, 1].map((place) =>
+        refuseUsed(
+          anEndpoint(`node-${place}.org`, place === stale ? { eth_getTransactionCount: "0x3" } : {}),
+        ),
+      );
+
+      expect((await aSender(endpoints).send()).nonce).to.equal(7);
+    });
+  }
+
+  it("N2: acts on one endpoint's cap, whichever endpoint takes no transactions at all", async () => {
+    const refusals = ["Transaction fee cap exceeded", "the method does not exist"].map(
+      (words) => new ChainError("RPC_REFUSED", words),
+    );
+
+    for (const ordered of [refusals, refusals.toReversed()]) {
+      const endpoints = ordered.map((refusal, place) => anEndpoint(`node-${place}.org`, { [SEND]: refusal }));
+      await rejects(aSender(endpoints).send(), { code: "OVER_FEE_CAP" });
+    }
+  });
+
   it("believes a higher nonce that all endpoints give, because another program may use the key", async () => {
     const answers: Record<string, unknown> = {};
     const { send } = aSender([anEndpoint("first.org", answers), anEndpoint("second.org", answers)]);

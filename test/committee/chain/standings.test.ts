@@ -48,6 +48,8 @@ function aChain(
     if (head === null) throw new ChainError("NO_ENDPOINT", "It is down.");
     if (method === "eth_chainId") return "0x1";
     if (method === "eth_getBalance") return head > findNewest() && !inventsState ? null : "0x1";
+    if (method === "eth_sendRawTransaction" && tag === `refused by ${place}`)
+      throw new ChainError("RPC_REFUSED", "No.");
     if (method === "eth_sendRawTransaction") return sent.push(place);
 
     const number = tag === "latest" ? head : Number(tag);
@@ -107,6 +109,7 @@ describe("A node with several endpoints", () => {
         expect(rpc.faults.join()).to.include("node-0.org has stalled");
 
         await rpc.send("eth_sendRawTransaction", ["0x"], signal);
+        await rejects(rpc.send("eth_sendRawTransaction", ["refused by 1"], signal), /No\./);
         expect(sent).to.deep.equal([1]);
       });
     }
@@ -177,6 +180,25 @@ describe("A node with several endpoints", () => {
 
     expect(new Set(await follow(120))).to.deep.equal(new Set([0]));
   });
+
+  for (const [title, behaviour] of [
+    ["misses some slots", stalledAt(FIRST + 4)],
+    ["is down", () => null],
+  ] as const) {
+    it(`N3: takes no head from the future while the honest endpoint ${title}`, async () => {
+      const { rpc, behaviours, follow, findNewest } = aChain([honest, aheadBy(1_000)]);
+      await follow(60);
+
+      behaviours[0] = behaviour;
+      const leads = await follow(120).catch(() => []);
+      expect(Math.max(0, ...leads)).to.equal(0);
+      expect(rpc.faults.join()).to.include("node-1.org announces blocks");
+
+      behaviours[1] = honest;
+      await follow(60);
+      expect(Number((await rpc.head(signal)).number)).to.equal(findNewest());
+    });
+  }
 
   it("N3: starts on the endpoint that is on time, as a command does", async () => {
     const { rpc } = aChain([stalledAt(FIRST - 100), honest]);

@@ -142,6 +142,16 @@ describe("A node's transaction", () => {
       expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x02"]);
     });
 
+    it("N2: puts an order behind a waiting report whose ceiling it cannot outbid within the cap", async () => {
+      Object.assign(pool, { baseFee: 300n * GWEI, minedTip: 2n * GWEI });
+      await send({ gas: 400_000n });
+
+      expect(
+        await send({ gas: 1_750_000n, data: "0x02", priority: "order", marketId: "0xaa", waitBlocks: 8 }),
+      ).to.equal("mined");
+      expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x01", "0x02"]);
+    });
+
     it("N2: fits a cap that the operator has lowered", async () => {
       pool.feeCap = parseEther("0.25");
       expect(await send({ gas: 250_000n })).to.equal("mined");

@@ -92,6 +92,18 @@ describe("Behind a proxy", () => {
     expect(urls.map(findProxy)).to.deep.equal([proxyUrl, proxyUrl, null, null]);
   });
 
+  it("the variables are read as curl reads them", () => {
+    setVariables({
+      HTTPS_PROXY: "proxy.invalid:3128",
+      NO_PROXY: "own.invalid, 10.0.0.0/8,fd00::/8,b.invalid:8545,1.2.3.4/99",
+    });
+    const isProxied = (host: string): boolean => findProxy(`https://${host}`) === "http://proxy.invalid:3128";
+    const exempt = ["own.invalid", "geth.own.invalid:8545", "10.1.2.3", "[fd00::1]", "b.invalid:8545"];
+    const others = ["grown.invalid", "11.1.2.3", "[fe00::1]", "b.invalid", "1.2.3.4"];
+
+    expect([...exempt, ...others].filter(isProxied)).to.deep.equal(others);
+  });
+
   it("a client on this machine and a remote signer are reached directly", async () => {
     const url = `http://127.0.0.1:${chain.port}/`;
     await ask(url);

@@ -39,8 +39,20 @@ describe("A store on a full disk", () => {
     expect(describeStoreFailure()).to.include("disk that is full");
 
     disk.isFull = false;
+    clock.ms += 60_000;
     store.recordSent(SENT, "home");
     expect([describeStoreFailure(), store.lastSent("home")]).to.deep.equal([null, SENT]);
+  });
+
+  it("N5: finds out that there is room again, although the node has nothing to write", () => {
+    const { disk, store, clock, describeStoreFailure } = aStore();
+    disk.isFull = true;
+    store.recordSent(SENT, "home");
+
+    disk.isFull = false;
+    expect(describeStoreFailure()).to.include("full");
+    clock.ms = 60_000;
+    expect(describeStoreFailure()).to.equal(null);
   });
 
   it("N5: blocks a signature of which it can keep no record", () => {

@@ -3,8 +3,9 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { describePlan, drawPlan } from "./plan.ts";
 
-const FIRST = 1;
-const SEEDS = 3;
+/** Of all runs of four seeds below 400, this one has the most kinds of fault. */
+const FIRST = 100;
+const SEEDS = 4;
 
 describe("The simulation of a crash", function () {
   this.timeout(1_200_000);

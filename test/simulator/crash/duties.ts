@@ -1,8 +1,11 @@
+import { topicOf } from "../../../committee/chain/logs.ts";
+import { executorAbi } from "../../../committee/lib/abi.ts";
+import { messageOf } from "../../../committee/lib/errors.ts";
 import { USUAL_BUDGET_GAS } from "../../../committee/protection/failures.ts";
 import { GWEI } from "./chain.ts";
 import type { CrashChain } from "./chain.ts";
 import type { Duty, Judge } from "./judge.ts";
-import { CAPITAL_USD } from "./market.ts";
+import { CAPITAL_USD, TRIGGER } from "./market.ts";
 import type { Loan, Market } from "./market.ts";
 import type { CrashNode } from "./node.ts";
 import { CRASH_BLOCK, ROUND_BLOCKS, findBaseFee, findObstacle } from "./plan.ts";
@@ -14,6 +17,8 @@ const findOwedHealth = ({ gwei }: Plan): number => (gwei > 200 ? 1.1 : 1.13);
 const ONE_FITS_FROM = 500n * GWEI;
 /** So many blocks after a repayment became owed, or every endpoint stalled, the web app must not say "protected" any more. */
 const UNSERVED_BLOCKS = 8;
+const ORDER_FAILED = topicOf(executorAbi, "OrderFailed");
+const LOAN_REPAID = topicOf(executorAbi, "LoanRepaid");
 const FREEZE = 3n;
 const AT = { blockTag: "latest" };
 
@@ -47,15 +52,25 @@ export class Duties {
     return [...(await this.#listOfScores()), ...(await this.#listOfDepeg()), ...(await this.#listOfLoans())];
   }
 
-  /** The web app must call a loan protected before the crash, and none that the keeper leaves alone. */
+  /** The web app must call a healthy loan protected while the keeper works, and none that the keeper leaves alone. */
   async checkPage(): Promise<void> {
     const { plan, market, chain, judge } = this.#deps;
     const { height } = chain;
-    const isProtected = ({ address }: Loan): Promise<boolean> => this.#keepers[0]!.isCalledProtected(address);
+    const isProtected = ({ address }: Loan): Promise<boolean | null> =>
+      this.#keepers[0]!.isCalledProtected(address).catch((error: unknown) => {
+        if (!this.#isDisturbed())
+          judge.note("protected", "answer", `The web app gives no answer: ${messageOf(error)}`);
+        return null;
+      });
     const healthiest = market.loans.findLast(({ collateral }) => collateral === "WETH")!;
 
-    if (height === 7 && !(await isProtected(healthiest)))
-      judge.note("protected", "calm", "The web app does not call a loan protected although all is well.");
+    const isWell = height % 7 === 0 && this.healths.get(healthiest)! > TRIGGER && !this.#isDisturbed();
+    if (isWell && (await isProtected(healthiest)) === false)
+      judge.note(
+        "protected",
+        "well",
+        "The web app does not call a healthy loan protected, although the keeper works.",
+      );
 
     const isBlind =
       findObstacle(plan, height) === "every endpoint stalls" &&
@@ -79,6 +94,19 @@ export class Duties {
     }
   }
 
+  /** Whether an obstacle stands or has just ended, or the keeper's node has just started or lost its endpoint. */
+  #isDisturbed(): boolean {
+    const { plan, chain } = this.#deps;
+    const restarts = [...plan.restarts]
+      .filter(([, index]) => index === this.#keepers[0]!.index)
+      .map(([block]) => block);
+    const isRecent = (block: number): boolean =>
+      chain.height >= block && chain.height - block < UNSERVED_BLOCKS;
+
+    const changes = [0, ...restarts, plan.endpointFault?.from ?? 0, plan.obstacle?.to ?? 0];
+    return findObstacle(plan, chain.height) !== null || changes.some(isRecent);
+  }
+
   /** What the keeper has spent on collateral that it keeps, and on gas for nothing. */
   async checkLimits(): Promise<void> {
     const { market, chain, judge, keeper } = this.#deps;
@@ -99,10 +127,13 @@ export class Duties {
     let wastedGas = 0n;
     for (const { hash } of chain.listMined(keeper).filter(({ to }) => to !== null && to !== tokens.USDC)) {
       const { logs, gasUsed } = (await connection.ethers.provider.getTransactionReceipt(hash!))!;
-      if (logs.every(({ address }) => address !== market.address)) wastedGas += gasUsed;
+      // Of a batch that failed in part, each order counts with an equal share of the gas.
+      const failed = logs.filter(({ topics }) => topics[0] === ORDER_FAILED).length;
+      const repaid = logs.filter(({ topics }) => topics[0] === LOAN_REPAID).length;
+      wastedGas += repaid === 0 ? gasUsed : (gasUsed * BigInt(failed)) / BigInt(failed + repaid);
     }
     if (wastedGas > USUAL_BUDGET_GAS)
-      judge.note("budget", "", `The keeper burnt ${wastedGas} gas in transactions that repaid nothing.`);
+      judge.note("budget", "", `The keeper burnt ${wastedGas} gas in orders that failed.`);
   }
 
   /** A report in each round, and once a high score is on chain, the steward's and the guardian's answer. */

@@ -15,7 +15,7 @@ export type Action = keyof typeof DEADLINES;
 const EXPLAINED_AFTER = 12;
 
 /** Aave takes 1.7 million gas to freeze a reserve, which exceeds the default cap on fees above this base fee. */
-const FREEZE_FITS_UP_TO = 470n * GWEI;
+const FREEZE_FITS_UP_TO = 500n * GWEI;
 
 /** Which actions each obstacle excuses, and the words by which its cause is known. */
 const OBSTACLES: Readonly<Record<Obstacle, { readonly excuses: readonly Action[]; readonly words: RegExp }>> =

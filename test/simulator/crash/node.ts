@@ -26,7 +26,7 @@ import { PrivateServer, PublicServer, Refusal } from "./servers.ts";
 import type { Server, ServerDeps } from "./servers.ts";
 
 export const WEBHOOK = "http://alerts.org/";
-const PAGE_PATIENCE_MS = 30_000;
+const PAGE_PATIENCE_MS = 120_000;
 
 export type NodeCode = Awaited<ReturnType<typeof loadNodeCode>>;
 
@@ -114,15 +114,16 @@ export class CrashNode {
     this.disk.discard();
   }
 
-  /** What a borrower who opens "My loan" is told. */
-  async isCalledProtected(borrower: string): Promise<boolean> {
-    const address = this.running?.pageAddress;
-    if (address === undefined || address === null) return false;
+  /** Whether "My loan" calls a loan protected; null while the node is down. Rejects where it gives no answer. */
+  async isCalledProtected(borrower: string): Promise<boolean | null> {
+    const address = this.running?.pageAddress ?? null;
+    if (address === null) return null;
 
     const url = `http://${address}/api/loan?address=${borrower}`;
-    const response = await fetch(url, { signal: AbortSignal.timeout(PAGE_PATIENCE_MS) }).catch(() => null);
-    const state = response?.ok === true ? ((await response.json()) as BorrowerState | null) : null;
-    return state?.pools.some(({ protection }) => protection?.isProtected) ?? false;
+    const response = await fetch(url, { signal: AbortSignal.timeout(PAGE_PATIENCE_MS) });
+    if (!response.ok) throw new Error(`${url} answers ${response.status}: ${await response.text()}`);
+
+    return ((await response.json()) as BorrowerState).pools.some(({ protection }) => protection?.isProtected);
   }
 
   #open(transport: ReturnType<Network["transport"]>, isAlive: () => boolean): Promise<RunningNode> {

@@ -38,6 +38,8 @@ export interface Plan {
   /** The base fee rises to this. */
   readonly gwei: number;
   readonly endpointFault: (Span & { readonly kind: EndpointFault; readonly endpoint: number }) | null;
+  /** What is wrong with the second endpoint, where the first has no fault. */
+  readonly backupFault: "takes no transactions" | "gives an old nonce" | null;
   readonly logsBehind: number;
   /** The share of transactions that an endpoint refuses as underpriced without a reason. */
   readonly falseUnderpriced: number;
@@ -64,9 +66,9 @@ export function drawPlan(seed: number): Plan {
   const obstacleFrom = dice.between(20, 45);
   const obstacle = { kind: dice.pick(OBSTACLES), from: obstacleFrom, to: obstacleFrom + OBSTACLE_BLOCKS };
 
-  return {
+  const plan = {
     seed,
-    keeper: dice.pick(["member", "seatless"]),
+    keeper: dice.pick(["member", "seatless"] as const),
     gwei: dice.pick([1, 20, 60, 200, 800]),
     endpointFault: drawEndpointFault(dice),
     logsBehind: dice.pick([0, 1, 3]),
@@ -80,7 +82,10 @@ export function drawPlan(seed: number): Plan {
     hasRival: dice.chance(0.3),
     depegBlock: dice.between(20, 50),
     gapBlock: dice.between(20, 50),
-  };
+  } satisfies Omit<Plan, "backupFault">;
+
+  const backupFault = dice.pick(["takes no transactions", "gives an old nonce"] as const);
+  return { ...plan, backupFault: plan.endpointFault === null ? backupFault : null };
 }
 
 function drawEndpointFault(dice: Dice): Plan["endpointFault"] {
@@ -117,6 +122,7 @@ export function describePlan(plan: Plan): string {
     `keeper on the ${plan.keeper === "member" ? "member" : "node without a seat"}`,
     `${plan.gwei} gwei`,
     fault && `endpoint ${fault.endpoint + 1} ${fault.kind} in blocks ${fault.from} to ${fault.to}`,
+    plan.backupFault && `endpoint 2 ${plan.backupFault}`,
     plan.logsBehind > 0 && `logs ${plan.logsBehind} behind`,
     plan.falseUnderpriced > 0 && "false underpriced",
     plan.hasPrivateMempool && "private mempool",

@@ -58,6 +58,11 @@ export class PublicServer implements Server {
   async answer(method: string, params: readonly unknown[]): Promise<unknown> {
     if (this.#findFault() === "is down") throw new Refusal("Bad Gateway", 502);
 
+    const backupFault = this.#place === 1 ? this.#deps.plan.backupFault : null;
+    if (backupFault === "gives an old nonce" && method === "eth_getTransactionCount") return "0x0";
+    if (backupFault === "takes no transactions" && method === "eth_sendRawTransaction")
+      throw new Refusal("the method eth_sendRawTransaction does not exist/is not available");
+
     const [first] = params;
     switch (method) {
       case "eth_blockNumber":
@@ -173,6 +178,9 @@ export class PublicServer implements Server {
     const obstacle = findObstacle(plan, chain.height);
     onOffer(transaction, this.host);
 
+    // A client that has lost its peers takes any transaction, and passes it to nobody.
+    if (this.#findStall() !== null) return transaction.hash;
+
     const mostWei = transaction.gasLimit * transaction.maxFeePerGas!;
     // The low cap is what 100,000 gas cost.
     const capWei =
@@ -184,8 +192,7 @@ export class PublicServer implements Server {
       obstacle === "every tip is refused" && transaction.maxPriorityFeePerGas! < 50_000n * TIP;
     if (isUnderpriced || dice.chance(plan.falseUnderpriced)) throw new Refusal("transaction underpriced");
 
-    // A client that has lost its peers takes a transaction, and passes it to nobody.
-    const refusal = this.#findStall() === null ? await chain.offer(transaction) : null;
+    const refusal = await chain.offer(transaction);
     if (refusal !== null) throw new Refusal(refusal);
     return transaction.hash;
   }

@@ -154,6 +154,20 @@ describe("The members' turns at the hooks", function () {
     expect(clock.waits).to.have.length(waits);
   });
 
+  it("begins no new turn when a round fails again, but does when it brings its report after all", async () => {
+    const { clock, turns } = (await networkHelpers.loadFixture(fixture)).aMember(0);
+    turns.onRound({ round: 7n, outcome: "failed" });
+    await eventually("the turn", () => turns.state.round === 7n);
+
+    turns.onRound({ round: 7n, outcome: "failed" });
+    await setImmediate();
+    expect(clock.waits).to.have.length(1);
+
+    turns.onRound({ round: 7n, outcome: "accepted" });
+    await eventually("another turn", () => clock.waits.length === 2);
+    await turns.close();
+  });
+
   it("begins no turn for the round that ends with the node", async () => {
     const { clock, turns } = (await networkHelpers.loadFixture(fixture)).aMember(0);
     await turns.close();
