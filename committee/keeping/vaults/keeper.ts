@@ -1,3 +1,4 @@
+import { ChainError } from "../../chain/errors.ts";
 import { sendAndWait } from "../../chain/send.ts";
 import { turnOf } from "../../chain/transmit.ts";
 import type { Config } from "../../config.ts";
@@ -37,6 +38,10 @@ const [SMALL_WAIT_MS, FAILED_WAIT_MS] = [3_600_000, 300_000];
 /** Between two looks on a fast chain, and on one without new blocks. */
 const [LEAST_PAUSE_MS, LONGEST_PAUSE_MS] = [1_000, 60_000];
 
+/** A refusal of one call for its size, which says nothing of a smaller one. */
+const isTooDear = (error: unknown): error is ChainError =>
+  error instanceof ChainError && (error.code === "OVER_FEE_CAP" || error.code === "NO_GAS_MONEY");
+
 const newIn = <T>(now: readonly T[], before: readonly T[]): readonly T[] =>
   [...new Set(now)].filter((one) => !before.includes(one));
 
@@ -47,7 +52,8 @@ const keyOf = ({ adapter, data, isSmall }: VaultCall): string => `${adapter} ${d
  *
  * Guarantees
  * - M5 A raise that was submitted before a lowering is revoked; one that was submitted after it is not.
- * - M6 Members take turns, and pay only for what their simulation shows to be still undone. What cannot be done is said.
+ * - M6 Members take turns, and pay only for what their simulation shows to be still undone. What cannot be done is said,
+ *   and a call that is too dear holds up no other.
  */
 export class VaultKeeper {
   readonly #deps: VaultKeeperDeps;
@@ -127,28 +133,35 @@ export class VaultKeeper {
     const withdrawals = await Promise.all(frozen.map((one) => withdrawalDue(one, at)));
     const turns = new Map<string, number>();
     // Before the search of events, which may take seconds.
-    await this.#make(withdrawals, turns, head, roster);
+    const refusals = await this.#make(withdrawals, turns, head, roster);
     const reason = [surveyedAt, ...states].join();
     const vaults = new Map(guarded.filter(({ hasRaises }) => hasRaises).map((one) => [one.adapter, one]));
     const open = reason === this.#revokedFor ? [] : [...vaults.values()];
     const revocations = await Promise.all(open.map((one) => revocationsDue(one, at)));
     if (revocations.every(({ calls, problems }) => calls.length + problems.length === 0))
       this.#revokedFor = reason;
-    await this.#make(revocations, turns, head, roster);
+    refusals.push(...(await this.#make(revocations, turns, head, roster)));
     this.#turns = turns;
 
     if (open.length > 0 || vaults.size === 0)
       this.#overdue = (
         await Promise.all(open.map((one) => listOverdueRaises(one, head.timestamp, at)))
       ).flat();
-    this.#say([...[...withdrawals, ...revocations].flatMap(({ problems }) => problems), ...this.#overdue]);
+    const problems = [...withdrawals, ...revocations].flatMap((due) => due.problems);
+    this.#say([...new Set(refusals), ...problems, ...this.#overdue]);
   }
 
-  /** Makes the calls whose turn has come, and notes in `turns` when that of the others comes. */
-  async #make(due: readonly Due[], turns: Map<string, number>, head: Block, roster: Roster): Promise<void> {
+  /** Makes the calls whose turn has come, and notes in `turns` when that of the others comes. Resolves with the refusals. */
+  async #make(
+    due: readonly Due[],
+    turns: Map<string, number>,
+    head: Block,
+    roster: Roster,
+  ): Promise<string[]> {
     const { clock, member, turnMs, dryRun } = this.#deps;
     const round = roundAt(head.timestamp, roster.roundLength);
     const { rank } = turnOf(roster, round, member);
+    const refusals: string[] = [];
     // A transaction takes a block, after which the next call must be simulated anew.
     let hasSent = false;
     for (const call of dryRun ? [] : due.flatMap(({ calls }) => calls)) {
@@ -156,11 +169,18 @@ export class VaultKeeper {
       const turn = this.#turns.get(key) ?? clock.now() + rank * turnMs + (call.isSmall ? SMALL_WAIT_MS : 0);
       turns.set(key, turn);
       if (hasSent || clock.now() < turn) continue;
-      const outcome = await this.#send(call, round);
+      const outcome = await this.#send(call, round).catch((error: unknown) => {
+        if (!isTooDear(error)) throw error;
+        refusals.push(`The adapter ${call.adapter} cannot be called for ${call.act}. ${error.message}`);
+        return "refused";
+      });
+      if (outcome === "refused") continue;
+
       if (outcome === "failed") turns.set(key, clock.now() + FAILED_WAIT_MS);
       else if (outcome !== "busy") turns.delete(key);
       hasSent = true;
     }
+    return refusals;
   }
 
   async #send({ act, adapter, data, gas }: VaultCall, round: bigint) {

@@ -18,6 +18,7 @@ import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER } from "../pool/aLendingPool.ts";
+import { aFeeCap } from "../protection/aFeeCap.ts";
 
 const connection = await network.create();
 const { ethers, provider, networkHelpers } = connection;
@@ -67,7 +68,10 @@ async function aCommittee(
   dryRun: boolean,
 ) {
   let now = 0;
-  const [rpc, clock] = [hardhatRpc(provider), { ...systemClock, now: () => now }];
+  const [rpc, clock] = [
+    hardhatRpc(provider, undefined, aFeeCap().tamper),
+    { ...systemClock, now: () => now },
+  ];
   const byRank = MEMBERS.toSorted((a, b) => turnOf(roster, 0n, a).rank - turnOf(roster, 0n, b).rank);
   const nodes = byRank.map((member) => {
     const wallet = createGasWallet(
@@ -90,7 +94,7 @@ async function aCommittee(
     });
     return { keeper, wallet };
   });
-  for (const { wallet } of nodes) await networkHelpers.setBalance(wallet.address, 10n ** 18n);
+  for (const { wallet } of nodes) await networkHelpers.setBalance(wallet.address, 10n ** 20n);
   return {
     first: nodes[0]!.keeper,
     head: () => rpc.head(NEVER),
@@ -177,6 +181,31 @@ describe("The keeping of a Morpho vault", () => {
     for (const paid of [1, 2, 2]) expect(await look()).to.deep.equal([paid, 0, 0]);
     const waits = await Promise.all(raises.map(async (raise) => (await vault.executableAt(raise)) > 0n));
     expect(waits).to.deep.equal([false, false, true, true]);
+  });
+
+  it("M6 revokes while the withdrawal is over the cap on fees, says so, and withdraws once it fits", async () => {
+    const world = await networkHelpers.loadFixture(aVault);
+    const raise = world.raiseOf(world.steth, 2n * 10n ** 12n);
+    await world.vault.submit(raise);
+    await world.freeze();
+    await world.repay(5_000n * USDC);
+    const { look, first } = await world.aCommittee();
+
+    const lookAt = async (gwei: bigint): Promise<void> => {
+      await networkHelpers.setNextBlockBaseFeePerGas(gwei * 10n ** 9n);
+      await networkHelpers.mine();
+      await look(TURN_MS, [0]);
+    };
+
+    await lookAt(700n);
+    expect([await world.vault.executableAt(raise), await world.inVault()]).to.deep.equal([
+      0n,
+      83_000n * USDC,
+    ]);
+    expect(first.check[0]?.advice).to.contain("withdrawIdle").and.contain("--rpc.txfeecap");
+
+    await lookAt(20n);
+    expect([await world.inVault(), first.check[0]?.ok]).to.deep.equal([88_000n * USDC, true]);
   });
 
   it("M6 reports a raise that has been executable for a day, before any freeze", async () => {
