@@ -4,7 +4,7 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import { readViews } from "../market/views.ts";
 import { poolAbi } from "../pool/aave/abi.ts";
 import type { Backlog } from "./backlog.ts";
-import { findRiskRoom } from "./batch.ts";
+import { describeStake } from "./batch.ts";
 import type { Desk, DeskReader } from "./desk.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
@@ -90,7 +90,7 @@ export async function assessLoan(
   const gaps = planned.flatMap(findGap);
   if (holdings.alerted.length > 0) gaps.push({ reason: "Alert", names: holdings.alerted });
   if (offers.length === 0) gaps.push({ reason: "NoRoute", names: [] });
-  if (planned.some((plan) => "key" in plan && findRiskRoom(plan, failures) < desk.gas.repayment))
+  if (planned.some((plan) => "key" in plan && failures.findRoomGas(describeStake(plan)) < desk.gas.repayment))
     gaps.push({ reason: "FailureBudget", names: [] });
 
   // The gain grows with the debt, and the gas does not.

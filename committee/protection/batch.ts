@@ -1,7 +1,7 @@
 import type { Hex } from "../lib/hex.ts";
 import { isSerious } from "./backlog.ts";
 import type { Desk } from "./desk.ts";
-import type { Failures } from "./failures.ts";
+import type { Failures, Stake } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
 import { Planner, isOnDeepest, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
@@ -24,10 +24,11 @@ export interface BatchRules extends Pick<PlanningRules, "sellers"> {
   readonly isFirstReserved: boolean;
 }
 
-/** The gas that a transaction with this plan may put at risk (K10). */
-export function findRiskRoom(plan: Plan, failures: Failures): number {
+/** What decides the gas that a transaction with this plan may put at risk (K10). */
+export function describeStake(plan: Plan): Stake {
   const { loan } = plan.offer;
-  return failures.findRoomGas(loan.borrower, isSerious(loan), isOnDeepest(plan));
+  const { borrower, debtUsd } = loan;
+  return { borrower, debtUsd, isSerious: isSerious(loan), isDeepest: isOnDeepest(plan) };
 }
 
 /**
@@ -49,7 +50,9 @@ export function planBatch(
   const judge = (plan: Plan | Holdup): Plan | Holdup => {
     if ("reason" in plan) return plan;
     if (!pays(plan)) return { reason: "TooSmall", names: [] };
-    return findRiskRoom(plan, failures) < desk.gas.repayment ? { reason: "FailureBudget", names: [] } : plan;
+
+    const roomGas = failures.findRoomGas(describeStake(plan));
+    return roomGas < desk.gas.repayment ? { reason: "FailureBudget", names: [] } : plan;
   };
 
   // A loan is blamed only for what would hold it up if it were alone.
@@ -76,5 +79,21 @@ export function planBatch(
       survey.holdups.set(borrower, plan);
     }
   }
-  return plans;
+
+  const probe = plans.length < MOST_ORDERS ? planProbe(survey, desk, planner, failures) : undefined;
+  return probe === undefined ? plans : [...plans, probe];
+}
+
+/** Of the loans that have used up their share of the budget, the one whose last failure is the oldest (K10). */
+function planProbe(survey: Survey, desk: Desk, planner: Planner, failures: Failures): Plan | undefined {
+  const findRestMs = ({ offer }: Plan): number =>
+    Math.min(failures.findRestMs(offer.loan.borrower), Number.MAX_VALUE);
+
+  const [probe] = survey.ranked
+    .filter((borrower) => survey.holdups.get(borrower)?.reason === "FailureBudget")
+    .map((borrower) => planner.choose(survey.offers.get(borrower) ?? []))
+    .filter((plan) => "key" in plan)
+    .filter((plan) => pays(plan) && failures.findProbeRoomGas(describeStake(plan)) >= desk.gas.repayment)
+    .sort((a, b) => findRestMs(b) - findRestMs(a));
+  return probe;
 }

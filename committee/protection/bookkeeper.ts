@@ -125,8 +125,11 @@ export class Bookkeeper {
       orders.flatMap(({ plan }) => listPlannedRoutes(plan));
     failures.noteRoutes(listAllRoutes(failed), listAllRoutes(repaid));
 
-    for (const { order } of repaid) failures.noteLoan(order.borrower, "repaid");
-    for (const { plan, order } of failed) if (isOnDeepest(plan)) failures.noteLoan(order.borrower, "failed");
+    const misses = failed
+      .filter(({ plan }) => isOnDeepest(plan))
+      .map(({ plan, order }) => ({ borrower: order.borrower, routes: listPlannedRoutes(plan) }));
+    failures.noteMisses(misses, listAllRoutes(repaid));
+    for (const { order } of repaid) failures.noteRepaid(order.borrower);
     this.#unjudged = { repaid: [], missed: [] };
   }
 

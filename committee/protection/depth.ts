@@ -59,6 +59,18 @@ export async function readNewPositions(
   return [...positions.values()];
 }
 
+/** What a pool pays before its price has fallen by `DEEPEST_FALL`, however far that price is from the oracle's. */
+export function measureBidsUsd(hop: Hop, curve: SaleCurve | undefined, stocks: readonly Stock[]): number {
+  const bought = stocks.find(({ asset }) => asset === hop.bought);
+  if (curve === undefined || bought === undefined) return 0;
+
+  const paid = curve.stretches.reduce(
+    (sum, { top, bottom, liquidity }) => sum + liquidity * (top - bottom),
+    0,
+  );
+  return valueInUsd(paid, bought);
+}
+
 /** @param added null where the pools' events are unknown: then no liquidity counts as standing */
 export function measureDepth(
   hop: Hop,

@@ -3,7 +3,7 @@ import type { Rpc } from "../chain/rpc.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { SaleCurve } from "../pool/uniswap.ts";
-import { measureDepth, readNewPositions } from "./depth.ts";
+import { measureBidsUsd, measureDepth, readNewPositions } from "./depth.ts";
 import type { Depth } from "./depth.ts";
 import type { Desk } from "./desk.ts";
 import type { Failures } from "./failures.ts";
@@ -27,6 +27,10 @@ export interface Exchange {
   readonly curves: Curves;
   /** The routes that have liquidity, the first in rank first. The deepest is never left out, whatever has failed (K9). */
   readonly findRoutes: (sold: Hex, bought: Hex) => readonly RatedRoute[];
+  /** Whether a route is so deep that its price is the market's, even where a sale does not pay (K6). */
+  readonly hasMarket: (sold: Hex, bought: Hex) => boolean;
+  /** Whether one of its pools has failed in the last hour. */
+  readonly hasFailed: (route: Route) => boolean;
 }
 
 interface ExchangeDeps {
@@ -41,6 +45,8 @@ type Pair = readonly [sold: Hex, bought: Hex];
 const MOST_DETOURS = 4;
 /** Pools that prove shallower than their balances make way for others so often in a look. The next look goes on. */
 const MOST_READINGS = 3;
+/** A stranger can keep less than this in a pool at any price, only to be the collateral's one route. */
+const LEAST_MARKET_USD = 100_000;
 const DEPTH_KEPT_MS = 600_000;
 /** In ranking routes, each hop weighs as much as this fee. */
 const HOP_AS_FEE = 1_000;
@@ -75,7 +81,16 @@ export class ExchangeReader {
     const rate = (pair: Pair) =>
       this.#rate(desk.routes.find(...pair).filter((route) => isOpen(route, curves)));
     const rated = new Map(pairs.map((pair) => [pair.join(), rate(pair)]));
-    return { curves, findRoutes: (...pair) => rated.get(pair.join()) ?? [] };
+    const isDeep = (hop: Hop): boolean =>
+      measureBidsUsd(hop, curves.get(identifyHop(hop)), desk.stocks) >= LEAST_MARKET_USD;
+    const markets = pairs.filter((pair) => desk.routes.find(...pair).some((route) => route.every(isDeep)));
+
+    return {
+      curves,
+      findRoutes: (...pair) => rated.get(pair.join()) ?? [],
+      hasMarket: (sold, bought) => markets.some((pair) => pair[0] === sold && pair[1] === bought),
+      hasFailed: (route) => this.#countFailures(route) > 0,
+    };
   }
 
   /** A pool that was never measured may be as deep as its balance, so it must not displace those that are known to be good. */

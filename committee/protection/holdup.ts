@@ -28,7 +28,7 @@ const LIMITS = {
   FeeCap: () =>
     `its repayment does not fit the endpoint's cap on fees at today's price of gas: ${RAISE_FEE_CAP}`,
   FailureBudget: () =>
-    `failed repayments have used up the gas that the keeper may risk on it in this hour: look for deleverager.undone in the log, or raise "deleverager.failureGasPerHour"`,
+    `failed repayments have used up the gas that the keeper may risk on it, so it is tried only now and then, if at all: look for deleverager.undone in the log, or raise "deleverager.failureGasPerHour"`,
 } satisfies Explanations;
 
 /** Holdups that end as the loan falls and its fee rises. */

@@ -81,13 +81,14 @@ const MOST_PASSES = 4;
  * - K3 It shares no account with reports, orders and hooks, and nothing of the node waits for it.
  * - K4 A loan that cannot be read or repaid holds up no other. Once the loans are known, a look's requests are bounded.
  * - K5 It repays no loan with more than dust of an asset on which a tripwire of this node has tripped.
- * - K6 It keeps collateral only where no route sells it, and only of the assets and within the limits that the operator accepts.
- *   What it holds counts at cost, across restarts too. An unknown cost leaves no room.
+ * - K6 It keeps collateral only where no route is deep and no thin one sells it, and only of the assets and within the limits
+ *   that the operator accepts. What it holds counts at cost, across restarts too. An unknown cost leaves no room.
  * - K7 A loan that stays due, is blocked, cannot be read or was liquidated under terms fails its check. A dust loan does not.
  * - K8 A due loan with n due loans ahead of it is quoted within n / 30 + 1 looks, whatever they promise. One that pays but
  *   finds no room twice gets a reserved place in a batch, the longest waiting first.
  * - K9 It remembers the pools that failed, and never leaves out the deepest route. New liquidity counts as no depth.
  * - K10 It sends no transaction whose failure could take the last hour's failures past `failureGasPerHour`.
+ *   A pool that fails a whole batch counts against no loan. Spaced probes try the loans that have used up their share.
  * - K11 It fits each batch to the endpoint's cap on fees, with gas limits from the chain. If no repayment fits, its check says so.
  * - K12 It does not tell the page that it serves a loan that is overdue or blocked, nor any loan while it is stopped or behind.
  */

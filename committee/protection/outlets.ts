@@ -32,7 +32,7 @@ export function createOutletReader(deps: OutletDeps): OutletReader {
     const exchange = await exchangeReader.read(offers, desk, block);
     const unsold = offers
       .filter(({ main, debt }) => main.collateral !== debt)
-      .filter(({ main, debt }) => exchange.findRoutes(main.collateral.asset, debt.asset).length === 0)
+      .filter(({ main, debt }) => !exchange.hasMarket(main.collateral.asset, debt.asset))
       .map(({ main }) => main.collateral);
 
     const heldUsd = new Map<Hex, number | null>();

@@ -1,5 +1,5 @@
 import type { Rpc } from "../chain/rpc.ts";
-import { CROWDED, findRiskRoom, planBatch } from "./batch.ts";
+import { CROWDED, describeStake, planBatch } from "./batch.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, createSimulator, writeOrder } from "./executor.ts";
 import type { Order, Simulator } from "./executor.ts";
@@ -109,12 +109,13 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
   const sharedGas = Math.min(affordableGas, (failures.budgetGas - failures.lostGas) / 2);
   const orders: PackedOrder[] = [];
   let tightBy: Holdup | null = null;
+  let hasProbe = false;
   let usedGas = 0;
   let gasLimit = 0;
 
   for (const one of tried) {
     const { borrower } = one.plan.offer.loan;
-    const { roomGas, holdup } = findRoom(one, rules);
+    const { roomGas, holdup } = findRoom(one, !hasProbe, rules);
     const spareGas = Math.max(SPARE_SHARE * one.gasUsed, one.wasFirst ? 0 : SPARE_GAS_OF_LATER_ORDER);
     const wantedGas = one.gasUsed + multiple * spareGas;
     const fittingGas = ((roomGas - findGasLimit(usedGas, 0) - 1) * 63) / 64;
@@ -136,13 +137,15 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
 
     gasLimit = Math.max(gasLimit, findGasLimit(usedGas, orderLimit));
     usedGas += 1.03 * one.gasUsed + CALLDATA_GAS_OF_ORDER;
+    hasProbe ||= gasLimit > failures.findRoomGas(describeStake(one.plan));
   }
   return { orders, gasLimit, tightBy };
 }
 
 /** The largest gas limit of a transaction with this plan, and what sets it. */
-function findRoom({ plan }: TriedPlan, { failures, mostGas }: PackingRules) {
-  const riskGas = findRiskRoom(plan, failures);
+function findRoom({ plan }: TriedPlan, mayProbe: boolean, { failures, mostGas }: PackingRules) {
+  const stake = describeStake(plan);
+  const riskGas = mayProbe ? failures.findProbeRoomGas(stake) : failures.findRoomGas(stake);
   const holdup: Holdup = { reason: riskGas < mostGas ? "FailureBudget" : "FeeCap", names: [] };
   return { roomGas: Math.min(MOST_GAS, mostGas, riskGas), holdup };
 }

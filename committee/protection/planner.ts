@@ -87,6 +87,8 @@ export const listRoutes = (offers: readonly Offer[], { routes }: Desk): Route[] 
 
 export const listPlannedRoutes = ({ trades }: Plan): Route[] => trades.map(({ route }) => route);
 
+const sumRepaidUsd = ({ trades }: Plan): number => trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
+
 /** A plan that would pay, but for collateral that must leave first and that no route sells, is held up by that collateral. */
 function blameUnsold(plan: Plan | Holdup): Plan | Holdup {
   if ("reason" in plan || pays(plan)) return plan;
@@ -165,7 +167,8 @@ export class Planner {
     const ownUsd = (this.#capital.findBalanceUsd(debt) - clearingUsd) / slack;
 
     const routes = this.#findRoutes(main, offer);
-    if (routes.length === 0) return [this.#planHolding(offer, clearing, wantedUsd, ownUsd)];
+    const holding = this.#planHolding(offer, clearing, wantedUsd, ownUsd);
+    if (routes.length === 0) return [holding];
 
     const usesCapital = flashUsd < wantedUsd && ownUsd > flashUsd;
     const mostUsd = Math.min(wantedUsd, usesCapital ? ownUsd : flashUsd);
@@ -174,7 +177,7 @@ export class Planner {
         ? { reason: canLend ? "NoLiquidity" : "FlashLoansOff", names: [debt.name] }
         : { reason: "NoLiquidity", names: [main.collateral.name] };
 
-    return routes.map(({ route, rating }): Plan | Holdup => {
+    const sales = routes.map(({ route, rating }): Plan | Holdup => {
       const sale = this.#planSale(main, offer, route, mostUsd, usesCapital);
       const plan = sale && this.#assemble(offer, [...clearing, sale], usesCapital, rating);
       if (plan !== null && pays(plan)) return plan;
@@ -183,9 +186,27 @@ export class Planner {
       const isWhole = sale?.repaidUsd === mostUsd;
       return plan !== null && isWhole ? plan : { reason: "Price", names: [main.collateral.name] };
     });
+    return this.#mustBuy(holding, sales) ? [holding] : sales;
   }
 
-  /** For collateral that no route sells. */
+  /**
+   * Whether the keeper buys although there are routes (K6). It waits for a deep one to pay. A thin one may be a stranger's, so
+   * it counts only while it works, and repays half of what the purchase would.
+   */
+  #mustBuy(holding: Plan | Holdup, sales: readonly (Plan | Holdup)[]): boolean {
+    const { hasMarket, hasFailed } = this.#outlets;
+    const isOpen = (plan: Plan | Holdup): plan is Plan =>
+      "key" in plan && pays(plan) && !this.#rules.rejected.has(plan.key);
+    if (!isOpen(holding)) return false;
+
+    const { main, debt } = holding.offer;
+    if (main.collateral === debt || hasMarket(main.collateral.asset, debt.asset)) return false;
+
+    const working = sales.filter(isOpen).filter((sale) => !listPlannedRoutes(sale).some(hasFailed));
+    return working.every((sale) => sumRepaidUsd(sale) < sumRepaidUsd(holding) / 2);
+  }
+
+  /** The keeper pays with its own tokens, and keeps the collateral. */
   #planHolding(offer: Offer, clearing: readonly Trade[], wantedUsd: number, ownUsd: number): Plan | Holdup {
     const { main, loan } = offer;
     const names = [main.collateral.name];

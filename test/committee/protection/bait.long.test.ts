@@ -194,6 +194,32 @@ describe("A keeper among strangers' pools", function () {
     expect(keeper.state.repayments).to.equal(1);
   });
 
+  for (const others of [0, 5])
+    it(`K10: probes the only pool now and then while it fails, and then repays ${others + 1} loan(s)`, async () => {
+      await openLoans(kept, others);
+      let isFailing = true;
+      const tamper = aheadOfEachTransaction(connection, async () => isFailing && kept.ether.moveTo(120));
+      const { look, keeper } = aKeeper(kept, { tamper, settings: { failureGasPerHour: 6_000_000 } });
+      const countSent = async (looks: number, afterMs: number): Promise<number> => {
+        const before = await ethers.provider.getTransactionCount(KEEPER);
+        for (let done = 0; done < looks; done++) {
+          await look(afterMs);
+          await kept.ether.moveTo(130);
+        }
+        return (await ethers.provider.getTransactionCount(KEEPER)) - before;
+      };
+
+      await countSent(24, BLOCK_MS);
+      expect(await countSent(3, BLOCK_MS)).to.equal(0);
+      expect(await countSent(1, 600_000)).to.equal(1);
+      expect(await countSent(3, BLOCK_MS)).to.equal(0);
+
+      isFailing = false;
+      await countSent(1, 600_000);
+      await countSent(3, BLOCK_MS);
+      expect(keeper.state.repayments).to.equal(others + 1);
+    });
+
   it("K9: holds it against no pool that a rival was first", async () => {
     const key = new SigningKey(id("rival"));
     await networkHelpers.setBalance(computeAddress(key), parseEther("10"));

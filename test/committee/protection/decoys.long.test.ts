@@ -117,8 +117,8 @@ describe("A keeper among strangers' loans", function () {
     const settings = { failureGasPerHour: 5_000_000 };
 
     /** With a tiny allowance left, the fee no longer pays for the flash loan. */
-    async function openSpoilers(count: number) {
-      const loans = await openGreedyLoans(count, 100);
+    async function openSpoilers(count: number, collateral = 100) {
+      const loans = await openGreedyLoans(count, collateral);
       const allowAll = async (weth: number): Promise<void> => {
         for (const { allow } of loans) await allow(weth);
       };
@@ -153,8 +153,22 @@ describe("A keeper among strangers' loans", function () {
       expect(later.keeper.state.failureGas).to.equal(0);
     });
 
-    it("K10, K12: stops short of its budget where fresh loans fail, says so, and goes on an hour later", async () => {
-      const { lure, leave, tamper } = await openSpoilers(8);
+    it("K10: repays a large loan after small fresh ones have used up their share", async () => {
+      const { lure, tamper } = await openSpoilers(10, 15);
+      await kept.deleverager.connect(kept.borrower).revoke();
+      const node = aKeeper(kept, { settings, tamper });
+      for (let looks = 0; looks < 10; looks++) {
+        await lure();
+        await node.look(BLOCK_MS);
+      }
+      expect(node.keeper.state.failureGas).to.be.within(2_500_000, 3_750_000);
+
+      await kept.protect();
+      expect(await countLooks(node, lure)).to.equal(1);
+    });
+
+    it("K10, K12: stops short of its budget where large fresh loans fail, says so, and goes on an hour later", async () => {
+      const { lure, leave, tamper } = await openSpoilers(8, 1_200);
       await kept.deleverager.connect(kept.borrower).revoke();
       const node = aKeeper(kept, { settings, tamper });
       for (let looks = 0; looks < 10; looks++) {
