@@ -3,7 +3,7 @@ import { isSerious } from "./backlog.ts";
 import type { Desk } from "./desk.ts";
 import type { Failures, Stake } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
-import { Planner, isOnDeepest, pays } from "./planner.ts";
+import { Planner, isOnDeepest, isPurchase, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
 import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
@@ -62,7 +62,8 @@ export function planBatch(
     if ("reason" in alone || plans.length === 0) return alone;
 
     const plan = plans.length < MOST_ORDERS ? judge(planner.choose(offers)) : CROWDED;
-    return "reason" in plan ? CROWDED : plan;
+    // A pool that the loans before it have used up is no reason to buy (K6).
+    return "reason" in plan || (isPurchase(plan) && !isPurchase(alone)) ? CROWDED : plan;
   };
 
   const waiting = new Set(survey.ranked);

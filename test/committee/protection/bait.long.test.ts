@@ -216,7 +216,8 @@ describe("A keeper among strangers' pools", function () {
 
       isFailing = false;
       await countSent(1, 600_000);
-      await countSent(3, BLOCK_MS);
+      // What is left of so small a budget has room for one order a batch.
+      await countSent(others, BLOCK_MS);
       expect(keeper.state.repayments).to.equal(others + 1);
     });
 
