@@ -43,7 +43,7 @@ type Withdrawal = Readonly<Record<"withdrawn" | "left" | "borrowable" | "failure
 const WITHDRAW_GAS = [3_000_000n, 7_000_000n, 15_000_000n];
 /** Rung.Freeze. */
 const FREEZE = 3;
-const REVOKE_GAS = 300_000n;
+export const REVOKE_GAS = 300_000n;
 /** Less than this part of the vault is small. */
 const SMALL_PART = 10_000n;
 /** A curator has so long to execute a raise whose timelock is over. */

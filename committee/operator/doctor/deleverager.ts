@@ -15,7 +15,7 @@ import { findOwnProblems, listHoldings } from "../../protection/state.ts";
 import { decodeConfiguration } from "../../pool/aave/abi.ts";
 import { moneyOf } from "./check.ts";
 import type { Doctor } from "./check.ts";
-import type { SentAction } from "./sending.ts";
+import type { SentAction } from "./actions.ts";
 
 /**
  * Checks the section `deleverager`: the contract and, for a keeper, its account, the price of gas and its routes. Resolves

@@ -18,6 +18,7 @@ import { readRoster } from "../../market/roster.ts";
 import { Mesh } from "../../network/mesh.ts";
 import { membershipProblem } from "../../round/context.ts";
 import { openRpc } from "../open-rpc.ts";
+import { listActionsOfSeat } from "./actions.ts";
 import { beginExamination, costOfReports, moneyOf, say } from "./check.ts";
 import type { Check } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
@@ -26,7 +27,7 @@ import { diagnoseHooks } from "./hooks.ts";
 import { diagnoseKeeping } from "./keeping.ts";
 import { diagnoseStoreAndPorts } from "./machine.ts";
 import { diagnoseProposals } from "./proposals.ts";
-import { diagnoseSending, listActionsOfSeat } from "./sending.ts";
+import { diagnoseSending } from "./sending.ts";
 import { diagnoseTripwires } from "./tripwires.ts";
 import { diagnoseWebhook } from "./webhook.ts";
 

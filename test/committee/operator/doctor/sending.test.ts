@@ -2,8 +2,16 @@ import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { parseEther } from "ethers";
 import { messageOf } from "../../../../committee/lib/errors.ts";
+import {
+  FIX_GAS,
+  RAISE_GAS,
+  SETTLE_GAS,
+  TIGHTEN_GAS,
+  UPDATE_CAP_GAS,
+  WITNESS_GAS,
+} from "../../../../committee/operator/doctor/actions.ts";
 import type { Check } from "../../../../committee/operator/doctor/check.ts";
-import { RAISE_GAS, TIGHTEN_GAS, diagnoseSending } from "../../../../committee/operator/doctor/sending.ts";
+import { diagnoseSending } from "../../../../committee/operator/doctor/sending.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { GWEI, Mempool } from "../../chain/aMempool.ts";
 
@@ -11,6 +19,7 @@ const { signal } = new AbortController();
 const ACTIONS = [
   { name: "a report", gas: 500_000n },
   { name: "a freeze", gas: 2_000_000n },
+  { name: "a mirror", gas: 2_000_000n, isElsewhere: true },
 ];
 
 /** The doctor's lines by their names. */
@@ -36,7 +45,7 @@ describe("The doctor of sending", () => {
     const { lines, hasSent } = await examine({});
 
     expect(lines["fee cap"]).to.match(
-      /^ok .*--rpc\.txfeecap.* a report 1,778 gwei, a freeze 444.4 gwei\. It is 5 gwei now/,
+      /^ok .*--rpc\.txfeecap.* a freeze or a mirror 444.4 gwei; a report 1,778 gwei\. It is 5 gwei now/,
     );
     expect(hasSent).to.equal(false);
   });
@@ -61,12 +70,20 @@ describe("The doctor of sending", () => {
     );
   });
 
-  it("reckons with gas limits that cover what the hooks are measured to use", () => {
-    const { hooks } = JSON.parse(readFileSync("test/snapshots/gas.json", "utf8")) as {
-      readonly hooks: Readonly<Record<"tightenOne" | "triggerRaise", number>>;
+  it("reckons with gas limits that cover what the calls are measured to use", () => {
+    const { hooks, ledger, governance } = JSON.parse(readFileSync("test/snapshots/gas.json", "utf8")) as {
+      readonly hooks: Readonly<Record<"tightenOne" | "triggerRaise" | "updateCap", number>>;
+      readonly ledger: { readonly tenMarkets: Record<"witness" | "settle" | "settlePerFeedRound", number> };
+      readonly governance: { readonly fixAlone: number };
     };
 
     expect(Number(TIGHTEN_GAS)).to.be.within(1.1 * hooks.tightenOne, 2 * hooks.tightenOne);
     expect(Number(RAISE_GAS)).to.be.within(1.1 * hooks.triggerRaise, 1.5 * hooks.triggerRaise);
+    expect(Number(UPDATE_CAP_GAS)).to.be.within(1.1 * hooks.updateCap, 2 * hooks.updateCap);
+
+    const { witness, settle, settlePerFeedRound } = ledger.tenMarkets;
+    expect(Number(SETTLE_GAS) / (settle + 100 * settlePerFeedRound)).to.be.within(1.1, 1.5);
+    expect(Number(WITNESS_GAS) / witness).to.be.within(1.1, 3);
+    expect(Number(FIX_GAS) / governance.fixAlone).to.be.within(1.1, 3);
   });
 });

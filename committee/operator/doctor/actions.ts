@@ -1,0 +1,150 @@
+import { gasLimit } from "../../chain/transmit.ts";
+import { hasActingRule } from "../../config-sections.ts";
+import type { Config } from "../../config.ts";
+import { callOf } from "../../keeping/hooks/due.ts";
+import { hookContracts } from "../../keeping/hooks/turns.ts";
+import { REVOKE_GAS, readGuarded } from "../../keeping/vaults/due.ts";
+import { Abi } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Roster } from "../../market/roster.ts";
+import { readOptionalViews } from "../../market/views.ts";
+import type { Doctor } from "./check.ts";
+
+/** A kind of transaction that the node sends, and the gas limit of its smallest one. */
+export interface SentAction {
+  readonly name: string;
+  readonly gas: bigint;
+  /** It goes to another chain, so this chain's base fee says nothing of it. */
+  readonly isElsewhere?: boolean;
+}
+
+type Seat = Omit<Doctor, "check"> & { readonly roster: Roster };
+
+/** The gas limits that the guardian's Morpho vaults ask for; 0 for a call that none of them needs. */
+interface VaultGas {
+  readonly freeze: bigint;
+  readonly withdrawal: bigint;
+  readonly revocation: bigint;
+}
+
+/** Limits that cover what `npm run bench` measures, on Aave for the hooks. An estimate cannot show them while nothing is due. */
+export const TIGHTEN_GAS = 300_000n;
+export const RAISE_GAS = 2_000_000n;
+export const UPDATE_CAP_GAS = 400_000n;
+export const WITNESS_GAS = 100_000n;
+export const FIX_GAS = 250_000n;
+/** The ledger's dearest call: a settlement that walks through 100 rounds of a feed. */
+export const SETTLE_GAS = 1_400_000n;
+/** Compound v3 builds a market's whole implementation for each change. */
+const COMET_CHANGE_GAS = 7_000_000n;
+
+const floorsAbi = new Abi([
+  "function FREEZE_GAS() view returns (uint256)",
+  "function WITHDRAW_GAS() view returns (uint256)",
+]);
+
+const findLargest = (all: readonly bigint[]): bigint => all.reduce((a, b) => (a > b ? a : b), 0n);
+
+/** The gas limit that leaves an adapter its floor, behind the guardian's two calls that each keep a 64th. */
+const coverFloor = (floor: bigint | null): bigint => (floor === null ? 0n : (33n * floor) / 32n + 200_000n);
+
+/** What stands in where the guardian cannot be asked: the floors of the adapters that we ship. */
+const USUAL_VAULT_GAS: VaultGas = {
+  freeze: coverFloor(4_000_000n),
+  withdrawal: coverFloor(2_000_000n),
+  revocation: REVOKE_GAS,
+};
+
+/** What a member sends, beside the transactions of its keeper of loans. */
+export async function listActionsOfSeat(seat: Seat, signal: AbortSignal): Promise<readonly SentAction[]> {
+  const { ledger, proposals, mirrors } = seat.config;
+  const reportGas = gasLimit(seat.roster.members.length, 1);
+  const actions: SentAction[] = [{ name: "a report of one market", gas: reportGas }];
+
+  actions.push(...(await listStewardActions(seat, signal)), ...(await listGuardianActions(seat, signal)));
+  if (ledger !== undefined)
+    actions.push({ name: "a call of the ledger", gas: ledger.keep ? SETTLE_GAS : WITNESS_GAS });
+  if (proposals !== undefined)
+    actions.push(
+      { name: "a proposal's score", gas: reportGas },
+      { name: "fixing a proposal's class", gas: FIX_GAS },
+    );
+  if (mirrors.length > 0)
+    actions.push({ name: "a report to a mirror, on its chain", gas: reportGas, isElsewhere: true });
+  return actions;
+}
+
+async function listStewardActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {
+  const { hooks, pools } = seat.config;
+  const changeGas = pools.some(({ protocol }) => protocol === "comet") ? COMET_CHANGE_GAS : TIGHTEN_GAS;
+  const actions: SentAction[] = [];
+
+  if (hooks?.steward !== undefined)
+    actions.push({
+      name: "a lower LTV",
+      gas: findLargest([changeGas, await estimateIdleCall("tighten", seat, signal)]),
+    });
+  if (hooks?.caps !== undefined) actions.push({ name: "a trailing cap", gas: UPDATE_CAP_GAS });
+  return actions;
+}
+
+async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {
+  const { hooks, tripwires } = seat.config;
+  const guardian = findGuardian(seat.config);
+  const orders = hasActingRule(tripwires) ? [{ name: "an order to freeze", gas: RAISE_GAS }] : [];
+  if (guardian === undefined || (hooks === undefined && orders.length === 0)) return orders;
+
+  const idleGas = hooks === undefined ? 0n : await estimateIdleCall("trigger", seat, signal);
+  const raise = { name: "the guardian's LTV of 0 or freeze", gas: findLargest([RAISE_GAS, idleGas]) };
+
+  const read = await readVaultGas(guardian, seat, signal).catch(() => null);
+  const { freeze, withdrawal, revocation } = read ?? USUAL_VAULT_GAS;
+  const vault = read === null ? "a Morpho vault, if the unreadable guardian has one," : "a Morpho vault";
+  const ofVaults = [
+    { name: `a freeze of ${vault}`, gas: freeze === 0n ? 0n : findLargest([freeze, idleGas]) },
+    { name: "a vault's withdrawal", gas: withdrawal },
+    { name: "a vault's revocation", gas: revocation },
+  ];
+  return [...(hooks === undefined ? [] : [raise]), ...orders, ...ofVaults.filter(({ gas }) => gas > 0n)];
+}
+
+const findGuardian = ({ hooks, chain }: Config): Hex | undefined => hooks?.guardian ?? chain.guardian;
+
+/** Hooks of release 0.6.0 ask for millions of gas even while nothing is due. 0 where there is no estimate. */
+async function estimateIdleCall(
+  act: "tighten" | "trigger",
+  { config, rpc, roster }: Seat,
+  signal: AbortSignal,
+): Promise<bigint> {
+  const marketIds = roster.markets.slice(0, 1).map(({ id }) => id);
+  const { target: to, data } = callOf(act, marketIds, hookContracts(config));
+
+  const gas = await rpc.send("eth_estimateGas", [{ to, data }, "pending"], signal).catch(() => null);
+  return typeof gas === "string" ? BigInt(gas) : 0n;
+}
+
+/** A vault's adapter reverts below a floor of gas, however little the call then uses. */
+async function readVaultGas(
+  guardian: Hex,
+  { config, rpc, roster }: Seat,
+  signal: AbortSignal,
+): Promise<VaultGas> {
+  const head = await rpc.head(signal);
+  const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
+  const guarded = await readGuarded(
+    guardian,
+    roster.markets.map(({ id }) => id),
+    at,
+  );
+
+  const floors = await Promise.all(
+    guarded
+      .map(({ adapter }) => floorsAbi.at(adapter))
+      .map((ask) => readOptionalViews([ask.FREEZE_GAS(), ask.WITHDRAW_GAS()], at)),
+  );
+  return {
+    freeze: findLargest(floors.map(([floor]) => coverFloor(floor))),
+    withdrawal: findLargest(floors.map(([, floor]) => coverFloor(floor))),
+    revocation: guarded.some(({ hasRaises }) => hasRaises) ? REVOKE_GAS : 0n,
+  };
+}
