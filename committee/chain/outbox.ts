@@ -5,13 +5,13 @@ import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { ChainError } from "./errors.ts";
 import { findLowestCeiling, isOverFeeCap } from "./fee-cap.ts";
-import { above, higher, postingGas, readFees, refusalOf } from "./fees.ts";
+import { above, findBaseFee, higher, postingGas, readFees, refusalOf } from "./fees.ts";
 import type { Fees } from "./fees.ts";
-import { NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
+import { isNonceUsed, NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
 import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
 import { readReceipt } from "./receipts.ts";
 import type { Rpc } from "./rpc.ts";
-import { Submission } from "./submission.ts";
+import { isTooDear, Submission } from "./submission.ts";
 import type { FeeCap } from "./submission.ts";
 
 export interface OutboxDeps {
@@ -28,14 +28,6 @@ export interface OutboxDeps {
  */
 const MOST_UNSEEN_PUSHES = 20;
 
-const NONCE_IS_USED = /nonce too low|nonce has already been used|OldNonce/i;
-
-const isNonceUsed = (error: unknown): boolean =>
-  error instanceof ChainError && NONCE_IS_USED.test(error.message);
-
-const isTooDear = (error: unknown): boolean =>
-  error instanceof ChainError && (error.code === "NO_GAS_MONEY" || error.code === "TIP_LIMIT");
-
 interface Attempt {
   readonly nonce: number;
   /** Whether a transaction of this process waited at the nonce. */
@@ -47,7 +39,7 @@ interface Attempt {
 /**
  * The transactions of one account that are not known to be mined. Its methods must not overlap.
  *
- * - No transaction takes the nonce of a waiting order, except a later order for the same market.
+ * - No transaction takes the nonce of a waiting order that fits the cap on fees, except a later order for the same market.
  * - With `mostWeiPerGas`, base fee and tip together never exceed it when the transaction is signed.
  * - Every version goes through `Submission`, which enforces the cap on tips and fits the endpoint's cap on fees.
  */
@@ -297,7 +289,13 @@ export class Outbox {
   }
 
   async #isHeldByOrder(used: UsedNonce, signal: AbortSignal): Promise<boolean> {
-    if (used.newest.call?.priority !== "order") return false;
+    const { chainId, rpc } = this.#deps;
+    const { call } = used.newest;
+    const capWei = this.#feeCap.wei;
+    if (call?.priority !== "order") return false;
+    if (capWei !== null && call.gas * findBaseFee(await readFees(chainId, rpc, signal)) > capWei)
+      return false;
+
     return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
   }
 }

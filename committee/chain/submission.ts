@@ -145,12 +145,20 @@ export class Submission {
       return describeLackOfMoney(address, gasLimit * (this.#last?.maxFeePerGas ?? 0n), error);
     if (refusal === "over a cap" && feeCap.wei !== null)
       return describeMisfit(
-        { chainId, gasLimit, ceiling: this.#findNeededCeiling(), capWei: feeCap.wei },
+        { chainId, gasLimit, ceiling: this.#findMisfit(feeCap.wei), capWei: feeCap.wei },
         error,
       );
     if (refusal === "tip too low")
       return this.#describeTipLimit(`The endpoint refuses every tip as too low (${messageOf(error)})`, error);
     return error;
+  }
+
+  /** The lowest ceiling that was needed and does not fit: the next block's, or else the one that replaces what waits. */
+  #findMisfit(capWei: bigint): bigint {
+    const { gasLimit, market } = this.#subject;
+    const lowest = findLowestCeiling(market);
+
+    return gasLimit * lowest > capWei ? lowest : this.#findNeededCeiling();
   }
 
   #describeTipLimit(why: string, cause?: unknown): ChainError {
@@ -166,6 +174,10 @@ export class Submission {
     );
   }
 }
+
+/** Whether `Submission` failed because the price is beyond the account's means or the cap on tips. */
+export const isTooDear = (error: unknown): boolean =>
+  error instanceof ChainError && (error.code === "NO_GAS_MONEY" || error.code === "TIP_LIMIT");
 
 const withCeiling = ({ maxPriorityFeePerGas: tip }: Fees, ceiling: bigint): Fees => ({
   maxFeePerGas: ceiling,

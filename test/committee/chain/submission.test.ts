@@ -152,6 +152,19 @@ describe("A node's transaction", () => {
       expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x01", "0x02"]);
     });
 
+    for (const isPrivate of [false, true]) {
+      it(`N2: gives a report the nonce of an order that no longer fits, in a ${isPrivate ? "private" : "public"} mempool`, async () => {
+        const order = { gas: 1_500_000n, data: "0x02", priority: "order", marketId: "0xaa" } as const;
+        Object.assign(pool, { baseFee: 300n * GWEI, minedTip: NEVER_MINED, isPrivate });
+        await send(order);
+
+        Object.assign(pool, { baseFee: 800n * GWEI, minedTip: GWEI });
+        expect(((await send(order)) as ChainError).message).to.include("1,500,000 gas at 901 gwei");
+        expect(await send({ gas: 400_000n })).to.equal("mined");
+        expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x01"]);
+      });
+    }
+
     it("N2: fits a cap that the operator has lowered", async () => {
       pool.feeCap = parseEther("0.25");
       expect(await send({ gas: 250_000n })).to.equal("mined");
