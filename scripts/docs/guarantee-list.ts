@@ -128,7 +128,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`MetaMorphoVaultAdapter._lower`; `MorphoVaultV2Adapter.revokeRaise`: `NotRevocable`; `committee/keeping/vaults/`",
   ],
   M6: [
-    "Nodes withdraw from a frozen Blue market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do.",
+    "Nodes withdraw from a frozen Blue market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do. A call that is over the cap on fees holds up no other.",
     "`committee/keeping/vaults/`: the check `vaults`",
   ],
   M7: [
@@ -229,7 +229,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`committee/protection/offers.ts`",
   ],
   K6: [
-    "It keeps collateral only where no route sells it, and only of the assets and within the limits that its operator accepts. What it holds counts at cost, across restarts too, and an unknown cost leaves no room.",
+    "It keeps collateral only where no route is deep and no thin one sells it, and only of the assets and within the limits that its operator accepts. What it holds counts at cost, across restarts too, and an unknown cost leaves no room.",
     "`committee/protection/capital.ts`, `purchases.ts`, `sender.ts`",
   ],
   K7: [
@@ -245,7 +245,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`committee/protection/exchange.ts`, `depth.ts`, `failures.ts`",
   ],
   K10: [
-    "It sends no transaction whose failure could take the gas that it has lost in the last hour past `deleverager.failureGasPerHour`. After a restart it counts the orders that failed, but not those that were skipped.",
+    "It sends no transaction whose failure could take the gas that it has lost in the last hour past `deleverager.failureGasPerHour`. A pool that fails a whole batch counts against no loan, and spaced probes try the loans that have used up their share. After a restart it counts the orders that failed, but not those that were skipped.",
     "`committee/protection/failures.ts`, `packing.ts`, `past-losses.ts`",
   ],
   K11: [
