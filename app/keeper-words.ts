@@ -33,6 +33,7 @@ const STOPPAGES: Readonly<Record<Stoppage, string>> = {
   NoRouter: "It knows no exchange to sell on.",
   FeeCap: "Gas is so dear that even one transaction exceeds its endpoint's cap on fees.",
   TipLimit: "Its endpoint takes no transaction at a tip that it may pay.",
+  Unmined: "Its transactions get into no block.",
   FailureBudget: "Failed repayments have used up the gas that it may risk in an hour.",
 };
 

@@ -85,7 +85,6 @@ export function createCalibrator({ store, model, gridBps, onChange }: Calibrator
         const coverage = coverageOf(input.marketId, after);
         if (coverage.drifting !== coverageOf(input.marketId, before).drifting) turned.push(coverage);
       }
-      // On the disk first: a round that fails here is taken in again.
       const records = [...changed].map(([market, state]) => ({ market, state: toRecord(state) }));
       if (records.length > 0) store.saveCalibration(model, records);
       for (const [market, state] of changed) states.set(market, state);

@@ -24,14 +24,18 @@ export const findLowestCeiling = (market: Fees): bigint =>
 export const findHighestBaseFee = (gasLimit: bigint, capWei = DEFAULT_FEE_CAP): bigint =>
   (8n * capWei) / (9n * gasLimit);
 
-/**
- * The cap that an endpoint's refusal names: geth gives it in ether, rounded to two decimals, and reth in wei. Where it names
- * none below the refused fee, the cap is guessed.
- */
-export function readFeeCap(refusal: unknown, refusedWei: bigint): bigint {
+/** The cap that an endpoint's refusal names: geth gives it in ether, rounded to two decimals, and reth in wei. */
+export function readNamedCap(refusal: unknown): bigint | null {
   const [, amount = "0", unit] = /cap \((\d+(?:\.\d{1,18})?) (ether|wei)\)/i.exec(messageOf(refusal)) ?? [];
   const named = parseUnits(amount, unit === "wei" ? 0 : 18);
-  if (named > 0n && named < refusedWei) return named;
+
+  return named > 0n ? named : null;
+}
+
+/** The same, but where the refusal names no cap below the refused fee, the cap is guessed. */
+export function readFeeCap(refusal: unknown, refusedWei: bigint): bigint {
+  const named = readNamedCap(refusal);
+  if (named !== null && named < refusedWei) return named;
 
   return refusedWei > DEFAULT_FEE_CAP ? DEFAULT_FEE_CAP : (3n * refusedWei) / 4n;
 }

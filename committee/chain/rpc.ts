@@ -6,6 +6,7 @@ import type { Block, ChainReader, PinnedReader } from "../market/chain-reader.ts
 import { Agreement } from "./agreement.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
+import { DEFAULT_FEE_CAP, readNamedCap } from "./fee-cap.ts";
 import { refusalOf } from "./fees.ts";
 import type { Refusal } from "./fees.ts";
 import { Slot, blocksOf } from "./slot.ts";
@@ -222,7 +223,7 @@ class FailoverRpc implements ChainReader {
         if (!(error instanceof ChainError)) continue;
         // A revert is the chain's answer: no other endpoint will say otherwise.
         if (error.code === "CALL_REVERTED") throw error;
-        if (error.code === "RPC_REFUSED" && weigh(error) >= weigh(refusal)) refusal = error;
+        if (error.code === "RPC_REFUSED" && tellsMore(error, refusal)) refusal = error;
       }
     }
     return empty ?? { error: refusal ?? last, isFinal: refusal !== null };
@@ -248,9 +249,16 @@ const TELLING: readonly (Refusal | null)[] = [
   "known",
 ];
 
-/** Of several endpoints' refusals, the one that tells the way out counts. */
 const weigh = (refusal: ChainError | null): number =>
   refusal?.data["tooMuch"] === true ? TELLING.length : TELLING.indexOf(refusalOf(refusal));
+
+/** Of several endpoints' refusals, the one that tells the way out counts. Of their caps on fees, that is the highest. */
+function tellsMore(refusal: ChainError, earlier: ChainError | null): boolean {
+  const findCap = (one: ChainError | null): bigint => readNamedCap(one) ?? DEFAULT_FEE_CAP;
+  const areCaps = [refusal, earlier].every((one) => refusalOf(one) === "over a cap");
+
+  return areCaps ? findCap(refusal) >= findCap(earlier) : weigh(refusal) >= weigh(earlier);
+}
 
 function toBlock(raw: unknown): Block | null {
   if (raw === null || raw === undefined) return null;

@@ -23,8 +23,10 @@ export function findProxy(url: string | URL): string | null {
 const readVariable = (name: string): string =>
   [name, name.toUpperCase()].map((key) => process.env[key]).find(Boolean) ?? "";
 
+const readNamedProxy = ({ protocol }: URL): string => readVariable(`${protocol.slice(0, -1)}_proxy`).trim();
+
 function readProxy(target: URL): string | null {
-  const named = readVariable(`${target.protocol.slice(0, -1)}_proxy`).trim();
+  const named = readNamedProxy(target);
   const proxy = named.includes("://") ? named : `http://${named}`;
   if (!/^https?:/i.test(proxy) || !URL.canParse(proxy)) return null;
 
@@ -64,7 +66,10 @@ export function describeProxy(url: string): string {
   if (proxy !== null)
     return ` (through the proxy ${hostOf(proxy)} of HTTP_PROXY or HTTPS_PROXY; NO_PROXY exempts a host)`;
 
-  const isLeftOut = readProxy(new URL(url.replace(/^ws/i, "http"))) !== null;
+  const target = new URL(url.replace(/^ws/i, "http"));
+  if (/^socks/i.test(readNamedProxy(target))) return " (directly, because the node cannot use a SOCKS proxy)";
+
+  const isLeftOut = readProxy(target) !== null;
   return isLeftOut
     ? " (the proxy is used for this machine's own addresses only if NO_PROXY is set to nothing)"
     : "";
@@ -80,7 +85,8 @@ export async function fetchThroughProxy(url: string | URL, request: RequestInit)
   const dispatcher = dispatchers.get(proxy) ?? new undici.ProxyAgent({ uri: proxy, proxyTunnel: false });
   dispatchers.set(proxy, dispatcher);
 
-  return undici.fetch(url, { ...(request as object), dispatcher });
+  const response: unknown = await undici.fetch(url, { ...(request as object), dispatcher });
+  return response as Response;
 }
 
 /** The agent of a WebSocket; undefined where it is reached directly. */

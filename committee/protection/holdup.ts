@@ -61,7 +61,7 @@ export const isUnpaid = ({ reason }: Holdup): boolean => reason in UNPAID;
 /** @param holdup null for a loan that is in the keeper's transaction */
 export function explainHoldup(holdup: Holdup | null): string {
   if (holdup === null || holdup.reason === "NotDue")
-    return 'the keeper has got no repayment of it into a block: check its gas money and "chain.rpcUrls"';
+    return "the keeper has got no repayment of it into a block: check its gas money and the endpoints that it sends to";
 
   const explain: Explanations[string] = EXPLANATIONS[holdup.reason];
   return explain(holdup.names.join(" and "));

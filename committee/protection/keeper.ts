@@ -26,7 +26,7 @@ import { LookRecord } from "./looks.ts";
 import { createOutletReader } from "./outlets.ts";
 import type { DueLoan, Moment } from "./readings.ts";
 import { Sender } from "./sender.ts";
-import type { KeeperService, LoanKeeper } from "./service.ts";
+import type { KeeperService, LoanKeeper, Stoppage } from "./service.ts";
 import type { KeeperSettings } from "./settings.ts";
 import { listHoldings, listProblems } from "./state.ts";
 import type { KeeperState, Problem } from "./state.ts";
@@ -192,8 +192,13 @@ export class ProtectionKeeper implements LoanKeeper {
       backlog: this.#backlog,
       reader: this.#reader,
       executor: this.#sender.executor,
-      findStoppage: (desk) => (this.#deps.config.dryRun ? "DryRun" : this.#listProblems(desk)[0]?.stoppage),
+      findStoppage: (desk) => this.#findStoppage(desk),
     });
+  }
+
+  #findStoppage(desk: Desk): Stoppage | undefined {
+    if (this.#deps.config.dryRun) return "DryRun";
+    return this.#listProblems(desk)[0]?.stoppage ?? (this.#sender.isStuck ? "Unmined" : undefined);
   }
 
   #listProblems(desk: Desk | null): Problem[] {

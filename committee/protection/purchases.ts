@@ -128,26 +128,45 @@ export class Purchases {
     const last = transfers.at(-1);
     if (first === undefined || last === undefined) return [];
 
-    const topics = [DELEVERAGED, null, zeroPadValue(stock.asset, 32)];
-    const repayments = await readAllLogs(
-      this.#deps.rpc,
-      { address: desk.served.deleverager, topics },
-      BigInt(first.blockNumber),
-      BigInt(last.blockNumber),
-      desk.at.signal,
-    );
+    const { account, rpc } = this.#deps;
+    const readBeside = (address: Hex, topics: readonly (string | null)[]): Promise<readonly RawLog[]> =>
+      readAllLogs(
+        rpc,
+        { address, topics },
+        BigInt(first.blockNumber),
+        BigInt(last.blockNumber),
+        desk.at.signal,
+      );
+    const [repayments, advances] = await Promise.all([
+      readBeside(desk.served.deleverager, [DELEVERAGED, null, zeroPadValue(stock.asset, 32)]),
+      readBeside(stock.asset, [TRANSFER, zeroPadValue(account, 32)]),
+    ]);
 
     const lots: Lot[] = [];
-    for (const { transactionHash, data } of transfers.toReversed()) {
+    for (const [hash, units] of sumGains(transfers.toReversed(), advances)) {
       if (sumUnits(lots) >= wanted) break;
+      if (units <= 0n) continue;
 
-      const repayment = repayments.find((log) => log.transactionHash === transactionHash);
+      const repayment = repayments.find(({ transactionHash }) => transactionHash === hash);
       const unitUsd =
         repayment === undefined ? valueInUsd(1, stock) : await readUnitUsd(repayment, stock, desk);
-      lots.push({ units: BigInt(data), unitUsd });
+      lots.push({ units, unitUsd });
     }
     return lots;
   }
+}
+
+/** What each transaction has added to the balance. Tokens that the keeper advances and gets back keep their old cost. */
+function sumGains(incoming: readonly RawLog[], outgoing: readonly RawLog[]): Map<string, bigint> {
+  const gains = new Map<string, bigint>();
+  for (const { transactionHash, data } of incoming)
+    gains.set(transactionHash, (gains.get(transactionHash) ?? 0n) + BigInt(data));
+
+  for (const { transactionHash, data } of outgoing) {
+    const gain = gains.get(transactionHash);
+    if (gain !== undefined) gains.set(transactionHash, gain - BigInt(data));
+  }
+  return gains;
 }
 
 /** The collateral's price in a repayment. Against a debt that is no dollar, only the oracle of that block knows it. */

@@ -44,6 +44,9 @@ interface Waiting {
   readonly versions: Map<Hex, Sent>;
   /** No loan needs it any more, so looks do not ask what became of it until they have something to send. */
   isGivenUp: boolean;
+  /** Since when loans have needed it without a pause, and when they last did. */
+  readonly neededSince: number;
+  readonly neededAt: number;
 }
 
 /** `again`: the account has changed since the look's block, so another pass has to plan afresh. */
@@ -51,6 +54,10 @@ type Progress = "again" | "batch" | null;
 
 /** A batch that the endpoint refuses for its cap on fees is packed anew, up to so many times in a look. */
 const MOST_PACKINGS = 3;
+
+/** A transaction that loans have needed for so long is stuck. That is told for the longer time, or until one is mined. */
+const STUCK_MS = 60_000;
+const STUCK_TOLD_MS = 300_000;
 
 /** Sends the keeper's transactions, each in place of the one that still waits (K2). */
 export class Sender {
@@ -65,6 +72,14 @@ export class Sender {
 
   constructor(deps: SenderDeps) {
     this.#deps = deps;
+  }
+
+  /** Whether an endpoint takes the keeper's transactions, but no block does (K12). */
+  get isStuck(): boolean {
+    if (this.#waiting === null) return false;
+
+    const { neededSince, neededAt } = this.#waiting;
+    return neededAt - neededSince >= STUCK_MS && this.#deps.clock.now() - neededAt < STUCK_TOLD_MS;
   }
 
   /** Books a transaction that was mined after the wait for it had ended. */
@@ -246,7 +261,11 @@ export class Sender {
         "A waiting transaction of the keeper is replaced.",
       );
 
-    this.#waiting = { nonce, versions: new Map(earlier?.versions).set(txHash, sent), isGivenUp: false };
+    const neededAt = this.#deps.clock.now();
+    const goesOn = earlier !== null && (!earlier.isGivenUp || this.isStuck);
+    const neededSince = goesOn ? earlier.neededSince : neededAt;
+    const versions = new Map(earlier?.versions).set(txHash, sent);
+    this.#waiting = { nonce, versions, isGivenUp: false, neededSince, neededAt };
   }
 
   /** Resolves with whether what waited has been mined. It takes one request while it has not. */

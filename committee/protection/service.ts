@@ -9,6 +9,7 @@ export type DelayCause = Exclude<Holdup["reason"], "NotDue" | "CapitalLimit" | "
 /**
  * Why a keeper repays no loan at all. Starting: it has not read the loans yet. Failing: its looks end in errors. Behind: its last
  * look is old. ChainStalled: the node sees no new blocks. FeeCap: not even one repayment fits the endpoint's cap on fees.
+ * Unmined: an endpoint takes its transactions, but no block does.
  */
 export type Stoppage =
   | "Starting"
@@ -20,6 +21,7 @@ export type Stoppage =
   | "NoRouter"
   | "FeeCap"
   | "TipLimit"
+  | "Unmined"
   | "FailureBudget";
 
 /** Why a keeper would not repay a loan. */

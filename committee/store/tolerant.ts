@@ -9,23 +9,30 @@ type Write = {
   [Name in keyof Store]: ReturnType<Store[Name]> extends ReturnType<Store["close"]> ? Name : never;
 }[keyof Store];
 
-/** Whether a failed write must end what asked for it: only the record against double signing does (N5). */
-const BLOCKS: Readonly<Record<Exclude<Write, "close"> | "claim" | "claimProposal", boolean>> = {
-  claim: true,
-  claimProposal: true,
-  forgetAccounts: false,
-  keepGrounds: false,
-  keepPast: false,
-  keepRound: false,
-  keepShadowForecast: false,
-  noteSearched: false,
-  pruneProposalSnapshots: false,
-  recordObservation: false,
-  recordSent: false,
-  saveBorrowers: false,
-  saveCalibration: false,
-  saveProposalScore: false,
-  touch: false,
+/**
+ * What becomes of a failed write.
+ * - `blocks`: it ends what asked for it. Only the record against double signing does (N5).
+ * - `waits`: it is made later, and such writes keep their order. So no stored cursor passes a row that was not written.
+ * - `is dropped`: nothing depends on it.
+ */
+type Fate = "blocks" | "waits" | "is dropped";
+
+const FATES: Readonly<Record<Exclude<Write, "close"> | "claim" | "claimProposal", Fate>> = {
+  claim: "blocks",
+  claimProposal: "blocks",
+  forgetAccounts: "waits",
+  keepGrounds: "is dropped",
+  keepPast: "is dropped",
+  keepRound: "waits",
+  keepShadowForecast: "is dropped",
+  noteSearched: "waits",
+  pruneProposalSnapshots: "is dropped",
+  recordObservation: "is dropped",
+  recordSent: "is dropped",
+  saveBorrowers: "waits",
+  saveCalibration: "waits",
+  saveProposalScore: "is dropped",
+  touch: "is dropped",
 };
 
 /** On a nearly full disk small writes succeed between those that fail, so a failure is told for at least this long. */
@@ -47,10 +54,23 @@ interface TolerantDeps {
 export function tolerateFailedWrites({ store, clock, log }: TolerantDeps): TolerantStore {
   let failure: { readonly reason: string; readonly at: number } | null = null;
 
-  const guard = (name: keyof typeof BLOCKS) =>
+  const waiting: (() => unknown)[] = [];
+
+  const catchUp = (): void => {
+    for (let write = waiting[0]; write !== undefined; write = waiting[0]) {
+      write();
+      waiting.shift();
+    }
+  };
+
+  const guard = (name: keyof typeof FATES) =>
     function write(...values: unknown[]): unknown {
+      const make = (): unknown => Reflect.apply(store[name].bind(store), undefined, values);
+      if (FATES[name] === "waits") waiting.push(make);
+
       try {
-        const result: unknown = Reflect.apply(store[name].bind(store), undefined, values);
+        if (FATES[name] === "waits" || name === "touch") catchUp();
+        const result = FATES[name] === "waits" ? undefined : make();
         if (failure !== null && clock.now() - failure.at >= TOLD_MS) failure = null;
         return result;
       } catch (error) {
@@ -59,7 +79,7 @@ export function tolerateFailedWrites({ store, clock, log }: TolerantDeps): Toler
           log.warn({ event: "store.failed", reason: error.message }, "The store cannot be written.");
 
         failure = { reason: error.message, at: clock.now() };
-        if (BLOCKS[name]) throw error;
+        if (FATES[name] === "blocks") throw error;
         return undefined;
       }
     };
@@ -67,7 +87,7 @@ export function tolerateFailedWrites({ store, clock, log }: TolerantDeps): Toler
   if (store.openFailure !== undefined)
     log.warn({ event: "store.failed", reason: store.openFailure.message }, "The store cannot be opened.");
 
-  const names = Object.keys(BLOCKS) as (keyof typeof BLOCKS)[];
+  const names = Object.keys(FATES) as (keyof typeof FATES)[];
   return {
     store: { ...store, ...Object.fromEntries(names.map((name) => [name, guard(name)])) },
     describeStoreFailure: () => {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { rejects } from "node:assert/strict";
-import { SigningKey, Transaction, id, toQuantity } from "ethers";
+import { SigningKey, Transaction, id, parseEther, toQuantity } from "ethers";
 import type { Endpoint } from "../../../committee/chain/endpoint.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
@@ -8,6 +8,7 @@ import { createRpc } from "../../../committee/chain/rpc.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import { GWEI, Mempool } from "./aMempool.ts";
 
 const { signal } = new AbortController();
 const SEND = "eth_sendRawTransaction";
@@ -47,7 +48,7 @@ function aSender(endpoints: readonly Endpoint[], sendEndpoints?: readonly Endpoi
   const rpc = createRpc({ ...deps, endpoints, sendEndpoints });
   const wallet = createGasWallet(new SigningKey(id("gas")), 1, rpc, openSqliteStore(":memory:"));
 
-  return { rpc, send: () => wallet.send(1n, `0x${"0a".repeat(20)}`, "0x", 21_000n, signal) };
+  return { rpc, send: (gas = 21_000n) => wallet.send(1n, `0x${"0a".repeat(20)}`, "0x", gas, signal) };
 }
 
 describe("The endpoints for sending", () => {
@@ -135,6 +136,25 @@ describe("A node without a list for sending", () => {
     for (const ordered of [refusals, refusals.toReversed()]) {
       const endpoints = ordered.map((refusal, place) => anEndpoint(`node-${place}.org`, { [SEND]: refusal }));
       await rejects(aSender(endpoints).send(), { code: "OVER_FEE_CAP" });
+    }
+  });
+
+  it("N2: fits the highest cap of its endpoints, whichever comes first", async () => {
+    for (const caps of [
+      [2, 1],
+      [1, 2],
+    ]) {
+      const pools = caps.map((cap) =>
+        Object.assign(new Mempool(), { feeCap: parseEther(String(cap)), baseFee: 800n * GWEI }),
+      );
+      const endpoints = pools.map(({ rpc }, place) => ({
+        ...anEndpoint(`node-${place}.org`),
+        send: async (method: string, params: readonly unknown[]) =>
+          method === "eth_chainId" ? "0x1" : rpc.send(method, params, signal),
+      }));
+      await aSender(endpoints).send(1_700_000n);
+
+      expect(pools.map(({ accepted }) => accepted.length)).to.deep.equal(caps.map((cap) => cap - 1));
     }
   });
 

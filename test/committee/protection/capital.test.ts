@@ -9,6 +9,7 @@ import { KEEPER, KEEPER_KEY, aKeeper, deployKept, deploySelling, openLoans } fro
 import type { Kept } from "./aKeeper.ts";
 import { GWEI, aMempool } from "./aMempool.ts";
 import { aSteppedKeeper } from "./aSteppedKeeper.ts";
+import { aStranger } from "./strangers.ts";
 
 const { ethers, networkHelpers } = await network.create();
 const { networkHelpers: withoutRoute } = await network.create();
@@ -96,6 +97,28 @@ describe("A keeper with capital and no route", () => {
       for (let looks = 0; looks < 2; looks++) await look(60_000);
       expectNearly(await readHeld(kept, "LINK"), 4_000 + 2_000, 1);
     });
+
+  it("K6: keeps the cost of tokens that it advances and gets back", async () => {
+    await offerCollateral("LINK", 250_000, 1.2);
+    const { keeper, look } = aKeeper(kept, { settings: acceptLink(20_000) });
+    await look();
+    await halveLink();
+    const { repayments } = keeper.state;
+
+    const { LINK } = kept.tokens;
+    const borrower = await aStranger(kept, "borrower of LINK");
+    await kept.aave.configurator.setReserveFlashLoaning(LINK, false);
+    await kept.supply(borrower, "LINK", 30_000);
+    await kept.borrow(borrower, "LINK", 14_000);
+    await kept.protect(
+      { collaterals: [LINK], debts: [LINK], lowTrigger: 200_00, highTrigger: 200_00 },
+      borrower,
+    );
+    for (let looks = 0; looks < 4; looks++) await look(60_000);
+
+    expect(keeper.state.repayments).to.be.above(repayments);
+    expectNearly(await readHeld(kept, "USDC"), 80_000, 500);
+  });
 
   it("K6: counts a purchase at its own prices where the debt's token has fallen too", async () => {
     await kept.supply(kept.stranger, "LINK", 250_000);

@@ -1,10 +1,12 @@
 import { expect } from "chai";
+import { keccak256 } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { readPoolView } from "../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
 import { aKeeper, deploySelling } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
+import { openGreedyLoan } from "./strangers.ts";
 
 const MINUTE = 60_000;
 
@@ -73,6 +75,34 @@ describe("What a keeper tells the page of a loan", () => {
 
     for (let looks = 0; looks < 2; looks++) await node.look(MINUTE);
     expect(await ask(node)).to.equal("Overdue Unmined");
+  });
+
+  it("K12: serves no loan while its endpoint passes none of its transactions on", async () => {
+    let isDropping = false;
+    const tamper = (method: string, [signed]: readonly unknown[]) =>
+      isDropping && method === "eth_sendRawTransaction"
+        ? Promise.resolve(keccak256(signed as string))
+        : undefined;
+    const node = aKeeper(kept, { tamper });
+    const lookAtBlocks = async (count: number): Promise<void> => {
+      for (let block = 0; block < count; block++) {
+        await networkHelpers.mine();
+        await node.look(12_000);
+      }
+    };
+    await node.look();
+
+    isDropping = true;
+    await (await openGreedyLoan(kept, 0, 500)).allow(100);
+    await lookAtBlocks(2);
+    expect(await ask(node)).to.equal("protected");
+
+    await lookAtBlocks(5);
+    expect(await ask(node)).to.equal("Unmined");
+
+    isDropping = false;
+    await lookAtBlocks(2);
+    expect(await ask(node)).to.equal("protected");
   });
 
   it("K11, K12: names the cap on fees where its executor's creation does not fit, until gas is cheaper", async () => {

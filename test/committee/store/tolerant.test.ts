@@ -55,6 +55,21 @@ describe("A store on a full disk", () => {
     expect(describeStoreFailure()).to.equal(null);
   });
 
+  it("N5: lets no stored cursor pass a borrower whom it could not write", () => {
+    const { disk, store } = aStore();
+    store.saveBorrowers("0x0a", new Map([["0x01", "{}"]]), 10n);
+
+    disk.isFull = true;
+    store.saveBorrowers("0x0a", new Map([["0x02", null]]), 20n);
+    store.saveBorrowers("0x0a", new Map([["0x02", "{}"]]), 30n);
+    expect(store.borrowersOf("0x0a")?.upTo).to.equal(10n);
+
+    disk.isFull = false;
+    store.saveBorrowers("0x0a", new Map(), 40n);
+    const { upTo, accounts } = store.borrowersOf("0x0a")!;
+    expect([upTo, Object.fromEntries(accounts)]).to.deep.equal([40n, { "0x01": "{}", "0x02": "{}" }]);
+  });
+
   it("N5: blocks a signature of which it can keep no record", () => {
     const { disk, store, describeStoreFailure } = aStore();
     disk.isFull = true;

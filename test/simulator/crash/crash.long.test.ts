@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { describePlan, drawPlan } from "./plan.ts";
 
-/** Of all runs of four seeds below 400, this one has the most kinds of fault. */
+/** These four seeds mix most kinds of fault. */
 const FIRST = 100;
 const SEEDS = 4;
 

@@ -27,6 +27,10 @@ const OBSTACLES: Readonly<Record<Obstacle, { readonly excuses: readonly Action[]
     "every tip is refused": { excuses: ["report", "hook", "freeze", "repayment"], words: /tip.*underpriced/ },
     "the cap is too low": { excuses: ["report", "hook", "freeze", "repayment"], words: /--rpc\.txfeecap/ },
     "disks are full": { excuses: ["report"], words: /disk.* full/ },
+    "transactions are dropped": {
+      excuses: ["report", "hook", "freeze", "repayment"],
+      words: /passes transactions on/,
+    },
   };
 
 /** An action that is due at a block. It is the same duty for as long as it is due under the same name. */

@@ -23,6 +23,7 @@ export const OBSTACLES = [
   "every tip is refused",
   "the cap is too low",
   "disks are full",
+  "transactions are dropped",
 ] as const;
 
 export type Obstacle = (typeof OBSTACLES)[number];

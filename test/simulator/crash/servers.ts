@@ -179,7 +179,7 @@ export class PublicServer implements Server {
     onOffer(transaction, this.host);
 
     // A client that has lost its peers takes any transaction, and passes it to nobody.
-    if (this.#findStall() !== null) return transaction.hash;
+    if (this.#findStall() !== null || obstacle === "transactions are dropped") return transaction.hash;
 
     const mostWei = transaction.gasLimit * transaction.maxFeePerGas!;
     // The low cap is what 100,000 gas cost.
