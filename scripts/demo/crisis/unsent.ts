@@ -33,8 +33,7 @@ const NAMES = {
 } as const satisfies Record<Unsent["by"], string>;
 
 /** Whether a node's sentence blames the cap on fees. */
-export const blamesFeeCap = (reason: string | undefined): reason is string =>
-  reason?.includes(RAISE_FEE_CAP) === true;
+export const blamesFeeCap = (reason: string): boolean => reason.includes(RAISE_FEE_CAP);
 
 /** What the members could not send in a round. A report counts only if no member got it through. */
 export function findUnsentOfNodes(

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { parseEther, toQuantity } from "ethers";
 import { network } from "hardhat";
+import { silentLogger } from "../../../committee/lib/logger.ts";
 import { readPoolView } from "../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
@@ -83,6 +84,24 @@ describe("A keeper behind a client's cap on fees", function () {
     await look(12_000);
     expect([keeper.state.repayments, advice()]).to.deep.equal([1, ""]);
     expect((await readHealthy()).isProtected).to.equal(true);
+  });
+
+  it("logs with each look how many due loans exceed the cap", async () => {
+    const looks: object[] = [];
+    const log = { ...silentLogger, debug: (fields: object) => void looks.push(fields) };
+    await openLoans(kept, 2, 500);
+    const { look } = aKeeper(kept, { tamper: aFeeCap().tamper, log });
+    await look();
+    await kept.moveEther(130);
+
+    for (const [gwei, overCap] of [
+      [1_200n, 2],
+      [100n, 0],
+    ] as const) {
+      await mineAt(gwei);
+      await look(12_000);
+      expect(looks.at(-1)).to.include({ event: "deleverager.looked", overCap });
+    }
   });
 
   it("K2, K11: replaces a full batch that a block has left out by a smaller one at a higher tip", async () => {

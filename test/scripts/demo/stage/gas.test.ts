@@ -24,7 +24,7 @@ async function setUp() {
   };
 
   const read = () => readFees(31_337, hardhatRpc(provider), new AbortController().signal);
-  return { setGasPrice, send, read, mine: networkHelpers.mine };
+  return { setGasPrice, send, read, mine: () => networkHelpers.mine() };
 }
 
 describe("The price of gas on the demo's chain", function () {
