@@ -27,6 +27,7 @@ import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
 import { Trials } from "./trials.ts";
 import type { TriedPlan } from "./trials.ts";
+import { WaitingTransaction } from "./waiting.ts";
 
 export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;
@@ -37,34 +38,18 @@ export interface SenderDeps extends SendDeps {
   readonly dryRun: boolean;
 }
 
-/** All that was sent with a nonce and is not known to be mined. */
-interface Waiting {
-  readonly nonce: number;
-  /** By their hashes, the oldest first. */
-  readonly versions: Map<Hex, Sent>;
-  /** No loan needs it any more, so looks do not ask what became of it until they have something to send. */
-  isGivenUp: boolean;
-  /** Since when loans have needed it without a pause, and when they last did. */
-  readonly neededSince: number;
-  readonly neededAt: number;
-}
-
 /** `again`: the account has changed since the look's block, so another pass has to plan afresh. */
 type Progress = "again" | "batch" | null;
 
 /** A batch that the endpoint refuses for its cap on fees is packed anew, up to so many times in a look. */
 const MOST_PACKINGS = 3;
 
-/** A transaction that loans have needed for so long is stuck. That is told for the longer time, or until one is mined. */
-const STUCK_MS = 60_000;
-const STUCK_TOLD_MS = 300_000;
-
 /** Sends the keeper's transactions, each in place of the one that still waits (K2). */
 export class Sender {
   /** Null until it is found or created. */
   executor: Hex | null = null;
   readonly #deps: SenderDeps;
-  #waiting: Waiting | null = null;
+  #waiting: WaitingTransaction | null = null;
   #hasSearched = false;
   #isFirstReserved = false;
   /** Where this look buys collateral: the account's nonce at the block whose holdings it has counted. */
@@ -76,10 +61,7 @@ export class Sender {
 
   /** Whether an endpoint takes the keeper's transactions, but no block does (K12). */
   get isStuck(): boolean {
-    if (this.#waiting === null) return false;
-
-    const { neededSince, neededAt } = this.#waiting;
-    return neededAt - neededSince >= STUCK_MS && this.#deps.clock.now() - neededAt < STUCK_TOLD_MS;
+    return this.#waiting?.isStuck ?? false;
   }
 
   /** Books a transaction that was mined after the wait for it had ended. */
@@ -261,11 +243,8 @@ export class Sender {
         "A waiting transaction of the keeper is replaced.",
       );
 
-    const neededAt = this.#deps.clock.now();
-    const goesOn = earlier !== null && (!earlier.isGivenUp || this.isStuck);
-    const neededSince = goesOn ? earlier.neededSince : neededAt;
-    const versions = new Map(earlier?.versions).set(txHash, sent);
-    this.#waiting = { nonce, versions, isGivenUp: false, neededSince, neededAt };
+    this.#waiting = earlier ?? new WaitingTransaction(nonce, this.#deps.clock);
+    this.#waiting.noteSent(txHash, sent);
   }
 
   /** Resolves with whether what waited has been mined. It takes one request while it has not. */
