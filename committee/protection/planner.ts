@@ -191,7 +191,8 @@ export class Planner {
 
   /**
    * Whether the keeper buys although there are routes (K6). It waits for a deep one to pay. A thin one may be a stranger's, so
-   * it counts only while it works, and repays half of what the purchase would.
+   * it counts only while it works, and repays half of what the purchase would. But a crash thins honest pools too, so this is
+   * only for a collateral that the operator has listed.
    */
   #mustBuy(holding: Plan | Holdup, sales: readonly (Plan | Holdup)[]): boolean {
     const { hasMarket, hasFailed } = this.#outlets;
@@ -200,7 +201,8 @@ export class Planner {
     if (!isOpen(holding)) return false;
 
     const { main, debt } = holding.offer;
-    if (main.collateral === debt || hasMarket(main.collateral.asset, debt.asset)) return false;
+    const isListed = this.#desk.settings.capital?.collaterals !== undefined;
+    if (!isListed || main.collateral === debt || hasMarket(main.collateral.asset, debt.asset)) return false;
 
     const working = sales.filter(isOpen).filter((sale) => !listPlannedRoutes(sale).some(hasFailed));
     return working.every((sale) => sumRepaidUsd(sale) < sumRepaidUsd(holding) / 2);

@@ -2,8 +2,9 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { USDC } from "../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { KEEPER, aKeeper, deploySelling } from "./aKeeper.ts";
+import { KEEPER, aKeeper, deployKept, deploySelling } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
+import { anExchange } from "./anExchange.ts";
 import { aheadOfEachTransaction } from "./strangers.ts";
 
 const connection = await network.create();
@@ -85,4 +86,26 @@ describe("A keeper with capital, and one pool for a collateral that it accepts",
 
       expect(await run(50_000)).to.deep.equal({ repayments: 0, heldUsd: 0 });
     });
+});
+
+describe("A keeper with capital and no list of collaterals", function () {
+  this.timeout(300_000);
+
+  it("K6: buys no ether while a crash has made its pool thin", async () => {
+    const other = await network.create();
+    const funded = await deployKept(other);
+    const exchange = await anExchange(other);
+    const kept = { ...funded, router: exchange.router };
+    await kept.protect();
+    await kept.setPrice("WETH", 130);
+    await exchange.open(kept.tokens.WETH, kept.tokens.USDC, 123.5, 20_000);
+
+    const usual = aKeeper(kept);
+    await usual.look();
+    expect(usual.keeper.state.repayments).to.equal(0);
+
+    const listing = aKeeper(kept, { settings: { capital: { collaterals: { [kept.tokens.WETH]: 50_000 } } } });
+    await listing.look();
+    expect(listing.keeper.state.repayments).to.equal(1);
+  });
 });
