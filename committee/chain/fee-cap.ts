@@ -2,7 +2,7 @@ import { formatEther, formatUnits, parseUnits } from "ethers";
 import { nameCurrency } from "../lib/currency.ts";
 import { messageOf } from "../lib/errors.ts";
 import { ChainError } from "./errors.ts";
-import { findBaseFee } from "./fees.ts";
+import { above, findBaseFee } from "./fees.ts";
 import type { Fees } from "./fees.ts";
 
 // A client refuses a transaction whose gas limit times its price ceiling (maxFeePerGas) exceeds the client's cap on fees.
@@ -19,6 +19,15 @@ export const isOverFeeCap = (error: unknown): boolean =>
 /** The lowest ceiling that the next block takes, whose base fee may be an eighth higher. */
 export const findLowestCeiling = (market: Fees): bigint =>
   (9n * findBaseFee(market)) / 8n + market.maxPriorityFeePerGas;
+
+/** Whether no block can take a waiting transaction, and no replacement of it fits the cap. */
+export function isPricedOut(gasLimit: bigint, waiting: Fees, market: Fees, capWei: bigint): boolean {
+  const fits = (ceiling: bigint): boolean => gasLimit * ceiling <= capWei;
+  const canBeMined = waiting.maxFeePerGas >= findBaseFee(market) && fits(waiting.maxFeePerGas);
+  const canBeReplaced = fits(findLowestCeiling(market)) && fits(above(waiting).maxFeePerGas);
+
+  return !canBeMined && !canBeReplaced;
+}
 
 /** The base fee in wei above which a transaction with this gas limit no longer fits, its tip aside. */
 export const findHighestBaseFee = (gasLimit: bigint, capWei = DEFAULT_FEE_CAP): bigint =>

@@ -4,8 +4,8 @@ import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { ChainError } from "./errors.ts";
-import { findLowestCeiling, isOverFeeCap } from "./fee-cap.ts";
-import { above, findBaseFee, higher, postingGas, readFees, refusalOf } from "./fees.ts";
+import { findLowestCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
+import { above, higher, postingGas, readFees, refusalOf } from "./fees.ts";
 import type { Fees } from "./fees.ts";
 import { isNonceUsed, NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
 import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
@@ -290,11 +290,10 @@ export class Outbox {
 
   async #isHeldByOrder(used: UsedNonce, signal: AbortSignal): Promise<boolean> {
     const { chainId, rpc } = this.#deps;
-    const { call } = used.newest;
-    const capWei = this.#feeCap.wei;
+    const { call, sent } = used.newest;
+    const { wei } = this.#feeCap;
     if (call?.priority !== "order") return false;
-    if (capWei !== null && call.gas * findBaseFee(await readFees(chainId, rpc, signal)) > capWei)
-      return false;
+    if (wei !== null && isPricedOut(call.gas, sent, await readFees(chainId, rpc, signal), wei)) return false;
 
     return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
   }

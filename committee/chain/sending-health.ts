@@ -57,6 +57,15 @@ export class SendingHealth {
     });
   }
 
+  /** A sender has had to leave what waits as it is, so the trouble goes on. */
+  noteUnchanged(account: Hex, to: Hex | null): void {
+    const trouble = this.#find(account, to);
+    if (trouble?.nonce === undefined) return;
+
+    const now = this.#clock.now();
+    this.#troubles.set(toKey(account, to), { ...trouble, at: now, isSure: now - trouble.since >= STUCK_MS });
+  }
+
   noteMined(account: Hex, to: Hex | null): void {
     this.#troubles.delete(toKey(account, to));
     for (const [key, { nonce }] of this.#troubles)

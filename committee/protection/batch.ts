@@ -3,6 +3,7 @@ import { isSerious } from "./backlog.ts";
 import type { Desk } from "./desk.ts";
 import type { Failures, Stake } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
+import type { Offer } from "./offers.ts";
 import { Planner, isOnDeepest, isPurchase, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
 import { createFreshRules } from "./single-look.ts";
@@ -55,15 +56,23 @@ export function planBatch(
     return roomGas < desk.gas.repayment ? { reason: "FailureBudget", names: [] } : plan;
   };
 
+  // A pool that the loans before it have used up is no reason to buy (K6).
+  const chooseNext = (offers: readonly Offer[]): Plan | Holdup => {
+    const plan = plans.length < MOST_ORDERS ? planner.choose(offers) : CROWDED;
+    if ("reason" in plan || !isPurchase(plan)) return plan;
+
+    const alone = emptyBatch.choose(offers);
+    return "key" in alone && isPurchase(alone) ? plan : CROWDED;
+  };
+
   // A loan is blamed only for what would hold it up if it were alone.
   const place = (borrower: Hex): Plan | Holdup => {
     const offers = survey.offers.get(borrower) ?? [];
     const alone = judge(emptyBatch.choose(offers));
     if ("reason" in alone || plans.length === 0) return alone;
 
-    const plan = plans.length < MOST_ORDERS ? judge(planner.choose(offers)) : CROWDED;
-    // A pool that the loans before it have used up is no reason to buy (K6).
-    return "reason" in plan || (isPurchase(plan) && !isPurchase(alone)) ? CROWDED : plan;
+    const plan = judge(chooseNext(offers));
+    return "reason" in plan ? CROWDED : plan;
   };
 
   const waiting = new Set(survey.ranked);
@@ -81,18 +90,23 @@ export function planBatch(
     }
   }
 
-  const probe = plans.length < MOST_ORDERS ? planProbe(survey, desk, planner, failures) : undefined;
+  const probe = planProbe(survey, desk, chooseNext, failures);
   return probe === undefined ? plans : [...plans, probe];
 }
 
 /** Of the loans that have used up their share of the budget, the one whose last failure is the oldest (K10). */
-function planProbe(survey: Survey, desk: Desk, planner: Planner, failures: Failures): Plan | undefined {
+function planProbe(
+  survey: Survey,
+  desk: Desk,
+  choose: Planner["choose"],
+  failures: Failures,
+): Plan | undefined {
   const findRestMs = ({ offer }: Plan): number =>
     Math.min(failures.findRestMs(offer.loan.borrower), Number.MAX_VALUE);
 
   const [probe] = survey.ranked
     .filter((borrower) => survey.holdups.get(borrower)?.reason === "FailureBudget")
-    .map((borrower) => planner.choose(survey.offers.get(borrower) ?? []))
+    .map((borrower) => choose(survey.offers.get(borrower) ?? []))
     .filter((plan) => "key" in plan)
     .filter((plan) => pays(plan) && failures.findProbeRoomGas(describeStake(plan)) >= desk.gas.repayment)
     .sort((a, b) => findRestMs(b) - findRestMs(a));

@@ -198,7 +198,7 @@ export class ProtectionKeeper implements LoanKeeper {
 
   #findStoppage(desk: Desk): Stoppage | undefined {
     if (this.#deps.config.dryRun) return "DryRun";
-    return this.#listProblems(desk)[0]?.stoppage ?? (this.#sender.isStuck ? "Unmined" : undefined);
+    return this.#listProblems(desk)[0]?.stoppage ?? (this.#sender.waits.isStuck ? "Unmined" : undefined);
   }
 
   #listProblems(desk: Desk | null): Problem[] {

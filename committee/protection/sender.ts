@@ -27,7 +27,8 @@ import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
 import { Trials } from "./trials.ts";
 import type { TriedPlan } from "./trials.ts";
-import { WaitingTransaction } from "./waiting.ts";
+import { WaitRecord } from "./waiting.ts";
+import type { Waiting } from "./waiting.ts";
 
 export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;
@@ -48,8 +49,9 @@ const MOST_PACKINGS = 3;
 export class Sender {
   /** Null until it is found or created. */
   executor: Hex | null = null;
+  readonly waits: WaitRecord;
   readonly #deps: SenderDeps;
-  #waiting: WaitingTransaction | null = null;
+  #waiting: Waiting | null = null;
   #hasSearched = false;
   #isFirstReserved = false;
   /** Where this look buys collateral: the account's nonce at the block whose holdings it has counted. */
@@ -57,11 +59,7 @@ export class Sender {
 
   constructor(deps: SenderDeps) {
     this.#deps = deps;
-  }
-
-  /** Whether an endpoint takes the keeper's transactions, but no block does (K12). */
-  get isStuck(): boolean {
-    return this.#waiting?.isStuck ?? false;
+    this.waits = new WaitRecord(deps.clock);
   }
 
   /** Books a transaction that was mined after the wait for it had ended. */
@@ -72,6 +70,7 @@ export class Sender {
   /** Nothing is left to send. What waits still is harmless, and the next transaction replaces it. */
   giveUp(): void {
     if (this.#waiting !== null) this.#waiting.isGivenUp = true;
+    this.waits.noteNothingToSend();
   }
 
   /** Looks for an executor that this account has created before, and for what its failures have cost. */
@@ -224,6 +223,7 @@ export class Sender {
 
     const outgoing = { ...call, priority: "replace", fees: cost.fees, waitBlocks: 1, onSent } as const;
     const result = await sendAndWait(outgoing, this.#deps, at.signal);
+    if (result.outcome === "busy" || result.outcome === "pending") this.waits.noteUnmined();
     if (result.outcome === "busy") return false;
     if (result.outcome === "pending") {
       const { versions } = this.#waiting ?? {};
@@ -243,8 +243,7 @@ export class Sender {
         "A waiting transaction of the keeper is replaced.",
       );
 
-    this.#waiting = earlier ?? new WaitingTransaction(nonce, this.#deps.clock);
-    this.#waiting.noteSent(txHash, sent);
+    this.#waiting = { nonce, versions: new Map(earlier?.versions).set(txHash, sent), isGivenUp: false };
   }
 
   /** Resolves with whether what waited has been mined. It takes one request while it has not. */
@@ -268,6 +267,7 @@ export class Sender {
   #book(receipt: Receipt, sent: Sent): void {
     const { outcome, contractAddress: executor, txHash } = receipt;
     this.#waiting = null;
+    this.waits.noteMined();
 
     if (outcome === "mined" && executor !== null) {
       this.executor = executor;

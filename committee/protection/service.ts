@@ -9,7 +9,7 @@ export type DelayCause = Exclude<Holdup["reason"], "NotDue" | "CapitalLimit" | "
 /**
  * Why a keeper repays no loan at all. Starting: it has not read the loans yet. Failing: its looks end in errors. Behind: its last
  * look is old. ChainStalled: the node sees no new blocks. FeeCap: not even one repayment fits the endpoint's cap on fees.
- * Unmined: an endpoint takes its transactions, but no block does.
+ * Unmined: for a minute, it has got no transaction into a block.
  */
 export type Stoppage =
   | "Starting"

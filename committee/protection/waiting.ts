@@ -2,39 +2,46 @@ import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Sent } from "./bookkeeper.ts";
 
-/** A transaction that loans have needed for so long is stuck. */
+/** A keeper that has tried for so long to get a transaction into a block is stuck. */
 const STUCK_MS = 60_000;
-/** It still counts as stuck for so long after its last loan was repaid by others or liquidated. */
+/** It still counts as stuck for so long after the last due loan was repaid by others or liquidated. */
 const TOLD_MS = 300_000;
 
-/** All that the keeper has sent with one nonce, and that is not known to be mined. */
-export class WaitingTransaction {
+/** All that was sent with a nonce and is not known to be mined. */
+export interface Waiting {
   readonly nonce: number;
   /** By their hashes, the oldest first. */
-  readonly versions = new Map<Hex, Sent>();
+  readonly versions: Map<Hex, Sent>;
   /** No loan needs it any more, so looks do not ask what became of it until they have something to send. */
-  isGivenUp = false;
-  readonly #clock: Pick<Clock, "now">;
-  #neededSince: number;
-  #neededAt: number;
+  isGivenUp: boolean;
+}
 
-  constructor(nonce: number, clock: Pick<Clock, "now">) {
-    this.nonce = nonce;
+/** For how long the keeper has had something to send, and has got nothing into a block. */
+export class WaitRecord {
+  readonly #clock: Pick<Clock, "now">;
+  #wait: { readonly since: number; readonly at: number } | null = null;
+
+  constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
-    this.#neededSince = clock.now();
-    this.#neededAt = this.#neededSince;
   }
 
   get isStuck(): boolean {
-    return this.#neededAt - this.#neededSince >= STUCK_MS && this.#clock.now() - this.#neededAt < TOLD_MS;
+    if (this.#wait === null) return false;
+
+    const { since, at } = this.#wait;
+    return at - since >= STUCK_MS && this.#clock.now() - at < TOLD_MS;
   }
 
-  noteSent(txHash: Hex, sent: Sent): void {
-    const now = this.#clock.now();
-    if (this.isGivenUp && !this.isStuck) this.#neededSince = now;
+  noteUnmined(): void {
+    const at = this.#clock.now();
+    this.#wait = { since: this.#wait?.since ?? at, at };
+  }
 
-    this.#neededAt = now;
-    this.isGivenUp = false;
-    this.versions.set(txHash, sent);
+  noteMined(): void {
+    this.#wait = null;
+  }
+
+  noteNothingToSend(): void {
+    if (!this.isStuck) this.#wait = null;
   }
 }

@@ -96,7 +96,10 @@ export function tolerateFailedWrites({ store, clock, log }: TolerantDeps): Toler
 
       // A keeper may have nothing to write for days.
       if (failure !== null && clock.now() - failure.at >= TOLD_MS) guard("touch")();
-      return failure && `${failure.reason} Transactions and alerts go on, but the node signs no scores.`;
+      return (
+        failure &&
+        `${failure.reason} Transactions and alerts go on, but the node signs no scores that it cannot record.`
+      );
     },
   };
 }

@@ -5,6 +5,7 @@ import { DEFAULT_FEE_CAP, readFeeCap } from "../../../committee/chain/fee-cap.ts
 import { readFees } from "../../../committee/chain/fees.ts";
 import { sendAndWait } from "../../../committee/chain/send.ts";
 import type { Outgoing, SendDeps } from "../../../committee/chain/send.ts";
+import { SendingHealth } from "../../../committee/chain/sending-health.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { GWEI, Mempool } from "./aMempool.ts";
 
@@ -165,6 +166,20 @@ describe("A node's transaction", () => {
       });
     }
 
+    it("N2: does so too where the base fee alone fits, but no replacement of the order does", async () => {
+      const order = { gas: 1_500_000n, data: "0x02", priority: "order", marketId: "0xaa" } as const;
+      Object.assign(pool, { baseFee: 450n * GWEI, minedTip: NEVER_MINED });
+      await send(order);
+
+      Object.assign(pool, { baseFee: 650n * GWEI, minedTip: GWEI });
+      expect(await send(order)).to.include({ code: "OVER_FEE_CAP" });
+      expect(await send({ gas: 400_000n })).to.equal("mined");
+
+      pool.baseFee = 450n * GWEI;
+      expect(await send(order)).to.equal("mined");
+      expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x01", "0x02"]);
+    });
+
     it("N2: fits a cap that the operator has lowered", async () => {
       pool.feeCap = parseEther("0.25");
       expect(await send({ gas: 250_000n })).to.equal("mined");
@@ -175,6 +190,20 @@ describe("A node's transaction", () => {
       expect(await send()).to.equal("mined");
       expect(await send({ gas: 1_200_000n })).to.include({ code: "NO_GAS_MONEY" });
     });
+  });
+
+  it("fails the check for as long as it is only repeated at its highest tip", async () => {
+    const clock = { ms: 0, now: () => clock.ms };
+    const sending = new SendingHealth(clock);
+    deps = { ...deps, sending };
+    pool.minedTip = NEVER_MINED;
+
+    const outcomes = [];
+    for (; clock.ms < 600_000; clock.ms += 12_000)
+      outcomes.push(await send({ priority: "replace", mostWeiPerGas: 7n * GWEI }));
+
+    expect(outcomes.slice(-30)).not.to.include("pending");
+    expect(sending.describe()).to.include("but no block has");
   });
 
   it("K6: is not sent where another has been mined since it was planned", async () => {

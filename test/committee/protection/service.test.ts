@@ -74,7 +74,7 @@ describe("What a keeper tells the page of a loan", () => {
     expect(await ask(node)).to.equal("protected");
 
     for (let looks = 0; looks < 2; looks++) await node.look(MINUTE);
-    expect(await ask(node)).to.equal("Overdue Unmined");
+    expect(await ask(node)).to.equal("Unmined, Overdue Unmined");
   });
 
   it("K12: serves no loan while its endpoint passes none of its transactions on", async () => {
@@ -98,6 +98,10 @@ describe("What a keeper tells the page of a loan", () => {
     expect(await ask(node)).to.equal("protected");
 
     await lookAtBlocks(5);
+    expect(await ask(node)).to.equal("Unmined");
+
+    // By now its tip is at the limit, and it only repeats the same transaction.
+    await lookAtBlocks(38);
     expect(await ask(node)).to.equal("Unmined");
 
     isDropping = false;
