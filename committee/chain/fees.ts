@@ -2,7 +2,11 @@ import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import { answerIn } from "../market/views.ts";
 import { ChainError } from "./errors.ts";
-import type { Rpc } from "./rpc.ts";
+
+/** The part of `Rpc` that prices need. `Rpc` itself weighs refusals by this file. */
+interface Requester {
+  send(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown>;
+}
 
 /** What a transaction offers for a unit of gas, in wei. */
 export interface Fees {
@@ -22,7 +26,7 @@ const TIP_BOUNDS_ON_POLYGON = { least: 25n * GWEI, most: 5_000n * GWEI };
 const POLYGON_CHAINS = new Set([137, 80_002]);
 
 /** What the next blocks ask for: room for the base fee to double, and the tip that the chain takes at present. */
-export async function readFees(chainId: number, rpc: Pick<Rpc, "send">, signal: AbortSignal): Promise<Fees> {
+export async function readFees(chainId: number, rpc: Requester, signal: AbortSignal): Promise<Fees> {
   const [latest, suggested] = await Promise.all([
     rpc.send("eth_getBlockByNumber", ["latest", false], signal) as Promise<{ baseFeePerGas?: string } | null>,
     readTip(rpc, signal),
@@ -51,7 +55,7 @@ export function higher(a: Fees, b: Fees): Fees {
 }
 
 /** What the endpoint suggests, or else the median of what was paid in the last blocks; null where it tells neither. */
-async function readTip(rpc: Pick<Rpc, "send">, signal: AbortSignal): Promise<bigint | null> {
+async function readTip(rpc: Requester, signal: AbortSignal): Promise<bigint | null> {
   const ask = (method: string, params: readonly unknown[]) =>
     rpc.send(method, params, signal).catch(() => {
       signal.throwIfAborted();
@@ -109,7 +113,7 @@ export async function postingGas(
   chainId: number,
   to: Hex | null,
   data: Hex,
-  rpc: Pick<Rpc, "send">,
+  rpc: Requester,
   signal: AbortSignal,
 ): Promise<bigint> {
   if (!ARBITRUM_CHAINS.has(chainId)) return 0n;

@@ -4,7 +4,7 @@ import type { PinnedReader } from "../market/chain-reader.ts";
 import { readViews } from "../market/views.ts";
 import { poolAbi } from "../pool/aave/abi.ts";
 import type { Backlog } from "./backlog.ts";
-import { describeStake } from "./batch.ts";
+import { describeStake } from "./batch-plan.ts";
 import type { Desk, DeskReader } from "./desk.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";

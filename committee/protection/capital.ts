@@ -1,6 +1,5 @@
 import type { Hex } from "../lib/hex.ts";
 import type { Holdup } from "./holdup.ts";
-import type { Outlets } from "./outlets.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import type { KeeperSettings } from "./settings.ts";
@@ -10,6 +9,9 @@ const MAX_HEALTH_BPS = 130_00;
 /** Without a list, the keeper buys wrapped ether only, until that is this share of all that it holds. */
 const USUAL_COLLATERAL = "WETH";
 const USUAL_SHARE = 0.5;
+
+/** Of each collateral that the keeper might buy, what it holds at cost; null where that is unknown. */
+export type HeldUsd = ReadonlyMap<Hex, number | null>;
 
 export const isAccepted = ({ asset, name }: Stock, { capital }: KeeperSettings): boolean =>
   capital?.collaterals === undefined ? name === USUAL_COLLATERAL : (capital.collaterals[asset] ?? 0) > 0;
@@ -21,11 +23,11 @@ export const isAccepted = ({ asset, name }: Stock, { capital }: KeeperSettings):
 export class CapitalLimits {
   readonly #settings: NonNullable<KeeperSettings["capital"]>;
   readonly #holdsUsd: number;
-  readonly #heldUsd: Outlets["heldUsd"];
+  readonly #heldUsd: HeldUsd;
   readonly #boughtUsd = new Map<Hex, number>();
   readonly #spentUsd = new Map<Hex, number>();
 
-  constructor({ capital = {} }: KeeperSettings, stocks: readonly Stock[], heldUsd: Outlets["heldUsd"]) {
+  constructor({ capital = {} }: KeeperSettings, stocks: readonly Stock[], heldUsd: HeldUsd) {
     const findUsd = (stock: Stock): number => heldUsd.get(stock.asset) ?? valueInUsd(stock.balance, stock);
 
     this.#settings = capital;

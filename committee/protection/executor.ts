@@ -1,11 +1,10 @@
-import { AbiCoder, concat, getCreateAddress } from "ethers";
+import { getCreateAddress } from "ethers";
 import { NOBODY } from "../chain/logs.ts";
 import { describeRevert } from "../chain/oracle.ts";
 import type { ReceiptLog } from "../chain/receipts.ts";
 import { quantity } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { executorAbi } from "../lib/abi.ts";
-import { EXECUTOR_CREATION_CODE } from "../lib/bytecode.ts";
 import { Abi } from "../lib/calls.ts";
 import type { View } from "../lib/calls.ts";
 import { lowerHex } from "../lib/hex.ts";
@@ -17,6 +16,8 @@ import type { Plan, Trade } from "./planner.ts";
 import { unitsForUsd } from "./reserves.ts";
 import type { Served } from "./reserves.ts";
 import { encodePath } from "./routes.ts";
+
+export { encodeCreation } from "./gas-needs.ts";
 
 /** So many of the account's first nonces, and of its last, are searched. Beyond them it creates another executor. */
 const NONCES_SEARCHED = 900;
@@ -45,12 +46,6 @@ export async function findExecutor(
     at,
   );
   return candidates.find((_, index) => routers[index] === (served.router?.address ?? NOBODY)) ?? null;
-}
-
-export function encodeCreation({ deleverager, pool, router }: Served): Hex {
-  const addresses = [deleverager, pool, router?.address ?? NOBODY];
-  const args = AbiCoder.defaultAbiCoder().encode(["address", "address", "address"], addresses);
-  return concat([EXECUTOR_CREATION_CODE, args]) as Hex;
 }
 
 /** `IKeeperExecutor.Order`. */

@@ -1,6 +1,8 @@
+import { AbiCoder, concat } from "ethers";
+import { NOBODY } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
+import { EXECUTOR_CREATION_CODE } from "../lib/bytecode.ts";
 import type { Hex } from "../lib/hex.ts";
-import { encodeCreation } from "./executor.ts";
 import type { Served } from "./reserves.ts";
 
 /** The gas limits of the keeper's smallest transactions, under the rules of its chain. */
@@ -17,6 +19,13 @@ const REPAYMENT_SLOTS = 6n;
 /** Creation code that stores nothing, and creation code that writes one new storage slot. */
 const WRITES_NOTHING: Hex = "0x600160015050";
 const WRITES_ONE_SLOT: Hex = "0x600160015500";
+
+/** The transaction that creates an executor. */
+export function encodeCreation({ deleverager, pool, router }: Served): Hex {
+  const addresses = [deleverager, pool, router?.address ?? NOBODY];
+  const args = AbiCoder.defaultAbiCoder().encode(["address", "address", "address"], addresses);
+  return concat([EXECUTOR_CREATION_CODE, args]) as Hex;
+}
 
 /** Estimates with a twentieth to spare, which is enough for a creation or an approval: they cost the same in every block. */
 export async function estimateGasLimit(

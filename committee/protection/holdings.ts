@@ -71,3 +71,13 @@ export async function readClosedCollaterals(pool: Hex, borrower: Hex, at: Pinned
   });
   return (await Promise.all(closed)).flat();
 }
+
+/** What the chain says of a loan beside the quotes. */
+export interface Holdings {
+  readonly findRatios: RatioTable;
+  readonly alerted: readonly string[];
+  /** By the aToken or the debt token. */
+  readonly balances: ReadonlyMap<Hex, bigint>;
+  /** For the deleverager, by the aToken. */
+  readonly allowances: ReadonlyMap<Hex, bigint>;
+}

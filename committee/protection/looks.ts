@@ -5,7 +5,7 @@ import { messageOf } from "../lib/errors.ts";
 import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import type { Problem } from "./state.ts";
+import type { Problem } from "./service.ts";
 
 /** One look may fail. So many in a row are told. */
 const BLIND_AFTER = 3;

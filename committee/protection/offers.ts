@@ -7,13 +7,15 @@ import { readQuotes } from "./contract.ts";
 import type { Quote } from "./contract.ts";
 import type { Desk } from "./desk.ts";
 import { isOwed, isPledged, readRatioTable } from "./holdings.ts";
-import type { RatioTable, Ratios } from "./holdings.ts";
+import type { Holdings, Ratios } from "./holdings.ts";
 import type { Holdup } from "./holdup.ts";
 import { choosePairs } from "./pairs.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import { repaymentOf } from "./terms.ts";
 import type { DueLoan } from "./readings.ts";
+
+export type { Holdings };
 
 /** What the deleverager would exchange of one collateral. */
 export interface Leg {
@@ -63,16 +65,6 @@ export async function readAlerted(loan: Loan, { served, reserves, alerted, at }:
     .at(served.deleverager)
     .isDust(loan.borrower, assets, loan.terms.lowTriggerBps);
   return (await readOptionalView(question, at)) === true ? [] : held.map(({ name }) => name);
-}
-
-/** What the chain says of a loan beside the quotes. */
-export interface Holdings {
-  readonly findRatios: RatioTable;
-  readonly alerted: readonly string[];
-  /** By the aToken or the debt token. */
-  readonly balances: ReadonlyMap<Hex, bigint>;
-  /** For the deleverager, by the aToken. */
-  readonly allowances: ReadonlyMap<Hex, bigint>;
 }
 
 export async function readHoldings(loan: Loan, desk: Desk): Promise<Holdings> {

@@ -2,6 +2,7 @@ import type { Rpc } from "../chain/rpc.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { isAccepted } from "./capital.ts";
+import type { HeldUsd } from "./capital.ts";
 import type { Desk } from "./desk.ts";
 import { ExchangeReader } from "./exchange.ts";
 import type { Exchange } from "./exchange.ts";
@@ -11,8 +12,7 @@ import { Purchases } from "./purchases.ts";
 
 /** Where the collateral of some offers can go: to the exchange, or into the keeper's own account. */
 export interface Outlets extends Exchange {
-  /** Of each collateral that the keeper might buy, what it holds at cost; null where that is unknown. */
-  readonly heldUsd: ReadonlyMap<Hex, number | null>;
+  readonly heldUsd: HeldUsd;
 }
 
 interface OutletDeps {

@@ -1,5 +1,5 @@
 import type { Rpc } from "../chain/rpc.ts";
-import { CROWDED, describeStake, planBatch } from "./batch.ts";
+import { CROWDED, describeStake, planBatch } from "./batch-plan.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, createSimulator, writeOrder } from "./executor.ts";
 import type { Order, Simulator } from "./executor.ts";

@@ -1,5 +1,5 @@
 import type { Hex } from "../lib/hex.ts";
-import type { Holdings } from "./offers.ts";
+import type { Holdings } from "./holdings.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 

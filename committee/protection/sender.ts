@@ -10,7 +10,7 @@ import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import { tokenAbi } from "../lib/token.ts";
 import type { Block } from "../market/chain-reader.ts";
-import { planBatch } from "./batch.ts";
+import { planBatch } from "./batch-plan.ts";
 import type { Bookkeeper, Sent } from "./bookkeeper.ts";
 import type { Desk } from "./desk.ts";
 import { callRepayLoans, createSimulator, encodeCreation, findExecutor } from "./executor.ts";

@@ -24,6 +24,12 @@ export type Stoppage =
   | "Unmined"
   | "FailureBudget";
 
+/** Something that keeps the keeper from repaying any loan at all. */
+export interface Problem {
+  readonly stoppage: Stoppage;
+  readonly sentence: string;
+}
+
 /** Why a keeper would not repay a loan. */
 export interface ServiceGap {
   /**

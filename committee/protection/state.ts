@@ -7,7 +7,7 @@ import type { Desk } from "./desk.ts";
 import type { Failures } from "./failures.ts";
 import { amountInWords } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
-import type { Stoppage } from "./service.ts";
+import type { Problem, Stoppage } from "./service.ts";
 
 /** What /status shows of the keeper. `due` counts the loans that a keeper may repay, and this one has not. */
 export interface KeeperState extends Tally, Takings {
@@ -32,12 +32,6 @@ export interface KeeperState extends Tally, Takings {
 
 export const listHoldings = (stocks: readonly Stock[]): string[] =>
   stocks.filter(({ balance }) => balance > 0n).map((stock) => amountInWords(stock.balance, stock));
-
-/** Something that keeps the keeper from repaying any loan at all. */
-export interface Problem {
-  readonly stoppage: Stoppage;
-  readonly sentence: string;
-}
 
 /** What a running keeper knows beside the chain. */
 interface Limits {

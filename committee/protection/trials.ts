@@ -1,6 +1,6 @@
 import type { Hex } from "../lib/hex.ts";
-import { CROWDED, planBatch } from "./batch.ts";
-import type { BatchRules } from "./batch.ts";
+import { CROWDED, planBatch } from "./batch-plan.ts";
+import type { BatchRules } from "./batch-plan.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, writeOrder } from "./executor.ts";

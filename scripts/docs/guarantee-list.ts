@@ -238,7 +238,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   K8: [
     "A due loan with n due loans ahead of it is quoted within n / 30 + 1 looks, whatever they promise. One that pays but twice finds no room gets a reserved place in a batch, the longest waiting first.",
-    "`committee/protection/turns.ts`, `pairs.ts`, `batch.ts`",
+    "`committee/protection/turns.ts`, `pairs.ts`, `batch-plan.ts`",
   ],
   K9: [
     "It remembers the pools that failed, and never leaves out the deepest route. Liquidity that was added in the last ten blocks counts as no depth.",

@@ -4,7 +4,7 @@ import type { PinnedReader } from "../../market/chain-reader.ts";
 import { MARKET_KIND } from "../../market/roster.ts";
 import type { Market } from "../../market/roster.ts";
 import type { SnapshotTaker } from "../../market/snapshot.ts";
-import { readOptionalViews } from "../../market/views.ts";
+import { readOptionalView, readOptionalViews } from "../../market/views.ts";
 
 /** Where no guardian's policy is known for a market: the score from which the example policies act. */
 export const USUAL_ACTS_FROM_BPS = 5_00;
@@ -15,10 +15,11 @@ export async function readActsFrom(
   markets: readonly Pick<Market, "id">[],
   at: PinnedReader,
 ): Promise<ReadonlyMap<Hex, number>> {
-  const policies = await readOptionalViews(
-    markets.map(({ id }) => guardianAbi.at(guardian).policyOf(id)),
-    at,
-  );
+  const views = markets.map(({ id }) => guardianAbi.at(guardian).policyOf(id));
+
+  // A wrong address may burn all gas of a shared request, and that must not stop the scores of other markets.
+  const readApart = () => Promise.all(views.map((view) => readOptionalView(view, { ...at })));
+  const policies = await readOptionalViews(views, at).catch(readApart);
 
   return new Map(
     markets.flatMap(({ id }, index) => {
