@@ -44,6 +44,8 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       chain: { ...chain.addresses, guardian: undefined },
       pools: [{ pool: kept.pool, assets: {} }],
       page: { listen: "127.0.0.1:0" },
+      // The node's clock leaps ahead of the chain's, which would count as endpoints that trail.
+      timing: { stallMs: 3_600_000 },
       // The fixture mints its tokens within a second.
       tripwires: { rules: { "supply-jump": "off" } },
       deleverager: { address: kept.address, router: kept.router, keeper: "file://keeper.key" },
