@@ -48,9 +48,9 @@ import {MarketId} from "./types/MarketId.sol";
 ///
 /// Reads the score without its spread, so that doubt costs no fee. Degraded scores count: a crisis looks unfamiliar.
 ///
-/// Trusts: the pool and its price oracle. Whoever sets the score at will can choose the trigger between a borrower's bounds
-/// and nothing else. The holder of CONFIGURATOR_ROLE can do that too, enable a disabled asset again, and lower the recorded
-/// price of an asset that is not stopped, by half at most with each policy.
+/// Trusts: the pool and its price oracle. An attacker who controls the score can only move the trigger within a borrower's
+/// bounds. The holder of CONFIGURATOR_ROLE can do that too, and can enable a disabled asset again. Each new policy may also
+/// lower the recorded price of an asset that is not stopped, by half at most.
 contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, ReentrancyGuardTransient {
     using AaveReserve for uint256;
     using Dust for Dust.Prices;

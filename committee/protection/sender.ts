@@ -40,7 +40,7 @@ export interface SenderDeps extends SendDeps {
 }
 
 /** `again`: the account has changed since the look's block, so another pass has to plan afresh. */
-type Progress = "again" | "batch" | null;
+export type Progress = "again" | "batch" | null;
 
 /** A batch that the endpoint refuses for its cap on fees is packed anew, up to so many times in a look. */
 const MOST_PACKINGS = 3;

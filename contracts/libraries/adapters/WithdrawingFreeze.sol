@@ -14,7 +14,7 @@ import {GuardedPause} from "./GuardedPause.sol";
 ///
 /// Guarantees
 /// - M1 The freezing transaction withdraws what the vault has in the collateral's markets and nobody has borrowed. Anyone
-///   may repeat that while the vault's caps let it lend nothing against the collateral, and at no other time.
+///   may repeat that while the vault's caps stop all lending against the collateral, and at no other time.
 /// - M2 Money only goes back into the vault, or into a market of it that has no collateral. No caller names a place, an
 ///   amount or a receiver, and the adapter never holds any.
 /// - M3 A market that fails, is empty or burns its gas stops neither the freeze nor the withdrawal from the next one.
@@ -62,8 +62,8 @@ abstract contract WithdrawingFreeze is IWithdrawingAdapter, GuardedPause {
         return _withdrawFrom(place);
     }
 
-    /// @notice Whether the vault's caps let it lend nothing against the collateral, whoever set them. That is enough for
-    /// `withdrawIdle`. A freeze has further effects, and `rungOf` shows it only with all of them.
+    /// @notice Whether the vault's caps stop all lending against the collateral, no matter who set them. `withdrawIdle`
+    /// needs only that. `rungOf` reports a freeze only when the freeze's other effects are in place too.
     function isLendingStopped(address target, address asset) public view virtual returns (bool);
 
     function _raise(address target, address asset, Rung) internal override {
