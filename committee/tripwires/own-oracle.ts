@@ -18,6 +18,8 @@ export interface Dependencies {
   readonly own: ReadonlyMap<Hex, ReadonlySet<Hex>>;
   /** The assets whose oracle the endpoint did not run: for them only adapters with known getters were followed. */
   readonly untraced: ReadonlySet<Hex>;
+  /** False where an oracle or a named feed could not be run, so that the trace has to be repeated. */
+  readonly isComplete: boolean;
 }
 
 /** A feed, and the feeds that it reads. */
@@ -78,9 +80,10 @@ export async function traceFeeds(
 
     return {
       asset,
-      restsOn: new Set([...restsOn, ...hidden]),
+      restsOn: new Set([...restsOn, ...hidden.feeds]),
       own,
       isTraced: touched !== null,
+      isComplete: touched !== null && hidden.isComplete,
     };
   };
   const traced = await Promise.all(assets.map(traceAsset));
@@ -94,6 +97,7 @@ export async function traceFeeds(
     ofFeeds: new Map(trees.map((tree) => [tree.feed, new Set(listFeeds(tree))])),
     own: new Map(traced.map(({ asset, own }) => [asset, own])),
     untraced: new Set(traced.filter(({ isTraced }) => !isTraced).map(({ asset }) => asset)),
+    isComplete: traced.every(({ isComplete }) => isComplete),
   };
 }
 
@@ -102,7 +106,7 @@ const hiddenBehind = (feed: Hex): Hex => id(`hidden behind ${feed}`).slice(0, 42
 
 /**
  * Two adapters without getters may read one feed that nobody names. Finds such feeds behind those of an asset's named feeds
- * that share no known one with the pool's oracle. A feed that fails now is looked at with the next trace.
+ * that share no known one with the pool's oracle.
  */
 async function findHidden(
   { oracleCalls, feeds }: Watched,
@@ -110,13 +114,17 @@ async function findHidden(
   trees: readonly Tree[],
   rpc: Pick<Rpc, "send">,
   at: PinnedReader,
-): Promise<readonly Hex[]> {
+): Promise<{ readonly feeds: readonly Hex[]; readonly isComplete: boolean }> {
   const isApart = (source: Hex): boolean =>
     trees.some((tree) => tree.feed === source && !feedsIn(tree).some((feed) => restsOn.has(feed)));
   const apart = feeds.filter(({ source }) => isApart(source));
 
   const shared = await Promise.all(apart.map(({ calls }) => sharesState(oracleCalls, calls, rpc, at)));
-  return apart.filter((_, i) => shared[i] === true).map(({ source }) => hiddenBehind(source));
+
+  return {
+    feeds: apart.filter((_, i) => shared[i] === true).map(({ source }) => hiddenBehind(source)),
+    isComplete: !shared.includes(null),
+  };
 }
 
 /** A feed is the oracle's own too if the oracle reads all that the feed reads, as with a second proxy of one aggregator. */

@@ -188,7 +188,7 @@ export class Trust {
     if (sources.length === 0 || (last?.wiring === wiring && now < last.until)) return;
 
     const found = await traceFeeds(assets, this.#rpc, at);
-    this.#dependencies = { ...found, wiring, until: now + (found.untraced.size === 0 ? HOUR_SECONDS : 0) };
+    this.#dependencies = { ...found, wiring, until: now + (found.isComplete ? HOUR_SECONDS : 0) };
   }
 
   async #measure(asset: Hex, quote: Quote, { block, figures }: Look, window: Window, at: PinnedReader) {
