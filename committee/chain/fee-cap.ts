@@ -20,13 +20,31 @@ export const isOverFeeCap = (error: unknown): boolean =>
 export const findLowestCeiling = (market: Fees): bigint =>
   (9n * findBaseFee(market)) / 8n + market.maxPriorityFeePerGas;
 
-/** Whether no block can take a waiting transaction, and no replacement of it fits the cap. */
-export function isPricedOut(gasLimit: bigint, waiting: Fees, market: Fees, capWei: bigint): boolean {
-  const fits = (ceiling: bigint): boolean => gasLimit * ceiling <= capWei;
-  const canBeMined = waiting.maxFeePerGas >= findBaseFee(market) && fits(waiting.maxFeePerGas);
-  const canBeReplaced = fits(findLowestCeiling(market)) && fits(above(waiting).maxFeePerGas);
+/** The lowest ceiling that the next block takes, and that replaces what waits. */
+export function findNeededCeiling(market: Fees, waiting: Fees | null): bigint {
+  const lowest = findLowestCeiling(market);
+  const replacing = waiting === null ? 0n : above(waiting).maxFeePerGas;
 
-  return !canBeMined && !canBeReplaced;
+  return replacing > lowest ? replacing : lowest;
+}
+
+/** After so many blocks, a transaction's tip is taken to be too low for any block. */
+const MOST_LEFT_OUT = 3;
+
+interface Waiting {
+  readonly gasLimit: bigint;
+  readonly sent: Fees;
+  /** How many blocks are known to have left it out. */
+  readonly pushes: number;
+}
+
+/** Whether no block takes a waiting transaction, and no replacement of it fits the cap. */
+export function isPricedOut({ gasLimit, sent, pushes }: Waiting, market: Fees, capWei: bigint): boolean {
+  const fits = (ceiling: bigint): boolean => gasLimit * ceiling <= capWei;
+  const canBeMined =
+    pushes < MOST_LEFT_OUT && sent.maxFeePerGas >= findBaseFee(market) && fits(sent.maxFeePerGas);
+
+  return !canBeMined && !fits(findNeededCeiling(market, sent));
 }
 
 /** The base fee in wei above which a transaction with this gas limit no longer fits, its tip aside. */

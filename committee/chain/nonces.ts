@@ -142,9 +142,12 @@ export async function recallNonces(
     if (isOfEarlierKey) return recalled;
 
     const newest: Version = { sent, call: recallCall(sent, shown, lane), serialized: null };
+    // Only an order goes behind a transaction that is none.
+    if ([recalled.at(-1)?.newest, newest].every((one) => one !== undefined && one.call?.priority !== "order"))
+      return recalled;
+
     const earlier = records.slice(0, -1).map((record) => ({ sent: record, call: null, serialized: null }));
     recalled.push({ nonce, versions: [...earlier, newest], newest, pushes: 0, watchers: 0 });
-    if (newest.call?.priority !== "order") return recalled;
   }
 }
 

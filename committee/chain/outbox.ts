@@ -4,8 +4,8 @@ import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { ChainError } from "./errors.ts";
-import { findLowestCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
-import { above, higher, postingGas, readFees, refusalOf } from "./fees.ts";
+import { findNeededCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
+import { above, findBaseFee, higher, postingGas, readFees, refusalOf } from "./fees.ts";
 import type { Fees } from "./fees.ts";
 import { isNonceUsed, NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
 import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
@@ -39,7 +39,8 @@ interface Attempt {
 /**
  * The transactions of one account that are not known to be mined. Its methods must not overlap.
  *
- * - No transaction takes the nonce of a waiting order that fits the cap on fees, except a later order for the same market.
+ * - A transaction that the cap on fees keeps out of every block holds its nonce against no other.
+ * - Otherwise no transaction takes the nonce of a waiting order, except a later order for the same market.
  * - With `mostWeiPerGas`, base fee and tip together never exceed it when the transaction is signed.
  * - Every version goes through `Submission`, which enforces the cap on tips and fits the endpoint's cap on fees.
  */
@@ -65,9 +66,12 @@ export class Outbox {
     return this.#used.get(nonce);
   }
 
-  /** The largest gas limit that fits the endpoint's cap on fees at a free nonce. Null while no cap is known. */
-  findMostGas(market: Fees): bigint | null {
-    return this.#feeCap.wei === null ? null : this.#feeCap.wei / (findLowestCeiling(market) + 1n);
+  /** The largest gas limit that fits the endpoint's cap on fees, at a free nonce or at this one. Null while no cap is known. */
+  findMostGas(market: Fees, nonce?: number): bigint | null {
+    const waiting = nonce === undefined ? undefined : this.#used.get(nonce)?.newest.sent;
+    const { wei } = this.#feeCap;
+
+    return wei === null ? null : wei / (findNeededCeiling(market, waiting ?? null) + 1n);
   }
 
   /** Resolves with null, and sends nothing, where the call's priority or worth says so. */
@@ -163,15 +167,18 @@ export class Outbox {
   async #chooseNonce(call: WalletCall, signal: AbortSignal, first?: number): Promise<number | null> {
     for (let nonce = first ?? (await this.#readNextNonce(signal)); ; nonce++) {
       const used = this.#used.get(nonce);
-      if (used === undefined) return nonce;
-
-      const isHeld = await this.#isHeldByOrder(used, signal);
-      if (call.priority === "idle")
-        return isHeld || used.watchers > 0 || (await this.#isShown(used, signal)) ? null : nonce;
-
-      const isSameOrder = call.priority === "order" && call.marketId === used.newest.call?.marketId;
-      if (!isHeld || isSameOrder) return nonce;
+      if (used === undefined || !(await this.#isInTheWay(used, call, signal))) return nonce;
+      if (await this.#isPricedOut(used, signal)) return nonce;
+      if (call.priority === "idle") return null;
     }
+  }
+
+  async #isInTheWay(used: UsedNonce, call: WalletCall, signal: AbortSignal): Promise<boolean> {
+    const isHeld = await this.#isHeldByOrder(used, signal);
+    if (call.priority === "idle") return isHeld || used.watchers > 0 || this.#isShown(used, signal);
+
+    const isSameOrder = call.priority === "order" && call.marketId === used.newest.call?.marketId;
+    return isHeld && !isSameOrder;
   }
 
   async #readNextNonce(signal: AbortSignal): Promise<number> {
@@ -205,7 +212,9 @@ export class Outbox {
     if (priority === "replace") {
       const raised = bidAgain(sent, market, mostWeiPerGas);
       if (raised !== null) return raised;
-      if (serialized === null) return (await this.#isShown(used, signal)) ? null : first;
+
+      const isWorthRepeating = serialized !== null && sent.maxFeePerGas >= findBaseFee(market);
+      if (!isWorthRepeating) return (await this.#isShown(used, signal)) ? null : first;
 
       await this.#repeat(used, signal);
       return null;
@@ -289,12 +298,16 @@ export class Outbox {
   }
 
   async #isHeldByOrder(used: UsedNonce, signal: AbortSignal): Promise<boolean> {
-    const { chainId, rpc } = this.#deps;
-    const { call, sent } = used.newest;
-    const { wei } = this.#feeCap;
-    if (call?.priority !== "order") return false;
-    if (wei !== null && isPricedOut(call.gas, sent, await readFees(chainId, rpc, signal), wei)) return false;
-
+    if (used.newest.call?.priority !== "order") return false;
     return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
+  }
+
+  async #isPricedOut({ newest, pushes }: UsedNonce, signal: AbortSignal): Promise<boolean> {
+    const { chainId, rpc } = this.#deps;
+    const { call, sent } = newest;
+    const { wei } = this.#feeCap;
+    if (call === null || wei === null) return false;
+
+    return isPricedOut({ gasLimit: call.gas, sent, pushes }, await readFees(chainId, rpc, signal), wei);
   }
 }

@@ -84,7 +84,7 @@ export async function sendAndWait(
   if (sent === null) {
     // Whoever sent what is in the way may have given up waiting for it.
     if (outgoing.priority === "idle") await wallet.push(null, signal);
-    if (outgoing.priority === "replace") sending?.noteUnchanged(wallet.address, outgoing.to);
+    sending?.noteUnchanged(wallet.address, (nonce) => wallet.find(nonce) !== undefined);
     return { outcome: "busy" };
   }
 

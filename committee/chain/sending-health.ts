@@ -47,7 +47,8 @@ export class SendingHealth {
     const since = before?.nonce === nonce ? before.since : now;
 
     const tip = formatGwei(newest.sent.maxPriorityFeePerGas);
-    const sentence = `An endpoint took a transaction of ${account}, but no block has, at a tip of ${tip}: check that the endpoint passes transactions on, or send through another.`;
+    const ceiling = formatGwei(newest.sent.maxFeePerGas);
+    const sentence = `An endpoint took a transaction of ${account}, but no block has, at a tip of ${tip} and a price ceiling of ${ceiling}. If the base fee is below that ceiling, check that the endpoint passes transactions on, or send through another.`;
     this.#troubles.set(toKey(account, to), {
       sentence,
       since,
@@ -57,13 +58,13 @@ export class SendingHealth {
     });
   }
 
-  /** A sender has had to leave what waits as it is, so the trouble goes on. */
-  noteUnchanged(account: Hex, to: Hex | null): void {
-    const trouble = this.#find(account, to);
-    if (trouble?.nonce === undefined) return;
-
+  /** A sender has had to leave what waits as it is, so the trouble of each nonce that still waits goes on. */
+  noteUnchanged(account: Hex, isWaiting: (nonce: number) => boolean): void {
     const now = this.#clock.now();
-    this.#troubles.set(toKey(account, to), { ...trouble, at: now, isSure: now - trouble.since >= STUCK_MS });
+
+    for (const [key, trouble] of this.#troubles)
+      if (key.startsWith(account) && trouble.nonce !== undefined && isWaiting(trouble.nonce))
+        this.#troubles.set(key, { ...trouble, at: now, isSure: now - trouble.since >= STUCK_MS });
   }
 
   noteMined(account: Hex, to: Hex | null): void {

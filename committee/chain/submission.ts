@@ -7,8 +7,8 @@ import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { findPrice, findTipCap } from "./bids.ts";
 import { ChainError } from "./errors.ts";
-import { describeMisfit, findLowestCeiling, formatGwei, readFeeCap } from "./fee-cap.ts";
-import { above, findBaseFee, refusalOf } from "./fees.ts";
+import { describeMisfit, findLowestCeiling, findNeededCeiling, formatGwei, readFeeCap } from "./fee-cap.ts";
+import { findBaseFee, refusalOf } from "./fees.ts";
 import type { Fees, Refusal } from "./fees.ts";
 import type { SentStore, Version, WalletCall } from "./nonces.ts";
 
@@ -71,7 +71,7 @@ export class Submission {
 
   /** The usual ceiling has room for the base fee to double. That room is given up where the cap or the balance lacks it. */
   async #offerFitted(fees: Fees): Promise<Refusal | null> {
-    const { gasLimit, market } = this.#subject;
+    const { gasLimit, market, waiting } = this.#subject;
     const isFirst = this.#last === null;
     const refusal = await this.#offer(fees);
     if (refusal !== "over a cap" && !(refusal === "no money" && isFirst)) return refusal;
@@ -81,21 +81,14 @@ export class Submission {
     if (findLowestCeiling(market) > highest) return refusal;
 
     // A low ceiling leaves room under the cap for replacements, each of which must offer a tenth more.
-    const wanted = this.#findNeededCeiling() + fees.maxPriorityFeePerGas;
+    const needed = findNeededCeiling(market, waiting);
+    const wanted = needed + fees.maxPriorityFeePerGas;
     let lowered = await this.#offer(withCeiling(fees, wanted < highest ? wanted : highest));
     if (lowered === "too low" && capWei !== null && wanted < highest)
       lowered = await this.#offer(withCeiling(fees, highest));
 
     // What waits was offered for in vain, in case it was lost. It stands, and the cap leaves no room to outbid it.
-    return lowered === "too low" && this.#findNeededCeiling() > highest ? refusal : lowered;
-  }
-
-  #findNeededCeiling(): bigint {
-    const { market, waiting } = this.#subject;
-    const lowest = findLowestCeiling(market);
-    const replacing = waiting === null ? 0n : above(waiting).maxFeePerGas;
-
-    return replacing > lowest ? replacing : lowest;
+    return lowered === "too low" && needed > highest ? refusal : lowered;
   }
 
   async #offer(fees: Fees): Promise<Refusal | null> {
@@ -155,10 +148,10 @@ export class Submission {
 
   /** The lowest ceiling that was needed and does not fit: the next block's, or else the one that replaces what waits. */
   #findMisfit(capWei: bigint): bigint {
-    const { gasLimit, market } = this.#subject;
+    const { gasLimit, market, waiting } = this.#subject;
     const lowest = findLowestCeiling(market);
 
-    return gasLimit * lowest > capWei ? lowest : this.#findNeededCeiling();
+    return gasLimit * lowest > capWei ? lowest : findNeededCeiling(market, waiting);
   }
 
   #describeTipLimit(why: string, cause?: unknown): ChainError {

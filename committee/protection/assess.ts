@@ -1,3 +1,4 @@
+import type { Fees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../market/chain-reader.ts";
@@ -13,7 +14,7 @@ import type { LookRecord } from "./looks.ts";
 import { estimateLeg, findNamed, readHoldings } from "./offers.ts";
 import type { Holdings, Leg, Loan, Offer } from "./offers.ts";
 import type { OutletReader } from "./outlets.ts";
-import { Planner } from "./planner.ts";
+import { HOP_GAS, Planner, STEP_GAS } from "./planner.ts";
 import type { Plan } from "./planner.ts";
 import { toUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
@@ -39,6 +40,8 @@ interface Assessor {
   readonly reader: DeskReader;
   readonly executor: Hex | null;
   readonly readOutlets: OutletReader;
+  /** The largest gas limit under the endpoint's cap on fees; null while no cap is known. */
+  readonly findMostGas: (market: Fees) => bigint | null;
   readonly findStoppage: (desk: Desk) => Stoppage | undefined;
 }
 
@@ -70,7 +73,9 @@ export async function assessLoan(
   borrower: Hex,
   terms: Loan["terms"],
   desk: Desk,
-  memory?: Pick<Assessor, "backlog" | "failures" | "readOutlets"> & { readonly block: bigint },
+  memory?: Pick<Assessor, "backlog" | "failures" | "findMostGas" | "readOutlets"> & {
+    readonly block: bigint;
+  },
 ): Promise<Omit<KeeperService, "isWorking">> {
   const { backlog, failures, readOutlets, block } = memory ?? (await createFreshMemory(desk));
   const ask = poolAbi.at(desk.served.pool);
@@ -87,15 +92,19 @@ export async function assessLoan(
   const planner = new Planner(desk, await readOutlets(offers, desk, block));
   const planned = offers.map((offer) => planner.choose([offer]));
 
+  const plans = planned.filter((plan) => "key" in plan);
+  const mostGas = Number(memory?.findMostGas(desk.cost.fees) ?? Infinity);
+
   const gaps = planned.flatMap(findGap);
   if (holdings.alerted.length > 0) gaps.push({ reason: "Alert", names: holdings.alerted });
   if (offers.length === 0) gaps.push({ reason: "NoRoute", names: [] });
-  if (planned.some((plan) => "key" in plan && failures.findRoomGas(describeStake(plan)) < desk.gas.repayment))
+  if (plans.some((plan) => failures.findRoomGas(describeStake(plan)) < desk.gas.repayment))
     gaps.push({ reason: "FailureBudget", names: [] });
+  if (plans.some((plan) => estimateGasAlone(plan, desk) > mostGas))
+    gaps.push({ reason: "FeeCap", names: [] });
 
   // The gain grows with the debt, and the gas does not.
-  const leastDebts = planned
-    .filter((plan) => "key" in plan)
+  const leastDebts = plans
     .filter(({ gainUsd }) => gainUsd > 0)
     .map(({ gainUsd, gasUsd, trades, offer }) => {
       const shareRepaid = (trades.at(-1)?.repaidUsd ?? 0) / offer.main.repaidUsd;
@@ -105,6 +114,14 @@ export async function assessLoan(
     gaps: [...findDelayGap(borrower, backlog), ...mergeGaps(gaps)],
     leastDebtUsd: leastDebts.length === 0 ? null : Math.max(...leastDebts),
   };
+}
+
+/** The gas limit of a transaction with only this plan. `gas.repayment` covers one trade through one pool. */
+function estimateGasAlone({ trades }: Plan, { gas }: Desk): number {
+  const hops = trades.reduce((sum, { route }) => sum + route.length, 0);
+  const furtherGas = (trades.length - 1) * STEP_GAS + Math.max(0, hops - 1) * HOP_GAS;
+
+  return Number(gas.repayment) + GAS_CAUTION * furtherGas;
 }
 
 /** A loan that is due now and that the keeper does not serve has this gap, however well it would fare in a plan (K12). */

@@ -162,7 +162,7 @@ export class ProtectionKeeper implements LoanKeeper {
   }
 
   readService(borrower: Hex, terms: Omit<Terms, "expiry">, at: PinnedReader): Promise<KeeperService> {
-    const { backlog, looks, reader, sender, surveyor } = this.#parts;
+    const { backlog, looks, reader, sender, surveyor, wallet } = this.#parts;
     return readService(borrower, terms, at, {
       ...surveyor,
       rpc: this.#deps.rpc,
@@ -170,6 +170,7 @@ export class ProtectionKeeper implements LoanKeeper {
       backlog,
       reader,
       executor: sender.executor,
+      findMostGas: wallet.findMostGas,
       findStoppage: (desk) => this.#findStoppage(desk),
     });
   }

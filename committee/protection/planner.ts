@@ -52,7 +52,7 @@ const NO_RULES: PlanningRules = { rejected: new Set(), isWary: false, sellers: n
 
 /** What an order takes within a batch, to choose by. The simulation then measures it. */
 export const STEP_GAS = 350_000;
-const HOP_GAS = 80_000;
+export const HOP_GAS = 80_000;
 /** Prices move before the batch is mined, so a sale must leave this share, or a quarter of the fee if that is less. */
 const MARGIN = 0.001;
 /**

@@ -148,12 +148,15 @@ export class Sender {
     survey: Survey,
     desk: Desk,
   ): Promise<Progress> {
-    const findMostGas = (): number => Number(this.#deps.wallet.findMostGas(desk.cost.fees) ?? Infinity);
+    const findMostGas = (nonce?: number): number =>
+      Number(this.#deps.wallet.findMostGas(desk.cost.fees, nonce) ?? Infinity);
     const isOverCap = (): boolean => [...survey.holdups.values()].some(({ reason }) => reason === "FeeCap");
     let refusedGas = Infinity;
 
     for (let packing = 1; ; packing++) {
-      let batch = await pack(Math.min(findMostGas(), 0.9 * refusedGas));
+      // What waits may be lost, so only a batch that follows a refusal leaves room to outbid it.
+      const mostGas = findMostGas(packing === 1 ? undefined : this.#waiting?.nonce);
+      let batch = await pack(Math.min(mostGas, 0.9 * refusedGas));
       // Only the endpoint can tell whether its cap has been raised since it last refused.
       if (batch === null && packing === 1 && isOverCap()) batch = await pack(Infinity);
       if (batch === null) return null;
@@ -177,7 +180,7 @@ export class Sender {
         const isRefused = error instanceof ChainError && error.code === "OVER_FEE_CAP";
         if (!isRefused || packing === MOST_PACKINGS) throw error;
         // The wallet has learned the cap, unless the batch was packed for it already.
-        if (gasLimit <= findMostGas()) refusedGas = gasLimit;
+        if (gasLimit <= findMostGas(this.#waiting?.nonce)) refusedGas = gasLimit;
       }
     }
   }
@@ -222,7 +225,10 @@ export class Sender {
     };
 
     const outgoing = { ...call, priority: "replace", fees: cost.fees, waitBlocks: 1, onSent } as const;
-    const result = await sendAndWait(outgoing, this.#deps, at.signal);
+    const result = await sendAndWait(outgoing, this.#deps, at.signal).catch((error: unknown) => {
+      if (!at.signal.aborted) this.waits.noteRefused(error);
+      throw error;
+    });
     if (result.outcome === "busy" || result.outcome === "pending") this.waits.noteUnmined();
     if (result.outcome === "busy") return false;
     if (result.outcome === "pending") {

@@ -9,7 +9,7 @@ export type DelayCause = Exclude<Holdup["reason"], "NotDue" | "CapitalLimit" | "
 /**
  * Why a keeper repays no loan at all. Starting: it has not read the loans yet. Failing: its looks end in errors. Behind: its last
  * look is old. ChainStalled: the node sees no new blocks. FeeCap: not even one repayment fits the endpoint's cap on fees.
- * Unmined: for a minute, it has got no transaction into a block.
+ * Unmined: for a minute it has got no transaction into a block, or its endpoint has refused its last ones.
  */
 export type Stoppage =
   | "Starting"
@@ -36,7 +36,8 @@ export interface ServiceGap {
    * NoRoute: the collateral cannot be sold at a price that the fee covers. NoLiquidity: the pool cannot lend the debt asset
    * or pay out the collateral. TooSmall: the fee does not pay for the gas. Alert: a tripwire of this node has tripped.
    * FlashLoansOff: the pool has switched them off for the debt asset. FailureBudget: failures have used up the gas that the
-   * keeper may risk on this loan. Blocked, Overdue: the loan is due now, and the keeper cannot repay it, or has not for a minute.
+   * keeper may risk on this loan. FeeCap: this loan's repayment would exceed the endpoint's cap on fees.
+   * Blocked, Overdue: the loan is due now, and the keeper cannot repay it, or has not for a minute.
    */
   readonly reason:
     | "NoRoute"
@@ -45,6 +46,7 @@ export interface ServiceGap {
     | "Alert"
     | "FlashLoansOff"
     | "FailureBudget"
+    | "FeeCap"
     | "Blocked"
     | "Overdue";
   /** Of Blocked and Overdue. Unmined: the keeper's transaction gets into no block, or fails there. */

@@ -123,7 +123,10 @@ describe("The alerts of failing checks", () => {
 });
 
 describe("The check sending", () => {
-  const WAITING = { nonce: 7, newest: { sent: { maxPriorityFeePerGas: 10n ** 9n } } } as UsedNonce;
+  const WAITING = {
+    nonce: 7,
+    newest: { sent: { maxFeePerGas: 10n ** 10n, maxPriorityFeePerGas: 10n ** 9n } },
+  } as UsedNonce;
   const clock = { ms: 0, now: () => clock.ms };
 
   it("fails at once for a cap, until a transaction to the same contract is mined", () => {

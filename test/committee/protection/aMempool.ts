@@ -28,7 +28,9 @@ export function aMempool({ ethers }: NetworkConnection, rules: MempoolRules) {
   const accept = (sent: Transaction): string => {
     if (isRefusing && sent.maxPriorityFeePerGas! < taken)
       throw new ChainError("RPC_REFUSED", "transaction underpriced: gas tip cap 0, minimum needed 1");
-    if (waiting !== null && 10n * sent.maxPriorityFeePerGas! < 11n * waiting.maxPriorityFeePerGas!)
+    const isTooLow = (fee: "maxFeePerGas" | "maxPriorityFeePerGas"): boolean =>
+      waiting !== null && 10n * sent[fee]! < 11n * waiting[fee]!;
+    if (isTooLow("maxFeePerGas") || isTooLow("maxPriorityFeePerGas"))
       throw new ChainError("RPC_REFUSED", "replacement transaction underpriced");
 
     waiting = sent;

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { SigningKey, computeAddress, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import { createLogger, silentLogger } from "../../../committee/lib/logger.ts";
+import { aFeeCap } from "./aFeeCap.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { GWEI, aMempool } from "./aMempool.ts";
@@ -63,6 +64,23 @@ describe("A keeper whose transactions wait for blocks", () => {
       expect(mined).to.have.length(1);
       expect(keeper.state).to.deep.include({ repayments: 1, due: 0, problems: [] });
     });
+
+  it("K11: shrinks its batch so that it can go on raising the tip under the cap on fees", async () => {
+    await networkHelpers.setBalance(KEEPER, parseEther("100"));
+    await kept.supply(kept.dao, "USDC", 1e7);
+    await openLoans(kept, 12, 500);
+    await kept.moveEther(130);
+    const mempool = aMempool(connection, { ...USUAL, taken: 12n * GWEI });
+    const { keeper, liveBlock } = await start({ ...mempool, tamper: aFeeCap(mempool.tamper).tamper });
+
+    for (let block = 0; block < 8 && keeper.state.repayments === 0; block++) {
+      await mempool.mine(200n * GWEI);
+      await liveBlock();
+    }
+    await keeper.close();
+
+    expect(keeper.state.repayments).to.be.above(0);
+  });
 
   it("K2, K7: bids no more than the fee pays for, and says that the loan stays due", async () => {
     const { keeper, mined } = await fall({ ...USUAL, taken: 1_000n * GWEI }, 30);

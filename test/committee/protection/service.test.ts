@@ -1,16 +1,16 @@
 import { expect } from "chai";
-import { keccak256 } from "ethers";
+import { keccak256, toQuantity } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { readPoolView } from "../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
-import { aKeeper, deploySelling } from "./aKeeper.ts";
+import { aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { openGreedyLoan } from "./strangers.ts";
 
 const MINUTE = 60_000;
 
-const { networkHelpers } = await network.create();
+const { ethers, networkHelpers } = await network.create();
 
 describe("What a keeper tells the page of a loan", () => {
   let kept: Selling;
@@ -107,6 +107,69 @@ describe("What a keeper tells the page of a loan", () => {
     isDropping = false;
     await lookAtBlocks(2);
     expect(await ask(node)).to.equal("protected");
+  });
+
+  for (const refusal of ["transaction underpriced", "the API key has expired"])
+    it(`K12: serves no loan after the refusal "${refusal}", although no loan is due any more`, async () => {
+      let isRefusing = false;
+      const tamper = (method: string) =>
+        isRefusing && method === "eth_sendRawTransaction"
+          ? Promise.reject(new ChainError("RPC_REFUSED", refusal))
+          : undefined;
+      const [other] = await openLoans(kept, 1);
+      await kept.supply(kept.borrower, "WETH", 5_000);
+      await kept.borrow(kept.borrower, "USDC", 100_000);
+      const node = aKeeper(kept, { tamper });
+      await node.look();
+
+      isRefusing = true;
+      await kept.moveEther(130);
+      await node.look(12_000);
+      await node.look(12_000);
+      await kept.supply(other!, "WETH", 500);
+      await node.look(12_000);
+      expect(await ask(node)).to.equal("Unmined");
+
+      await node.look(5 * MINUTE);
+      expect(await ask(node)).to.equal("protected");
+    });
+
+  it("K11, K12: does not serve a loan whose route through three pools exceeds the cap on fees", async () => {
+    const { exchange, tokens, borrower } = kept;
+    const [due, healthy] = (await ethers.getSigners()).slice(6);
+    await kept.deleverager.connect(borrower).revoke();
+    await kept.supply(kept.dao, "DAI", 1e7);
+    await kept.setPrice("wstETH", 200);
+    for (const [owner, debt] of [
+      [due!, 700_000],
+      [healthy!, 500_000],
+    ] as const) {
+      await kept.supply(owner, "wstETH", 5_000);
+      await kept.borrow(owner, "DAI", debt);
+      await kept.protect({ collaterals: [tokens.wstETH], debts: [tokens.DAI] }, owner);
+    }
+
+    await kept.ether.add(50, 400, 1e8);
+    await exchange.open(tokens.wstETH, tokens.WETH, 0.92, 200_000, 100);
+    await exchange.open(tokens.DAI, tokens.USDC, 1, 1e8, 100);
+    const { keeper, look } = aKeeper(kept, { tamper: aFeeCap().tamper });
+    await look();
+
+    const listGapsAt = async (gwei: bigint): Promise<string[]> => {
+      await ethers.provider.send("hardhat_setNextBlockBaseFeePerGas", [toQuantity(gwei * 10n ** 9n)]);
+      await networkHelpers.mine();
+      await look(12_000);
+
+      const { protection } = await readPoolView(kept, { keeper }, healthy!.address);
+      return protection!.keeper!.gaps.map(({ reason }) => reason);
+    };
+
+    await kept.setPrice("wstETH", 184);
+    expect(await listGapsAt(800n)).to.deep.equal(["FeeCap"]);
+    expect(keeper.state.repayments).to.equal(0);
+
+    expect(await listGapsAt(100n)).to.deep.equal([]);
+    expect(keeper.state.repayments).to.equal(1);
   });
 
   it("K11, K12: names the cap on fees where its executor's creation does not fit, until gas is cheaper", async () => {
