@@ -35,14 +35,14 @@ interface Waiting {
   readonly gasLimit: bigint;
   readonly sent: Fees;
   /** How many blocks are known to have left it out. */
-  readonly pushes: number;
+  readonly leftOut: number;
 }
 
 /** Whether no block takes a waiting transaction, and no replacement of it fits the cap. */
-export function isPricedOut({ gasLimit, sent, pushes }: Waiting, market: Fees, capWei: bigint): boolean {
+export function isPricedOut({ gasLimit, sent, leftOut }: Waiting, market: Fees, capWei: bigint): boolean {
   const fits = (ceiling: bigint): boolean => gasLimit * ceiling <= capWei;
   const canBeMined =
-    pushes < MOST_LEFT_OUT && sent.maxFeePerGas >= findBaseFee(market) && fits(sent.maxFeePerGas);
+    leftOut < MOST_LEFT_OUT && sent.maxFeePerGas >= findBaseFee(market) && fits(sent.maxFeePerGas);
 
   return !canBeMined && !fits(findNeededCeiling(market, sent));
 }
@@ -82,7 +82,7 @@ export function describeMisfit({ chainId, gasLimit, ceiling, capWei }: Misfit, c
   return new ChainError(
     "OVER_FEE_CAP",
     `A transaction of ${gas} gas at ${formatGwei(ceiling)} exceeds the endpoint's cap on fees of ${cap}: ${RAISE_FEE_CAP}.`,
-    { gasLimit, capWei },
+    { gasLimit, ceiling, capWei },
     cause,
   );
 }

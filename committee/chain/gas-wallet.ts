@@ -55,7 +55,7 @@ export function createGasWallet(key: Key, chainId: number, rpc: Rpc, store: Sent
     /** The highest gas limit that it has wanted to pay for. */
     largestGas: (): bigint => outbox.largestGas,
     /** The largest gas limit that fits the endpoint's cap on fees. Null until an endpoint has refused a transaction for it. */
-    findMostGas: (market: Fees, nonce?: number): bigint | null => outbox.findMostGas(market, nonce),
+    findMostGas: (market: Fees): bigint | null => outbox.findMostGas(market),
     /**
      * Simulates on the pending state. Resolves with gas that is enough: `gas`, or more where the chain's rules ask for more.
      * Rejects with CALL_REVERTED.

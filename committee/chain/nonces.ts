@@ -40,6 +40,8 @@ export interface UsedNonce {
   newest: Version;
   /** How often it was sent again because it was not mined. */
   pushes: number;
+  /** How many blocks are known to have left out the newest version. */
+  leftOut: number;
   /** How many callers wait for it, and raise its tip. */
   watchers: number;
 }
@@ -147,7 +149,7 @@ export async function recallNonces(
       return recalled;
 
     const earlier = records.slice(0, -1).map((record) => ({ sent: record, call: null, serialized: null }));
-    recalled.push({ nonce, versions: [...earlier, newest], newest, pushes: 0, watchers: 0 });
+    recalled.push({ nonce, versions: [...earlier, newest], newest, pushes: 0, leftOut: 0, watchers: 0 });
   }
 }
 

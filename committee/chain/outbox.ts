@@ -4,7 +4,7 @@ import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { ChainError } from "./errors.ts";
-import { findNeededCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
+import { findLowestCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
 import { above, findBaseFee, higher, postingGas, readFees, refusalOf } from "./fees.ts";
 import type { Fees } from "./fees.ts";
 import { isNonceUsed, NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
@@ -66,12 +66,9 @@ export class Outbox {
     return this.#used.get(nonce);
   }
 
-  /** The largest gas limit that fits the endpoint's cap on fees, at a free nonce or at this one. Null while no cap is known. */
-  findMostGas(market: Fees, nonce?: number): bigint | null {
-    const waiting = nonce === undefined ? undefined : this.#used.get(nonce)?.newest.sent;
-    const { wei } = this.#feeCap;
-
-    return wei === null ? null : wei / (findNeededCeiling(market, waiting ?? null) + 1n);
+  /** The largest gas limit that fits the endpoint's cap on fees at a free nonce. Null while no cap is known. */
+  findMostGas(market: Fees): bigint | null {
+    return this.#feeCap.wei === null ? null : this.#feeCap.wei / (findLowestCeiling(market) + 1n);
   }
 
   /** Resolves with null, and sends nothing, where the call's priority or worth says so. */
@@ -155,6 +152,8 @@ export class Outbox {
       const { call, sent } = used.newest;
       const fees = call && bidAgain(sent, market, call.mostWeiPerGas);
       used.pushes += 1;
+      // Only a sender that waits pushes once in each block.
+      if (own !== null) used.leftOut += 1;
 
       // The refusal of a raise changes nothing: the version before waits still, or has just been mined.
       const raised =
@@ -278,11 +277,19 @@ export class Outbox {
 
   #remember(version: Version): void {
     const { nonce } = version.sent;
-    const used = this.#used.get(nonce) ?? { nonce, versions: [], newest: version, pushes: 0, watchers: 0 };
+    const used = this.#used.get(nonce) ?? {
+      nonce,
+      versions: [],
+      newest: version,
+      pushes: 0,
+      leftOut: 0,
+      watchers: 0,
+    };
     if (used.newest.call !== version.call) used.pushes = 0;
 
     used.versions.push(version);
     used.newest = version;
+    used.leftOut = 0;
     this.#used.set(nonce, used);
     this.#nonces.noteSent(nonce);
   }
@@ -302,12 +309,12 @@ export class Outbox {
     return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
   }
 
-  async #isPricedOut({ newest, pushes }: UsedNonce, signal: AbortSignal): Promise<boolean> {
+  async #isPricedOut({ newest, leftOut }: UsedNonce, signal: AbortSignal): Promise<boolean> {
     const { chainId, rpc } = this.#deps;
     const { call, sent } = newest;
     const { wei } = this.#feeCap;
     if (call === null || wei === null) return false;
 
-    return isPricedOut({ gasLimit: call.gas, sent, pushes }, await readFees(chainId, rpc, signal), wei);
+    return isPricedOut({ gasLimit: call.gas, sent, leftOut }, await readFees(chainId, rpc, signal), wei);
   }
 }

@@ -62,9 +62,12 @@ export class SendingHealth {
   noteUnchanged(account: Hex, isWaiting: (nonce: number) => boolean): void {
     const now = this.#clock.now();
 
-    for (const [key, trouble] of this.#troubles)
-      if (key.startsWith(account) && trouble.nonce !== undefined && isWaiting(trouble.nonce))
+    for (const [key, trouble] of this.#troubles) {
+      if (!key.startsWith(account) || trouble.nonce === undefined) continue;
+
+      if (this.#isRecent(trouble) && isWaiting(trouble.nonce))
         this.#troubles.set(key, { ...trouble, at: now, isSure: now - trouble.since >= STUCK_MS });
+    }
   }
 
   noteMined(account: Hex, to: Hex | null): void {

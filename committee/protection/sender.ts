@@ -1,5 +1,6 @@
 import { MaxUint256 } from "ethers";
 import { ChainError } from "../chain/errors.ts";
+import { findLowestCeiling } from "../chain/fee-cap.ts";
 import { findReceipt } from "../chain/receipts.ts";
 import type { Receipt } from "../chain/receipts.ts";
 import type { Rpc } from "../chain/rpc.ts";
@@ -39,8 +40,15 @@ export interface SenderDeps extends SendDeps {
   readonly dryRun: boolean;
 }
 
-/** `again`: the account has changed since the look's block, so another pass has to plan afresh. */
+/** `again`: the account has changed since the look's block, so another pass has to plan afresh. `batch`: one was sent, or waits. */
 export type Progress = "again" | "batch" | null;
+
+/** What a refusal for the cap on fees has taught. */
+interface Refusal {
+  readonly fittingGas: number;
+  /** The price that did not fit was that of replacing the account's own waiting transaction. */
+  readonly isBlocked: boolean;
+}
 
 /** A batch that the endpoint refuses for its cap on fees is packed anew, up to so many times in a look. */
 const MOST_PACKINGS = 3;
@@ -148,18 +156,16 @@ export class Sender {
     survey: Survey,
     desk: Desk,
   ): Promise<Progress> {
-    const findMostGas = (nonce?: number): number =>
-      Number(this.#deps.wallet.findMostGas(desk.cost.fees, nonce) ?? Infinity);
+    const findMostGas = (): number => Number(this.#deps.wallet.findMostGas(desk.cost.fees) ?? Infinity);
     const isOverCap = (): boolean => [...survey.holdups.values()].some(({ reason }) => reason === "FeeCap");
-    let refusedGas = Infinity;
+    let refusal: Refusal = { fittingGas: Infinity, isBlocked: false };
 
     for (let packing = 1; ; packing++) {
-      // What waits may be lost, so only a batch that follows a refusal leaves room to outbid it.
-      const mostGas = findMostGas(packing === 1 ? undefined : this.#waiting?.nonce);
-      let batch = await pack(Math.min(mostGas, 0.9 * refusedGas));
+      let batch = await pack(Math.min(findMostGas(), refusal.fittingGas));
       // Only the endpoint can tell whether its cap has been raised since it last refused.
       if (batch === null && packing === 1 && isOverCap()) batch = await pack(Infinity);
-      if (batch === null) return null;
+      if (batch === null && refusal.isBlocked) this.waits.noteUnmined();
+      if (batch === null) return refusal.isBlocked ? "batch" : null;
 
       const { orders, gasLimit, mostWeiPerGas } = batch;
       const { data } = callRepayLoans(
@@ -179,8 +185,8 @@ export class Sender {
       } catch (error) {
         const isRefused = error instanceof ChainError && error.code === "OVER_FEE_CAP";
         if (!isRefused || packing === MOST_PACKINGS) throw error;
-        // The wallet has learned the cap, unless the batch was packed for it already.
-        if (gasLimit <= findMostGas(this.#waiting?.nonce)) refusedGas = gasLimit;
+
+        refusal = readRefusal(error, gasLimit, desk);
       }
     }
   }
@@ -281,6 +287,16 @@ export class Sender {
     }
     this.#deps.bookkeeper.book(receipt, sent, this.executor);
   }
+}
+
+function readRefusal({ data }: ChainError, gasLimit: number, { cost }: Desk): Refusal {
+  const { capWei, ceiling } = data as Readonly<Record<"capWei" | "ceiling", bigint>>;
+  const fittingGas = Number(capWei / (ceiling + 1n));
+
+  return {
+    fittingGas: fittingGas < gasLimit ? fittingGas : 0.9 * gasLimit,
+    isBlocked: ceiling > findLowestCeiling(cost.fees),
+  };
 }
 
 /** Whether a plan would advance more of the keeper's tokens than the executor may take, with room to spare. */

@@ -77,13 +77,15 @@ export async function traceFeeds(
 
     const own = await findOwn(watched, restsOn, trees, at);
     const hidden = await findHidden(watched, restsOn, trees, rpc, at);
+    // A feed that fails confirms nothing until it has been traced. Where the endpoint runs no oracle, a fault says so.
+    const doubted = touched === null ? [] : hidden.unknown;
 
     return {
       asset,
-      restsOn: new Set([...restsOn, ...hidden.feeds]),
+      restsOn: new Set([...restsOn, ...hidden.found, ...doubted]),
       own,
       isTraced: touched !== null,
-      isComplete: touched !== null && hidden.isComplete,
+      isComplete: touched !== null && hidden.unknown.length === 0,
     };
   };
   const traced = await Promise.all(assets.map(traceAsset));
@@ -114,17 +116,16 @@ async function findHidden(
   trees: readonly Tree[],
   rpc: Pick<Rpc, "send">,
   at: PinnedReader,
-): Promise<{ readonly feeds: readonly Hex[]; readonly isComplete: boolean }> {
+): Promise<Readonly<Record<"found" | "unknown", readonly Hex[]>>> {
   const isApart = (source: Hex): boolean =>
     trees.some((tree) => tree.feed === source && !feedsIn(tree).some((feed) => restsOn.has(feed)));
   const apart = feeds.filter(({ source }) => isApart(source));
 
   const shared = await Promise.all(apart.map(({ calls }) => sharesState(oracleCalls, calls, rpc, at)));
+  const listHidden = (answer: true | null): Hex[] =>
+    apart.filter((_, i) => shared[i] === answer).map(({ source }) => hiddenBehind(source));
 
-  return {
-    feeds: apart.filter((_, i) => shared[i] === true).map(({ source }) => hiddenBehind(source)),
-    isComplete: !shared.includes(null),
-  };
+  return { found: listHidden(true), unknown: listHidden(null) };
 }
 
 /** A feed is the oracle's own too if the oracle reads all that the feed reads, as with a second proxy of one aggregator. */

@@ -5,7 +5,7 @@ import type { Outgoing, SendDeps } from "../../../committee/chain/send.ts";
 import { SendingHealth } from "../../../committee/chain/sending-health.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { GWEI, Mempool } from "./aMempool.ts";
+import { GWEI, Mempool, settle } from "./aMempool.ts";
 
 const NEVER_MINED = 10n ** 9n * GWEI;
 
@@ -85,6 +85,41 @@ describe("A transaction that waits at an account's nonce", () => {
     expect(await send(REPORT)).to.equal("pending");
     expect(pool.waiting.get(0)?.data).to.equal(ORDER.data);
     expect(await keepSending({ ...REPORT, waitBlocks: 3 }, 5)).to.equal("mined");
+  });
+
+  it("does not give way if it is an order that only one block has left out, however many calls ask", async () => {
+    await leaveWaiting(ORDER, 560n);
+
+    for (let call = 0; call < 5; call++)
+      expect((await sendAndWait(HOOK, deps, signal)).outcome).to.equal("busy");
+  });
+
+  it("does not give way if it is an order whose newest price no block has left out", async () => {
+    Object.assign(pool, { baseFee: 400n * GWEI, minedTip: 20n * GWEI });
+    const order = sendAndWait({ ...ORDER, waitBlocks: 10 }, deps, signal);
+    await settle();
+    for (let block = 0; block < 3; block++) {
+      pool.mine();
+      await settle();
+    }
+
+    expect(await send(HOOK)).to.equal("busy");
+    expect((await pool.mineUntil(order)).outcome).to.equal("mined");
+  });
+
+  it("fails no check if a private mempool dropped it an hour ago", async () => {
+    pool.isPrivate = true;
+    await leaveWaiting(REPORT, 10n);
+    pool.waiting.clear();
+    pool.minedTip = GWEI;
+    nowMs += 3_600_000;
+
+    const hook = sendAndWait(HOOK, deps, signal);
+    await settle();
+    await sendAndWait(LEDGER, deps, signal);
+
+    expect(sending.describe()).to.equal(false);
+    await pool.mineUntil(hook);
   });
 
   it("keeps its nonce across a restart if it is an order that went behind a report", async () => {

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { SigningKey, computeAddress, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import { createLogger, silentLogger } from "../../../committee/lib/logger.ts";
+import { readPoolView } from "../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
@@ -65,21 +66,47 @@ describe("A keeper whose transactions wait for blocks", () => {
       expect(keeper.state).to.deep.include({ repayments: 1, due: 0, problems: [] });
     });
 
-  it("K11: shrinks its batch so that it can go on raising the tip under the cap on fees", async () => {
-    await networkHelpers.setBalance(KEEPER, parseEther("100"));
-    await kept.supply(kept.dao, "USDC", 1e7);
-    await openLoans(kept, 12, 500);
-    await kept.moveEther(130);
-    const mempool = aMempool(connection, { ...USUAL, taken: 12n * GWEI });
-    const { keeper, liveBlock } = await start({ ...mempool, tamper: aFeeCap(mempool.tamper).tamper });
+  describe("under the cap on fees", () => {
+    beforeEach(async () => {
+      await networkHelpers.setBalance(KEEPER, parseEther("100"));
+      await kept.supply(kept.dao, "USDC", 1e7);
+    });
 
-    for (let block = 0; block < 8 && keeper.state.repayments === 0; block++) {
-      await mempool.mine(200n * GWEI);
-      await liveBlock();
-    }
-    await keeper.close();
+    const startCapped = (mempool: ReturnType<typeof aMempool>) =>
+      start({ ...mempool, tamper: aFeeCap(mempool.tamper).tamper });
 
-    expect(keeper.state.repayments).to.be.above(0);
+    it("K11: shrinks its batch so that it can go on raising the tip", async () => {
+      await openLoans(kept, 12, 500);
+      await kept.moveEther(130);
+      const mempool = aMempool(connection, { ...USUAL, taken: 12n * GWEI });
+      const { keeper, liveBlock } = await startCapped(mempool);
+
+      for (let block = 0; block < 8 && keeper.state.repayments === 0; block++) {
+        await mempool.mine(200n * GWEI);
+        await liveBlock();
+      }
+      await keeper.close();
+
+      expect(keeper.state.repayments).to.be.above(0);
+    });
+
+    it("K12: serves no loan once it cannot outbid its own waiting transaction", async () => {
+      await kept.supply(kept.borrower, "WETH", 5_000);
+      await kept.borrow(kept.borrower, "USDC", 100_000);
+      await openLoans(kept, 1, 2_000);
+      await kept.moveEther(130);
+      const mempool = aMempool(connection, { ...USUAL, taken: 30n * GWEI });
+      const { keeper, liveBlock } = await startCapped(mempool);
+
+      for (let block = 0; block < 10; block++) {
+        await mempool.mine(400n * GWEI);
+        await liveBlock();
+      }
+      const { protection } = await readPoolView(kept, { keeper });
+      await keeper.close();
+
+      expect(protection!.keeper!.stoppage).to.equal("Unmined");
+    });
   });
 
   it("K2, K7: bids no more than the fee pays for, and says that the loan stays due", async () => {

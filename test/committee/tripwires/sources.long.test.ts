@@ -91,21 +91,23 @@ describe("A watcher on real contracts", () => {
       expect(await tripsWithin(2)).to.deep.equal(["LINK price-gap"]);
     });
 
-    it("W1 finds the hidden feed with the next survey, where an adapter failed at first", async () => {
-      const { ethers, networkHelpers } = world.connection;
-      const named = await placeAdapters(true);
-      const code = await ethers.provider.getCode(named);
-      // It answers `decimals` with 8, and reverts on anything else.
-      await networkHelpers.setCode(named, "0x5f3560e01c63313ce567146011575f5ffd5b60085f5260205ff3");
-      const { watcher, deps, tripsWithin, coverageOf } = await watch({ feeds: [named] });
+    for (const shared of [true, false])
+      it(`W1 doubts one that failed in a trace, until the next survey finds ${shared ? "one feed" : "two feeds"}`, async () => {
+        const { ethers, networkHelpers } = world.connection;
+        const named = await placeAdapters(shared);
+        const code = await ethers.provider.getCode(named);
+        // It answers `decimals` with 8, and reverts on anything else.
+        await networkHelpers.setCode(named, "0x5f3560e01c63313ce567146011575f5ffd5b60085f5260205ff3");
+        const { watcher, deps, tripsWithin, coverageOf } = await watch({ feeds: [named] });
 
-      await networkHelpers.setCode(named, code);
-      await networkHelpers.mine();
-      await watcher.refresh(await deps.rpc.head(deps.signal));
-      await tripsWithin(2);
+        await networkHelpers.setCode(named, code);
+        await tripsWithin(2);
+        expect(coverageOf("LINK").isBlind).to.equal(true);
 
-      expect(coverageOf("LINK").isBlind).to.equal(true);
-    });
+        await watcher.refresh(await deps.rpc.head(deps.signal));
+        await tripsWithin(2);
+        expect(coverageOf("LINK").isBlind).to.equal(shared);
+      });
 
     for (const shared of [true, false])
       it(`W1 W8 calls the asset ${shared ? "blind if they read one feed" : "watched if they read two feeds"}`, async () => {
