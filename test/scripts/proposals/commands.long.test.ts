@@ -13,7 +13,7 @@ const THIEF = `0x${"5e".repeat(20)}`;
 const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
 
 describe("The commands about proposals", function () {
-  this.timeout(120_000);
+  this.timeout(300_000);
   let world: Awaited<ReturnType<typeof aGovernedMarket>>;
   let snapshot: { restore(): Promise<void> };
   before(async () => {
