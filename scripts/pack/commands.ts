@@ -15,6 +15,8 @@ type Manifest = Readonly<Record<string, string>> & {
 
 /** The package's executable; everything that it runs is packed with it. */
 const ENTRY = "scripts/breakwater.ts";
+/** Released modules that no command imports. */
+const RELEASED = ["committee/protection/batch.ts"];
 /** What the programs read beside their own sources. */
 const DATA = [
   "LICENSE",
@@ -36,7 +38,7 @@ const NOT_READ = /^committee\/(?:training|calibration|challengers|monitors|packa
 export async function writeCommands(): Promise<string> {
   const folder = "dist";
   const write = writeTo(folder);
-  const programs = programsFrom(ENTRY);
+  const programs = programsFrom([ENTRY, ...RELEASED]);
   for (const [file, text] of programs) write(file.replace(/\.ts$/, ".js"), text);
   for (const file of DATA.flatMap((pattern) => globSync(pattern, { cwd: ROOT }))) {
     if (!NOT_READ.test(file)) write(file, readFileSync(join(ROOT, file)));
@@ -75,11 +77,11 @@ export async function writeCommands(): Promise<string> {
   return folder;
 }
 
-/** The program and every source that it names, as JavaScript, by their paths. */
-function programsFrom(entry: string): ReadonlyMap<string, string> {
+/** The programs and every source that they name, as JavaScript, by their paths. */
+function programsFrom(entries: readonly string[]): ReadonlyMap<string, string> {
   const programs = new Map<string, string>();
   // A set that grows while it is walked is walked to its new end.
-  const files = new Set([entry]);
+  const files = new Set(entries);
   for (const file of files) {
     const transformers = { after: [toJavaScriptPaths(file, files)] };
     programs.set(
