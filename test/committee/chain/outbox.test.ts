@@ -3,7 +3,6 @@ import { DEFAULT_FEE_CAP } from "../../../committee/chain/fee-cap.ts";
 import { sendAndWait } from "../../../committee/chain/send.ts";
 import type { Outgoing, SendDeps } from "../../../committee/chain/send.ts";
 import { SendingHealth } from "../../../committee/chain/sending-health.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { GWEI, Mempool, settle } from "./aMempool.ts";
 
@@ -11,7 +10,7 @@ const NEVER_MINED = 10n ** 9n * GWEI;
 
 const aCall = (byte: string, gas: bigint, priority: Outgoing["priority"]): Outgoing => ({
   to: `0x${byte.repeat(20)}`,
-  data: `0x${byte}` as Hex,
+  data: `0x${byte}`,
   gas,
   priority,
   needsAllGas: true,
