@@ -7,6 +7,18 @@ const ROOT = join(import.meta.dirname, "..", "..");
 const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
 const NAME = /"([A-Z]\w+)"/g;
 
+const GOVERNANCE = "RiskGatedGovernor|ProposalOracle|ScoreCondition";
+const OTHER_PROTOCOLS = "Comet.*|.*Morpho.*";
+const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer|PoolLossFeed";
+
+/**
+ * The deployment's code names every contract that it can deploy. These are the ones that a program never asks it for. CI
+ * runs `npm start` before it compiles anything else, so it fails if that run needs one of them.
+ */
+const NOT_DEPLOYED: Readonly<Record<string, RegExp>> = {
+  "scripts/demo/crisis.ts": new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS})$`),
+};
+
 /** The file and everything that it imports from this repository, types included. */
 function withImports(entry: string, found = new Set<string>()): ReadonlySet<string> {
   if (found.has(entry)) return found;
@@ -26,7 +38,9 @@ export async function contractsNamedBy(entry: string): Promise<readonly string[]
   const names = new Set(
     files.flatMap((file) => [...readFileSync(file, "utf8").matchAll(NAME)].map(([, n]) => n)),
   );
-  return (await everyContract()).filter((file) => files.includes(file) || names.has(basename(file, ".sol")));
+  const isDeployed = (name: string): boolean => names.has(name) && NOT_DEPLOYED[entry]?.test(name) !== true;
+
+  return (await everyContract()).filter((file) => files.includes(file) || isDeployed(basename(file, ".sol")));
 }
 
 /** All that tests and commands deploy. */

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import type { SolidityCompilerConfig } from "hardhat/types/config";
 import type { ConfigHooks, SolidityHooks } from "hardhat/types/hooks";
 import type { HardhatPlugin } from "hardhat/types/plugins";
-import type { CompilerInput, CompilerOutput } from "hardhat/types/solidity";
+import type { CompilationJob, CompilerInput, CompilerOutput } from "hardhat/types/solidity";
 import { NO_CODE, withShippedCode } from "./shipped.ts";
+import { compileInThread, endThreads } from "./solc-threads.ts";
 
 /** Tests are run a few times only: the optimiser's dearest steps would take longer than they save. */
 const QUICK_OPTIMIZER = {
@@ -22,20 +23,28 @@ const QUICK_OPTIMIZER = {
 
 /**
  * Hardhat compiles all files of one setting in one job, on one core. These parts become jobs of their own, so that every
- * core has work: files by their names in the build, and the same by their names in the compiler's input.
+ * core has work.
  */
-const PARTS: readonly { readonly files: RegExp; readonly sources: RegExp; readonly optimizer?: object }[] = [
-  { files: /^@aave-dao\//, sources: /^npm\/@aave-dao\// },
-  { files: /^test\/mocks\//, sources: /^project\/test\/mocks\// },
-  { files: /^test\//, sources: /^project\/test\/(?!mocks\/)/, optimizer: QUICK_OPTIMIZER },
-  { files: /^contracts\//, sources: /^project\/contracts\// },
+const PARTS: readonly { readonly files: RegExp; readonly optimizer?: object }[] = [
+  { files: /^@aave-dao\// },
+  { files: /^test\/mocks\// },
+  { files: /^test\//, optimizer: QUICK_OPTIMIZER },
+  { files: /^contracts\// },
 ];
 
-/** The sources whose code each job is asked for: the other parts' code comes from their own jobs. */
-const OWN_SOURCES = new Map<SolidityCompilerConfig, RegExp>();
+/** While a build runs: by their settings, the sources that its jobs make artifacts of. */
+const ROOTS = new Map<SolidityCompilerConfig, Set<string>>();
 
-/** Those of any other job. */
-const NOT_SHIPPED = /^(?!npm\/@(?:uniswap|safe-global)\/)/;
+/** Their packages bring their code. */
+const SHIPPED = /^npm\/@(?:uniswap|safe-global)\//;
+
+function noteRoots(jobs: Iterable<CompilationJob>): void {
+  for (const { solcConfig, dependencyGraph } of jobs) {
+    const roots = ROOTS.get(solcConfig) ?? new Set();
+    for (const { inputSourceName } of dependencyGraph.getRoots().values()) roots.add(inputSourceName);
+    ROOTS.set(solcConfig, roots);
+  }
+}
 
 /** Every so many seconds a line says how far a build is. */
 const REPORT_S = 10;
@@ -71,7 +80,6 @@ const configHooks: Partial<ConfigHooks> = {
         ...part,
         compiler: optimizer === undefined ? { ...first } : withOptimizer(first, optimizer),
       }));
-      for (const { compiler, sources } of parts) OWN_SOURCES.set(compiler, sources);
       for (const file of files) {
         const part = parts.find((candidate) => candidate.files.test(file));
         if (part !== undefined) overrides[file] ??= part.compiler;
@@ -102,16 +110,28 @@ const solidityHooks: Partial<SolidityHooks> = {
   /** Hardhat would leave one core idle, and say nothing for minutes. */
   async build(context, asked, options, next) {
     const files = asked.filter((file) => !isProof(file));
-    const jobs = await context.solidity.getCompilationJobs(files, { ...options, quiet: true });
-    const endProgress = showProgress(jobs.success ? new Set(jobs.compilationJobsPerFile.values()).size : 0);
-    return next(context, files, { concurrency: availableParallelism(), ...options }).finally(endProgress);
+    const planned = await context.solidity.getCompilationJobs(files, { ...options, quiet: true });
+    const jobs = new Set(planned.success ? planned.compilationJobsPerFile.values() : []);
+    noteRoots(jobs);
+
+    const endProgress = showProgress(jobs.size);
+    try {
+      return await next(context, files, { concurrency: availableParallelism(), ...options });
+    } finally {
+      endProgress();
+      ROOTS.clear();
+      await endThreads();
+    }
   },
 
   // Deprecated without a successor in Hardhat 3.18.
   // eslint-disable-next-line @typescript-eslint/no-deprecated
   async invokeSolc(context, compiler, input, compilerConfig, next) {
-    const own = OWN_SOURCES.get(compilerConfig) ?? NOT_SHIPPED;
-    const output = await next(context, compiler, codeOf(own, input), compilerConfig);
+    const asked = codeOf(ROOTS.get(compilerConfig), input);
+    const output = compiler.isSolcJs
+      ? await compileInThread(compiler.compilerPath, asked)
+      : await next(context, compiler, asked, compilerConfig);
+
     compiled += 1;
     return withShippedCode(withoutCode(output));
   },
@@ -127,7 +147,7 @@ const solidityHooks: Partial<SolidityHooks> = {
 
   /** Of warnings only those of our own contracts count, as they are deployed. */
   async getCompilationJobErrors(context, job, output, next) {
-    const deployed = OWN_SOURCES.get(job.solcConfig)?.test("project/contracts/") ?? true;
+    const deployed = [...job.dependencyGraph.getRoots().keys()].some((file) => file.startsWith("contracts/"));
     const errors = await next(context, job, output);
     return errors.filter(
       ({ severity, formattedMessage }) =>
@@ -136,12 +156,12 @@ const solidityHooks: Partial<SolidityHooks> = {
   },
 };
 
-/** Asks for the code of these sources only; of the others the interface is enough. */
-function codeOf(own: RegExp, input: CompilerInput): CompilerInput {
+/** Asks for the code of these sources only; of what they import the interface is enough. Without a list, for all code. */
+function codeOf(roots: ReadonlySet<string> | undefined, input: CompilerInput): CompilerInput {
   const all = input.settings.outputSelection["*"] ?? {};
   const outputSelection = { "*": { "": all[""] ?? [], "*": ["abi", "evm.methodIdentifiers"] } };
   for (const name of Object.keys(input.sources)) {
-    if (own.test(name)) Object.assign(outputSelection, { [name]: all });
+    if ((roots?.has(name) ?? true) && !SHIPPED.test(name)) Object.assign(outputSelection, { [name]: all });
   }
   return { ...input, settings: { ...input.settings, outputSelection } };
 }
