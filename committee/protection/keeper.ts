@@ -14,6 +14,7 @@ import { Job } from "../tripwires/job.ts";
 import { readService } from "./assess.ts";
 import { Backlog } from "./backlog.ts";
 import { Bookkeeper } from "./bookkeeper.ts";
+import { ChangeWatch } from "./changes.ts";
 import type { CostConfig } from "./cost.ts";
 import { DeskReader } from "./desk.ts";
 import type { Desk, DeskDeps } from "./desk.ts";
@@ -81,6 +82,8 @@ const MOST_PASSES = 4;
  *   A pool that fails a whole batch counts against no loan. Spaced probes try the loans that have used up their share.
  * - K11 It fits each batch to the endpoint's cap on fees, with gas limits from the chain. If no repayment fits, its check says so.
  * - K12 It does not tell the page that it serves a loan that is overdue or blocked, nor any loan while it is stopped or behind.
+ * - K13 It reads a loan again once an event names it, prices or interest may have made it due, the pool's ratios change or
+ *   the chain reorganises. Without logs it reads all loans in turn. A loan whose event an endpoint hides is read within an hour.
  */
 export class ProtectionKeeper implements LoanKeeper {
   readonly #deps: KeeperDeps;
@@ -103,6 +106,7 @@ export class ProtectionKeeper implements LoanKeeper {
       wallet,
       bookkeeper,
       watchlist: new Watchlist(),
+      changes: new ChangeWatch(deps),
       surveyor: { account, failures, readOutlets, turns: new Turns() },
       looks: new LookRecord(deps),
       backlog: new Backlog(clock),

@@ -5,11 +5,13 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Backlog } from "./backlog.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
+import type { ChangeWatch } from "./changes.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk, DeskReader } from "./desk.ts";
 import type { Holdup } from "./holdup.ts";
 import type { LiquidationWatch } from "./liquidations.ts";
 import type { LookRecord } from "./looks.ts";
+import { LOANS_AT_ONCE } from "./readings.ts";
 import type { DueLoan, Moment } from "./readings.ts";
 import type { Progress, Sender } from "./sender.ts";
 import type { Problem } from "./service.ts";
@@ -22,6 +24,7 @@ import type { Watchlist } from "./watchlist.ts";
 export interface KeeperParts {
   readonly wallet: GasWallet;
   readonly watchlist: Watchlist;
+  readonly changes: ChangeWatch;
   readonly surveyor: Surveyor;
   readonly looks: LookRecord;
   readonly backlog: Backlog;
@@ -74,7 +77,8 @@ export class PassRunner {
 
   /** Reads the loans at the newest block, and sends what is due. */
   async run(signal: AbortSignal): Promise<Progress> {
-    const { backlog, bookkeeper, liquidations, looks, reader, sender, surveyor, watchlist } = this.#parts;
+    const { backlog, bookkeeper, changes, liquidations, looks, reader, sender, surveyor, watchlist } =
+      this.#parts;
     const { config, rpc, clock } = this.#deps;
 
     await sender.settle(signal);
@@ -88,6 +92,7 @@ export class PassRunner {
     await sender.search(moment, head);
     await bookkeeper.judgeMisses(at);
     await liquidations.search(head.number, moment, watchlist);
+    if (moment.borrowers > LOANS_AT_ONCE) watchlist.noteChanges(await changes.search(head, moment));
     await watchlist.refresh(moment);
     liquidations.noteDebts(watchlist);
     backlog.noteUnreadable(watchlist.unreadable);

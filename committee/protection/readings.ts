@@ -55,7 +55,7 @@ export const LOANS_AT_ONCE = 100;
 const LEAST_DEBT_USD = 10;
 const ONE_BPS = 10_000;
 
-/** The health falls no further than the weakest collateral has fallen against the strongest debt. */
+/** The health falls no further than the weakest collateral has fallen against the strongest debt with its interest. */
 export function carryForward(borrower: Hex, reading: Reading, reserves: readonly PricedReserve[]): DueLoan {
   const { terms, flags } = reading;
   let collateralChange = Infinity;
@@ -65,7 +65,8 @@ export function carryForward(borrower: Hex, reading: Reading, reserves: readonly
   for (const before of reading.reserves) {
     const now = reserves.find(({ id }) => id === before.id) ?? before;
     const change = now.priceUsd === null || before.priceUsd === null ? 1 : now.priceUsd / before.priceUsd;
-    if (isOwed(flags, before.id)) debtChange = Math.max(debtChange, change);
+    const interest = now.debtIndex && before.debtIndex ? now.debtIndex / before.debtIndex : 1;
+    if (isOwed(flags, before.id)) debtChange = Math.max(debtChange, change * interest);
     if (!isPledged(flags, before.id)) continue;
 
     collateralChange = Math.min(collateralChange, change);
@@ -87,6 +88,21 @@ export function carryForward(borrower: Hex, reading: Reading, reserves: readonly
   const repaidUsd = Math.min(Math.abs(repayment.repaidUsd), debtUsd);
   const feeUsd = (repaidUsd * repayment.feeBps) / ONE_BPS;
   return { ...reading, borrower, debtUsd, health, trigger: triggerBps / ONE_BPS, repaidUsd, feeUsd };
+}
+
+/** Whether `carryForward` knows the price and the interest of all that a loan holds and owes, then and now. */
+export function canCarryForward(
+  { flags, reserves: before }: Reading,
+  now: readonly PricedReserve[],
+): boolean {
+  const isKnown = (reserve: PricedReserve | undefined): boolean =>
+    reserve !== undefined && reserve.priceUsd !== null && reserve.debtIndex !== undefined;
+  const listedFlags = before.reduce((mask, { id }) => mask | (3n << BigInt(2 * id)), 0n);
+
+  return (
+    (flags & ~listedFlags) === 0n &&
+    before.every((reserve) => isKnown(reserve) && isKnown(now.find(({ id }) => id === reserve.id)))
+  );
 }
 
 /** Addresses without terms or without a debt are in neither list. */

@@ -135,18 +135,25 @@ export interface PricedReserve extends Reserve {
   readonly priceUsd: number | null;
   /** Where its score puts the trigger between a borrower's bounds: from 0, the lower one, to 1. */
   readonly triggerShare: number;
+  /** What a debt has grown to by interest, in units that only compare with themselves. Absent where the pool does not say. */
+  readonly debtIndex?: number | undefined;
 }
 
 const ONE_BPS = 10_000;
 const VIEWS_AT_ONCE = 300;
 
-/** All that is read at every look, in one request: the prices, the triggers, and how many addresses have terms. */
-export async function readPrices({ deleverager }: Served, { oracle, reserves }: Listing, at: PinnedReader) {
+/** All that is read at every look, in one request: the prices, the triggers, the interest, and how many addresses have terms. */
+export async function readPrices(
+  { deleverager, pool }: Served,
+  { oracle, reserves }: Listing,
+  at: PinnedReader,
+) {
   const ask = deleveragerAbi.at(deleverager);
   const views = [
     ask.borrowerCount(),
     ...reserves.map(({ asset }) => ask.triggerOf(asset, 0, ONE_BPS)),
     ...reserves.map(({ asset }) => priceOracleAbi.at(oracle).getAssetPrice(asset)),
+    ...reserves.map(({ asset }) => poolAbi.at(pool).getReserveNormalizedVariableDebt(asset)),
   ];
   const [count = null, ...answers] = await readApart(views, VIEWS_AT_ONCE, at);
 
@@ -154,7 +161,9 @@ export async function readPrices({ deleverager }: Served, { oracle, reserves }: 
     const price = answers[reserves.length + index] ?? 0n;
     // Without an answer the higher trigger is assumed, so that the loan's own quote decides.
     const triggerShare = Number(answers[index] ?? ONE_BPS) / ONE_BPS;
-    return { ...reserve, priceUsd: price === 0n ? null : toUsd(price), triggerShare };
+    const debtIndex = Number(answers[2 * reserves.length + index] ?? 0n) || undefined;
+
+    return { ...reserve, priceUsd: price === 0n ? null : toUsd(price), triggerShare, debtIndex };
   });
   return { borrowers: Number(count ?? (await readView(ask.borrowerCount(), at))), reserves: priced };
 }

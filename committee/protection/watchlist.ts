@@ -1,7 +1,8 @@
 import { deleveragerAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { readView } from "../market/views.ts";
-import { LOANS_AT_ONCE, carryForward, readLoans } from "./readings.ts";
+import type { Changes } from "./changes.ts";
+import { LOANS_AT_ONCE, canCarryForward, carryForward, readLoans } from "./readings.ts";
 import type { DueLoan, Moment, Reading, UnreadableLoan } from "./readings.ts";
 
 interface Entry {
@@ -17,14 +18,19 @@ const BORROWERS_AT_ONCE = 2_000;
 /** A look reads again at most so many loans that may be due, and so many others whose turn it is. */
 const DUE_IN_A_LOOK = 200;
 const OTHERS_IN_A_LOOK = 300;
-/** A borrower's own change is noticed within this time, unless more are waiting than the looks can read. */
+/** A loan that events and prices do not account for is read again after this time, unless more wait than the looks can read. */
 const REREAD_SECONDS = 60;
 const REREAD_IDLE_SECONDS = 600;
+/** An endpoint may leave an event out. So each minute, this share of all other loans is checked: all of them within an hour. */
+const CHECKED_SHARE = 1 / 60;
+const RELIST_SECONDS = 3_600;
+/** A health that is this much below the one that was carried forward cannot come from rounding. */
+const SURPRISE = 0.999;
 
 /**
  * Who has opted in, and whose loan is due. Reading thousands of loans at every block would take too many requests. So a
- * loan's health is carried forward with the prices, and the loan is read again when that finds it due, or in its turn.
- * Anybody can opt in for the price of a transaction: addresses without a debt are idle.
+ * loan's health is carried forward with prices and interest, and the loan is read again when that finds it due, or when an
+ * event names it (K13). Anybody can opt in for the price of a transaction: addresses without a debt are idle.
  */
 export class Watchlist {
   /** A loan is not worth a request while its fee is below this. */
@@ -33,6 +39,12 @@ export class Watchlist {
   behind = 0;
   #entries = new Map<Hex, Entry | null>();
   #listedAt = -Infinity;
+  #checkedAt = -Infinity;
+  /** Those that may have changed since they were read. */
+  #changed = new Set<Hex>();
+  #hasNewTerms = false;
+  /** Whether all events up to the look's block are known. */
+  #isFollowing = false;
 
   /** Addresses with terms. */
   get count(): number {
@@ -60,6 +72,15 @@ export class Watchlist {
     if (this.#entries.has(borrower)) this.#entries.set(borrower, null);
   }
 
+  /** Takes what the events up to the next refresh's block say. Without that, loans are read in turn. */
+  noteChanges({ accounts, isGeneral, hasNewTerms, isComplete }: Changes): void {
+    this.#isFollowing = isComplete;
+    this.#hasNewTerms ||= hasNewTerms || isGeneral;
+
+    for (const account of isGeneral ? this.#entries.keys() : accounts)
+      if (this.#entries.has(account)) this.#changed.add(account);
+  }
+
   /** The loans that the last readings and these prices find due, without a request. Those below a health of 1 too. */
   estimateDue({ reserves, now }: Pick<Moment, "reserves" | "now">): DueLoan[] {
     return [...this.#entries].flatMap(([borrower, entry]) => {
@@ -78,13 +99,36 @@ export class Watchlist {
     const asked = this.#choose(moment);
     const { readings, unreadable } = await readLoans(asked, moment);
     const unreadableLoans = new Map(unreadable.map((loan) => [loan.borrower, this.#recallDebt(loan)]));
+    const hasMissedEvent = asked.some((borrower) =>
+      this.#isSurprising(borrower, readings.get(borrower), moment),
+    );
+    if (hasMissedEvent) this.#changed = new Set(this.#entries.keys());
 
-    for (const borrower of asked)
+    for (const borrower of asked) {
+      this.#changed.delete(borrower);
       this.#entries.set(borrower, {
         reading: readings.get(borrower) ?? null,
         unreadable: unreadableLoans.get(borrower) ?? null,
         readAt: moment.now,
       });
+    }
+    this.#isFollowing = false;
+  }
+
+  /** Whether nothing but prices and interest can have moved the loan since it was read. */
+  #isAccountedFor(borrower: Hex, { reserves }: Moment): boolean {
+    const entry = this.#entries.get(borrower) ?? null;
+    if (!this.#isFollowing || entry === null || this.#changed.has(borrower)) return false;
+
+    return entry.reading === null ? entry.unreadable === null : canCarryForward(entry.reading, reserves);
+  }
+
+  /** Whether a loan is worse than events, prices and interest explain. Then others may be too. */
+  #isSurprising(borrower: Hex, reading: Reading | undefined, moment: Moment): boolean {
+    const before = this.#entries.get(borrower)?.reading ?? null;
+    if (before === null || reading === undefined || !this.#isAccountedFor(borrower, moment)) return false;
+
+    return reading.health < SURPRISE * carryForward(borrower, before, moment.reserves).health;
   }
 
   #findDebtUsd(borrower: Hex): number | null {
@@ -97,9 +141,10 @@ export class Watchlist {
     return { borrower, debtUsd: debtUsd ?? this.#findDebtUsd(borrower) };
   }
 
-  /** A revocation and an opt-in together leave the count as it was, so the list is also read in its turn. */
+  /** A revocation and an opt-in together leave the count as it was, so the list is also read after such events. */
   async #list({ served, borrowers, now, at }: Moment): Promise<void> {
-    if (borrowers === this.#entries.size && Math.abs(now - this.#listedAt) < REREAD_SECONDS) return;
+    const keptSeconds = this.#isFollowing && !this.#hasNewTerms ? RELIST_SECONDS : REREAD_SECONDS;
+    if (borrowers === this.#entries.size && Math.abs(now - this.#listedAt) < keptSeconds) return;
 
     const entries = new Map<Hex, Entry | null>();
     for (let start = 0; start < borrowers; start += BORROWERS_AT_ONCE) {
@@ -110,32 +155,58 @@ export class Watchlist {
 
     this.#entries = entries;
     this.#listedAt = now;
+    this.#hasNewTerms = false;
+    this.#changed = this.#changed.intersection(entries);
   }
 
   #choose(moment: Moment): Hex[] {
-    const findTurn = (borrower: Hex): number => {
-      const { reading = null, unreadable = null, readAt = 0 } = this.#entries.get(borrower) ?? {};
-      return readAt + (reading === null && unreadable === null ? REREAD_IDLE_SECONDS : REREAD_SECONDS);
-    };
-    const sortByTurn = (borrowers: Hex[]): Hex[] => borrowers.sort((a, b) => findTurn(a) - findTurn(b));
-
     const all = [...this.#entries.keys()];
-    const unread = all.filter((borrower) => this.#entries.get(borrower) === null);
-    const due = this.estimateDue(moment).filter(
-      ({ borrower, feeUsd }) =>
-        feeUsd >= this.leastFeeUsd && this.#entries.get(borrower)?.readAt !== moment.now,
+    this.behind = 0;
+    // A book that fits into one request is read whole at every look.
+    if (all.length <= LOANS_AT_ONCE) return all;
+
+    const due = this.estimateDue(moment);
+    const payable = due.filter(
+      ({ borrower, feeUsd }) => feeUsd >= this.leastFeeUsd && this.#findReadAt(borrower) !== moment.now,
     );
     const chosen = new Set([
-      ...unread,
-      ...sortByTurn(due.map(({ borrower }) => borrower)).slice(0, DUE_IN_A_LOOK),
+      ...all.filter((borrower) => this.#entries.get(borrower) === null),
+      ...this.#sortByAge(payable.map(({ borrower }) => borrower)).slice(0, DUE_IN_A_LOOK),
     ]);
 
-    const late = sortByTurn(
-      all.filter((borrower) => !chosen.has(borrower) && findTurn(borrower) <= moment.now),
+    const dueBorrowers = new Set(due.map(({ borrower }) => borrower));
+    const { settled = [], open = [] } = Object.groupBy(
+      all.filter((borrower) => !chosen.has(borrower)),
+      (borrower) =>
+        this.#isAccountedFor(borrower, moment) && !dueBorrowers.has(borrower) ? "settled" : "open",
     );
+    const late = open
+      .filter((borrower) => this.#changed.has(borrower) || this.#findTurn(borrower) <= moment.now)
+      .sort((a, b) => this.#findTurn(a) - this.#findTurn(b));
 
     this.behind = Math.max(0, late.length - OTHERS_IN_A_LOOK);
-    // A book that fits into one request is read whole at every look.
-    return all.length <= LOANS_AT_ONCE ? all : [...chosen, ...late.slice(0, OTHERS_IN_A_LOOK)];
+    return [...chosen, ...[...late, ...this.#takeSample(settled, moment)].slice(0, OTHERS_IN_A_LOOK)];
+  }
+
+  /** Those of the loans that need no reading which are checked now. */
+  #takeSample(borrowers: Hex[], { now }: Moment): Hex[] {
+    if (Math.abs(now - this.#checkedAt) < REREAD_SECONDS) return [];
+
+    this.#checkedAt = now;
+    return this.#sortByAge(borrowers).slice(0, Math.ceil(CHECKED_SHARE * this.count));
+  }
+
+  /** Unix seconds. Idle addresses are free to make, so they come after the loans. */
+  #findTurn(borrower: Hex): number {
+    const isIdle = this.#findDebtUsd(borrower) === null && !this.#entries.get(borrower)?.unreadable;
+    return this.#findReadAt(borrower) + (isIdle ? REREAD_IDLE_SECONDS : REREAD_SECONDS);
+  }
+
+  #findReadAt(borrower: Hex): number {
+    return this.#entries.get(borrower)?.readAt ?? 0;
+  }
+
+  #sortByAge(borrowers: Hex[]): Hex[] {
+    return borrowers.sort((a, b) => this.#findReadAt(a) - this.#findReadAt(b));
   }
 }

@@ -256,6 +256,10 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "The web app calls no loan protected that the keeper reports as overdue or blocked, and none at all while the keeper is stopped or behind the chain.",
     "`committee/protection/assess.ts`, `looks.ts`, `committee/page/borrower/answers.ts`",
   ],
+  K13: [
+    "It reads a loan again once an event names it, prices or interest may have made it due, the pool's ratios change or the chain reorganises. Without logs it reads all loans in turn. A loan whose event an endpoint hides is read within an hour.",
+    "`committee/protection/changes.ts`, `watchlist.ts`",
+  ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",
     "`GovernorRiskGate.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`",

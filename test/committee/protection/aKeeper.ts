@@ -4,6 +4,7 @@ import {
   Wallet,
   ZeroAddress,
   computeAddress,
+  concat,
   id,
   keccak256,
   parseEther,
@@ -76,7 +77,7 @@ export async function openLoans(kept: Kept, count: number, weth = 20) {
   const owners = [];
   for (let i = 0; i < count; i++) {
     const owner = await ethers.getImpersonatedSigner(`0x${id(`borrower ${i}`).slice(-40)}`);
-    await networkHelpers.setBalance(owner.address, parseEther("1"));
+    await networkHelpers.setBalance(owner.address, parseEther("10"));
     await kept.supply(owner, "WETH", weth);
     await kept.borrow(owner, "USDC", 100 * weth);
     await kept.protect({}, owner);
@@ -95,6 +96,24 @@ export async function addEmptyOptIns(
   const [known, first] = [await deleverager.borrowerCount(), BigInt(keccak256(toBeHex(1, 32)))];
   for (let i = known; i < known + count; i++) await write(first + i, 0x1000n + i);
   await write(1n, known + count);
+}
+
+/** Aave's pool keeps its reserves in this slot. A reserve's third word ends in the index of its debts. */
+const RESERVES_SLOT = 52;
+
+/** Lets all debts in an asset grow by a factor at once and without an event, as interest does in years. */
+export async function growDebts(
+  { connection, pool, tokens }: Kept,
+  symbol: keyof Kept["tokens"],
+  factor: number,
+): Promise<void> {
+  const { provider } = connection.ethers;
+  const key = concat([toBeHex(tokens[symbol], 32), toBeHex(RESERVES_SLOT, 32)]);
+  const slot = BigInt(keccak256(key)) + 2n;
+
+  const word = BigInt(await provider.getStorage(pool, slot));
+  const growth = (BigInt.asUintN(128, word) * BigInt(Math.round(1e6 * (factor - 1)))) / 1_000_000n;
+  await provider.send("hardhat_setStorageAt", [pool, toBeHex(slot, 32), toBeHex(word + growth, 32)]);
 }
 
 interface KeeperOptions extends Partial<Pick<KeeperDeps, "store" | "alerts" | "key" | "log">> {

@@ -302,6 +302,6 @@ describe("A keeper without capital", () => {
 });
 
 async function impersonate(address: string) {
-  await networkHelpers.setBalance(address, parseEther("1"));
+  await networkHelpers.setBalance(address, parseEther("10"));
   return ethers.getImpersonatedSigner(address);
 }

@@ -1,0 +1,174 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { ChainError } from "../../../committee/chain/errors.ts";
+import { LOOP_MODE, WETH } from "../../fixtures/deployDeleverager.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { aKeeper, addEmptyOptIns, deploySelling, growDebts, openLoans } from "./aKeeper.ts";
+import type { Selling } from "./aKeeper.ts";
+
+const connection = await network.create();
+const { networkHelpers } = connection;
+
+/** The call data of `getUserAccountData` begins so. */
+const READS_A_LOAN = /bf92857c/g;
+
+/** The fixture's loan has a health of 1.66, among so many other addresses that the keeper cannot read all at once. */
+async function deployLargeBook(): Promise<Selling> {
+  const kept = await deploySelling(connection);
+  await addEmptyOptIns(kept, 119n);
+  await kept.protect();
+  return kept;
+}
+
+describe("A keeper with many loans", () => {
+  let kept: Selling;
+  beforeEach(async () => {
+    kept = await networkHelpers.loadFixture(deployLargeBook);
+  });
+
+  /** It only simulates, so a due loan stays due. `pass` resolves with how many loans it has read in those blocks. */
+  async function start(tamper?: Tamper) {
+    let reads = 0;
+    const count: Tamper = (method, params) => {
+      if (method === "eth_call") reads += JSON.stringify(params[0]).match(READS_A_LOAN)?.length ?? 0;
+      return tamper?.(method, params);
+    };
+    const { keeper, look } = aKeeper(kept, { dryRun: true, tamper: count });
+
+    const pass = async (blocks = 1, seconds = 12): Promise<number> => {
+      reads = 0;
+      for (let block = 0; block < blocks; block++) {
+        await networkHelpers.time.increase(seconds);
+        await look(1_000 * seconds);
+      }
+      return reads;
+    };
+
+    await pass(2);
+    return { pass, countDue: (): number => keeper.state.due };
+  }
+
+  const hideLogs: Tamper = (method) => (method === "eth_getLogs" ? [] : undefined);
+  const borrowMore = (): Promise<unknown> => kept.borrow(kept.borrower, "USDC", 5_000);
+
+  it("K13: reads a sixtieth of them in a minute while nothing happens, and one that an event names", async () => {
+    const { pass, countDue } = await start();
+    expect(await pass(10, 60)).to.equal(10 * 2);
+
+    await kept.borrow(kept.borrower, "USDC", 1);
+    expect(await pass(2)).to.equal(1);
+    expect(countDue()).to.equal(0);
+  });
+
+  const CHANGES: Readonly<Record<string, () => Promise<unknown>>> = {
+    "a new debt": borrowMore,
+    "a withdrawal": () =>
+      kept.aave.pool.connect(kept.borrower).withdraw(kept.tokens.WETH, 35n * WETH, kept.dao),
+    "a transferred aToken": async () =>
+      (await kept.aToken("WETH")).connect(kept.borrower).transfer(kept.dao, 35n * WETH),
+    "a higher trigger": () => kept.protect({ lowTrigger: 170_00, highTrigger: 170_00 }),
+    "a lower threshold": () =>
+      kept.aave.configurator.configureReserveAsCollateral(kept.tokens.WETH, 50_00, 55_00, 105_00),
+    "interest, which has no event": () => growDebts(kept, "USDC", 1.5),
+  };
+
+  for (const [name, change] of Object.entries(CHANGES))
+    it(`K13: notices in the next block that a loan is due after ${name}`, async () => {
+      const { pass, countDue } = await start();
+      expect(countDue()).to.equal(0);
+
+      await change();
+      await pass();
+
+      expect(countDue()).to.equal(1);
+    });
+
+  describe("of which one is in an eMode", () => {
+    beforeEach(async () => {
+      const { aave, tokens, borrower } = kept;
+      await aave.configurator.setAssetCollateralInEMode(tokens.WETH, LOOP_MODE, true);
+      await aave.configurator.setAssetBorrowableInEMode(tokens.USDC, LOOP_MODE, true);
+      await aave.pool.connect(borrower).setUserEMode(LOOP_MODE);
+      await borrowMore();
+    });
+
+    const MODE_CHANGES: Readonly<Record<string, () => Promise<unknown>>> = {
+      "its owner leaves the eMode": () => kept.aave.pool.connect(kept.borrower).setUserEMode(0),
+      "the eMode's threshold falls": () =>
+        kept.aave.configurator.setEModeCategory(LOOP_MODE, 80_00, 84_00, 101_00, "Ether"),
+    };
+
+    for (const [name, change] of Object.entries(MODE_CHANGES))
+      it(`K13: notices in the next block that it is due after ${name}`, async () => {
+        const { pass, countDue } = await start();
+        expect(countDue()).to.equal(0);
+
+        await change();
+        await pass();
+
+        expect(countDue()).to.equal(1);
+      });
+  });
+
+  it("K13: notices a loan that takes the place of one that was revoked", async () => {
+    const { pass, countDue } = await start();
+
+    await kept.deleverager.connect(kept.borrower).revoke();
+    const [owner] = await openLoans(kept, 1);
+    await kept.borrow(owner!, "USDC", 1_000);
+    await pass(5);
+
+    expect(countDue()).to.equal(1);
+  });
+
+  for (const blocks of [1, 5])
+    it(`K13: notices a reorganisation that undoes a top-up which the logs never showed, ${blocks} blocks on`, async () => {
+      await borrowMore();
+      const before = await networkHelpers.takeSnapshot();
+      await kept.supply(kept.borrower, "WETH", 100);
+      const { pass, countDue } = await start(hideLogs);
+      expect(countDue()).to.equal(0);
+
+      await before.restore();
+      await networkHelpers.mine(4 + blocks);
+      await pass();
+
+      expect(countDue()).to.equal(1);
+    });
+
+  it("K13: notices an event whose log comes ten blocks late", async () => {
+    let isTrailing = false;
+    const { pass, countDue } = await start((...request) => (isTrailing ? hideLogs(...request) : undefined));
+
+    isTrailing = true;
+    await borrowMore();
+    await pass(10);
+    expect(countDue()).to.equal(0);
+
+    isTrailing = false;
+    await pass();
+    expect(countDue()).to.equal(1);
+  });
+
+  it("K13: reads all loans within a minute while the endpoint refuses logs", async () => {
+    const refusal = new ChainError("RPC_REFUSED", "eth_getLogs is not available on this plan");
+    const { pass, countDue } = await start((method) =>
+      method === "eth_getLogs" ? Promise.reject(refusal) : undefined,
+    );
+
+    await borrowMore();
+    await pass(5);
+
+    expect(countDue()).to.equal(1);
+  });
+
+  it("K13: finds within an hour a change whose log the endpoint hides, and then reads all loans", async () => {
+    const { pass, countDue } = await start(hideLogs);
+    await borrowMore();
+
+    for (let minute = 0; minute < 60 && countDue() === 0; minute++) await pass(1, 60);
+
+    expect(countDue()).to.equal(1);
+    expect(await pass()).to.be.above(100);
+  });
+});
