@@ -61,6 +61,11 @@ export const config = {
       .setAction(() => import("./scripts/hardhat/mocha-task.ts"))
       .build(),
   ],
+  /**
+   * An estimate would run each transaction of a test several times before it is sent. So each gets the most gas that one may
+   * have. The tests whose names begin with "with estimated gas" estimate.
+   */
+  networks: { default: { type: "edr-simulated", gas: 2 ** 24 } },
   /** Minutes, since no test is about time: a busy machine must not fail one. */
   test: {
     mocha: { timeout: 300_000 },

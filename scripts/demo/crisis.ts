@@ -27,8 +27,10 @@ import { readLedger, resultOf } from "./crisis/result.ts";
 import type { CrisisHour, CrisisSum } from "./crisis/result.ts";
 import { sumSales } from "./crisis/sales.ts";
 import { detailsOf, drawCrisis, tellCrisis } from "./crisis/show.ts";
+import { tellStory } from "./crisis/story.ts";
 import { findUnsentOfNodes } from "./crisis/unsent.ts";
-import { scoresOf, worthOf } from "./crisis/worth.ts";
+import { addOtherBorrowers, findOwnWorth, scoresOf } from "./crisis/worth.ts";
+import type { Played } from "./crisis/worth.ts";
 import { STORIES } from "./incident/stories.ts";
 import type { RunLine } from "./recording.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
@@ -121,9 +123,19 @@ const LATE_IN_THE_HOUR_S = 2_700;
 export const crisis = (plot: CrisisPlot): Scenario<CrisisHour, CrisisSum> => ({
   plot,
   play: (stage) => play(plot, stage),
-  tell: tellCrisis,
+  rounds: roundsOf(plot).length,
+  tell: tellStory,
+  tellInFull: tellCrisis,
   draw: drawCrisis,
+  study: async (own, stage) => ({ ...own, worth: await addOtherBorrowers(recall(plot, stage), own.worth) }),
   details: detailsOf,
+});
+
+const recall = (plot: CrisisPlot, { hours, parameters }: Stage<CrisisHour>): Played => ({
+  ...plot,
+  hours,
+  protection: protectionOf(parameters),
+  opening: openingOf(parameters, plot.path),
 });
 
 async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisSum> {
@@ -216,8 +228,7 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
 
   const standing = await readLedger(breakwater, seats, firstEpoch);
   const falls = bySymbol(await committee.fallsOf(pools[0]?.marketId ?? ""), stage);
-  const opening = openingOf(stage.parameters, path);
-  const worth = await worthOf({ ...plot, hours, protection, opening }, keeper.sum);
+  const worth = await findOwnWorth(recall(plot, stage), keeper.sum);
   const [watched] = await committee.tripwires();
   const alerts = watched?.alerts.map(({ rule, sentence }) => `${rule}: ${sentence}`) ?? null;
   const tripwire = { rule: watched?.alerts[0]?.rule ?? null, blocksToFreeze: null, alerts };

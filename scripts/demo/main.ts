@@ -14,9 +14,13 @@ import type { RunPage } from "./page.ts";
 import type { Common } from "./recording.ts";
 import { run } from "./run.ts";
 import type { RunDeps } from "./run.ts";
+import { skipStackTraces } from "./stage/chain.ts";
+import { openTerminal } from "./terminal.ts";
 
 /** Prices that cannot be used are refused before anything is compiled. */
 async function play(options: DemoOptions, deps: RunDeps): Promise<Common> {
+  if (process.env["DEBUG"] === undefined) skipStackTraces();
+
   if (options.scenario === GOVERNANCE) {
     compileFor("scripts/demo/governance.ts");
     return run(await governance(), options, deps);
@@ -78,10 +82,7 @@ async function exitCodeOf(options: DemoOptions): Promise<number> {
       interrupted.abort();
     });
   }
-  const output = options.json ? process.stderr : process.stdout;
-  const say: Say = (line) => {
-    output.write(`${line}\n`);
-  };
+  const { say, showStatus } = openTerminal(options.json ? process.stderr : process.stdout);
   // The time of the start as a folder's name.
   const runName = new Date().toISOString().slice(0, 19).replaceAll(/[:-]/g, "");
   try {
@@ -93,12 +94,13 @@ async function exitCodeOf(options: DemoOptions): Promise<number> {
       return EXIT.ok;
     }
     const page = await openPage(options, say);
-    const result = await play(options, { say, watch: page?.add, signal, runName });
+    const result = await play(options, { say, showStatus, watch: page?.add, signal, runName });
     // A pipe takes a long text in pieces.
     if (options.json) await new Promise((done) => process.stdout.write(`${JSON.stringify(result)}\n`, done));
     if (page !== null) await keepUp(page, say, signal);
     return EXIT.ok;
   } catch (error) {
+    showStatus("");
     if (!signal.aborted) return fail(error);
     process.stderr.write("Interrupted: every node is stopped.\n");
     return EXIT.interrupted;

@@ -1,5 +1,4 @@
 import { once } from "node:events";
-import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { liquidationBufferBps } from "../deploy/markets.ts";
 import { readParameters } from "../deploy/parameters.ts";
@@ -14,8 +13,8 @@ import type { DemoOptions } from "./arguments.ts";
 import { drawPicture } from "./picture.ts";
 import type { Picture } from "./picture.ts";
 import type { Common, Hour, HourLine, Line, LoansLine, NamesLine, RunLine } from "./recording.ts";
-import { makeRunFolder, writeFile } from "./run-folder.ts";
-import { DETAILS_FILE, createScreen, wrapped } from "./screen.ts";
+import { Recorder } from "./recorder.ts";
+import { makeRunFolder } from "./run-folder.ts";
 import type { Teller } from "./screen.ts";
 import { deployAssets } from "./stage/assets.ts";
 import type { AssetSite } from "./stage/assets.ts";
@@ -43,8 +42,14 @@ export interface Scenario<H extends Hour, Own> {
   readonly plot: Plot;
   /** Plays all rounds on the stage, and sums them up. */
   readonly play: (stage: Stage<H>) => Promise<Own>;
+  /** How many rounds it will record, where that is known. */
+  readonly rounds?: number;
   readonly tell: (run: RunLine) => Teller<H, Common & Own>;
+  /** Tells all that `tell` leaves out too, for the end of the details. */
+  readonly tellInFull?: (run: RunLine) => Teller<H, Common & Own>;
   readonly draw: (run: RunLine, hours: readonly H[], result: Own) => Picture;
+  /** Adds to the result what takes time, and what the screen does not wait for. */
+  readonly study?: (own: Own, stage: Stage<H>) => Promise<Own>;
   /** Rows for the run's folder that the screen leaves out. */
   readonly details?: (result: Common & Own) => readonly string[];
 }
@@ -66,6 +71,8 @@ export type RunOptions = Pick<DemoOptions, "kill" | "killAt" | "port" | "out">;
 export interface RunDeps {
   /** Prints a row. */
   readonly say: (row: string) => void;
+  /** Shows how far the run is, until the next call. */
+  readonly showStatus?: (text: string) => void;
   /** Is told every line of the record. */
   readonly watch: ((line: Line) => void) | undefined;
   readonly signal: AbortSignal;
@@ -94,11 +101,12 @@ export async function run<H extends Hour, Own>(
 }
 
 async function perform<H extends Hour, Own>(
-  { plot, play, tell, draw, details }: Scenario<H, Own>,
+  scenario: Scenario<H, Own>,
   options: RunOptions,
-  { say: print, watch, runName }: RunDeps,
+  deps: RunDeps,
   cleanups: Cleanups,
 ): Promise<Common & Own> {
+  const { plot, play, draw, study } = scenario;
   const { oracle, ...others } = await readParameters("demo");
   // A score must outlive the step between two rounds, and one missed round.
   const maxAge = Math.max(oracle.maxAge, (plot.head.stepHours + 1) * HOUR_S);
@@ -106,15 +114,9 @@ async function perform<H extends Hour, Own>(
   const models = readModels();
   const about = describe(plot, models, parameters);
   const killAt = killHour(plot, about, options);
-  const folder = makeRunFolder(options.out, runName);
-  const screen = createScreen(about, tell(about), print);
-  const hours: H[] = [];
-  const record = (line: Line<H, Common & Own>): void => {
-    if (line.kind === "hour") hours.push(line);
-    appendFileSync(join(folder, "run.jsonl"), `${JSON.stringify(line)}\n`);
-    screen(line);
-    watch?.(line);
-  };
+  const folder = makeRunFolder(options.out, deps.runName);
+  const recorder = new Recorder(scenario, about, folder, deps);
+  const { hours, record } = recorder;
   const say = (text: string): void => {
     record({ kind: "step", text });
   };
@@ -129,10 +131,10 @@ async function perform<H extends Hour, Own>(
   const atEnd = (cleanup: () => Promise<void>): void => {
     cleanups.push(cleanup);
   };
-  const own = await play({ ...site, ...rounds, about, folder, atEnd, hours, record });
+  const stage = { ...site, ...rounds, about, folder, atEnd, hours, record };
+  const own = await play(stage);
 
   const files = drawPicture(draw(about, hours, own), join(folder, "run"));
-  const { scenario, source, notes } = about;
   const reportsAccepted = hours.filter(({ accepted }) => accepted).length;
   const committee = {
     members: MEMBERS,
@@ -140,9 +142,11 @@ async function perform<H extends Hour, Own>(
     reportsAccepted,
     reportsMissed: hours.length - reportsAccepted,
   };
-  const result = { scenario, source, notes, committee, files, ...own };
-  if (details) writeFile(join(folder, DETAILS_FILE), `${details(result).flatMap(wrapped).join("\n")}\n`);
-  record({ kind: "end", result });
+  const common = { scenario: about.scenario, source: about.source, notes: about.notes, committee, files };
+  recorder.summarise({ ...common, ...own });
+
+  const result = { ...common, ...((await study?.(own, stage)) ?? own) };
+  recorder.close(result);
   return result;
 }
 
@@ -169,7 +173,7 @@ function createRounds(
       // While no block comes, all nodes ask the same, and the chain answers once.
       await beforehand?.();
       say(`Starting ${MEMBERS} nodes, each with its own key and model; they read the feeds' history.`);
-      const started = await startCommittee({ ...site, members, ...contracts });
+      const started = await startCommittee({ ...site, members, mortal: kill, ...contracts });
       committee = started;
       cleanups.push(started.stop);
       await started.ready(first / HOUR_S - 1);

@@ -1,4 +1,3 @@
-import { dirname, join } from "node:path";
 import { actInWords, percent } from "../../../committee/lib/words.ts";
 import { speakTime } from "../../market-data/hours.ts";
 import { COLLATERALS } from "../../simulation/price-path.ts";
@@ -6,7 +5,7 @@ import { IN_PERCENT } from "../picture.ts";
 import type { Curve, Picture } from "../picture.ts";
 import { isHeard } from "../recording.ts";
 import type { MarketHour, RunLine } from "../recording.ts";
-import { DETAILS_FILE, committeeRow, count, rowOf, short, usd } from "../screen.ts";
+import { committeeRow, count, rowOf, short, usd } from "../screen.ts";
 import type { Teller } from "../screen.ts";
 import type { CrisisHour, CrisisResult } from "./result.ts";
 import { describeUnsentHour } from "./unsent.ts";
@@ -24,12 +23,12 @@ const MARKS = [
   "Paid: the fees and liquidation penalties of all borrowers so far.",
 ];
 
-/** One row an hour for the market in focus, a sentence for everything that was done, and both markets at the end. */
+/** For the details: one row an hour for the market in focus, a sentence for everything that was done, and both markets at the end. */
 export function tellCrisis(run: RunLine): Teller<CrisisHour, CrisisResult> {
   let rows = 0;
   const poolRows = tellPools();
   return (line) => {
-    if (line.kind === "end") return endOf(line.result);
+    if (line.kind === "end") return ["", ...line.result.worth.lines];
     if (line.kind !== "hour") return [];
     const head = rows++ % HEADER_EVERY === 0 ? headerOf(run) : [];
     return [
@@ -98,13 +97,6 @@ function scoreOf({ status, scoreBps, spreadBps }: MarketHour): string {
   if (status === "unknown") return "none";
   const score = `${(scoreBps / 100).toFixed(0)} ±${(spreadBps / 100).toFixed(0)}`;
   return status === "fresh" ? score : `${score} ${status}`;
-}
-
-/** Where the details are, then the summary. */
-function endOf(result: CrisisResult): readonly string[] {
-  const [picture = ""] = result.files;
-  const where = `Details are in ${join(dirname(picture), DETAILS_FILE)}.`;
-  return ["", committeeRow(result, result.hours), where, "", ...result.worth.lines];
 }
 
 /** Both sides side by side, the members, the warnings, and other borrowers. */

@@ -48,7 +48,7 @@ export function summarise(end: Pools, keeper: KeeperSum, policies: Policies): re
 const describeSaving = (savedUsd: number): string =>
   savedUsd < 0 ? `pay ${usd(-savedUsd)} more` : `save ${usd(savedUsd)}`;
 
-function describeKeeper({ repayments, capitalUsd, gainUsd }: KeeperSum): string {
+export function describeKeeper({ repayments, capitalUsd, gainUsd }: KeeperSum): string {
   const made = repayments === 1 ? "one repayment" : `${count(repayments)} repayments`;
   const capital = capitalUsd === 0 ? "without capital" : `with ${usd(capitalUsd)} of capital`;
 

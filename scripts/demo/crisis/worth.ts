@@ -58,7 +58,7 @@ export interface Range {
 
 /** What a run saved and cost, and how much of that hangs on the score, on who opts in and on who borrows. */
 export interface Worth extends Policies {
-  /** The sentences with which terminal and page end. All other figures here are modelled: in memory, with modelled keepers. */
+  /** The sentences with which the page and the details end. All other figures here are modelled: in memory, with modelled keepers. */
   readonly lines: readonly string[];
   readonly draws: number;
   readonly ranges: readonly Range[];
@@ -67,17 +67,34 @@ export interface Worth extends Policies {
   readonly byTurnover: readonly string[];
 }
 
-export async function worthOf(played: Played, keeper: KeeperSum): Promise<Worth> {
-  const ranges: Range[] = [];
-  for (const turnover of TURNOVERS) ranges.push(rangeOf(turnover, await redraw(played, turnover)));
-  const byTurnover = ranges.flatMap(rangeInWords);
+export const worthOf = async (played: Played, keeper: KeeperSum): Promise<Worth> =>
+  addOtherBorrowers(played, await findOwnWorth(played, keeper));
+
+/** What the run's own borrowers show. That is all that the summary needs. */
+export async function findOwnWorth(played: Played, keeper: KeeperSum): Promise<Worth> {
   const policies = await otherPolicies(played);
-  const summary = summaryOf(played, policies, byTurnover.length === 0 ? null : DRAWS);
   const lines = [
     ...summarise(lastOf(played.hours), keeper, policies),
     ...summariseUnsent(listUnsent(played.hours)),
   ];
-  return { lines, ...policies, draws: DRAWS, ranges, summary, byTurnover };
+  return {
+    lines,
+    ...policies,
+    draws: 0,
+    ranges: [],
+    summary: summaryOf(played, policies, null),
+    byTurnover: [],
+  };
+}
+
+/** Replays the run with other borrowers, which takes some seconds. */
+export async function addOtherBorrowers(played: Played, own: Worth): Promise<Worth> {
+  const ranges: Range[] = [];
+  for (const turnover of TURNOVERS) ranges.push(rangeOf(turnover, await redraw(played, turnover)));
+
+  const byTurnover = ranges.flatMap(rangeInWords);
+  const summary = summaryOf(played, own, byTurnover.length === 0 ? null : DRAWS);
+  return { ...own, draws: DRAWS, ranges, summary, byTurnover };
 }
 
 /** The share compares memory with memory, so that neither the chain's interest nor its keeper counts as a saving. */

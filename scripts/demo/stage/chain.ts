@@ -1,5 +1,5 @@
 import type { ContractTransactionResponse, TransactionReceipt, TransactionResponse } from "ethers";
-import { network } from "hardhat";
+import { artifacts, network } from "hardhat";
 import { applyFeeCap, holdGasPrice } from "./gas.ts";
 import { holdingHead, serveRpc, sharingAnswers } from "./rpc.ts";
 
@@ -81,6 +81,14 @@ export async function startChain(time: number, port: number) {
       await provider.close();
     },
   };
+}
+
+/**
+ * Hardhat gives a new chain the syntax trees of all builds, so that it can explain each revert by a stack trace. That takes
+ * seconds and much memory. After this call, the chains of this process give only the data of a revert.
+ */
+export function skipStackTraces(): void {
+  artifacts.getAllBuildInfoIds = () => Promise.resolve(new Set());
 }
 
 /** Prague has no cap on a transaction's gas: a batch of borrowers may take more than one block of mainnet. */

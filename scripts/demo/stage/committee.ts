@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity } from "ethers";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -11,7 +12,7 @@ import { DemoError } from "../arguments.ts";
 import type { MarketHour, Vote } from "../recording.ts";
 import type { LocalChain } from "./chain.ts";
 import { GAS_MONEY } from "./gas.ts";
-import { PLAIN_KEYS, STALL_MS, startNode } from "./members.ts";
+import { PLAIN_KEYS, STALL_MS, startNode, startTogether } from "./members.ts";
 import type { Member } from "./members.ts";
 
 /** The contracts that the nodes report to, and what they read. */
@@ -32,6 +33,8 @@ export interface CommitteeInput {
   readonly guardian?: string;
   /** committee/main.ts of another release, for a comparison. */
   readonly main?: string | undefined;
+  /** How many nodes will be killed. Where that is known, the others that score pools share processes. */
+  readonly mortal?: number;
 }
 
 /** The running nodes. */
@@ -79,9 +82,7 @@ export async function startCommittee(input: CommitteeInput) {
     await chain.connection.provider.request({ method: "hardhat_setBalance", params });
   }
   const quorum = Number(await breakwater.committee.quorum());
-  const nodes = members.map((member) =>
-    startNode(member, configOf(member, input), input.main, input.pools && SHARING_CORES),
-  );
+  const nodes = startMembers(input);
   const living = () => nodes.filter((node) => node.isAlive());
   const keeper = nodes[KEEPER];
   const { httpPort = 0, pagePort = 0 } = members[KEEPER] ?? {};
@@ -164,6 +165,23 @@ export async function startCommittee(input: CommitteeInput) {
       await Promise.all(nodes.map((node) => node.stop()));
     },
   };
+}
+
+/** Nodes that share processes get one for each core. The first node has the most to do, and its process the fewest nodes. */
+function startMembers(input: CommitteeInput) {
+  const { members, main, pools, mortal = members.length } = input;
+  const configure = (member: Member): object => configOf(member, input);
+
+  const sharing = members.slice(0, pools === undefined ? 0 : members.length - mortal);
+  const processes = Math.min(availableParallelism(), sharing.length);
+  const groups = Map.groupBy(sharing, (_, index) => Math.ceil(((index + 1) * processes) / sharing.length));
+
+  return [
+    ...[...groups.values()].flatMap((group) => startTogether(group, configure, SHARING_CORES)),
+    ...members
+      .slice(sharing.length)
+      .map((member) => startNode(member, configure(member), main, pools && SHARING_CORES)),
+  ];
 }
 
 /** A member's node.json, as docs/node-json.md has it. */

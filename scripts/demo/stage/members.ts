@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { createWriteStream } from "node:fs";
@@ -122,6 +123,7 @@ export interface NodeEvent {
 }
 
 const MAIN = join(import.meta.dirname, "../../../committee/main.ts");
+const HOST = join(import.meta.dirname, "./host.ts");
 const STOP_MS = 2_000;
 
 /**
@@ -134,9 +136,36 @@ export function startNode(
   main = MAIN,
   v8Flags: readonly string[] = [],
 ) {
+  const file = writeConfig(folder, config);
+  const child = spawn(process.execPath, [...v8Flags, main, "--config", file, "--exit-when-stdin-closes"]);
+  return watchNode({ folder, name }, child, () => true);
+}
+
+/** The same for several members in one process. Whoever kills one of them kills all. */
+export function startTogether(
+  members: readonly Member[],
+  configOf: (member: Member) => object,
+  v8Flags: readonly string[],
+) {
+  const files = members.map((member) => writeConfig(member.folder, configOf(member)));
+  const child = spawn(process.execPath, [...v8Flags, HOST, ...files]);
+
+  return members.map((member) =>
+    watchNode(member, child, (line) => line.includes(`"node":"${member.name}"`)),
+  );
+}
+
+function writeConfig(folder: string, config: object): string {
   const file = join(folder, "node.json");
   writeFile(file, `${JSON.stringify(config, null, 2)}\n`);
-  const child = spawn(process.execPath, [...v8Flags, main, "--config", file, "--exit-when-stdin-closes"]);
+  return file;
+}
+
+function watchNode(
+  { folder, name }: Pick<Member, "folder" | "name">,
+  child: ChildProcessWithoutNullStreams,
+  isOwn: (line: string) => boolean,
+) {
   const logFile = join(folder, "node.log");
   const log = createWriteStream(logFile);
   const events = new Map<string, NodeEvent[]>();
@@ -147,6 +176,8 @@ export function startNode(
     log.write(chunk);
   });
   createInterface({ input: child.stdout }).on("line", (line) => {
+    if (!isOwn(line)) return;
+
     log.write(`${line}\n`);
     // The last line of a killed node may be cut.
     if (line.includes('"event"') && line.endsWith("}")) {

@@ -93,8 +93,11 @@ export async function serveRpc(source: RpcSource, port: number) {
 /** Answers that are kept: those of some rounds. */
 const MOST_KEPT = 2_000;
 
-/** Whether a request names one block, whose answer does not change unless the chain is reverted. */
-function isOfOneBlock({ method, params }: Parameters<RpcSource["request"]>[0]): boolean {
+/** Whether a request names blocks that are there, so that its answer does not change unless the chain is reverted. */
+function isOfOneBlock({ method, params }: Parameters<RpcSource["request"]>[0], head: number): boolean {
+  if (method === "eth_getLogs")
+    return Number((params[0] as { toBlock?: string } | undefined)?.toBlock) <= head;
+
   const block = { eth_call: params[1], debug_traceCall: params[1], eth_getBlockByNumber: params[0] }[method];
   return typeof block === "string" ? block.startsWith("0x") : typeof block === "object" && block !== null;
 }
@@ -105,14 +108,22 @@ function isOfOneBlock({ method, params }: Parameters<RpcSource["request"]>[0]): 
  */
 export function sharingAnswers(source: RpcSource): RpcSource & { readonly forget: () => void } {
   const kept = new Map<string, Promise<unknown>>();
+  let head = -1;
+  source.on("notification", (payload) => {
+    head = Number((payload as { result?: { number?: string } }).result?.number ?? head);
+  });
+
+  const forget = (): void => {
+    kept.clear();
+    head = -1;
+  };
+
   return {
-    forget: () => {
-      kept.clear();
-    },
+    forget,
     on: (event, listener) => source.on(event, listener),
     request: (call) => {
-      if (call.method === "evm_revert") kept.clear();
-      if (!isOfOneBlock(call)) return source.request(call);
+      if (call.method === "evm_revert") forget();
+      if (!isOfOneBlock(call, head)) return source.request(call);
       const key = JSON.stringify(call.params);
       const answer = kept.get(key) ?? source.request(call);
       kept.set(key, answer);
