@@ -63,7 +63,7 @@ export const config = {
   ],
   /**
    * An estimate would run each transaction of a test several times before it is sent. So each gets the most gas that one may
-   * have. The tests whose names begin with "with estimated gas" estimate.
+   * have. Tests whose subject is the estimate use `anEstimatingChain`.
    */
   networks: { default: { type: "edr-simulated", gas: 2 ** 24 } },
   /** Minutes, since no test is about time: a busy machine must not fail one. */

@@ -2,6 +2,7 @@
 FROM node:24.21.0-bookworm-slim
 WORKDIR /opt/breakwater
 COPY package.json package-lock.json .npmrc ./
+COPY app/package.json app/
 COPY contracts/package.json contracts/
 COPY scripts/demo/package.json scripts/demo/
 RUN npm ci --omit=dev --loglevel=error

@@ -13,16 +13,19 @@ export type Shows = "node" | "run";
 
 /** Bundles the sources in app/: about a second, and nothing is written. The package `breakwater` has them bundled. */
 export async function bundlePage(shows: Shows): Promise<Files> {
-  const runtime = ["/onnxruntime.wasm", readRuntime] as const;
-  const packed = readPacked(shows);
-  if (packed !== null) return new Map([...packed, runtime]);
+  // Only a node's page checks scores, and `npm start` does not install the runtime for that.
+  const runtime = shows === "node" ? [["/onnxruntime.wasm", readRuntime] as const] : [];
+  const checker = shows === "node" && { checker: "check/worker.ts" };
 
-  const entryPoints = { main: "main.tsx", plot: "plot.ts", checker: "check/worker.ts", style: "style.css" };
+  const packed = readPacked(shows);
+  if (packed !== null) return new Map([...packed, ...runtime]);
+
+  const entryPoints = { main: "main.tsx", plot: "plot.ts", style: "style.css", ...checker };
   const index = (await readFile(join(APP, "index.html"), "utf8")).replace("SHOWS", shows);
   return new Map([
     ["/", () => Promise.resolve(Buffer.from(index))] as const,
     ["/icon.svg", () => readFile(join(APP, "icon.svg"))] as const,
-    runtime,
+    ...runtime,
     ...(await bundleSources(entryPoints)),
   ]);
 }

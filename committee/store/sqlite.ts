@@ -298,9 +298,11 @@ export function openSqliteStore(file: string) {
     saveBorrowers(pool: Hex, accounts: ReadonlyMap<Hex, string | null>, upTo: bigint): void {
       const save = `INSERT OR REPLACE INTO borrowers
         SELECT ?, json_extract(value, '$[0]'), json_extract(value, '$[1]') FROM json_each(?)`;
-      rows(save, pool, JSON.stringify([...accounts]));
-      // Last: what a search that ends between the two has found is found again.
-      insert("OR REPLACE INTO searched_pools", pool, upTo);
+      unsynced(() => {
+        rows(save, pool, JSON.stringify([...accounts]));
+        // Last: what a search that ends between the two has found is found again.
+        insert("OR REPLACE INTO searched_pools", pool, upTo);
+      });
     },
     /** Lets every account of a pool be read again. */
     forgetAccounts(pool: Hex): void {

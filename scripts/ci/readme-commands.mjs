@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 
 const PAGES = ["README.md", "scripts/README.md"];
 /** The clone that CI starts from, and what it runs by itself. `dev` never ends: the page's tests start and stop it. */
-const ELSEWHERE = [/^git clone/, /^cd /, /^npm test$/, /^npm run check$/, /^npm run dev$/];
+const ELSEWHERE = [/^git clone/, /^cd /, /^npm (?:start|test)$/, /^npm run check$/, /^npm run dev$/];
 
 const commands = PAGES.flatMap((page) => [...readFileSync(page, "utf8").matchAll(/```sh\n([\s\S]*?)```/g)])
   .flatMap(([, block]) => block.split("\n"))

@@ -11,6 +11,23 @@ const RECORD = inRoot("node_modules", ".package-lock.json");
 const LOCKFILE = inRoot("package-lock.json");
 const BEGUN = "begun";
 
+/** What a command can need, each with all before it, and how npm is asked for it. NODE_ENV=production would leave out the tools. */
+const LEVELS = {
+  replay: ["--omit=dev", "--include-workspace-root", "--workspace=contracts", "--workspace=scripts/demo"],
+  demo: ["--omit=dev"],
+  everything: ["--include=dev"],
+};
+const listFrom = (level) => Object.keys(LEVELS).slice(Object.keys(LEVELS).indexOf(level));
+
+const libcHere = () =>
+  process.report.getReport().header.glibcVersionRuntime === undefined ? "musl" : "glibc";
+
+/** Elsewhere the models run on the WebAssembly build of ONNX Runtime, which a replay would leave out. */
+const hasNativeRuntime = () =>
+  process.platform === "linux"
+    ? libcHere() === "glibc" && ["x64", "arm64"].includes(process.arch)
+    : process.platform === "darwin" && process.arch === "arm64";
+
 const read = (path) => (existsSync(path) ? readFileSync(path, "utf8") : "");
 const packagesIn = (lockfile) => Object.entries(JSON.parse(lockfile).packages);
 
@@ -25,14 +42,14 @@ const fits = (allowed, here) =>
 
 /** The locked packages that npm installs on this machine, by their folders: what only tests and checks need is "dev". */
 function locked(needs) {
-  const libcHere = process.report.getReport().header.glibcVersionRuntime === undefined ? "musl" : "glibc";
+  const ownLibc = libcHere();
   return packagesIn(read(LOCKFILE)).filter(
     ([path, { os, cpu, libc, dev }]) =>
       path.includes("node_modules/") &&
       fits(os, process.platform) &&
       fits(cpu, process.arch) &&
-      fits(libc, libcHere) &&
-      !(dev && needs === "demo"),
+      fits(libc, ownLibc) &&
+      !(dev && needs !== "everything"),
   );
 }
 
@@ -56,7 +73,7 @@ function isInstalledByHand(needs) {
 function isInstalled(needs) {
   if (!isWhole()) return false;
   const marker = read(MARKER);
-  return marker === "" ? isInstalledByHand(needs) : [needs, "everything"].map(fingerprint).includes(marker);
+  return marker === "" ? isInstalledByHand(needs) : listFrom(needs).map(fingerprint).includes(marker);
 }
 
 /** Removes ONNX Runtime's builds for other systems: 240 MB of its 290. */
@@ -75,13 +92,12 @@ async function runNpm(node, needs, hold) {
   // What is there is added to, since a command may run on it; what was left half done is made anew.
   const marker = read(MARKER);
   const add = isWhole() && marker !== BEGUN;
-  const all = needs === "everything" || (add && !marker.startsWith("demo")) ? "everything" : "demo";
+  const had = Object.keys(LEVELS).find((level) => marker.startsWith(level)) ?? "everything";
+  const all = add && listFrom(needs).includes(had) ? had : needs;
   mkdirSync(inRoot("node_modules"), { recursive: true });
   writeFileSync(MARKER, BEGUN);
   const packages = locked(all);
-  // NODE_ENV=production would leave out the tools.
-  const kinds = [all === "demo" ? "--omit=dev" : "--include=dev", "--include=optional"];
-  const what = [...(add ? ["install", "--no-save"] : ["ci"]), ...kinds];
+  const what = [...(add ? ["install", "--no-save"] : ["ci"]), ...LEVELS[all], "--include=optional"];
   await npm(node, what, ROOT, () => `${present(packages).length} of ${packages.length} packages`, hold);
   removeForeignRuntimes();
   writeFileSync(MARKER, fingerprint(all));
@@ -90,9 +106,11 @@ async function runNpm(node, needs, hold) {
 /**
  * Installs the locked dependencies that a command needs, unless they are there already. Throws SetupError.
  * @param {string} node The Node that will use them.
- * @param {"demo" | "everything"} needs `everything` has the tools of tests and checks, too.
+ * @param {"replay" | "demo" | "everything"} asked `replay` lacks the check of a score in the browser. `everything` has the
+ * tools of tests and checks, too.
  */
-export async function install(node, needs) {
+export async function install(node, asked) {
+  const needs = asked === "replay" && !hasNativeRuntime() ? "demo" : asked;
   if (isInstalled(needs)) return;
   await alone(async (hold) => {
     if (isInstalled(needs)) return;

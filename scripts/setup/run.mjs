@@ -1,6 +1,7 @@
 // What `npm start`, `npm test` and the other commands run first: plain JavaScript, so that any Node from 20 on can. It
 // installs and compiles what is missing, then hands over to a Node that is new enough with the command asked for. With
-// --no-contracts nothing is compiled: models and data need none. With --demo the tools of tests and checks are left out.
+// --no-contracts nothing is compiled: models and data need none. With --demo the tools of tests and checks are left out,
+// and with --replay the models' runtime for browsers too.
 // For --help and --version nothing is installed or compiled; only a Node that is too old is replaced first.
 import { delimiter, dirname } from "node:path";
 import { inRoot, say, SetupError } from "./common.mjs";
@@ -35,7 +36,7 @@ const first = given.findIndex((argument) => !argument.startsWith("--"));
 const options = given.slice(0, first);
 const [target, ...rest] = given.slice(first);
 try {
-  const needs = options.includes("--demo") ? "demo" : "everything";
+  const needs = ["replay", "demo"].find((level) => options.includes(`--${level}`)) ?? "everything";
   const help = ["--help", "-h", "--version"].some((word) => rest.includes(word));
   const node = await prepare({ contracts: !options.includes("--no-contracts"), needs, help });
   const args = ["--disable-warning=ExperimentalWarning", target, ...rest];

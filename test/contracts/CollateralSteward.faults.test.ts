@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { network } from "hardhat";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import {
   aCollateralState,
   assetAt,
@@ -8,7 +8,7 @@ import {
   UNLIMITED,
 } from "../fixtures/deployHooks.ts";
 
-const connection = await network.create();
+const connection = await anEstimatingChain();
 const { networkHelpers, ethers } = connection;
 
 const configured = async (markets: number) => {

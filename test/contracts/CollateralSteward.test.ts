@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { network } from "hardhat";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { STATUS } from "../fixtures/aScore.ts";
 import {
   aCollateralState,
@@ -12,7 +12,7 @@ import {
   STEWARD_REASON as REASON,
 } from "../fixtures/deployHooks.ts";
 
-const connection = await network.create();
+const connection = await anEstimatingChain();
 const { networkHelpers, ethers } = connection;
 const HOUR = 3_600;
 

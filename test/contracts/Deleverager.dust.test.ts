@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { MaxUint256, ZeroHash, dataSlice, id } from "ethers";
-import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { REASON, USDC, WETH, deployDeleverager } from "../fixtures/deployDeleverager.ts";
 
-const { ethers, networkHelpers } = await network.create();
+const { ethers, networkHelpers } = await anEstimatingChain();
 
 const LINK = 10n ** 18n;
 const NO_SCORE = { marketId: ZeroHash, calm: 0, alarm: 0 };

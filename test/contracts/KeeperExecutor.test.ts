@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { MaxUint256, ZeroAddress, solidityPacked } from "ethers";
-import { network } from "hardhat";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { deployExecutor, DISPOSAL, OUTCOME } from "../fixtures/deployExecutor.ts";
 import { USDC } from "../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
 
-const { networkHelpers } = await network.create();
+const { networkHelpers } = await anEstimatingChain();
 const setUp = () => networkHelpers.loadFixture(deployExecutor);
 
 describe("KeeperExecutor.repayLoans", () => {

@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { Interface, MaxUint256, ZeroHash } from "ethers";
-import { network } from "hardhat";
 import { addressOf, callOf } from "../../scripts/deploy/plan.ts";
 import type { Call } from "../../scripts/deploy/plan.ts";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { STATUS } from "../fixtures/aScore.ts";
 import { BORROW_CAP, HOUR, REASON, SUPPLY_CAP, USDC, WETH, deployCaps } from "../fixtures/deployCaps.ts";
 
-const connection = await network.create();
+const connection = await anEstimatingChain();
 const { ethers, networkHelpers } = connection;
 
 const AAVE_ERRORS = { interface: new Interface(["error SupplyCapExceeded()", "error BorrowCapExceeded()"]) };

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { network } from "hardhat";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { STATUS } from "../fixtures/aScore.ts";
 import { DIRECTION, HOUR, LIMIT, REASON, UNIT, deployRebalancer } from "../fixtures/deployRebalancer.ts";
 
-const connection = await network.create();
+const connection = await anEstimatingChain();
 const { networkHelpers, ethers } = connection;
 const fixture = async () => deployRebalancer(connection);
 const load = async () => networkHelpers.loadFixture(fixture);

@@ -39,6 +39,18 @@ describe("The set-up before every command", () => {
     expect(commands()).to.deep.equal(["ci", "install"]);
   });
 
+  it("installs for a replay no more than its workspaces, and takes nothing away for it later", async () => {
+    for (const level of ["--replay", "--replay", "--demo", "--replay"]) await repository.run([level]);
+
+    const calls = repository
+      .calls()
+      .map(({ command, args }) => [command, args.includes("--workspace=scripts/demo")]);
+    expect(calls).to.deep.equal([
+      ["ci", true],
+      ["install", false],
+    ]);
+  });
+
   it("takes what somebody installed with npm by hand, until the lockfile changes", async () => {
     await repository.run([]);
     rmSync(repository.path("node_modules/.breakwater-install"));

@@ -97,8 +97,8 @@ export class CrashChain {
     await this.#end({ snapshot, baseFee, ofNodes });
   }
 
-  /** Replaces the newest blocks by ones without the nodes' transactions, which wait again. */
-  async reorganise(depth: number): Promise<void> {
+  /** Replaces the newest blocks by ones without the nodes' transactions, which wait again. Those of `loser` are lost. */
+  async reorganise(depth: number, loser: string): Promise<void> {
     const gone = [];
     for (let block = this.height - depth + 1; block <= this.height; block++)
       gone.push({ ...this.#blocks[block]!, requests: await this.#listRequests(block) });
@@ -114,7 +114,9 @@ export class CrashChain {
       const snapshot = await this.#begin(baseFee);
       const isOfNode = ({ from }: Request): boolean =>
         ofNodes.some((one) => one.from!.toLowerCase() === from);
-      for (const { from, to, input: data, gas } of requests.filter((request) => !isOfNode(request)))
+      for (const { from, to, input: data, gas } of requests.filter(
+        (request) => !isOfNode(request) && request.from !== loser,
+      ))
         await this.request("eth_sendTransaction", { from, to, data, gas });
       await this.#end({ snapshot, baseFee, ofNodes: [] });
     }

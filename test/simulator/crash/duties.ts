@@ -184,7 +184,7 @@ export class Duties {
     }
 
     const repayments = [...this.#owedSince.keys()]
-      .filter(({ collateral }) => collateral === "WETH")
+      .filter(({ collateral }) => collateral === "WETH" || collateral === "USDC")
       .map(({ address }): Duty => ({
         action: "repayment",
         name: `The repayment of ${address}`,

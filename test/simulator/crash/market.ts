@@ -5,7 +5,7 @@ import { WARMUP_HOURS } from "../../../committee/features/engine.ts";
 import { fitToCommittee } from "../../../scripts/deploy/bounds.ts";
 import { readParameters } from "../../../scripts/deploy/parameters.ts";
 import type { DeploymentParameters } from "../../../scripts/deploy/parameters.ts";
-import { KEEPER, deploySelling } from "../../committee/protection/aKeeper.ts";
+import { KEEPER, addEmptyOptIns, deploySelling } from "../../committee/protection/aKeeper.ts";
 import type { Selling } from "../../committee/protection/aKeeper.ts";
 import { aStranger } from "../../committee/protection/strangers.ts";
 import { gasKey } from "../../fixtures/committee/aCommittee.ts";
@@ -22,10 +22,17 @@ export const TRIGGER = 1.15;
 /** What the keeper may spend on wstETH, which no pool buys. */
 export const CAPITAL_USD = 20_000;
 
+/** Of each loan. */
+export const COLLATERAL_USD = 150_000;
+/** Of the loan in stablecoins, which only a surprise makes due. */
+export const QUIET_HEALTH = 1.25;
+/** With so many more addresses, the keeper cannot read all loans at every look, and has to follow events. */
+const IDLE_OPT_INS = 300n;
+
 export interface Loan {
   readonly owner: Signer;
   readonly address: string;
-  readonly collateral: "WETH" | "WBTC" | "wstETH";
+  readonly collateral: "WETH" | "WBTC" | "wstETH" | "USDC";
 }
 
 export type Market = Awaited<ReturnType<typeof deployMarket>>;
@@ -45,6 +52,7 @@ export async function deployMarket() {
   const kept = await deploySelling(connection);
   const link = await kept.exchange.open(kept.tokens.LINK, kept.tokens.USDC, findOpeningUsd("LINK"), 5e6);
   await kept.exchange.open(kept.tokens.WBTC, kept.tokens.USDC, findOpeningUsd("WBTC"), 1e6);
+  await kept.exchange.open(kept.tokens.DAI, kept.tokens.USDC, 1, 1e8, 100);
 
   // The example's policies name no eMode.
   await kept.aave.configurator.setAssetCollateralInEMode(kept.tokens.wstETH, LOOP_MODE, false);
@@ -54,13 +62,15 @@ export async function deployMarket() {
   await connection.networkHelpers.time.increase(HISTORY_HOURS * HOUR);
   const suite = await deploySuite(connection, await choosePolicies(), kept.aave);
 
-  const loans = await openLoans(kept);
+  const quiet = await openLoan(kept, "USDC", QUIET_HEALTH);
+  const loans = [...(await openLoans(kept)), quiet];
+  await addEmptyOptIns(kept, IDLE_OPT_INS);
   await pushHistory(kept, firstHour);
   for (const account of [KEEPER, ...Array.from({ length: MEMBERS }, (_, member) => gasKey(member).address)])
     await connection.networkHelpers.setBalance(account, parseEther("100"));
   await (await kept.token("USDC")).mint(KEEPER, 200_000_000_000n);
 
-  return { ...kept, suite, link, loans, start: await connection.networkHelpers.takeSnapshot() };
+  return { ...kept, suite, link, loans, quiet, start: await connection.networkHelpers.takeSnapshot() };
 }
 
 /** The example's policies, for rounds of five minutes. The guardian stops the borrowing of WETH after one high score. */
@@ -105,25 +115,26 @@ async function pushHistory({ connection, aave }: Selling, firstHour: number): Pr
 
 /** Ten loans against ether that become due one after the other, three against wstETH, and one against WBTC. */
 async function openLoans(kept: Selling): Promise<Loan[]> {
-  const { ethers } = kept.connection;
   await kept.supply(await aStranger(kept, "lender"), "USDC", 5e6);
 
-  const open = async (collateral: Loan["collateral"], health: number): Promise<Loan> => {
-    const owner = await aStranger(kept, `borrower ${collateral} ${health}`);
-    const asset = kept.tokens[collateral];
-    const { liquidationThreshold } = await kept.aave.dataProvider.getReserveConfigurationData(asset);
-    await kept.supply(owner, collateral, 150_000 / findOpeningUsd(collateral));
-    await kept.borrow(owner, "USDC", (150_000 * Number(liquidationThreshold)) / 10_000 / health);
-
-    const trigger = Math.round(TRIGGER * 10_000);
-    const expiry = (await ethers.provider.getBlock("latest"))!.timestamp + 7 * 86_400;
-    await kept.protect({ collaterals: [asset], lowTrigger: trigger, highTrigger: trigger, expiry }, owner);
-    return { owner, address: owner.address.toLowerCase(), collateral };
-  };
-
   const loans: Loan[] = [];
-  for (let place = 0; place < 10; place++) loans.push(await open("WETH", 1.2 + 0.015 * place));
-  for (const health of [1.18, 1.2, 1.22]) loans.push(await open("wstETH", health));
-  loans.push(await open("WBTC", 1.3));
+  for (let place = 0; place < 10; place++) loans.push(await openLoan(kept, "WETH", 1.2 + 0.015 * place));
+  for (const health of [1.18, 1.2, 1.22]) loans.push(await openLoan(kept, "wstETH", health));
+  loans.push(await openLoan(kept, "WBTC", 1.3));
   return loans;
+}
+
+async function openLoan(kept: Selling, collateral: Loan["collateral"], health: number): Promise<Loan> {
+  const owner = await aStranger(kept, `borrower ${collateral} ${health}`);
+  const asset = kept.tokens[collateral];
+  const debt = collateral === "USDC" ? "DAI" : "USDC";
+  const { liquidationThreshold } = await kept.aave.dataProvider.getReserveConfigurationData(asset);
+  await kept.supply(owner, collateral, COLLATERAL_USD / findOpeningUsd(collateral));
+  await kept.borrow(owner, debt, (COLLATERAL_USD * Number(liquidationThreshold)) / 10_000 / health);
+
+  const trigger = Math.round(TRIGGER * 10_000);
+  const expiry = (await kept.connection.ethers.provider.getBlock("latest"))!.timestamp + 7 * 86_400;
+  const assets = { collaterals: [asset], debts: [kept.tokens[debt]] };
+  await kept.protect({ ...assets, lowTrigger: trigger, highTrigger: trigger, expiry }, owner);
+  return { owner, address: owner.address.toLowerCase(), collateral };
 }

@@ -28,6 +28,17 @@ export const OBSTACLES = [
 
 export type Obstacle = (typeof OBSTACLES)[number];
 
+/** What makes a loan due although no price moves. */
+export const SURPRISES = [
+  "aTokens are transferred",
+  "a threshold falls",
+  "an eMode's threshold falls",
+  "interest accrues",
+  "a reorganisation undoes a top-up",
+] as const;
+
+export type SurpriseKind = (typeof SURPRISES)[number];
+
 /** What goes wrong with one of a node's two public endpoints. */
 export type EndpointFault = "stalls" | "trails" | "is down" | "lies";
 
@@ -57,6 +68,7 @@ export interface Plan {
   readonly depegBlock: number;
   /** WBTC falls so far in one block that its loan is liquidated before any keeper can act. */
   readonly gapBlock: number;
+  readonly surprise: { readonly kind: SurpriseKind; readonly block: number };
 }
 
 const OBSTACLE_BLOCKS = 16;
@@ -83,10 +95,15 @@ export function drawPlan(seed: number): Plan {
     hasRival: dice.chance(0.3),
     depegBlock: dice.between(20, 50),
     gapBlock: dice.between(20, 50),
-  } satisfies Omit<Plan, "backupFault">;
+  } satisfies Omit<Plan, "backupFault" | "surprise">;
 
   const backupFault = dice.pick(["takes no transactions", "gives an old nonce"] as const);
-  return { ...plan, backupFault: plan.endpointFault === null ? backupFault : null };
+
+  // Any five seeds in a row have all of them.
+  const surprise = { kind: SURPRISES[seed % SURPRISES.length]!, block: dice.between(5, 55) };
+  if (surprise.kind === "a reorganisation undoes a top-up") plan.reorgs.set(surprise.block + 2, 2);
+
+  return { ...plan, surprise, backupFault: plan.endpointFault === null ? backupFault : null };
 }
 
 function drawEndpointFault(dice: Dice): Plan["endpointFault"] {
@@ -130,6 +147,7 @@ export function describePlan(plan: Plan): string {
     obstacle && `${obstacle.kind} in blocks ${obstacle.from} to ${obstacle.to}`,
     plan.reorgs.size > 0 && `reorganisations at ${[...plan.reorgs.keys()].join(" ")}`,
     plan.restarts.size > 0 && `restarts at ${[...plan.restarts.keys()].join(" ")}`,
+    `${plan.surprise.kind} at ${plan.surprise.block}`,
     plan.hasDecoys && "decoys",
     plan.hasBait && "bait pool",
     plan.hasRival && "rival",

@@ -46,6 +46,7 @@ class Story {
   readonly #plan: Plan;
   readonly #chain: CrashChain;
   readonly #others: Others;
+  readonly #loser: string;
   readonly #clock = new VirtualClock();
   readonly #nodes: readonly CrashNode[];
   readonly #duties: Duties;
@@ -77,6 +78,7 @@ class Story {
     this.#plan = plan;
     this.#chain = chain;
     this.#others = others;
+    this.#loser = market.stranger.address.toLowerCase();
     this.#tell = tell;
     this.#nodes = Array.from({ length: NODES }, (_, index) => new CrashNode(index, world));
     this.#duties = new Duties({ plan, market, chain, judge, nodes: this.#nodes, keeper: KEEPER });
@@ -100,7 +102,7 @@ class Story {
 
   async #playBlock(block: number): Promise<void> {
     const depth = this.#plan.reorgs.get(block);
-    if (depth !== undefined) await this.#chain.reorganise(depth);
+    if (depth !== undefined) await this.#chain.reorganise(depth, this.#loser);
     await this.#chain.mine(
       findBaseFee(this.#plan, block),
       this.#others.plan(this.#chain, this.#duties.healths),

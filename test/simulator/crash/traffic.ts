@@ -7,6 +7,7 @@ import { TRIGGER, findOpeningUsd } from "./market.ts";
 import type { Loan, Market } from "./market.ts";
 import { findPriceShare } from "./plan.ts";
 import type { Plan } from "./plan.ts";
+import { prepareSurprise, springSurprise } from "./surprises.ts";
 
 const DECOYS = 4;
 /** LINK's market falls to this share of its feed's price, and WBTC's price to that share. */
@@ -41,6 +42,7 @@ export class Others {
         price: findOpeningUsd("WETH"),
       });
     await (await this.#market.token("USDC")).connect(keeper).approve(aave.pool, MaxUint256);
+    await prepareSurprise(this.#market, this.#plan.surprise.kind);
   }
 
   /** What they do in the next block. `healths` are those of the block before. */
@@ -52,6 +54,7 @@ export class Others {
       before: async () => {
         await this.#bait?.pull();
         await this.#compete(healths);
+        if (block === this.#plan.surprise.block) await springSurprise(this.#market, this.#plan.surprise.kind);
         await this.#pushPrices(block, chain.findTime(block));
         await this.#market.ether.moveTo(etherUsd);
       },
