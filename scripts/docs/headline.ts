@@ -10,20 +10,12 @@ export interface Headline {
   readonly stuckFeed: Pick<IncidentSum, "guarded" | "control">;
 }
 
-const HEAD = [
-  "USD",
-  "unprotected",
-  "fixed trigger (modelled)",
-  "with the forecast (modelled)",
-  "with the forecast (real keeper)",
-];
+const HEAD = ["USD", "unprotected", "with Breakwater"];
 
-function listCells(
-  { control, guarded, worth }: CrisisResult,
-  key: "borrowersPaidUsd" | "badDebtUsd",
-): string[] {
-  return [control, worth.fixedTrigger, worth.modelled.guarded, guarded].map((side) => count(side[key]));
-}
+type Pools<Key extends string> = Readonly<Record<"control" | "guarded", Readonly<Record<Key, number>>>>;
+
+const listCells = <Key extends string>({ control, guarded }: Pools<Key>, key: Key): string[] =>
+  [control, guarded].map((side) => count(side[key]));
 
 /** Both sides are modelled, so that only the forecast differs. */
 function compareWithFixedTrigger({ worth }: CrisisResult): string {
@@ -39,15 +31,14 @@ export function headlineOf({ seen, unseen, stuckFeed }: Headline): string {
     ["March 2020: bad debt", ...listCells(seen, "badDebtUsd")],
     ["August 2024: borrowers' fees and penalties", ...listCells(unseen, "borrowersPaidUsd")],
     ["August 2024: bad debt", ...listCells(unseen, "badDebtUsd")],
+    ["A stuck price feed: bad debt", ...listCells(stuckFeed, "badDebtUsd")],
   ]);
   const { savedByHalfUsd } = seen.worth.modelled;
 
   return [
     table,
-    `In the modelled runs, borrowers paid ${compareWithFixedTrigger(seen)} with the forecast than with a fixed trigger in March 2020, ` +
-      `and ${compareWithFixedTrigger(unseen)} in August 2024. **These replays assume that every borrower opted in.** If only half do, ` +
-      `their modelled saving in March 2020 is only USD ${count(savedByHalfUsd)}. ` +
-      `In the replay of a stuck price feed, a circuit breaker reduced the bad debt from ` +
-      `USD ${count(stuckFeed.control.badDebtUsd)} to ${count(stuckFeed.guarded.badDebtUsd)}.`,
+    `**The two crashes assume that every borrower opted in.** If only half do, their modelled saving in March 2020 is only ` +
+      `USD ${count(savedByHalfUsd)}. In modelled reruns, borrowers paid ${compareWithFixedTrigger(seen)} with the forecast ` +
+      `than with a fixed trigger in March 2020, and ${compareWithFixedTrigger(unseen)} in August 2024.`,
   ].join("\n\n");
 }

@@ -1,7 +1,8 @@
+import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { FILE, FOLDER, whole } from "../../committee/lib/command-line/values.ts";
+import { FILE, FOLDER, text, whole } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../../scripts/command-line/run.ts";
 
 /** What can be measured alone: the gas of whole transactions, a large pool, a supply cap, the demo with other borrowers. */
@@ -19,9 +20,22 @@ const PARTS = [
   "pool",
   "report",
   "round",
+  "speed",
   "treasury",
   "tripwires",
 ] as const;
+
+/** Release 0.6.0. */
+const USUAL_COMMIT = "e8393b6d";
+
+function findCommit(name: string): string {
+  const args = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${name}^{commit}`];
+  const { status, stdout } = spawnSync("git", args, { cwd: import.meta.dirname, encoding: "utf8" });
+  if (status !== 0)
+    throw new UsageError(`--against needs a commit of this clone, and git finds no "${name}"`);
+
+  return stdout.trim();
+}
 
 const command = defineCommand({
   call: "npm run bench --",
@@ -39,10 +53,18 @@ only what that part costs: ${PARTS.join(", ")}.`,
       value: FOLDER,
       about: "with the part round, endpoints or fast-fall: also measure this clone",
     },
+    against: {
+      value: text("COMMIT", "a commit"),
+      about: `with the part speed: compare fresh clones of HEAD with those of this commit; ${USUAL_COMMIT} if left away`,
+    },
+    pairs: {
+      value: whole(1, 99),
+      about: "with the part speed: how many pairs are timed, about 20 minutes each; 3 if left away",
+    },
   },
   words: "[PART]",
   example: "--json",
-  read: ({ json, markdown, book, rounds, beside }, [word, another]) => {
+  read: ({ json, markdown, book, rounds, beside, against, pairs }, [word, another]) => {
     const part = PARTS.find((name) => name === word);
     if (word !== undefined && part === undefined) throw new UsageError(`There is no part "${word}"`);
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
@@ -54,7 +76,11 @@ only what that part costs: ${PARTS.join(", ")}.`,
       throw new UsageError(`--beside needs a clone of Breakwater: ${beside} has no committee/main.ts`);
     if (rounds !== undefined && part !== "round" && part !== "growth")
       throw new UsageError("--rounds needs the part round or growth");
-    return { json, markdown, book, rounds, beside, part };
+    if ((against ?? pairs) !== undefined && part !== "speed")
+      throw new UsageError("--against and --pairs need the part speed");
+
+    const commit = part === "speed" ? findCommit(against ?? USUAL_COMMIT) : "";
+    return { json, markdown, book, rounds, beside, against: commit, pairs, part };
   },
 });
 

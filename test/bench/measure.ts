@@ -13,6 +13,7 @@ import { measureNode } from "./node.ts";
 import { measurePool } from "./pool.ts";
 import { measureReportGas } from "./report.ts";
 import { measureGrowth, measureRounds } from "./round.ts";
+import { measureSpeed } from "./speed.ts";
 import { measureTreasuryGas } from "./treasury.ts";
 import { measureTripwires } from "./tripwires.ts";
 
@@ -22,9 +23,11 @@ interface Input {
   readonly book: string | undefined;
   readonly rounds: number | undefined;
   readonly beside: string | undefined;
+  readonly against: string;
+  readonly pairs: number | undefined;
 }
 
-const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
+const partsFor = ({ markdown, book, rounds, beside, against, pairs }: Input) => ({
   caps: measureCaps,
   draws: measureDraws,
   endpoints: () => measureEndpoints(beside),
@@ -38,6 +41,7 @@ const partsFor = ({ markdown, book, rounds, beside }: Input) => ({
   pool: () => measurePool(book),
   report: () => measureReportGas(markdown),
   round: () => measureRounds(rounds, beside),
+  speed: () => measureSpeed(against, pairs),
   treasury: measureTreasuryGas,
   tripwires: measureTripwires,
 });

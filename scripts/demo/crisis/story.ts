@@ -1,12 +1,12 @@
 import { dirname, join } from "node:path";
-import { actInWords } from "../../../committee/lib/words.ts";
+import { actInWords, sentence } from "../../../committee/lib/words.ts";
 import { speakTime } from "../../market-data/hours.ts";
 import type { Side } from "../../simulation/market.ts";
 import { isHeard } from "../recording.ts";
 import type { RunLine } from "../recording.ts";
 import { DETAILS_FILE, committeeRow, count, rowOf, usd } from "../screen.ts";
 import type { Teller } from "../screen.ts";
-import type { CrisisHour, CrisisResult } from "./result.ts";
+import type { Action, CrisisHour, CrisisResult } from "./result.ts";
 import { describeKeeper } from "./summary.ts";
 import { describeUnsentHour, summariseUnsent } from "./unsent.ts";
 
@@ -35,10 +35,14 @@ export function tellStory(run: RunLine): Teller<CrisisHour, CrisisResult> {
     day.push(line);
 
     const actions = line.actions.filter(({ what }) => !PLANNED.test(what));
-    const events = [...actions.map(actInWords), ...describeUnsentHour(line)];
+    const events = [...actions.map(describeAction), ...describeUnsentHour(line)];
     return [...closed, ...events.map((words) => `${speakTime(line.hour)}  ${words}`)];
   };
 }
+
+/** The day's totals give the fall risk that the steward goes by. Without it, each of its changes fits one row. */
+const describeAction = (action: Action): string =>
+  action.by === "steward" ? sentence(action.what) : actInWords(action);
 
 function describeDay(
   hours: readonly CrisisHour[],
@@ -59,7 +63,7 @@ function describeDay(
   const date = speakTime(last.hour).replace(/\S+$/, "total");
   return [
     `${date}  ${focus} ends at USD ${last.prices[focus].toFixed(2)}, with ${risk}. Early repayments: ${repayments}.`,
-    `${" ".repeat(date.length)}  Borrowers lost ${usd(sumPaid("control"))} unprotected, and ${usd(sumPaid("guarded"))} with Breakwater.`,
+    `${" ".repeat(date.length)}  Borrowers paid ${usd(sumPaid("control"))} unprotected, and ${usd(sumPaid("guarded"))} with Breakwater.`,
   ];
 }
 
@@ -79,7 +83,7 @@ function describeEnd(result: CrisisResult): string[] {
   return [
     "",
     committeeRow(result, hours),
-    `Every borrower opted in. ${describeKeeper(keeper)}`,
+    describeKeeper(keeper),
     ...summariseUnsent(unsent),
     "",
     rowOf(WIDTHS, ["USD", "unprotected", "with Breakwater"]),
@@ -87,6 +91,7 @@ function describeEnd(result: CrisisResult): string[] {
       rowOf(WIDTHS, [name, count(read(control)), count(read(guarded))]),
     ),
     "",
+    "The table assumes that every borrower opted in.",
     describeForecast(result),
     `Every round, and other borrowers: ${join(dirname(picture), DETAILS_FILE)}`,
     `The run as a picture: ${picture}`,

@@ -1,8 +1,10 @@
 import { MaxUint256, SigningKey, Wallet, id, toQuantity } from "ethers";
+import { askChain } from "../../../scripts/demo/stage/rpc.ts";
 import { aFeeCap } from "../../committee/protection/aFeeCap.ts";
 import { aSteppedKeeper } from "../../committee/protection/aSteppedKeeper.ts";
 import { openBait, openDecoy } from "../../committee/protection/strangers.ts";
 import type { Bait } from "../../committee/protection/strangers.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { BLOCKS, DECIMALS, findPrices } from "./market.ts";
 import type { Asset, Loan, Market, Prices } from "./market.ts";
 
@@ -16,6 +18,16 @@ export interface Run {
   readonly isHostile?: boolean;
   /** The checkout whose keeper runs, where that is not this one. Such a keeper is given no router. */
   readonly beside?: string;
+  /** The same for a checkout whose keeper sells. */
+  readonly root?: string;
+  /** More blocks before the fall, and who is told the gas of each of the keeper's reads, with the block that it came in. */
+  readonly meter?: { readonly calmBlocks: number; readonly onRead: (gas: number, block: number) => void };
+}
+
+interface Frame {
+  readonly gasUsed: string;
+  readonly output?: string;
+  readonly error?: string;
 }
 
 const BASE_FEE = 10e9;
@@ -157,7 +169,21 @@ async function inviteStrangers(market: Market): Promise<Bait> {
   return bait;
 }
 
-async function startKeeper(market: Market, { capitalUsd = 0, isHostile, beside }: Run, index: number) {
+/** Answers calls from a trace, which tells their gas too. */
+function countGas({ connection: { provider } }: Market, onRead: (gas: number) => void): Tamper {
+  const answer = async (params: readonly unknown[]): Promise<unknown> => {
+    const tracing = { tracer: "callTracer", tracerConfig: { onlyTopCall: true } };
+    const frame = (await askChain(provider, "debug_traceCall", [params[0], params[1], tracing])) as Frame;
+    onRead(Number(frame.gasUsed));
+
+    return frame.error === undefined ? (frame.output ?? "0x") : askChain(provider, "eth_call", params);
+  };
+
+  return (method, params) => (method === "eth_call" ? answer(params) : undefined);
+}
+
+async function startKeeper(market: Market, run: Run, index: number, next?: Tamper) {
+  const { capitalUsd = 0, isHostile, beside, root = beside } = run;
   const { connection, deleverager, aave, router, multicall } = market;
   const key = new SigningKey(id(`keeper ${index}`));
   const wallet = new Wallet(key, connection.ethers.provider);
@@ -174,12 +200,12 @@ async function startKeeper(market: Market, { capitalUsd = 0, isHostile, beside }
     gasFeed: aave.feeds.WETH,
     ...(beside === undefined && { router }),
   };
-  const suggestTip = (method: string) =>
-    method === "eth_maxPriorityFeePerGas" ? toQuantity(TIP) : undefined;
+  const suggestTip: Tamper = (method, params) =>
+    method === "eth_maxPriorityFeePerGas" ? toQuantity(TIP) : next?.(method, params);
   const tamper = isHostile === true ? aFeeCap(suggestTip).tamper : suggestTip;
   return {
     address: wallet.address,
-    ...(await aSteppedKeeper(connection, { key, multicall, settings, tamper, root: beside })),
+    ...(await aSteppedKeeper(connection, { key, multicall, settings, tamper, root })),
   };
 }
 
@@ -199,13 +225,22 @@ export async function playFall(market: Market, run: Run) {
   const { ethers, networkHelpers } = market.connection;
   const start = await networkHelpers.takeSnapshot();
   const bait = run.isHostile === true ? await inviteStrangers(market) : null;
+  const { meter } = run;
+  let block = 1 - CALM_BLOCKS - (meter?.calmBlocks ?? 0);
+  const counter =
+    meter &&
+    countGas(market, (gas) => {
+      meter.onRead(gas, block);
+    });
+
   const keepers = [];
-  for (let index = 0; index < run.keepers; index++) keepers.push(await startKeeper(market, run, index));
+  for (let index = 0; index < run.keepers; index++)
+    keepers.push(await startKeeper(market, run, index, counter));
   await ethers.provider.send("evm_setAutomine", [false]);
 
   const fall = new Fall(market, bait);
   const requests: number[] = [];
-  for (let block = 1 - CALM_BLOCKS; block <= BLOCKS; block++) {
+  for (; block <= BLOCKS; block++) {
     const rises = run.isJammed === true ? Math.min(20, Math.max(0, block - 60)) : 0;
     await fall.mine(Math.max(0, block), Math.round(BASE_FEE * 1.125 ** rises));
 

@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { playFall } from "./fall.ts";
 import type { Run } from "./fall.ts";
-import { openMarket } from "./market.ts";
+import { BLOCKS, openMarket } from "./market.ts";
 import type { BOOKS } from "./market.ts";
 
 type Played = Awaited<ReturnType<typeof playFall>>;
@@ -69,4 +69,28 @@ export async function measureFastFall(beside: string | undefined) {
     loops: await measureBook("loops", { keeper }),
     large: await measureBook("large", { keeper }),
   };
+}
+
+/** Five minutes in which no price moves. The keeper's first reading of all loans comes before them. */
+const CALM_BLOCKS = 25;
+
+/** The mean gas that the keeper of each checkout reads in a block with 3,000 loans, before the fall and in it. */
+export async function measureKeeperReads<Side extends string>(roots: Readonly<Record<Side, string>>) {
+  const market = await openMarket("large");
+  const sides: [string, Record<string, number>][] = [];
+
+  for (const [side, root] of Object.entries<string>(roots)) {
+    process.stderr.write(`Counting the gas of the keeper's reads: ${side}.\n`);
+    const gas = { keeperGasInCalmBlock: 0, keeperGasInFallingBlock: 0 };
+    const onRead = (used: number, block: number): void => {
+      if (block > 0) gas.keeperGasInFallingBlock += used / BLOCKS;
+      else if (block > -CALM_BLOCKS) gas.keeperGasInCalmBlock += used / CALM_BLOCKS;
+    };
+
+    const played = await playFall(market, { keepers: 1, root, meter: { calmBlocks: CALM_BLOCKS, onRead } });
+    sides.push([side, { ...gas, borrowersPaidInFallUsd: sumPaid(played) }]);
+  }
+
+  await market.connection.close();
+  return Object.fromEntries(sides) as Record<Side, Record<string, number>>;
 }

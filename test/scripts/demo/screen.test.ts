@@ -3,6 +3,7 @@ import { expect } from "chai";
 import type { CrisisHour, CrisisResult } from "../../../scripts/demo/crisis/result.ts";
 import { summarise } from "../../../scripts/demo/crisis/summary.ts";
 import { detailsOf, tellCrisis } from "../../../scripts/demo/crisis/show.ts";
+import { tellStory } from "../../../scripts/demo/crisis/story.ts";
 import type { HourLine, Line, MarketHour, RunLine } from "../../../scripts/demo/recording.ts";
 import { createScreen } from "../../../scripts/demo/screen.ts";
 import type { Side } from "../../../scripts/simulation/market.ts";
@@ -176,11 +177,14 @@ describe("createScreen", () => {
       },
     };
     const rows = told({ kind: "end", result });
-    expect(rows.slice(-lines.length - 2)).to.deep.equal([
-      `Details are in ${join("runs", "first", "details.txt")}.`,
-      "",
-      ...lines,
-    ]);
+    expect(rows.slice(-lines.length)).to.deep.equal(lines);
+
+    const ending = tellStory(RUN)({ kind: "end", result }).join("\n");
+    expect(ending).to.match(/^bad debt +12,345,678 +12,345,678$/m);
+    expect(ending).to.match(/the forecast (saved|cost) borrowers USD [\d,]+ more than a fixed trigger/);
+    expect(ending).to.include(join("runs", "first", "details.txt"));
+    expect(ending.split("\n").at(-1)).to.equal(`The run as a picture: ${result.files.at(-1)!}`);
+
     expect(lines.slice(4, 7)).to.deep.equal([
       "The keeper made 1,234 repayments without capital, and lost USD 12,345 after gas.",
       "Every borrower opted in. Together they save USD 0.",
@@ -197,5 +201,48 @@ describe("createScreen", () => {
       .and.to.include("had begun 23 hours before it (WETH, 2020-03-13 02:00)");
     const unjudged = { epochsClosed: 0, members: [{ ...result.ledger.members[0]!, events: 0 }] };
     expect(detailsOf({ ...result, ledger: unjudged }).join("\n")).to.not.include("epochs");
+  });
+});
+
+describe("The story of a crisis", () => {
+  const DAY = 86_400;
+  const paid = (usd: number): Side => ({ ...aSide, borrowersPaidUsd: usd });
+
+  it("tells what steward and guardian did, and neither plans nor single repayments", () => {
+    const actions = [
+      { market: "WETH", by: "steward", what: "lowered the LTV of WETH", why: "its fall risk is 50 %" },
+      {
+        market: "WBTC",
+        by: "steward",
+        what: "planned a higher LTV for WBTC",
+        why: "its fall risk allows it",
+      },
+      { market: "LINK", by: "guardian", what: "stopped the borrowing of LINK", why: "its loss risk is 9 %" },
+    ];
+    const sales = [{ market: "WETH", repayments: 2, words: "Repaid two loans." }];
+
+    expect(tellStory(RUN)(anHour({ actions, sales }))).to.deep.equal([
+      "12 Mar 11:00  Lowered the LTV of WETH.",
+      "12 Mar 11:00  Stopped the borrowing of LINK: its loss risk is 9 %.",
+    ]);
+  });
+
+  it("gives each day's own totals, and no risk for a day without a score", () => {
+    const tell = tellStory(RUN);
+    const sales = [{ repayments: 3 }];
+    tell(anHour({ sales, guarded: paid(10), control: paid(50) }, { scoreBps: 61_00 }));
+    tell(anHour({ hour: HOUR + 3_600, sales, guarded: paid(20), control: paid(70) }, { scoreBps: 40_00 }));
+
+    const first = tell(
+      anHour({ hour: HOUR + DAY, guarded: paid(25), control: paid(170) }, { status: "stale" }),
+    );
+    const second = tell(anHour({ hour: HOUR + 2 * DAY }));
+
+    expect([...first, ...second]).to.deep.equal([
+      "12 Mar total  WETH ends at USD 134.40, with fall risk up to 61 %. Early repayments: 6.",
+      "              Borrowers paid USD 70 unprotected, and USD 20 with Breakwater.",
+      "13 Mar total  WETH ends at USD 134.40, with no score. Early repayments: 0.",
+      "              Borrowers paid USD 100 unprotected, and USD 5 with Breakwater.",
+    ]);
   });
 });

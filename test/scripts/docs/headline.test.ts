@@ -22,9 +22,9 @@ const TEXT = headlineOf({
 } as Headline);
 
 describe("README's results", () => {
-  it("put the unprotected pool first, and the real keeper last", () => {
-    expect(TEXT).to.include("| March 2020: bad debt | 8,000 | 4,000 | 3,100 | 3,000 |");
-    expect(TEXT).to.include("from USD 20,000 to 10.");
+  it("compare the unprotected pool with the shipped software, and with no model", () => {
+    expect(TEXT).to.include("| March 2020: bad debt | 8,000 | 3,000 |\n");
+    expect(TEXT).to.include("| A stuck price feed: bad debt | 20,000 | 10 |\n");
   });
 
   it("credit the forecast only with its difference from a fixed trigger, also where that is a loss", () => {

@@ -41,6 +41,7 @@ export class Duties {
   /** Since which block each loan has been owed a repayment. */
   readonly #owedSince = new Map<Loan, number>();
   #firstLtv: bigint | null = null;
+  #hasSurprised = false;
 
   constructor(deps: DutiesDeps) {
     this.#deps = deps;
@@ -182,6 +183,10 @@ export class Duties {
       if (health >= findOwedHealth(plan)) this.#owedSince.delete(loan);
       else if (!this.#owedSince.has(loan)) this.#owedSince.set(loan, chain.height);
     }
+
+    this.#hasSurprised ||= this.#owedSince.has(market.quiet);
+    if (!this.#hasSurprised && chain.height > plan.surprise.block + 2)
+      throw new Error(`The simulation is broken: no loan became due although ${plan.surprise.kind}.`);
 
     const repayments = [...this.#owedSince.keys()]
       .filter(({ collateral }) => collateral === "WETH" || collateral === "USDC")

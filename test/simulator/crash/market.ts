@@ -58,6 +58,10 @@ export async function deployMarket() {
   await kept.aave.configurator.setAssetCollateralInEMode(kept.tokens.wstETH, LOOP_MODE, false);
   await kept.aave.configurator.setAssetBorrowableInEMode(kept.tokens.WETH, LOOP_MODE, false);
 
+  // The deployment leaves the pool's roles to a timelock.
+  const riskAdmin = await aStranger(kept, "risk admin");
+  await kept.aave.acl.addRiskAdmin(riskAdmin);
+
   const firstHour = (Math.floor((await connection.networkHelpers.time.latest()) / HOUR) + 1) * HOUR;
   await connection.networkHelpers.time.increase(HISTORY_HOURS * HOUR);
   const suite = await deploySuite(connection, await choosePolicies(), kept.aave);
@@ -70,7 +74,15 @@ export async function deployMarket() {
     await connection.networkHelpers.setBalance(account, parseEther("100"));
   await (await kept.token("USDC")).mint(KEEPER, 200_000_000_000n);
 
-  return { ...kept, suite, link, loans, quiet, start: await connection.networkHelpers.takeSnapshot() };
+  return {
+    ...kept,
+    suite,
+    link,
+    loans,
+    quiet,
+    riskAdmin,
+    start: await connection.networkHelpers.takeSnapshot(),
+  };
 }
 
 /** The example's policies, for rounds of five minutes. The guardian stops the borrowing of WETH after one high score. */

@@ -15,7 +15,8 @@ const MODE_THRESHOLD = 95_00;
 
 /** Before the story, while the chain mines each transaction at once. */
 export async function prepareSurprise(market: Market, kind: SurpriseKind): Promise<void> {
-  const { aave, tokens, quiet, stranger } = market;
+  const { aave, tokens, quiet, stranger, riskAdmin } = market;
+  const configurator = aave.configurator.connect(riskAdmin);
 
   if (kind === "a reorganisation undoes a top-up") {
     const usdc = await market.token("USDC");
@@ -25,8 +26,8 @@ export async function prepareSurprise(market: Market, kind: SurpriseKind): Promi
   if (kind !== "an eMode's threshold falls") return;
 
   await setMode(market, MODE_THRESHOLD);
-  await aave.configurator.setAssetCollateralInEMode(tokens.USDC, STABLE_MODE, true);
-  await aave.configurator.setAssetBorrowableInEMode(tokens.DAI, STABLE_MODE, true);
+  await configurator.setAssetCollateralInEMode(tokens.USDC, STABLE_MODE, true);
+  await configurator.setAssetBorrowableInEMode(tokens.DAI, STABLE_MODE, true);
   await aave.pool.connect(quiet.owner).setUserEMode(STABLE_MODE);
   await market.borrow(
     quiet.owner,
@@ -37,7 +38,8 @@ export async function prepareSurprise(market: Market, kind: SurpriseKind): Promi
 
 /** Makes the quiet loan due although no price moves. The market's stranger sends what a reorganisation will undo. */
 export async function springSurprise(market: Market, kind: SurpriseKind): Promise<unknown> {
-  const { aave, tokens, quiet, dao, stranger } = market;
+  const { aave, tokens, quiet, dao, stranger, riskAdmin } = market;
+  const configurator = aave.configurator.connect(riskAdmin);
   const transfer = async (): Promise<unknown> =>
     (await market.aToken("USDC")).connect(quiet.owner).transfer(dao, LOST);
 
@@ -45,7 +47,7 @@ export async function springSurprise(market: Market, kind: SurpriseKind): Promis
     case "aTokens are transferred":
       return transfer();
     case "a threshold falls":
-      return aave.configurator.configureReserveAsCollateral(
+      return configurator.configureReserveAsCollateral(
         tokens.USDC,
         60_00,
         Math.round(SHARE_LEFT * THRESHOLD),
@@ -61,5 +63,7 @@ export async function springSurprise(market: Market, kind: SurpriseKind): Promis
   }
 }
 
-const setMode = ({ aave }: Market, threshold: number): Promise<unknown> =>
-  aave.configurator.setEModeCategory(STABLE_MODE, threshold - 2_00, threshold, 102_00, "Stablecoins");
+const setMode = ({ aave, riskAdmin }: Market, threshold: number): Promise<unknown> =>
+  aave.configurator
+    .connect(riskAdmin)
+    .setEModeCategory(STABLE_MODE, threshold - 2_00, threshold, 102_00, "Stablecoins");

@@ -1,0 +1,119 @@
+// What a stranger waits for after a clone, and what the keeper reads, at this commit beside another.
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { measureKeeperReads } from "./fast-fall/measure.ts";
+import { median } from "./statistics.ts";
+
+const ROOT = join(import.meta.dirname, "..", "..");
+
+/** What `npm run bench` has added to the environment. A clone must not use this checkout's programs or caches. */
+const ADDED =
+  /^(?:npm_(?:package|lifecycle|execpath|node_execpath|command|config_local_prefix)|NODE_COMPILE_CACHE|INIT_CWD)/;
+const OWN_PATH = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => !folder.startsWith(ROOT));
+
+type Side = "against" | "head";
+type Seconds = Readonly<Record<string, number>>;
+
+/** Runs a command line in a clone. Resolves with the seconds until its end, and until the first line that matches each mark. */
+async function time<Mark extends string>(
+  command: string,
+  marks: Readonly<Record<Mark, RegExp>>,
+  { cwd, path }: { readonly cwd: string; readonly path: readonly string[] },
+): Promise<Record<Mark | "end", number>> {
+  const kept = Object.entries(process.env).filter(([name]) => !ADDED.test(name));
+  const env = { ...Object.fromEntries(kept), PATH: path.join(delimiter), HARDHAT_DISABLE_TELEMETRY: "true" };
+  const begun = performance.now();
+  const child = spawn(`(${command}) 2>&1`, { cwd, env, shell: true, stdio: ["ignore", "pipe", "inherit"] });
+
+  const lines: { readonly text: string; readonly at: number }[] = [];
+  createInterface({ input: child.stdout }).on("line", (text) => lines.push({ text, at: performance.now() }));
+  const [code] = (await once(child, "close")) as [number | null];
+
+  const fail = (why: string): never => {
+    const last = lines.slice(-40).map(({ text }) => text);
+    throw new Error(`"${command}" ${why} in ${cwd}. Its last lines:\n${last.join("\n")}`);
+  };
+  if (code !== 0) fail(`ended with the exit code ${String(code)}`);
+
+  const reached = Object.entries<RegExp>(marks).map(([name, mark]) => {
+    const at = lines.find(({ text }) => mark.test(text))?.at ?? fail(`printed no ${String(mark)}`);
+    return [name, (at - begun) / 1_000];
+  });
+  return {
+    ...(Object.fromEntries(reached) as Record<Mark, number>),
+    end: (performance.now() - begun) / 1_000,
+  };
+}
+
+function clone(commit: string, folder: string): string {
+  rmSync(folder, { recursive: true, force: true });
+  execFileSync("git", ["clone", "--quiet", "--no-checkout", ROOT, folder]);
+  execFileSync("git", ["checkout", "--quiet", commit], { cwd: folder });
+  return folder;
+}
+
+/** `npm start` runs on the machine's own Node, and fetches another if that is too old. Hardhat needs the one that runs here. */
+async function measureCommit(commit: string, folder: string): Promise<Seconds> {
+  const demo = await time(
+    "npm start",
+    { firstScore: /^The first report is accepted/, summary: /fees and penalties/ },
+    { cwd: clone(commit, folder), path: OWN_PATH },
+  );
+  const tests = await time(
+    "npm ci && echo Installed && npx hardhat test",
+    { installed: /^Installed$/, compiled: /^Running Solidity tests/ },
+    { cwd: clone(commit, folder), path: [dirname(process.execPath), ...OWN_PATH] },
+  );
+
+  return {
+    startToSummarySeconds: demo.summary,
+    startToFirstScoreSeconds: demo.firstScore,
+    compilationSeconds: tests.compiled - tests.installed,
+    installAndTestSeconds: tests.end,
+  };
+}
+
+/** The ratio is the median of the pairs' ratios, so it holds while the machine's speed drifts. */
+function compare(pairs: readonly Readonly<Record<Side, Seconds>>[]): Record<string, object> {
+  const rows = Object.keys(pairs[0]!.head).map((name): [string, object] => {
+    const ratio = median(pairs.map(({ against, head }) => head[name]! / against[name]!));
+    const [against, head] = (["against", "head"] as const).map((side) =>
+      Math.round(median(pairs.map((pair) => pair[side][name]!))),
+    );
+    return [name, { against, head, ratio: Number(ratio.toFixed(2)) }];
+  });
+
+  return Object.fromEntries(rows);
+}
+
+/** @param against a commit's full hash */
+export async function measureSpeed(against: string, pairCount = 3): Promise<object> {
+  const head = execFileSync("git", ["rev-parse", "HEAD"], { cwd: ROOT, encoding: "utf8" }).trim();
+  const commits = { against, head };
+  const parent = mkdtempSync(join(tmpdir(), "breakwater-speed-"));
+
+  try {
+    const pairs: Record<Side, Seconds>[] = [];
+    for (let pair = 1; pair <= pairCount; pair++) {
+      const seconds = { against: {}, head: {} };
+      for (const side of pair % 2 === 1 ? (["against", "head"] as const) : (["head", "against"] as const)) {
+        process.stderr.write(
+          `Pair ${pair} of ${pairCount}: timing fresh clones of ${commits[side].slice(0, 8)}.\n`,
+        );
+        seconds[side] = await measureCommit(commits[side], join(parent, side));
+        process.stderr.write(`${JSON.stringify(seconds[side])}\n`);
+      }
+      pairs.push(seconds);
+    }
+
+    // Gas is the same in every run, so one pair is enough.
+    const gas = await measureKeeperReads({ against: join(parent, "against"), head: join(parent, "head") });
+    return { ...compare(pairs), ...compare([gas]) };
+  } finally {
+    rmSync(parent, { recursive: true, force: true });
+  }
+}
