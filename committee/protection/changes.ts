@@ -9,6 +9,7 @@ import type { Logger } from "../lib/logger.ts";
 import type { Block } from "../market/chain-reader.ts";
 import { readView } from "../market/views.ts";
 import { providerAbi } from "../pool/aave/abi.ts";
+import { LOANS_AT_ONCE } from "./readings.ts";
 import type { Moment } from "./readings.ts";
 
 /** What may have changed since the last search, beside prices and interest. */
@@ -52,7 +53,10 @@ const OF_ALL_LOANS = toTopics([
 ]);
 
 /** The deleverager's. */
-const OF_TERMS = toTopics(["Protected(address,(address[],address[],uint16,uint16,uint16,uint40))", "Revoked(address)"]);
+const OF_TERMS = toTopics([
+  "Protected(address,(address[],address[],uint16,uint16,uint16,uint40))",
+  "Revoked(address)",
+]);
 
 /** A refusal of logs can take a dozen requests, so the next attempt waits for this long. */
 const RETRY_SECONDS = 60;
@@ -68,6 +72,7 @@ interface ChangeDeps {
 export class ChangeWatch {
   readonly #deps: ChangeDeps;
   #cursor: LogCursor | null = null;
+  /** Null after a look without a complete search: a reorganisation of that look's block would go unnoticed. */
   #last: Block | null = null;
   #configurator: Hex | null = null;
   /** The block of each log that was taken, and that the cursor will give again. */
@@ -83,20 +88,25 @@ export class ChangeWatch {
   async search(head: Block, moment: Moment): Promise<Changes> {
     const changes: Changes = { accounts: new Set(), isGeneral: false, hasNewTerms: false, isComplete: false };
     const { signal } = moment.at;
-    if (this.#failedAt !== null && Math.abs(moment.now - this.#failedAt) < RETRY_SECONDS) return changes;
+    const last = this.#last;
+    this.#last = null;
+
+    const isPaused = this.#failedAt !== null && Math.abs(moment.now - this.#failedAt) < RETRY_SECONDS;
+    if (isPaused || moment.borrowers <= LOANS_AT_ONCE) return changes;
 
     try {
       const cursor = this.#cursor;
       const isFollowed =
         cursor !== null &&
+        last !== null &&
         head.number - cursor.next < MOST_UNREAD_BLOCKS &&
-        (await this.#descendsFromLast(head, signal));
+        (await this.#descends(head, last, signal));
 
-      changes.isGeneral = !isFollowed;
       this.#cursor = isFollowed ? cursor : LogCursor.after(head.number);
-      this.#last = head;
 
       await this.#read(this.#cursor, head, moment, changes);
+      this.#last = head;
+      changes.isGeneral ||= !isFollowed;
       changes.isComplete = true;
     } catch (error) {
       if (this.#failedAt === null && !signal.aborted)
@@ -106,14 +116,13 @@ export class ChangeWatch {
         );
     }
 
+    if (changes.isGeneral) this.#configurator = null;
     this.#failedAt = changes.isComplete ? null : moment.now;
     return changes;
   }
 
   /** The logs alone would not show a reorganisation that undoes an event which they had not shown yet. */
-  async #descendsFromLast(head: Block, signal: AbortSignal): Promise<boolean> {
-    const last = this.#last;
-    if (last === null) return false;
+  async #descends(head: Block, last: Block, signal: AbortSignal): Promise<boolean> {
     if (head.hash === last.hash || head.parentHash === last.hash) return true;
     if (head.number <= last.number + 1n) return false;
 
@@ -131,7 +140,6 @@ export class ChangeWatch {
       for (const log of [...settled, ...unsettled]) this.#take(log, changes);
 
     for (const [key, block] of this.#taken) if (block < cursor.next) this.#taken.delete(key);
-    if (changes.isGeneral) this.#configurator = null;
   }
 
   async #writeQuery({ served, reserves, at }: Moment): Promise<LogQuery> {

@@ -65,13 +65,15 @@ export class DeskReader {
   async readMoment(now: number, at: PinnedReader): Promise<Moment> {
     const { settings, config, clock } = this.#deps;
     this.#served ??= await readServed(settings.address, chooseRouter(settings, config.chain.chainId), at);
+    const served = this.#served;
 
-    if (this.#listing === null || clock.now() - this.#listedAt >= LISTING_MS) {
-      this.#listing = await readListing(this.#served, this.#listing, at);
-      this.#listedAt = clock.now();
-    }
+    const kept = clock.now() - this.#listedAt < LISTING_MS ? this.#listing : null;
+    const prices = kept && (await readPrices(served, kept, at));
+    if (prices?.isOracleReplaced === false) return { served, now, at, ...prices };
 
-    return { served: this.#served, now, at, ...(await readPrices(this.#served, this.#listing, at)) };
+    this.#listing = await readListing(served, this.#listing, at);
+    this.#listedAt = clock.now();
+    return { served, now, at, ...(await readPrices(served, this.#listing, at)) };
   }
 
   /** Rejects with a sentence where the price of gas is unknown. */

@@ -11,7 +11,6 @@ import type { Desk, DeskReader } from "./desk.ts";
 import type { Holdup } from "./holdup.ts";
 import type { LiquidationWatch } from "./liquidations.ts";
 import type { LookRecord } from "./looks.ts";
-import { LOANS_AT_ONCE } from "./readings.ts";
 import type { DueLoan, Moment } from "./readings.ts";
 import type { Progress, Sender } from "./sender.ts";
 import type { Problem } from "./service.ts";
@@ -92,7 +91,7 @@ export class PassRunner {
     await sender.search(moment, head);
     await bookkeeper.judgeMisses(at);
     await liquidations.search(head.number, moment, watchlist);
-    if (moment.borrowers > LOANS_AT_ONCE) watchlist.noteChanges(await changes.search(head, moment));
+    watchlist.noteChanges(await changes.search(head, moment));
     await watchlist.refresh(moment);
     liquidations.noteDebts(watchlist);
     backlog.noteUnreadable(watchlist.unreadable);

@@ -105,6 +105,10 @@ export function canCarryForward(
   );
 }
 
+/** Whether a loan has one collateral and one debt. Then `carryForward` misses only the collateral's interest. */
+export const isPlain = ({ flags, reserves }: Reading): boolean =>
+  [isPledged, isOwed].every((isUsed) => reserves.filter(({ id }) => isUsed(flags, id)).length === 1);
+
 /** Addresses without terms or without a debt are in neither list. */
 export async function readLoans(borrowers: readonly Hex[], moment: Moment) {
   const { served, reserves, now, at } = moment;

@@ -142,9 +142,9 @@ export interface PricedReserve extends Reserve {
 const ONE_BPS = 10_000;
 const VIEWS_AT_ONCE = 300;
 
-/** All that is read at every look, in one request: the prices, the triggers, the interest, and how many addresses have terms. */
+/** All that is read at every look, in one request: the prices, the triggers, the interest, and how many addresses have terms. A listing whose oracle the pool has replaced gives wrong prices. */
 export async function readPrices(
-  { deleverager, pool }: Served,
+  { deleverager, pool, provider }: Served,
   { oracle, reserves }: Listing,
   at: PinnedReader,
 ) {
@@ -155,7 +155,12 @@ export async function readPrices(
     ...reserves.map(({ asset }) => priceOracleAbi.at(oracle).getAssetPrice(asset)),
     ...reserves.map(({ asset }) => poolAbi.at(pool).getReserveNormalizedVariableDebt(asset)),
   ];
-  const [count = null, ...answers] = await readApart(views, VIEWS_AT_ONCE, at);
+  const [named, ...numbers] = await readApart<bigint | Hex>(
+    [providerAbi.at(provider).getPriceOracle(), ...views],
+    VIEWS_AT_ONCE,
+    at,
+  );
+  const [count = null, ...answers] = numbers as (bigint | null)[];
 
   const priced = reserves.map((reserve, index): PricedReserve => {
     const price = answers[reserves.length + index] ?? 0n;
@@ -165,7 +170,11 @@ export async function readPrices(
 
     return { ...reserve, priceUsd: price === 0n ? null : toUsd(price), triggerShare, debtIndex };
   });
-  return { borrowers: Number(count ?? (await readView(ask.borrowerCount(), at))), reserves: priced };
+  return {
+    borrowers: Number(count ?? (await readView(ask.borrowerCount(), at))),
+    reserves: priced,
+    isOracleReplaced: named !== oracle,
+  };
 }
 
 /** A reserve with a price, what the pool can pay out of it, and what the keeper has of it. */

@@ -2,7 +2,7 @@ import { deleveragerAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { readView } from "../market/views.ts";
 import type { Changes } from "./changes.ts";
-import { LOANS_AT_ONCE, canCarryForward, carryForward, readLoans } from "./readings.ts";
+import { LOANS_AT_ONCE, canCarryForward, carryForward, isPlain, readLoans } from "./readings.ts";
 import type { DueLoan, Moment, Reading, UnreadableLoan } from "./readings.ts";
 
 interface Entry {
@@ -21,6 +21,8 @@ const OTHERS_IN_A_LOOK = 300;
 /** A loan that events and prices do not account for is read again after this time, unless more wait than the looks can read. */
 const REREAD_SECONDS = 60;
 const REREAD_IDLE_SECONDS = 600;
+/** For so long, the interest on a due loan's collateral is too little to matter. */
+const REREAD_PLAIN_SECONDS = 600;
 /** An endpoint may leave an event out. So each minute, this share of all other loans is checked: all of them within an hour. */
 const CHECKED_SHARE = 1 / 60;
 const RELIST_SECONDS = 3_600;
@@ -123,6 +125,13 @@ export class Watchlist {
     return entry.reading === null ? entry.unreadable === null : canCarryForward(entry.reading, reserves);
   }
 
+  #isKnownExactly(borrower: Hex, moment: Moment): boolean {
+    const reading = this.#entries.get(borrower)?.reading ?? null;
+    const isRecent = moment.now - this.#findReadAt(borrower) < REREAD_PLAIN_SECONDS;
+
+    return reading !== null && isRecent && isPlain(reading) && this.#isAccountedFor(borrower, moment);
+  }
+
   /** Whether a loan is worse than events, prices and interest explain. Then others may be too. */
   #isSurprising(borrower: Hex, reading: Reading | undefined, moment: Moment): boolean {
     const before = this.#entries.get(borrower)?.reading ?? null;
@@ -165,7 +174,7 @@ export class Watchlist {
     // A book that fits into one request is read whole at every look.
     if (all.length <= LOANS_AT_ONCE) return all;
 
-    const due = this.estimateDue(moment);
+    const due = this.estimateDue(moment).filter(({ borrower }) => !this.#isKnownExactly(borrower, moment));
     const payable = due.filter(
       ({ borrower, feeUsd }) => feeUsd >= this.leastFeeUsd && this.#findReadAt(borrower) !== moment.now,
     );
@@ -185,7 +194,7 @@ export class Watchlist {
       .sort((a, b) => this.#findTurn(a) - this.#findTurn(b));
 
     this.behind = Math.max(0, late.length - OTHERS_IN_A_LOOK);
-    return [...chosen, ...[...late, ...this.#takeSample(settled, moment)].slice(0, OTHERS_IN_A_LOOK)];
+    return [...chosen, ...late.slice(0, OTHERS_IN_A_LOOK), ...this.#takeSample(settled, moment)];
   }
 
   /** Those of the loans that need no reading which are checked now. */
@@ -193,7 +202,10 @@ export class Watchlist {
     if (Math.abs(now - this.#checkedAt) < REREAD_SECONDS) return [];
 
     this.#checkedAt = now;
-    return this.#sortByAge(borrowers).slice(0, Math.ceil(CHECKED_SHARE * this.count));
+    return this.#sortByAge(borrowers).slice(
+      0,
+      Math.min(OTHERS_IN_A_LOOK, Math.ceil(CHECKED_SHARE * this.count)),
+    );
   }
 
   /** Unix seconds. Idle addresses are free to make, so they come after the loans. */

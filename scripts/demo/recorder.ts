@@ -26,7 +26,10 @@ export class Recorder<H extends Hour, Own> {
     this.#deps = deps;
     this.#tell = createScreen(about, tell(about), deps.say);
     this.#tellInFull =
-      tellInFull && createScreen(about, tellInFull(about), (row) => this.#fullRows.push(row));
+      tellInFull &&
+      createScreen(about, tellInFull(about), (row) => {
+        this.#addDetail(row);
+      });
   }
 
   readonly record = (line: Line<H, Common & Own>): void => {
@@ -55,6 +58,12 @@ export class Recorder<H extends Hour, Own> {
     if (details !== undefined)
       writeFile(join(this.#folder, DETAILS_FILE), `${[...details, "", ...this.#fullRows].join("\n")}\n`);
     this.#deps.showStatus?.("");
+  }
+
+  /** A run that fails keeps its rounds. One that ends puts its statistics above them. */
+  #addDetail(row: string): void {
+    this.#fullRows.push(row);
+    appendFileSync(join(this.#folder, DETAILS_FILE), `${row}\n`);
   }
 
   #keep(line: Line<H, Common & Own>): void {

@@ -257,7 +257,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`committee/protection/assess.ts`, `looks.ts`, `committee/page/borrower/answers.ts`",
   ],
   K13: [
-    "It reads a loan again once an event names it, prices or interest may have made it due, the pool's ratios change or the chain reorganises. Without logs it reads all loans in turn. A loan whose event an endpoint hides is read within an hour.",
+    "It reads a loan again once an event names it, prices or interest may have made it due, the pool's ratios change or the chain reorganises. Without logs it reads all loans in turn. A loan whose event an endpoint hides is read within an hour, among up to 18,000.",
     "`committee/protection/changes.ts`, `watchlist.ts`",
   ],
   V1: [

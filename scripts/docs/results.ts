@@ -102,31 +102,39 @@ const KEEPER_HEAD = [
   "gain after gas",
   "rounds with something unsent",
   "borrowers save",
-  "modelled: they save",
-  "modelled: if half opt in",
-  "modelled: with a fixed trigger",
-  "modelled bad debt: guarded, fixed trigger",
 ];
 
-/** The shipped keeper on the chain, then the same run in memory. */
-function listKeeperCells({ name, guarded, control, keeper, unsent, worth }: NamedResult): readonly string[] {
-  const { modelled, fixedTrigger } = worth;
+/** The shipped keeper on the chain. */
+function listKeeperCells({ name, guarded, control, keeper, unsent }: NamedResult): readonly string[] {
   const figures = [
     keeper.repayments,
     keeper.reverted,
     keeper.gainUsd,
     new Set(unsent.map(({ hour }) => hour)).size,
     control.borrowersPaidUsd - guarded.borrowersPaidUsd,
-    modelled.savedUsd,
-    modelled.savedByHalfUsd,
-    modelled.control.borrowersPaidUsd - fixedTrigger.borrowersPaidUsd,
   ];
 
-  return [
-    name,
-    ...figures.map(count),
-    [modelled.guarded, fixedTrigger].map(({ badDebtUsd }) => count(badDebtUsd)).join(", "),
-  ];
+  return [name, ...figures.map(count)];
+}
+
+const MODELLED_HEAD = [
+  "run, modelled",
+  "fees and penalties: unprotected",
+  "with a fixed trigger",
+  "with the forecast",
+  "saving if half opt in",
+  "bad debt: with a fixed trigger",
+  "with the forecast",
+];
+
+/** The same run in memory. */
+function listModelledCells({ name, worth: { modelled, fixedTrigger } }: NamedResult): readonly string[] {
+  const paid = [modelled.control, fixedTrigger, modelled.guarded].map(
+    ({ borrowersPaidUsd }) => borrowersPaidUsd,
+  );
+  const badDebts = [fixedTrigger, modelled.guarded].map(({ badDebtUsd }) => badDebtUsd);
+
+  return [name, ...[...paid, modelled.savedByHalfUsd, ...badDebts].map(count)];
 }
 
 function keepPictures(name: string, files: readonly string[]): void {
@@ -160,7 +168,11 @@ function main({ data, runs: most, resume }: ReturnType<typeof command.read>): vo
     const stuckFeed = replay("stuck-feed", ["--scenario", "stuck-feed"], resume) as Headline["stuckFeed"];
     writeFileSync("README.md", withBlock("README.md", MARKER, headlineOf({ seen, unseen, stuckFeed })));
   }
-  const table = `${pageTable(HEAD, results.map(rowOf))}\n\n${pageTable(KEEPER_HEAD, results.map(listKeeperCells))}`;
+  const table = [
+    pageTable(HEAD, results.map(rowOf)),
+    pageTable(KEEPER_HEAD, results.map(listKeeperCells)),
+    pageTable(MODELLED_HEAD, results.map(listModelledCells)),
+  ].join("\n\n");
   const notes = results.map(({ name, notes: all }) => `- ${name}: ${all.join(" ")}`);
   writeFileSync(PAGE, withBlock(PAGE, MARKER, table));
   writeReport("results.md", ["# Results of the replays", "", table, "", ...notes, ""].join("\n"));

@@ -9,7 +9,7 @@ const NAME = /"([A-Z]\w+)"/g;
 
 const GOVERNANCE = "RiskGatedGovernor|ProposalOracle|ScoreCondition";
 const OTHER_PROTOCOLS = "Comet.*|.*Morpho.*";
-const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer|PoolLossFeed";
+const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer";
 
 /**
  * The deployment's code names every contract that it can deploy. These are the ones that a program never asks it for. CI

@@ -36,7 +36,10 @@ const first = given.findIndex((argument) => !argument.startsWith("--"));
 const options = given.slice(0, first);
 const [target, ...rest] = given.slice(first);
 try {
-  const needs = ["replay", "demo"].find((level) => options.includes(`--${level}`)) ?? "everything";
+  // In another scenario, a node may serve its page.
+  const isReplay = options.includes("--replay") && !rest.some((word) => word.startsWith("--scenario"));
+  const isDemo = options.includes("--replay") || options.includes("--demo");
+  const needs = isReplay ? "replay" : isDemo ? "demo" : "everything";
   const help = ["--help", "-h", "--version"].some((word) => rest.includes(word));
   const node = await prepare({ contracts: !options.includes("--no-contracts"), needs, help });
   const args = ["--disable-warning=ExperimentalWarning", target, ...rest];

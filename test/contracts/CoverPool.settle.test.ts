@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { network } from "hardhat";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { DAY, OUTCOME, PRICE, TIMES, UNIT, deployCover } from "../fixtures/deployCover.ts";
 
-const connection = await network.create();
+const connection = await anEstimatingChain();
 const { networkHelpers, ethers } = connection;
 const fixture = async () => deployCover(connection);
 const load = async () => networkHelpers.loadFixture(fixture);

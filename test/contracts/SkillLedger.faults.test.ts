@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { network } from "hardhat";
+import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import type { Entry } from "../fixtures/anObservation.ts";
 import {
   aWitnessedRound,
@@ -10,7 +10,7 @@ import {
 } from "../fixtures/deployLedger.ts";
 import type { LedgerSuite, WitnessedRound } from "../fixtures/deployLedger.ts";
 
-const { ethers, networkHelpers } = await network.create();
+const { ethers, networkHelpers } = await anEstimatingChain();
 
 const deploy = () => deployLedger(ethers);
 

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { LOOP_MODE, WETH } from "../../fixtures/deployDeleverager.ts";
@@ -7,7 +8,7 @@ import { aKeeper, addEmptyOptIns, deploySelling, growDebts, openLoans } from "./
 import type { Selling } from "./aKeeper.ts";
 
 const connection = await network.create();
-const { networkHelpers } = connection;
+const { ethers, networkHelpers } = connection;
 
 /** The call data of `getUserAccountData` begins so. */
 const READS_A_LOAN = /bf92857c/g;
@@ -59,6 +60,20 @@ describe("A keeper with many loans", () => {
     expect(await pass(2)).to.equal(1);
     expect(countDue()).to.equal(0);
   });
+
+  for (const [second, reads] of [
+    [0, 0],
+    [1, 2],
+  ] as const)
+    it(`K13: reads a due loan with ${1 + second} collaterals ${reads} times in two blocks`, async () => {
+      if (second > 0) await kept.supply(kept.borrower, "LINK", second);
+      await borrowMore();
+      const { pass, countDue } = await start();
+      await pass(1, 60);
+
+      expect(await pass(2)).to.equal(reads);
+      expect(countDue()).to.equal(1);
+    });
 
   const CHANGES: Readonly<Record<string, () => Promise<unknown>>> = {
     "a new debt": borrowMore,
@@ -135,6 +150,49 @@ describe("A keeper with many loans", () => {
 
       expect(countDue()).to.equal(1);
     });
+
+  it("K13: notices a reorganisation of a block that it read while the logs failed", async () => {
+    let isFailing = false;
+    const refusal = new ChainError("RPC_REFUSED", "The service is busy.");
+    const { pass, countDue } = await start((method) =>
+      isFailing && method === "eth_getLogs" ? Promise.reject(refusal) : undefined,
+    );
+    await borrowMore();
+    await pass();
+
+    isFailing = true;
+    await pass();
+    isFailing = false;
+
+    const before = await networkHelpers.takeSnapshot();
+    await kept.supply(kept.borrower, "WETH", 100);
+    await pass();
+    expect(countDue()).to.equal(0);
+
+    await before.restore();
+    await networkHelpers.mine(6);
+    await pass(1, 120);
+    expect(countDue()).to.equal(1);
+  });
+
+  it("K13: carries a loan forward from the prices of the oracle that it was read with", async () => {
+    const { aave, tokens } = kept;
+    const provider = await ethers.getContractAt("PoolAddressesProvider", aave.providerAddress);
+    const symbols = Object.keys(tokens);
+    // This oracle takes USDC for LINK, which costs four dollars.
+    const feeds = symbols.map((symbol) => aave.feeds[symbol === "USDC" ? "LINK" : symbol]!);
+    const args = [provider, Object.values(tokens), feeds, ZeroAddress, ZeroAddress, 10n ** 8n];
+    await provider.setPriceOracle(await ethers.deployContract("AaveOracle", args));
+    const { pass, countDue } = await start();
+
+    await provider.setPriceOracle(aave.oracle);
+    await pass(7);
+    expect(countDue()).to.equal(0);
+
+    await kept.moveEther(130);
+    await pass();
+    expect(countDue()).to.equal(1);
+  });
 
   it("K13: notices an event whose log comes ten blocks late", async () => {
     let isTrailing = false;
