@@ -1,7 +1,6 @@
 import { dirname, join } from "node:path";
 import { actInWords, sentence } from "../../../committee/lib/words.ts";
 import { speakTime } from "../../market-data/hours.ts";
-import type { Side } from "../../simulation/market.ts";
 import { isHeard } from "../recording.ts";
 import type { RunLine } from "../recording.ts";
 import { DETAILS_FILE, committeeRow, count, rowOf, usd } from "../screen.ts";
@@ -68,7 +67,7 @@ function describeDay(
 }
 
 const WIDTHS = [-32, 11, 15];
-const FIGURES: Readonly<Record<string, (side: Side) => number>> = {
+const FIGURES: Readonly<Record<string, (side: CrisisResult["guarded"]) => number>> = {
   "borrowers' fees and penalties": ({ borrowersPaidUsd }) => borrowersPaidUsd,
   "bad debt": ({ badDebtUsd }) => badDebtUsd,
   "what borrowers own at the end": ({ borrowersOwnUsd }) => borrowersOwnUsd,
