@@ -12,10 +12,10 @@ import { DemoError, MEMBERS } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { drawPicture } from "./picture.ts";
 import type { Picture } from "./picture.ts";
-import type { Common, Hour, HourLine, Line, LoansLine, NamesLine, RunLine } from "./recording.ts";
+import type { Common, Hour, HourLine, LoansLine, NamesLine, RunLine } from "./recording.ts";
 import { Recorder } from "./recorder.ts";
+import type { Audience, Telling } from "./recorder.ts";
 import { makeRunFolder } from "./run-folder.ts";
-import type { Teller } from "./screen.ts";
 import { deployAssets } from "./stage/assets.ts";
 import type { AssetSite } from "./stage/assets.ts";
 import { startChain } from "./stage/chain.ts";
@@ -38,20 +38,13 @@ export interface Plot {
 }
 
 /** One kind of run. All that is told and drawn of it comes of the hours that it records, and of its `Own` result. */
-export interface Scenario<H extends Hour, Own> {
+export interface Scenario<H extends Hour, Own> extends Telling<H, Own> {
   readonly plot: Plot;
   /** Plays all rounds on the stage, and sums them up. */
   readonly play: (stage: Stage<H>) => Promise<Own>;
-  /** How many rounds it will record, where that is known. */
-  readonly rounds?: number;
-  readonly tell: (run: RunLine) => Teller<H, Common & Own>;
-  /** Tells all that `tell` leaves out too, for the end of the details. */
-  readonly tellInFull?: (run: RunLine) => Teller<H, Common & Own>;
   readonly draw: (run: RunLine, hours: readonly H[], result: Own) => Picture;
   /** Adds to the result what takes time, and what the screen does not wait for. */
   readonly study?: (own: Own, stage: Stage<H>) => Promise<Own>;
-  /** Rows for the run's folder that the screen leaves out. */
-  readonly details?: (result: Common & Own) => readonly string[];
 }
 
 /** What every scenario is played on: a chain with tokens and feeds, a committee, and whoever is told what happens. */
@@ -68,13 +61,7 @@ export interface Stage<H extends Hour = Hour> extends AssetSite, ReturnType<type
 
 export type RunOptions = Pick<DemoOptions, "kill" | "killAt" | "port" | "out">;
 
-export interface RunDeps {
-  /** Prints a row. */
-  readonly say: (row: string) => void;
-  /** Shows how far the run is, until the next call. */
-  readonly showStatus?: (text: string) => void;
-  /** Is told every line of the record. */
-  readonly watch: ((line: Line) => void) | undefined;
+export interface RunDeps extends Audience {
   readonly signal: AbortSignal;
   /** Names the run's folder; the time of the start in practice. */
   readonly runName: string;
@@ -145,6 +132,7 @@ async function perform<H extends Hour, Own>(
   const common = { scenario: about.scenario, source: about.source, notes: about.notes, committee, files };
   recorder.summarise({ ...common, ...own });
 
+  if (study !== undefined) deps.showStatus?.("Replaying the run with other borrowers.");
   const result = { ...common, ...((await study?.(own, stage)) ?? own) };
   recorder.close(result);
   return result;

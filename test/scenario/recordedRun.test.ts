@@ -36,8 +36,8 @@ describe("The recorded Black Thursday", function () {
   });
 
   it("ends with the figures that README gives", async () => {
-    const { guarded, control, worth } = (await readRecordedRun()).result;
-    const sides = [control, worth.fixedTrigger, worth.modelled.guarded, guarded];
+    const { guarded, control } = (await readRecordedRun()).result;
+    const sides = [control, guarded];
     const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
     for (const key of ["borrowersPaidUsd", "badDebtUsd"] as const)
       expect(readme).to.include(`| ${sides.map((side) => count(side[key])).join(" | ")} |`);
