@@ -3,6 +3,7 @@ import hardhatToolboxMochaEthers from "@nomicfoundation/hardhat-toolbox-mocha-et
 import { overrideTask } from "hardhat/config";
 import type { HardhatUserConfig } from "hardhat/config";
 import { forCoverage, isCoverage } from "./scripts/hardhat/coverage.ts";
+import { chooseGas } from "./scripts/hardhat/fixed-gas.ts";
 import { buildPlugin } from "./scripts/hardhat/plugin.ts";
 import { solcOf } from "./scripts/hardhat/solc.ts";
 import { solidityTests } from "./scripts/hardhat/test-files.ts";
@@ -61,11 +62,7 @@ export const config = {
       .setAction(() => import("./scripts/hardhat/mocha-task.ts"))
       .build(),
   ],
-  /**
-   * An estimate would run each transaction of a test several times before it is sent. So each gets the most gas that one may
-   * have. Tests whose subject is the estimate use `anEstimatingChain`.
-   */
-  networks: { default: { type: "edr-simulated", gas: 2 ** 24 } },
+  networks: { default: { type: "edr-simulated", gas: chooseGas() } },
   /** Minutes, since no test is about time: a busy machine must not fail one. */
   test: {
     mocha: { timeout: 300_000 },
