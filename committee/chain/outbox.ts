@@ -3,16 +3,15 @@ import { addressOfKey } from "../lib/keys.ts";
 import type { Key } from "../lib/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
-import { ChainError } from "./errors.ts";
 import { findLowestCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
 import { above, findBaseFee, higher, postingGas, readFees, refusalOf } from "./fees.ts";
 import type { Fees } from "./fees.ts";
-import { isNonceUsed, NO_FEES, NonceReader, readTransaction, recallNonces } from "./nonces.ts";
+import { isNonceUsed, NO_FEES } from "./nonces.ts";
 import type { SentStore, UsedNonce, Version, WalletCall } from "./nonces.ts";
-import { readReceipt } from "./receipts.ts";
 import type { Rpc } from "./rpc.ts";
 import { isTooDear, Submission } from "./submission.ts";
 import type { FeeCap } from "./submission.ts";
+import { WaitingTransactions } from "./waiting.ts";
 
 export interface OutboxDeps {
   readonly key: Key;
@@ -21,12 +20,6 @@ export interface OutboxDeps {
   readonly store: SentStore;
   readonly lane: string;
 }
-
-/**
- * A private mempool drops an order that would revert, for example because another member was first. An order that was sent
- * again so often, and that the endpoint does not show, no longer holds up what is behind it.
- */
-const MOST_UNSEEN_PUSHES = 20;
 
 interface Attempt {
   readonly nonce: number;
@@ -37,7 +30,7 @@ interface Attempt {
 }
 
 /**
- * The transactions of one account that are not known to be mined. Its methods must not overlap.
+ * Chooses the nonce and the price of each transaction of one account. Its methods must not overlap.
  *
  * - A transaction that the cap on fees keeps out of every block holds its nonce against no other.
  * - Otherwise no transaction takes the nonce of a waiting order, except a later order for the same market.
@@ -49,21 +42,17 @@ export class Outbox {
   /** The highest gas limit that it has wanted to pay for. */
   largestGas = 0n;
   readonly #deps: OutboxDeps;
-  readonly #used = new Map<number, UsedNonce>();
+  readonly #waiting: WaitingTransactions;
   readonly #feeCap: FeeCap = { wei: null };
-  readonly #nonces: NonceReader;
-  #hasRecalled = false;
-  /** The tip that the last replaced transaction came to. It fades with each that needs no raise. */
-  #recentTip = 0n;
 
   constructor(deps: OutboxDeps) {
     this.address = addressOfKey(deps.key);
     this.#deps = deps;
-    this.#nonces = new NonceReader(this.address, deps.rpc);
+    this.#waiting = new WaitingTransactions({ ...deps, address: this.address });
   }
 
   find(nonce: number): UsedNonce | undefined {
-    return this.#used.get(nonce);
+    return this.#waiting.find(nonce);
   }
 
   /** The largest gas limit that fits the endpoint's cap on fees at a free nonce. Null while no cap is known. */
@@ -82,7 +71,7 @@ export class Outbox {
     if (nonce === null) return null;
 
     const market = known ?? (await readFees(chainId, rpc, signal));
-    const isReplacing = this.#used.has(nonce);
+    const isReplacing = this.#waiting.find(nonce) !== undefined;
     try {
       return await this.#sendAt(nonce, call, market, signal);
     } catch (error) {
@@ -101,21 +90,21 @@ export class Outbox {
   ): Promise<SentTransaction | null> {
     if (nonce > (call.plannedAtNonce ?? nonce)) return null;
 
-    const fees = await this.#choosePrice(call, this.#used.get(nonce), market, signal);
+    const fees = await this.#choosePrice(call, this.#waiting.find(nonce), market, signal);
     if (fees === null) return null;
 
     try {
       return await this.#submit(call, nonce, fees, market, signal);
     } catch (error) {
-      const waiting = this.#used.get(nonce);
+      const waiting = this.#waiting.find(nonce);
       if (waiting !== undefined && isTooDear(error)) {
         // A lost transaction must not keep the price beyond the account's means, or beyond the cap on tips.
-        if (await this.#isShown(waiting, signal)) await this.#repeat(waiting, signal);
-        else this.#used.delete(nonce);
+        if (await this.#waiting.isShown(waiting, signal)) await this.#waiting.repeat(waiting, signal);
+        else this.#waiting.forget(nonce);
       }
 
       const isOvertaken = isNonceUsed(error);
-      if (isOvertaken) this.#nonces.noteUsed(nonce);
+      if (isOvertaken) this.#waiting.noteUsed(nonce);
       if (call.priority === "replace" && (refusalOf(error) === "too low" || isOvertaken)) return null;
       throw error;
     }
@@ -133,7 +122,8 @@ export class Outbox {
     }
 
     const fitsAlone = call.gas <= (this.findMostGas(market) ?? 0n);
-    const mayGoBehind = call.priority === "order" && this.#used.get(nonce)?.newest.call?.priority !== "order";
+    const mayGoBehind =
+      call.priority === "order" && this.#waiting.find(nonce)?.newest.call?.priority !== "order";
     return isOverFeeCap(error) && isReplacing && fitsAlone && mayGoBehind
       ? this.#chooseNonce(call, signal, nonce + 1)
       : null;
@@ -142,9 +132,9 @@ export class Outbox {
   /** Sends again, for more, `own` and what waits ahead of it unwatched; without `own`, all that is unwatched. */
   async push(own: UsedNonce | null, signal: AbortSignal): Promise<void> {
     const { chainId, rpc } = this.#deps;
-    const stuck = [...this.#used.values()].filter(
-      (used) => used === own || (used.watchers === 0 && used.nonce < (own?.nonce ?? Infinity)),
-    );
+    const stuck = this.#waiting
+      .list()
+      .filter((used) => used === own || (used.watchers === 0 && used.nonce < (own?.nonce ?? Infinity)));
     if (stuck.length === 0) return;
 
     const market = await readFees(chainId, rpc, signal);
@@ -158,14 +148,14 @@ export class Outbox {
       // The refusal of a raise changes nothing: the version before waits still, or has just been mined.
       const raised =
         call && fees && (await this.#submit(call, used.nonce, fees, market, signal).catch(() => null));
-      if (raised === null) await this.#repeat(used, signal);
+      if (raised === null) await this.#waiting.repeat(used, signal);
       signal.throwIfAborted();
     }
   }
 
   async #chooseNonce(call: WalletCall, signal: AbortSignal, first?: number): Promise<number | null> {
-    for (let nonce = first ?? (await this.#readNextNonce(signal)); ; nonce++) {
-      const used = this.#used.get(nonce);
+    for (let nonce = first ?? (await this.#waiting.readNextNonce(signal)); ; nonce++) {
+      const used = this.#waiting.find(nonce);
       if (used === undefined || !(await this.#isInTheWay(used, call, signal))) return nonce;
       if (await this.#isPricedOut(used, signal)) return nonce;
       if (call.priority === "idle") return null;
@@ -173,29 +163,11 @@ export class Outbox {
   }
 
   async #isInTheWay(used: UsedNonce, call: WalletCall, signal: AbortSignal): Promise<boolean> {
-    const isHeld = await this.#isHeldByOrder(used, signal);
-    if (call.priority === "idle") return isHeld || used.watchers > 0 || this.#isShown(used, signal);
+    const isHeld = await this.#waiting.isHeldByOrder(used, signal);
+    if (call.priority === "idle") return isHeld || used.watchers > 0 || this.#waiting.isShown(used, signal);
 
     const isSameOrder = call.priority === "order" && call.marketId === used.newest.call?.marketId;
     return isHeld && !isSameOrder;
-  }
-
-  async #readNextNonce(signal: AbortSignal): Promise<number> {
-    const next = await this.#nonces.read(signal);
-
-    if (!this.#hasRecalled) {
-      const recalled = await recallNonces(next, { ...this.#deps, address: this.address }, signal);
-      for (const used of recalled) this.#used.set(used.nonce, used);
-      this.#hasRecalled = true;
-    }
-
-    for (const { nonce, versions, newest } of this.#used.values()) {
-      if (nonce >= next) continue;
-      this.#recentTip =
-        versions.length > 1 ? newest.sent.maxPriorityFeePerGas : (this.#recentTip * 15n) / 16n;
-      this.#used.delete(nonce);
-    }
-    return next;
   }
 
   async #choosePrice(
@@ -204,7 +176,7 @@ export class Outbox {
     market: Fees,
     signal: AbortSignal,
   ): Promise<Fees | null> {
-    const first = bidFirst(market, priority === "replace" ? this.#recentTip : 0n, mostWeiPerGas);
+    const first = bidFirst(market, priority === "replace" ? this.#waiting.recentTip : 0n, mostWeiPerGas);
     if (used === undefined || first === null) return first;
 
     const { sent, serialized } = used.newest;
@@ -213,16 +185,16 @@ export class Outbox {
       if (raised !== null) return raised;
 
       const isWorthRepeating = serialized !== null && sent.maxFeePerGas >= findBaseFee(market);
-      if (!isWorthRepeating) return (await this.#isShown(used, signal)) ? null : first;
+      if (!isWorthRepeating) return (await this.#waiting.isShown(used, signal)) ? null : first;
 
-      await this.#repeat(used, signal);
+      await this.#waiting.repeat(used, signal);
       return null;
     }
 
     const replacing = higher(first, above(sent));
     if (replacing.maxPriorityFeePerGas <= findTipLimit(market, mostWeiPerGas)) return replacing;
     // What is lost sets no price beyond the limit.
-    if (!(await this.#isShown(used, signal))) return first;
+    if (!(await this.#waiting.isShown(used, signal))) return first;
     return mostWeiPerGas === undefined ? replacing : null;
   }
 
@@ -237,8 +209,8 @@ export class Outbox {
     const gasLimit = call.gas + (await postingGas(chainId, call.to, call.data, rpc, signal));
     if (gasLimit > this.largestGas) this.largestGas = gasLimit;
 
-    const broadcast = (version: Version): Promise<unknown> => this.#broadcast(version, signal);
-    const waiting = this.#used.get(nonce)?.newest.sent ?? null;
+    const broadcast = (version: Version): Promise<unknown> => this.#waiting.broadcast(version, signal);
+    const waiting = this.#waiting.find(nonce)?.newest.sent ?? null;
     const submission = new Submission(
       { call, nonce, gasLimit, market, waiting },
       { ...this.#deps, address: this.address, feeCap: this.#feeCap, broadcast, signal },
@@ -248,65 +220,9 @@ export class Outbox {
       return await submission.send(first);
     } catch (error) {
       const refused = { round: call.round, nonce, hash: "0x", ...NO_FEES } as const;
-      if (!signal.aborted) store.recordSent(this.#used.get(nonce)?.newest.sent ?? refused, lane);
+      if (!signal.aborted) store.recordSent(this.#waiting.find(nonce)?.newest.sent ?? refused, lane);
       throw error;
     }
-  }
-
-  /** Resolves with the endpoint's error; null where it has taken the transaction. */
-  async #broadcast(version: Version, signal: AbortSignal): Promise<unknown> {
-    const { rpc } = this.#deps;
-    try {
-      await rpc.send("eth_sendRawTransaction", [version.serialized], signal);
-    } catch (error) {
-      const code = error instanceof ChainError ? error.code : null;
-      // A development chain mines at once, and answers a transaction that reverts with an error.
-      const isMined =
-        code === "CALL_REVERTED" && (await readReceipt(version.sent.hash, rpc, signal)) !== null;
-
-      if (!isMined && refusalOf(error) !== "known") {
-        // Without an answer, it may have arrived.
-        if (code !== "RPC_REFUSED" && code !== "CALL_REVERTED") this.#remember(version);
-        return error;
-      }
-    }
-
-    this.#remember(version);
-    return null;
-  }
-
-  #remember(version: Version): void {
-    const { nonce } = version.sent;
-    const used = this.#used.get(nonce) ?? {
-      nonce,
-      versions: [],
-      newest: version,
-      pushes: 0,
-      leftOut: 0,
-      watchers: 0,
-    };
-    if (used.newest.call !== version.call) used.pushes = 0;
-
-    used.versions.push(version);
-    used.newest = version;
-    used.leftOut = 0;
-    this.#used.set(nonce, used);
-    this.#nonces.noteSent(nonce);
-  }
-
-  /** Sends the same bytes again, in case they were lost. An endpoint that has them refuses, which does no harm. */
-  async #repeat({ newest }: UsedNonce, signal: AbortSignal): Promise<void> {
-    if (newest.serialized === null) return;
-    await this.#deps.rpc.send("eth_sendRawTransaction", [newest.serialized], signal).catch(() => null);
-  }
-
-  async #isShown({ newest }: UsedNonce, signal: AbortSignal): Promise<boolean> {
-    return (await readTransaction(newest.sent.hash, this.#deps.rpc, signal)) !== null;
-  }
-
-  async #isHeldByOrder(used: UsedNonce, signal: AbortSignal): Promise<boolean> {
-    if (used.newest.call?.priority !== "order") return false;
-    return used.pushes < MOST_UNSEEN_PUSHES || this.#isShown(used, signal);
   }
 
   async #isPricedOut({ newest, leftOut }: UsedNonce, signal: AbortSignal): Promise<boolean> {
