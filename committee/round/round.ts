@@ -1,3 +1,4 @@
+import { ChainError } from "../chain/errors.ts";
 import { stopwatch } from "../lib/clock.ts";
 import { SignerError } from "../lib/keys.ts";
 import { MarketError } from "../market/chain-reader.ts";
@@ -113,6 +114,11 @@ async function isBeforeDeployment(
   );
 }
 
+/** Whether the endpoint has answered, and the fault may lie with a contract that was read. */
+const isAnswer = (error: unknown): error is MarketError | ChainError =>
+  error instanceof MarketError ||
+  (error instanceof ChainError && (error.code === "RPC_REFUSED" || error.code === "CALL_REVERTED"));
+
 /** Finds the round's block and takes the snapshot there, under the configuration that is in force at that block. */
 async function observe(
   notes: RoundNotes,
@@ -133,12 +139,16 @@ async function observe(
   await rpc.agree(block, MAX_LAG_MS, signal);
   const snapshot = await standing.taker.take(block, signal).catch(async (error: unknown) => {
     // An endpoint that has failed is not asked a further question.
-    const isUnanswered = error instanceof MarketError && error.code === "CALL_FAILED";
-    if (!isUnanswered || !(await isBeforeDeployment(block, { rpc, config }, signal))) throw error;
+    if (!isAnswer(error)) throw error;
 
-    throw new MarketError("BEFORE_DEPLOYMENT", BEFORE_DEPLOYMENT);
+    if (error.code === "CALL_FAILED" && (await isBeforeDeployment(block, { rpc, config }, signal)))
+      throw new MarketError("BEFORE_DEPLOYMENT", BEFORE_DEPLOYMENT);
+
+    // The DAO may have replaced the feed that cannot be read.
+    if ((await contexts.at(block, signal).catch(() => standing)) === standing) throw error;
+    return null;
   });
-  if (snapshot.configDigest === standing.roster.configDigest) return { context: standing, snapshot };
+  if (snapshot?.configDigest === standing.roster.configDigest) return { context: standing, snapshot };
   // The committee, its models or the markets changed: everything is read again under the new digest.
   const context = await contexts.at(block, signal);
   return { context, snapshot: await context.taker.take(block, signal) };

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import {
+  beginNextHour,
   deployCommitteeChain,
   eventually,
   roundOf,
@@ -8,10 +9,11 @@ import {
   statusOf,
 } from "../fixtures/committee/aCommittee.ts";
 import type { RunningCommittee } from "../fixtures/committee/aCommittee.ts";
+import { aMarket } from "../fixtures/deployOracle.ts";
 
 describe("One round of seven nodes on the real contracts", () => {
   let committee: RunningCommittee;
-  after(() => committee.close());
+  afterEach(() => committee.close());
 
   it("has its report accepted, with everybody's observation in it", async () => {
     const chain = await deployCommitteeChain(await network.create());
@@ -29,4 +31,31 @@ describe("One round of seven nodes on the real contracts", () => {
       expect(market.spreadBps).to.equal(Number(record.spread));
     }
   });
+
+  for (const [fault, code] of [
+    ["is no contract", "0x"],
+    ["uses up all gas", "0xfe"],
+  ] as const)
+    it(`fails while a market's feed ${fault}, and goes on once the DAO has replaced that feed`, async () => {
+      const chain = await deployCommitteeChain(await network.create());
+      const [first, second] = chain.feedAddresses as [string, string];
+      const broken = `0x${"0b".repeat(20)}`;
+      const useFeeds = (...feeds: string[]) =>
+        chain.oracle.configureMarkets(feeds.map((referenceFeed, i) => aMarket(i, { referenceFeed })));
+
+      await chain.connection.ethers.provider.send("hardhat_setCode", [broken, code]);
+      committee = await startCommittee(chain);
+
+      await useFeeds(first, broken);
+      const round = await beginNextHour(chain);
+      await eventually("every node has failed", () =>
+        [...committee.nodes.values()]
+          .map((node) => statusOf(node).lastRound)
+          .every((last) => last?.round === round && last.outcome === "failed"),
+      );
+
+      await useFeeds(first, second);
+
+      expect((await roundOf(chain, 7n)).contributors).to.equal(7n);
+    });
 });
