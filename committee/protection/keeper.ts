@@ -83,7 +83,8 @@ const MOST_PASSES = 4;
  * - K11 It fits each batch to the endpoint's cap on fees, with gas limits from the chain. If no repayment fits, its check says so.
  * - K12 It does not tell the page that it serves a loan that is overdue or blocked, nor any loan while it is stopped or behind.
  * - K13 It reads a loan again once an event names it, prices or interest may have made it due, the pool's ratios change or
- *   the chain reorganises. Without logs it reads all loans in turn. A loan whose event an endpoint hides is read within an hour, among up to 18,000.
+ *   the chain reorganises. Without logs, and for a day after one was missing, it reads all loans in turn. It finds the first
+ *   loan whose event an endpoint hides within an hour, among up to 18,000.
  */
 export class ProtectionKeeper implements LoanKeeper {
   readonly #deps: KeeperDeps;
@@ -166,7 +167,9 @@ export class ProtectionKeeper implements LoanKeeper {
   }
 
   readService(borrower: Hex, terms: Omit<Terms, "expiry">, at: PinnedReader): Promise<KeeperService> {
-    const { backlog, looks, reader, sender, surveyor, wallet } = this.#parts;
+    const { backlog, looks, reader, sender, surveyor, wallet, watchlist } = this.#parts;
+    watchlist.check(borrower);
+
     return readService(borrower, terms, at, {
       ...surveyor,
       rpc: this.#deps.rpc,

@@ -54,6 +54,8 @@ export const LOANS_AT_ONCE = 100;
 /** The fee on less pays for no transaction. */
 const LEAST_DEBT_USD = 10;
 const ONE_BPS = 10_000;
+/** The bits that say which of 128 reserves are owed. */
+const OWED_FLAGS = BigInt(`0x${"5".repeat(64)}`);
 
 /** The health falls no further than the weakest collateral has fallen against the strongest debt with its interest. */
 export function carryForward(borrower: Hex, reading: Reading, reserves: readonly PricedReserve[]): DueLoan {
@@ -109,7 +111,7 @@ export function canCarryForward(
 export const isPlain = ({ flags, reserves }: Reading): boolean =>
   [isPledged, isOwed].every((isUsed) => reserves.filter(({ id }) => isUsed(flags, id)).length === 1);
 
-/** Addresses without terms or without a debt are in neither list. */
+/** Addresses without terms or without a debt are in no list. Dust is a debt that is too small at today's prices. */
 export async function readLoans(borrowers: readonly Hex[], moment: Moment) {
   const { served, reserves, now, at } = moment;
   const { getUserAccountData, getUserConfiguration } = poolAbi.at(served.pool);
@@ -122,6 +124,7 @@ export async function readLoans(borrowers: readonly Hex[], moment: Moment) {
   const answers = await readApart(views, 3 * LOANS_AT_ONCE, at);
 
   const readings = new Map<Hex, Reading>();
+  const dust = new Set<Hex>();
   const failed: FailedReading[] = [];
   for (const [index, borrower] of borrowers.entries()) {
     const [said, flags, account] = answers.slice(3 * index, 3 * index + 3) as [
@@ -142,9 +145,14 @@ export async function readLoans(borrowers: readonly Hex[], moment: Moment) {
         liquidationThreshold: Number(account[3]) / ONE_BPS,
         reserves: reserves.filter(({ id }) => isOwed(flags, id) || isPledged(flags, id)),
       });
+    else if ((flags & OWED_FLAGS) !== 0n) dust.add(borrower);
   }
 
-  return { readings, unreadable: await readDebts(failed, moment) };
+  const unreadable = await readDebts(failed, moment);
+  for (const { borrower } of failed) dust.add(borrower);
+  for (const { borrower } of unreadable) dust.delete(borrower);
+
+  return { readings, dust, unreadable };
 }
 
 interface FailedReading {

@@ -9,6 +9,8 @@ interface Entry {
   /** Null for an idle address, and for an unreadable loan. */
   readonly reading: Reading | null;
   readonly unreadable: UnreadableLoan | null;
+  /** An idle address that has a tiny debt, which a price could make large without any event. */
+  readonly isDust: boolean;
   /** Unix seconds. */
   readonly readAt: number;
 }
@@ -28,6 +30,8 @@ const CHECKED_SHARE = 1 / 60;
 const RELIST_SECONDS = 3_600;
 /** A health that is this much below the one that was carried forward cannot come from rounding. */
 const SURPRISE = 0.999;
+/** After the endpoint has left out an event, the loans are read in turn for this long. */
+const DOUBT_SECONDS = 86_400;
 
 /**
  * Who has opted in, and whose loan is due. Reading thousands of loans at every block would take too many requests. So a
@@ -47,6 +51,10 @@ export class Watchlist {
   #hasNewTerms = false;
   /** Whether all events up to the look's block are known. */
   #isFollowing = false;
+  /** Unix seconds: when a loan had last changed without an event. */
+  #surprisedAt = -Infinity;
+  /** Those that the next look reads although no event names them. */
+  #toCheck = new Set<Hex>();
 
   /** Addresses with terms. */
   get count(): number {
@@ -74,6 +82,16 @@ export class Watchlist {
     if (this.#entries.has(borrower)) this.#entries.set(borrower, null);
   }
 
+  /** Somebody relies on this loan being watched, so the next look checks it. */
+  check(borrower: Hex): void {
+    if (this.#entries.has(borrower) && this.#toCheck.size < LOANS_AT_ONCE) this.#toCheck.add(borrower);
+  }
+
+  /** Whether the endpoint has lately left out an event. */
+  doubtsEvents({ now }: Pick<Moment, "now">): boolean {
+    return Math.abs(now - this.#surprisedAt) < DOUBT_SECONDS;
+  }
+
   /** Takes what the events up to the next refresh's block say. Without that, loans are read in turn. */
   noteChanges({ accounts, isGeneral, hasNewTerms, isComplete }: Changes): void {
     this.#isFollowing = isComplete;
@@ -99,30 +117,38 @@ export class Watchlist {
     await this.#list(moment);
 
     const asked = this.#choose(moment);
-    const { readings, unreadable } = await readLoans(asked, moment);
+    const { readings, dust, unreadable } = await readLoans(asked, moment);
     const unreadableLoans = new Map(unreadable.map((loan) => [loan.borrower, this.#recallDebt(loan)]));
     const hasMissedEvent = asked.some((borrower) =>
       this.#isSurprising(borrower, readings.get(borrower), moment),
     );
-    if (hasMissedEvent) this.#changed = new Set(this.#entries.keys());
+    if (hasMissedEvent && !this.doubtsEvents(moment)) this.#changed = new Set(this.#entries.keys());
+    if (hasMissedEvent) this.#surprisedAt = moment.now;
 
     for (const borrower of asked) {
       this.#changed.delete(borrower);
+      this.#toCheck.delete(borrower);
       this.#entries.set(borrower, {
         reading: readings.get(borrower) ?? null,
         unreadable: unreadableLoans.get(borrower) ?? null,
+        isDust: dust.has(borrower),
         readAt: moment.now,
       });
     }
     this.#isFollowing = false;
   }
 
-  /** Whether nothing but prices and interest can have moved the loan since it was read. */
-  #isAccountedFor(borrower: Hex, { reserves }: Moment): boolean {
+  /** Whether, by the events, nothing but prices and interest can have moved the loan since it was read. */
+  #seemsUnchanged(borrower: Hex, { reserves }: Moment): boolean {
     const entry = this.#entries.get(borrower) ?? null;
     if (!this.#isFollowing || entry === null || this.#changed.has(borrower)) return false;
+    if (entry.reading === null) return entry.unreadable === null && !entry.isDust;
 
-    return entry.reading === null ? entry.unreadable === null : canCarryForward(entry.reading, reserves);
+    return canCarryForward(entry.reading, reserves);
+  }
+
+  #isAccountedFor(borrower: Hex, moment: Moment): boolean {
+    return !this.doubtsEvents(moment) && this.#seemsUnchanged(borrower, moment);
   }
 
   #isKnownExactly(borrower: Hex, moment: Moment): boolean {
@@ -134,10 +160,12 @@ export class Watchlist {
 
   /** Whether a loan is worse than events, prices and interest explain. Then others may be too. */
   #isSurprising(borrower: Hex, reading: Reading | undefined, moment: Moment): boolean {
-    const before = this.#entries.get(borrower)?.reading ?? null;
-    if (before === null || reading === undefined || !this.#isAccountedFor(borrower, moment)) return false;
+    if (reading === undefined || !this.#seemsUnchanged(borrower, moment)) return false;
 
-    return reading.health < SURPRISE * carryForward(borrower, before, moment.reserves).health;
+    const before = this.#entries.get(borrower)?.reading ?? null;
+    return (
+      before === null || reading.health < SURPRISE * carryForward(borrower, before, moment.reserves).health
+    );
   }
 
   #findDebtUsd(borrower: Hex): number | null {
@@ -152,7 +180,8 @@ export class Watchlist {
 
   /** A revocation and an opt-in together leave the count as it was, so the list is also read after such events. */
   async #list({ served, borrowers, now, at }: Moment): Promise<void> {
-    const keptSeconds = this.#isFollowing && !this.#hasNewTerms ? RELIST_SECONDS : REREAD_SECONDS;
+    const isListKnown = this.#isFollowing && !this.#hasNewTerms && !this.doubtsEvents({ now });
+    const keptSeconds = isListKnown ? RELIST_SECONDS : REREAD_SECONDS;
     if (borrowers === this.#entries.size && Math.abs(now - this.#listedAt) < keptSeconds) return;
 
     const entries = new Map<Hex, Entry | null>();
@@ -166,6 +195,7 @@ export class Watchlist {
     this.#listedAt = now;
     this.#hasNewTerms = false;
     this.#changed = this.#changed.intersection(entries);
+    this.#toCheck = this.#toCheck.intersection(entries);
   }
 
   #choose(moment: Moment): Hex[] {
@@ -180,6 +210,7 @@ export class Watchlist {
     );
     const chosen = new Set([
       ...all.filter((borrower) => this.#entries.get(borrower) === null),
+      ...this.#toCheck,
       ...this.#sortByAge(payable.map(({ borrower }) => borrower)).slice(0, DUE_IN_A_LOOK),
     ]);
 

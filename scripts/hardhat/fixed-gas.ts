@@ -1,10 +1,10 @@
 // An estimate runs a transaction several times before it is sent. So in Mocha's processes, each transaction gets the most gas
-// that one may have. Tests whose subject is the estimate use `anEstimatingChain`.
-const VARIABLE = "BREAKWATER_FIXED_GAS";
+// that one may have. Programs that a test starts still estimate, and so does a test on `anEstimatingChain`.
+let isFixed = false;
 
-/** For the processes that are started from now on. */
+/** For this process. Call it before Hardhat reads its configuration. */
 export function useFixedGas(): void {
-  process.env[VARIABLE] = "true";
+  isFixed = true;
 }
 
-export const chooseGas = (): number | "auto" => (process.env[VARIABLE] === "true" ? 2 ** 24 : "auto");
+export const chooseGas = (): number | "auto" => (isFixed ? 2 ** 24 : "auto");

@@ -1,4 +1,7 @@
 import { toJson } from "../../committee/lib/json.ts";
+import { useFixedGas } from "./fixed-gas.ts";
+
+useFixedGas();
 
 /** Mocha's processes report as JSON, which has no BigInt: one in a failure would hide the results of the whole file. */
 const send = process.send?.bind(process);

@@ -5,7 +5,6 @@ import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult, successfulResult } from "hardhat/utils/result";
 import Mocha from "mocha";
 import { compileFor } from "./compile-for.ts";
-import { useFixedGas } from "./fixed-gas.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {
@@ -29,7 +28,6 @@ const mochaTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
     return (await runSuper({ ...given, testFiles: files })) as unknown;
   if (!noCompile) await hre.tasks.getTask("build").run({});
 
-  useFixedGas();
   return runOnEveryCore(files, options, hre);
 };
 

@@ -100,7 +100,9 @@ function describeEnd(result: CrisisResult): string[] {
 /** Both sides are modelled, so that only the forecast differs. */
 function describeForecast({ worth: { modelled, fixedTrigger } }: CrisisResult): string {
   const addedUsd = fixedTrigger.borrowersPaidUsd - modelled.guarded.borrowersPaidUsd;
-  const amount = addedUsd === 0 ? "nothing" : usd(Math.abs(addedUsd));
+  if (addedUsd === 0)
+    return "In a modelled rerun, borrowers paid the same with the forecast as with a fixed trigger.";
 
+  const amount = usd(Math.abs(addedUsd));
   return `In a modelled rerun, the forecast ${addedUsd < 0 ? "cost" : "saved"} borrowers ${amount} more than a fixed trigger did.`;
 }

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
 import { LOOP_MODE } from "../../simulation/book.ts";
 import type { Protection, Side } from "../../simulation/market.ts";
@@ -126,7 +127,13 @@ async function otherPolicies(played: Played): Promise<Policies> {
 export async function redraw(played: Played, turnoverPerDay: number): Promise<Both<Side[]>[]> {
   const economy = { ...played.economy, book: { ...played.economy.book, turnoverPerDay } };
   const draws: Both<Side[]>[] = [];
-  for (let seed = 1; seed <= DRAWS; seed++) draws.push(await replay({ ...played, economy }, seed));
+
+  for (let seed = 1; seed <= DRAWS; seed++) {
+    // A replay never waits for anything, so Ctrl-C would go unheard.
+    await setImmediate();
+    draws.push(await replay({ ...played, economy }, seed));
+  }
+
   return draws;
 }
 

@@ -1,7 +1,11 @@
 import { expect } from "chai";
-import { ZeroAddress } from "ethers";
+import { MaxUint256, ZeroAddress } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { Logger } from "../../../committee/lib/logger.ts";
+import { termsIn } from "../../../committee/protection/contract.ts";
 import { LOOP_MODE, WETH } from "../../fixtures/deployDeleverager.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { aKeeper, addEmptyOptIns, deploySelling, growDebts, openLoans } from "./aKeeper.ts";
@@ -34,7 +38,9 @@ describe("A keeper with many loans", () => {
       if (method === "eth_call") reads += JSON.stringify(params[0]).match(READS_A_LOAN)?.length ?? 0;
       return tamper?.(method, params);
     };
-    const { keeper, look } = aKeeper(kept, { dryRun: true, tamper: count });
+    const warnings: unknown[] = [];
+    const log = { ...silentLogger, warn: ({ event }: { event?: unknown }) => warnings.push(event) };
+    const { keeper, look, rpc } = aKeeper(kept, { dryRun: true, tamper: count, log: log as Logger });
 
     const pass = async (blocks = 1, seconds = 12): Promise<number> => {
       reads = 0;
@@ -46,19 +52,20 @@ describe("A keeper with many loans", () => {
     };
 
     await pass(2);
-    return { pass, countDue: (): number => keeper.state.due };
+    return { keeper, rpc, warnings, pass, countDue: (): number => keeper.state.due };
   }
 
   const hideLogs: Tamper = (method) => (method === "eth_getLogs" ? [] : undefined);
   const borrowMore = (): Promise<unknown> => kept.borrow(kept.borrower, "USDC", 5_000);
 
   it("K13: reads a sixtieth of them in a minute while nothing happens, and one that an event names", async () => {
-    const { pass, countDue } = await start();
+    const { pass, countDue, warnings } = await start();
     expect(await pass(10, 60)).to.equal(10 * 2);
 
     await kept.borrow(kept.borrower, "USDC", 1);
     expect(await pass(2)).to.equal(1);
     expect(countDue()).to.equal(0);
+    expect(warnings).to.be.empty;
   });
 
   for (const [second, reads] of [
@@ -228,5 +235,61 @@ describe("A keeper with many loans", () => {
 
     expect(countDue()).to.equal(1);
     expect(await pass()).to.be.above(100);
+  });
+
+  /** Asks about the fixture's loan as the web app does. */
+  async function showLoan({ keeper, rpc }: Awaited<ReturnType<typeof start>>): Promise<void> {
+    const { signal } = new AbortController();
+    const terms = termsIn(await kept.deleverager.termsOf(kept.borrower));
+    const blockHash = (await rpc.head(signal)).hash;
+    const at = { reader: rpc, multicall: lowerHex(kept.multicall), blockHash, signal };
+
+    await keeper.readService(lowerHex(kept.borrower.address), terms!, at);
+  }
+
+  it("K13: checks a loan that the web app shows, warns of its missing log, and misses no second change", async () => {
+    const running = await start(hideLogs);
+    const { pass, countDue, warnings } = running;
+    await kept.borrow(kept.borrower, "USDC", 100);
+
+    await showLoan(running);
+    await pass(2);
+    expect(warnings).to.deep.equal(["deleverager.logs-missing"]);
+
+    await borrowMore();
+    await pass(5);
+    expect(countDue()).to.equal(1);
+    expect(warnings).to.have.length(1);
+
+    await pass(1, 86_400);
+    expect(await pass(1, 60), "it follows events again").to.equal(2);
+  });
+
+  it("K13: warns of a missing log when an address without a debt turns out to have one", async () => {
+    const { aave, tokens, borrower } = kept;
+    const usdc = await ethers.getContractAt("DemoToken", tokens.USDC);
+    await usdc.mint(borrower, 10n ** 12n);
+    await usdc.connect(borrower).approve(aave.pool, MaxUint256);
+    await aave.pool.connect(borrower).repay(usdc, MaxUint256, 2, borrower);
+    const running = await start(hideLogs);
+
+    await borrowMore();
+    await showLoan(running);
+    await running.pass();
+
+    expect(running.warnings).to.deep.equal(["deleverager.logs-missing"]);
+  });
+
+  it("K13: reads a loan again after ten minutes whose debt only a false price made tiny", async () => {
+    await borrowMore();
+    await kept.setPrice("USDC", 0.0001);
+    const { pass, countDue, warnings } = await start();
+    expect(countDue()).to.equal(0);
+
+    await kept.setPrice("USDC", 1);
+    await pass(1, 600);
+
+    expect(countDue()).to.equal(1);
+    expect(warnings).to.be.empty;
   });
 });
