@@ -98,7 +98,9 @@ async function runNpm(node, needs, hold) {
   writeFileSync(MARKER, BEGUN);
   const packages = locked(all);
   const what = [...(add ? ["install", "--no-save"] : ["ci"]), ...LEVELS[all], "--include=optional"];
-  await npm(node, what, ROOT, () => `${present(packages).length} of ${packages.length} packages`, hold);
+  // The lockfile does not say which packages a replay leaves out.
+  const total = all === "replay" ? "" : ` of ${packages.length}`;
+  await npm(node, what, ROOT, () => `${present(packages).length}${total} packages`, hold);
   removeForeignRuntimes();
   writeFileSync(MARKER, fingerprint(all));
 }

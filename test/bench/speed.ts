@@ -43,6 +43,7 @@ async function time<Mark extends string>(
     const at = lines.find(({ text }) => mark.test(text))?.at ?? fail(`printed no ${String(mark)}`);
     return [name, (at - begun) / 1_000];
   });
+
   return {
     ...(Object.fromEntries(reached) as Record<Mark, number>),
     end: (performance.now() - begun) / 1_000,
@@ -63,18 +64,24 @@ async function measureCommit(commit: string, folder: string): Promise<Seconds> {
     { firstScore: /^The first report is accepted/, summary: /fees and penalties/ },
     { cwd: clone(commit, folder), path: OWN_PATH },
   );
+  const ofDemo = { startToSummarySeconds: demo.summary, startToFirstScoreSeconds: demo.firstScore };
+  printSeconds(ofDemo);
+
   const tests = await time(
     "npm ci && echo Installed && npx hardhat test",
     { installed: /^Installed$/, compiled: /^Running Solidity tests/ },
     { cwd: clone(commit, folder), path: [dirname(process.execPath), ...OWN_PATH] },
   );
+  const ofTests = { compilationSeconds: tests.compiled - tests.installed, installAndTestSeconds: tests.end };
+  printSeconds(ofTests);
 
-  return {
-    startToSummarySeconds: demo.summary,
-    startToFirstScoreSeconds: demo.firstScore,
-    compilationSeconds: tests.compiled - tests.installed,
-    installAndTestSeconds: tests.end,
-  };
+  return { ...ofDemo, ...ofTests };
+}
+
+/** Three pairs take most of an hour, so each figure is printed as soon as it is known. */
+function printSeconds(seconds: Seconds): void {
+  for (const [name, value] of Object.entries(seconds))
+    process.stderr.write(`  ${name}: ${Math.round(value)}\n`);
 }
 
 /** The ratio is the median of the pairs' ratios, so it holds while the machine's speed drifts. */
@@ -105,7 +112,6 @@ export async function measureSpeed(against: string, pairCount = 3): Promise<obje
           `Pair ${pair} of ${pairCount}: timing fresh clones of ${commits[side].slice(0, 8)}.\n`,
         );
         seconds[side] = await measureCommit(commits[side], join(parent, side));
-        process.stderr.write(`${JSON.stringify(seconds[side])}\n`);
       }
       pairs.push(seconds);
     }
