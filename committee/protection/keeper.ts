@@ -106,7 +106,7 @@ export class ProtectionKeeper implements LoanKeeper {
     this.#parts = {
       wallet,
       bookkeeper,
-      watchlist: new Watchlist(),
+      watchlist: new Watchlist(deps.log),
       changes: new ChangeWatch(deps),
       surveyor: { account, failures, readOutlets, turns: new Turns() },
       looks: new LookRecord(deps),

@@ -2,7 +2,6 @@ import type { GasWallet } from "../chain/gas-wallet.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Logger } from "../lib/logger.ts";
 import type { Block } from "../market/chain-reader.ts";
 import type { Backlog } from "./backlog.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
@@ -38,7 +37,6 @@ interface PassDeps {
   readonly config: { readonly chain: { readonly multicall: Hex }; readonly dryRun: boolean };
   readonly rpc: Rpc;
   readonly clock: Clock;
-  readonly log: Logger;
 }
 
 /** While no loan is due, the keeper's own tokens and the price of gas are read this often. */
@@ -78,7 +76,8 @@ export class PassRunner {
 
   /** Reads the loans at the newest block, and sends what is due. */
   async run(signal: AbortSignal): Promise<Progress> {
-    const { backlog, bookkeeper, liquidations, looks, reader, sender, surveyor, watchlist } = this.#parts;
+    const { backlog, bookkeeper, changes, liquidations, looks, reader, sender, surveyor, watchlist } =
+      this.#parts;
     const { config, rpc, clock } = this.#deps;
 
     await sender.settle(signal);
@@ -92,7 +91,8 @@ export class PassRunner {
     await sender.search(moment, head);
     await bookkeeper.judgeMisses(at);
     await liquidations.search(head.number, moment, watchlist);
-    await this.#refreshLoans(head, moment);
+    watchlist.noteChanges(await changes.search(head, moment), head);
+    await watchlist.refresh(moment);
     liquidations.noteDebts(watchlist);
     backlog.noteUnreadable(watchlist.unreadable);
 
@@ -114,20 +114,6 @@ export class PassRunner {
       for (const borrower of bookkeeper.peekRepaid()) backlog.remove(borrower);
       looks.seen = head;
     }
-  }
-
-  async #refreshLoans(head: Block, moment: Moment): Promise<void> {
-    const { changes, watchlist } = this.#parts;
-    const hadDoubts = watchlist.doubtsEvents(moment);
-
-    watchlist.noteChanges(await changes.search(head, moment));
-    await watchlist.refresh(moment);
-
-    if (!hadDoubts && watchlist.doubtsEvents(moment))
-      this.#deps.log.warn(
-        { event: "deleverager.logs-missing" },
-        'A loan has changed without a log, so the keeper reads all loans in turn for a day: check "chain.rpcUrls".',
-      );
   }
 
   /** Where the chain's time leaps, as in a replay, the price of gas and the holdups are old whatever the clock says. */

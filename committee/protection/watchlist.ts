@@ -1,7 +1,11 @@
 import { deleveragerAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
+import { silentLogger } from "../lib/logger.ts";
+import type { Logger } from "../lib/logger.ts";
+import type { Block } from "../market/chain-reader.ts";
 import { readView } from "../market/views.ts";
 import type { Changes } from "./changes.ts";
+import { LogDoubts } from "./doubts.ts";
 import { LOANS_AT_ONCE, canCarryForward, carryForward, isPlain, readLoans } from "./readings.ts";
 import type { DueLoan, Moment, Reading, UnreadableLoan } from "./readings.ts";
 
@@ -17,7 +21,7 @@ interface Entry {
 
 /** Of one request, which an endpoint gives some 30M gas. */
 const BORROWERS_AT_ONCE = 2_000;
-/** A look reads again at most so many loans that may be due, and so many others whose turn it is. */
+/** A look reads again at most so many loans that may be due, so many that an event names, and as many whose turn it is. */
 const DUE_IN_A_LOOK = 200;
 const OTHERS_IN_A_LOOK = 300;
 /** A loan that events and prices do not account for is read again after this time, unless more wait than the looks can read. */
@@ -30,8 +34,6 @@ const CHECKED_SHARE = 1 / 60;
 const RELIST_SECONDS = 3_600;
 /** A health that is this much below the one that was carried forward cannot come from rounding. */
 const SURPRISE = 0.999;
-/** After the endpoint has left out an event, the loans are read in turn for this long. */
-const DOUBT_SECONDS = 86_400;
 
 /**
  * Who has opted in, and whose loan is due. Reading thousands of loans at every block would take too many requests. So a
@@ -48,13 +50,18 @@ export class Watchlist {
   #checkedAt = -Infinity;
   /** Those that may have changed since they were read. */
   #changed = new Set<Hex>();
+  /** Those of them whom an event has named. */
+  #named = new Set<Hex>();
   #hasNewTerms = false;
   /** Whether all events up to the look's block are known. */
   #isFollowing = false;
-  /** Unix seconds: when a loan had last changed without an event. */
-  #surprisedAt = -Infinity;
   /** Those that the next look reads although no event names them. */
   #toCheck = new Set<Hex>();
+  readonly #doubts: LogDoubts;
+
+  constructor(log: Logger = silentLogger) {
+    this.#doubts = new LogDoubts(log);
+  }
 
   /** Addresses with terms. */
   get count(): number {
@@ -87,18 +94,15 @@ export class Watchlist {
     if (this.#entries.has(borrower) && this.#toCheck.size < LOANS_AT_ONCE) this.#toCheck.add(borrower);
   }
 
-  /** Whether the endpoint has lately left out an event. */
-  doubtsEvents({ now }: Pick<Moment, "now">): boolean {
-    return Math.abs(now - this.#surprisedAt) < DOUBT_SECONDS;
-  }
-
   /** Takes what the events up to the next refresh's block say. Without that, loans are read in turn. */
-  noteChanges({ accounts, isGeneral, hasNewTerms, isComplete }: Changes): void {
+  noteChanges(changes: Changes, head: Block): void {
+    const { accounts, isGeneral, hasNewTerms, isComplete } = changes;
     this.#isFollowing = isComplete;
     this.#hasNewTerms ||= hasNewTerms || isGeneral;
+    this.#doubts.noteChanges(changes, head);
 
-    for (const account of isGeneral ? this.#entries.keys() : accounts)
-      if (this.#entries.has(account)) this.#changed.add(account);
+    this.#named = this.#named.union(accounts.intersection(this.#entries));
+    this.#changed = isGeneral ? new Set(this.#entries.keys()) : this.#changed.union(this.#named);
   }
 
   /** The loans that the last readings and these prices find due, without a request. Those below a health of 1 too. */
@@ -119,13 +123,11 @@ export class Watchlist {
     const asked = this.#choose(moment);
     const { readings, dust, unreadable } = await readLoans(asked, moment);
     const unreadableLoans = new Map(unreadable.map((loan) => [loan.borrower, this.#recallDebt(loan)]));
-    const hasMissedEvent = asked.some((borrower) =>
-      this.#isSurprising(borrower, readings.get(borrower), moment),
-    );
-    if (hasMissedEvent && !this.doubtsEvents(moment)) this.#changed = new Set(this.#entries.keys());
-    if (hasMissedEvent) this.#surprisedAt = moment.now;
 
     for (const borrower of asked) {
+      if (this.#isSurprising(borrower, readings.get(borrower), moment)) this.#doubts.noteSurprise(borrower);
+
+      this.#named.delete(borrower);
       this.#changed.delete(borrower);
       this.#toCheck.delete(borrower);
       this.#entries.set(borrower, {
@@ -148,7 +150,7 @@ export class Watchlist {
   }
 
   #isAccountedFor(borrower: Hex, moment: Moment): boolean {
-    return !this.doubtsEvents(moment) && this.#seemsUnchanged(borrower, moment);
+    return !this.#doubts.exist && this.#seemsUnchanged(borrower, moment);
   }
 
   #isKnownExactly(borrower: Hex, moment: Moment): boolean {
@@ -180,7 +182,7 @@ export class Watchlist {
 
   /** A revocation and an opt-in together leave the count as it was, so the list is also read after such events. */
   async #list({ served, borrowers, now, at }: Moment): Promise<void> {
-    const isListKnown = this.#isFollowing && !this.#hasNewTerms && !this.doubtsEvents({ now });
+    const isListKnown = this.#isFollowing && !this.#hasNewTerms && !this.#doubts.exist;
     const keptSeconds = isListKnown ? RELIST_SECONDS : REREAD_SECONDS;
     if (borrowers === this.#entries.size && Math.abs(now - this.#listedAt) < keptSeconds) return;
 
@@ -195,6 +197,7 @@ export class Watchlist {
     this.#listedAt = now;
     this.#hasNewTerms = false;
     this.#changed = this.#changed.intersection(entries);
+    this.#named = this.#named.intersection(entries);
     this.#toCheck = this.#toCheck.intersection(entries);
   }
 
@@ -211,6 +214,7 @@ export class Watchlist {
     const chosen = new Set([
       ...all.filter((borrower) => this.#entries.get(borrower) === null),
       ...this.#toCheck,
+      ...this.#sortByTurn([...this.#named]).slice(0, OTHERS_IN_A_LOOK),
       ...this.#sortByAge(payable.map(({ borrower }) => borrower)).slice(0, DUE_IN_A_LOOK),
     ]);
 
@@ -220,9 +224,9 @@ export class Watchlist {
       (borrower) =>
         this.#isAccountedFor(borrower, moment) && !dueBorrowers.has(borrower) ? "settled" : "open",
     );
-    const late = open
-      .filter((borrower) => this.#changed.has(borrower) || this.#findTurn(borrower) <= moment.now)
-      .sort((a, b) => this.#findTurn(a) - this.#findTurn(b));
+    const late = this.#sortByTurn(
+      open.filter((borrower) => this.#changed.has(borrower) || this.#findTurn(borrower) <= moment.now),
+    );
 
     this.behind = Math.max(0, late.length - OTHERS_IN_A_LOOK);
     return [...chosen, ...late.slice(0, OTHERS_IN_A_LOOK), ...this.#takeSample(settled, moment)];
@@ -247,6 +251,10 @@ export class Watchlist {
 
   #findReadAt(borrower: Hex): number {
     return this.#entries.get(borrower)?.readAt ?? 0;
+  }
+
+  #sortByTurn(borrowers: Hex[]): Hex[] {
+    return borrowers.sort((a, b) => this.#findTurn(a) - this.#findTurn(b));
   }
 
   #sortByAge(borrowers: Hex[]): Hex[] {

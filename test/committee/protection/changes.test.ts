@@ -1,61 +1,25 @@
 import { expect } from "chai";
-import { MaxUint256, ZeroAddress } from "ethers";
+import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { Logger } from "../../../committee/lib/logger.ts";
-import { termsIn } from "../../../committee/protection/contract.ts";
 import { LOOP_MODE, WETH } from "../../fixtures/deployDeleverager.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { aKeeper, addEmptyOptIns, deploySelling, growDebts, openLoans } from "./aKeeper.ts";
+import { growDebts, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
+import { deployLargeBook, hideLogs, startCounting } from "./aLargeBook.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
 
-/** The call data of `getUserAccountData` begins so. */
-const READS_A_LOAN = /bf92857c/g;
-
-/** The fixture's loan has a health of 1.66, among so many other addresses that the keeper cannot read all at once. */
-async function deployLargeBook(): Promise<Selling> {
-  const kept = await deploySelling(connection);
-  await addEmptyOptIns(kept, 119n);
-  await kept.protect();
-  return kept;
-}
+const deploy = (): Promise<Selling> => deployLargeBook(connection);
 
 describe("A keeper with many loans", () => {
   let kept: Selling;
   beforeEach(async () => {
-    kept = await networkHelpers.loadFixture(deployLargeBook);
+    kept = await networkHelpers.loadFixture(deploy);
   });
 
-  /** It only simulates, so a due loan stays due. `pass` resolves with how many loans it has read in those blocks. */
-  async function start(tamper?: Tamper) {
-    let reads = 0;
-    const count: Tamper = (method, params) => {
-      if (method === "eth_call") reads += JSON.stringify(params[0]).match(READS_A_LOAN)?.length ?? 0;
-      return tamper?.(method, params);
-    };
-    const warnings: unknown[] = [];
-    const log = { ...silentLogger, warn: ({ event }: { event?: unknown }) => warnings.push(event) };
-    const { keeper, look, rpc } = aKeeper(kept, { dryRun: true, tamper: count, log: log as Logger });
-
-    const pass = async (blocks = 1, seconds = 12): Promise<number> => {
-      reads = 0;
-      for (let block = 0; block < blocks; block++) {
-        await networkHelpers.time.increase(seconds);
-        await look(1_000 * seconds);
-      }
-      return reads;
-    };
-
-    await pass(2);
-    return { keeper, rpc, warnings, pass, countDue: (): number => keeper.state.due };
-  }
-
-  const hideLogs: Tamper = (method) => (method === "eth_getLogs" ? [] : undefined);
+  const start = (tamper?: Tamper) => startCounting(kept, tamper);
   const borrowMore = (): Promise<unknown> => kept.borrow(kept.borrower, "USDC", 5_000);
 
   it("K13: reads a sixtieth of them in a minute while nothing happens, and one that an event names", async () => {
@@ -225,59 +189,6 @@ describe("A keeper with many loans", () => {
     await pass(5);
 
     expect(countDue()).to.equal(1);
-  });
-
-  it("K13: finds within an hour a change whose log the endpoint hides, and then reads all loans", async () => {
-    const { pass, countDue } = await start(hideLogs);
-    await borrowMore();
-
-    for (let minute = 0; minute < 60 && countDue() === 0; minute++) await pass(1, 60);
-
-    expect(countDue()).to.equal(1);
-    expect(await pass()).to.be.above(100);
-  });
-
-  /** Asks about the fixture's loan as the web app does. */
-  async function showLoan({ keeper, rpc }: Awaited<ReturnType<typeof start>>): Promise<void> {
-    const { signal } = new AbortController();
-    const terms = termsIn(await kept.deleverager.termsOf(kept.borrower));
-    const blockHash = (await rpc.head(signal)).hash;
-    const at = { reader: rpc, multicall: lowerHex(kept.multicall), blockHash, signal };
-
-    await keeper.readService(lowerHex(kept.borrower.address), terms!, at);
-  }
-
-  it("K13: checks a loan that the web app shows, warns of its missing log, and misses no second change", async () => {
-    const running = await start(hideLogs);
-    const { pass, countDue, warnings } = running;
-    await kept.borrow(kept.borrower, "USDC", 100);
-
-    await showLoan(running);
-    await pass(2);
-    expect(warnings).to.deep.equal(["deleverager.logs-missing"]);
-
-    await borrowMore();
-    await pass(5);
-    expect(countDue()).to.equal(1);
-    expect(warnings).to.have.length(1);
-
-    await pass(1, 86_400);
-    expect(await pass(1, 60), "it follows events again").to.equal(2);
-  });
-
-  it("K13: warns of a missing log when an address without a debt turns out to have one", async () => {
-    const { aave, tokens, borrower } = kept;
-    const usdc = await ethers.getContractAt("DemoToken", tokens.USDC);
-    await usdc.mint(borrower, 10n ** 12n);
-    await usdc.connect(borrower).approve(aave.pool, MaxUint256);
-    await aave.pool.connect(borrower).repay(usdc, MaxUint256, 2, borrower);
-    const running = await start(hideLogs);
-
-    await borrowMore();
-    await showLoan(running);
-    await running.pass();
-
-    expect(running.warnings).to.deep.equal(["deleverager.logs-missing"]);
   });
 
   it("K13: reads a loan again after ten minutes whose debt only a false price made tiny", async () => {
