@@ -181,7 +181,6 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
   /** All that moves a market after the round's report. It carries one time, so interest cannot tell the two apart. */
   const playPhase = async (now: StageHour, round: number, report: AcceptedReport | undefined) => {
     // Steward and guardian act on the new scores.
-    await chain.startPhase();
     const called = await callHooks(round);
     const scored = await readMarkets(breakwater, aave, report);
     const [guardedBps = null, controlBps = null] = await Promise.all(pools.map(lossOf));
@@ -205,7 +204,9 @@ async function play(plot: CrisisPlot, stage: Stage<CrisisHour>): Promise<CrisisS
     const hour = path.hours[path.from + now.hour] ?? 0;
     const round = hour / HOUR_S;
     const { report, ...begun } = await stage.beginRound(hour);
-    const { called, scored, lossBps, assetLossBps } = await playPhase(now, round, report);
+    const { called, scored, lossBps, assetLossBps } = await chain.holdTime(hour, () =>
+      playPhase(now, round, report),
+    );
 
     // Late in the hour a node records what the pools have lost, and settles whose forecasts of yesterday came true.
     await chain.mineAt(hour + LATE_IN_THE_HOUR_S);

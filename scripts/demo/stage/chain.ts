@@ -22,7 +22,8 @@ export async function startChain(time: number, port: number) {
   // By default a contract is read in a pending block, whose time would follow the wall clock.
   const call = ethers.provider.call.bind(ethers.provider);
   ethers.provider.call = (tx) => call({ ...tx, blockTag: tx.blockTag ?? "latest" });
-  const setGasPrice = holdGasPrice(provider);
+  let isTimeHeld = false;
+  const setGasPrice = holdGasPrice(provider, () => (isTimeHeld ? stamp() : Promise.resolve()));
   const shared = sharingAnswers(provider);
   const served = holdingHead(shared);
   const server = await serveRpc(applyFeeCap(served), port);
@@ -62,6 +63,21 @@ export async function startChain(time: number, port: number) {
     startPhase: async (next?: number): Promise<void> => {
       phase = next ?? (await now()) + PHASE_GAP_S;
       await mineAt(phase);
+    },
+    /**
+     * Runs the action as a phase that begins shortly after `start`. Every block carries its time, even a node's, so the
+     * interest in a run does not depend on the machine's speed. A price of gas must have been set.
+     */
+    holdTime: async <T>(start: number, action: () => Promise<T>): Promise<T> => {
+      phase = Math.max(start + PHASE_GAP_S, await now());
+      isTimeHeld = true;
+
+      try {
+        await provider.request({ method: "evm_mine", params: [] });
+        return await action();
+      } finally {
+        isTimeHeld = false;
+      }
     },
     /** Sends a transaction at the phase's time and waits until it is mined. */
     send: async (transaction: () => Promise<TransactionResponse>): Promise<TransactionReceipt | null> => {

@@ -15,8 +15,12 @@ const MINING = new Set(["eth_sendTransaction", "eth_sendRawTransaction", "evm_mi
 /**
  * Holds a chain's base fee, which would otherwise fall by an eighth with each of its nearly empty blocks. Returns the function
  * that sets the price of gas in gwei, from the next block on. Until it is called, the chain is left alone.
+ * @param prepareBlock runs before each block, and no other block comes between the two
  */
-export function holdGasPrice(provider: Provider): (gwei: number) => Promise<void> {
+export function holdGasPrice(
+  provider: Provider,
+  prepareBlock?: () => Promise<void>,
+): (gwei: number) => Promise<void> {
   const request = provider.request.bind(provider);
   let baseFee: bigint | null = null;
   let last: Promise<unknown> = Promise.resolve();
@@ -31,8 +35,13 @@ export function holdGasPrice(provider: Provider): (gwei: number) => Promise<void
     return turn;
   };
 
+  const mine: Provider["request"] = async (call) => {
+    await prepareBlock?.();
+    return request(call);
+  };
+
   provider.request = (call) =>
-    baseFee !== null && MINING.has(call.method) ? inTurn(() => request(call)) : request(call);
+    baseFee !== null && MINING.has(call.method) ? inTurn(() => mine(call)) : request(call);
 
   return async (gwei) => {
     const price = BigInt(Math.round(gwei * 1e9));
