@@ -18,6 +18,8 @@ export interface Changes {
   readonly accounts: Set<Hex>;
   /** Any loan may have changed: by a reorganisation, by the pool's settings, or in blocks that were not searched. */
   isGeneral: boolean;
+  /** A log says that the pool's settings have changed. */
+  hasNewSettings: boolean;
   /** Somebody has set or revoked terms. */
   hasNewTerms: boolean;
   /** False where logs could not be read, so that more may have changed. */
@@ -86,7 +88,13 @@ export class ChangeWatch {
 
   /** An endpoint that refuses logs must not stop the repayments, so this only says that its answer is incomplete. */
   async search(head: Block, moment: Moment): Promise<Changes> {
-    const changes: Changes = { accounts: new Set(), isGeneral: false, hasNewTerms: false, isComplete: false };
+    const changes: Changes = {
+      accounts: new Set(),
+      isGeneral: false,
+      hasNewSettings: false,
+      hasNewTerms: false,
+      isComplete: false,
+    };
     const { signal } = moment.at;
     const last = this.#last;
     this.#last = null;
@@ -158,7 +166,8 @@ export class ChangeWatch {
     this.#taken.set(key, BigInt(log.blockNumber));
 
     const [topic = ""] = log.topics;
-    changes.isGeneral ||= OF_ALL_LOANS.has(topic);
+    changes.hasNewSettings ||= OF_ALL_LOANS.has(topic);
+    changes.isGeneral ||= changes.hasNewSettings;
     changes.hasNewTerms ||= OF_TERMS.has(topic);
     for (const account of indexedIn(log)) changes.accounts.add(account);
   }

@@ -34,12 +34,13 @@ export class LogDoubts {
     if (!this.#awaited.has(borrower)) this.#awaited.set(borrower, this.#block);
   }
 
-  noteChanges({ accounts, isGeneral }: Changes, head: Block): void {
+  /** Only a log explains a change. An endpoint that loses logs may well fail or reorganise too. */
+  noteChanges({ accounts, hasNewSettings }: Changes, head: Block): void {
     this.#block = head.number;
     this.#now = Number(head.timestamp);
 
     for (const [borrower, block] of this.#awaited) {
-      const isExplained = isGeneral || accounts.has(borrower);
+      const isExplained = hasNewSettings || accounts.has(borrower);
       if (!isExplained && head.number <= block + UNSETTLED_BLOCKS) continue;
 
       this.#awaited.delete(borrower);

@@ -24,6 +24,8 @@ const BORROWERS_AT_ONCE = 2_000;
 /** A look reads again at most so many loans that may be due, so many that an event names, and as many whose turn it is. */
 const DUE_IN_A_LOOK = 200;
 const OTHERS_IN_A_LOOK = 300;
+/** Of these, so many may be idle addresses while loans wait. */
+const IDLE_IN_A_LOOK = 30;
 /** A loan that events and prices do not account for is read again after this time, unless more wait than the looks can read. */
 const REREAD_SECONDS = 60;
 const REREAD_IDLE_SECONDS = 600;
@@ -214,7 +216,7 @@ export class Watchlist {
     const chosen = new Set([
       ...all.filter((borrower) => this.#entries.get(borrower) === null),
       ...this.#toCheck,
-      ...this.#sortByTurn([...this.#named]).slice(0, OTHERS_IN_A_LOOK),
+      ...this.#takeInTurn([...this.#named]),
       ...this.#sortByAge(payable.map(({ borrower }) => borrower)).slice(0, DUE_IN_A_LOOK),
     ]);
 
@@ -224,12 +226,22 @@ export class Watchlist {
       (borrower) =>
         this.#isAccountedFor(borrower, moment) && !dueBorrowers.has(borrower) ? "settled" : "open",
     );
-    const late = this.#sortByTurn(
-      open.filter((borrower) => this.#changed.has(borrower) || this.#findTurn(borrower) <= moment.now),
+    const late = open.filter(
+      (borrower) => this.#changed.has(borrower) || this.#findTurn(borrower) <= moment.now,
     );
 
     this.behind = Math.max(0, late.length - OTHERS_IN_A_LOOK);
-    return [...chosen, ...late.slice(0, OTHERS_IN_A_LOOK), ...this.#takeSample(settled, moment)];
+    return [...chosen, ...this.#takeInTurn(late), ...this.#takeSample(settled, moment)];
+  }
+
+  /** As many as a look has room for. Idle addresses are free to make, so they cannot crowd out the loans. */
+  #takeInTurn(borrowers: Hex[]): Hex[] {
+    const { idle = [], loans = [] } = Object.groupBy(this.#sortByAge(borrowers), (borrower) =>
+      this.#isIdle(borrower) ? "idle" : "loans",
+    );
+
+    const reserved = idle.splice(0, IDLE_IN_A_LOOK);
+    return [...reserved, ...loans, ...idle].slice(0, OTHERS_IN_A_LOOK);
   }
 
   /** Those of the loans that need no reading which are checked now. */
@@ -243,18 +255,17 @@ export class Watchlist {
     );
   }
 
-  /** Unix seconds. Idle addresses are free to make, so they come after the loans. */
+  #isIdle(borrower: Hex): boolean {
+    return this.#findDebtUsd(borrower) === null && !this.#entries.get(borrower)?.unreadable;
+  }
+
+  /** Unix seconds. */
   #findTurn(borrower: Hex): number {
-    const isIdle = this.#findDebtUsd(borrower) === null && !this.#entries.get(borrower)?.unreadable;
-    return this.#findReadAt(borrower) + (isIdle ? REREAD_IDLE_SECONDS : REREAD_SECONDS);
+    return this.#findReadAt(borrower) + (this.#isIdle(borrower) ? REREAD_IDLE_SECONDS : REREAD_SECONDS);
   }
 
   #findReadAt(borrower: Hex): number {
     return this.#entries.get(borrower)?.readAt ?? 0;
-  }
-
-  #sortByTurn(borrowers: Hex[]): Hex[] {
-    return borrowers.sort((a, b) => this.#findTurn(a) - this.#findTurn(b));
   }
 
   #sortByAge(borrowers: Hex[]): Hex[] {

@@ -4,7 +4,7 @@ import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { LOOP_MODE, WETH } from "../../fixtures/deployDeleverager.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { growDebts, openLoans } from "./aKeeper.ts";
+import { addEmptyOptIns, growDebts, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { deployLargeBook, hideLogs, startCounting } from "./aLargeBook.ts";
 
@@ -68,6 +68,18 @@ describe("A keeper with many loans", () => {
 
       expect(countDue()).to.equal(1);
     });
+
+  it("K13: reads a loan before hundreds of empty addresses once the threshold has changed", async () => {
+    await addEmptyOptIns(kept, 620n);
+    const { pass, countDue, showLoan } = await start();
+    await showLoan();
+    await pass(1, 900);
+
+    await CHANGES["a lower threshold"]!();
+    await pass();
+
+    expect(countDue()).to.equal(1);
+  });
 
   describe("of which one is in an eMode", () => {
     beforeEach(async () => {

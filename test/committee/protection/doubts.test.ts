@@ -18,6 +18,14 @@ describe("A keeper whose endpoint leaves out logs", () => {
 
   const borrow = (usd: number): Promise<unknown> => kept.borrow(kept.borrower, "USDC", usd);
 
+  async function repayAll(): Promise<void> {
+    const { aave, tokens, borrower } = kept;
+    const usdc = await ethers.getContractAt("DemoToken", tokens.USDC);
+    await usdc.mint(borrower, 10n ** 12n);
+    await usdc.connect(borrower).approve(aave.pool, MaxUint256);
+    await aave.pool.connect(borrower).repay(usdc, MaxUint256, 2, borrower);
+  }
+
   /** The keeper notices a small borrowing whose log it does not get. From then on, the endpoint shows its logs if told to. */
   async function missOneLog() {
     const endpoint = { isHiding: true };
@@ -60,6 +68,19 @@ describe("A keeper whose endpoint leaves out logs", () => {
     expect(await pass(1, 60)).to.equal(2);
   });
 
+  it("K13: still warns if the chain reorganises before the log is given up", async () => {
+    const { pass, warnings } = await missOneLog();
+    const before = await networkHelpers.takeSnapshot();
+    await pass(1, 13);
+
+    await before.restore();
+    await pass(2);
+    await networkHelpers.mine(64);
+    await pass();
+
+    expect(warnings).to.deep.equal(["deleverager.logs-missing"]);
+  });
+
   it("K13: does not warn of a log that is only late, and follows events again at once", async () => {
     const { pass, warnings, endpoint } = await missOneLog();
 
@@ -71,26 +92,24 @@ describe("A keeper whose endpoint leaves out logs", () => {
     expect(warnings).to.be.empty;
   });
 
-  it("K13: reads a loan that an event names before the many whose turn has come", async () => {
+  it("K13: reads a first borrowing that an event names before the many whose turn has come", async () => {
     await addEmptyOptIns(kept, 620n);
     const { pass, countDue, endpoint, showLoan } = await missOneLog();
     await networkHelpers.mine(65);
-    await showLoan();
-    await pass(1, 600);
+    await pass();
     endpoint.isHiding = false;
 
-    await borrow(5_000);
+    await repayAll();
+    await showLoan();
+    await pass(1, 60);
+    await borrow(15_000);
     await pass(1, 600);
 
     expect(countDue()).to.equal(1);
   });
 
   it("K13: warns when an address without a debt turns out to have one", async () => {
-    const { aave, tokens, borrower } = kept;
-    const usdc = await ethers.getContractAt("DemoToken", tokens.USDC);
-    await usdc.mint(borrower, 10n ** 12n);
-    await usdc.connect(borrower).approve(aave.pool, MaxUint256);
-    await aave.pool.connect(borrower).repay(usdc, MaxUint256, 2, borrower);
+    await repayAll();
 
     const { pass, warnings } = await missOneLog();
     await networkHelpers.mine(64);
