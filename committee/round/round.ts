@@ -117,7 +117,8 @@ async function isBeforeDeployment(
 /** Whether the endpoint has answered, and the fault may lie with a contract that was read. */
 const isAnswer = (error: unknown): error is MarketError | ChainError =>
   error instanceof MarketError ||
-  (error instanceof ChainError && (error.code === "RPC_REFUSED" || error.code === "CALL_REVERTED"));
+  (error instanceof ChainError &&
+    (error.code === "RPC_REFUSED" || error.code === "CALL_REVERTED" || error.data["answered"] === true));
 
 /** Finds the round's block and takes the snapshot there, under the configuration that is in force at that block. */
 async function observe(
