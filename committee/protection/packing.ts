@@ -2,7 +2,7 @@ import type { Rpc } from "../chain/rpc.ts";
 import { CROWDED, describeStake, planBatch } from "./batch-plan.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, createSimulator, writeOrder } from "./executor.ts";
-import type { Order, Simulator } from "./executor.ts";
+import type { Order, Simulator, Trial } from "./executor.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
 import { createFreshRules } from "./single-look.ts";
@@ -69,8 +69,10 @@ export async function packBatch(
   rules: PackingRules,
   simulate: Simulator,
 ): Promise<Batch | null> {
+  let plans = tried;
+
   for (const multiple of SPARE_MULTIPLES) {
-    const { orders, gasLimit, tightBy } = fillBatch(tried, multiple, rules);
+    const { orders, gasLimit, tightBy } = fillBatch(plans, multiple, rules);
     if (orders.length === 0) return null;
 
     const trials = await simulate(
@@ -78,7 +80,10 @@ export async function packBatch(
       gasLimit,
     );
     const lacksGas = trials.some(({ outcome }) => outcome === "NoGas" || outcome === "Failed");
-    if (lacksGas && tightBy === null && multiple !== SPARE_MULTIPLES.at(-1)) continue;
+    if (lacksGas && tightBy === null && multiple !== SPARE_MULTIPLES.at(-1)) {
+      plans = plans.map((one) => withGasOf(one, trials[orders.findIndex(({ plan }) => plan === one.plan)]));
+      continue;
+    }
 
     const good = orders.filter((_, index) => trials[index]?.outcome === "Repaid");
     for (const [index, { order }] of orders.entries()) {
@@ -95,6 +100,10 @@ export async function packBatch(
   }
   return null;
 }
+
+/** An order takes more gas than in its trial where one that came before it there is left out, and the last order then lacks it. */
+const withGasOf = (tried: TriedPlan, trial: Trial | undefined): TriedPlan =>
+  trial?.outcome === "Repaid" ? { ...tried, gasUsed: Math.max(tried.gasUsed, trial.gasUsed) } : tried;
 
 /** The transaction's gas limit at which the executor still begins an order, after those before it have used `usedGas`. */
 const findGasLimit = (usedGas: number, orderLimit: number): number =>
