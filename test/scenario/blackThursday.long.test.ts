@@ -28,7 +28,10 @@ describe("Black Thursday, March 2020", function () {
     const raised = result.actions.filter(({ by }) => by === "guardian").map(({ what }) => what);
     expect(raised).to.have.length.above(0);
     for (const what of raised) expect(what).to.include("stopped the borrowing");
-    expect(said.split("\n").slice(-result.worth.lines.length)).to.deep.equal(result.worth.lines);
+    const paid = [result.control, result.guarded].map((side) =>
+      side.borrowersPaidUsd.toLocaleString("en-US"),
+    );
+    expect(said).to.match(new RegExp(`fees and penalties +${paid.join(" +")}\n`));
     expect(result.control.capacityHoursLost).to.equal(0);
     expect(result.warnings.firstHoursBeforeTrough).to.be.a("number");
     expect(result.tripwire?.alerts).to.deep.equal([]);

@@ -70,7 +70,7 @@ export class Duties {
       judge.note(
         "protected",
         "well",
-        "The web app does not call a healthy loan protected, although the keeper works.",
+        `The web app does not call a healthy loan protected, although the keeper works: ${this.#keepers[0]!.lastService}`,
       );
 
     const isBlind =

@@ -57,6 +57,8 @@ export interface NodeWorld extends ServerDeps {
 
 /** A real node with the default timings, one process after another on the same disk. The last one has no seat. */
 export class CrashNode {
+  /** What the web app last said of the keeper, as JSON. */
+  lastService = "";
   readonly index: number;
   readonly name: string;
   readonly disk = new Disk();
@@ -123,7 +125,10 @@ export class CrashNode {
     const response = await fetch(url, { signal: AbortSignal.timeout(PAGE_PATIENCE_MS) });
     if (!response.ok) throw new Error(`${url} answers ${response.status}: ${await response.text()}`);
 
-    return ((await response.json()) as BorrowerState).pools.some(({ protection }) => protection?.isProtected);
+    const { pools } = (await response.json()) as BorrowerState;
+    this.lastService = JSON.stringify(pools[0]?.protection?.keeper);
+
+    return pools.some(({ protection }) => protection?.isProtected);
   }
 
   #open(transport: ReturnType<Network["transport"]>, isAlive: () => boolean): Promise<RunningNode> {
