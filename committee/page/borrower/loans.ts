@@ -114,15 +114,14 @@ const isLoanKeeper = (keeper: object | undefined): keeper is LoanKeeper =>
   keeper !== undefined && "readService" in keeper;
 
 /** What /api/loan answers for each address at the newest block, without a node: so without votes. */
-export async function readLoanViews(
-  { rpc, multicall, pool, deleverager, keeper, judge = UNJUDGED }: LoanSource,
+export const readLoanViews = (
+  source: LoanSource,
   addresses: readonly string[],
   signal: AbortSignal,
-): Promise<readonly BorrowerState[]> {
-  const { hash: blockHash, number, timestamp } = await rpc.head(signal);
-  const at = { reader: rpc, multicall: lowerHex(multicall), blockHash, signal };
-  const when = { time: Number(timestamp), block: Number(number) };
+): Promise<readonly BorrowerState[]> => openLoanViews(source)(addresses, signal);
 
+/** The same for many blocks. Like a node, it reads the pool's history only once. */
+export function openLoanViews({ rpc, multicall, pool, deleverager, keeper, judge = UNJUDGED }: LoanSource) {
   const read = createPoolReader(
     describeAavePool(lowerHex(pool)),
     {
@@ -132,11 +131,18 @@ export async function readLoanViews(
     },
     judge,
   );
-  const views = addresses.map(lowerHex).map(async (address) => ({
-    address,
-    ...when,
-    pools: [await read(address, { ...when, at })],
-  }));
 
-  return Promise.all(views);
+  return async (addresses: readonly string[], signal: AbortSignal): Promise<readonly BorrowerState[]> => {
+    const { hash: blockHash, number, timestamp } = await rpc.head(signal);
+    const at = { reader: rpc, multicall: lowerHex(multicall), blockHash, signal };
+    const when = { time: Number(timestamp), block: Number(number) };
+
+    const views = addresses.map(lowerHex).map(async (address) => ({
+      address,
+      ...when,
+      pools: [await read(address, { ...when, at })],
+    }));
+
+    return Promise.all(views);
+  };
 }

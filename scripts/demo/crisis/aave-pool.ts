@@ -35,8 +35,6 @@ const LIQUIDATOR_CAPITAL = 1e9;
 const FLASH_PREMIUM_BPS = 5;
 /** Calls in one transaction. */
 const BATCH = 100;
-/** Loans in one read. Hardhat's chain records every step, and the steps of a long call each take twice the time. */
-const READ_AT_ONCE = 20;
 /** The last second that terms can name. */
 const NEVER = 2 ** 40 - 1;
 
@@ -162,12 +160,8 @@ export class AavePool implements Pool {
   }
 
   async balances(borrowers: readonly Borrower[]): Promise<readonly Balance[]> {
-    const loans = borrowers.map((borrower) => this.#loanOf(borrower));
-    const parts = Array.from({ length: Math.ceil(loans.length / READ_AT_ONCE) }, (_, part) =>
-      this.#parts.borrowers.balances(loans.slice(part * READ_AT_ONCE, (part + 1) * READ_AT_ONCE)),
-    );
-    const read = (await Promise.all(parts)).flatMap((part) => [...part]);
-
+    if (borrowers.length === 0) return [];
+    const read = await this.#parts.borrowers.balances(borrowers.map((borrower) => this.#loanOf(borrower)));
     return borrowers.map((borrower, i) => ({
       collateral: this.#tokens(borrower.collateral, read[i]?.collateral),
       second: this.#tokens(secondOf(borrower), read[i]?.second),

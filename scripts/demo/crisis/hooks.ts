@@ -1,6 +1,5 @@
 import { SigningKey, id, toQuantity } from "ethers";
 import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
-import { createRpc } from "../../../committee/chain/rpc.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { sendAndWait } from "../../../committee/chain/send.ts";
 import type { Subject } from "../../../committee/keeping/hooks/actions.ts";
@@ -11,14 +10,13 @@ import type { HookDeps } from "../../../committee/keeping/hooks/due.ts";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
 import type { Block } from "../../../committee/market/chain-reader.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { addressOf } from "../../deploy/plan.ts";
 import type { LocalChain } from "../stage/chain.ts";
 import { GAS_MONEY, applyFeeCap } from "../stage/gas.ts";
-import { askChain } from "../stage/rpc.ts";
+import { askChain, openRpcOn } from "../stage/rpc.ts";
 import type { Action } from "./result.ts";
 import { blamesFeeCap } from "./unsent.ts";
 import type { Unsent } from "./unsent.ts";
@@ -112,13 +110,5 @@ function connect({ connection, chainId, stamp }: Chain): Rpc {
     return askChain(source, method, params);
   };
 
-  const ignore = (): void => undefined;
-  const endpoint = { url: "http://127.0.0.1", pushes: false, onHead: ignore, close: ignore, send };
-  return createRpc({
-    endpoints: [endpoint],
-    chainId,
-    clock: systemClock,
-    log: silentLogger,
-    onFailure: ignore,
-  });
+  return openRpcOn(send, chainId);
 }

@@ -1,5 +1,4 @@
-import { withRpc } from "../../../committee/operator/open-rpc.ts";
-import { readLoanViews } from "../../../committee/page/borrower/loans.ts";
+import { openLoanViews } from "../../../committee/page/borrower/loans.ts";
 import { addressOf } from "../../deploy/plan.ts";
 import { isLoop } from "../../simulation/borrowers.ts";
 import type { Borrower } from "../../simulation/borrowers.ts";
@@ -7,6 +6,7 @@ import type { PricePath } from "../../simulation/price-path.ts";
 import type { Stage } from "../../simulation/stage.ts";
 import type { LoansLine, Twins } from "../recording.ts";
 import type { AssetSite } from "../stage/assets.ts";
+import { askChain, openRpcOn } from "../stage/rpc.ts";
 import type { AavePool } from "./aave-pool.ts";
 import { createChanceJudge } from "./loan-chances.ts";
 
@@ -51,15 +51,19 @@ export function createLoanReader(
     .filter(({ borrower }) => !isLoop(borrower))
     .flatMap(({ borrower: { collateral, second } }) => [collateral, ...(second ? [second.asset] : [])]);
   const times = hours.map(({ hour }) => path.hours[path.from + hour] ?? 0);
-  let judging: ReturnType<typeof createChanceJudge> | undefined;
+  const rpc = openRpcOn(
+    (method, params) => askChain(chain.connection.provider, method, params),
+    chain.chainId,
+  );
+  const open = async () => {
+    const judge = await createChanceJudge({ seats, assets, path, hours: times, held });
+    return openLoanViews({ ...source, rpc, judge });
+  };
+  let opening: ReturnType<typeof open> | undefined;
 
   return async () => {
-    const judge = await (judging ??= createChanceJudge({ seats, assets, path, hours: times, held }));
-    const views = await withRpc(
-      (rpc, signal) => readLoanViews({ ...source, rpc, judge }, accounts, signal),
-      { chainId: chain.chainId, rpcUrls: [chain.wsUrl] },
-      TIMEOUT_MS,
-    );
+    const readViews = await (opening ??= open());
+    const views = await readViews(accounts, AbortSignal.timeout(TIMEOUT_MS));
 
     const lines = shown.map(async ({ name, borrower }, i) => {
       const [guarded, alone] = await Promise.all([

@@ -6,7 +6,12 @@ import { text } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import type { WebSocket } from "ws";
 import { readResult } from "../../../committee/chain/answers.ts";
+import type { Endpoint } from "../../../committee/chain/endpoint.ts";
+import { createRpc } from "../../../committee/chain/rpc.ts";
+import type { Rpc } from "../../../committee/chain/rpc.ts";
+import { systemClock } from "../../../committee/lib/clock.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
 import { revertDataOf } from "../../deploy/record.ts";
 import { DemoError } from "../arguments.ts";
 import { simulateByTraces } from "./simulate.ts";
@@ -221,4 +226,17 @@ export async function askChain(
 ): Promise<unknown> {
   const text = JSON.stringify(await replyTo(source, method, params));
   return readResult({ host, method }, { status: null, retryAfterMs: null, text });
+}
+
+/** A node's reader of a chain in this process, without a socket. */
+export function openRpcOn(send: Endpoint["send"], chainId: number): Rpc {
+  const ignore = (): void => undefined;
+  const endpoint = { url: "http://127.0.0.1", pushes: false, onHead: ignore, close: ignore, send };
+  return createRpc({
+    endpoints: [endpoint],
+    chainId,
+    clock: systemClock,
+    log: silentLogger,
+    onFailure: ignore,
+  });
 }
