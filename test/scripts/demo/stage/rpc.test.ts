@@ -1,4 +1,5 @@
 import { createServer } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { JsonRpcProvider, WebSocketProvider } from "ethers";
@@ -13,12 +14,19 @@ describe("serveRpc", () => {
     const http = new JsonRpcProvider(`http://127.0.0.1:${server.port}`, 31337, { staticNetwork: true });
     const ws = new WebSocketProvider(`ws://127.0.0.1:${server.port}`, 31337, { staticNetwork: true });
     try {
-      const pushed = new Promise((resolve) => void ws.once("block", resolve));
-      // The subscription must stand before the block is mined.
-      await ws.getBlockNumber();
-      await provider.request({ method: "evm_mine", params: [] });
-      expect(await pushed).to.equal(1);
-      expect(await http.getBlockNumber()).to.equal(1);
+      const pushed: number[] = [];
+      await ws.on("block", (number: number) => pushed.push(number));
+
+      // Nothing says when the subscription stands, so blocks are mined until one is pushed.
+      let mined = 0;
+      while (pushed.length === 0) {
+        await provider.request({ method: "evm_mine", params: [] });
+        mined += 1;
+        await delay(20);
+      }
+
+      expect(pushed[0]).to.be.within(1, mined);
+      expect(await http.getBlockNumber()).to.equal(mined);
     } finally {
       http.destroy();
       await ws.destroy();
