@@ -96,19 +96,11 @@ async function callMany(calls: readonly Call[], at: PinnedReader): Promise<reado
   return (await batch.results).slice(from, from + calls.length);
 }
 
-/** A timer takes a millisecond at least, and a round has a hundred reads in a row. Only the page has no setImmediate. */
-const awaitNextTurn = (): Promise<void> =>
-  new Promise((resolve) => {
-    const { setImmediate = setTimeout } = globalThis as {
-      readonly setImmediate?: (run: () => void) => unknown;
-    };
-    setImmediate(resolve);
-  });
-
 function openBatch(at: PinnedReader): Batch {
   const requests: Call[][] = [];
   const ask = async () => {
-    await awaitNextTurn();
+    // The page has no setImmediate.
+    await new Promise((resolve) => setTimeout(resolve));
     batches.delete(at);
     const results: CallResult[] = [];
     for (const calls of requests) {
