@@ -8,8 +8,24 @@ import {
   startCommittee,
   statusOf,
 } from "../fixtures/committee/aCommittee.ts";
-import type { RunningCommittee } from "../fixtures/committee/aCommittee.ts";
+import type { CommitteeChain, RunningCommittee } from "../fixtures/committee/aCommittee.ts";
 import { aMarket } from "../fixtures/deployOracle.ts";
+
+const BROKEN_FEED = `0x${"0b".repeat(20)}`;
+
+const setFeedCode = ({ connection }: CommitteeChain, code: string): Promise<unknown> =>
+  connection.ethers.provider.send("hardhat_setCode", [BROKEN_FEED, code]);
+
+/** Answers every call that names the feed as geth answers one that has run for too long. */
+function abortCallsToFeed({ connection: { provider } }: CommitteeChain): void {
+  const request = provider.request.bind(provider);
+  const aborted = Object.assign(new Error("execution aborted (timeout = 5s)"), { code: -32_000 });
+
+  provider.request = (call) =>
+    call.method === "eth_call" && JSON.stringify(call.params).includes(BROKEN_FEED.slice(2))
+      ? Promise.reject(aborted)
+      : request(call);
+}
 
 describe("One round of seven nodes on the real contracts", () => {
   let committee: RunningCommittee;
@@ -32,21 +48,21 @@ describe("One round of seven nodes on the real contracts", () => {
     }
   });
 
-  for (const [fault, code] of [
-    ["is no contract", "0x"],
-    ["uses up all gas", "0xfe"],
-  ] as const)
+  for (const [fault, breakFeed] of [
+    ["is no contract", (chain) => setFeedCode(chain, "0x")],
+    ["uses up all gas", (chain) => setFeedCode(chain, "0xfe")],
+    ["takes longer than the endpoint allows", abortCallsToFeed],
+  ] satisfies [string, (chain: CommitteeChain) => unknown][])
     it(`fails while a market's feed ${fault}, and goes on once the DAO has replaced that feed`, async () => {
       const chain = await deployCommitteeChain(await network.create());
       const [first, second] = chain.feedAddresses as [string, string];
-      const broken = `0x${"0b".repeat(20)}`;
       const useFeeds = (...feeds: string[]) =>
         chain.oracle.configureMarkets(feeds.map((referenceFeed, i) => aMarket(i, { referenceFeed })));
 
-      await chain.connection.ethers.provider.send("hardhat_setCode", [broken, code]);
+      await breakFeed(chain);
       committee = await startCommittee(chain);
 
-      await useFeeds(first, broken);
+      await useFeeds(first, BROKEN_FEED);
       const round = await beginNextHour(chain);
       await eventually("every node has failed", () =>
         [...committee.nodes.values()]
