@@ -6,6 +6,8 @@ import type { Holdup } from "./holdup.ts";
 import type { Offer } from "./offers.ts";
 import { Planner, isOnDeepest, isPurchase, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
+import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
+import type { Stock } from "./reserves.ts";
 import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
 
@@ -109,4 +111,22 @@ function planProbe(
     .filter((plan) => pays(plan) && failures.findProbeRoomGas(describeStake(plan)) >= desk.gas.repayment)
     .sort((a, b) => findRestMs(b) - findRestMs(a));
   return probe;
+}
+
+/** Whether a plan would advance more of the keeper's tokens than the executor may take, with room to spare. */
+export function lacksApproval({ usesCapital, offer, trades }: Plan): boolean {
+  const advanceUsd = trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
+  return usesCapital && valueInUsd(offer.debt.allowance, offer.debt) < 2 * advanceUsd;
+}
+
+/** What a plan would repay and take. */
+export function describePlan({ offer, trades }: Plan) {
+  const describe = (usd: number, stock: Stock): string =>
+    amountInWords(BigInt(Math.round(unitsForUsd(usd, stock))), stock);
+
+  return {
+    borrower: offer.loan.borrower,
+    repaid: trades.map(({ repaidUsd }) => describe(repaidUsd, offer.debt)).join(", "),
+    taken: trades.map(({ repaidUsd, leg }) => describe(repaidUsd * (1 + leg.fee), leg.collateral)).join(", "),
+  };
 }

@@ -11,7 +11,7 @@ import type { Logger } from "../lib/logger.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import { tokenAbi } from "../lib/token.ts";
 import type { Block } from "../market/chain-reader.ts";
-import { planBatch } from "./batch-plan.ts";
+import { describePlan, lacksApproval, planBatch } from "./batch-plan.ts";
 import type { Bookkeeper, Sent } from "./bookkeeper.ts";
 import type { Desk } from "./desk.ts";
 import { callRepayLoans, createSimulator, encodeCreation, findExecutor } from "./executor.ts";
@@ -21,9 +21,7 @@ import { packBatch } from "./packing.ts";
 import type { Batch } from "./packing.ts";
 import { recallLosses } from "./past-losses.ts";
 import { isPurchase } from "./planner.ts";
-import type { Plan } from "./planner.ts";
 import type { Moment } from "./readings.ts";
-import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
 import { Trials } from "./trials.ts";
@@ -296,23 +294,5 @@ function readRefusal({ data }: ChainError, gasLimit: number, { cost }: Desk): Re
   return {
     fittingGas: fittingGas < gasLimit ? fittingGas : 0.9 * gasLimit,
     isBlocked: ceiling > findLowestCeiling(cost.fees),
-  };
-}
-
-/** Whether a plan would advance more of the keeper's tokens than the executor may take, with room to spare. */
-function lacksApproval({ usesCapital, offer, trades }: Plan): boolean {
-  const advanceUsd = trades.reduce((sum, { repaidUsd }) => sum + repaidUsd, 0);
-  return usesCapital && valueInUsd(offer.debt.allowance, offer.debt) < 2 * advanceUsd;
-}
-
-/** What a plan would repay and take. */
-function describePlan({ offer, trades }: Plan) {
-  const describe = (usd: number, stock: Stock): string =>
-    amountInWords(BigInt(Math.round(unitsForUsd(usd, stock))), stock);
-
-  return {
-    borrower: offer.loan.borrower,
-    repaid: trades.map(({ repaidUsd }) => describe(repaidUsd, offer.debt)).join(", "),
-    taken: trades.map(({ repaidUsd, leg }) => describe(repaidUsd * (1 + leg.fee), leg.collateral)).join(", "),
   };
 }
