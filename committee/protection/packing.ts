@@ -7,7 +7,7 @@ import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
 import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
-import { CALLDATA_GAS_OF_ORDER, Trials } from "./trials.ts";
+import { CALLDATA_GAS_OF_ORDER, Trials, measureTrial } from "./trials.ts";
 import type { TriedPlan } from "./trials.ts";
 
 /** An order, and the simulation that it comes from. */
@@ -30,6 +30,8 @@ export interface PackingRules {
   /** The largest gas limit under the endpoint's cap on fees. */
   readonly mostGas: number;
 }
+
+const TOO_SMALL: Holdup = { reason: "TooSmall", names: [] };
 
 const GAS_OF_TRANSACTION = 21_000;
 /** What the executor keeps back before each order, and what it spends around the orders. */
@@ -62,7 +64,8 @@ export async function buildBatch(
 
 /**
  * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If an order lacks gas
- * there, all get more to spare. Null where no order is left.
+ * there, all get more to spare. A batch whose gain does not cover its gas there gives way to the plans that it left out. Null
+ * where no order is left.
  */
 export async function packBatch(
   tried: readonly TriedPlan[],
@@ -85,23 +88,37 @@ export async function packBatch(
       continue;
     }
 
-    const good = orders.filter((_, index) => trials[index]?.outcome === "Repaid");
-    for (const [index, { order }] of orders.entries()) {
-      const { outcome, error = "" } = trials[index] ?? {};
-      const holdup: Holdup = tightBy ?? {
-        reason: "Failed",
-        names: [outcome === "NoGas" ? "out of gas" : error],
-      };
-      if (outcome !== "Repaid") rules.survey.holdups.set(order.borrower, holdup);
-    }
-    return good.length === 0
-      ? null
-      : { orders: good, gasLimit, mostWeiPerGas: findMostWeiPerGas(good, rules.desk) };
+    const good = keepRepaid(orders, trials, tightBy, rules);
+    if (good.length === 0) return null;
+
+    const mostWeiPerGas = findMostWeiPerGas(good, rules.desk);
+    if (paysForGas(mostWeiPerGas, rules.desk)) return { orders: good, gasLimit, mostWeiPerGas };
+
+    for (const { order } of good) rules.survey.holdups.set(order.borrower, TOO_SMALL);
+    const others = tried.filter(({ plan }) => orders.every((order) => order.plan !== plan));
+    return packBatch(others, rules, simulate);
   }
   return null;
 }
 
-/** An order takes more gas than in its trial where one that came before it there is left out, and the last order then lacks it. */
+/** The orders that have succeeded, with their gas and gain in this simulation. Why the others have not goes into the survey. */
+function keepRepaid(
+  orders: readonly PackedOrder[],
+  trials: readonly Trial[],
+  tightBy: Holdup | null,
+  { survey, desk }: PackingRules,
+): PackedOrder[] {
+  return orders.flatMap((packed, index) => {
+    const trial = trials[index];
+    if (trial?.outcome === "Repaid") return [{ ...packed, ...measureTrial(packed.plan, trial, desk) }];
+
+    const cause = trial?.outcome === "NoGas" ? "out of gas" : (trial?.error ?? "");
+    survey.holdups.set(packed.order.borrower, tightBy ?? { reason: "Failed", names: [cause] });
+    return [];
+  });
+}
+
+/** An order takes more gas than in its trial once an earlier order is left out. Unless that is counted, the last order lacks it. */
 const withGasOf = (tried: TriedPlan, trial: Trial | undefined): TriedPlan =>
   trial?.outcome === "Repaid" ? { ...tried, gasUsed: Math.max(tried.gasUsed, trial.gasUsed) } : tried;
 
@@ -164,3 +181,6 @@ function findMostWeiPerGas(orders: readonly PackedOrder[], { cost }: Desk): bigi
   const gas = orders.reduce((sum, { gasUsed }) => sum + gasUsed + CALLDATA_GAS_OF_ORDER, GAS_OF_TRANSACTION);
   return BigInt(Math.floor(gainUsd / cost.usdPerWei / gas));
 }
+
+const paysForGas = (mostWeiPerGas: bigint, { cost }: Desk): boolean =>
+  Number(mostWeiPerGas) * cost.usdPerWei >= cost.usdPerGas;

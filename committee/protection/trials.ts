@@ -36,6 +36,15 @@ interface Attempt {
 
 const borrowerOf = ({ plan }: Pick<Attempt, "plan">): Hex => plan.offer.loan.borrower;
 
+/** What a plan has gained and cost in a simulation. */
+export function measureTrial(plan: Plan, { gasUsed, gain }: Trial, { cost }: Desk) {
+  return {
+    gasUsed,
+    gainUsd: isPurchase(plan) ? plan.gainUsd : valueInUsd(gain, plan.offer.debt),
+    gasUsd: priceOrder(gasUsed + CALLDATA_GAS_OF_ORDER, cost),
+  };
+}
+
 /** Plans a batch and simulates it, again without what failed (K1). It puts what it finds into the survey. */
 export class Trials {
   readonly #survey: Survey;
@@ -87,12 +96,11 @@ export class Trials {
     // On another route the pool may be at fault, so the loan is judged on the deepest.
     if (trial.outcome !== "Repaid" && !isOnDeepest(plan)) return [];
 
-    const gasUsd = priceOrder(trial.gasUsed + CALLDATA_GAS_OF_ORDER, this.#desk.cost);
-    const gainUsd = isPurchase(plan) ? plan.gainUsd : valueInUsd(trial.gain, plan.offer.debt);
-    const isGood = trial.outcome === "Repaid" && gainUsd > gasUsd;
+    const measured = measureTrial(plan, trial, this.#desk);
+    const isGood = trial.outcome === "Repaid" && measured.gainUsd > measured.gasUsd;
 
     trials.set(borrower, isGood);
-    if (isGood) return [{ plan, gasUsed: trial.gasUsed, wasFirst, gainUsd, gasUsd }];
+    if (isGood) return [{ plan, wasFirst, ...measured }];
 
     const isUnpaid = trial.outcome === "Repaid";
     holdups.set(
