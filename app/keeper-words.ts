@@ -16,6 +16,7 @@ const CAUSES: Readonly<Record<Cause, (names: string) => string>> = {
   Unread: () => "the contract gives no quote for it",
   Price: (names) => `the exchange pays too little for ${names || "the collateral"}`,
   FeeCap: () => "gas is so dear that its endpoint refuses the transaction",
+  GasMoney: () => "its account holds too little to pay for the gas",
   FailureBudget: () => "failed repayments have used up the gas that it may risk in an hour",
   Unquoted: () => "many other loans are due, and this one waits for its turn",
   Crowded: () => "other due loans have taken its transactions' gas or the exchange's depth",

@@ -29,6 +29,8 @@ const LIMITS = {
     `its repayment does not fit the endpoint's cap on fees at today's price of gas: ${RAISE_FEE_CAP}`,
   FailureBudget: () =>
     `failed repayments have used up the gas that the keeper may risk on it, so it is tried only now and then, if at all: look for deleverager.undone in the log, or raise "deleverager.failureGasPerHour"`,
+  GasMoney: () =>
+    "its fee pays only in a larger transaction than the keeper's account can afford: send it some of the chain's currency",
 } satisfies Explanations;
 
 /** Holdups that end as the loan falls and its fee rises. */

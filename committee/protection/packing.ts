@@ -31,6 +31,15 @@ export interface PackingRules {
   readonly mostGas: number;
 }
 
+interface SimulatedBatch {
+  /** Those that have succeeded, with their gas and gain in this simulation. */
+  readonly orders: PackedOrder[];
+  readonly failed: PackedOrder[];
+  readonly gasLimit: number;
+  /** The limit for which a plan was left out behind the first order. */
+  readonly cutBy: Holdup | null;
+}
+
 const TOO_SMALL: Holdup = { reason: "TooSmall", names: [] };
 
 const GAS_OF_TRANSACTION = 21_000;
@@ -63,59 +72,67 @@ export async function buildBatch(
 }
 
 /**
- * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If an order lacks gas
- * there, all get more to spare. A batch whose gain does not cover its gas there gives way to the plans that it left out. Null
- * where no order is left.
+ * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). Orders that fail there
+ * give way to the other plans. So does a batch whose gain does not cover its gas. Null where no plan is left.
  */
 export async function packBatch(
   tried: readonly TriedPlan[],
   rules: PackingRules,
   simulate: Simulator,
 ): Promise<Batch | null> {
+  const { survey, desk } = rules;
   let plans = tried;
+  let whyUnpaid: Holdup | undefined;
 
-  for (const multiple of SPARE_MULTIPLES) {
-    const { orders, gasLimit, tightBy } = fillBatch(plans, multiple, rules);
+  for (;;) {
+    const { orders, failed, gasLimit, cutBy } = await simulateBatch(plans, rules, simulate);
+    plans = leaveOut(plans, failed);
+    if (failed.length > 0) continue;
     if (orders.length === 0) return null;
+    if (paysForGas(orders, desk)) return { orders, gasLimit, mostWeiPerGas: findMostWeiPerGas(orders, desk) };
 
-    const trials = await simulate(
-      orders.map(({ order }) => order),
-      gasLimit,
+    // Orders share the cost of the first access to each contract, so a larger batch may pay where this one does not.
+    plans = leaveOut(plans, orders);
+    whyUnpaid ??= cutBy !== null && paysForGas([...orders, ...plans], desk) ? cutBy : TOO_SMALL;
+    for (const { order } of orders) survey.holdups.set(order.borrower, whyUnpaid);
+  }
+}
+
+const leaveOut = (plans: readonly TriedPlan[], orders: readonly PackedOrder[]): TriedPlan[] =>
+  plans.filter(({ plan }) => orders.every((order) => order.plan !== plan));
+
+/** If an order lacks gas in the simulation, all get more to spare. Why an order has failed goes into the survey. */
+async function simulateBatch(
+  plans: readonly TriedPlan[],
+  rules: PackingRules,
+  simulate: Simulator,
+  [multiple = 1, ...larger]: readonly number[] = SPARE_MULTIPLES,
+): Promise<SimulatedBatch> {
+  const { orders, gasLimit, tightBy, cutBy } = fillBatch(plans, multiple, rules);
+  const calls = orders.map(({ order }) => order);
+  const trials = orders.length === 0 ? [] : await simulate(calls, gasLimit);
+
+  const lacksGas = trials.some(({ outcome }) => outcome === "NoGas" || outcome === "Failed");
+  if (lacksGas && tightBy === null && larger.length > 0) {
+    const heavier = plans.map((one) =>
+      withGasOf(one, trials[orders.findIndex(({ plan }) => plan === one.plan)]),
     );
-    const lacksGas = trials.some(({ outcome }) => outcome === "NoGas" || outcome === "Failed");
-    if (lacksGas && tightBy === null && multiple !== SPARE_MULTIPLES.at(-1)) {
-      plans = plans.map((one) => withGasOf(one, trials[orders.findIndex(({ plan }) => plan === one.plan)]));
+    return simulateBatch(heavier, rules, simulate, larger);
+  }
+
+  const batch: SimulatedBatch = { orders: [], failed: [], gasLimit, cutBy };
+  for (const [index, packed] of orders.entries()) {
+    const trial = trials[index];
+    if (trial?.outcome === "Repaid") {
+      batch.orders.push({ ...packed, ...measureTrial(packed.plan, trial, rules.desk) });
       continue;
     }
 
-    const good = keepRepaid(orders, trials, tightBy, rules);
-    if (good.length === 0) return null;
-
-    const mostWeiPerGas = findMostWeiPerGas(good, rules.desk);
-    if (paysForGas(mostWeiPerGas, rules.desk)) return { orders: good, gasLimit, mostWeiPerGas };
-
-    for (const { order } of good) rules.survey.holdups.set(order.borrower, TOO_SMALL);
-    const others = tried.filter(({ plan }) => orders.every((order) => order.plan !== plan));
-    return packBatch(others, rules, simulate);
-  }
-  return null;
-}
-
-/** The orders that have succeeded, with their gas and gain in this simulation. Why the others have not goes into the survey. */
-function keepRepaid(
-  orders: readonly PackedOrder[],
-  trials: readonly Trial[],
-  tightBy: Holdup | null,
-  { survey, desk }: PackingRules,
-): PackedOrder[] {
-  return orders.flatMap((packed, index) => {
-    const trial = trials[index];
-    if (trial?.outcome === "Repaid") return [{ ...packed, ...measureTrial(packed.plan, trial, desk) }];
-
     const cause = trial?.outcome === "NoGas" ? "out of gas" : (trial?.error ?? "");
-    survey.holdups.set(packed.order.borrower, tightBy ?? { reason: "Failed", names: [cause] });
-    return [];
-  });
+    rules.survey.holdups.set(packed.order.borrower, tightBy ?? { reason: "Failed", names: [cause] });
+    batch.failed.push(packed);
+  }
+  return batch;
 }
 
 /** An order takes more gas than in its trial once an earlier order is left out. Unless that is counted, the last order lacks it. */
@@ -133,8 +150,13 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
   const affordableGas = Number(desk.gasMoney) / (1.25 * Number(desk.cost.fees.maxFeePerGas + 1n));
   // A batch risks half of what is left at most, so the loans that it leaves out get their turn before the budget is gone.
   const sharedGas = Math.min(affordableGas, (failures.budgetGas - failures.lostGas) / 2);
+  const sharedLimit: Holdup = {
+    reason: sharedGas === affordableGas ? "GasMoney" : "FailureBudget",
+    names: [],
+  };
   const orders: PackedOrder[] = [];
   let tightBy: Holdup | null = null;
+  let cutBy: Holdup | null = null;
   let hasProbe = false;
   let usedGas = 0;
   let gasLimit = 0;
@@ -153,6 +175,8 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
         : fittingGas >= wantedGas && tightBy === null && findGasLimit(usedGas, wantedGas) <= sharedGas;
     if (!fits) {
       survey.holdups.set(borrower, orders.length === 0 ? holdup : CROWDED);
+      const ownLimit = roomGas < MOST_GAS ? holdup : CROWDED;
+      if (orders.length > 0) cutBy ??= tightBy ?? (fittingGas < wantedGas ? ownLimit : sharedLimit);
       continue;
     }
 
@@ -165,7 +189,7 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
     usedGas += 1.03 * one.gasUsed + CALLDATA_GAS_OF_ORDER;
     hasProbe ||= gasLimit > failures.findRoomGas(describeStake(one.plan));
   }
-  return { orders, gasLimit, tightBy };
+  return { orders, gasLimit, tightBy, cutBy };
 }
 
 /** The largest gas limit of a transaction with this plan, and what sets it. */
@@ -173,14 +197,15 @@ function findRoom({ plan }: TriedPlan, mayProbe: boolean, { failures, mostGas }:
   const stake = describeStake(plan);
   const riskGas = mayProbe ? failures.findProbeRoomGas(stake) : failures.findRoomGas(stake);
   const holdup: Holdup = { reason: riskGas < mostGas ? "FailureBudget" : "FeeCap", names: [] };
+
   return { roomGas: Math.min(MOST_GAS, mostGas, riskGas), holdup };
 }
 
-function findMostWeiPerGas(orders: readonly PackedOrder[], { cost }: Desk): bigint {
+function findMostWeiPerGas(orders: readonly TriedPlan[], { cost }: Desk): bigint {
   const gainUsd = orders.reduce((sum, order) => sum + order.gainUsd - cost.postingUsd, 0);
   const gas = orders.reduce((sum, { gasUsed }) => sum + gasUsed + CALLDATA_GAS_OF_ORDER, GAS_OF_TRANSACTION);
   return BigInt(Math.floor(gainUsd / cost.usdPerWei / gas));
 }
 
-const paysForGas = (mostWeiPerGas: bigint, { cost }: Desk): boolean =>
-  Number(mostWeiPerGas) * cost.usdPerWei >= cost.usdPerGas;
+const paysForGas = (orders: readonly TriedPlan[], desk: Desk): boolean =>
+  Number(findMostWeiPerGas(orders, desk)) * desk.cost.usdPerWei >= desk.cost.usdPerGas;

@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import { parseUnits } from "ethers";
+import { parseEther, parseUnits } from "ethers";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { planBatch } from "../../../committee/protection/batch-plan.ts";
 import { DeskReader } from "../../../committee/protection/desk.ts";
 import { createSimulator } from "../../../committee/protection/executor.ts";
+import type { Simulator } from "../../../committee/protection/executor.ts";
 import { packBatch } from "../../../committee/protection/packing.ts";
 import { createFreshRules } from "../../../committee/protection/single-look.ts";
 import { surveyLoans } from "../../../committee/protection/survey.ts";
@@ -24,33 +25,97 @@ async function holdBaseFee({ connection: { networkHelpers } }: Kept, gwei: numbe
   await networkHelpers.setNextBlockBaseFeePerGas(wei);
 }
 
+/** Each of these loans gains the keeper about USD 9. The first order of a batch takes 870,000 gas, and each later one 510,000. */
+async function openDueLoans(count: number, settings = {}) {
+  const kept = await deploySelling(await network.create());
+  await openLoans(kept, count);
+  const deps = aKeeper(kept, { settings });
+  await deps.look();
+  await kept.moveEther(130);
+
+  const lookAt = async (gwei: number): Promise<void> => {
+    for (let look = 0; look < 4; look++) {
+      await holdBaseFee(kept, gwei);
+      await deps.look(35_000);
+    }
+  };
+  return { ...deps, kept, lookAt };
+}
+
+/** The steps of a look, up to the packing. */
+async function tryPlans(deps: Awaited<ReturnType<typeof openDueLoans>>) {
+  const { rpc, config, keeper, kept } = deps;
+  const sender = { account: lowerHex(KEEPER), executor: keeper.state.executor! };
+  const head = await rpc.head(signal);
+  const at = { reader: rpc, multicall: lowerHex(kept.multicall), blockHash: head.hash, signal };
+  const reader = new DeskReader({ ...deps, settings: config.deleverager!, account: sender.account });
+  const desk = await reader.readDesk(await reader.readMoment(Number(head.timestamp), at), sender.executor);
+
+  const watchlist = new Watchlist();
+  await watchlist.refresh(desk);
+  const survey = await surveyLoans(watchlist.estimateDue(desk), sender, desk);
+  const rules = createFreshRules();
+  const simulate = createSimulator(sender, rpc, at);
+  const tried = await new Trials(survey, desk, rules).run(planBatch(survey, desk), simulate);
+
+  return { tried, simulate, rules: { ...rules, survey, desk, mostGas: Infinity } };
+}
+
 describe("Packing a batch", () => {
   it("keeps the last order, although the others take more gas once the trial's first order is left out", async () => {
-    const kept = await deploySelling(await network.create());
-    await openLoans(kept, 3);
-    const deps = aKeeper(kept);
-    await deps.look();
-    await kept.moveEther(130);
+    const { tried, rules, simulate } = await tryPlans(await openDueLoans(3));
 
-    const { rpc, config, keeper } = deps;
-    const sender = { account: lowerHex(KEEPER), executor: keeper.state.executor! };
-    const head = await rpc.head(signal);
-    const at = { reader: rpc, multicall: lowerHex(kept.multicall), blockHash: head.hash, signal };
-    const reader = new DeskReader({ ...deps, settings: config.deleverager!, account: sender.account });
-    const desk = await reader.readDesk(await reader.readMoment(Number(head.timestamp), at), sender.executor);
-
-    const watchlist = new Watchlist();
-    await watchlist.refresh(desk);
-    const survey = await surveyLoans(watchlist.estimateDue(desk), sender, desk);
-    const rules = createFreshRules();
-    const simulate = createSimulator(sender, rpc, at);
-    const tried = await new Trials(survey, desk, rules).run(planBatch(survey, desk), simulate);
-
-    const batch = await packBatch(tried.slice(1), { ...rules, survey, desk, mostGas: Infinity }, simulate);
+    const batch = await packBatch(tried.slice(1), rules, simulate);
 
     expect(tried).to.have.length(3);
     expect(batch?.orders).to.have.length(2);
   });
+
+  it("K1: simulates the others again once an order has failed, and counts the gas that they take there", async () => {
+    const { tried, rules, simulate } = await tryPlans(await openDueLoans(3));
+    const { borrower } = tried[0]!.plan.offer.loan;
+    const failFirst: Simulator = (orders, gasLimit) =>
+      simulate(
+        orders.map((order) => (order.borrower === borrower ? { ...order, minGain: 2n ** 100n } : order)),
+        gasLimit,
+      );
+
+    const { orders, gasLimit } = (await packBatch(tried, rules, failFirst))!;
+    const sent = await simulate(
+      orders.map(({ order }) => order),
+      gasLimit,
+    );
+
+    expect(orders).to.have.length(2);
+    expect(orders.map(({ gasUsed }) => gasUsed)).to.deep.equal(sent.map(({ gasUsed }) => gasUsed));
+    expect(rules.survey.holdups.get(borrower)?.reason).to.equal("Failed");
+  });
+
+  it("K11: names the cap on fees where only a batch beyond it would pay", async () => {
+    const deps = await openDueLoans(6);
+    await holdBaseFee(deps.kept, 105);
+    const { tried, rules, simulate } = await tryPlans(deps);
+
+    const batch = await packBatch(tried, { ...rules, mostGas: 2_000_000 }, simulate);
+    const reasons = tried.map(({ plan }) => rules.survey.holdups.get(plan.offer.loan.borrower)?.reason);
+
+    expect(batch).to.equal(null);
+    expect(reasons).to.deep.equal(Array(5).fill("FeeCap"));
+  });
+
+  for (const [limit, ether, settings, words] of [
+    ["its gas money", "0.35", {}, "send it some of the chain's currency"],
+    ["its budget for failures", "10", { failureGasPerHour: 5_000_000 }, "deleverager.failureGasPerHour"],
+  ] as const)
+    it(`K7: names ${limit} where only a batch beyond that would pay`, async () => {
+      const { kept, keeper, lookAt, advice } = await openDueLoans(6, settings);
+      await kept.connection.networkHelpers.setBalance(KEEPER, parseEther(ether));
+
+      await lookAt(105);
+
+      expect(keeper.state).to.include({ repayments: 0, blocked: 5 });
+      expect(advice()).to.include(words);
+    });
 
   // The trial's first order pays for the first access to every contract. The later ones look cheaper than they are without it.
   for (const [loans, gwei, outcome] of [
@@ -61,17 +126,10 @@ describe("Packing a batch", () => {
     [6, 105, "repays"],
   ] as const)
     it(`${outcome} ${loans} small loans at ${gwei} gwei, loses nothing, and does not blame its endpoints`, async () => {
-      const kept = await deploySelling(await network.create());
-      await openLoans(kept, loans);
-      const { keeper, look, advice } = aKeeper(kept);
-      await look();
-      await kept.moveEther(130);
+      const { keeper, lookAt, advice } = await openDueLoans(loans);
       const before = keeper.state;
 
-      for (let count = 0; count < 4; count++) {
-        await holdBaseFee(kept, gwei);
-        await look(35_000);
-      }
+      await lookAt(gwei);
 
       const { repayments, gainUsd, gasUsd } = keeper.state;
       expect(repayments > 0).to.equal(outcome === "repays");
