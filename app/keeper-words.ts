@@ -3,6 +3,8 @@ import { listNames } from "./format.ts";
 
 type Cause = DelayCause | Exclude<ServiceGap["reason"], "Blocked" | "Overdue">;
 
+const ONLY_IN_BATCH = "the fee pays for the gas only in a batch with other loans, and that batch";
+
 const CAUSES: Readonly<Record<Cause, (names: string) => string>> = {
   NoRoute: (names) => `it knows no way to sell ${names || "the collateral"} at a price that the fee covers`,
   NoLiquidity: (names) => `the pool cannot lend or pay out enough ${names || "of its assets"} now`,
@@ -16,8 +18,10 @@ const CAUSES: Readonly<Record<Cause, (names: string) => string>> = {
   Unread: () => "the contract gives no quote for it",
   Price: (names) => `the exchange pays too little for ${names || "the collateral"}`,
   FeeCap: () => "gas is so dear that its endpoint refuses the transaction",
-  GasMoney: () => "its account holds too little to pay for the gas",
   FailureBudget: () => "failed repayments have used up the gas that it may risk in an hour",
+  BatchOverFeeCap: () => `${ONLY_IN_BATCH} exceeds its endpoint's cap on fees`,
+  BatchOverBalance: () => `${ONLY_IN_BATCH} could cost more than its account holds`,
+  BatchOverBudget: () => `${ONLY_IN_BATCH} takes more gas than it may risk`,
   Unquoted: () => "many other loans are due, and this one waits for its turn",
   Crowded: () => "other due loans have taken its transactions' gas or the exchange's depth",
   NoExecutor: () => "it has not deployed its contract yet",

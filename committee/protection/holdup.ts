@@ -29,8 +29,17 @@ const LIMITS = {
     `its repayment does not fit the endpoint's cap on fees at today's price of gas: ${RAISE_FEE_CAP}`,
   FailureBudget: () =>
     `failed repayments have used up the gas that the keeper may risk on it, so it is tried only now and then, if at all: look for deleverager.undone in the log, or raise "deleverager.failureGasPerHour"`,
-  GasMoney: () =>
-    "its fee pays only in a larger transaction than the keeper's account can afford: send it some of the chain's currency",
+} satisfies Explanations;
+
+const ONLY_IN_BATCH = "its fee pays for the gas only in a batch with other loans, and that batch";
+
+/** Small loans share the gas of a transaction. These limits of the keeper allow no batch that is large enough to pay. */
+const BATCH_LIMITS = {
+  BatchOverFeeCap: () => `${ONLY_IN_BATCH} does not fit the endpoint's cap on fees: ${RAISE_FEE_CAP}`,
+  BatchOverBalance: () =>
+    `${ONLY_IN_BATCH} could cost more than the keeper's account holds: send it some of the chain's currency`,
+  BatchOverBudget: () =>
+    `${ONLY_IN_BATCH} would put more gas at risk than the keeper may: raise "deleverager.failureGasPerHour"`,
 } satisfies Explanations;
 
 /** Holdups that end as the loan falls and its fee rises. */
@@ -46,7 +55,7 @@ const QUEUED = {
   NoExecutor: () => "the keeper has not created its executor yet",
 } satisfies Explanations;
 
-const EXPLANATIONS = { ...LASTING, ...LIMITS, ...UNPAID, ...QUEUED };
+const EXPLANATIONS = { ...LASTING, ...LIMITS, ...BATCH_LIMITS, ...UNPAID, ...QUEUED };
 
 /** Why a due loan is not repaid. */
 export interface Holdup {
@@ -57,7 +66,10 @@ export interface Holdup {
 }
 
 export const isLasting = ({ reason }: Holdup): boolean => reason in LASTING || reason === "NotDue";
-export const isBlocking = ({ reason }: Holdup): boolean => reason in LASTING || reason in LIMITS;
+export const isBlocking = ({ reason }: Holdup): boolean =>
+  reason in LASTING || reason in LIMITS || reason in BATCH_LIMITS;
+export const isDueToFeeCap = ({ reason }: Holdup): boolean =>
+  reason === "FeeCap" || reason === "BatchOverFeeCap";
 export const isUnpaid = ({ reason }: Holdup): boolean => reason in UNPAID;
 
 /** @param holdup null for a loan that is in the keeper's transaction */

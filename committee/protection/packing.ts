@@ -32,15 +32,15 @@ export interface PackingRules {
 }
 
 interface SimulatedBatch {
+  /** All that it was filled from. */
+  readonly plans: readonly TriedPlan[];
   /** Those that have succeeded, with their gas and gain in this simulation. */
   readonly orders: PackedOrder[];
   readonly failed: PackedOrder[];
   readonly gasLimit: number;
   /** The limit for which a plan was left out behind the first order. */
-  readonly cutBy: Holdup | null;
+  readonly cutBy: Holdup["reason"] | null;
 }
-
-const TOO_SMALL: Holdup = { reason: "TooSmall", names: [] };
 
 const GAS_OF_TRANSACTION = 21_000;
 /** What the executor keeps back before each order, and what it spends around the orders. */
@@ -72,30 +72,52 @@ export async function buildBatch(
 }
 
 /**
- * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). Orders that fail there
- * give way to the other plans. So does a batch whose gain does not cover its gas. Null where no plan is left.
+ * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If its gain does not
+ * cover its gas, the plans that gain most come first instead. Null where that batch does not pay either, or no order is left.
  */
 export async function packBatch(
   tried: readonly TriedPlan[],
   rules: PackingRules,
   simulate: Simulator,
 ): Promise<Batch | null> {
-  const { survey, desk } = rules;
-  let plans = tried;
-  let whyUnpaid: Holdup | undefined;
+  const { desk } = rules;
+  let batch = await packWithoutFailures(tried, rules, simulate);
 
-  for (;;) {
-    const { orders, failed, gasLimit, cutBy } = await simulateBatch(plans, rules, simulate);
-    plans = leaveOut(plans, failed);
-    if (failed.length > 0) continue;
-    if (orders.length === 0) return null;
-    if (paysForGas(orders, desk)) return { orders, gasLimit, mostWeiPerGas: findMostWeiPerGas(orders, desk) };
-
-    // Orders share the cost of the first access to each contract, so a larger batch may pay where this one does not.
-    plans = leaveOut(plans, orders);
-    whyUnpaid ??= cutBy !== null && paysForGas([...orders, ...plans], desk) ? cutBy : TOO_SMALL;
-    for (const { order } of orders) survey.holdups.set(order.borrower, whyUnpaid);
+  if (batch.cutBy !== null && !paysForGas(batch.orders, desk)) {
+    const bestFirst = batch.plans.toSorted((a, b) => b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd));
+    batch = await packWithoutFailures(bestFirst, rules, simulate);
   }
+
+  const { orders, gasLimit } = batch;
+  if (orders.length === 0) return null;
+  if (paysForGas(orders, desk)) return { orders, gasLimit, mostWeiPerGas: findMostWeiPerGas(orders, desk) };
+
+  noteUnpaid(batch, rules);
+  return null;
+}
+
+/** Orders share the cost of the first access to each contract, so a larger batch may pay where this one does not. */
+function noteUnpaid({ plans, orders, cutBy }: SimulatedBatch, { survey, desk }: PackingRules): void {
+  const crowded = leaveOut(plans, orders).filter(
+    ({ plan }) => survey.holdups.get(plan.offer.loan.borrower) === CROWDED,
+  );
+  const all = [...orders, ...crowded];
+  const reason = cutBy !== null && paysForGas(all, desk) ? cutBy : "TooSmall";
+
+  for (const { plan } of all) survey.holdups.set(plan.offer.loan.borrower, { reason, names: [] });
+}
+
+/** Once an order has failed, the others are simulated again, because they may take more gas without it. */
+async function packWithoutFailures(
+  plans: readonly TriedPlan[],
+  rules: PackingRules,
+  simulate: Simulator,
+): Promise<SimulatedBatch> {
+  const batch = await simulateBatch(plans, rules, simulate);
+
+  return batch.failed.length === 0
+    ? batch
+    : packWithoutFailures(leaveOut(plans, batch.failed), rules, simulate);
 }
 
 const leaveOut = (plans: readonly TriedPlan[], orders: readonly PackedOrder[]): TriedPlan[] =>
@@ -114,13 +136,13 @@ async function simulateBatch(
 
   const lacksGas = trials.some(({ outcome }) => outcome === "NoGas" || outcome === "Failed");
   if (lacksGas && tightBy === null && larger.length > 0) {
-    const heavier = plans.map((one) =>
-      withGasOf(one, trials[orders.findIndex(({ plan }) => plan === one.plan)]),
-    );
-    return simulateBatch(heavier, rules, simulate, larger);
+    const heavier = plans.map((one) => withGasOf(one, orders, trials));
+    // An order that was not first in its trial takes more gas when it is, which may be all that was wrong.
+    const isFirstNew = orders[0]?.wasFirst === false && trials[0]?.outcome === "Repaid";
+    return simulateBatch(heavier, rules, simulate, isFirstNew ? [multiple, ...larger] : larger);
   }
 
-  const batch: SimulatedBatch = { orders: [], failed: [], gasLimit, cutBy };
+  const batch: SimulatedBatch = { plans, orders: [], failed: [], gasLimit, cutBy };
   for (const [index, packed] of orders.entries()) {
     const trial = trials[index];
     if (trial?.outcome === "Repaid") {
@@ -128,16 +150,31 @@ async function simulateBatch(
       continue;
     }
 
-    const cause = trial?.outcome === "NoGas" ? "out of gas" : (trial?.error ?? "");
-    rules.survey.holdups.set(packed.order.borrower, tightBy ?? { reason: "Failed", names: [cause] });
+    rules.survey.holdups.set(packed.order.borrower, tightBy ?? explainFailure(trial, index));
     batch.failed.push(packed);
   }
   return batch;
 }
 
-/** An order takes more gas than in its trial once an earlier order is left out. Unless that is counted, the last order lacks it. */
-const withGasOf = (tried: TriedPlan, trial: Trial | undefined): TriedPlan =>
-  trial?.outcome === "Repaid" ? { ...tried, gasUsed: Math.max(tried.gasUsed, trial.gasUsed) } : tried;
+/** A later order is skipped where those before it have moved the exchange's price. */
+function explainFailure(trial: Trial | undefined, index: number): Holdup {
+  if (trial?.outcome === "Skipped" && index > 0) return CROWDED;
+
+  return { reason: "Failed", names: [trial?.outcome === "NoGas" ? "out of gas" : (trial?.error ?? "")] };
+}
+
+/** The plan with the gas that its order has taken in a simulation, where that is more. */
+function withGasOf(tried: TriedPlan, orders: readonly PackedOrder[], trials: readonly Trial[]): TriedPlan {
+  const index = orders.findIndex(({ plan }) => plan === tried.plan);
+  const trial = trials[index];
+  if (trial?.outcome !== "Repaid") return tried;
+
+  return {
+    ...tried,
+    gasUsed: Math.max(tried.gasUsed, trial.gasUsed),
+    wasFirst: tried.wasFirst || index === 0,
+  };
+}
 
 /** The transaction's gas limit at which the executor still begins an order, after those before it have used `usedGas`. */
 const findGasLimit = (usedGas: number, orderLimit: number): number =>
@@ -150,13 +187,10 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
   const affordableGas = Number(desk.gasMoney) / (1.25 * Number(desk.cost.fees.maxFeePerGas + 1n));
   // A batch risks half of what is left at most, so the loans that it leaves out get their turn before the budget is gone.
   const sharedGas = Math.min(affordableGas, (failures.budgetGas - failures.lostGas) / 2);
-  const sharedLimit: Holdup = {
-    reason: sharedGas === affordableGas ? "GasMoney" : "FailureBudget",
-    names: [],
-  };
+  const sharedLimit = sharedGas === affordableGas ? "BatchOverBalance" : "BatchOverBudget";
   const orders: PackedOrder[] = [];
   let tightBy: Holdup | null = null;
-  let cutBy: Holdup | null = null;
+  let cutBy: Holdup["reason"] | null = null;
   let hasProbe = false;
   let usedGas = 0;
   let gasLimit = 0;
@@ -175,8 +209,8 @@ function fillBatch(tried: readonly TriedPlan[], multiple: number, rules: Packing
         : fittingGas >= wantedGas && tightBy === null && findGasLimit(usedGas, wantedGas) <= sharedGas;
     if (!fits) {
       survey.holdups.set(borrower, orders.length === 0 ? holdup : CROWDED);
-      const ownLimit = roomGas < MOST_GAS ? holdup : CROWDED;
-      if (orders.length > 0) cutBy ??= tightBy ?? (fittingGas < wantedGas ? ownLimit : sharedLimit);
+      const isOwnLimit = tightBy !== null || fittingGas < wantedGas;
+      if (orders.length > 0) cutBy ??= isOwnLimit ? nameBatchLimit(tightBy ?? holdup, roomGas) : sharedLimit;
       continue;
     }
 
@@ -199,6 +233,13 @@ function findRoom({ plan }: TriedPlan, mayProbe: boolean, { failures, mostGas }:
   const holdup: Holdup = { reason: riskGas < mostGas ? "FailureBudget" : "FeeCap", names: [] };
 
   return { roomGas: Math.min(MOST_GAS, mostGas, riskGas), holdup };
+}
+
+/** No setting lets a transaction take more than `MOST_GAS`. */
+function nameBatchLimit({ reason }: Holdup, roomGas: number): Holdup["reason"] {
+  if (roomGas === MOST_GAS) return "TooSmall";
+
+  return reason === "FeeCap" ? "BatchOverFeeCap" : "BatchOverBudget";
 }
 
 function findMostWeiPerGas(orders: readonly TriedPlan[], { cost }: Desk): bigint {

@@ -17,6 +17,7 @@ import type { Desk } from "./desk.ts";
 import { callRepayLoans, createSimulator, encodeCreation, findExecutor } from "./executor.ts";
 import type { Failures } from "./failures.ts";
 import { estimateGasLimit } from "./gas-needs.ts";
+import { isDueToFeeCap } from "./holdup.ts";
 import { packBatch } from "./packing.ts";
 import type { Batch } from "./packing.ts";
 import { recallLosses } from "./past-losses.ts";
@@ -155,7 +156,7 @@ export class Sender {
     desk: Desk,
   ): Promise<Progress> {
     const findMostGas = (): number => Number(this.#deps.wallet.findMostGas(desk.cost.fees) ?? Infinity);
-    const isOverCap = (): boolean => [...survey.holdups.values()].some(({ reason }) => reason === "FeeCap");
+    const isOverCap = (): boolean => [...survey.holdups.values()].some(isDueToFeeCap);
     let refusal: Refusal = { fittingGas: Infinity, isBlocked: false };
 
     for (let packing = 1; ; packing++) {

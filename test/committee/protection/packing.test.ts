@@ -10,6 +10,7 @@ import { packBatch } from "../../../committee/protection/packing.ts";
 import { createFreshRules } from "../../../committee/protection/single-look.ts";
 import { surveyLoans } from "../../../committee/protection/survey.ts";
 import { Trials } from "../../../committee/protection/trials.ts";
+import type { TriedPlan } from "../../../committee/protection/trials.ts";
 import { Watchlist } from "../../../committee/protection/watchlist.ts";
 import { KEEPER, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Kept } from "./aKeeper.ts";
@@ -100,12 +101,35 @@ describe("Packing a batch", () => {
     const reasons = tried.map(({ plan }) => rules.survey.holdups.get(plan.offer.loan.borrower)?.reason);
 
     expect(batch).to.equal(null);
-    expect(reasons).to.deep.equal(Array(5).fill("FeeCap"));
+    expect(reasons).to.deep.equal(Array(5).fill("BatchOverFeeCap"));
+  });
+
+  it("K8: puts the plan that gains most first where the small ones before it do not pay, and takes one of them along", async () => {
+    const deps = await openDueLoans(6);
+    await holdBaseFee(deps.kept, 105);
+    const { tried, rules, simulate } = await tryPlans(deps);
+    const [a, b, last] = tried as [TriedPlan, TriedPlan, TriedPlan];
+    const { borrower } = last.plan.offer.loan;
+    const gainMore: Simulator = async (orders, gasLimit) =>
+      (await simulate(orders, gasLimit)).map((trial, index) =>
+        orders[index]?.borrower === borrower ? { ...trial, gain: 5n * trial.gain } : trial,
+      );
+
+    const best = { ...last, gainUsd: 5 * last.gainUsd };
+    const batch = await packBatch([a, b, best], { ...rules, mostGas: 2_300_000 }, gainMore);
+
+    expect(batch?.orders).to.have.length(2);
+    expect(batch?.orders[0]?.plan).to.equal(best.plan);
   });
 
   for (const [limit, ether, settings, words] of [
-    ["its gas money", "0.35", {}, "send it some of the chain's currency"],
-    ["its budget for failures", "10", { failureGasPerHour: 5_000_000 }, "deleverager.failureGasPerHour"],
+    ["its gas money", "0.35", {}, "that batch could cost more than the keeper's account holds"],
+    [
+      "its budget for failures",
+      "10",
+      { failureGasPerHour: 5_000_000 },
+      "that batch would put more gas at risk",
+    ],
   ] as const)
     it(`K7: names ${limit} where only a batch beyond that would pay`, async () => {
       const { kept, keeper, lookAt, advice } = await openDueLoans(6, settings);
