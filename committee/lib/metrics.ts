@@ -117,7 +117,7 @@ export const METRICS = {
     "Loans that a keeper may repay and this one has not: for the fee, its capital, a tripwire or a failure.",
   ),
   breakwater_deleverager_loans: gauge(
-    "Loans of USD 1,000 or more: overdue (due for over a minute), blocked (no fee would help), unreadable (a price is missing).",
+    "Loans of USD 1,000 or more: overdue (due for over a minute), blocked (by a stopped asset, a missing route or a limit), unreadable (a price is missing).",
     "state",
   ),
   breakwater_proposal_rounds_total: counter("Rounds of single proposals, by how they ended.", "outcome"),

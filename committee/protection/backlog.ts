@@ -1,7 +1,7 @@
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { usd } from "../lib/words.ts";
-import { explainHoldup, isBlocking, isLasting, isUnpaid } from "./holdup.ts";
+import { explainHoldup, isBlocking, isDueToFeeCap, isLasting, isUnpaid } from "./holdup.ts";
 import type { Holdup } from "./holdup.ts";
 import type { DueLoan, UnreadableLoan } from "./readings.ts";
 
@@ -66,9 +66,10 @@ export class Backlog {
     };
   }
 
-  /** How many due loans do not fit the endpoint's cap on fees, even alone. */
+  /** How many due loans do not fit the endpoint's cap on fees, alone or in a batch that would pay. */
   get overCap(): number {
-    return [...this.#entries.values()].filter(({ holdup }) => holdup?.reason === "FeeCap").length;
+    return [...this.#entries.values()].filter(({ holdup }) => holdup !== null && isDueToFeeCap(holdup))
+      .length;
   }
 
   get lacksRoute(): boolean {

@@ -54,6 +54,12 @@ const SPARE_MULTIPLES = [1, 2.5, 6];
 /** A batch that is alone at a limit gives up its spare gas, down to this share. */
 const LEAST_SPARE_SHARE = 0.02;
 
+/** How plans are ranked once their batch has not paid. A plan's trial may have borne gas that any first order takes, or not. */
+const RATINGS: readonly ((tried: TriedPlan) => number)[] = [
+  ({ gainUsd, gasUsd }) => gainUsd - gasUsd,
+  ({ gainUsd }) => gainUsd,
+];
+
 /** Plans, simulates and packs the batch of a survey, for an endpoint without a cap on fees. */
 export async function buildBatch(
   survey: Survey,
@@ -83,8 +89,10 @@ export async function packBatch(
   const { desk } = rules;
   let batch = await packWithoutFailures(tried, rules, simulate);
 
-  if (batch.cutBy !== null && !paysForGas(batch.orders, desk)) {
-    const bestFirst = batch.plans.toSorted((a, b) => b.gainUsd - b.gasUsd - (a.gainUsd - a.gasUsd));
+  for (const rate of RATINGS) {
+    if (batch.cutBy === null || paysForGas(batch.orders, desk)) break;
+
+    const bestFirst = batch.plans.toSorted((a, b) => rate(b) - rate(a));
     batch = await packWithoutFailures(bestFirst, rules, simulate);
   }
 
@@ -107,17 +115,25 @@ function noteUnpaid({ plans, orders, cutBy }: SimulatedBatch, { survey, desk }: 
   for (const { plan } of all) survey.holdups.set(plan.offer.loan.borrower, { reason, names: [] });
 }
 
-/** Once an order has failed, the others are simulated again, because they may take more gas without it. */
+/** Once an order has failed, or keeps its batch from paying, the others are simulated again: they may take more gas without it. */
 async function packWithoutFailures(
   plans: readonly TriedPlan[],
   rules: PackingRules,
   simulate: Simulator,
 ): Promise<SimulatedBatch> {
   const batch = await simulateBatch(plans, rules, simulate);
+  const dropped = batch.failed.length > 0 ? batch.failed : dropLosers(batch.orders, rules);
 
-  return batch.failed.length === 0
-    ? batch
-    : packWithoutFailures(leaveOut(plans, batch.failed), rules, simulate);
+  return dropped.length === 0 ? batch : packWithoutFailures(leaveOut(plans, dropped), rules, simulate);
+}
+
+/** The later orders of an unpaid batch that cost more than they gain. The first bears the gas that all share, so it stays. */
+function dropLosers(orders: readonly PackedOrder[], { survey, desk }: PackingRules): PackedOrder[] {
+  if (paysForGas(orders, desk)) return [];
+
+  const losers = orders.slice(1).filter(({ gainUsd, gasUsd }) => gainUsd <= gasUsd);
+  for (const { order } of losers) survey.holdups.set(order.borrower, { reason: "TooSmall", names: [] });
+  return losers;
 }
 
 const leaveOut = (plans: readonly TriedPlan[], orders: readonly PackedOrder[]): TriedPlan[] =>

@@ -62,6 +62,23 @@ async function tryPlans(deps: Awaited<ReturnType<typeof openDueLoans>>) {
   return { tried, simulate, rules: { ...rules, survey, desk, mostGas: Infinity } };
 }
 
+async function tryPlansAt(gwei: number) {
+  const deps = await openDueLoans(6);
+  await holdBaseFee(deps.kept, gwei);
+
+  return tryPlans(deps);
+}
+
+/** Lets one loan gain a multiple of what it does, as a larger or a smaller loan would. */
+const scaleGain =
+  (simulate: Simulator, { plan }: TriedPlan, factor: number): Simulator =>
+  async (orders, gasLimit) =>
+    (await simulate(orders, gasLimit)).map((trial, index) =>
+      orders[index]?.borrower === plan.offer.loan.borrower
+        ? { ...trial, gain: BigInt(Math.round(factor * Number(trial.gain))) }
+        : trial,
+    );
+
 describe("Packing a batch", () => {
   it("keeps the last order, although the others take more gas once the trial's first order is left out", async () => {
     const { tried, rules, simulate } = await tryPlans(await openDueLoans(3));
@@ -93,9 +110,7 @@ describe("Packing a batch", () => {
   });
 
   it("K11: names the cap on fees where only a batch beyond it would pay", async () => {
-    const deps = await openDueLoans(6);
-    await holdBaseFee(deps.kept, 105);
-    const { tried, rules, simulate } = await tryPlans(deps);
+    const { tried, rules, simulate } = await tryPlansAt(105);
 
     const batch = await packBatch(tried, { ...rules, mostGas: 2_000_000 }, simulate);
     const reasons = tried.map(({ plan }) => rules.survey.holdups.get(plan.offer.loan.borrower)?.reason);
@@ -105,21 +120,46 @@ describe("Packing a batch", () => {
   });
 
   it("K8: puts the plan that gains most first where the small ones before it do not pay, and takes one of them along", async () => {
-    const deps = await openDueLoans(6);
-    await holdBaseFee(deps.kept, 105);
-    const { tried, rules, simulate } = await tryPlans(deps);
+    const { tried, rules, simulate } = await tryPlansAt(105);
     const [a, b, last] = tried as [TriedPlan, TriedPlan, TriedPlan];
-    const { borrower } = last.plan.offer.loan;
-    const gainMore: Simulator = async (orders, gasLimit) =>
-      (await simulate(orders, gasLimit)).map((trial, index) =>
-        orders[index]?.borrower === borrower ? { ...trial, gain: 5n * trial.gain } : trial,
-      );
-
     const best = { ...last, gainUsd: 5 * last.gainUsd };
-    const batch = await packBatch([a, b, best], { ...rules, mostGas: 2_300_000 }, gainMore);
+
+    const batch = await packBatch(
+      [a, b, best],
+      { ...rules, mostGas: 2_300_000 },
+      scaleGain(simulate, best, 5),
+    );
 
     expect(batch?.orders).to.have.length(2);
     expect(batch?.orders[0]?.plan).to.equal(best.plan);
+  });
+
+  it("K8: finds the one plan that pays alone, although the gas of its trial ranks it last", async () => {
+    const { tried, rules, simulate } = await tryPlansAt(105);
+    const [a, b, last] = tried as [TriedPlan, TriedPlan, TriedPlan];
+    const best = { ...last, gainUsd: 1.5 * last.gainUsd, gasUsd: 1.49 * last.gainUsd };
+
+    const batch = await packBatch(
+      [a, b, best],
+      { ...rules, mostGas: 1_500_000 },
+      scaleGain(simulate, best, 1.5),
+    );
+
+    expect(batch?.orders.map(({ plan }) => plan)).to.deep.equal([best.plan]);
+  });
+
+  it("K4: leaves out a later order that loses more than the first one gains", async () => {
+    const { tried, rules, simulate } = await tryPlansAt(105);
+    const [first, loser] = tried as [TriedPlan, TriedPlan];
+
+    const batch = await packBatch(
+      [first, loser],
+      rules,
+      scaleGain(scaleGain(simulate, first, 1.5), loser, 0.1),
+    );
+
+    expect(batch?.orders.map(({ plan }) => plan)).to.deep.equal([first.plan]);
+    expect(rules.survey.holdups.get(loser.plan.offer.loan.borrower)?.reason).to.equal("TooSmall");
   });
 
   for (const [limit, ether, settings, words] of [
