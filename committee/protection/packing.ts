@@ -32,11 +32,10 @@ export interface PackingRules {
 }
 
 interface SimulatedBatch {
-  /** All that it was filled from. */
+  /** All that it was filled from, with the gas of their trials. */
   readonly plans: readonly TriedPlan[];
-  /** Those that have succeeded, with their gas and gain in this simulation. */
-  readonly orders: PackedOrder[];
-  readonly failed: PackedOrder[];
+  /** With their gas and gain in this simulation. */
+  readonly orders: readonly PackedOrder[];
   readonly gasLimit: number;
   /** The limit for which a plan was left out behind the first order. */
   readonly cutBy: Holdup["reason"] | null;
@@ -79,61 +78,74 @@ export async function buildBatch(
 
 /**
  * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If its gain does not
- * cover its gas, the plans that gain most come first instead. Null where that batch does not pay either, or no order is left.
+ * cover its gas, the plans that gain most come first instead. Null where no such batch pays, or no order is left.
  */
 export async function packBatch(
   tried: readonly TriedPlan[],
   rules: PackingRules,
   simulate: Simulator,
 ): Promise<Batch | null> {
-  const { desk } = rules;
-  let batch = await packWithoutFailures(tried, rules, simulate);
+  const inTurn = await packWithoutFailures(tried, rules, simulate);
+  if (inTurn.orders.length === 0) return null;
 
-  for (const rate of RATINGS) {
-    if (batch.cutBy === null || paysForGas(batch.orders, desk)) break;
+  const batch = keepIfPaying(inTurn, rules.desk) ?? (await packBestFirst(inTurn.plans, rules, simulate));
+  if (batch === null) noteUnpaid(inTurn, rules);
+  return batch;
+}
 
-    const bestFirst = batch.plans.toSorted((a, b) => rate(b) - rate(a));
-    batch = await packWithoutFailures(bestFirst, rules, simulate);
+const keepIfPaying = ({ orders, gasLimit }: SimulatedBatch, desk: Desk): Batch | null =>
+  orders.length > 0 && paysForGas(orders, desk)
+    ? { orders, gasLimit, mostWeiPerGas: findMostWeiPerGas(orders, desk) }
+    : null;
+
+/** The best plan is also tried alone, because the others may lose more than it gains. */
+async function packBestFirst(
+  plans: readonly TriedPlan[],
+  rules: PackingRules,
+  simulate: Simulator,
+): Promise<Batch | null> {
+  const { survey, desk } = rules;
+
+  for (const rate of plans.length > 1 ? RATINGS : []) {
+    const ranked = await packWithoutFailures(
+      plans.toSorted((a, b) => rate(b) - rate(a)),
+      rules,
+      simulate,
+    );
+    const batch = keepIfPaying(ranked, desk);
+    if (batch !== null) return batch;
+    if (ranked.orders.length < 2) continue;
+
+    for (const { order } of ranked.orders) survey.holdups.set(order.borrower, CROWDED);
+    const alone = keepIfPaying(await packWithoutFailures(ranked.orders.slice(0, 1), rules, simulate), desk);
+    if (alone !== null) return alone;
   }
-
-  const { orders, gasLimit } = batch;
-  if (orders.length === 0) return null;
-  if (paysForGas(orders, desk)) return { orders, gasLimit, mostWeiPerGas: findMostWeiPerGas(orders, desk) };
-
-  noteUnpaid(batch, rules);
   return null;
 }
 
 /** Orders share the cost of the first access to each contract, so a larger batch may pay where this one does not. */
 function noteUnpaid({ plans, orders, cutBy }: SimulatedBatch, { survey, desk }: PackingRules): void {
-  const crowded = leaveOut(plans, orders).filter(
-    ({ plan }) => survey.holdups.get(plan.offer.loan.borrower) === CROWDED,
-  );
-  const all = [...orders, ...crowded];
-  const reason = cutBy !== null && paysForGas(all, desk) ? cutBy : "TooSmall";
+  const wouldAllPay = paysForGas([...orders, ...leaveOut(plans, orders)], desk);
+  const reason = cutBy !== null && wouldAllPay ? cutBy : "TooSmall";
 
-  for (const { plan } of all) survey.holdups.set(plan.offer.loan.borrower, { reason, names: [] });
+  for (const { plan } of plans) {
+    const { borrower } = plan.offer.loan;
+    const hasOwnCause = (survey.holdups.get(borrower) ?? CROWDED) !== CROWDED;
+    if (!hasOwnCause) survey.holdups.set(borrower, { reason, names: [] });
+  }
 }
 
-/** Once an order has failed, or keeps its batch from paying, the others are simulated again: they may take more gas without it. */
+/** Once an order has failed, the others are simulated again, because they may take more gas without it. */
 async function packWithoutFailures(
   plans: readonly TriedPlan[],
   rules: PackingRules,
   simulate: Simulator,
 ): Promise<SimulatedBatch> {
-  const batch = await simulateBatch(plans, rules, simulate);
-  const dropped = batch.failed.length > 0 ? batch.failed : dropLosers(batch.orders, rules);
+  const { failed, ...batch } = await simulateBatch(plans, rules, simulate);
 
-  return dropped.length === 0 ? batch : packWithoutFailures(leaveOut(plans, dropped), rules, simulate);
-}
-
-/** The later orders of an unpaid batch that cost more than they gain. The first bears the gas that all share, so it stays. */
-function dropLosers(orders: readonly PackedOrder[], { survey, desk }: PackingRules): PackedOrder[] {
-  if (paysForGas(orders, desk)) return [];
-
-  const losers = orders.slice(1).filter(({ gainUsd, gasUsd }) => gainUsd <= gasUsd);
-  for (const { order } of losers) survey.holdups.set(order.borrower, { reason: "TooSmall", names: [] });
-  return losers;
+  return failed.length === 0
+    ? { ...batch, plans }
+    : packWithoutFailures(leaveOut(plans, failed), rules, simulate);
 }
 
 const leaveOut = (plans: readonly TriedPlan[], orders: readonly PackedOrder[]): TriedPlan[] =>
@@ -145,7 +157,7 @@ async function simulateBatch(
   rules: PackingRules,
   simulate: Simulator,
   [multiple = 1, ...larger]: readonly number[] = SPARE_MULTIPLES,
-): Promise<SimulatedBatch> {
+): Promise<Omit<SimulatedBatch, "plans"> & { readonly failed: readonly PackedOrder[] }> {
   const { orders, gasLimit, tightBy, cutBy } = fillBatch(plans, multiple, rules);
   const calls = orders.map(({ order }) => order);
   const trials = orders.length === 0 ? [] : await simulate(calls, gasLimit);
@@ -158,18 +170,19 @@ async function simulateBatch(
     return simulateBatch(heavier, rules, simulate, isFirstNew ? [multiple, ...larger] : larger);
   }
 
-  const batch: SimulatedBatch = { plans, orders: [], failed: [], gasLimit, cutBy };
+  const repaid: PackedOrder[] = [];
+  const failed: PackedOrder[] = [];
   for (const [index, packed] of orders.entries()) {
     const trial = trials[index];
     if (trial?.outcome === "Repaid") {
-      batch.orders.push({ ...packed, ...measureTrial(packed.plan, trial, rules.desk) });
+      repaid.push({ ...packed, ...measureTrial(packed.plan, trial, rules.desk) });
       continue;
     }
 
     rules.survey.holdups.set(packed.order.borrower, tightBy ?? explainFailure(trial, index));
-    batch.failed.push(packed);
+    failed.push(packed);
   }
-  return batch;
+  return { orders: repaid, failed, gasLimit, cutBy };
 }
 
 /** A later order is skipped where those before it have moved the exchange's price. */

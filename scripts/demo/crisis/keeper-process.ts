@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { Wallet, id, toQuantity } from "ethers";
-import { explainHoldup } from "../../../committee/protection/holdup.ts";
 import { DemoError } from "../arguments.ts";
 import { writeFile } from "../run-folder.ts";
 import type { Stage } from "../run.ts";
@@ -112,6 +111,6 @@ function describeUnsent({ reason, overCap = 0 }: Partial<NodeEvent>, hasExecutor
   if (overCap === 0) return [];
 
   const what = `the repayment of ${overCap === 1 ? "one loan" : `${overCap} loans`}`;
-  const why = `For each loan, ${explainHoldup({ reason: "FeeCap", names: [] })}.`;
+  const why = `No repayment that pays for its gas fits the endpoint's cap on fees: ${RAISE_FEE_CAP}.`;
   return [{ by: "keeper", what, why }];
 }

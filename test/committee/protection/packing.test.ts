@@ -109,14 +109,16 @@ describe("Packing a batch", () => {
     expect(rules.survey.holdups.get(borrower)?.reason).to.equal("Failed");
   });
 
-  it("K11: names the cap on fees where only a batch beyond it would pay", async () => {
+  it("K11: names the cap on fees where only a batch beyond it would pay, whichever plan comes first", async () => {
     const { tried, rules, simulate } = await tryPlansAt(105);
 
-    const batch = await packBatch(tried, { ...rules, mostGas: 2_000_000 }, simulate);
-    const reasons = tried.map(({ plan }) => rules.survey.holdups.get(plan.offer.loan.borrower)?.reason);
+    for (const plans of [tried, tried.toReversed()]) {
+      const batch = await packBatch(plans, { ...rules, mostGas: 2_000_000 }, simulate);
+      const reasons = tried.map(({ plan }) => rules.survey.holdups.get(plan.offer.loan.borrower)?.reason);
 
-    expect(batch).to.equal(null);
-    expect(reasons).to.deep.equal(Array(5).fill("BatchOverFeeCap"));
+      expect(batch).to.equal(null);
+      expect(reasons).to.deep.equal(Array(5).fill("BatchOverFeeCap"));
+    }
   });
 
   it("K8: puts the plan that gains most first where the small ones before it do not pay, and takes one of them along", async () => {
@@ -148,18 +150,22 @@ describe("Packing a batch", () => {
     expect(batch?.orders.map(({ plan }) => plan)).to.deep.equal([best.plan]);
   });
 
-  it("K4: leaves out a later order that loses more than the first one gains", async () => {
+  it("K4: repays a loan alone where another, before it or behind it, loses more than it gains", async () => {
     const { tried, rules, simulate } = await tryPlansAt(105);
     const [first, loser] = tried as [TriedPlan, TriedPlan];
+    const best = { ...first, gainUsd: 1.5 * first.gainUsd };
+    const scaled = scaleGain(scaleGain(simulate, best, 1.5), loser, 0.1);
 
-    const batch = await packBatch(
-      [first, loser],
-      rules,
-      scaleGain(scaleGain(simulate, first, 1.5), loser, 0.1),
-    );
+    for (const plans of [
+      [best, loser],
+      [loser, best],
+    ]) {
+      const batch = await packBatch(plans, rules, scaled);
 
-    expect(batch?.orders.map(({ plan }) => plan)).to.deep.equal([first.plan]);
-    expect(rules.survey.holdups.get(loser.plan.offer.loan.borrower)?.reason).to.equal("TooSmall");
+      expect(batch?.orders.map(({ plan }) => plan)).to.deep.equal([best.plan]);
+      expect(rules.survey.holdups.get(best.plan.offer.loan.borrower)).to.equal(undefined);
+      expect(rules.survey.holdups.get(loser.plan.offer.loan.borrower)?.reason).to.equal("Crowded");
+    }
   });
 
   for (const [limit, ether, settings, words] of [
