@@ -125,14 +125,12 @@ async function packBestFirst(
 
 /** Orders share the cost of the first access to each contract, so a larger batch may pay where this one does not. */
 function noteUnpaid({ plans, orders, cutBy }: SimulatedBatch, { survey, desk }: PackingRules): void {
-  const wouldAllPay = paysForGas([...orders, ...leaveOut(plans, orders)], desk);
-  const reason = cutBy !== null && wouldAllPay ? cutBy : "TooSmall";
+  const hasNoOwnCause = ({ plan }: TriedPlan): boolean =>
+    (survey.holdups.get(plan.offer.loan.borrower) ?? CROWDED) === CROWDED;
 
-  for (const { plan } of plans) {
-    const { borrower } = plan.offer.loan;
-    const hasOwnCause = (survey.holdups.get(borrower) ?? CROWDED) !== CROWDED;
-    if (!hasOwnCause) survey.holdups.set(borrower, { reason, names: [] });
-  }
+  const unpaid = [...orders, ...leaveOut(plans, orders)].filter(hasNoOwnCause);
+  const reason = cutBy !== null && paysForGas(unpaid, desk) ? cutBy : "TooSmall";
+  for (const { plan } of unpaid) survey.holdups.set(plan.offer.loan.borrower, { reason, names: [] });
 }
 
 /** Once an order has failed, the others are simulated again, because they may take more gas without it. */

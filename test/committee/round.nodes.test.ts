@@ -17,7 +17,7 @@ const setFeedCode = ({ connection }: CommitteeChain, code: string): Promise<unkn
   connection.ethers.provider.send("hardhat_setCode", [BROKEN_FEED, code]);
 
 /** Answers every call that names the feed as geth answers one that has run for too long. */
-function abortCallsToFeed({ connection: { provider } }: CommitteeChain): void {
+function abortCallsToFeed({ connection: { provider } }: CommitteeChain): Promise<unknown> {
   const request = provider.request.bind(provider);
   const aborted = Object.assign(new Error("execution aborted (timeout = 5s)"), { code: -32_000 });
 
@@ -25,6 +25,7 @@ function abortCallsToFeed({ connection: { provider } }: CommitteeChain): void {
     call.method === "eth_call" && JSON.stringify(call.params).includes(BROKEN_FEED.slice(2))
       ? Promise.reject(aborted)
       : request(call);
+  return Promise.resolve();
 }
 
 describe("One round of seven nodes on the real contracts", () => {
@@ -52,7 +53,7 @@ describe("One round of seven nodes on the real contracts", () => {
     ["is no contract", (chain) => setFeedCode(chain, "0x")],
     ["uses up all gas", (chain) => setFeedCode(chain, "0xfe")],
     ["takes longer than the endpoint allows", abortCallsToFeed],
-  ] satisfies [string, (chain: CommitteeChain) => unknown][])
+  ] satisfies [string, (chain: CommitteeChain) => Promise<unknown>][])
     it(`fails while a market's feed ${fault}, and goes on once the DAO has replaced that feed`, async () => {
       const chain = await deployCommitteeChain(await network.create());
       const [first, second] = chain.feedAddresses as [string, string];

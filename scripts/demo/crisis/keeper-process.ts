@@ -9,7 +9,7 @@ import { STALL_MS, freePorts, startNode } from "../stage/members.ts";
 import type { NodeEvent } from "../stage/members.ts";
 import { serveRpc } from "../stage/rpc.ts";
 import type { KeeperEndpoint } from "./keeper-endpoint.ts";
-import { blamesFeeCap } from "./unsent.ts";
+import { blamesFeeCap, findUnsentOfKeeper } from "./unsent.ts";
 import type { Unsent } from "./unsent.ts";
 
 export type KeeperSite = Pick<Stage, "chain" | "assets" | "multicall" | "folder" | "atEnd">;
@@ -101,16 +101,6 @@ function watchKeeper(node: ReturnType<typeof startNode>, endpoint: KeeperEndpoin
   return {
     awaitRest,
     isBehind: () => (findLook()?.behind ?? 0) > 0,
-    listUnsent: () => describeUnsent(findLook() ?? {}, node.said(["deleverager.created"]) !== undefined),
+    listUnsent: () => findUnsentOfKeeper(findLook() ?? {}, node.said(["deleverager.created"]) !== undefined),
   };
-}
-
-function describeUnsent({ reason, overCap = 0 }: Partial<NodeEvent>, hasExecutor: boolean): Unsent[] {
-  const refused = hasExecutor ? "a transaction of the keeper" : "the creation of the keeper's executor";
-  if (reason !== undefined) return [{ by: "keeper", what: refused, why: reason }];
-  if (overCap === 0) return [];
-
-  const what = `the repayment of ${overCap === 1 ? "one loan" : `${overCap} loans`}`;
-  const why = `No repayment that pays for its gas fits the endpoint's cap on fees: ${RAISE_FEE_CAP}.`;
-  return [{ by: "keeper", what, why }];
 }

@@ -1,6 +1,7 @@
 import { RAISE_FEE_CAP } from "../../../committee/chain/fee-cap.ts";
 import { formatHour } from "../../market-data/hours.ts";
 import type { Committee } from "../stage/committee.ts";
+import type { NodeEvent } from "../stage/members.ts";
 
 /** Something that was due in a round, and that a node could not send because of the endpoint's cap on fees. */
 export interface Unsent {
@@ -50,6 +51,20 @@ export function findUnsentOfNodes(
     ...(isReported ? [] : find("report.refused", "committee", "the report")),
     ...find("keeping.failed", "ledger", "a part of the ledger's upkeep"),
   ];
+}
+
+/** What the keeper could not send in a look. */
+export function findUnsentOfKeeper(
+  { reason, overCap = 0 }: Partial<NodeEvent>,
+  hasExecutor: boolean,
+): Unsent[] {
+  const refused = hasExecutor ? "a transaction of the keeper" : "the creation of the keeper's executor";
+  if (reason !== undefined) return [{ by: "keeper", what: refused, why: reason }];
+  if (overCap === 0) return [];
+
+  const what = `the repayment of ${overCap === 1 ? "one loan" : `${overCap} loans`}`;
+  const why = `No repayment that pays for its gas fits the endpoint's cap on fees: ${RAISE_FEE_CAP}.`;
+  return [{ by: "keeper", what, why }];
 }
 
 export const listUnsent = (hours: readonly UnsentHour[]): DatedUnsent[] =>

@@ -121,7 +121,7 @@ describe("Packing a batch", () => {
     }
   });
 
-  it("K8: puts the plan that gains most first where the small ones before it do not pay, and takes one of them along", async () => {
+  it("puts the plan that gains most first where the small ones before it do not pay, and takes one of them along", async () => {
     const { tried, rules, simulate } = await tryPlansAt(105);
     const [a, b, last] = tried as [TriedPlan, TriedPlan, TriedPlan];
     const best = { ...last, gainUsd: 5 * last.gainUsd };
@@ -136,7 +136,7 @@ describe("Packing a batch", () => {
     expect(batch?.orders[0]?.plan).to.equal(best.plan);
   });
 
-  it("K8: finds the one plan that pays alone, although the gas of its trial ranks it last", async () => {
+  it("finds the one plan that pays alone, although the gas of its trial ranks it last", async () => {
     const { tried, rules, simulate } = await tryPlansAt(105);
     const [a, b, last] = tried as [TriedPlan, TriedPlan, TriedPlan];
     const best = { ...last, gainUsd: 1.5 * last.gainUsd, gasUsd: 1.49 * last.gainUsd };

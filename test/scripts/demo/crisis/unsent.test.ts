@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { RAISE_FEE_CAP } from "../../../../committee/chain/fee-cap.ts";
 import {
   describeUnsentHour,
+  findUnsentOfKeeper,
   findUnsentOfNodes,
   listUnsent,
   summariseUnsent,
@@ -35,6 +36,14 @@ describe("What the demo could not send", () => {
 
     expect(hours.flatMap(describeUnsentHour)).to.deep.equal([]);
     expect(summariseUnsent(listUnsent(hours))).to.deep.equal([]);
+  });
+
+  it("lists the keeper's loans that the cap holds up, and nothing after a look without such loans", () => {
+    const [unsent] = findUnsentOfKeeper({ overCap: 2 }, true);
+
+    expect(unsent).to.include({ by: "keeper", what: "the repayment of 2 loans" });
+    expect(unsent?.why).to.include(RAISE_FEE_CAP);
+    expect(findUnsentOfKeeper({ overCap: 0 }, true)).to.deep.equal([]);
   });
 
   it("blames the cap only where a node does, and for a report only if none came", () => {
