@@ -76,7 +76,7 @@ const MOST_PASSES = 4;
  *   that the operator accepts. What it holds counts at cost, across restarts too. An unknown cost leaves no room.
  * - K7 A loan that stays due, is blocked, cannot be read or was liquidated under terms fails its check. A dust loan does not.
  * - K8 A due loan with n due loans ahead of it is quoted within n / 30 + 1 looks, whatever they promise. One that pays but
- *   finds no room twice gets a reserved place in a batch, the longest waiting first.
+ *   finds no room twice gets a reserved place in a batch, the longest waiting first, unless that batch would not pay.
  * - K9 It remembers the pools that failed, and never leaves out the deepest route. New liquidity counts as no depth.
  * - K10 It sends no transaction whose failure could take the last hour's failures past `failureGasPerHour`.
  *   A pool that fails a whole batch counts against no loan. Spaced probes try the loans that have used up their share.
