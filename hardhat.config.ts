@@ -2,11 +2,11 @@ import { createRequire } from "node:module";
 import hardhatToolboxMochaEthers from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
 import { overrideTask } from "hardhat/config";
 import type { HardhatUserConfig } from "hardhat/config";
-import { forCoverage, isCoverage } from "./scripts/hardhat/coverage.ts";
-import { chooseGas } from "./scripts/hardhat/fixed-gas.ts";
-import { buildPlugin } from "./scripts/hardhat/plugin.ts";
-import { solcOf } from "./scripts/hardhat/solc.ts";
-import { solidityTests } from "./scripts/hardhat/test-files.ts";
+import { forCoverage, isCoverage } from "./scripts/tools/hardhat/coverage.ts";
+import { chooseGas } from "./scripts/tools/hardhat/fixed-gas.ts";
+import { buildPlugin } from "./scripts/tools/hardhat/plugin.ts";
+import { solcOf } from "./scripts/tools/hardhat/solc.ts";
+import { solidityTests } from "./scripts/tools/hardhat/test-files.ts";
 
 const require = createRequire(import.meta.url);
 const AAVE = "@aave-dao/aave-v3-origin/src/contracts";
@@ -28,7 +28,7 @@ const ON_A_HOT_PATH = [
 const NEAR_THE_SIZE_LIMIT = ["contracts/governance/RiskGatedGovernor.sol"];
 
 /** The compiler comes from npm, so that a build downloads nothing: the path must be absolute. */
-const soljson = solcOf("0.8.37", require.resolve("./scripts/hardhat/soljson.ts"));
+const soljson = solcOf("0.8.37", require.resolve("./scripts/tools/hardhat/soljson.ts"));
 /** Morpho Blue pins this version; nothing of ours is built with it. */
 const soljsonOfMorpho = solcOf("0.8.19", require.resolve("solc-0.8.19/soljson.js"));
 /** Uniswap v4's PoolManager pins this one, for its ABI: its code comes with its package. */
@@ -56,10 +56,10 @@ export const config = {
   plugins: [hardhatToolboxMochaEthers, buildPlugin],
   tasks: [
     overrideTask("build")
-      .setAction(() => import("./scripts/hardhat/build-task.ts"))
+      .setAction(() => import("./scripts/tools/hardhat/build-task.ts"))
       .build(),
     overrideTask(["test", "mocha"])
-      .setAction(() => import("./scripts/hardhat/mocha-task.ts"))
+      .setAction(() => import("./scripts/tools/hardhat/mocha-task.ts"))
       .build(),
   ],
   networks: { default: { type: "edr-simulated", gas: chooseGas() } },

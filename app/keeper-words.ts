@@ -1,4 +1,4 @@
-import type { DelayCause, ServiceGap, Stoppage } from "../committee/protection/service.ts";
+import type { DelayCause, ServiceGap, Stoppage } from "../committee/jobs/deleverager/service.ts";
 import { listNames } from "./format.ts";
 
 type Cause = DelayCause | Exclude<ServiceGap["reason"], "Blocked" | "Overdue">;

@@ -1,5 +1,5 @@
 import type { KeeperActivity, ProtectionState } from "../committee/page/borrower/types.ts";
-import type { KeeperService } from "../committee/protection/service.ts";
+import type { KeeperService } from "../committee/jobs/deleverager/service.ts";
 import { describeGap, describeStoppage } from "./keeper-words.ts";
 import { count, moment, usd, withNames } from "./format.ts";
 

@@ -6,7 +6,7 @@ import type {
   ProtectionState,
 } from "../committee/page/borrower/types.ts";
 import { blocks } from "../committee/page/borrower/verdict.ts";
-import type { Bounds } from "../committee/protection/terms.ts";
+import type { Bounds } from "../committee/jobs/deleverager/terms.ts";
 import { Clearings } from "./clearings.tsx";
 import { feeInWords, triggerInWords } from "./format.ts";
 import type { Triggers } from "./gauge.tsx";

@@ -1,4 +1,4 @@
-import type { AlertState, TripwiresState } from "../committee/tripwires/types.ts";
+import type { AlertState, TripwiresState } from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
 import { usd, utc } from "./format.ts";

@@ -1,7 +1,7 @@
 import { dirname, resolve } from "node:path";
 import { z } from "zod";
-import { describeHalfSeat, findSeatKeys, NO_FILE, seatlessSchema } from "./config-seatless.ts";
-import type { SeatlessConfig } from "./config-seatless.ts";
+import { describeHalfSeat, findSeatKeys, NO_FILE, seatlessSchema } from "./config/seatless.ts";
+import type { SeatlessConfig } from "./config/seatless.ts";
 import {
   block,
   checkPools,
@@ -22,7 +22,7 @@ import {
   seconds,
   storeFile,
   timingSchema,
-} from "./config-sections.ts";
+} from "./config/sections.ts";
 import { BreakwaterError } from "./lib/errors.ts";
 import { readJsonFile } from "./lib/json-file.ts";
 import type { JsonFile } from "./lib/json-file.ts";
@@ -39,9 +39,9 @@ import {
 } from "./lib/schema.ts";
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
-import { fragmentOf } from "./governance/proposals/decode/calls.ts";
-import { deleveragerSchema } from "./protection/settings.ts";
-import { alertsSchema, tripwiresSchema } from "./tripwires/settings.ts";
+import { fragmentOf } from "./proposals/decode/calls.ts";
+import { deleveragerSchema } from "./jobs/deleverager/settings.ts";
+import { alertsSchema, tripwiresSchema } from "./jobs/tripwires/settings.ts";
 
 /** The configuration cannot be used; the message names the file, the key and the remedy. */
 export class ConfigError extends BreakwaterError<"CONFIG_INVALID"> {}

@@ -3,10 +3,10 @@ import type { NodeConfig } from "./config.ts";
 import { asksForHelp, endWithReader } from "./lib/command-line/command.ts";
 import { messageOf } from "./lib/errors.ts";
 import { readVersion } from "./lib/version.ts";
-import { helpFor, readCommandLine } from "./operator/arguments.ts";
-import type { Arguments, InputOf } from "./operator/arguments.ts";
-import { isMemberSetup } from "./operator/setup-arguments.ts";
-import type { RunningNode } from "./running-node.ts";
+import { helpFor, readCommandLine } from "./commands/arguments.ts";
+import type { Arguments, InputOf } from "./commands/arguments.ts";
+import { isMemberSetup } from "./commands/setup-arguments.ts";
+import type { RunningNode } from "./node/running-node.ts";
 
 const EXIT_UNEXPECTED = 1;
 const EXIT_DIFFERENT = 1;
@@ -39,19 +39,19 @@ async function main(argv: readonly string[]): Promise<number> {
 async function execute(args: Arguments): Promise<boolean> {
   switch (args.command) {
     case "keys":
-      process.stdout.write(await (await import("./operator/keys.ts")).makeKeys(args));
+      process.stdout.write(await (await import("./commands/keys.ts")).makeKeys(args));
       return true;
     case "config":
       process.stdout.write(
         isMemberSetup(args)
-          ? await (await import("./operator/setup.ts")).configure(args)
-          : await (await import("./operator/setup-seatless.ts")).configureSeatless(args),
+          ? await (await import("./commands/setup.ts")).configure(args)
+          : await (await import("./commands/setup-seatless.ts")).configureSeatless(args),
       );
       return true;
     case "verify":
-      return (await import("./operator/verify.ts")).verify(args, print);
+      return (await import("./commands/verify.ts")).verify(args, print);
     case "explain":
-      return (await import("./operator/explain.ts")).explain(args, print);
+      return (await import("./commands/explain.ts")).explain(args, print);
   }
   // Before the packages are loaded: the heap would grow while they are, and never shrink.
   if (args.command === "run" || args.command === "keeper")
@@ -66,16 +66,16 @@ async function execute(args: Arguments): Promise<boolean> {
   switch (args.command) {
     case "doctor":
       return hasSeat(config)
-        ? (await import("./operator/doctor/doctor.ts")).diagnose(config, args.testAlert)
-        : (await import("./operator/doctor/seatless.ts")).diagnoseSeatless(config, args.testAlert);
+        ? (await import("./commands/doctor/doctor.ts")).diagnose(config, args.testAlert)
+        : (await import("./commands/doctor/seatless.ts")).diagnoseSeatless(config, args.testAlert);
     case "sign-pause":
       await (
-        await import("./operator/orders/commands.ts")
+        await import("./commands/orders/commands.ts")
       ).runSignPause(requireSeat(config, args.command), args);
       return true;
     case "send-pause":
       await (
-        await import("./operator/orders/commands.ts")
+        await import("./commands/orders/commands.ts")
       ).runSendPause(requireSeat(config, args.command), args);
       return true;
     case "run":
@@ -87,20 +87,20 @@ async function execute(args: Arguments): Promise<boolean> {
 /** Only a member loads the model's runtime and the peer network. */
 async function startConfigured(config: NodeConfig): Promise<RunningNode> {
   if ("member" in config) {
-    const { startNode } = await import("./node.ts");
-    const { openParts } = await import("./parts.ts");
+    const { startNode } = await import("./node/node.ts");
+    const { openParts } = await import("./node/parts.ts");
     return startNode(config, await openParts(config));
   }
 
-  const { startSeatlessNode } = await import("./seatless.ts");
-  const { openChainParts } = await import("./chain-parts.ts");
+  const { startSeatlessNode } = await import("./node/seatless.ts");
+  const { openChainParts } = await import("./node/chain-parts.ts");
   return startSeatlessNode(config, await openChainParts(config));
 }
 
 async function startKeeper(input: InputOf<"keeper">): Promise<RunningNode> {
-  const { explainPortInUse, prepareKeeper } = await import("./operator/keeper.ts");
-  const { startSeatlessNode } = await import("./seatless.ts");
-  const { openChainParts } = await import("./chain-parts.ts");
+  const { explainPortInUse, prepareKeeper } = await import("./commands/keeper.ts");
+  const { startSeatlessNode } = await import("./node/seatless.ts");
+  const { openChainParts } = await import("./node/chain-parts.ts");
 
   const { config, key } = await prepareKeeper(input);
   return startSeatlessNode(config, await openChainParts(config, key)).catch(explainPortInUse);

@@ -1,4 +1,4 @@
 import { backtestCommand } from "./backtest/arguments.ts";
-import { runCommand } from "../command-line/run.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
 
 await runCommand(backtestCommand, () => import("./backtest/main.ts"));

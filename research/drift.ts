@@ -1,7 +1,7 @@
-import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { DAY, FOLDER, namesOf, text } from "../../committee/lib/command-line/values.ts";
-import { runCommand } from "../command-line/run.ts";
-import { PANEL } from "../market-data/panel.ts";
+import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
+import { DAY, FOLDER, namesOf, text } from "../committee/lib/command-line/values.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
+import { PANEL } from "../scripts/market-data/panel.ts";
 
 const command = defineCommand({
   call: "npm run drift --",

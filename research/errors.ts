@@ -1,4 +1,4 @@
-import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { BreakwaterError } from "../committee/lib/errors.ts";
 
 export type ResearchErrorCode =
   | "BACKTEST_USAGE"

@@ -1,4 +1,4 @@
-import { runCommand } from "../command-line/run.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
 import { evaluateCommand } from "./evaluate/arguments.ts";
 
 await runCommand(evaluateCommand, () => import("./evaluate/main.ts"));

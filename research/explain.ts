@@ -1,7 +1,7 @@
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FOLDER, HOUR, MARKET, text, whole } from "../../committee/lib/command-line/values.ts";
-import type { ValueKind } from "../../committee/lib/command-line/values.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../committee/lib/command-line/command.ts";
+import { FOLDER, HOUR, MARKET, text, whole } from "../committee/lib/command-line/values.ts";
+import type { ValueKind } from "../committee/lib/command-line/values.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
 
 /** In bps. */
 const FALL: ValueKind<number> = {

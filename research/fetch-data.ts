@@ -1,4 +1,4 @@
-import { runCommand } from "../command-line/run.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
 import { fetchDataCommand } from "./fetch-data/arguments.ts";
 
 await runCommand(fetchDataCommand(Date.now() / 1000), () => import("./fetch-data/main.ts"));

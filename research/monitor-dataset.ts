@@ -1,16 +1,16 @@
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FOLDER } from "../../committee/lib/command-line/values.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../committee/lib/command-line/command.ts";
+import { FOLDER } from "../committee/lib/command-line/values.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
 
 const command = defineCommand({
-  call: "node scripts/research/monitor-dataset.ts",
+  call: "node research/monitor-dataset.ts",
   about:
     "Writes the histories of pegs, lending reserves and pools as Parquet, for the training of the monitors.",
   options: {
     data: { value: FOLDER, required: true, about: "must hold the prices of stablecoins" },
     out: {
       value: FOLDER,
-      default: "committee/training/build/monitor-dataset",
+      default: "research/training/build/monitor-dataset",
       about: "where they are written",
     },
   },

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { FILE, FOLDER } from "../../committee/lib/command-line/values.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
+import { FILE, FOLDER } from "../committee/lib/command-line/values.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
 
 /** Deprecated: release 0.2.0 read this folder where no --data was given. */
 const OLD_DEFAULT = "../shared/data";
@@ -30,7 +30,7 @@ found. With --explain: scores one proposal from a file and says why.`,
       value: FILE,
       about: "also write the table of thresholds into a new page, or between the markers of one",
     },
-    calibrate: { about: "also write the rules' rates into committee/governance/proposals/calibration.json" },
+    calibrate: { about: "also write the rules' rates into committee/proposals/calibration.json" },
     explain: { value: FILE, about: "one proposal as JSON; docs/governance.md has the form" },
   },
   example: "--explain committee/proposals/proposal.example.json",

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { parentPort, Worker } from "node:worker_threads";
-import { messageOf } from "../../committee/lib/errors.ts";
+import { messageOf } from "../committee/lib/errors.ts";
 import { ResearchError } from "./errors.ts";
 
 const MAX_THREADS = Math.min(availableParallelism(), 8);

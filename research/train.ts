@@ -1,11 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { join, resolve } from "node:path";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FOLDER, oneOf } from "../../committee/lib/command-line/values.ts";
-import { runCommand } from "../command-line/run.ts";
-import { checkFolder } from "../market-data/file.ts";
+import { defineCommand } from "../committee/lib/command-line/command.ts";
+import { FOLDER, oneOf } from "../committee/lib/command-line/values.ts";
+import { runCommand } from "../scripts/command-line/run.ts";
+import { checkFolder } from "../scripts/market-data/file.ts";
 
-const SCRIPT = join(import.meta.dirname, "..", "..", "committee", "training", "train.sh");
+const SCRIPT = join(import.meta.dirname, "training", "train.sh");
 
 const command = defineCommand({
   call: "npm run train --",

@@ -2,7 +2,7 @@ import { defineCommand, UsageError } from "../committee/lib/command-line/command
 import { whole } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "./command-line/run.ts";
 import { checkPorts } from "./dev/ports.ts";
-import { compileFor } from "./hardhat/compile-for.ts";
+import { compileFor } from "./command-line/compile-for.ts";
 
 const command = defineCommand({
   call: "npx breakwater dev",

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join, normalize, relative } from "node:path";
 
 const ROOT = join(import.meta.dirname, "..");
@@ -76,9 +76,9 @@ describe("The layout of contracts/", () => {
 });
 
 describe("The layout of the TypeScript sources", () => {
-  const sources = globSync("{committee,scripts,test}/**/*.ts", {
+  const sources = globSync("{committee,research,scripts,test}/**/*.ts", {
     cwd: ROOT,
-    exclude: ["committee/training/**"],
+    exclude: ["*/training/.venv/**"],
   });
 
   /** What runs a file runs these first; imports of types are gone by then. */
@@ -99,5 +99,39 @@ describe("The layout of the TypeScript sources", () => {
       left = new Map([...left].filter(([, imports]) => imports.some((file) => inside.has(file))));
     }
     expect([...left.keys()], "files in a circle, or that lead to one").to.deep.equal([]);
+  });
+});
+
+describe("Paths that are written as text", () => {
+  const TEXTS = [
+    "{*.{md,js,ts,json},.ci/run,.github/workflows/*}",
+    "{app,committee,contracts,deployments,docs,research,scripts,test}/**/*.{ts,tsx,mjs,md,py,sh,txt,yml,service}",
+  ];
+  /** A source file, or a folder with its slash, from the repository's root. */
+  const PATH =
+    /(?<![\w./@}-])(?:committee|research|scripts|test\/(?:committee|research|scripts|integration|scenario|simulator))\/(?:[\w.-]+\/)*(?:[\w.-]+\.(?:ts|mjs|py|sh|txt|tsv)\b|(?![\w.*{$-]))/g;
+  /** The changelog names old paths, and these name files that a reader or a test makes. */
+  const NOT_CHECKED = [
+    "CHANGELOG.md",
+    "test/layout.test.ts",
+    "test/scripts/tools/ci/import-rules.long.test.ts",
+  ];
+
+  const findMissingPaths = (text: string): readonly string[] =>
+    (text.match(PATH) ?? []).filter((path) => !existsSync(join(ROOT, path)));
+
+  it("are noticed when their file or folder is gone", () => {
+    const text = "See committee/market/views.ts, scripts/research/ and committee/chain/views.ts.";
+    expect(findMissingPaths(text)).to.deep.equal(["committee/market/views.ts", "scripts/research/"]);
+  });
+
+  it("all exist, in sources, lists and the manual", () => {
+    const files = globSync(TEXTS, { cwd: ROOT, exclude: ["**/node_modules", "**/.venv", ...NOT_CHECKED] });
+    expect(files).to.include.members([".ci/run", "scripts/tools/ci/scheduled-tests.txt"]);
+
+    const missing = files.flatMap((file) =>
+      findMissingPaths(readFileSync(join(ROOT, file), "utf8")).map((path) => `${file}: ${path}`),
+    );
+    expect(missing).to.deep.equal([]);
   });
 });

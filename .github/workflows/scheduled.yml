@@ -17,7 +17,7 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - npm run test:long -- $(cat scripts/ci/scheduled-tests.txt)
+          - npm run test:long -- $(cat scripts/tools/ci/scheduled-tests.txt)
           - npm run simulate:crash -- --seed $((150 * GITHUB_RUN_NUMBER)) --seeds 150
           - npm run prove:invariants
           - npm run prove:coverage

@@ -1,6 +1,6 @@
 import type { View } from "../../committee/lib/calls.ts";
 import { committeeAbi, governorAbi, oracleAbi, proposalOracleAbi } from "../../committee/lib/abi.ts";
-import { toSeat } from "../../committee/market/roster.ts";
+import { toSeat } from "../../committee/chain/roster.ts";
 import type { ReportState } from "../../committee/page/check-types.ts";
 import { fine, tallyOf, unknown, wrong } from "../../committee/page/findings.ts";
 import type { Answer } from "../../committee/page/findings.ts";

@@ -1,7 +1,7 @@
 import { toBeHex } from "ethers";
-import { parseSnapshot } from "../../committee/governance/proposals/snapshot.ts";
-import type { ProposalSnapshot } from "../../committee/governance/proposals/snapshot.ts";
-import { MARKET_KIND, marketIdOf } from "../../committee/market/roster.ts";
+import { parseSnapshot } from "../../committee/proposals/snapshot.ts";
+import type { ProposalSnapshot } from "../../committee/proposals/snapshot.ts";
+import { MARKET_KIND, marketIdOf } from "../../committee/chain/roster.ts";
 import type { CheckState } from "../../committee/page/check-types.ts";
 import { fine, tallyOf, unknown, wrong } from "../../committee/page/findings.ts";
 import type { Answer } from "../../committee/page/findings.ts";

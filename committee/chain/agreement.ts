@@ -1,7 +1,7 @@
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "./chain-reader.ts";
 import { ChainError } from "./errors.ts";
 import type { Slot } from "./slot.ts";
 

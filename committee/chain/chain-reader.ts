@@ -28,6 +28,19 @@ export interface PinnedReader {
   readonly blockHash: Hex;
 }
 
+interface PinDeps extends Pick<PinnedReader, "signal"> {
+  readonly rpc: ChainReader;
+  readonly contracts: Pick<PinnedReader, "multicall">;
+}
+
+/** Every read of a step is of this block. */
+export function pinnedAt(
+  { rpc, contracts, signal }: PinDeps,
+  { hash: blockHash }: Pick<Block, "hash">,
+): PinnedReader {
+  return { reader: rpc, multicall: contracts.multicall, blockHash, signal };
+}
+
 type MarketErrorCode =
   "BEFORE_DEPLOYMENT" | "BLOCK_MISSING" | "CALL_FAILED" | "FEED_UNUSABLE" | "NO_MARKETS" | "ROUND_REORGED";
 

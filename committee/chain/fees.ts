@@ -1,6 +1,6 @@
 import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import { answerIn } from "../market/views.ts";
+import { answerIn } from "./views.ts";
 import { ChainError } from "./errors.ts";
 
 /** The part of `Rpc` that prices need. `Rpc` itself weighs refusals by this file. */

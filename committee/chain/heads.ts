@@ -2,7 +2,7 @@ import type { Clock } from "../lib/clock.ts";
 import { createPulse, sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "./chain-reader.ts";
 import type { Endpoint } from "./endpoint.ts";
 import type { Rpc } from "./rpc.ts";
 import { COMPARE_MS } from "./standings.ts";

@@ -1,6 +1,6 @@
 import { MULTICALL_CODE } from "../lib/bytecode.ts";
 import type { Hex } from "../lib/hex.ts";
-import { encodeAggregate3 } from "../market/views.ts";
+import { encodeAggregate3 } from "./views.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
 import type { Rpc } from "./rpc.ts";

@@ -1,5 +1,5 @@
 import type { Clock } from "../lib/clock.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "./chain-reader.ts";
 
 /** Hardhat's and geth's development chains, whose time need not be the machine's. */
 export const LOCAL_CHAINS: ReadonlySet<number> = new Set([31_337, 1_337]);

@@ -1,7 +1,7 @@
 import type { Clock, Pulse } from "../lib/clock.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "./chain-reader.ts";
 import { ChainError } from "./errors.ts";
 import type { Rpc } from "./rpc.ts";
 

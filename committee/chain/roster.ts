@@ -152,3 +152,30 @@ export const toSeat = ({ signer, operator, modelHash, weightBps }: SeatTuple) =>
   modelHash: lowerHex(modelHash),
   weightBps: Number(weightBps),
 });
+
+/** Why this node may not sign, and the way out. Null when it may: the committee knows its key and model and hears it. */
+export function membershipProblem(
+  { members }: Pick<Roster, "members">,
+  member: number,
+  signer: Hex,
+  modelHash: Hex,
+): string | null {
+  const entry = members[member];
+  const because = (problem: string) => `This node cannot sign for member ${member}: ${problem}.`;
+  if (entry === undefined)
+    return because(
+      `the committee has ${members.length} members, so there is no member ${member}: correct "member", then start the node again`,
+    );
+  if (entry.signer !== signer)
+    return because(
+      `the committee knows member ${member} as ${entry.signer}, the report key is ${signer}: correct "member" or "keys.report", then start the node again`,
+    );
+  if (entry.modelHash !== modelHash)
+    return because(
+      `the committee expects model ${entry.modelHash} of member ${member}, "model" holds ${modelHash}: install the right one or correct "withForecasters", then start the node again`,
+    );
+  if (!entry.suspended) return null;
+  return because(
+    "the committee has suspended it. Restore its bond if that was short, then ask the DAO to reinstate it; a slashed key stays out, so take a new one",
+  );
+}

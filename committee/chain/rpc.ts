@@ -2,7 +2,7 @@ import type { Clock } from "../lib/clock.ts";
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Block, ChainReader, PinnedReader } from "../market/chain-reader.ts";
+import type { Block, ChainReader, PinnedReader } from "./chain-reader.ts";
 import { Agreement } from "./agreement.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";

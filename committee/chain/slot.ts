@@ -1,7 +1,7 @@
 import type { Clock } from "../lib/clock.ts";
 import type { Logger } from "../lib/logger.ts";
 import { hostOf } from "../lib/secrets.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "./chain-reader.ts";
 import type { Endpoint } from "./endpoint.ts";
 import { ChainError } from "./errors.ts";
 import { assertShape } from "./shapes.ts";

@@ -1,6 +1,6 @@
 import { ZeroAddress } from "ethers";
 import type { Clock } from "../lib/clock.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "./chain-reader.ts";
 import { LOCAL_CHAINS } from "./progress.ts";
 import type { Slot, Standing } from "./slot.ts";
 

@@ -1,13 +1,13 @@
-import { describeWindow } from "../explain/sentence.ts";
-import { describeContribution, speakingIn } from "../governance/proposals/score.ts";
+import { describeWindow } from "../scoring/explain/sentence.ts";
+import { describeContribution, speakingIn } from "../proposals/score.ts";
 import { percent, sentence, signedPercent } from "../lib/words.ts";
 import type { CheckState, PricesState } from "../page/check-types.ts";
 import { judge, scoreOf, scoreOfProposal, snapshotOf } from "../page/findings.ts";
 import { newestRoundOf, readScoring, refuse } from "../page/report.ts";
 import type { MarketState } from "../page/types.ts";
-import { createEngineKeeper, forecasterOf } from "../report/engine-keeper.ts";
-import { PANEL_NAMES } from "../scores/collateral.ts";
-import { kindOf } from "../scores/table.ts";
+import { createEngineKeeper, forecasterOf } from "../scoring/engine-keeper.ts";
+import { PANEL_NAMES } from "../scoring/scores/collateral.ts";
+import { kindOf } from "../scoring/scores/table.ts";
 import type { InputOf } from "./arguments.ts";
 import { readGrounds, readPage, readState, withOracle } from "./evidence.ts";
 import { lineOf, MACHINE } from "./verify.ts";

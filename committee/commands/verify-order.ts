@@ -5,14 +5,14 @@ import { MULTICALL_CODE } from "../lib/bytecode.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { MARKET_KIND, marketIdOf } from "../market/roster.ts";
+import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import { refuse } from "../page/report.ts";
-import { checkReadings, evidenceIn, reasonIn, surveyOf, tripOf } from "../tripwires/evidence.ts";
-import type { Evidence } from "../tripwires/evidence.ts";
-import { THRESHOLDS } from "../tripwires/rules.ts";
-import { sentenceOf } from "../tripwires/words.ts";
-import type { WatchDeps } from "../tripwires/watcher.ts";
-import { readOrder, reasonHashOf, RUNGS } from "../keeping/orders/order.ts";
+import { checkReadings, evidenceIn, reasonIn, surveyOf, tripOf } from "../jobs/tripwires/evidence.ts";
+import type { Evidence } from "../jobs/tripwires/evidence.ts";
+import { THRESHOLDS } from "../jobs/tripwires/rules.ts";
+import { sentenceOf } from "../jobs/tripwires/words.ts";
+import type { WatchDeps } from "../jobs/tripwires/watcher.ts";
+import { readOrder, reasonHashOf, RUNGS } from "../consensus/orders/order.ts";
 
 interface Source {
   readonly rpc: Rpc;

@@ -1,6 +1,6 @@
-import { InferenceSession, Tensor } from "../inference/runtime.ts";
-import { findAccepted } from "../keeping/accepted.ts";
-import { shortId } from "../keeping/types.ts";
+import { InferenceSession, Tensor } from "../scoring/inference/runtime.ts";
+import { findAccepted } from "../consensus/accepted.ts";
+import { shortId } from "../jobs/ledger/types.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { CheckState } from "../page/check-types.ts";
 import { judge } from "../page/findings.ts";

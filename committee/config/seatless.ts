@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { MULTICALL } from "./chain/multicall.ts";
+import { MULTICALL } from "../chain/multicall.ts";
 import {
   checkPools,
   checkSigner,
@@ -15,11 +15,11 @@ import {
   poolSchema,
   storeFile,
   timingSchema,
-} from "./config-sections.ts";
-import type { ReportFault } from "./config-sections.ts";
-import { address, socket } from "./lib/schema.ts";
-import { deleveragerSchema } from "./protection/settings.ts";
-import { alertsSchema, tripwiresSchema } from "./tripwires/settings.ts";
+} from "./sections.ts";
+import type { ReportFault } from "./sections.ts";
+import { address, socket } from "../lib/schema.ts";
+import { deleveragerSchema } from "../jobs/deleverager/settings.ts";
+import { alertsSchema, tripwiresSchema } from "../jobs/tripwires/settings.ts";
 
 /** As `store`: nothing is kept beyond the process's end. */
 export const NO_FILE = ":memory:";

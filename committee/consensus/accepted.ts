@@ -5,7 +5,7 @@ import type { Rpc } from "../chain/rpc.ts";
 import { oracleAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Observation, RoundHeader, SignedObservation } from "../report/observation.ts";
+import type { Observation, RoundHeader, SignedObservation } from "./report/observation.ts";
 
 /** A report that the oracle took, as its log and its calldata say. */
 export interface AcceptedReport extends RoundHeader {

@@ -1,10 +1,10 @@
 import { oracleAbi, revertsAbi } from "../lib/abi.ts";
 import { abiEncode, encodeWord } from "../lib/abi-words.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readViews } from "../market/views.ts";
-import type { QuorumReport } from "../quorum/select.ts";
-import { ChainError } from "./errors.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import { readViews } from "../chain/views.ts";
+import type { QuorumReport } from "./quorum/select.ts";
+import { ChainError } from "../chain/errors.ts";
 
 export interface StoredScore {
   readonly scoreBps: number;

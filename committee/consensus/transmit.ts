@@ -3,16 +3,16 @@ import { lookWithin } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { Voters } from "../market/roster.ts";
-import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
-import { ChainError } from "./errors.ts";
-import { isOverFeeCap } from "./fee-cap.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import type { Voters } from "../chain/roster.ts";
+import type { MarketPreview, QuorumReport } from "./quorum/select.ts";
+import { ChainError } from "../chain/errors.ts";
+import { isOverFeeCap } from "../chain/fee-cap.ts";
 import { encodeSubmit, isOnlyEarly, readScores, revertIn } from "./oracle.ts";
 import type { StoredScore } from "./oracle.ts";
-import type { Rpc } from "./rpc.ts";
-import { sendAndWait, sendPatiently, UNTIL_CALLED_OFF_MS } from "./send.ts";
-import type { Outgoing, SendDeps } from "./send.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import { sendAndWait, sendPatiently, UNTIL_CALLED_OFF_MS } from "../chain/send.ts";
+import type { Outgoing, SendDeps } from "../chain/send.ts";
 
 /** When a market's score is worth a report: moved by so much, or this old. Two zeros: every round. */
 export interface DuePolicy {

@@ -89,7 +89,7 @@ type Functions<
 
 /**
  * A contract's interface from its signatures. `abi.at(address).balanceOf(holder)` is the one way to make a call: the compiler
- * checks its name, its arguments and its result. market/views.ts reads calls; a transaction takes their `data`.
+ * checks its name, its arguments and its result. chain/views.ts reads calls; a transaction takes their `data`.
  *
  * One result comes alone; several, and structs, by place and by name. Integers are bigints, and addresses are in lower case.
  */

@@ -16,6 +16,11 @@ export class BreakwaterError<Code extends string = string> extends Error {
   }
 }
 
+type KeepingErrorCode = "NO_ROUND_IN_FORCE" | "REPORT_UNREADABLE" | "DIGESTS_UNKNOWN" | "NO_HOOKS";
+
+/** The ledger cannot be kept for one round; the other rounds, and the node's own, go on. */
+export class KeepingError extends BreakwaterError<KeepingErrorCode> {}
+
 /** The sentence of anything thrown, for a log line or a person: without the keys of endpoints, whoever wrote it. */
 export function messageOf(error: unknown): string {
   return redact(error instanceof Error ? error.message : String(error));

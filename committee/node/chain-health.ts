@@ -1,5 +1,5 @@
-import type { HealthCheck } from "./lib/http-server.ts";
-import type { Metrics } from "./lib/metrics.ts";
+import type { HealthCheck } from "../lib/http-server.ts";
+import type { Metrics } from "../lib/metrics.ts";
 
 /** What every node knows of its access to the chain. */
 export interface ChainHealth {

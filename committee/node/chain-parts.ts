@@ -1,21 +1,21 @@
-import { openEndpoints } from "./chain/endpoint.ts";
-import type { Endpoint } from "./chain/endpoint.ts";
-import { openKey } from "./chain/open-key.ts";
-import { createRpc } from "./chain/rpc.ts";
-import type { Rpc } from "./chain/rpc.ts";
-import { SendingHealth } from "./chain/sending-health.ts";
-import type { NodeConfig } from "./config.ts";
-import { createPulse, systemClock } from "./lib/clock.ts";
-import type { Clock, Pulse } from "./lib/clock.ts";
-import type { Key } from "./lib/keys.ts";
-import { createLogger } from "./lib/logger.ts";
-import type { Logger } from "./lib/logger.ts";
-import { createMetrics } from "./lib/metrics.ts";
-import type { Metrics } from "./lib/metrics.ts";
-import type { Block } from "./market/chain-reader.ts";
-import type { Store } from "./store/sqlite.ts";
-import { openStoreOrMemory, tolerateFailedWrites } from "./store/tolerant.ts";
-import type { TolerantStore } from "./store/tolerant.ts";
+import { openEndpoints } from "../chain/endpoint.ts";
+import type { Endpoint } from "../chain/endpoint.ts";
+import { openKey } from "../chain/open-key.ts";
+import { createRpc } from "../chain/rpc.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import { SendingHealth } from "../chain/sending-health.ts";
+import type { NodeConfig } from "../config.ts";
+import { createPulse, systemClock } from "../lib/clock.ts";
+import type { Clock, Pulse } from "../lib/clock.ts";
+import type { Key } from "../lib/keys.ts";
+import { createLogger } from "../lib/logger.ts";
+import type { Logger } from "../lib/logger.ts";
+import { createMetrics } from "../lib/metrics.ts";
+import type { Metrics } from "../lib/metrics.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import type { Store } from "../store/sqlite.ts";
+import { openStoreOrMemory, tolerateFailedWrites } from "../store/tolerant.ts";
+import type { TolerantStore } from "../store/tolerant.ts";
 
 /** What every node runs on, with a seat in a committee or without; tests bring their own. */
 export interface ChainParts {

@@ -1,16 +1,16 @@
 import { describeNoEndpoint, listMachineProblems, showResults, toChecks } from "./chain-health.ts";
 import type { ChainHealth, Problems } from "./chain-health.ts";
-import { bondAdvice, isBondSafe } from "./keeping/bonds.ts";
-import { shortId } from "./keeping/types.ts";
-import type { HooksState } from "./keeping/hooks/turns.ts";
-import type { KeepingState } from "./keeping/ledger-keeper.ts";
-import type { GasAccount, VitalsState } from "./keeping/vitals.ts";
-import type { Hex } from "./lib/hex.ts";
-import type { HealthCheck } from "./lib/http-server.ts";
-import type { Metrics } from "./lib/metrics.ts";
-import { trueOf } from "./lib/words.ts";
-import type { ProposalsState } from "./governance/proposal-keeper.ts";
-import type { RoundRecord } from "./round/round.ts";
+import { bondAdvice, isBondSafe } from "../jobs/ledger/bonds.ts";
+import { shortId } from "../jobs/ledger/types.ts";
+import type { HooksState } from "../jobs/hooks/turns.ts";
+import type { KeepingState } from "../jobs/ledger/ledger-keeper.ts";
+import type { GasAccount, VitalsState } from "./vitals.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { HealthCheck } from "../lib/http-server.ts";
+import type { Metrics } from "../lib/metrics.ts";
+import { trueOf } from "../lib/words.ts";
+import type { ProposalsState } from "../jobs/governance/proposal-keeper.ts";
+import type { RoundRecord } from "../jobs/rounds/round.ts";
 
 export interface HealthInput extends ChainHealth {
   readonly connectedPeers: number;

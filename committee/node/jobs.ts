@@ -1,12 +1,12 @@
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
-import type { HealthCheck, StatusServer } from "./lib/http-server.ts";
-import type { Block } from "./market/chain-reader.ts";
-import { assembleKeeper } from "./protection/assemble.ts";
-import type { ProtectionKeeper } from "./protection/keeper.ts";
-import type { RoundRecord } from "./round/round.ts";
-import { assembleTripwires } from "./tripwires/keeper.ts";
-import type { OpenActor, TripwireKeeper } from "./tripwires/keeper.ts";
+import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import { assembleKeeper } from "../jobs/deleverager/assemble.ts";
+import type { ProtectionKeeper } from "../jobs/deleverager/keeper.ts";
+import type { RoundRecord } from "../jobs/rounds/round.ts";
+import { assembleTripwires } from "../jobs/tripwires/keeper.ts";
+import type { OpenActor, TripwireKeeper } from "../jobs/tripwires/keeper.ts";
 
 /** One thing that a node does. The node calls each method on all its jobs, in the order of their table. */
 export interface NodeJob {

@@ -1,22 +1,22 @@
-import { keepComparing } from "./chain/heads.ts";
+import { keepComparing } from "../chain/heads.ts";
 import { CheckAlerts } from "./check-alerts.ts";
-import type { Config } from "./config.ts";
-import { assembleProposals } from "./governance/proposal-keeper.ts";
+import type { Config } from "../config.ts";
+import { assembleProposals } from "../jobs/governance/proposal-keeper.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
-import { assembleHooks } from "./keeping/hooks/turns.ts";
-import { LedgerKeeper } from "./keeping/ledger-keeper.ts";
-import { assembleVaults } from "./keeping/vaults/keeper.ts";
-import { Vitals } from "./keeping/vitals.ts";
-import { assembleNetwork } from "./network/exchange.ts";
-import { openPage } from "./page/state.ts";
+import { assembleHooks } from "../jobs/hooks/turns.ts";
+import { LedgerKeeper } from "../jobs/ledger/ledger-keeper.ts";
+import { assembleVaults } from "../jobs/hooks/vaults/keeper.ts";
+import { Vitals } from "./vitals.ts";
+import { assembleNetwork } from "../consensus/network/exchange.ts";
+import { openPage } from "../page/state.ts";
 import { assemble } from "./parts.ts";
 import type { NodeDeps, NodeParts } from "./parts.ts";
-import { RoundKeeper } from "./round/round-keeper.ts";
+import { RoundKeeper } from "../jobs/rounds/round-keeper.ts";
 import { RunningNode } from "./running-node.ts";
 import { Membership } from "./seat.ts";
 import type { Seat } from "./seat.ts";
-import { Actor } from "./tripwires/actor.ts";
+import { Actor } from "../jobs/tripwires/actor.ts";
 
 export type { RunningNode };
 

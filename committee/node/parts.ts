@@ -1,20 +1,20 @@
-import { createNodeCalibrator } from "./calibration/calibrator.ts";
+import { createNodeCalibrator } from "../scoring/calibration/calibrator.ts";
 import { assembleChain, connect, openChainParts } from "./chain-parts.ts";
 import type { ChainParts } from "./chain-parts.ts";
-import { openEndpoints } from "./chain/endpoint.ts";
-import type { Endpoint } from "./chain/endpoint.ts";
-import { createGasWallet } from "./chain/gas-wallet.ts";
-import type { Config, MirrorConfig } from "./config.ts";
-import { loadModel } from "./inference/model.ts";
-import type { Model } from "./inference/model.ts";
-import { openKey } from "./chain/open-key.ts";
-import type { Key } from "./lib/keys.ts";
-import { loadTransportKey } from "./lib/keystore.ts";
-import { Mesh } from "./network/mesh.ts";
-import type { Transport } from "./network/transport.ts";
-import type { SigningDomain } from "./report/observation.ts";
-import { createObservationSigner } from "./report/signer.ts";
-import { createContextKeeper } from "./round/context.ts";
+import { openEndpoints } from "../chain/endpoint.ts";
+import type { Endpoint } from "../chain/endpoint.ts";
+import { createGasWallet } from "../chain/gas-wallet.ts";
+import type { Config, MirrorConfig } from "../config.ts";
+import { loadModel } from "../scoring/inference/model.ts";
+import type { Model } from "../scoring/inference/model.ts";
+import { openKey } from "../chain/open-key.ts";
+import type { Key } from "../lib/keys.ts";
+import { loadTransportKey } from "../lib/keystore.ts";
+import { Mesh } from "../consensus/network/mesh.ts";
+import type { Transport } from "../consensus/network/transport.ts";
+import type { SigningDomain } from "../consensus/report/observation.ts";
+import { createObservationSigner } from "../consensus/report/signer.ts";
+import { createContextKeeper } from "../jobs/rounds/context.ts";
 
 /** Another chain that reports are carried to. */
 interface MirrorParts {

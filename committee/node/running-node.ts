@@ -1,15 +1,15 @@
 import { sha256, toUtf8Bytes } from "ethers";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
-import { followHeads } from "./chain/heads.ts";
-import { Progress } from "./chain/progress.ts";
-import { redactConfig } from "./config.ts";
+import { followHeads } from "../chain/heads.ts";
+import { Progress } from "../chain/progress.ts";
+import { redactConfig } from "../config.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
-import { messageOf } from "./lib/errors.ts";
-import { startStatusServer } from "./lib/http-server.ts";
-import type { HealthCheck, StatusServer } from "./lib/http-server.ts";
-import type { Block } from "./market/chain-reader.ts";
-import type { RoundRecord } from "./round/round.ts";
+import { messageOf } from "../lib/errors.ts";
+import { startStatusServer } from "../lib/http-server.ts";
+import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import type { RoundRecord } from "../jobs/rounds/round.ts";
 
 export interface NodePlan {
   readonly deps: ChainDeps;

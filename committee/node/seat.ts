@@ -1,18 +1,18 @@
-import { ChainError } from "./chain/errors.ts";
-import type { ProposalKeeper } from "./governance/proposal-keeper.ts";
+import { ChainError } from "../chain/errors.ts";
+import type { ProposalKeeper } from "../jobs/governance/proposal-keeper.ts";
 import { healthChecks, showChecks } from "./health.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
-import type { HookTurns } from "./keeping/hooks/turns.ts";
-import type { LedgerKeeper } from "./keeping/ledger-keeper.ts";
-import type { Vitals } from "./keeping/vitals.ts";
-import type { HealthCheck } from "./lib/http-server.ts";
-import type { Block } from "./market/chain-reader.ts";
-import { roundAt } from "./market/rounds.ts";
-import type { Channels } from "./network/channels.ts";
-import type { Exchange } from "./network/exchange.ts";
+import type { HookTurns } from "../jobs/hooks/turns.ts";
+import type { LedgerKeeper } from "../jobs/ledger/ledger-keeper.ts";
+import type { Vitals } from "./vitals.ts";
+import type { HealthCheck } from "../lib/http-server.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import { roundAt } from "../chain/rounds.ts";
+import type { Channels } from "../consensus/network/channels.ts";
+import type { Exchange } from "../consensus/network/exchange.ts";
 import type { NodeDeps } from "./parts.ts";
-import type { RoundKeeper } from "./round/round-keeper.ts";
-import type { RoundRecord } from "./round/round.ts";
+import type { RoundKeeper } from "../jobs/rounds/round-keeper.ts";
+import type { RoundRecord } from "../jobs/rounds/round.ts";
 
 /** What a member's jobs are made of. */
 export interface Seat {

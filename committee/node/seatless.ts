@@ -1,13 +1,13 @@
 import { describeNoEndpoint, listMachineProblems, showResults, toChecks } from "./chain-health.ts";
 import { assembleChain, connect } from "./chain-parts.ts";
 import type { ChainDeps, ChainParts } from "./chain-parts.ts";
-import { lendMulticall, needsMulticallLent } from "./chain/multicall.ts";
+import { lendMulticall, needsMulticallLent } from "../chain/multicall.ts";
 import { CheckAlerts } from "./check-alerts.ts";
-import type { SeatlessConfig } from "./config-seatless.ts";
+import type { SeatlessConfig } from "../config/seatless.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
-import { RemoteKey } from "./lib/keys.ts";
-import { openSeatlessPage } from "./page/seatless.ts";
+import { RemoteKey } from "../lib/keys.ts";
+import { openSeatlessPage } from "../page/seatless.ts";
 import { RunningNode } from "./running-node.ts";
 
 export type SeatlessDeps = ChainDeps<SeatlessConfig>;

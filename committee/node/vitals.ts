@@ -6,13 +6,13 @@ import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { addressOfKey, RemoteKey } from "../lib/keys.ts";
 import { Turns } from "../lib/turns.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { Roster } from "../market/roster.ts";
-import type { NodeDeps } from "../parts.ts";
-import { longestHorizon } from "./cycle.ts";
-import { OUTCOME, readDueWindows, readLedgerState } from "./ledger.ts";
-import { ledgerOf } from "./ledger-keeper.ts";
-import { pinnedAt } from "./types.ts";
+import { pinnedAt } from "../chain/chain-reader.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import type { Roster } from "../chain/roster.ts";
+import type { NodeDeps } from "./parts.ts";
+import { longestHorizon } from "../jobs/ledger/cycle.ts";
+import { OUTCOME, readDueWindows, readLedgerState } from "../jobs/ledger/ledger.ts";
+import { ledgerOf } from "../jobs/ledger/ledger-keeper.ts";
 
 /** An account that pays for the node's transactions. */
 export type GasAccount = { readonly address: Hex; readonly chainId: number } & (

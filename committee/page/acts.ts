@@ -1,15 +1,15 @@
 import { LogCursor } from "../chain/log-cursor.ts";
 import { readStretches } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
-import { actionOf } from "../keeping/hooks/actions.ts";
-import type { HookAction } from "../keeping/hooks/actions.ts";
+import { actionOf } from "../jobs/hooks/actions.ts";
+import type { HookAction } from "../jobs/hooks/actions.ts";
 import { guardianAbi, stewardAbi } from "../lib/abi.ts";
 import { messageOf } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { findSnapshotBlock } from "../market/rounds.ts";
-import type { NodeDeps } from "../parts.ts";
+import type { Block } from "../chain/chain-reader.ts";
+import { findSnapshotBlock } from "../chain/rounds.ts";
+import type { NodeDeps } from "../node/parts.ts";
 import type { ActState, MarketState, PageState } from "./types.ts";
 
 const WEEK = 7n * 86_400n;

@@ -1,11 +1,11 @@
-import type { ModelManifest } from "../inference/manifest.ts";
-import type { ReportedObservation } from "../keeping/accepted.ts";
+import type { ModelManifest } from "../scoring/inference/manifest.ts";
+import type { ReportedObservation } from "../consensus/accepted.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Json } from "../lib/json.ts";
-import type { Member } from "../market/roster.ts";
-import type { Needs, Tally } from "../quorum/aggregate.ts";
-import type { RoundHeader, SigningDomain } from "../report/observation.ts";
-import type { Grounds } from "../report/scorer.ts";
+import type { Member } from "../chain/roster.ts";
+import type { Needs, Tally } from "../consensus/quorum/aggregate.ts";
+import type { RoundHeader, SigningDomain } from "../consensus/report/observation.ts";
+import type { Grounds } from "../scoring/scorer.ts";
 
 /** What an oracle made of a report on one market; both scores are null where too few members gave one. */
 export type StoredState = Pick<Tally, "scoreBps" | "spreadBps" | "contributors"> & Partial<Tally>;

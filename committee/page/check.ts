@@ -1,10 +1,10 @@
-import { FAR_OUTPUT, readMemberFile } from "../inference/model.ts";
+import { FAR_OUTPUT, readMemberFile } from "../scoring/inference/model.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Json } from "../lib/json.ts";
-import type { NodeDeps } from "../parts.ts";
-import type { Grounds } from "../report/scorer.ts";
-import { THREE_DAYS } from "../scores/collateral.ts";
+import type { NodeDeps } from "../node/parts.ts";
+import type { Grounds } from "../scoring/scorer.ts";
+import { THREE_DAYS } from "../scoring/scores/collateral.ts";
 import type { CheckState, GroundsState, PricesState } from "./check-types.ts";
 import { newestRoundOf, readScoring, refuse } from "./report.ts";
 import type { ReportSource } from "./report.ts";

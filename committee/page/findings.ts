@@ -1,29 +1,29 @@
 import { id, sha256 } from "ethers";
-import { proposalLeaf, scoreProposal } from "../governance/proposals/score.ts";
-import type { ProposalScore } from "../governance/proposals/score.ts";
-import { parseSnapshot } from "../governance/proposals/snapshot.ts";
+import { proposalLeaf, scoreProposal } from "../proposals/score.ts";
+import type { ProposalScore } from "../proposals/score.ts";
+import { parseSnapshot } from "../proposals/snapshot.ts";
 import {
   FAR_OUTPUT,
   FORECASTER_INPUT,
   NEAR_OUTPUT,
   forecasterIn,
   widthOf,
-} from "../inference/forecasters.ts";
+} from "../scoring/inference/forecasters.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
 import { percent } from "../lib/words.ts";
-import { snapshotRoot } from "../market/snapshot.ts";
-import type { Snapshot } from "../market/snapshot.ts";
+import { snapshotRoot } from "../scoring/snapshot.ts";
+import type { Snapshot } from "../scoring/snapshot.ts";
 import type { GroundsState, PricesState, ReportState, StoredState } from "./check-types.ts";
-import { countVotes } from "../quorum/aggregate.ts";
-import type { Tally } from "../quorum/aggregate.ts";
-import { createEngineKeeper, forecasterOf } from "../report/engine-keeper.ts";
-import { unpackScores } from "../report/scores.ts";
-import { signerOf } from "../report/verify.ts";
-import { collateralScore } from "../scores/collateral.ts";
-import type { RerunModel } from "../scores/kind.ts";
-import { kindOf, leavesOf } from "../scores/table.ts";
+import { countVotes } from "../consensus/quorum/aggregate.ts";
+import type { Tally } from "../consensus/quorum/aggregate.ts";
+import { createEngineKeeper, forecasterOf } from "../scoring/engine-keeper.ts";
+import { unpackScores } from "../consensus/report/scores.ts";
+import { signerOf } from "../consensus/report/verify.ts";
+import { collateralScore } from "../scoring/scores/collateral.ts";
+import type { RerunModel } from "../scoring/scores/kind.ts";
+import { kindOf, leavesOf } from "../scoring/scores/table.ts";
 
 /** One thing about a report, in a sentence. */
 export interface Finding {

@@ -1,2 +1,2 @@
 // The path that release 0.2.0 had.
-export { effectOnLoans } from "../governance/simulation/loans.ts";
+export { effectOnLoans } from "../proposals/simulation/loans.ts";

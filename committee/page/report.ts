@@ -1,17 +1,17 @@
 import { readAllLogs } from "../chain/logs.ts";
 import type { RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
-import { readSubmissions, toReport } from "../keeping/accepted.ts";
-import type { AcceptedReport, Submission } from "../keeping/accepted.ts";
+import { readSubmissions, toReport } from "../consensus/accepted.ts";
+import type { AcceptedReport, Submission } from "../consensus/accepted.ts";
 import { committeeAbi, oracleAbi, proposalOracleAbi } from "../lib/abi.ts";
 import type { View } from "../lib/calls.ts";
 import { BreakwaterError, messageOf } from "../lib/errors.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { toSeat } from "../market/roster.ts";
-import { findSnapshotBlock } from "../market/rounds.ts";
-import { answerIn } from "../market/views.ts";
-import { domainSeparator } from "../report/observation.ts";
+import { toSeat } from "../chain/roster.ts";
+import { findSnapshotBlock } from "../chain/rounds.ts";
+import { answerIn } from "../chain/views.ts";
+import { domainSeparator } from "../consensus/report/observation.ts";
 import type { ReportState, StoredState } from "./check-types.ts";
 
 /** A score that cannot be checked here; the message says why. */

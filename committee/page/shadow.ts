@@ -1,10 +1,10 @@
-import { isInShadow } from "../keeping/shadow.ts";
+import { isInShadow } from "../jobs/ledger/shadow.ts";
 import { shadowAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import type { Roster } from "../market/roster.ts";
-import { readView } from "../market/views.ts";
-import type { NodeDeps } from "../parts.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import type { Roster } from "../chain/roster.ts";
+import { readView } from "../chain/views.ts";
+import type { NodeDeps } from "../node/parts.ts";
 import type { ShadowState } from "./shadow-types.ts";
 
 /** A Brier loss of one, in bps squared. */

@@ -1,8 +1,8 @@
-import type { HookAction } from "../keeping/hooks/actions.ts";
+import type { HookAction } from "../jobs/hooks/actions.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
-import type { PoolReport } from "../scores/pool/report.ts";
-import type { TripwiresState } from "../tripwires/types.ts";
+import type { PoolReport } from "../scoring/scores/pool/report.ts";
+import type { TripwiresState } from "../jobs/tripwires/types.ts";
 import type { ShadowState } from "./shadow-types.ts";
 
 /**

@@ -1,19 +1,19 @@
-import { flatten, hasNoCode } from "../governance/proposals/decode/calls.ts";
-import type { DecodedCall } from "../governance/proposals/decode/calls.ts";
-import type { Effect } from "../governance/proposals/effects/called.ts";
+import { flatten, hasNoCode } from "../proposals/decode/calls.ts";
+import type { DecodedCall } from "../proposals/decode/calls.ts";
+import type { Effect } from "../proposals/effects/called.ts";
 import {
   accountOf,
   describeCall,
   hasKnownBuilder,
   isOwnRebuild,
   rebuiltOf,
-} from "../governance/proposals/effects/list.ts";
-import type { Account } from "../governance/proposals/effects/list.ts";
-import { beyond, effectOfChange } from "../governance/proposals/effects/observed.ts";
-import { describeEffect } from "../governance/proposals/effects/sentences.ts";
-import { isUnknown } from "../governance/proposals/effects/unread.ts";
-import { reasonOf, scoreProposal, speakingIn } from "../governance/proposals/score.ts";
-import type { ProposalSnapshot } from "../governance/proposals/snapshot.ts";
+} from "../proposals/effects/list.ts";
+import type { Account } from "../proposals/effects/list.ts";
+import { beyond, effectOfChange } from "../proposals/effects/observed.ts";
+import { describeEffect } from "../proposals/effects/sentences.ts";
+import { isUnknown } from "../proposals/effects/unread.ts";
+import { reasonOf, scoreProposal, speakingIn } from "../proposals/score.ts";
+import type { ProposalSnapshot } from "../proposals/snapshot.ts";
 import { sentence, trueOf } from "../lib/words.ts";
 import type { CallState, VoteState } from "./types.ts";
 

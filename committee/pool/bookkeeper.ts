@@ -2,7 +2,7 @@ import { LogCursor, settledBefore } from "../chain/log-cursor.ts";
 import { isRefused, readAllLogs, readStretchesBack } from "../chain/logs.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import type { Book, PoolDeps, Survey } from "./reader.ts";
 import { openNotes } from "./store.ts";
 import type { Notes } from "./store.ts";

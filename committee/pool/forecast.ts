@@ -1,2 +1,2 @@
-// Deprecated: the manual of an earlier release names this file. Use scores/pool/forecast.ts.
-export { chanceOfLoss, forecastLosses } from "../scores/pool/forecast.ts";
+// Deprecated: the manual of an earlier release names this file. Use scoring/scores/pool/forecast.ts.
+export { chanceOfLoss, forecastLosses } from "../scoring/scores/pool/forecast.ts";

@@ -4,8 +4,8 @@ import { feedAbi } from "../lib/abi.ts";
 import { tokenAbi } from "../lib/token.ts";
 import type { Call, View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { decodeResults, encodeAggregate3, readOptionalView } from "../market/views.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import { decodeResults, encodeAggregate3, readOptionalView } from "../chain/views.ts";
 
 /** What each view of a look answered; null where it failed. */
 export type Answers = <Answer>(view: View<Answer>) => Answer | null;

@@ -2,8 +2,8 @@ import { ChainError } from "../chain/errors.ts";
 import { feedAbi } from "../lib/abi.ts";
 import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalView } from "../market/views.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import { readOptionalView } from "../chain/views.ts";
 
 /** For each pinned reader a twin, whose requests hold nothing but questions for prices. */
 const twins = new WeakMap<PinnedReader, PinnedReader>();

@@ -2,9 +2,9 @@ import { readStretches } from "../chain/logs.ts";
 import { quantity } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Hex } from "../lib/hex.ts";
-import { MarketError } from "../market/chain-reader.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { pastBlock } from "../market/rounds.ts";
+import { MarketError } from "../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
+import { pastBlock } from "../chain/rounds.ts";
 
 /** What somebody does for a block or two is outvoted among so many blocks, the round's own and those before it. */
 const RECENT_BLOCKS = 5;

@@ -2,7 +2,7 @@ import { NOBODY } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
 import type { Gauge } from "./gauge.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { FindTerms } from "./probes.ts";

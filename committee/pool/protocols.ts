@@ -1,5 +1,5 @@
 import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
 import { aave } from "./aave/protocol.ts";
 import { comet } from "./comet/protocol.ts";
 import { morpho } from "./morpho/protocol.ts";

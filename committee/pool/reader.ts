@@ -1,7 +1,7 @@
 import type { LogQuery, RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { Loan } from "./loan.ts";
 import type { BorrowerStore } from "./store.ts";

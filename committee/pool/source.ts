@@ -1,7 +1,7 @@
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { dollars } from "../lib/words.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import { createBookReader } from "./bookkeeper.ts";
 import { AS_SAID, pricesAt } from "./last-prices.ts";
 import type { LastPrice, PriceOf } from "./last-prices.ts";

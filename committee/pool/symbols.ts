@@ -1,8 +1,8 @@
 import { AbiCoder, getBytes } from "ethers";
 import type { Hex } from "../lib/hex.ts";
 import { tokenAbi } from "../lib/token.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readMany } from "../market/views.ts";
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import { readMany } from "../chain/views.ts";
 import type { Priced } from "./reader.ts";
 
 const MOST_LETTERS = 32;

@@ -1,6 +1,6 @@
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { Block } from "../chain/chain-reader.ts";
 
 interface TurnsDeps<Reading> {
   readonly read: (block: Block, signal: AbortSignal) => Promise<Reading>;

@@ -2,7 +2,7 @@ import { id } from "ethers";
 import { LogCursor } from "../chain/log-cursor.ts";
 import type { LogQuery, RawLog } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import { Past, recentBlocks } from "./past.ts";
 
 /** Liquidity counts if it stood for most of this time. */

@@ -1,8 +1,8 @@
 import { AbiCoder, id } from "ethers";
-import { EXPLANATION_TYPES } from "../../explain/explain.ts";
-import { roundToSum } from "../../explain/shapley.ts";
-import type { Hex } from "../../lib/hex.ts";
-import { merkleLeaf } from "../../lib/merkle.ts";
+import { EXPLANATION_TYPES } from "../scoring/explain/explain.ts";
+import { roundToSum } from "../scoring/explain/shapley.ts";
+import type { Hex } from "../lib/hex.ts";
+import { merkleLeaf } from "../lib/merkle.ts";
 import { CALIBRATION, weightOf } from "./calibration.ts";
 import type { Calibration } from "./calibration.ts";
 import { accountOf } from "./effects/list.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { BreakwaterError } from "../../lib/errors.ts";
-import { lowerHex } from "../../lib/hex.ts";
-import type { JsonFile } from "../../lib/json-file.ts";
-import { FIRST_SECOND, address, faultsOf, moment } from "../../lib/schema.ts";
+import { BreakwaterError } from "../lib/errors.ts";
+import { lowerHex } from "../lib/hex.ts";
+import type { JsonFile } from "../lib/json-file.ts";
+import { FIRST_SECOND, address, faultsOf, moment } from "../lib/schema.ts";
 
 /** A proposal that cannot be scored; the message names the field and the remedy. */
 export class ProposalError extends BreakwaterError<"PROPOSAL_INVALID"> {}

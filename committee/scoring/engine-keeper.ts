@@ -1,10 +1,10 @@
-import { createFeatureEngine } from "../features/engine.ts";
-import type { FeatureEngine } from "../features/engine.ts";
+import { createFeatureEngine } from "./features/engine.ts";
+import type { FeatureEngine } from "./features/engine.ts";
 import type { Hex } from "../lib/hex.ts";
 import { memoised } from "../lib/memo.ts";
-import { continues, numbersOfCloses, toPrice, HOUR } from "../market/closes.ts";
-import type { Snapshot } from "../market/snapshot.ts";
-import type { Forecaster } from "../scores/kind.ts";
+import { continues, numbersOfCloses, toPrice, HOUR } from "../chain/feeds/closes.ts";
+import type { Snapshot } from "./snapshot.ts";
+import type { Forecaster } from "./scores/kind.ts";
 
 /** Keeps a feature engine in step with the snapshots, and starts it anew when the past changed (a reorg). */
 export function createEngineKeeper(panel: readonly Hex[]): { advance(snapshot: Snapshot): FeatureEngine } {

@@ -1,16 +1,16 @@
-import type { Calibrator, MarketCoverage } from "../calibration/calibrator.ts";
-import type { Model } from "../inference/model.ts";
+import type { Calibrator, MarketCoverage } from "./calibration/calibrator.ts";
+import type { Model } from "./inference/model.ts";
 import { stopwatch } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
 import { merkleRoot } from "../lib/merkle.ts";
-import { jsonOfCloses } from "../market/closes.ts";
-import type { Market } from "../market/roster.ts";
-import type { SequencerState, Snapshot } from "../market/snapshot.ts";
-import { abstain } from "../scores/kind.ts";
-import type { Scored, ScoringRound } from "../scores/kind.ts";
-import { byKind, leavesOf, whyUnsupported } from "../scores/table.ts";
+import { jsonOfCloses } from "../chain/feeds/closes.ts";
+import type { Market } from "../chain/roster.ts";
+import type { SequencerState, Snapshot } from "./snapshot.ts";
+import { abstain } from "./scores/kind.ts";
+import type { Scored, ScoringRound } from "./scores/kind.ts";
+import { byKind, leavesOf, whyUnsupported } from "./scores/table.ts";
 import { createEngineKeeper, forecasterOf } from "./engine-keeper.ts";
 
 /** A market's score as /status shows it. */

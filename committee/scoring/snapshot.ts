@@ -3,15 +3,22 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { memoised } from "../lib/memo.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
-import { MarketError } from "./chain-reader.ts";
-import type { Block, ChainReader, PinnedReader } from "./chain-reader.ts";
-import { LEARNED_HOURS, hashCloses, hourlyCloses, HOUR, hourOf, noteSuccession } from "./closes.ts";
-import { decodeRound, latestRoundCall, readDecimals, roundsOf } from "./feed.ts";
-import type { FeedRound } from "./feed.ts";
-import { extendHistory, readHistory } from "./history.ts";
-import type { FeedHistory } from "./history.ts";
-import { readMany, wordsOf } from "./views.ts";
-import { configDigestCall } from "./roster.ts";
+import { MarketError } from "../chain/chain-reader.ts";
+import type { Block, ChainReader, PinnedReader } from "../chain/chain-reader.ts";
+import {
+  LEARNED_HOURS,
+  hashCloses,
+  hourlyCloses,
+  HOUR,
+  hourOf,
+  noteSuccession,
+} from "../chain/feeds/closes.ts";
+import { decodeRound, latestRoundCall, readDecimals, roundsOf } from "../chain/feeds/feed.ts";
+import type { FeedRound } from "../chain/feeds/feed.ts";
+import { extendHistory, readHistory } from "../chain/feeds/history.ts";
+import type { FeedHistory } from "../chain/feeds/history.ts";
+import { readMany, wordsOf } from "../chain/views.ts";
+import { configDigestCall } from "../chain/roster.ts";
 import type { PoolBook } from "../pool/reader.ts";
 
 export interface PoolReading {

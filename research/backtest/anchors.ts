@@ -1,8 +1,8 @@
-import { liquidationBufferBps } from "../../deploy/markets.ts";
-import type { DeploymentParameters } from "../../deploy/parameters.ts";
+import { liquidationBufferBps } from "../../scripts/deploy/markets.ts";
+import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
 import type { Anchors } from "./lending/ratios.ts";
-import { byCollateral } from "../../simulation/price-path.ts";
-import type { Collateral } from "../../simulation/price-path.ts";
+import { byCollateral } from "../../scripts/simulation/price-path.ts";
+import type { Collateral } from "../../scripts/simulation/price-path.ts";
 import { ResearchError } from "../errors.ts";
 import type { Thresholds } from "./forecasters/models.ts";
 

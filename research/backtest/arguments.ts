@@ -1,5 +1,5 @@
-import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
-import { DAY, FOLDER, whole } from "../../../committee/lib/command-line/values.ts";
+import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
+import { DAY, FOLDER, whole } from "../../committee/lib/command-line/values.ts";
 
 export const backtestCommand = defineCommand({
   call: "npm run backtest --",

@@ -1,5 +1,5 @@
-import type { DeploymentParameters } from "../../deploy/parameters.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import type { Forecaster } from "../forecast/manifest.ts";
 import type { History } from "../forecast/history.ts";
 import { anchorsOf, thresholdsOf } from "./anchors.ts";

@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { ResearchError } from "../errors.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
 import type { Forecaster, ForecastManifest } from "../forecast/manifest.ts";

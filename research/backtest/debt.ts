@@ -1,8 +1,8 @@
-import { table } from "../../command-line/report.ts";
-import { needFile } from "../../market-data/file.ts";
-import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
-import { readRows } from "../../market-data/table.ts";
-import { BOOK } from "../../simulation/book.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import { needFile } from "../../scripts/market-data/file.ts";
+import { DAY_HOURS, HOUR_S } from "../../scripts/market-data/hours.ts";
+import { readRows } from "../../scripts/market-data/table.ts";
+import { BOOK } from "../../scripts/simulation/book.ts";
 import { change, percent } from "../cells.ts";
 import { ResearchError } from "../errors.ts";
 import { hourIndex } from "../forecast/history.ts";

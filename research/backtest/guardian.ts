@@ -1,7 +1,7 @@
-import type { RungParameters, GuardianParameters } from "../../deploy/policies.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
-import { byCollateral, COLLATERALS } from "../../simulation/price-path.ts";
-import type { Collateral } from "../../simulation/price-path.ts";
+import type { RungParameters, GuardianParameters } from "../../scripts/deploy/policies.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import { byCollateral, COLLATERALS } from "../../scripts/simulation/price-path.ts";
+import type { Collateral } from "../../scripts/simulation/price-path.ts";
 import type { RatioPaths } from "./lending/ratios.ts";
 import type { ScorePath } from "./steward.ts";
 import { ResearchError } from "../errors.ts";

@@ -24,9 +24,9 @@ import { reportOf, writePage } from "./report/page.ts";
 import { replayReport, writeReplayPage } from "./report/replay-page.ts";
 import { judgeWaits, waitsOf, waitsReport } from "./waits.ts";
 import { HISTORY_SYMBOL } from "./window.ts";
-import { writeReport } from "../../command-line/report.ts";
-import { readParameters } from "../../deploy/parameters.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import { writeReport } from "../../scripts/command-line/report.ts";
+import { readParameters } from "../../scripts/deploy/parameters.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { distinct, readExamples } from "../bands/examples.ts";
 import { readForecasters } from "../forecast/manifest.ts";
 import type { Forecaster } from "../forecast/manifest.ts";
@@ -199,7 +199,7 @@ async function playReplays(
 
 const absentBaselines = (models: readonly Forecaster[]): string[] =>
   PLAYED_BASELINES.filter((id) => !models.some((model) => model.id === id)).map(
-    (id) => `There is no baseline ${id} in committee/baselines: it is not compared.`,
+    (id) => `There is no baseline ${id} in research/models/baselines: it is not compared.`,
   );
 
 function noCrises(folder: string, notices: readonly string[]): ResearchError {

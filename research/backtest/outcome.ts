@@ -1,15 +1,15 @@
-import { readArguments } from "../../../committee/lib/command-line/command.ts";
-import { healthOf, usdIn } from "../../../committee/pool/loan.ts";
-import type { Loan } from "../../../committee/pool/loan.ts";
-import { fallTable } from "../../../committee/scores/pool/forecast.ts";
-import { GAS_USD, UNKNOWN_DEPTHS_USD } from "../../assess/assessment.ts";
-import { readBook } from "../../assess/book.ts";
-import { assessCommand } from "../../assess/command.ts";
-import { run } from "../../assess/main.ts";
-import type { Subject } from "../../assess/subject.ts";
-import { table } from "../../command-line/report.ts";
-import { needFile } from "../../market-data/file.ts";
-import { readRows } from "../../market-data/table.ts";
+import { readArguments } from "../../committee/lib/command-line/command.ts";
+import { healthOf, usdIn } from "../../committee/pool/loan.ts";
+import type { Loan } from "../../committee/pool/loan.ts";
+import { fallTable } from "../../committee/scoring/scores/pool/forecast.ts";
+import { GAS_USD, UNKNOWN_DEPTHS_USD } from "../../scripts/assess/assessment.ts";
+import { readBook } from "../../scripts/assess/book.ts";
+import { assessCommand } from "../../scripts/assess/command.ts";
+import { run } from "../../scripts/assess/main.ts";
+import type { Subject } from "../../scripts/assess/subject.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import { needFile } from "../../scripts/market-data/file.ts";
+import { readRows } from "../../scripts/market-data/table.ts";
 import { change, percent, usd } from "../cells.ts";
 import { ResearchError } from "../errors.ts";
 

@@ -16,5 +16,5 @@ export const SHIFTED = "committee-shifted";
 /** Falls that every market may be scored by instead of its own, bps. */
 export const FALLS_BPS: readonly number[] = [400, 600, 800];
 
-/** Baselines of committee/baselines that steer a market too, where they are there. */
+/** Baselines of research/models/baselines that steer a market too, where they are there. */
 export const PLAYED_BASELINES: readonly string[] = ["har-fhs", "har-logit"];

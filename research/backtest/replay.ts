@@ -1,6 +1,6 @@
-import { seedOf } from "../../simulation/random.ts";
-import { createStage } from "../../simulation/stage.ts";
-import type { Stage } from "../../simulation/stage.ts";
+import { seedOf } from "../../scripts/simulation/random.ts";
+import { createStage } from "../../scripts/simulation/stage.ts";
+import type { Stage } from "../../scripts/simulation/stage.ts";
 import { inThreads } from "../threads.ts";
 import { staticPaths } from "./lending/ratios.ts";
 import type { Anchors, RatioPaths } from "./lending/ratios.ts";

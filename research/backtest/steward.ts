@@ -1,6 +1,6 @@
-import type { StewardParameters, RuleParameters } from "../../deploy/policies.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
-import type { Collateral } from "../../simulation/price-path.ts";
+import type { StewardParameters, RuleParameters } from "../../scripts/deploy/policies.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import type { Collateral } from "../../scripts/simulation/price-path.ts";
 import { ratioPaths } from "./lending/ratios.ts";
 import type { Anchors, RatioPaths, Anchor } from "./lending/ratios.ts";
 

@@ -1,6 +1,6 @@
-import { table } from "../../command-line/report.ts";
-import type { DeploymentParameters } from "../../deploy/parameters.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { changeWithin, percent, usd } from "../cells.ts";
 import { thresholdsOf } from "./anchors.ts";
 import type { CrisisResult, PriceEvent } from "./backtest.ts";

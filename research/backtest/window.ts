@@ -1,7 +1,7 @@
-import { scenarioNear } from "../../simulation/scenario.ts";
-import type { Economy } from "../../simulation/scenario.ts";
-import { HOUR_S, formatHour } from "../../market-data/hours.ts";
-import type { Collateral, PricePath } from "../../simulation/price-path.ts";
+import { scenarioNear } from "../../scripts/simulation/scenario.ts";
+import type { Economy } from "../../scripts/simulation/scenario.ts";
+import { HOUR_S, formatHour } from "../../scripts/market-data/hours.ts";
+import type { Collateral, PricePath } from "../../scripts/simulation/price-path.ts";
 import { findCrises, marketIndex } from "../forecast/crises.ts";
 import { hourIndex } from "../forecast/history.ts";
 import type { AssetHistory, History } from "../forecast/history.ts";

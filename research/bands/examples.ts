@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import type { ScoreRange } from "../../../committee/protection/terms.ts";
-import { familyOf } from "../../assess/symbols.ts";
-import { liquidationBufferBps } from "../../deploy/markets.ts";
-import { parametersSchema } from "../../deploy/parameters.ts";
-import { bps, guardianSchema, stewardSchema } from "../../deploy/policies.ts";
-import type { GuardianParameters, ReserveTerms, StewardParameters } from "../../deploy/policies.ts";
+import type { ScoreRange } from "../../committee/jobs/deleverager/terms.ts";
+import { familyOf } from "../../scripts/assess/symbols.ts";
+import { liquidationBufferBps } from "../../scripts/deploy/markets.ts";
+import { parametersSchema } from "../../scripts/deploy/parameters.ts";
+import { bps, guardianSchema, stewardSchema } from "../../scripts/deploy/policies.ts";
+import type { GuardianParameters, ReserveTerms, StewardParameters } from "../../scripts/deploy/policies.ts";
 import { HISTORY_SYMBOL, PRICED } from "../backtest/window.ts";
 import type { PricedCollateral } from "../backtest/window.ts";
 import { ResearchError } from "../errors.ts";
@@ -49,7 +49,7 @@ const fileSchema = z.object({
 const ratiosSchema = z.object({ ltvBps: bps, liquidationThresholdBps: bps });
 
 export const pathOf = (name: string): string =>
-  join(import.meta.dirname, "..", "..", "..", "deployments", "parameters", `${name}.json`);
+  join(import.meta.dirname, "..", "..", "deployments", "parameters", `${name}.json`);
 
 /** Every steered collateral of the examples. Throws ResearchError for one whose price no study reads. */
 export const readExamples = (): Example[] =>

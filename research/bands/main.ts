@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { format, resolveConfig } from "prettier";
-import { scoreReachedIn } from "../../assess/draft/bands.ts";
-import { table } from "../../command-line/report.ts";
-import { readParameters } from "../../deploy/parameters.ts";
+import { scoreReachedIn } from "../../scripts/assess/draft/bands.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { allCrises } from "../backtest/crises.ts";
 import { HISTORY_SYMBOL } from "../backtest/window.ts";
 import { num, percent } from "../cells.ts";

@@ -1,5 +1,5 @@
-import type { GuardianParameters } from "../../deploy/policies.ts";
-import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
+import type { GuardianParameters } from "../../scripts/deploy/policies.ts";
+import { DAY_HOURS, HOUR_S } from "../../scripts/market-data/hours.ts";
 import type { Crisis } from "../backtest/crises.ts";
 import { Guardian } from "../backtest/guardian.ts";
 import type { ScorePath } from "../backtest/steward.ts";

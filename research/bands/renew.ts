@@ -1,6 +1,6 @@
-import { rungLevelsOf, triggerRangeOf } from "../../assess/draft/alarms.ts";
-import { ENOUGH_DAYS, gradedPolicy } from "../../assess/draft/bands.ts";
-import type { ScoreHistory } from "../../assess/draft/bands.ts";
+import { rungLevelsOf, triggerRangeOf } from "../../scripts/assess/draft/alarms.ts";
+import { ENOUGH_DAYS, gradedPolicy } from "../../scripts/assess/draft/bands.ts";
+import type { ScoreHistory } from "../../scripts/assess/draft/bands.ts";
 import { committeeScores } from "../backtest/forecasters/models.ts";
 import { withRungs } from "../backtest/guardian.ts";
 import type { ScorePath } from "../backtest/steward.ts";

@@ -1,5 +1,5 @@
-import type { ScoreHistory } from "../../assess/draft/bands.ts";
-import { DAY_HOURS } from "../../market-data/hours.ts";
+import type { ScoreHistory } from "../../scripts/assess/draft/bands.ts";
+import { DAY_HOURS } from "../../scripts/market-data/hours.ts";
 import type { ScorePath } from "../backtest/steward.ts";
 import type { Span } from "../backtest/window.ts";
 import { hourIndex } from "../forecast/history.ts";

@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { createHash } from "node:crypto";
 import {
   existsSync,
@@ -11,17 +11,17 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { BreakwaterError, messageOf } from "../../../committee/lib/errors.ts";
-import { FEATURE_SCHEMA_HASH, FEATURES } from "../../../committee/features/schema.ts";
+import { BreakwaterError, messageOf } from "../../committee/lib/errors.ts";
+import { FEATURE_SCHEMA_HASH, FEATURES } from "../../committee/scoring/features/schema.ts";
 import { assetSeries, replayEngine } from "./asset-series.ts";
 import type { AssetSeries } from "./asset-series.ts";
 import { PANEL_CONTEXT_FILE, writePanelContext } from "./deprecated/panel-context.ts";
 import { CONTEXT_FILE, writeContext } from "./deprecated/write.ts";
-import { claimFile } from "../../command-line/claim.ts";
+import { claimFile } from "../../scripts/command-line/claim.ts";
 import { ResearchError } from "../errors.ts";
-import { PANEL } from "../../market-data/panel.ts";
-import { readAllCloses } from "../../market-data/closes.ts";
-import type { HourlyCloses } from "../../market-data/hour-grid.ts";
+import { PANEL } from "../../scripts/market-data/panel.ts";
+import { readAllCloses } from "../../scripts/market-data/closes.ts";
+import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
 import { ParquetTable } from "./parquet-table.ts";
 import type { TableColumn } from "./parquet-table.ts";
 

@@ -1,7 +1,7 @@
-import { DISCOUNT_GRID_BPS, isStressed } from "../../../committee/scores/pool/discounts.ts";
-import { HOURS, loadingsOf } from "../../../committee/scores/pool/paths.ts";
-import { readAllCloses } from "../../market-data/closes.ts";
-import { MarketDataError } from "../../market-data/errors.ts";
+import { DISCOUNT_GRID_BPS, isStressed } from "../../committee/scoring/scores/pool/discounts.ts";
+import { HOURS, loadingsOf } from "../../committee/scoring/scores/pool/paths.ts";
+import { readAllCloses } from "../../scripts/market-data/closes.ts";
+import { MarketDataError } from "../../scripts/market-data/errors.ts";
 import { stethSource } from "../monitors/sources/pegs.ts";
 import { onGrid } from "../monitors/sources/series.ts";
 

@@ -1,5 +1,5 @@
-import { HORIZONS } from "../../../committee/calibration/horizons.ts";
-import { table } from "../../command-line/report.ts";
+import { HORIZONS } from "../../committee/scoring/calibration/horizons.ts";
+import { table } from "../../scripts/command-line/report.ts";
 import { percent } from "../cells.ts";
 import { mean } from "../metrics/probability.ts";
 import type { ModelDrift } from "./study.ts";

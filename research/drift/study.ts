@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { byHorizon, HORIZONS } from "../../../committee/calibration/horizons.ts";
-import type { ByHorizon } from "../../../committee/calibration/horizons.ts";
-import { isOutOfDistribution } from "../../../committee/inference/distribution.ts";
-import { readManifest } from "../../../committee/inference/manifest.ts";
-import type { ModelManifest } from "../../../committee/inference/manifest.ts";
-import { UsageError } from "../../../committee/lib/command-line/command.ts";
+import { byHorizon, HORIZONS } from "../../committee/scoring/calibration/horizons.ts";
+import type { ByHorizon } from "../../committee/scoring/calibration/horizons.ts";
+import { isOutOfDistribution } from "../../committee/scoring/inference/distribution.ts";
+import { readManifest } from "../../committee/scoring/inference/manifest.ts";
+import type { ModelManifest } from "../../committee/scoring/inference/manifest.ts";
+import { UsageError } from "../../committee/lib/command-line/command.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
 import { forecast } from "../forecast/forecast.ts";
 import type { Forecast } from "../forecast/forecast.ts";
@@ -17,11 +17,11 @@ import type { Rows } from "../forecast/rows.ts";
 import { ResearchError } from "../errors.ts";
 import { Tally, OnlineOffset, FALLS_BPS } from "./tally.ts";
 import type { DriftRow, FallRow, HorizonRow } from "./tally.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
-import { advanceMarket, isDrifting, startMarket } from "../../../committee/calibration/market.ts";
-import type { MarketCalibration, CloseSeries } from "../../../committee/calibration/market.ts";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { depthOf, probabilityAt } from "../../../committee/inference/score.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import { advanceMarket, isDrifting, startMarket } from "../../committee/scoring/calibration/market.ts";
+import type { MarketCalibration, CloseSeries } from "../../committee/scoring/calibration/market.ts";
+import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
+import { depthOf, probabilityAt } from "../../committee/scoring/inference/score.ts";
 
 export interface DriftRequest {
   /** Unix seconds; the trackers live from the history's first hour, only what lies within is counted. */

@@ -1,6 +1,6 @@
-import { byHorizon } from "../../../committee/calibration/horizons.ts";
-import type { ByHorizon } from "../../../committee/calibration/horizons.ts";
-import { logOdds } from "../../../committee/inference/score.ts";
+import { byHorizon } from "../../committee/scoring/calibration/horizons.ts";
+import type { ByHorizon } from "../../committee/scoring/calibration/horizons.ts";
+import { logOdds } from "../../committee/scoring/inference/score.ts";
 
 /** What the study notes of one asset-hour; null where it is unknown or the market was not forecast. */
 export interface DriftRow {

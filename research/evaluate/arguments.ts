@@ -1,5 +1,5 @@
-import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
-import { FILE, FOLDER, MOMENT, whole } from "../../../committee/lib/command-line/values.ts";
+import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
+import { FILE, FOLDER, MOMENT, whole } from "../../committee/lib/command-line/values.ts";
 
 const LONG_RANGE_S = 550 * 86_400;
 const LONG_EVERY = 3;
@@ -18,7 +18,7 @@ export const evaluateCommand = defineCommand({
     },
     challengers: {
       about:
-        "judge the models of committee/challengers too; joint-transformer and quantile-lstm are deprecated",
+        "judge the models of research/models/challengers too; joint-transformer and quantile-lstm are deprecated",
     },
     json: { about: "one JSON object on standard output, progress on standard error" },
     markdown: {
@@ -26,8 +26,7 @@ export const evaluateCommand = defineCommand({
       about: "write the report into a new page, or between the markers of one; its pictures beside it",
     },
     "choose-alarm": {
-      about:
-        "choose alarm thresholds on the training years and write scripts/research/evaluate/alarms/alarm.json",
+      about: "choose alarm thresholds on the training years and write research/evaluate/alarms/alarm.json",
     },
   },
   example: "--data data --from 2023-07-01 --to 2024-01-01",

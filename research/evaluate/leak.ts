@@ -1,6 +1,6 @@
-import { HOUR_S } from "../../market-data/hours.ts";
-import type { HourlyCloses } from "../../market-data/hour-grid.ts";
-import { FEATURE_COUNT, FEATURES } from "../../../committee/features/schema.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
+import { FEATURE_COUNT, FEATURES } from "../../committee/scoring/features/schema.ts";
 import { forecast } from "../forecast/forecast.ts";
 import type { Forecaster } from "../forecast/manifest.ts";
 import { historyOf } from "../forecast/history.ts";

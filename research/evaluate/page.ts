@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
-import { claimFile } from "../../command-line/claim.ts";
-import { openPage } from "../../docs/block.ts";
+import { claimFile } from "../../scripts/command-line/claim.ts";
+import { openPage } from "../../scripts/tools/docs/block.ts";
 import { renderReport } from "./report.ts";
 import { drawSquares } from "../picture.ts";
 import type { Curve, Square } from "../picture.ts";

@@ -1,5 +1,5 @@
-import { HOUR_S } from "../../market-data/hours.ts";
-import type { MarketCloses } from "../../market-data/closes.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import type { MarketCloses } from "../../scripts/market-data/closes.ts";
 import { findCrises, knownCrises, marketIndex } from "../forecast/crises.ts";
 import type { Crisis } from "../forecast/crises.ts";
 import { forecast } from "../forecast/forecast.ts";
@@ -221,7 +221,7 @@ function noticesOf({ prices, history, forecasters, reference, from, to }: Bench)
     ...(inSample
       ? [`Models were trained on dates before ${end}: what this range has of them is in sample.`]
       : []),
-    ...(none ? ["There is no baseline under committee/baselines: nothing is compared."] : []),
+    ...(none ? ["There is no baseline under research/models/baselines: nothing is compared."] : []),
     ...(lastLabelled < to - HOUR_S
       ? [`Prices end early: the last hour that can be judged is ${iso(lastLabelled)}.`]
       : []),

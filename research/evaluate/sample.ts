@@ -1,5 +1,5 @@
-import { HOUR_S } from "../../market-data/hours.ts";
-import { RollingMax } from "../../../committee/features/series.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import { RollingMax } from "../../committee/scoring/features/series.ts";
 import type { History } from "../forecast/history.ts";
 import type { Rows } from "../forecast/rows.ts";
 import { blocksOf } from "../metrics/bootstrap.ts";

@@ -1,5 +1,5 @@
-import { coalitionChances } from "../../../committee/explain/explain.ts";
-import type { ExplainedModel, ExplainInput } from "../../../committee/explain/explain.ts";
+import { coalitionChances } from "../../committee/scoring/explain/explain.ts";
+import type { ExplainedModel, ExplainInput } from "../../committee/scoring/explain/explain.ts";
 
 /** Windows of one batch: as many rows as the sampled explanation of some fifteen markets. */
 const BATCH_ROWS = 512;

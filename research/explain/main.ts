@@ -1,8 +1,8 @@
-import { GROUPS } from "../../../committee/explain/explain.ts";
-import { table } from "../../command-line/report.ts";
-import { weightedMedian } from "../../../committee/quorum/aggregate.ts";
-import { readManifest } from "../../../committee/inference/manifest.ts";
-import { readVerifiedModel } from "../../../committee/inference/model.ts";
+import { GROUPS } from "../../committee/scoring/explain/explain.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import { weightedMedian } from "../../committee/consensus/quorum/aggregate.ts";
+import { readManifest } from "../../committee/scoring/inference/manifest.ts";
+import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
 import type { ExplainOptions } from "../explain.ts";
 import {
   explainMember,

@@ -1,19 +1,23 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { join } from "node:path";
-import { scoreAndExplain, explanationLeaf } from "../../../committee/explain/explain.ts";
-import { describeExplanation, describeWindow } from "../../../committee/explain/sentence.ts";
-import type { NamedCloses } from "../../../committee/explain/sentence.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
-import type { Model } from "../../../committee/inference/model.ts";
-import { isOutOfDistribution } from "../../../committee/inference/distribution.ts";
-import { UsageError } from "../../../committee/lib/command-line/command.ts";
+import { scoreAndExplain, explanationLeaf } from "../../committee/scoring/explain/explain.ts";
+import { describeExplanation, describeWindow } from "../../committee/scoring/explain/sentence.ts";
+import type { NamedCloses } from "../../committee/scoring/explain/sentence.ts";
+import { loadModel } from "../../committee/scoring/inference/model.ts";
+import type { Model } from "../../committee/scoring/inference/model.ts";
+import { isOutOfDistribution } from "../../committee/scoring/inference/distribution.ts";
+import { UsageError } from "../../committee/lib/command-line/command.ts";
 import { MEMBERS_FOLDER, readForecasters } from "../forecast/manifest.ts";
 import { ResearchError } from "../errors.ts";
-import { createFeatureEngine, MAX_SPAN_HOURS, WARMUP_HOURS } from "../../../committee/features/engine.ts";
-import type { WindowShape } from "../../../committee/features/engine.ts";
-import { MARKET_ASSETS } from "../../market-data/panel.ts";
-import { readAllCloses } from "../../market-data/closes.ts";
-import { createRandom } from "../../simulation/random.ts";
+import {
+  createFeatureEngine,
+  MAX_SPAN_HOURS,
+  WARMUP_HOURS,
+} from "../../committee/scoring/features/engine.ts";
+import type { WindowShape } from "../../committee/scoring/features/engine.ts";
+import { MARKET_ASSETS } from "../../scripts/market-data/panel.ts";
+import { readAllCloses } from "../../scripts/market-data/closes.ts";
+import { createRandom } from "../../scripts/simulation/random.ts";
 import { historyOf } from "../forecast/history.ts";
 import { usableRows, windows } from "../forecast/rows.ts";
 
@@ -27,7 +31,7 @@ export interface EventAsked {
 
 /** Folders of the members asked for, in the order of their names. */
 export function memberFolders(model?: string): string[] {
-  const ids = readForecasters(MEMBERS_FOLDER, "").map(({ id }) => id);
+  const ids = readForecasters(MEMBERS_FOLDER, null).map(({ id }) => id);
   const chosen = ids.filter((id) => model === undefined || id === model);
   if (chosen.length > 0) return chosen.map((id) => join(MEMBERS_FOLDER, id));
   throw new UsageError(`There is no member "${model ?? ""}": name one of ${ids.join(", ")} with --model.`);

@@ -1,9 +1,9 @@
 import protobuf from "protobufjs";
-import type { ExplainedModel } from "../../../committee/explain/explain.ts";
-import type { ModelManifest } from "../../../committee/inference/manifest.ts";
-import { batchOf, rowsOf } from "../../../committee/inference/model.ts";
-import { openRuntime } from "../../../committee/inference/runtime.ts";
-import type { Random } from "../../simulation/random.ts";
+import type { ExplainedModel } from "../../committee/scoring/explain/explain.ts";
+import type { ModelManifest } from "../../committee/scoring/inference/manifest.ts";
+import { batchOf, rowsOf } from "../../committee/scoring/inference/model.ts";
+import { openRuntime } from "../../committee/scoring/inference/runtime.ts";
+import type { Random } from "../../scripts/simulation/random.ts";
 import { ResearchError } from "../errors.ts";
 import { mean } from "../metrics/probability.ts";
 

@@ -6,9 +6,9 @@ import {
   orderOf,
   topMovesMost,
 } from "./exact.ts";
-import { GROUPS, scoreAndExplain } from "../../../committee/explain/explain.ts";
-import type { Explanation, ExplainedModel } from "../../../committee/explain/explain.ts";
-import { createRandom } from "../../simulation/random.ts";
+import { GROUPS, scoreAndExplain } from "../../committee/scoring/explain/explain.ts";
+import type { Explanation, ExplainedModel } from "../../committee/scoring/explain/explain.ts";
+import { createRandom } from "../../scripts/simulation/random.ts";
 import { shuffled } from "../evaluate/alarms/random.ts";
 import { mean } from "../metrics/probability.ts";
 import { rankCorrelation } from "../metrics/ranking.ts";

@@ -1,6 +1,6 @@
-import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
-import { DAY, FOLDER, namesOf } from "../../../committee/lib/command-line/values.ts";
-import type { ValueKind } from "../../../committee/lib/command-line/values.ts";
+import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
+import { DAY, FOLDER, namesOf } from "../../committee/lib/command-line/values.ts";
+import type { ValueKind } from "../../committee/lib/command-line/values.ts";
 
 /** Every task; those that need no chain first, so that a run without --rpc brings all it can. */
 export const TASK_NAMES = [

@@ -1,4 +1,4 @@
-import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
 
 export type FetchDataErrorCode =
   /** The host cannot be reached at all. */

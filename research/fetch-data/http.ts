@@ -1,6 +1,6 @@
-import { readRetryAfter } from "../../../committee/chain/answers.ts";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import { redact } from "../../../committee/lib/secrets.ts";
+import { readRetryAfter } from "../../committee/chain/answers.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { redact } from "../../committee/lib/secrets.ts";
 import { FetchDataError } from "./errors.ts";
 
 export type Fetch = (url: string, init?: RequestInit) => Promise<Response>;

@@ -1,5 +1,5 @@
-import { HOUR_S } from "../../market-data/hours.ts";
-import { PANEL } from "../../market-data/panel.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import { PANEL } from "../../scripts/market-data/panel.ts";
 import type { TaskName } from "./arguments.ts";
 import type { Cell, Row } from "./store.ts";
 

@@ -1,7 +1,7 @@
 import { toQuantity } from "ethers";
 import type { Interface, Result } from "ethers";
 import { z } from "zod";
-import { hideKeysOf, hostOf } from "../../../committee/lib/secrets.ts";
+import { hideKeysOf, hostOf } from "../../committee/lib/secrets.ts";
 import { FetchDataError } from "./errors.ts";
 import { startOf } from "./http.ts";
 import type { JsonClient } from "./http.ts";

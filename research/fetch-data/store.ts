@@ -3,8 +3,8 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renam
 import { rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import { claimFile } from "../../command-line/claim.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { claimFile } from "../../scripts/command-line/claim.ts";
 import { FetchDataError } from "./errors.ts";
 import { monthNamed } from "./months.ts";
 import type { Month } from "./months.ts";

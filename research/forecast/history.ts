@@ -1,12 +1,12 @@
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
+import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
 import { assetSeries, replayEngine } from "../dataset/asset-series.ts";
 import type { AssetSeries, SeriesFaults } from "../dataset/asset-series.ts";
 import type { Labels } from "../dataset/labels.ts";
-import { MARKET_ASSETS, PANEL } from "../../market-data/panel.ts";
-import { readCloses } from "../../market-data/closes.ts";
-import type { MarketCloses } from "../../market-data/closes.ts";
-import type { HourlyCloses } from "../../market-data/hour-grid.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import { MARKET_ASSETS, PANEL } from "../../scripts/market-data/panel.ts";
+import { readCloses } from "../../scripts/market-data/closes.ts";
+import type { MarketCloses } from "../../scripts/market-data/closes.ts";
+import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { ResearchError } from "../errors.ts";
 
 /** One asset over the history's hours. Every array has one entry an hour; NaN says that the hour has none. */

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { modelFields, readManifest, readManifestOf } from "../../../committee/inference/manifest.ts";
-import { readVerifiedModel } from "../../../committee/inference/model.ts";
+import { modelFields, readManifest, readManifestOf } from "../../committee/scoring/inference/manifest.ts";
+import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
 import { ResearchError } from "../errors.ts";
 
 export type ForecasterKind = "member" | "baseline" | "challenger";
@@ -35,10 +35,10 @@ export function readForecastManifest(folder: string, kind: ForecasterKind): Fore
   return readManifestOf(manifestSchema.extend({ kind: z.literal(kind) }), folder);
 }
 
-const ROOT = join(import.meta.dirname, "..", "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..");
 export const MEMBERS_FOLDER: string = join(ROOT, "committee", "models");
-export const BASELINES_FOLDER: string = join(ROOT, "committee", "baselines");
-export const CHALLENGERS_FOLDER: string = join(ROOT, "committee", "challengers");
+export const BASELINES_FOLDER: string = join(ROOT, "research", "models", "baselines");
+export const CHALLENGERS_FOLDER: string = join(ROOT, "research", "models", "challengers");
 
 /** A model whose bytes have the sha256 that its manifest says, not yet loaded. */
 export interface Forecaster {
@@ -49,18 +49,17 @@ export interface Forecaster {
 }
 
 /**
- * Reads and verifies every member and baseline, and the challengers where their folder is named. A folder of baselines
- * or challengers that does not exist is empty; members must be there. Throws ModelError or ResearchError: a changed
- * model is refused, never left out in silence.
+ * Reads and verifies every member, the baselines unless their folder is null, and the challengers where their folder is
+ * named. Throws ModelError or ResearchError: a missing folder or a changed model is refused, never left out in silence.
  */
 export function readForecasters(
   members = MEMBERS_FOLDER,
-  baselines = BASELINES_FOLDER,
+  baselines: string | null = BASELINES_FOLDER,
   challengers?: string,
 ): Forecaster[] {
   const found = [
     ...readFolder(members, "member"),
-    ...readFolder(baselines, "baseline"),
+    ...(baselines === null ? [] : readFolder(baselines, "baseline")),
     ...(challengers === undefined ? [] : readFolder(challengers, "challenger")),
   ];
   if (found.some(({ kind }) => kind === "member")) return found;
@@ -72,7 +71,11 @@ export function readForecasters(
 }
 
 function readFolder(folder: string, kind: ForecasterKind): Forecaster[] {
-  if (!existsSync(folder)) return [];
+  if (!existsSync(folder)) {
+    const message = `There is no model in ${folder}: restore it from the repository or train the ${kind}s.`;
+    throw new ResearchError("FORECAST_NO_MODELS", message, { folder });
+  }
+
   const ids = readdirSync(folder).filter((id) => existsSync(join(folder, id, "manifest.json")));
   return ids.sort().map((id) => {
     const manifest = readForecastManifest(join(folder, id), kind);

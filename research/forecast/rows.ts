@@ -1,7 +1,7 @@
-import type { WindowShape } from "../../../committee/features/engine.ts";
+import type { WindowShape } from "../../committee/scoring/features/engine.ts";
 import { hourIndex } from "./history.ts";
 import type { History } from "./history.ts";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
+import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
 
 /** Asset-hours, asset after asset and hours rising within one: index of the asset, index of the hour. */
 export interface Rows {
@@ -60,7 +60,7 @@ export function distinct(shapes: readonly WindowShape[]): readonly WindowShape[]
   return [...new Map(keyed).values()];
 }
 
-/** A window with more missing rows than this share is not complete (committee/features/engine.ts). */
+/** A window with more missing rows than this share is not complete (committee/scoring/features/engine.ts). */
 const MAX_MISSING_SHARE = 0.25;
 
 /**

@@ -6,15 +6,15 @@ import {
   FORECASTER_INPUT,
   FORECASTERS,
   NEAR_OUTPUT,
-} from "../../../committee/inference/forecasters.ts";
-import type { ForecasterName } from "../../../committee/inference/forecasters.ts";
-import { forecasterFolder, readForecasterManifest } from "../../../committee/inference/manifest.ts";
-import { readVerifiedModel } from "../../../committee/inference/model.ts";
-import { InferenceSession, Tensor } from "../../../committee/inference/runtime.ts";
-import { INPUTS_OF_THE_DAY } from "../../../committee/scores/liquidity.ts";
-import { table } from "../../command-line/report.ts";
-import { checkFolder } from "../../market-data/file.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+} from "../../committee/scoring/inference/forecasters.ts";
+import type { ForecasterName } from "../../committee/scoring/inference/forecasters.ts";
+import { forecasterFolder, readForecasterManifest } from "../../committee/scoring/inference/manifest.ts";
+import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
+import { InferenceSession, Tensor } from "../../committee/scoring/inference/runtime.ts";
+import { INPUTS_OF_THE_DAY } from "../../committee/scoring/scores/liquidity.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import { checkFolder } from "../../scripts/market-data/file.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { change, changeWithin, dateOf, num } from "../cells.ts";
 import { ResearchError } from "../errors.ts";
 import { blocksOf, improvement } from "../metrics/bootstrap.ts";

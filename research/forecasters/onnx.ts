@@ -4,7 +4,7 @@ import {
   FAR_OUTPUT,
   FORECASTER_INPUT,
   NEAR_OUTPUT,
-} from "../../../committee/inference/forecasters.ts";
+} from "../../committee/scoring/inference/forecasters.ts";
 import type { Design, Regressions } from "./fit.ts";
 
 /** As much of onnx.proto as a forecaster takes. */
@@ -97,7 +97,7 @@ function separateOf(output: string, regressions: Regressions, isWorstFirst: bool
   };
 }
 
-/** The ONNX file of a forecaster, with the tensors that committee/inference/forecasters.ts names. */
+/** The ONNX file of a forecaster, with the tensors that committee/scoring/inference/forecasters.ts names. */
 export function toOnnx(
   name: string,
   { design, near, far, least, most }: Fitted,

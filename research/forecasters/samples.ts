@@ -1,14 +1,14 @@
 import { join } from "node:path";
-import type { ForecasterName } from "../../../committee/inference/forecasters.ts";
-import type { ForecasterInput } from "../../../committee/scores/forecast.ts";
+import type { ForecasterName } from "../../committee/scoring/inference/forecasters.ts";
+import type { ForecasterInput } from "../../committee/scoring/scores/forecast.ts";
 import {
   RESERVE_GRID_BPS,
   RESERVE_INPUTS,
   WEEK_HOURS,
   seeReserve,
-} from "../../../committee/scores/liquidity.ts";
-import { PEG_GRID_BPS, PEG_HOURS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+} from "../../committee/scoring/scores/liquidity.ts";
+import { PEG_GRID_BPS, PEG_HOURS, PEG_INPUTS, seePeg } from "../../committee/scoring/scores/peg.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { logit } from "../metrics/probability.ts";
 import { columnsOf, highestAhead, readMarket } from "../monitors/history.ts";
 import type { MonitorHistory, SeriesHistory } from "../monitors/history.ts";
@@ -112,7 +112,7 @@ export const TARGETS: Readonly<Record<ForecasterName, Target>> = {
   },
 };
 
-const MONITORS = join(import.meta.dirname, "../../../committee/monitors");
+const MONITORS = join(import.meta.dirname, "../models/monitors");
 
 /** Every hour of a folder within a range for which a node would give a score, and whose next three days are known. */
 export async function readSamples(name: ForecasterName, folder: string, range: HourRange): Promise<Sample[]> {

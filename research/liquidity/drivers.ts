@@ -1,15 +1,15 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { join } from "node:path";
 import { loadMonitor } from "../monitors/manifest.ts";
 import { pegsSource } from "../monitors/sources/pegs.ts";
-import type { FeePolicy } from "../../deploy/score-fee-hook.ts";
+import type { FeePolicy } from "../../scripts/deploy/score-fee-hook.ts";
 import { pegHistory } from "../monitors/peg-history.ts";
 import { scoreHistory } from "../monitors/scored.ts";
 import { feeAt } from "./pool.ts";
 import type { Step } from "./replay.ts";
 import { knownHours } from "./window.ts";
 import type { Hour, Window } from "./window.ts";
-import { normalCdf } from "../../market-data/normal.ts";
+import { normalCdf } from "../../scripts/market-data/normal.ts";
 
 /** Fixed beforehand, in round figures: 0.01 % as the real pool has it, 1 % from a score of one half on. */
 export const POLICY: FeePolicy = { minFee: 100, maxFee: 10_000, blindFee: 500, low: 5_00, high: 50_00 };
@@ -21,7 +21,7 @@ const REPORT_DELAY = 300;
 const MAX_AGE = 2 * HOUR_S;
 /** For the volatility to forget its first value. */
 const WARM_UP = 28 * 24 * HOUR_S;
-const MONITOR = join(import.meta.dirname, "..", "..", "..", "committee", "monitors", "peg");
+const MONITOR = join(import.meta.dirname, "..", "models", "monitors", "peg");
 
 /** A score in bps of the hour that ends at `moment`. */
 export interface Scored {

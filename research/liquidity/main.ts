@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { withBlock } from "../../docs/block.ts";
+import { withBlock } from "../../scripts/tools/docs/block.ts";
 import { liquidityReport } from "./report.ts";
 
-const PAGE = join(import.meta.dirname, "..", "..", "..", "docs", "results.md");
+const PAGE = join(import.meta.dirname, "..", "..", "docs", "results.md");
 
 interface LiquidityOptions {
   readonly data: string;

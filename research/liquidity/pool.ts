@@ -1,4 +1,4 @@
-import type { FeePolicy } from "../../deploy/score-fee-hook.ts";
+import type { FeePolicy } from "../../scripts/deploy/score-fee-hook.ts";
 
 /**
  * One position of a Uniswap v3 or v4 pool, in token1 for token0: x = L (1/s - 1/high), y = L (s - low), where s is the

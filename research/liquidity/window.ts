@@ -1,8 +1,8 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { pegsSource } from "../monitors/sources/pegs.ts";
 import { onGrid } from "../monitors/sources/series.ts";
-import { needFile } from "../../market-data/file.ts";
-import { readRows } from "../../market-data/table.ts";
+import { needFile } from "../../scripts/market-data/file.ts";
+import { readRows } from "../../scripts/market-data/table.ts";
 
 const MINUTES_FILE = "crisis_windows_1m.csv.gz";
 const POOLS_FILE = "uniswap_v3_stable_pools_hourly.csv.gz";

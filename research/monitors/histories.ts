@@ -1,5 +1,5 @@
-import { PRICE_FILE } from "../../market-data/closes.ts";
-import { checkFolder } from "../../market-data/file.ts";
+import { PRICE_FILE } from "../../scripts/market-data/closes.ts";
+import { checkFolder } from "../../scripts/market-data/file.ts";
 import { ResearchError } from "../errors.ts";
 import { readMarket } from "./history.ts";
 import { pegHistory } from "./peg-history.ts";

@@ -1,12 +1,12 @@
-import { readAllCloses } from "../../market-data/closes.ts";
-import { MARKET_ASSETS } from "../../market-data/panel.ts";
+import { readAllCloses } from "../../scripts/market-data/closes.ts";
+import { MARKET_ASSETS } from "../../scripts/market-data/panel.ts";
 import { assetSeries, replayEngine } from "../dataset/asset-series.ts";
 import { marketValues } from "./features/schemas.ts";
 import type { MonitorFeature } from "./features/schemas.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { onGrid } from "./sources/series.ts";
 import type { Series } from "./sources/series.ts";
-import { RollingMax } from "../../../committee/features/series.ts";
+import { RollingMax } from "../../committee/scoring/features/series.ts";
 
 /** The histories that monitors read: pegs of assets, reserves of lending pools, two-asset pools. */
 export type HistoryKind = "peg" | "reserve" | "pool";

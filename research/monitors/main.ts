@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadMonitor } from "./manifest.ts";
-import { writeReport } from "../../command-line/report.ts";
+import { writeReport } from "../../scripts/command-line/report.ts";
 import { ResearchError } from "../errors.ts";
 import { evaluate, shippedThresholds } from "./evaluation.ts";
 import type { AlarmThresholds, MonitorReport } from "./evaluation.ts";
@@ -10,7 +10,7 @@ import { readOutOfFold, scoreHistory } from "./scored.ts";
 import type { HourRange } from "./scored.ts";
 import { tablesOf } from "./tables.ts";
 
-const MONITORS = join(import.meta.dirname, "..", "..", "..", "committee", "monitors");
+const MONITORS = join(import.meta.dirname, "..", "models", "monitors");
 
 interface MonitorsOptions {
   readonly data: string;

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { PEG_SCHEMA_HASH, POOL_SCHEMA_HASH, RESERVE_SCHEMA_HASH } from "./features/schemas.ts";
-import { ModelError } from "../../../committee/inference/errors.ts";
-import { readVerifiedModel } from "../../../committee/inference/model.ts";
-import { modelFields, readManifestOf } from "../../../committee/inference/manifest.ts";
+import { ModelError } from "../../committee/scoring/inference/errors.ts";
+import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
+import { modelFields, readManifestOf } from "../../committee/scoring/inference/manifest.ts";
 import type { InferenceSession as Onnx } from "onnxruntime-node";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import { InferenceSession, Tensor } from "../../../committee/inference/runtime.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { InferenceSession, Tensor } from "../../committee/scoring/inference/runtime.ts";
 
 /** The inputs that this node computes for each kind of monitor. */
 export const MONITOR_SCHEMAS = {

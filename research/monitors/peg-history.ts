@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { commonModeBps, PegEngine } from "./features/peg.ts";
 import { PEG_FEATURES, PEG_SCHEMA_HASH } from "./features/schemas.ts";
 import type { Series } from "./sources/series.ts";

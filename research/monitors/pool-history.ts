@@ -1,4 +1,4 @@
-import { RollingMax } from "../../../committee/features/series.ts";
+import { RollingMax } from "../../committee/scoring/features/series.ts";
 import { POOL_FEATURES, POOL_SCHEMA_HASH } from "./features/schemas.ts";
 import { PoolSeries } from "./features/pool.ts";
 import type { PoolSample } from "./features/pool.ts";

@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../market-data/hours.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { RESERVE_FEATURES, RESERVE_SCHEMA_HASH } from "./features/schemas.ts";
 import { ReserveSeries } from "./features/reserve.ts";
 import type { ReserveSample } from "./features/reserve.ts";

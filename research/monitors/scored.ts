@@ -2,7 +2,7 @@ import type { Monitor } from "./manifest.ts";
 import { windowAt } from "./history.ts";
 import type { MonitorHistory, SeriesHistory } from "./history.ts";
 import { DuckDBInstance } from "@duckdb/node-api";
-import { messageOf } from "../../../committee/lib/errors.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
 import { ResearchError } from "../errors.ts";
 
 const BATCH = 2048;

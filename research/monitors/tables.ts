@@ -1,4 +1,4 @@
-import { table } from "../../command-line/report.ts";
+import { table } from "../../scripts/command-line/report.ts";
 import { changeWithin } from "../cells.ts";
 import { INCIDENT_RULES } from "./incidents.ts";
 import type { AlarmReport, Detection } from "./alarms.ts";

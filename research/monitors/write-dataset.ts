@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { claimFile } from "../../command-line/claim.ts";
+import { claimFile } from "../../scripts/command-line/claim.ts";
 import { readHistories } from "./histories.ts";
 import { ParquetTable } from "../dataset/parquet-table.ts";
 import type { TableColumn } from "../dataset/parquet-table.ts";

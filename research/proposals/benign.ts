@@ -1,9 +1,5 @@
-import { precedentOf } from "../../../committee/governance/proposals/effects/precedent.ts";
-import type {
-  ProposalAction,
-  ProposalSnapshot,
-  ProposalVote,
-} from "../../../committee/governance/proposals/snapshot.ts";
+import { precedentOf } from "../../committee/proposals/effects/precedent.ts";
+import type { ProposalAction, ProposalSnapshot, ProposalVote } from "../../committee/proposals/snapshot.ts";
 import { toUnits } from "./records.ts";
 import type { ProposalRecord } from "./records.ts";
 

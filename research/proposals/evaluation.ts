@@ -1,6 +1,6 @@
-import type { Calibration } from "../../../committee/governance/proposals/calibration.ts";
-import { RULES } from "../../../committee/governance/proposals/rules/rules.ts";
-import { rateOf } from "../../../committee/governance/proposals/calibration.ts";
+import type { Calibration } from "../../committee/proposals/calibration.ts";
+import { RULES } from "../../committee/proposals/rules/rules.ts";
+import { rateOf } from "../../committee/proposals/calibration.ts";
 import type { BenignProposal } from "./benign.ts";
 import {
   catchAllThreshold,

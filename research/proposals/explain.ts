@@ -1,5 +1,5 @@
-import { readJsonFile } from "../../../committee/lib/json-file.ts";
-import { describeCalls } from "../../../committee/governance/proposals/effects/list.ts";
+import { readJsonFile } from "../../committee/lib/json-file.ts";
+import { describeCalls } from "../../committee/proposals/effects/list.ts";
 import {
   describeContribution,
   describeScore,
@@ -7,9 +7,9 @@ import {
   readProposal,
   scoreProposal,
   speakingIn,
-} from "../../../committee/governance/proposals/score.ts";
-import { parseSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
-import type { ProposalSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
+} from "../../committee/proposals/score.ts";
+import { parseSnapshot } from "../../committee/proposals/snapshot.ts";
+import type { ProposalSnapshot } from "../../committee/proposals/snapshot.ts";
 
 /** Reads a proposal from a JSON file. Throws FileError or ProposalError with a sentence. */
 export function readProposalFile(path: string): ProposalSnapshot {

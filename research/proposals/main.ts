@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import { openPage } from "../../docs/block.ts";
+import { scoreProposal } from "../../committee/proposals/score.ts";
+import { openPage } from "../../scripts/tools/docs/block.ts";
 import type { ProposalsOptions } from "../proposals.ts";
 import { rebuild } from "./benign.ts";
 import { evaluateProposals, shippedCalibration } from "./evaluation.ts";
@@ -11,8 +11,8 @@ import { judgeReal, readRealProposals } from "./real.ts";
 import { readRecords } from "./records.ts";
 import { reportOf, thresholdsForPage } from "./report.ts";
 
-const COMMITTEE = join(import.meta.dirname, "..", "..", "..", "committee");
-const CALIBRATION = join(COMMITTEE, "governance", "proposals", "calibration.json");
+const COMMITTEE = join(import.meta.dirname, "..", "..", "committee");
+const CALIBRATION = join(COMMITTEE, "proposals", "calibration.json");
 const BEGIN = "<!-- generated: npm run proposals -- --markdown -->";
 
 function explain(file: string, json: boolean): void {

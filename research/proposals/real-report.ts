@@ -1,5 +1,5 @@
-import { EXAMPLE_BANDS, scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import { table } from "../../command-line/report.ts";
+import { EXAMPLE_BANDS, scoreProposal } from "../../committee/proposals/score.ts";
+import { table } from "../../scripts/command-line/report.ts";
 import { percent } from "../cells.ts";
 import { THRESHOLDS } from "./judge/attacks.ts";
 import { clopperPearson } from "./judge/leave-out.ts";

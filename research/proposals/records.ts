@@ -1,10 +1,10 @@
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
 import { GOVERNORS } from "./daos.ts";
 import type { GovernorFacts } from "./daos.ts";
-import { needFile } from "../../market-data/file.ts";
-import { readRows } from "../../market-data/table.ts";
-import type { Row } from "../../market-data/table.ts";
+import { needFile } from "../../scripts/market-data/file.ts";
+import { readRows } from "../../scripts/market-data/table.ts";
+import type { Row } from "../../scripts/market-data/table.ts";
 
 const PROPOSALS = "governance_proposals.csv.gz";
 const PROPOSAL_COLUMNS =

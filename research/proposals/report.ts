@@ -1,4 +1,4 @@
-import { table } from "../../command-line/report.ts";
+import { table } from "../../scripts/command-line/report.ts";
 import { percent } from "../cells.ts";
 import type { Alarms } from "./judge/leave-out.ts";
 import type { ProposalsResult, ViewResult } from "./evaluation.ts";

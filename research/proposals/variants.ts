@@ -1,9 +1,9 @@
 import { AbiCoder, MaxUint256, toBeHex } from "ethers";
-import { decodeActions } from "../../../committee/governance/proposals/decode/calls.ts";
-import { addressesIn } from "../../../committee/governance/proposals/decode/arguments.ts";
-import { classOf } from "../../../committee/governance/proposals/score.ts";
-import type { ProposalAction } from "../../../committee/governance/proposals/snapshot.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
+import { decodeActions } from "../../committee/proposals/decode/calls.ts";
+import { addressesIn } from "../../committee/proposals/decode/arguments.ts";
+import { classOf } from "../../committee/proposals/score.ts";
+import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
 import { actor, call } from "./mechanics/world.ts";
 
 type Actions = readonly ProposalAction[];

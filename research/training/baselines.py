@@ -16,7 +16,7 @@ from breakwater.baselines.sample import training_sample
 from breakwater.export import write_json
 
 VECTORS = Path(__file__).parents[2] / "test" / "vectors"
-NOTE = "What torch gives for the newest window of features.json; written by committee/training/baselines.py."
+NOTE = "What torch gives for the newest window of features.json; written by research/training/baselines.py."
 
 
 def judge(panel: panels.Panel, chosen: list[Baseline]) -> dict[str, list[dict]]:
@@ -31,7 +31,7 @@ def judge(panel: panels.Panel, chosen: list[Baseline]) -> dict[str, list[dict]]:
 def export(panel: panels.Panel, chosen: list[Baseline], years: dict[str, list[dict]], out: Path) -> None:
     vector = json.loads((VECTORS / "features.json").read_text())
     if vector["featureSchema"] != panel.schema_hash:
-        raise SystemExit("The vector features.json bears another feature schema: run test/committee/features/vector.ts.")
+        raise SystemExit("The vector features.json bears another feature schema: run test/committee/scoring/features/vector.ts.")
     path = VECTORS / "baselines.json"
     known = json.loads(path.read_text())["outputs"] if path.is_file() else {}
     sample = training_sample(panel)

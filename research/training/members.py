@@ -14,10 +14,10 @@ from breakwater.export import PARITY_WINDOWS, challenger_manifest, export_onnx, 
 from breakwater.fit import SEED, fit
 from breakwater.nets import RiskNet
 
-MEMBERS_NOTE = "What torch gives for the newest window of features.json; written by committee/training/members.py."
+MEMBERS_NOTE = "What torch gives for the newest window of features.json; written by research/training/members.py."
 CHALLENGERS_NOTE = (
     "What torch gives for the windows of features.json that end at its three newest hours, the newest first; written by "
-    "committee/training/members.py."
+    "research/training/members.py."
 )
 
 
@@ -75,7 +75,7 @@ def main() -> None:
     panel = panels.load(options.dataset)
     vector = json.loads((options.vectors / "features.json").read_text())
     if vector["featureSchema"] != panel.schema_hash:
-        raise SystemExit("The vector features.json bears another feature schema: run test/committee/features/vector.ts.")
+        raise SystemExit("The vector features.json bears another feature schema: run test/committee/scoring/features/vector.ts.")
     name, note = ("challengers", CHALLENGERS_NOTE) if options.challengers else ("probabilities", MEMBERS_NOTE)
     write_json(options.vectors / f"{name}.json", {"note": note, "probabilities": train(panel, options, vector)})
 

@@ -1,47 +1,47 @@
 #!/usr/bin/env bash
-# From the data folder to ONNX files with manifests: bash committee/training/train.sh DATA [all|members|challengers|baselines|monitors]
+# From the data folder to ONNX files with manifests: bash research/training/train.sh DATA [all|members|challengers|baselines|monitors]
 # One CPU thread. `npm run train -- --data DATA` calls it.
 set -euo pipefail
 root="$(cd "$(dirname "$0")/../.." && pwd)"
-data="$(cd "${1:?name the data folder: bash committee/training/train.sh DATA}" && pwd)"
+data="$(cd "${1:?name the data folder: bash research/training/train.sh DATA}" && pwd)"
 only="${2:-all}"
-cd "$root/committee/training"
+cd "$root/research/training"
 node="../../node_modules/.bin/node"
 if [ ! -x "$node" ]; then
   echo "Node is not installed here: run npm ci in the repository first." >&2
   exit 1
 fi
-[ "$only" = monitors ] || "$node" ../../scripts/research/dataset.ts --data "$data" --out build/dataset
+[ "$only" = monitors ] || "$node" ../dataset.ts --data "$data" --out build/dataset
 if [ ! -x .venv/bin/python ] || ! cmp -s requirements.txt .venv/requirements.txt; then
-  echo "Installing the pinned Python packages into committee/training/.venv (about 5 GB)."
+  echo "Installing the pinned Python packages into research/training/.venv (about 5 GB)."
   python3.11 -m venv .venv
   .venv/bin/pip install --quiet -r requirements.txt
   cp requirements.txt .venv/requirements.txt
 fi
 export OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1 PYTHONPATH=.
 tests=../../test
-.venv/bin/python $tests/committee/training/check_vector.py --vector $tests/vectors/features.json
-.venv/bin/python $tests/committee/training/check_baselines.py
+.venv/bin/python $tests/research/training/check_vector.py --vector $tests/vectors/features.json
+.venv/bin/python $tests/research/training/check_baselines.py
 if [ "$only" = all ] || [ "$only" = baselines ]; then
-  .venv/bin/python baselines.py --dataset build/dataset --out ../baselines
+  .venv/bin/python baselines.py --dataset build/dataset --out ../models/baselines
 fi
 if [ "$only" = all ] || [ "$only" = members ]; then
-  .venv/bin/python members.py --dataset build/dataset --models ../models --parity build/parity --vectors $tests/vectors
+  .venv/bin/python members.py --dataset build/dataset --models ../../committee/models --parity build/parity --vectors $tests/vectors
 fi
 if [ "$only" = all ] || [ "$only" = challengers ]; then
-  .venv/bin/python members.py --dataset build/dataset --models ../challengers --parity build/parity --vectors $tests/vectors --challengers
+  .venv/bin/python members.py --dataset build/dataset --models ../models/challengers --parity build/parity --vectors $tests/vectors --challengers
 fi
 if [ "$only" = all ] || [ "$only" = monitors ]; then
-  "$node" ../../scripts/research/monitor-dataset.ts --data "$data"
-  .venv/bin/python targets.py --dataset build/monitor-dataset --out ../monitors
-  "$node" ../../scripts/research/monitors.ts --data "$data" --out-of-fold build/monitor-dataset/out-of-fold --write
+  "$node" ../monitor-dataset.ts --data "$data"
+  .venv/bin/python targets.py --dataset build/monitor-dataset --out ../models/monitors
+  "$node" ../monitors.ts --data "$data" --out-of-fold build/monitor-dataset/out-of-fold --write
 fi
 # Node's runtimes give what torch gave, for each file that was trained.
-compare() { (cd "$root" && BREAKWATER_TEST_PARITY="$root/committee/training/build/parity" npm test -- "$@"); }
+compare() { (cd "$root" && BREAKWATER_TEST_PARITY="$root/research/training/build/parity" npm test -- "$@"); }
 if [ "$only" = all ] || [ "$only" = members ]; then
-  compare test/committee/inference/parity.test.ts test/committee/inference/wasm.test.ts
+  compare test/committee/scoring/inference/parity.test.ts test/committee/scoring/inference/wasm.test.ts
 fi
 if [ "$only" = all ] || [ "$only" = challengers ]; then
-  compare test/committee/training/challengers.test.ts
+  compare test/research/training/challengers.test.ts
 fi
 echo "Trained. What the files are worth: npm run evaluate -- --data $data --from 2023-07-01 --to 2024-07-01 --challengers"

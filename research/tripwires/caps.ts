@@ -1,5 +1,5 @@
-import { readCloses } from "../../market-data/closes.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import { readCloses } from "../../scripts/market-data/closes.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { reservesSource } from "../monitors/sources/reserves.ts";
 
 /** ITrailingCaps.Rule with a `refillPeriod` of one hour and no ceiling; shares, not bps. */

@@ -1,5 +1,5 @@
-import { THRESHOLDS } from "../../../committee/tripwires/rules.ts";
-import type { RuleName, Thresholds } from "../../../committee/tripwires/rules.ts";
+import { THRESHOLDS } from "../../committee/jobs/tripwires/rules.ts";
+import type { RuleName, Thresholds } from "../../committee/jobs/tripwires/rules.ts";
 import { replay } from "./replay.ts";
 import type { Trial } from "./trials.ts";
 

@@ -1,8 +1,8 @@
-import { RULE_NAMES } from "../../../committee/tripwires/rules.ts";
-import type { Thresholds } from "../../../committee/tripwires/rules.ts";
-import { table } from "../../command-line/report.ts";
-import { PRICE_FILE } from "../../market-data/closes.ts";
-import { checkFolder } from "../../market-data/file.ts";
+import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
+import type { Thresholds } from "../../committee/jobs/tripwires/rules.ts";
+import { table } from "../../scripts/command-line/report.ts";
+import { PRICE_FILE } from "../../scripts/market-data/closes.ts";
+import { checkFolder } from "../../scripts/market-data/file.ts";
 import { dateOf, num, percent, usd } from "../cells.ts";
 import { ResearchError } from "../errors.ts";
 import { judgeCaps } from "./caps.ts";

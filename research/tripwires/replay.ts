@@ -1,6 +1,6 @@
-import { RULES, THRESHOLDS, marketOf } from "../../../committee/tripwires/rules.ts";
-import type { Reading, RuleName, Thresholds } from "../../../committee/tripwires/rules.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
+import { RULES, THRESHOLDS, marketOf } from "../../committee/jobs/tripwires/rules.ts";
+import type { Reading, RuleName, Thresholds } from "../../committee/jobs/tripwires/rules.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
 
 /** One asset's history. Each sample stands for `step` seconds: data says nothing of what happened between two. */
 export interface Track {

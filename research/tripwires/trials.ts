@@ -1,10 +1,10 @@
-import type { Reading, RuleName } from "../../../committee/tripwires/rules.ts";
-import { readCloses } from "../../market-data/closes.ts";
-import { findFile } from "../../market-data/file.ts";
-import { HOUR_S } from "../../market-data/hours.ts";
-import { PANEL } from "../../market-data/panel.ts";
-import { readRows } from "../../market-data/table.ts";
-import type { Row } from "../../market-data/table.ts";
+import type { Reading, RuleName } from "../../committee/jobs/tripwires/rules.ts";
+import { readCloses } from "../../scripts/market-data/closes.ts";
+import { findFile } from "../../scripts/market-data/file.ts";
+import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import { PANEL } from "../../scripts/market-data/panel.ts";
+import { readRows } from "../../scripts/market-data/table.ts";
+import type { Row } from "../../scripts/market-data/table.ts";
 import { gridOf } from "../monitors/history.ts";
 import { chainlinkSource, isPeg, pegsSource, stethSource } from "../monitors/sources/pegs.ts";
 import { poolsSource } from "../monitors/sources/reserves.ts";

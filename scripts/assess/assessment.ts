@@ -1,8 +1,8 @@
 import { trueOf } from "../../committee/lib/words.ts";
 import { healthOf } from "../../committee/pool/loan.ts";
-import type { Forecaster } from "../../committee/scores/kind.ts";
-import { judgePool, shocked } from "../../committee/scores/pool/judge.ts";
-import type { Judgement, Pool } from "../../committee/scores/pool/types.ts";
+import type { Forecaster } from "../../committee/scoring/scores/kind.ts";
+import { judgePool, shocked } from "../../committee/scoring/scores/pool/judge.ts";
+import type { Judgement, Pool } from "../../committee/scoring/scores/pool/types.ts";
 import { HOUR_S } from "../market-data/hours.ts";
 import { MARKET_ASSETS } from "../market-data/panel.ts";
 import { caseOf, debtOf, LIMIT_SHARE } from "./case.ts";

@@ -1,14 +1,14 @@
-import { probabilityAt, toScoreBps } from "../../committee/inference/score.ts";
+import { probabilityAt, toScoreBps } from "../../committee/scoring/inference/score.ts";
 import { absorbedUsd } from "../../committee/pool/liquidators.ts";
 import { healthOf, usdIn } from "../../committee/pool/loan.ts";
 import type { Balance, Loan } from "../../committee/pool/loan.ts";
-import { aggregate } from "../../committee/quorum/aggregate.ts";
-import type { Forecaster } from "../../committee/scores/kind.ts";
-import { chanceOfLoss, chanceOfWriteOff } from "../../committee/scores/pool/forecast.ts";
-import { fallsOf } from "../../committee/scores/pool/judge.ts";
-import { HOURS } from "../../committee/scores/pool/paths.ts";
-import { DOLLAR } from "../../committee/scores/pool/types.ts";
-import type { Judgement, Pool, Prospect, Range } from "../../committee/scores/pool/types.ts";
+import { aggregate } from "../../committee/consensus/quorum/aggregate.ts";
+import type { Forecaster } from "../../committee/scoring/scores/kind.ts";
+import { chanceOfLoss, chanceOfWriteOff } from "../../committee/scoring/scores/pool/forecast.ts";
+import { fallsOf } from "../../committee/scoring/scores/pool/judge.ts";
+import { HOURS } from "../../committee/scoring/scores/pool/paths.ts";
+import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
+import type { Judgement, Pool, Prospect, Range } from "../../committee/scoring/scores/pool/types.ts";
 import type { Asset } from "./subject.ts";
 import type { Case, Collateral, NamedLoan, Outlook } from "./types.ts";
 

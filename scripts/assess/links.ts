@@ -1,5 +1,5 @@
 import { trueOf } from "../../committee/lib/words.ts";
-import { DOLLAR } from "../../committee/scores/pool/types.ts";
+import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
 import type { AssessOptions, Setting } from "./command.ts";
 import type { Prices } from "./prices.ts";
 import { AssessError, isCalled } from "./subject.ts";

@@ -1,8 +1,8 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
-import { modelFolder, modelNames } from "../../committee/inference/manifest.ts";
-import { loadModel } from "../../committee/inference/model.ts";
+import { modelFolder, modelNames } from "../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../committee/scoring/inference/model.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { printable, say, startProgress } from "../command-line/terminal.ts";
 import { assess, depthsFor } from "./assessment.ts";

@@ -1,7 +1,11 @@
-import { createFeatureEngine, MAX_SPAN_HOURS, WARMUP_HOURS } from "../../committee/features/engine.ts";
-import type { FeatureEngine } from "../../committee/features/engine.ts";
-import type { Model } from "../../committee/inference/model.ts";
-import type { Forecaster } from "../../committee/scores/kind.ts";
+import {
+  createFeatureEngine,
+  MAX_SPAN_HOURS,
+  WARMUP_HOURS,
+} from "../../committee/scoring/features/engine.ts";
+import type { FeatureEngine } from "../../committee/scoring/features/engine.ts";
+import type { Model } from "../../committee/scoring/inference/model.ts";
+import type { Forecaster } from "../../committee/scoring/scores/kind.ts";
 import { readCloses } from "../market-data/closes.ts";
 import type { HourlyCloses } from "../market-data/hour-grid.ts";
 import { formatHour, HOUR_S } from "../market-data/hours.ts";

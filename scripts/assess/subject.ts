@@ -1,7 +1,7 @@
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import type { CallRules } from "../../committee/pool/liquidators.ts";
 import type { Loan } from "../../committee/pool/loan.ts";
-import type { PoolAsset } from "../../committee/scores/pool/types.ts";
+import type { PoolAsset } from "../../committee/scoring/scores/pool/types.ts";
 import type { Tripwires } from "./types.ts";
 
 /** What was asked cannot be assessed; the message says what, where, and the way out. */

@@ -1,4 +1,4 @@
-import { DOLLAR } from "../../committee/scores/pool/types.ts";
+import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
 import type { Link } from "./subject.ts";
 
 interface Family {

@@ -1,4 +1,4 @@
-import type { Coverage, Fall, Range } from "../../committee/scores/pool/types.ts";
+import type { Coverage, Fall, Range } from "../../committee/scoring/scores/pool/types.ts";
 
 /** What the committee makes of its members' scores, as the oracle's contract does. Null where nothing was judged. */
 export interface Score {

@@ -1,6 +1,6 @@
 import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
-import { PATHS } from "../../committee/scores/pool/paths.ts";
-import type { Fall } from "../../committee/scores/pool/types.ts";
+import { PATHS } from "../../committee/scoring/scores/pool/paths.ts";
+import type { Fall } from "../../committee/scoring/scores/pool/types.ts";
 import type { Assessment, Case } from "./types.ts";
 import { listed, several, share, usd } from "./words.ts";
 

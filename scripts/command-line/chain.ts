@@ -4,9 +4,9 @@ import type { Rpc } from "../../committee/chain/rpc.ts";
 import { MULTICALL_CODE } from "../../committee/lib/bytecode.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import type { Block, PinnedReader } from "../../committee/market/chain-reader.ts";
-import { decodeResults, encodeAggregate3 } from "../../committee/market/views.ts";
-import { EndpointError, openRpc, readChainId } from "../../committee/operator/open-rpc.ts";
+import type { Block, PinnedReader } from "../../committee/chain/chain-reader.ts";
+import { decodeResults, encodeAggregate3 } from "../../committee/chain/views.ts";
+import { EndpointError, openRpc, readChainId } from "../../committee/commands/open-rpc.ts";
 
 /** Some requests read hundreds of accounts. */
 const TIMEOUT_MS = 60_000;

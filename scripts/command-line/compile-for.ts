@@ -1,16 +1,24 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
 
-const COMPILE = join(import.meta.dirname, "..", "setup", "compile.mjs");
+const COMPILE = join(import.meta.dirname, "..", "tools", "setup", "compile.mjs");
+
+/** The package `breakwater` is JavaScript. It has no compiler, and brings its contracts compiled. */
+const IS_PACKED = import.meta.filename.endsWith(".js");
 
 /**
  * Compiles what these programs or tests deploy, files by their paths in the repository, or `all`, unless it is there.
  * Ends the process when that fails: the reason is on the screen then.
  */
 export function compileFor(...purposes: readonly string[]): void {
-  // The package `breakwater` has no compiler and brings its contracts compiled.
-  if (!existsSync(COMPILE)) return;
+  if (IS_PACKED) return;
+  if (!existsSync(COMPILE)) {
+    const message = `The contracts cannot be compiled, because ${COMPILE} is missing: restore it from the repository.`;
+    throw new BreakwaterError("COMPILER_ABSENT", message);
+  }
+
   const { status } = spawnSync(process.execPath, [COMPILE, ...purposes], {
     stdio: ["ignore", "ignore", "inherit"],
     env: { ...process.env, HARDHAT_COVERAGE: undefined },

@@ -1,4 +1,4 @@
-import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
+import { ALL_COLLATERAL } from "../../committee/chain/roster.ts";
 import type { PoolState } from "../../committee/page/types.ts";
 import { deployAaveMarket } from "../deploy/aave-market.ts";
 import type { DeploymentParameters } from "../deploy/parameters.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { RUNGS } from "../../committee/keeping/orders/order.ts";
-import { evidenceIn, reasonIn } from "../../committee/tripwires/evidence.ts";
-import { RULE_NAMES } from "../../committee/tripwires/rules.ts";
+import { RUNGS } from "../../committee/consensus/orders/order.ts";
+import { evidenceIn, reasonIn } from "../../committee/jobs/tripwires/evidence.ts";
+import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
 import type { Breakwater } from "../deploy/breakwater.ts";
 import { addressOf } from "../deploy/plan.ts";
 import { HOUR_S } from "../market-data/hours.ts";

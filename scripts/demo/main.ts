@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { FileError } from "../../committee/lib/text-file.ts";
-import { compileFor } from "../hardhat/compile-for.ts";
+import { compileFor } from "../command-line/compile-for.ts";
 import { MarketDataError } from "../market-data/errors.ts";
 import { DemoError, EXIT, GOVERNANCE } from "./arguments.ts";
 import type { DemoOptions } from "./arguments.ts";

@@ -1,5 +1,5 @@
 import type { BorrowerState } from "../../committee/page/borrower/types.ts";
-import type { MarketScore } from "../../committee/report/scores.ts";
+import type { MarketScore } from "../../committee/consensus/report/scores.ts";
 import type { Collateral, Prices } from "../simulation/price-path.ts";
 
 /**

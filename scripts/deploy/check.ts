@@ -1,5 +1,5 @@
 import { ZeroAddress, isError } from "ethers";
-import { ALL_COLLATERAL } from "../../committee/market/roster.ts";
+import { ALL_COLLATERAL } from "../../committee/chain/roster.ts";
 import type {
   CollateralSteward,
   Committee,

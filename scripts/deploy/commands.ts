@@ -3,7 +3,7 @@ import type { Command } from "../../committee/lib/command-line/command.ts";
 import { ADDRESS, FILE, text, whole } from "../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../command-line/run.ts";
-import { compileFor } from "../hardhat/compile-for.ts";
+import { compileFor } from "../command-line/compile-for.ts";
 
 // Nothing here needs a package: the help works before any is installed.
 

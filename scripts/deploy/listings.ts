@@ -3,7 +3,7 @@ import type { Interface } from "ethers";
 import type { View } from "../../committee/lib/calls.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { tokenAbi } from "../../committee/lib/token.ts";
-import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { DeployError } from "./chain.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { ParametersError } from "./parameters.ts";

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Wallet, getAddress, parseUnits } from "ethers";
-import { modelNames } from "../../committee/inference/manifest.ts";
-import { readMember } from "../../committee/operator/keys.ts";
+import { modelNames } from "../../committee/scoring/inference/manifest.ts";
+import { readMember } from "../../committee/commands/keys.ts";
 import { claimFile } from "../command-line/claim.ts";
 import { planAaveMarket } from "./aave-market.ts";
 import type { AaveMarket } from "./aave-market.ts";

@@ -1,5 +1,5 @@
 import { zeroPadValue } from "ethers";
-import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS, marketIdOf } from "../../committee/market/roster.ts";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS, marketIdOf } from "../../committee/chain/roster.ts";
 import { addressOf } from "./plan.ts";
 import type { Adapters, MarketInput } from "./core.ts";
 import { ParametersError } from "./parameters.ts";

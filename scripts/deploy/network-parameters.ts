@@ -1,13 +1,13 @@
 import { basename } from "node:path";
 import { ZeroAddress, getAddress } from "ethers";
 import { z } from "zod";
-import { FORECASTER_VERSIONS } from "../../committee/inference/forecasters.ts";
-import type { ForecasterVersion } from "../../committee/inference/forecasters.ts";
-import { modelFolder, readManifest } from "../../committee/inference/manifest.ts";
-import { readMemberFile } from "../../committee/inference/model.ts";
+import { FORECASTER_VERSIONS } from "../../committee/scoring/inference/forecasters.ts";
+import type { ForecasterVersion } from "../../committee/scoring/inference/forecasters.ts";
+import { modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
+import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
-import { sourcesSchema } from "../../committee/tripwires/settings.ts";
+import { sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
 import type { MarketInput, ModelInput } from "./core.ts";
 import { governanceProblems, governanceSchema } from "./governance-parameters.ts";
 import { ownProtocolSchema } from "./own-protocol.ts";

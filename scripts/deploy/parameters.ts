@@ -4,8 +4,8 @@ import { parseJsonFile } from "../../committee/lib/json-file.ts";
 import type { JsonFile } from "../../committee/lib/json-file.ts";
 import { address, integer } from "../../committee/lib/schema.ts";
 import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
-import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { whyUnsupported } from "../../committee/scores/table.ts";
+import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import { whyUnsupported } from "../../committee/scoring/scores/table.ts";
 import { capsProblems, capsSchema } from "./caps-policy.ts";
 import {
   bps,

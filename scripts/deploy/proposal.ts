@@ -4,7 +4,7 @@ import { Interface, isError } from "ethers";
 import type { ParamType } from "ethers";
 import { Abi } from "../../committee/lib/calls.ts";
 import type { TimelockController } from "../../types/ethers-contracts/index.ts";
-import { GAS, NoSimulation, openRun } from "../../committee/governance/simulation/run.ts";
+import { GAS, NoSimulation, openRun } from "../../committee/proposals/simulation/run.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { Chain } from "./chain.ts";

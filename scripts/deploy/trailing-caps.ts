@@ -1,5 +1,5 @@
 import { ZeroAddress } from "ethers";
-import { MARKET_KIND } from "../../committee/market/roster.ts";
+import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { capsPolicy } from "./caps-policy.ts";
 import type { CoreContracts, MarketInput } from "./core.ts";
 import { assetMarketId } from "./markets.ts";

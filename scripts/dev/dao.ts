@@ -1,6 +1,6 @@
 import { MaxUint256, parseEther, parseUnits, toQuantity } from "ethers";
 import type { HDNodeWallet } from "ethers";
-import { suggestBounds } from "../../committee/protection/terms.ts";
+import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import type { OpenDeployment } from "../deploy/open.ts";
 import { addressOf, callOf } from "../deploy/plan.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { MEMBER_FILE } from "../../committee/operator/keys.ts";
-import { configure } from "../../committee/operator/setup.ts";
+import { MEMBER_FILE } from "../../committee/commands/keys.ts";
+import { configure } from "../../committee/commands/setup.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startNode } from "../demo/stage/members.ts";
 import type { Member } from "../demo/stage/members.ts";

@@ -1,11 +1,11 @@
-import type { ProposalAction } from "../../committee/governance/proposals/snapshot.ts";
+import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { conditionAbi, oracleAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Call } from "../../committee/lib/calls.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../committee/market/chain-reader.ts";
-import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { readOptionalView, readOptionalViews, readView } from "../../committee/market/views.ts";
+import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
+import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import { readOptionalView, readOptionalViews, readView } from "../../committee/chain/views.ts";
 import { poolAbi, providerAbi } from "../../committee/pool/aave/abi.ts";
 import { readSymbol } from "../../committee/pool/symbols.ts";
 import { printable } from "../command-line/terminal.ts";

@@ -1,8 +1,8 @@
-import type { Dao } from "../../committee/governance/dao.ts";
-import { dialectAbi } from "../../committee/governance/dialects.ts";
-import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
+import type { Dao } from "../../committee/proposals/chain/dao.ts";
+import { dialectAbi } from "../../committee/proposals/chain/dialects.ts";
+import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
-import { readOptionalView, readOptionalViews } from "../../committee/market/views.ts";
+import { readOptionalView, readOptionalViews } from "../../committee/chain/views.ts";
 import { VOTE_STATES } from "../../committee/page/types.ts";
 import { ReviewError } from "./reviewer.ts";
 

@@ -1,10 +1,10 @@
-import type { Dao } from "../../committee/governance/dao.ts";
-import type { CreatedProposal } from "../../committee/governance/governor-log.ts";
-import type { ProposalJson } from "../../committee/governance/proposals/snapshot.ts";
-import { readPower } from "../../committee/governance/snapshot.ts";
-import { pastOf, proposerOf } from "../../committee/governance/votes.ts";
+import type { Dao } from "../../committee/proposals/chain/dao.ts";
+import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
+import type { ProposalJson } from "../../committee/proposals/snapshot.ts";
+import { readPower } from "../../committee/proposals/chain/snapshot.ts";
+import { pastOf, proposerOf } from "../../committee/proposals/chain/votes.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
-import { readOptionalViews } from "../../committee/market/views.ts";
+import { readOptionalViews } from "../../committee/chain/views.ts";
 
 type Place = Pick<CreatedProposal, "id" | "proposer" | "at">;
 

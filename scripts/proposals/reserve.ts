@@ -1,6 +1,6 @@
-import type { Dao } from "../../committee/governance/dao.ts";
-import { PARAMETERS } from "../../committee/governance/proposals/effects/parameters.ts";
-import { readAround } from "../../committee/governance/simulate.ts";
+import type { Dao } from "../../committee/proposals/chain/dao.ts";
+import { PARAMETERS } from "../../committee/proposals/effects/parameters.ts";
+import { readAround } from "../../committee/proposals/chain/simulate.ts";
 import { mapView } from "../../committee/lib/calls.ts";
 import type { Call } from "../../committee/lib/calls.ts";
 import {
@@ -12,8 +12,8 @@ import {
 } from "../../committee/pool/aave/abi.ts";
 import type { Configuration } from "../../committee/pool/aave/abi.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../committee/market/chain-reader.ts";
-import { readOptionalViews, silence } from "../../committee/market/views.ts";
+import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
+import { readOptionalViews, silence } from "../../committee/chain/views.ts";
 import type { Question } from "../../committee/pool/probes.ts";
 import { ReviewError } from "./reviewer.ts";
 import type { Draft } from "./reviewer.ts";

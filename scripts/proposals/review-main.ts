@@ -1,5 +1,5 @@
 import { lowerHex } from "../../committee/lib/hex.ts";
-import type { Block } from "../../committee/market/chain-reader.ts";
+import type { Block } from "../../committee/chain/chain-reader.ts";
 import type { PageState } from "../../committee/page/types.ts";
 import { openChain } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";

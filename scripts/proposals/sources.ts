@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { z } from "zod";
-import type { FunctionCache } from "../../committee/governance/published.ts";
-import type { BookReader } from "../../committee/governance/simulation/loans.ts";
+import type { FunctionCache } from "../../committee/proposals/chain/published.ts";
+import type { BookReader } from "../../committee/proposals/simulation/loans.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { AaveBook } from "../../committee/pool/aave/accounts.ts";
 import { readLoans } from "../assess/chain/loans.ts";

@@ -1,5 +1,5 @@
-import { suggestBounds } from "../../committee/protection/terms.ts";
-import type { Bounds } from "../../committee/protection/terms.ts";
+import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
+import type { Bounds } from "../../committee/jobs/deleverager/terms.ts";
 import { decide, isLoop, looksAfterLoan, sizeLoan } from "./borrowers.ts";
 import type { Borrower } from "./borrowers.ts";
 import { ALL, collateralsOf, termsFor, valueOf } from "./pool.ts";

@@ -1,4 +1,4 @@
-import type { Bounds } from "../../committee/protection/terms.ts";
+import type { Bounds } from "../../committee/jobs/deleverager/terms.ts";
 import { LOOP_MODE } from "./book.ts";
 import { healthOf, isLoop } from "./borrowers.ts";
 import type { Borrower, CollateralTerms } from "./borrowers.ts";

@@ -1,6 +1,6 @@
 import { FREE_CALLS, takenUsd } from "../../committee/pool/liquidators.ts";
-import { repaymentOf, triggerBpsOf } from "../../committee/protection/terms.ts";
-import type { Bounds, ScoreRange } from "../../committee/protection/terms.ts";
+import { repaymentOf, triggerBpsOf } from "../../committee/jobs/deleverager/terms.ts";
+import type { Bounds, ScoreRange } from "../../committee/jobs/deleverager/terms.ts";
 import type { Borrower } from "./borrowers.ts";
 import { planLiquidations } from "./liquidation-plan.ts";
 import { partOf, termsFor } from "./pool.ts";

@@ -1,11 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";
 import { join } from "node:path";
-import { BreakwaterError } from "../committee/lib/errors.ts";
-import { defineCommand } from "../committee/lib/command-line/command.ts";
-import { runCommand } from "./command-line/run.ts";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { runCommand } from "../command-line/run.ts";
 
-const ROOT = join(import.meta.dirname, "..");
+const ROOT = join(import.meta.dirname, "../..");
 const LONGEST_MS = 60_000;
 
 const command = defineCommand({

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { defineCommand } from "../committee/lib/command-line/command.ts";
-import { runCommand } from "./command-line/run.ts";
+import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { runCommand } from "../command-line/run.ts";
 
-const ROOT = join(import.meta.dirname, "..");
+const ROOT = join(import.meta.dirname, "../..");
 
 const command = defineCommand({
   call: "npm run generate --",
@@ -16,7 +16,7 @@ the contracts that these are read from. committee/README.md lists the steps afte
 
 async function main(): Promise<void> {
   const { buildFor } = await import("./hardhat/build.ts");
-  if (!(await buildFor("scripts/generate.ts"))) {
+  if (!(await buildFor("scripts/tools/generate.ts"))) {
     process.stderr.write(
       "The contracts do not compile, so nothing was written: the compiler's words are above.\n",
     );

@@ -1,6 +1,6 @@
-import { FOLDER } from "../committee/lib/command-line/values.ts";
-import { defineCommand } from "../committee/lib/command-line/command.ts";
-import { runCommand } from "./command-line/run.ts";
+import { FOLDER } from "../../committee/lib/command-line/values.ts";
+import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { runCommand } from "../command-line/run.ts";
 
 const command = defineCommand({
   call: "npm run pack:all --",

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { BreakwaterError } from "../committee/lib/errors.ts";
-import { defineCommand } from "../committee/lib/command-line/command.ts";
-import { FOLDER } from "../committee/lib/command-line/values.ts";
-import { runCommand } from "./command-line/run.ts";
-import { compileFor } from "./hardhat/compile-for.ts";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { FOLDER } from "../../committee/lib/command-line/values.ts";
+import { runCommand } from "../command-line/run.ts";
+import { compileFor } from "../command-line/compile-for.ts";
 import { checkOptions, runTask } from "./hardhat/run-task.ts";
 import { longFiles, solidityTests } from "./hardhat/test-files.ts";
 
-const ROOT = join(import.meta.dirname, "..");
+const ROOT = join(import.meta.dirname, "../..");
 const TEST = /\.(?:test\.ts|t\.sol)$/;
 
 /** Each named file takes a run of the compiler: for more files, one run for all is quicker. */

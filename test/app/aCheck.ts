@@ -1,14 +1,14 @@
 import { SigningKey, id } from "ethers";
-import { loadModel, readVerifiedModel } from "../../committee/inference/model.ts";
-import { probabilityAt, toScoreBps } from "../../committee/inference/score.ts";
+import { loadModel, readVerifiedModel } from "../../committee/scoring/inference/model.ts";
+import { probabilityAt, toScoreBps } from "../../committee/scoring/inference/score.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { snapshotRoot } from "../../committee/market/snapshot.ts";
-import type { Snapshot } from "../../committee/market/snapshot.ts";
+import { snapshotRoot } from "../../committee/scoring/snapshot.ts";
+import type { Snapshot } from "../../committee/scoring/snapshot.ts";
 import type { CheckState } from "../../committee/page/check-types.ts";
-import { createEngineKeeper } from "../../committee/report/engine-keeper.ts";
-import { packScores } from "../../committee/report/scores.ts";
-import { createObservationSigner } from "../../committee/report/signer.ts";
+import { createEngineKeeper } from "../../committee/scoring/engine-keeper.ts";
+import { packScores } from "../../committee/consensus/report/scores.ts";
+import { createObservationSigner } from "../../committee/consensus/report/signer.ts";
 import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
 
 const MODEL = new URL("../../committee/models/har-lstm-12h-20", import.meta.url).pathname;

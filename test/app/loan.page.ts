@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import type { BorrowerState, History, Obstacle, PastEvent } from "../../committee/page/borrower/types.ts";
-import type { KeeperService } from "../../committee/protection/service.ts";
+import type { KeeperService } from "../../committee/jobs/deleverager/service.ts";
 import { BORROWER, aBorrower, aLoan, aProtection } from "./aBorrower.ts";
 import { aState, aVote } from "./aState.ts";
 import { expectUsable, says, stateOf, visit } from "./browser.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { Page } from "playwright-core";
 import type { PageState, VoteState } from "../../committee/page/types.ts";
-import { compileFor } from "../../scripts/hardhat/compile-for.ts";
+import { compileFor } from "../../scripts/command-line/compile-for.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import type { GovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
 import { aLendingDao } from "./aLendingDao.ts";

@@ -10,8 +10,8 @@ import type { Batch } from "../../app/safe-batch.ts";
 import { sentenceOf } from "../../app/wallet.ts";
 import type { Sending, Transaction } from "../../app/wallet.ts";
 import { readPoolView } from "../committee/page/aLoanView.ts";
-import { deployKept } from "../committee/protection/aKeeper.ts";
-import type { Kept } from "../committee/protection/aKeeper.ts";
+import { deployKept } from "../committee/jobs/deleverager/aKeeper.ts";
+import type { Kept } from "../committee/jobs/deleverager/aKeeper.ts";
 import { deploySafe } from "../fixtures/deploySafe.ts";
 
 describe("A wallet's no", () => {

@@ -1,6 +1,6 @@
 import { Interface, id, parseEther, parseUnits } from "ethers";
-import { parseSnapshot } from "../../committee/governance/proposals/snapshot.ts";
-import type { ProposalSnapshot } from "../../committee/governance/proposals/snapshot.ts";
+import { parseSnapshot } from "../../committee/proposals/snapshot.ts";
+import type { ProposalSnapshot } from "../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 
 /** The DAO, the market and the people of `npm start -- --scenario governance`. */

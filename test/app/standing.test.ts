@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { bandsOf, standingOf } from "../../app/standing.ts";
-import { EXAMPLE_BANDS } from "../../committee/governance/proposals/score.ts";
+import { EXAMPLE_BANDS } from "../../committee/proposals/score.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { aVote } from "./aState.ts";
 

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { Line } from "../../app/run.ts";
-import type { TripwiresState } from "../../committee/tripwires/types.ts";
+import type { TripwiresState } from "../../committee/jobs/tripwires/types.ts";
 import { aCrisis } from "./aRun.ts";
 import { aState } from "./aState.ts";
 import { expectUsable, says, visit } from "./browser.ts";

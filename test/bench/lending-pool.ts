@@ -2,7 +2,7 @@ import { id } from "ethers";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { uniformFrom } from "../../committee/lib/random.ts";
-import type { Block } from "../../committee/market/chain-reader.ts";
+import type { Block } from "../../committee/chain/chain-reader.ts";
 import { accountData } from "../../committee/pool/aave/accounts.ts";
 import type { AavePool, Account } from "../../committee/pool/aave/accounts.ts";
 

@@ -1,7 +1,7 @@
-import { scoreAndExplain } from "../../committee/explain/explain.ts";
-import { createFeatureEngine } from "../../committee/features/engine.ts";
-import type { FeatureEngine } from "../../committee/features/engine.ts";
-import { loadModel } from "../../committee/inference/model.ts";
+import { scoreAndExplain } from "../../committee/scoring/explain/explain.ts";
+import { createFeatureEngine } from "../../committee/scoring/features/engine.ts";
+import type { FeatureEngine } from "../../committee/scoring/features/engine.ts";
+import { loadModel } from "../../committee/scoring/inference/model.ts";
 import { readModels } from "../../scripts/demo/stage/members.ts";
 import { median } from "./statistics.ts";
 import { createSyntheticPrices } from "./synthetic-prices.ts";

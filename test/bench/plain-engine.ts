@@ -2,7 +2,7 @@ import { AAVE_CALLS, fullUsd, seizableUsd, takenUsd } from "../../committee/pool
 import type { CallRules, Selling } from "../../committee/pool/liquidators.ts";
 import { healthOf } from "../../committee/pool/loan.ts";
 import type { Loan } from "../../committee/pool/loan.ts";
-import type { Path } from "../../committee/scores/pool/simulate.ts";
+import type { Path } from "../../committee/scoring/scores/pool/simulate.ts";
 
 /** What a path did to a pool, USD. */
 interface Losses {

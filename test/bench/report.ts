@@ -1,6 +1,6 @@
 import type { HardhatEthers } from "@nomicfoundation/hardhat-ethers/types";
 import { network } from "hardhat";
-import { openPage } from "../../scripts/docs/block.ts";
+import { openPage } from "../../scripts/tools/docs/block.ts";
 import { aMirror } from "../fixtures/aMirror.ts";
 import { aReport, mineNextRound } from "../fixtures/aReport.ts";
 import type { Entry } from "../fixtures/anObservation.ts";

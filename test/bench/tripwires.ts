@@ -1,12 +1,12 @@
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { THRESHOLDS } from "../../committee/tripwires/rules.ts";
+import { THRESHOLDS } from "../../committee/jobs/tripwires/rules.ts";
 import { deployAaveMarket } from "../../scripts/deploy/aave-market.ts";
 import { deployDemoAssets } from "../../scripts/deploy/demo-assets.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { askChain } from "../../scripts/demo/stage/rpc.ts";
-import { aUniswapFactory } from "../committee/tripwires/aUniswapPool.ts";
-import { aWatchedPool, aWatcher } from "../committee/tripwires/aWatchedPool.ts";
+import { aUniswapFactory } from "../committee/jobs/tripwires/aUniswapPool.ts";
+import { aWatchedPool, aWatcher } from "../committee/jobs/tripwires/aWatchedPool.ts";
 
 /** As many as Aave's largest pool has. */
 const RESERVES = 67;

@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect } from "chai";
-import { parseUnits, renderUnit } from "../../scripts/docs/reference/contracts.ts";
-import { requireDescribed } from "../../scripts/docs/reference/page.ts";
+import { parseUnits, renderUnit } from "../../scripts/tools/docs/reference/contracts.ts";
+import { requireDescribed } from "../../scripts/tools/docs/reference/page.ts";
 
 const SOURCE = `pragma solidity 0.8.37;
 interface IDoor {

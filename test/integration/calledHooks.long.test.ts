@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { callHooks } from "../../committee/keeping/hooks/call-hooks.ts";
+import { callHooks } from "../../committee/jobs/hooks/call-hooks.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { aHookCallerOn } from "../fixtures/committee/aHookCaller.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";

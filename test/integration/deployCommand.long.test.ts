@@ -6,7 +6,7 @@ import { expect } from "chai";
 import { Wallet, computeAddress } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../committee/config.ts";
-import { configure } from "../../committee/operator/setup.ts";
+import { configure } from "../../committee/commands/setup.ts";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../scripts/demo/stage/rpc.ts";
 

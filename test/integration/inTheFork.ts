@@ -3,14 +3,14 @@ import { expect } from "chai";
 import { parseEther, zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import { systemClock } from "../../committee/lib/clock.ts";
-import { ALL_COLLATERAL, MARKET_KIND } from "../../committee/market/roster.ts";
-import { readPage } from "../../committee/operator/evidence.ts";
+import { ALL_COLLATERAL, MARKET_KIND } from "../../committee/chain/roster.ts";
+import { readPage } from "../../committee/commands/evidence.ts";
 import type { BorrowerState } from "../../committee/page/borrower/types.ts";
 import { deploySimpleLender } from "../../docs/example/test/worlds.ts";
 import { savePrices } from "../../scripts/assess/files.ts";
 import { examplePrices } from "../../scripts/assess/prices.ts";
 import { pushPrice } from "../committee/pool/aMarketOf.ts";
-import { aWatcher } from "../committee/tripwires/aWatchedPool.ts";
+import { aWatcher } from "../committee/jobs/tripwires/aWatchedPool.ts";
 import {
   beginNextHour,
   deployCommitteeChain,

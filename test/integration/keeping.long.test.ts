@@ -13,11 +13,11 @@ import {
   letHoursPass,
   nextHour,
 } from "../fixtures/committee/aKeptCommittee.ts";
-import type { KeepingState } from "../../committee/keeping/ledger-keeper.ts";
-import { MARKET_KIND } from "../../committee/market/roster.ts";
-import { collateralScore } from "../../committee/scores/collateral.ts";
-import type { ScoreKind } from "../../committee/scores/kind.ts";
-import { SCORE_KINDS } from "../../committee/scores/table.ts";
+import type { KeepingState } from "../../committee/jobs/ledger/ledger-keeper.ts";
+import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import { collateralScore } from "../../committee/scoring/scores/collateral.ts";
+import type { ScoreKind } from "../../committee/scoring/scores/kind.ts";
+import { SCORE_KINDS } from "../../committee/scoring/scores/table.ts";
 import type { KeptChain } from "../fixtures/committee/aKeptCommittee.ts";
 import { followCommittee } from "../fixtures/aMirror.ts";
 import { OUTCOME } from "../fixtures/deployLedger.ts";

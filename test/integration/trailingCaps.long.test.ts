@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { callHooks } from "../../committee/keeping/hooks/call-hooks.ts";
+import { callHooks } from "../../committee/jobs/hooks/call-hooks.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { CapsParameters } from "../../scripts/deploy/caps-policy.ts";
 import { parseParameters } from "../../scripts/deploy/parameters.ts";

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { MaxUint256 } from "ethers";
 import type { Signer } from "ethers";
 import { network } from "hardhat";
-import { repaymentOf, triggerBpsOf } from "../../committee/protection/terms.ts";
+import { repaymentOf, triggerBpsOf } from "../../committee/jobs/deleverager/terms.ts";
 import { createRandom } from "../../scripts/simulation/random.ts";
 import type { Random } from "../../scripts/simulation/random.ts";
 import { STATUS } from "../fixtures/aScore.ts";

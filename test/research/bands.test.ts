@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { stewardBounds } from "../../../scripts/deploy/bounds.ts";
-import { guardiansIn } from "../../../scripts/deploy/parameters.ts";
-import type { DeploymentParameters } from "../../../scripts/deploy/parameters.ts";
-import { distinct, pathOf, readExamples } from "../../../scripts/research/bands/examples.ts";
-import { raisesOf } from "../../../scripts/research/bands/raises.ts";
-import { renew } from "../../../scripts/research/bands/renew.ts";
-import { openHistory } from "../../../scripts/research/forecast/history.ts";
-import { readForecasters } from "../../../scripts/research/forecast/manifest.ts";
-import { DATA, describeWithData } from "../../fixtures/withData.ts";
+import { stewardBounds } from "../../scripts/deploy/bounds.ts";
+import { guardiansIn } from "../../scripts/deploy/parameters.ts";
+import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
+import { distinct, pathOf, readExamples } from "../../research/bands/examples.ts";
+import { raisesOf } from "../../research/bands/raises.ts";
+import { renew } from "../../research/bands/renew.ts";
+import { openHistory } from "../../research/forecast/history.ts";
+import { readForecasters } from "../../research/forecast/manifest.ts";
+import { DATA, describeWithData } from "../fixtures/withData.ts";
 
 const examples = readExamples();
 

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { RULE_NAMES, RULES, THRESHOLDS } from "../../committee/tripwires/rules.ts";
-import type { Reading } from "../../committee/tripwires/rules.ts";
+import { RULE_NAMES, RULES, THRESHOLDS } from "../../committee/jobs/tripwires/rules.ts";
+import type { Reading } from "../../committee/jobs/tripwires/rules.ts";
 import { ASSETS } from "../../scripts/simulation/price-path.ts";
 import type { Asset, PricePath } from "../../scripts/simulation/price-path.ts";
 import { reconstruct } from "../../scripts/simulation/reconstruct.ts";

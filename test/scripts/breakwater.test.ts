@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { mochaFiles } from "../../scripts/hardhat/test-files.ts";
+import { mochaFiles } from "../../scripts/tools/hardhat/test-files.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
@@ -17,7 +17,7 @@ const run = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, { cwd: ROOT, encoding: "utf8" });
 
 describe("The command breakwater in a clone", () => {
-  const breakwater = (...args: readonly string[]) => run("scripts/pack/bin.js", ...args);
+  const breakwater = (...args: readonly string[]) => run("scripts/tools/pack/bin.js", ...args);
 
   it("has the one version of the packages, the node and the changelog", () => {
     expect(breakwater("--version")).to.include({ status: 0, stdout: `${version}\n` });
@@ -60,10 +60,10 @@ describe("An ordinary Hardhat project", () => {
   });
 
   it("tells nobody to install a package by a name that a stranger may hold", () => {
-    const pages = globSync("{*,{docs,contracts,deployments,committee,scripts,scripts/pack}/*}.md", {
+    const pages = globSync("{*,{docs,contracts,deployments,committee,scripts,scripts/tools/pack}/*}.md", {
       cwd: ROOT,
     });
-    expect(pages).to.include("scripts/pack/breakwater.md");
+    expect(pages).to.include("scripts/tools/pack/breakwater.md");
     expect(
       pages.filter((page) => /npm (?:install|i|add)(?: -\S+)* @?breakwater(?![-\w])/.test(read(page))),
     ).to.deep.equal([]);

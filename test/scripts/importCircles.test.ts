@@ -27,7 +27,7 @@ function circleAmong(importsOf: ReadonlyMap<string, readonly string[]>): readonl
 
 describe("The sources", () => {
   it("import each other in no circle", () => {
-    const files = globSync("{app,committee,scripts}/**/*.{ts,tsx}", {
+    const files = globSync("{app,committee,research,scripts}/**/*.{ts,tsx}", {
       cwd: ROOT,
       exclude: ["**/node_modules", "**/.*"],
     });

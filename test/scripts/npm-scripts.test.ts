@@ -61,7 +61,7 @@ describe("Every npm script", () => {
   before(() => {
     bare = mkdtempSync(join(tmpdir(), "breakwater-bare-"));
     const isSource = (path: string): boolean => !/\/(?:node_modules|training|\.\w+)$|\.onnx$/.test(path);
-    for (const name of ["scripts", "committee", "test/bench", "test/simulator", "package.json"]) {
+    for (const name of ["scripts", "committee", "research", "test/bench", "test/simulator", "package.json"]) {
       cpSync(join(ROOT, name), join(bare, name), { recursive: true, filter: isSource });
     }
     const programs = Object.values(scripts).map((script) =>
@@ -95,7 +95,8 @@ describe("Every npm script", () => {
   }
 
   it("reaches its help through the set-up, which installs nothing for it", () => {
-    for (const script of Object.values(scripts)) expect(script).to.match(/^node scripts\/setup\/run\.mjs /);
+    for (const script of Object.values(scripts))
+      expect(script).to.match(/^node scripts\/tools\/setup\/run\.mjs /);
     const args = [...scripts["start"]!.split(" ").slice(1), "--help"];
     const stdout = execFileSync(process.execPath, args, { cwd: bare, encoding: "utf8" });
     expect(stdout).to.match(/^Usage: npx breakwater start /);

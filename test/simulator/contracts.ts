@@ -1,12 +1,12 @@
 // RiskOracle.submit and PauseGuardian.emergencyRaise, rule by rule. replay.ts holds them to the real contracts.
 import { guardianAbi, oracleAbi, revertsAbi } from "../../committee/lib/abi.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { orderDigest, RUNGS } from "../../committee/keeping/orders/order.ts";
-import type { MemberSignature, Order } from "../../committee/keeping/orders/order.ts";
-import { countVotes } from "../../committee/quorum/aggregate.ts";
-import { observationDigest } from "../../committee/report/observation.ts";
-import { unpackScores } from "../../committee/report/scores.ts";
-import { recoverSigner } from "../../committee/report/verify.ts";
+import { orderDigest, RUNGS } from "../../committee/consensus/orders/order.ts";
+import type { MemberSignature, Order } from "../../committee/consensus/orders/order.ts";
+import { countVotes } from "../../committee/consensus/quorum/aggregate.ts";
+import { observationDigest } from "../../committee/consensus/report/observation.ts";
+import { unpackScores } from "../../committee/consensus/report/scores.ts";
+import { recoverSigner } from "../../committee/consensus/report/verify.ts";
 import { Cache } from "./keys.ts";
 import { AT, DOMAIN, EMERGENCY_SECONDS, MAX_AGE_SECONDS, MIN_MODELS } from "./state.ts";
 import { ORDER_DOMAIN, ROUND_SECONDS, WATCHED } from "./state.ts";

@@ -4,10 +4,10 @@ import {
   readOrder,
   reasonHashOf,
   serialiseOrder,
-} from "../../committee/keeping/orders/order.ts";
-import type { MemberSignature, Order, SignedOrder } from "../../committee/keeping/orders/order.ts";
-import { TRIPWIRES_SUBJECT } from "../../committee/tripwires/keeper.ts";
-import { calldataOf } from "../../committee/tripwires/send.ts";
+} from "../../committee/consensus/orders/order.ts";
+import type { MemberSignature, Order, SignedOrder } from "../../committee/consensus/orders/order.ts";
+import { TRIPWIRES_SUBJECT } from "../../committee/jobs/tripwires/keeper.ts";
+import { calldataOf } from "../../committee/jobs/tripwires/send.ts";
 import { reportKeyOf } from "./keys.ts";
 import type { Liar } from "./liar.ts";
 import { AT, ORDER_DOMAIN, WATCHED } from "./state.ts";

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { RUNGS } from "../../committee/keeping/orders/order.ts";
-import type { Observation, SignedObservation } from "../../committee/report/observation.ts";
-import { unpackScores } from "../../committee/report/scores.ts";
-import type { RoundRecord } from "../../committee/round/round.ts";
-import type { TripwiresState } from "../../committee/tripwires/types.ts";
+import { RUNGS } from "../../committee/consensus/orders/order.ts";
+import type { Observation, SignedObservation } from "../../committee/consensus/report/observation.ts";
+import { unpackScores } from "../../committee/consensus/report/scores.ts";
+import type { RoundRecord } from "../../committee/jobs/rounds/round.ts";
+import type { TripwiresState } from "../../committee/jobs/tripwires/types.ts";
 import type { Mined } from "./chain.ts";
 import { reportIn } from "./contracts.ts";
 import { isDeath } from "./disk.ts";

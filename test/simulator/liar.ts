@@ -1,10 +1,10 @@
-import { encodeSubmit } from "../../committee/chain/oracle.ts";
+import { encodeSubmit } from "../../committee/consensus/oracle.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { encodeMessage } from "../../committee/network/messages.ts";
-import type { Transport } from "../../committee/network/transport.ts";
-import { commitmentOf, observationDigest } from "../../committee/report/observation.ts";
-import type { RoundHeader, SignedObservation } from "../../committee/report/observation.ts";
-import { packScores } from "../../committee/report/scores.ts";
+import { encodeMessage } from "../../committee/consensus/network/messages.ts";
+import type { Transport } from "../../committee/consensus/network/transport.ts";
+import { commitmentOf, observationDigest } from "../../committee/consensus/report/observation.ts";
+import type { RoundHeader, SignedObservation } from "../../committee/consensus/report/observation.ts";
+import { packScores } from "../../committee/consensus/report/scores.ts";
 import type { Call } from "./contracts.ts";
 import { FalseOrders } from "./false-orders.ts";
 import { reportKeyOf } from "./keys.ts";

@@ -1,12 +1,12 @@
 import type { Config } from "../../committee/config.ts";
-import { WARMUP_HOURS } from "../../committee/features/engine.ts";
-import { FEATURE_COUNT } from "../../committee/features/schema.ts";
-import type { Model } from "../../committee/inference/model.ts";
+import { WARMUP_HOURS } from "../../committee/scoring/features/engine.ts";
+import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
+import type { Model } from "../../committee/scoring/inference/model.ts";
 import type { Logger } from "../../committee/lib/logger.ts";
 import { createMetrics } from "../../committee/lib/metrics.ts";
-import { startNode } from "../../committee/node.ts";
-import type { RunningNode } from "../../committee/node.ts";
-import type { Observation } from "../../committee/report/observation.ts";
+import { startNode } from "../../committee/node/node.ts";
+import type { RunningNode } from "../../committee/node/node.ts";
+import type { Observation } from "../../committee/consensus/report/observation.ts";
 import { aConfig } from "../fixtures/committee/aConfig.ts";
 import { aManifest } from "../fixtures/committee/aModel.ts";
 import { Disk } from "./disk.ts";

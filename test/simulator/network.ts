@@ -1,5 +1,5 @@
-import { decodeMessage } from "../../committee/network/messages.ts";
-import type { Transport, TransportHandlers } from "../../committee/network/transport.ts";
+import { decodeMessage } from "../../committee/consensus/network/messages.ts";
+import type { Transport, TransportHandlers } from "../../committee/consensus/network/transport.ts";
 import type { VirtualClock } from "./clock.ts";
 import type { Dice } from "./dice.ts";
 import { Cache } from "./keys.ts";

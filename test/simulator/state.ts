@@ -2,7 +2,7 @@
 import { AbiCoder, getCreateAddress, id, keccak256, zeroPadValue } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { marketIdOf } from "../../committee/market/roster.ts";
+import { marketIdOf } from "../../committee/chain/roster.ts";
 import { reportKeyOf } from "./keys.ts";
 
 export const CHAIN_ID = 31_337;

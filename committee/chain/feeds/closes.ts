@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { FeedRound } from "./feed.ts";
 
 export const HOUR = 3_600n;

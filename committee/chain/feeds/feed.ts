@@ -1,11 +1,11 @@
 import { ZeroAddress } from "ethers";
-import { feedAbi } from "../lib/abi.ts";
-import { Abi } from "../lib/calls.ts";
-import type { Call, View } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import { MarketError } from "./chain-reader.ts";
-import type { PinnedReader } from "./chain-reader.ts";
-import { readMany, readOptionalView } from "./views.ts";
+import { feedAbi } from "../../lib/abi.ts";
+import { Abi } from "../../lib/calls.ts";
+import type { Call, View } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { MarketError } from "../chain-reader.ts";
+import type { PinnedReader } from "../chain-reader.ts";
+import { readMany, readOptionalView } from "../views.ts";
 
 /** One round of an AggregatorV3 feed. */
 export interface FeedRound {

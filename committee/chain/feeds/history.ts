@@ -1,5 +1,5 @@
-import type { Hex } from "../lib/hex.ts";
-import { MarketError } from "./chain-reader.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { MarketError } from "../chain-reader.ts";
 import { hourFrom } from "./closes.ts";
 import type { FeedRound, ReadRounds } from "./feed.ts";
 

@@ -1,13 +1,13 @@
-import { gasLimit } from "../../chain/transmit.ts";
-import { hasActingRule } from "../../config-sections.ts";
+import { gasLimit } from "../../consensus/transmit.ts";
+import { hasActingRule } from "../../config/sections.ts";
 import type { Config } from "../../config.ts";
-import { callOf } from "../../keeping/hooks/due.ts";
-import { hookContracts } from "../../keeping/hooks/turns.ts";
-import { REVOKE_GAS, readGuarded } from "../../keeping/vaults/due.ts";
+import { callOf } from "../../jobs/hooks/due.ts";
+import { hookContracts } from "../../jobs/hooks/turns.ts";
+import { REVOKE_GAS, readGuarded } from "../../jobs/hooks/vaults/due.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Roster } from "../../market/roster.ts";
-import { readOptionalViews } from "../../market/views.ts";
+import type { Roster } from "../../chain/roster.ts";
+import { readOptionalViews } from "../../chain/views.ts";
 import type { Doctor } from "./check.ts";
 
 /** A kind of transaction that the node sends, and the gas limit of its smallest one. */

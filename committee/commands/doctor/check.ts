@@ -2,11 +2,11 @@ import { formatEther, formatUnits } from "ethers";
 import { readFees } from "../../chain/fees.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Config, NodeConfig } from "../../config.ts";
-import { gasOfRound } from "../../keeping/vitals.ts";
+import { gasOfRound } from "../../node/vitals.ts";
 import { messageOf } from "../../lib/errors.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
-import type { Roster } from "../../market/roster.ts";
+import type { Roster } from "../../chain/roster.ts";
 
 /** One line: what is checked, the check, and what to say when it holds. */
 export type Check = <T>(

@@ -1,15 +1,15 @@
-import { noCalibration } from "../../calibration/calibrator.ts";
-import type { Model } from "../../inference/model.ts";
+import { noCalibration } from "../../scoring/calibration/calibrator.ts";
+import type { Model } from "../../scoring/inference/model.ts";
 import { systemClock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { silentLogger } from "../../lib/logger.ts";
-import { roundAt } from "../../market/rounds.ts";
-import { UPTIME_FEEDS } from "../../market/snapshot.ts";
+import { roundAt } from "../../chain/rounds.ts";
+import { UPTIME_FEEDS } from "../../scoring/snapshot.ts";
 import type { BorrowerStore } from "../../pool/reader.ts";
 import { NO_RESERVE } from "../../pool/aave/liquidity.ts";
-import { createContextKeeper } from "../../round/context.ts";
-import { NO_FORECASTERS } from "../../scores/forecast.ts";
-import { whyUnsupported } from "../../scores/table.ts";
+import { createContextKeeper } from "../../jobs/rounds/context.ts";
+import { NO_FORECASTERS } from "../../scoring/scores/forecast.ts";
+import { whyUnsupported } from "../../scoring/scores/table.ts";
 import type { Doctor } from "./check.ts";
 
 /** The doctor leaves the store alone, so it looks for a pool's borrowers anew. */

@@ -1,13 +1,14 @@
 import type { Rpc } from "../../chain/rpc.ts";
-import { actsDue, capActsDue, cappedAssets } from "../../keeping/hooks/due.ts";
-import { hookContracts } from "../../keeping/hooks/turns.ts";
-import type { DueAct, HookContracts } from "../../keeping/hooks/due.ts";
-import { pinnedAt, shortId } from "../../keeping/types.ts";
+import { actsDue, capActsDue, cappedAssets } from "../../jobs/hooks/due.ts";
+import { hookContracts } from "../../jobs/hooks/turns.ts";
+import type { DueAct, HookContracts } from "../../jobs/hooks/due.ts";
+import { pinnedAt } from "../../chain/chain-reader.ts";
+import { shortId } from "../../jobs/ledger/types.ts";
 import { stewardAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import { openCheckedKey } from "../../chain/open-key.ts";
-import type { Roster } from "../../market/roster.ts";
-import { readView } from "../../market/views.ts";
+import type { Roster } from "../../chain/roster.ts";
+import { readView } from "../../chain/views.ts";
 import { moneyOf } from "./check.ts";
 import type { Doctor } from "./check.ts";
 

@@ -1,4 +1,4 @@
-import { NO_FILE } from "../../config-seatless.ts";
+import { NO_FILE } from "../../config/seatless.ts";
 import type { NodeConfig } from "../../config.ts";
 import { startStatusServer } from "../../lib/http-server.ts";
 import { probeStore } from "../../store/database.ts";

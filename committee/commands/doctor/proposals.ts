@@ -1,15 +1,15 @@
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { Config, GovernorConfig, ProposalsConfig } from "../../config.ts";
 import type { Doctor } from "./check.ts";
-import { readDao } from "../../governance/dao.ts";
-import type { DaoInput } from "../../governance/dao.ts";
-import { createGovernorLog } from "../../governance/governor-log.ts";
-import { readTerms } from "../../governance/reader.ts";
+import { readDao } from "../../proposals/chain/dao.ts";
+import type { DaoInput } from "../../proposals/chain/dao.ts";
+import { createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import { readTerms } from "../../proposals/chain/reader.ts";
 import { governorAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalView } from "../../market/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView } from "../../chain/views.ts";
 
 /** Checks what the scoring of proposals rests on: the oracle, its committee, and every governor as the node would read it. */
 export async function diagnoseProposals({ config, rpc, check }: Doctor, signal: AbortSignal): Promise<void> {

@@ -1,4 +1,4 @@
-import type { SeatlessConfig } from "../../config-seatless.ts";
+import type { SeatlessConfig } from "../../config/seatless.ts";
 import { openServer } from "../../lib/http-server.ts";
 import { openRpc, probeMulticall } from "../open-rpc.ts";
 import { beginExamination, say } from "./check.ts";

@@ -1,13 +1,13 @@
 import type { NodeConfig } from "../../config.ts";
 import { trueOf } from "../../lib/words.ts";
-import type { Roster } from "../../market/roster.ts";
-import { findMarket } from "../../tripwires/freeze-order.ts";
-import { UnknownPoolError } from "../../tripwires/listings.ts";
-import { guardianOf, marketsOf, planOf, poolsOf } from "../../tripwires/plans.ts";
-import { RULE_NAMES } from "../../tripwires/rules.ts";
-import type { WatchedState } from "../../tripwires/types.ts";
-import { Watcher } from "../../tripwires/watcher.ts";
-import { sentenceOf } from "../../tripwires/words.ts";
+import type { Roster } from "../../chain/roster.ts";
+import { findMarket } from "../../jobs/tripwires/freeze-order.ts";
+import { UnknownPoolError } from "../../jobs/tripwires/listings.ts";
+import { guardianOf, marketsOf, planOf, poolsOf } from "../../jobs/tripwires/plans.ts";
+import { RULE_NAMES } from "../../jobs/tripwires/rules.ts";
+import type { WatchedState } from "../../jobs/tripwires/types.ts";
+import { Watcher } from "../../jobs/tripwires/watcher.ts";
+import { sentenceOf } from "../../jobs/tripwires/words.ts";
 import type { Doctor } from "./check.ts";
 
 type Examined = Doctor<NodeConfig> & {

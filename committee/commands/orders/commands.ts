@@ -7,11 +7,11 @@ import { messageOf } from "../../lib/errors.ts";
 import { openKey } from "../../chain/open-key.ts";
 import type { InputOf } from "../arguments.ts";
 import { withRpc } from "../open-rpc.ts";
-import type { OrderDeps } from "../../keeping/orders/guardian.ts";
-import { OrderError, readOrder, serialiseOrder } from "../../keeping/orders/order.ts";
-import { sendPause } from "../../keeping/orders/send.ts";
-import type { Submitted } from "../../keeping/orders/send.ts";
-import { signPause } from "../../keeping/orders/sign.ts";
+import type { OrderDeps } from "../../consensus/orders/guardian.ts";
+import { OrderError, readOrder, serialiseOrder } from "../../consensus/orders/order.ts";
+import { sendPause } from "../../consensus/orders/send.ts";
+import type { Submitted } from "../../consensus/orders/send.ts";
+import { signPause } from "../../consensus/orders/sign.ts";
 
 type Say = OrderDeps["say"];
 

@@ -1,6 +1,6 @@
-import { sleepUnlessAborted } from "../lib/clock.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
+import { sleepUnlessAborted } from "../../lib/clock.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { createTokenBucket } from "./transport.ts";
 import type { Transport, TransportHandlers } from "./transport.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import type { Hex } from "../lib/hex.ts";
-import { toJson } from "../lib/json.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { toJson } from "../../lib/json.ts";
 
 const hex = (pattern: RegExp) => z.string().regex(pattern) as unknown as z.ZodType<Hex>;
 const word = hex(/^0x[0-9a-f]{64}$/);

@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { SeenCommitment } from "./messages.ts";
 import { commitmentOf, observationDigest } from "../report/observation.ts";
 import type { SignedObservation } from "../report/observation.ts";

@@ -1,9 +1,9 @@
 import { on, once } from "node:events";
 import type { KeyObject } from "node:crypto";
 import type { WebSocket } from "ws";
-import type { Clock } from "../lib/clock.ts";
-import { isHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
+import type { Clock } from "../../lib/clock.ts";
+import { isHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { beginHandshake, NetworkError } from "./handshake.ts";
 import type { Frames } from "./handshake.ts";
 import { createTokenBucket } from "./transport.ts";

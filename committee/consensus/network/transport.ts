@@ -1,4 +1,4 @@
-import type { Clock } from "../lib/clock.ts";
+import type { Clock } from "../../lib/clock.ts";
 
 export interface TransportHandlers {
   /** A payload from an authenticated member. Its content is still to be judged. */

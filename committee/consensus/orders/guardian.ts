@@ -1,11 +1,11 @@
 import type { Rpc } from "../../chain/rpc.ts";
 import { committeeAbi, guardianAbi, oracleAbi } from "../../lib/abi.ts";
-import { pinnedAt } from "../types.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { marketIdOf, readSeats } from "../../market/roster.ts";
-import { readOptionalView, readOptionalViews, readView } from "../../market/views.ts";
+import { pinnedAt } from "../../chain/chain-reader.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { marketIdOf, readSeats } from "../../chain/roster.ts";
+import { readOptionalView, readOptionalViews, readView } from "../../chain/views.ts";
 import { refusal, RUNGS } from "./order.ts";
 import type { Order, OrderDomain, Rung } from "./order.ts";
 

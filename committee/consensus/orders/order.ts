@@ -9,8 +9,8 @@ import { signTyped } from "../../lib/keys.ts";
 import type { Answer, Key, TypedData } from "../../lib/keys.ts";
 import { address, faultsOf, hex, moment } from "../../lib/schema.ts";
 import { FileError, readTextFile } from "../../lib/text-file.ts";
-import { recoverSigner } from "../../report/verify.ts";
-import type { SignedObservation } from "../../report/observation.ts";
+import { recoverSigner } from "../report/verify.ts";
+import type { SignedObservation } from "../report/observation.ts";
 
 type OrderErrorCode = "ORDER_INVALID" | "ORDER_REFUSED" | "ORDER_UNCONFIRMED" | "ORDER_NOT_MINED";
 

@@ -1,5 +1,5 @@
 import { createGasWallet } from "../../chain/gas-wallet.ts";
-import { revertIn } from "../../chain/oracle.ts";
+import { revertIn } from "../oracle.ts";
 import { quantity } from "../../chain/rpc.ts";
 import { sendAndWait } from "../../chain/send.ts";
 import { guardianAbi } from "../../lib/abi.ts";
@@ -9,7 +9,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { addressOfKey } from "../../lib/keys.ts";
 import type { Key } from "../../lib/keys.ts";
 import { trueOf } from "../../lib/words.ts";
-import type { Block } from "../../market/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import { readGuardian } from "./guardian.ts";
 import type { GuardianView, OrderContracts, OrderDeps } from "./guardian.ts";
 import { OrderError, orderDigest, orderTuple, refusal, refuse, signerOfOrder } from "./order.ts";

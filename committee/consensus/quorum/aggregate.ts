@@ -1,5 +1,5 @@
-import type { Hex } from "../lib/hex.ts";
-import type { Roster } from "../market/roster.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Roster } from "../../chain/roster.ts";
 import type { MarketScore } from "../report/scores.ts";
 
 /** One contributor's value and its share of the vote. */

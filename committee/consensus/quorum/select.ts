@@ -1,7 +1,7 @@
-import { withDeadline } from "../lib/clock.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Voters } from "../market/roster.ts";
+import { withDeadline } from "../../lib/clock.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Voters } from "../../chain/roster.ts";
 import type { SharedRound } from "../network/exchange.ts";
 import type { AcceptedObservation } from "../network/round-book.ts";
 import type { RoundHeader, SignedObservation } from "../report/observation.ts";

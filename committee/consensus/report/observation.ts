@@ -1,9 +1,9 @@
 import { id, TypedDataEncoder } from "ethers";
-import { abiEncode, keccakOf } from "../lib/abi-words.ts";
-import { BreakwaterError } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { TypedData } from "../lib/keys.ts";
-import { memoised } from "../lib/memo.ts";
+import { abiEncode, keccakOf } from "../../lib/abi-words.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { TypedData } from "../../lib/keys.ts";
+import { memoised } from "../../lib/memo.ts";
 
 type ReportErrorCode = "SCORE_INVALID" | "ALREADY_SIGNED";
 

@@ -1,5 +1,5 @@
-import { toHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
+import { toHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { ReportError } from "./observation.ts";
 
 /** One market's entry of an observation. */

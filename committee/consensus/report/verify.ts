@@ -1,7 +1,7 @@
 import { Signature, SigningKey } from "ethers";
-import { keccakOf } from "../lib/abi-words.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Member } from "../market/roster.ts";
+import { keccakOf } from "../../lib/abi-words.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Member } from "../../chain/roster.ts";
 import { observationDigest } from "./observation.ts";
 import type { RoundHeader, SignedObservation, SigningDomain } from "./observation.ts";
 import { unpackScores } from "./scores.ts";

@@ -1,9 +1,9 @@
-import type { Fees } from "../chain/fees.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readViews } from "../market/views.ts";
-import { poolAbi } from "../pool/aave/abi.ts";
+import type { Fees } from "../../chain/fees.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readViews } from "../../chain/views.ts";
+import { poolAbi } from "../../pool/aave/abi.ts";
 import type { Backlog } from "./backlog.ts";
 import { describeStake } from "./batch-plan.ts";
 import type { Desk, DeskReader } from "./desk.ts";

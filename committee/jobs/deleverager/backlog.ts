@@ -1,6 +1,6 @@
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import { usd } from "../lib/words.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { usd } from "../../lib/words.ts";
 import { explainHoldup, isBlocking, isDueToFeeCap, isLasting, isUnpaid } from "./holdup.ts";
 import type { Holdup } from "./holdup.ts";
 import type { DueLoan, UnreadableLoan } from "./readings.ts";

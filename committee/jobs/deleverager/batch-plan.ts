@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { isSerious } from "./backlog.ts";
 import type { Desk } from "./desk.ts";
 import type { Failures, Stake } from "./failures.ts";

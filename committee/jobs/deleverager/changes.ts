@@ -1,14 +1,14 @@
 import { id } from "ethers";
-import { LogCursor, UNSETTLED_BLOCKS } from "../chain/log-cursor.ts";
-import { indexedIn } from "../chain/logs.ts";
-import type { LogQuery, RawLog } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { readView } from "../market/views.ts";
-import { providerAbi } from "../pool/aave/abi.ts";
+import { LogCursor, UNSETTLED_BLOCKS } from "../../chain/log-cursor.ts";
+import { indexedIn } from "../../chain/logs.ts";
+import type { LogQuery, RawLog } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { readView } from "../../chain/views.ts";
+import { providerAbi } from "../../pool/aave/abi.ts";
 import { LOANS_AT_ONCE } from "./readings.ts";
 import type { Moment } from "./readings.ts";
 

@@ -1,9 +1,9 @@
-import { ChainError } from "../chain/errors.ts";
-import { deleveragerAbi } from "../lib/abi.ts";
-import type { Said, View } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews } from "../market/views.ts";
+import { ChainError } from "../../chain/errors.ts";
+import { deleveragerAbi } from "../../lib/abi.ts";
+import type { Said, View } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews } from "../../chain/views.ts";
 import { REASONS } from "./reasons.ts";
 import type { Reason } from "./reasons.ts";
 import type { Terms } from "./terms.ts";

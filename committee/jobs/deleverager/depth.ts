@@ -1,10 +1,10 @@
-import { readAllLogs, topicOf } from "../chain/logs.ts";
-import type { RawLog } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import { uniswapAbi } from "../pool/uniswap.ts";
-import type { SaleCurve } from "../pool/uniswap.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { uniswapAbi } from "../../pool/uniswap.ts";
+import type { SaleCurve } from "../../pool/uniswap.ts";
 import { DEEPEST_FALL } from "./order-books.ts";
 import { unitsForUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";

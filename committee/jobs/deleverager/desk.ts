@@ -1,7 +1,7 @@
-import type { Rpc } from "../chain/rpc.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readGasCost } from "./cost.ts";
 import type { CostConfig, GasCost } from "./cost.ts";
 import { readGasNeeds } from "./gas-needs.ts";

@@ -1,7 +1,7 @@
-import { UNSETTLED_BLOCKS } from "../chain/log-cursor.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
+import { UNSETTLED_BLOCKS } from "../../chain/log-cursor.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import type { Changes } from "./changes.ts";
 
 /** After the endpoint has left out a log, its logs are not relied on for this long. */

@@ -1,8 +1,8 @@
-import { ChainError } from "../chain/errors.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { SaleCurve } from "../pool/uniswap.ts";
+import { ChainError } from "../../chain/errors.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { SaleCurve } from "../../pool/uniswap.ts";
 import { measureBidsUsd, measureDepth, readNewPositions } from "./depth.ts";
 import type { Depth } from "./depth.ts";
 import type { Desk } from "./desk.ts";

@@ -1,5 +1,5 @@
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Route } from "./routes.ts";
 
 export const HOUR_MS = 3_600_000;

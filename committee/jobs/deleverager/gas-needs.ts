@@ -1,8 +1,8 @@
 import { AbiCoder, concat } from "ethers";
-import { NOBODY } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { EXECUTOR_CREATION_CODE } from "../lib/bytecode.ts";
-import type { Hex } from "../lib/hex.ts";
+import { NOBODY } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { EXECUTOR_CREATION_CODE } from "../../lib/bytecode.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Served } from "./reserves.ts";
 
 /** The gas limits of the keeper's smallest transactions, under the rules of its chain. */

@@ -1,7 +1,7 @@
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalView, readView, readViews } from "../market/views.ts";
-import { decodeConfiguration, hasReserve, poolAbi } from "../pool/aave/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView, readView, readViews } from "../../chain/views.ts";
+import { decodeConfiguration, hasReserve, poolAbi } from "../../pool/aave/abi.ts";
 
 /** What holds for one collateral of a loan, in the borrower's eMode if that has it. */
 export interface Ratios {

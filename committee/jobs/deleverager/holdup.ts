@@ -1,4 +1,4 @@
-import { RAISE_FEE_CAP } from "../chain/fee-cap.ts";
+import { RAISE_FEE_CAP } from "../../chain/fee-cap.ts";
 
 type Explanations = Readonly<Record<string, (names: string) => string>>;
 

@@ -1,10 +1,10 @@
-import { ChainError } from "../chain/errors.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Clock } from "../lib/clock.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Logger } from "../lib/logger.ts";
-import type { Metrics } from "../lib/metrics.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import { ChainError } from "../../chain/errors.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Clock } from "../../lib/clock.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Logger } from "../../lib/logger.ts";
+import type { Metrics } from "../../lib/metrics.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import type { Problem } from "./service.ts";
 
 /** One look may fail. So many in a row are told. */

@@ -1,8 +1,8 @@
 import { MaxUint256 } from "ethers";
-import { deleveragerAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
-import { tokenAbi } from "../lib/token.ts";
-import { readOptionalView, readView } from "../market/views.ts";
+import { deleveragerAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import { readOptionalView, readView } from "../../chain/views.ts";
 import { readQuotes } from "./contract.ts";
 import type { Quote } from "./contract.ts";
 import type { Desk } from "./desk.ts";

@@ -1,6 +1,6 @@
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readSaleCurve } from "../pool/uniswap.ts";
-import type { SaleCurve } from "../pool/uniswap.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readSaleCurve } from "../../pool/uniswap.ts";
+import type { SaleCurve } from "../../pool/uniswap.ts";
 import type { Hop, Route } from "./routes.ts";
 
 /** No fee pays for a sale that moves a price further. */

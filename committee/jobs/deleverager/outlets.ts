@@ -1,6 +1,6 @@
-import type { Rpc } from "../chain/rpc.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { isAccepted } from "./capital.ts";
 import type { HeldUsd } from "./capital.ts";
 import type { Desk } from "./desk.ts";

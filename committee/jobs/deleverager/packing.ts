@@ -1,4 +1,4 @@
-import type { Rpc } from "../chain/rpc.ts";
+import type { Rpc } from "../../chain/rpc.ts";
 import { CROWDED, describeStake, planBatch } from "./batch-plan.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_GAS, createSimulator, writeOrder } from "./executor.ts";

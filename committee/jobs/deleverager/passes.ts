@@ -1,8 +1,8 @@
-import type { GasWallet } from "../chain/gas-wallet.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { GasWallet } from "../../chain/gas-wallet.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import type { Backlog } from "./backlog.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
 import type { ChangeWatch } from "./changes.ts";

@@ -1,10 +1,10 @@
-import { ChainError } from "../chain/errors.ts";
-import { readAllLogs, topicOf } from "../chain/logs.ts";
-import { readReceipt } from "../chain/receipts.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { executorAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
+import { ChainError } from "../../chain/errors.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import { readReceipt } from "../../chain/receipts.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { executorAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import { findFailed, findRepaid } from "./executor.ts";
 import { HOUR_MS } from "./failures.ts";
 import type { Failures } from "./failures.ts";

@@ -1,5 +1,5 @@
-import type { Hex } from "../lib/hex.ts";
-import { decodeConfiguration } from "../pool/aave/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { decodeConfiguration } from "../../pool/aave/abi.ts";
 import { CapitalLimits } from "./capital.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";

@@ -1,9 +1,9 @@
-import { deleveragerAbi } from "../lib/abi.ts";
-import type { AnswerOf, View } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import { tokenAbi } from "../lib/token.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { poolAbi } from "../pool/aave/abi.ts";
+import { deleveragerAbi } from "../../lib/abi.ts";
+import type { AnswerOf, View } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { poolAbi } from "../../pool/aave/abi.ts";
 import { readApart, termsIn } from "./contract.ts";
 import { isOwed, isPledged } from "./holdings.ts";
 import { toUsd } from "./reserves.ts";

@@ -1,13 +1,13 @@
 import { formatUnits } from "ethers";
-import { deleveragerAbi } from "../lib/abi.ts";
-import { Abi } from "../lib/calls.ts";
-import { BreakwaterError } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import { tokenAbi } from "../lib/token.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, readView, readViews } from "../market/views.ts";
-import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../pool/aave/abi.ts";
-import { readSymbol } from "../pool/symbols.ts";
+import { deleveragerAbi } from "../../lib/abi.ts";
+import { Abi } from "../../lib/calls.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews, readView, readViews } from "../../chain/views.ts";
+import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
+import { readSymbol } from "../../pool/symbols.ts";
 import { readApart } from "./contract.ts";
 
 type ProtectionErrorCode = "NO_DELEVERAGER" | "NO_ROUTER" | "NO_GAS_PRICE" | "KEEPER_SHARES_ACCOUNT";

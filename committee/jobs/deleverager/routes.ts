@@ -1,9 +1,9 @@
 import { solidityPacked } from "ethers";
-import { Abi } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import { tokenAbi } from "../lib/token.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalViews, readViews } from "../market/views.ts";
+import { Abi } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews, readViews } from "../../chain/views.ts";
 import { valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 

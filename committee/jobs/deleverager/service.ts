@@ -1,5 +1,5 @@
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
 import type { Holdup } from "./holdup.ts";
 import type { Terms } from "./terms.ts";
 

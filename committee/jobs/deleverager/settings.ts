@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import { address, integer, keyUri } from "../lib/schema.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { address, integer, keyUri } from "../../lib/schema.ts";
 
 const dollars = z.number({ error: "must be a number of dollars" }).min(0).max(1e12);
 

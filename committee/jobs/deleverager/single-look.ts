@@ -1,7 +1,7 @@
-import { NOBODY } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { systemClock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
+import { NOBODY } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { systemClock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { Backlog } from "./backlog.ts";
 import type { Desk } from "./desk.ts";
 import { Failures } from "./failures.ts";

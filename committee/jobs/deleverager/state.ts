@@ -1,6 +1,6 @@
-import { RAISE_FEE_CAP, formatGwei } from "../chain/fee-cap.ts";
-import { findBaseFee } from "../chain/fees.ts";
-import type { Hex } from "../lib/hex.ts";
+import { RAISE_FEE_CAP, formatGwei } from "../../chain/fee-cap.ts";
+import { findBaseFee } from "../../chain/fees.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Tally } from "./backlog.ts";
 import type { Takings } from "./bookkeeper.ts";
 import type { Desk } from "./desk.ts";

@@ -1,5 +1,5 @@
-import { keccakOf } from "../lib/abi-words.ts";
-import type { Hex } from "../lib/hex.ts";
+import { keccakOf } from "../../lib/abi-words.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
 import type { Failures } from "./failures.ts";

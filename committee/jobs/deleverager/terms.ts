@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 
 /** A borrower's bounds, as `IDeleverager.Terms` has them. Health factors are in bps: 115_00 is 1.15. */
 export interface Bounds {

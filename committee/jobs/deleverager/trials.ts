@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { CROWDED, planBatch } from "./batch-plan.ts";
 import type { BatchRules } from "./batch-plan.ts";
 import { priceOrder } from "./cost.ts";

@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { priceOrder } from "./cost.ts";
 import type { Desk } from "./desk.ts";
 import type { Holdup } from "./holdup.ts";

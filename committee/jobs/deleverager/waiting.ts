@@ -1,6 +1,6 @@
-import { ChainError } from "../chain/errors.ts";
-import type { Clock } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
+import { ChainError } from "../../chain/errors.ts";
+import type { Clock } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Sent } from "./bookkeeper.ts";
 
 /** A keeper that has tried for so long to get a transaction into a block is stuck. */

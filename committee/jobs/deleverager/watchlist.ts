@@ -1,9 +1,9 @@
-import { deleveragerAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
-import { silentLogger } from "../lib/logger.ts";
-import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { readView } from "../market/views.ts";
+import { deleveragerAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { silentLogger } from "../../lib/logger.ts";
+import type { Logger } from "../../lib/logger.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { readView } from "../../chain/views.ts";
 import type { Changes } from "./changes.ts";
 import { LogDoubts } from "./doubts.ts";
 import { LOANS_AT_ONCE, canCarryForward, carryForward, isPlain, readLoans } from "./readings.ts";

@@ -1,7 +1,7 @@
-import type { Hex } from "../lib/hex.ts";
-import type { Channels } from "../network/channels.ts";
-import { Exchange } from "../network/exchange.ts";
-import type { ExchangeDeps, ShareInput, SharedRound } from "../network/exchange.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Channels } from "../../consensus/network/channels.ts";
+import { Exchange } from "../../consensus/network/exchange.ts";
+import type { ExchangeDeps, ShareInput, SharedRound } from "../../consensus/network/exchange.ts";
 
 interface ProposalExchangeDeps extends Omit<ExchangeDeps, "transport" | "onObservation"> {
   readonly channels: Channels;

@@ -1,20 +1,20 @@
-import { withDeadline } from "../lib/clock.ts";
-import { lowerHex } from "../lib/hex.ts";
-import { SignerError } from "../lib/keys.ts";
-import { collect, selectReport } from "../quorum/select.ts";
-import type { QuorumReport } from "../quorum/select.ts";
-import { ReportError } from "../report/observation.ts";
-import type { SignedObservation } from "../report/observation.ts";
-import { packScores } from "../report/scores.ts";
-import { membershipProblem } from "../round/context.ts";
+import { withDeadline } from "../../lib/clock.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import { SignerError } from "../../lib/keys.ts";
+import { collect, selectReport } from "../../consensus/quorum/select.ts";
+import type { QuorumReport } from "../../consensus/quorum/select.ts";
+import { ReportError } from "../../consensus/report/observation.ts";
+import type { SignedObservation } from "../../consensus/report/observation.ts";
+import { packScores } from "../../consensus/report/scores.ts";
+import { membershipProblem } from "../../chain/roster.ts";
 import {
   describeContribution,
   describeSimulation,
   proposalLeaf,
   scoreProposal,
   speakingIn,
-} from "./proposals/score.ts";
-import { takeProposalSnapshot } from "./snapshot.ts";
+} from "../../proposals/score.ts";
+import { takeProposalSnapshot } from "../../proposals/chain/snapshot.ts";
 import type { ProposalNote, ProposalTurn } from "./types.ts";
 
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */

@@ -1,16 +1,16 @@
-import { reportTuple, revertIn } from "../chain/oracle.ts";
-import { sendPatiently, UNTIL_CALLED_OFF_MS } from "../chain/send.ts";
-import { transmit, turnOf } from "../chain/transmit.ts";
-import type { DuePolicy } from "../chain/transmit.ts";
-import { governorAbi, proposalOracleAbi } from "../lib/abi.ts";
-import { lookWithin } from "../lib/clock.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { readOptionalView } from "../market/views.ts";
-import type { QuorumReport } from "../quorum/select.ts";
-import { readTimepoints } from "./clock.ts";
+import { reportTuple, revertIn } from "../../consensus/oracle.ts";
+import { sendPatiently, UNTIL_CALLED_OFF_MS } from "../../chain/send.ts";
+import { transmit, turnOf } from "../../consensus/transmit.ts";
+import type { DuePolicy } from "../../consensus/transmit.ts";
+import { governorAbi, proposalOracleAbi } from "../../lib/abi.ts";
+import { lookWithin } from "../../lib/clock.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { readOptionalView } from "../../chain/views.ts";
+import type { QuorumReport } from "../../consensus/quorum/select.ts";
+import { readTimepoints } from "../../proposals/chain/clock.ts";
 import { about } from "./observe.ts";
-import { canBeFixed } from "./reader.ts";
+import { canBeFixed } from "../../proposals/chain/reader.ts";
 import type { ProposalTurn } from "./types.ts";
 
 /** While a score can fix the class, the newest has to be there: an older one may have been observed before the vote. */

@@ -1,15 +1,15 @@
-import type { GovernorConfig, ProposalsConfig } from "../config.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Voters } from "../market/roster.ts";
-import type { NodeDeps } from "../parts.ts";
-import type { MarketPreview } from "../quorum/select.ts";
-import type { RoundHeader } from "../report/observation.ts";
-import type { ProposalSigner } from "../report/signer.ts";
+import type { GovernorConfig, ProposalsConfig } from "../../config.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Voters } from "../../chain/roster.ts";
+import type { NodeDeps } from "../../node/parts.ts";
+import type { MarketPreview } from "../../consensus/quorum/select.ts";
+import type { RoundHeader } from "../../consensus/report/observation.ts";
+import type { ProposalSigner } from "../../consensus/report/signer.ts";
 import type { ProposalExchange } from "./exchange.ts";
-import type { createGovernorLog } from "./governor-log.ts";
-import type { PublishedFunctions } from "./published.ts";
-import type { LiveProposal } from "./reader.ts";
-import type { Simulator } from "./simulate.ts";
+import type { createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import type { PublishedFunctions } from "../../proposals/chain/published.ts";
+import type { LiveProposal } from "../../proposals/chain/reader.ts";
+import type { Simulator } from "../../proposals/chain/simulate.ts";
 
 /** What every step about proposals is given. */
 export interface GovernanceDeps extends NodeDeps {

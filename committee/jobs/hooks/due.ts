@@ -6,8 +6,8 @@ import { capsAbi, guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
 import type { Call, Said, View } from "../../lib/calls.ts";
 import type { Clock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { answerIn, decodeResults, encodeAggregate3 } from "../../market/views.ts";
-import type { Answers } from "../../market/views.ts";
+import { answerIn, decodeResults, encodeAggregate3 } from "../../chain/views.ts";
+import type { Answers } from "../../chain/views.ts";
 import { capSights, isWorthACall } from "./caps.ts";
 import type { Subject } from "./actions.ts";
 

@@ -1,5 +1,5 @@
 import { ChainError } from "../../chain/errors.ts";
-import { revertIn } from "../../chain/oracle.ts";
+import { revertIn } from "../../consensus/oracle.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { callOf } from "./due.ts";

@@ -1,7 +1,7 @@
-import { reportTuple } from "../chain/oracle.ts";
-import { ledgerAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { KeptRound } from "../store/sqlite.ts";
+import { reportTuple } from "../../consensus/oracle.ts";
+import { ledgerAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { KeptRound } from "../../store/sqlite.ts";
 import { isCountable, OUTCOME, readDueWindows } from "./ledger.ts";
 import type { MarketWindow, RoundWindows } from "./ledger.ts";
 import { bitsOf } from "./types.ts";

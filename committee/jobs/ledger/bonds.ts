@@ -1,10 +1,10 @@
 import { ZeroAddress } from "ethers";
-import { bondsAbi, committeeAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import type { Member } from "../market/roster.ts";
-import { readView } from "../market/views.ts";
+import { bondsAbi, committeeAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import type { Member } from "../../chain/roster.ts";
+import { readView } from "../../chain/views.ts";
 import type { KeepingCall } from "./types.ts";
 
 const SUSPEND_GAS = 200_000n;

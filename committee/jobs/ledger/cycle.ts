@@ -1,11 +1,12 @@
-import { newestRound, readScores } from "../chain/oracle.ts";
-import type { StoredScore } from "../chain/oracle.ts";
-import { historyAbi, ledgerAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readRoster } from "../market/roster.ts";
-import type { Roster } from "../market/roster.ts";
-import { readView } from "../market/views.ts";
+import { newestRound, readScores } from "../../consensus/oracle.ts";
+import type { StoredScore } from "../../consensus/oracle.ts";
+import { historyAbi, ledgerAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { pinnedAt } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { readRoster } from "../../chain/roster.ts";
+import type { Roster } from "../../chain/roster.ts";
+import { readView } from "../../chain/views.ts";
 import { accountCalls, closeRounds } from "./account.ts";
 import type { DueRound } from "./account.ts";
 import { suspendCalls } from "./bonds.ts";
@@ -15,7 +16,6 @@ import type { LedgerState, Look } from "./ledger.ts";
 import { isOverdue, lossCalls, readLossFeeds } from "./losses.ts";
 import { readMissed } from "./missed.ts";
 import { settleCalls } from "./settle.ts";
-import { pinnedAt } from "./types.ts";
 import type { KeepingCall, KeepingDeps } from "./types.ts";
 
 /** What is behind after a cycle: shown by metrics, health checks and /status. */

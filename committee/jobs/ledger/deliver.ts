@@ -1,10 +1,10 @@
-import { isOverFeeCap } from "../chain/fee-cap.ts";
-import { mayLackGas } from "../chain/gas-wallet.ts";
-import { describeRevert } from "../chain/oracle.ts";
-import { quantity } from "../chain/rpc.ts";
-import { sendAndWait } from "../chain/send.ts";
-import type { Hex } from "../lib/hex.ts";
-import { decodeResults, encodeAggregate3 } from "../market/views.ts";
+import { isOverFeeCap } from "../../chain/fee-cap.ts";
+import { mayLackGas } from "../../chain/gas-wallet.ts";
+import { describeRevert } from "../../consensus/oracle.ts";
+import { quantity } from "../../chain/rpc.ts";
+import { sendAndWait } from "../../chain/send.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { decodeResults, encodeAggregate3 } from "../../chain/views.ts";
 import type { KeepingCall, KeepingDeps } from "./types.ts";
 
 interface Delivery {

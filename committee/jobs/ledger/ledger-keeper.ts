@@ -1,11 +1,12 @@
-import { turnOf } from "../chain/transmit.ts";
-import { sleepUnlessAborted } from "../lib/clock.ts";
-import { Turns } from "../lib/turns.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { Roster } from "../market/roster.ts";
-import type { Snapshot } from "../market/snapshot.ts";
-import type { NodeDeps } from "../parts.ts";
-import type { RoundRecord } from "../round/round.ts";
+import { turnOf } from "../../consensus/transmit.ts";
+import { sleepUnlessAborted } from "../../lib/clock.ts";
+import { Turns } from "../../lib/turns.ts";
+import { pinnedAt } from "../../chain/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import type { Roster } from "../../chain/roster.ts";
+import type { Snapshot } from "../../scoring/snapshot.ts";
+import type { NodeDeps } from "../../node/parts.ts";
+import type { RoundRecord } from "../rounds/round.ts";
 import { bondAdvice, readBond } from "./bonds.ts";
 import type { BondState } from "./bonds.ts";
 import { keepLedger } from "./cycle.ts";
@@ -15,7 +16,6 @@ import { relayReport } from "./mirror.ts";
 import type { MirrorState } from "./mirror.ts";
 import { isSameRound } from "./missed.ts";
 import { createShadow } from "./shadow.ts";
-import { pinnedAt } from "./types.ts";
 import type { KeepingDeps } from "./types.ts";
 import { witnessRound, witnessWaitMs } from "./witness.ts";
 

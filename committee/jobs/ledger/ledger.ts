@@ -1,11 +1,11 @@
 import { AbiCoder, keccak256, toBeHex } from "ethers";
-import { committeeAbi, ledgerAbi, oracleAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { MARKET_KIND } from "../market/roster.ts";
-import { readView } from "../market/views.ts";
-import type { KeptRound } from "../store/sqlite.ts";
+import { committeeAbi, ledgerAbi, oracleAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { MARKET_KIND } from "../../chain/roster.ts";
+import { readView } from "../../chain/views.ts";
+import type { KeptRound } from "../../store/sqlite.ts";
 import { bitsOf } from "./types.ts";
 import type { KeepingContracts, KeepingDeps } from "./types.ts";
 

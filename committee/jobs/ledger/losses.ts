@@ -1,6 +1,6 @@
-import { feedAbi, lossFeedAbi } from "../lib/abi.ts";
-import type { Market } from "../market/roster.ts";
-import { readOptionalViews } from "../market/views.ts";
+import { feedAbi, lossFeedAbi } from "../../lib/abi.ts";
+import type { Market } from "../../chain/roster.ts";
+import { readOptionalViews } from "../../chain/views.ts";
 import { isWholePool } from "./ledger.ts";
 import type { LedgerState, Look } from "./ledger.ts";
 import { shortId } from "./types.ts";

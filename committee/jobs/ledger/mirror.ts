@@ -1,17 +1,17 @@
-import { encodeSubmit, newestRound, readScores, revertIn } from "../chain/oracle.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { sendAndWait } from "../chain/send.ts";
-import { gasLimit } from "../chain/transmit.ts";
-import type { MirrorConfig } from "../config.ts";
-import { oracleAbi } from "../lib/abi.ts";
-import { sleepUnlessAborted } from "../lib/clock.ts";
-import { messageOf } from "../lib/errors.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import { readView } from "../market/views.ts";
-import type { NodeDeps } from "../parts.ts";
-import type { QuorumReport } from "../quorum/select.ts";
-import { findAccepted, readCalldata } from "./accepted.ts";
+import { encodeSubmit, newestRound, readScores, revertIn } from "../../consensus/oracle.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { sendAndWait } from "../../chain/send.ts";
+import { gasLimit } from "../../consensus/transmit.ts";
+import type { MirrorConfig } from "../../config.ts";
+import { oracleAbi } from "../../lib/abi.ts";
+import { sleepUnlessAborted } from "../../lib/clock.ts";
+import { messageOf } from "../../lib/errors.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { readView } from "../../chain/views.ts";
+import type { NodeDeps } from "../../node/parts.ts";
+import type { QuorumReport } from "../../consensus/quorum/select.ts";
+import { findAccepted, readCalldata } from "../../consensus/accepted.ts";
 import { bitsOf } from "./types.ts";
 
 /** What the node shares, with the reader and the wallet of the mirror's own chain. */

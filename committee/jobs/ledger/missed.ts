@@ -1,18 +1,18 @@
-import { LogCursor } from "../chain/log-cursor.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { findSnapshotBlock } from "../market/rounds.ts";
-import { encodeMessage } from "../network/messages.ts";
-import { observationDigest } from "../report/observation.ts";
-import type { RoundHeader, SignedObservation, SigningDomain } from "../report/observation.ts";
-import { signerOf } from "../report/verify.ts";
-import type { KeptRound } from "../store/sqlite.ts";
-import { readAccepted, readCalldata } from "./accepted.ts";
-import type { AcceptedReport, ReportedObservation } from "./accepted.ts";
+import { LogCursor } from "../../chain/log-cursor.ts";
+import { KeepingError, messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { pinnedAt } from "../../chain/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { findSnapshotBlock } from "../../chain/rounds.ts";
+import { encodeMessage } from "../../consensus/network/messages.ts";
+import { observationDigest } from "../../consensus/report/observation.ts";
+import type { RoundHeader, SignedObservation, SigningDomain } from "../../consensus/report/observation.ts";
+import { signerOf } from "../../consensus/report/verify.ts";
+import type { KeptRound } from "../../store/sqlite.ts";
+import { readAccepted, readCalldata } from "../../consensus/accepted.ts";
+import type { AcceptedReport, ReportedObservation } from "../../consensus/accepted.ts";
 import { configDigestOf, readDigests, readRosterAt } from "./ledger.ts";
 import type { DigestPair, LedgerState, PastRoster } from "./ledger.ts";
-import { KeepingError, pinnedAt } from "./types.ts";
 import type { KeepingDeps } from "./types.ts";
 
 /**

@@ -1,14 +1,14 @@
-import { ledgerAbi } from "../lib/abi.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { decodeRound, latestRoundCall, roundsOf } from "../market/feed.ts";
-import type { FeedRound, ReadRounds } from "../market/feed.ts";
-import { readRounds } from "../market/history.ts";
-import { readMany } from "../market/views.ts";
+import { ledgerAbi } from "../../lib/abi.ts";
+import { KeepingError, messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { decodeRound, latestRoundCall, roundsOf } from "../../chain/feeds/feed.ts";
+import type { FeedRound, ReadRounds } from "../../chain/feeds/feed.ts";
+import { readRounds } from "../../chain/feeds/history.ts";
+import { readMany } from "../../chain/views.ts";
 import { isOpen } from "./ledger.ts";
 import type { MarketWindow, RoundWindows } from "./ledger.ts";
-import { KeepingError, shortId } from "./types.ts";
+import { shortId } from "./types.ts";
 import type { Look } from "./ledger.ts";
 import type { KeepingCall } from "./types.ts";
 

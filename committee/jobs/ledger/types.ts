@@ -1,13 +1,6 @@
-import { BreakwaterError } from "../lib/errors.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, ChainReader, PinnedReader } from "../market/chain-reader.ts";
-import type { NodeDeps } from "../parts.ts";
-
-type KeepingErrorCode = "NO_ROUND_IN_FORCE" | "REPORT_UNREADABLE" | "DIGESTS_UNKNOWN" | "NO_HOOKS";
-
-/** The ledger cannot be kept for one round; the other rounds, and the node's own, go on. */
-export class KeepingError extends BreakwaterError<KeepingErrorCode> {}
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { NodeDeps } from "../../node/parts.ts";
 
 export interface KeepingContracts {
   readonly oracle: Hex;
@@ -41,19 +34,6 @@ export interface KeepingCall {
   readonly gas: bigint;
   /** For the log: which round, market or member it is about. */
   readonly about: Readonly<Record<string, string | number>>;
-}
-
-interface PinDeps extends Pick<PinnedReader, "signal"> {
-  readonly rpc: ChainReader;
-  readonly contracts: Pick<PinnedReader, "multicall">;
-}
-
-/** Every read of a step is of this block. */
-export function pinnedAt(
-  { rpc, contracts, signal }: PinDeps,
-  { hash: blockHash }: Pick<Block, "hash">,
-): PinnedReader {
-  return { reader: rpc, multicall: contracts.multicall, blockHash, signal };
 }
 
 /** Bit i for every i given, as the contracts name members and markets. */

@@ -1,14 +1,14 @@
 import { concat, keccak256 } from "ethers";
-import { ledgerAbi } from "../lib/abi.ts";
-import { lookWithin } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readView } from "../market/views.ts";
-import { decodeMessage } from "../network/messages.ts";
-import type { RoundHeader, SignedObservation } from "../report/observation.ts";
-import type { KeptRound, StoredObservation } from "../store/sqlite.ts";
+import { ledgerAbi } from "../../lib/abi.ts";
+import { lookWithin } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { pinnedAt } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { readView } from "../../chain/views.ts";
+import { decodeMessage } from "../../consensus/network/messages.ts";
+import type { RoundHeader, SignedObservation } from "../../consensus/report/observation.ts";
+import type { KeptRound, StoredObservation } from "../../store/sqlite.ts";
 import { deliver } from "./deliver.ts";
-import { pinnedAt } from "./types.ts";
 import type { KeepingDeps } from "./types.ts";
 
 /** Observations of one header, one a member, ascending; each with the digest that was signed. */

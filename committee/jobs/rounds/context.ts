@@ -1,22 +1,22 @@
-import type { Calibrator } from "../calibration/calibrator.ts";
-import type { Model } from "../inference/model.ts";
-import type { Clock } from "../lib/clock.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { readMany } from "../market/views.ts";
-import { configDigestCall, feedOf, readRoster } from "../market/roster.ts";
-import type { Market, Roster } from "../market/roster.ts";
-import { createSnapshotTaker } from "../market/snapshot.ts";
-import type { SnapshotTaker } from "../market/snapshot.ts";
-import { createPoolReaders, withPools } from "../pool/pools.ts";
-import type { PoolReader, PoolReaderDeps } from "../pool/pools.ts";
-import { createReserveReader } from "../pool/aave/liquidity.ts";
-import { createScorer } from "../report/scorer.ts";
-import type { Scorer } from "../report/scorer.ts";
-import { reserveHoursFor } from "../scores/liquidity.ts";
-import { withPolicies } from "../scores/pool/policies.ts";
-import { readsOf } from "../scores/table.ts";
+import type { Calibrator } from "../../scoring/calibration/calibrator.ts";
+import type { Model } from "../../scoring/inference/model.ts";
+import type { Clock } from "../../lib/clock.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { readMany } from "../../chain/views.ts";
+import { configDigestCall, feedOf, membershipProblem, readRoster } from "../../chain/roster.ts";
+import type { Market, Roster } from "../../chain/roster.ts";
+import { createSnapshotTaker } from "../../scoring/snapshot.ts";
+import type { SnapshotTaker } from "../../scoring/snapshot.ts";
+import { createPoolReaders, withPools } from "../../pool/pools.ts";
+import type { PoolReader, PoolReaderDeps } from "../../pool/pools.ts";
+import { createReserveReader } from "../../pool/aave/liquidity.ts";
+import { createScorer } from "../../scoring/scorer.ts";
+import type { Scorer } from "../../scoring/scorer.ts";
+import { reserveHoursFor } from "../../scoring/scores/liquidity.ts";
+import { withPolicies } from "../../scoring/scores/pool/policies.ts";
+import { readsOf } from "../../scoring/scores/table.ts";
 
 /** What follows from the configuration on chain, made anew when that changes. */
 export interface RoundContext {
@@ -107,31 +107,4 @@ export function createContextKeeper(deps: ContextDeps): ContextSource {
       return current;
     },
   };
-}
-
-/** Why this node may not sign, and the way out. Null when it may: the committee knows its key and model and hears it. */
-export function membershipProblem(
-  { members }: Pick<Roster, "members">,
-  member: number,
-  signer: Hex,
-  modelHash: Hex,
-): string | null {
-  const entry = members[member];
-  const because = (problem: string) => `This node cannot sign for member ${member}: ${problem}.`;
-  if (entry === undefined)
-    return because(
-      `the committee has ${members.length} members, so there is no member ${member}: correct "member", then start the node again`,
-    );
-  if (entry.signer !== signer)
-    return because(
-      `the committee knows member ${member} as ${entry.signer}, the report key is ${signer}: correct "member" or "keys.report", then start the node again`,
-    );
-  if (entry.modelHash !== modelHash)
-    return because(
-      `the committee expects model ${entry.modelHash} of member ${member}, "model" holds ${modelHash}: install the right one or correct "withForecasters", then start the node again`,
-    );
-  if (!entry.suspended) return null;
-  return because(
-    "the committee has suspended it. Restore its bond if that was short, then ask the DAO to reinstate it; a slashed key stays out, so take a new one",
-  );
 }

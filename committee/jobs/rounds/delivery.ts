@@ -1,15 +1,15 @@
-import { readScores } from "../chain/oracle.ts";
-import { dueMask, transmit } from "../chain/transmit.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { Roster } from "../market/roster.ts";
-import { assertCanonical } from "../market/rounds.ts";
-import type { SharedRound } from "../network/exchange.ts";
-import type { NodeDeps } from "../parts.ts";
-import { selectReport } from "../quorum/select.ts";
-import type { MarketPreview, QuorumReport } from "../quorum/select.ts";
-import type { RoundHeader } from "../report/observation.ts";
-import type { ScoredMarket } from "../report/scorer.ts";
+import { readScores } from "../../consensus/oracle.ts";
+import { dueMask, transmit } from "../../consensus/transmit.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import type { Roster } from "../../chain/roster.ts";
+import { assertCanonical } from "../../chain/rounds.ts";
+import type { SharedRound } from "../../consensus/network/exchange.ts";
+import type { NodeDeps } from "../../node/parts.ts";
+import { selectReport } from "../../consensus/quorum/select.ts";
+import type { MarketPreview, QuorumReport } from "../../consensus/quorum/select.ts";
+import type { RoundHeader } from "../../consensus/report/observation.ts";
+import type { ScoredMarket } from "../../scoring/scorer.ts";
 
 /** What is known of one round so far; /status shows the newest. */
 export interface RoundRecord {

@@ -1,12 +1,12 @@
-import type { MarketCoverage } from "../calibration/calibrator.ts";
-import { ChainError } from "../chain/errors.ts";
-import { findHeadGapMs } from "../chain/heads.ts";
-import { createPulse, sleepUnlessAborted, withDeadline } from "../lib/clock.ts";
-import { BreakwaterError, messageOf } from "../lib/errors.ts";
-import { MarketError, PASSING } from "../market/chain-reader.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { roundAt } from "../market/rounds.ts";
-import { StoreError } from "../store/database.ts";
+import type { MarketCoverage } from "../../scoring/calibration/calibrator.ts";
+import { ChainError } from "../../chain/errors.ts";
+import { findHeadGapMs } from "../../chain/heads.ts";
+import { createPulse, sleepUnlessAborted, withDeadline } from "../../lib/clock.ts";
+import { BreakwaterError, messageOf } from "../../lib/errors.ts";
+import { MarketError, PASSING } from "../../chain/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { roundAt } from "../../chain/rounds.ts";
+import { StoreError } from "../../store/database.ts";
 import { STEPS, runRound } from "./round.ts";
 import type { RoundDeps, RoundNotes, RoundRecord } from "./round.ts";
 

@@ -1,12 +1,12 @@
 // What a call reads, through whatever contracts, shows in gas: a first access to an address or to a slot of its storage costs
 // more than a later one (EIP-2929). The code here is run by `eth_call`, and never deployed.
-import { ChainError } from "../chain/errors.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Call } from "../lib/calls.ts";
-import { isHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { wordsOf } from "../market/views.ts";
+import { ChainError } from "../../chain/errors.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Call } from "../../lib/calls.ts";
+import { isHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { wordsOf } from "../../chain/views.ts";
 
 const OP = {
   sub: "03",

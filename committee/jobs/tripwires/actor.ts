@@ -1,9 +1,9 @@
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { Market } from "../market/roster.ts";
-import type { Channels } from "../network/channels.ts";
-import type { NodeDeps } from "../parts.ts";
-import type { BorrowerStore } from "../pool/store.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import type { Market } from "../../chain/roster.ts";
+import type { Channels } from "../../consensus/network/channels.ts";
+import type { NodeDeps } from "../../node/parts.ts";
+import type { BorrowerStore } from "../../pool/store.ts";
 import type { Alerts, Answered } from "./alerts.ts";
 import { Freezer } from "./freezer.ts";
 import type { Findings } from "./freezer.ts";

@@ -1,6 +1,6 @@
 import { id } from "ethers";
-import type { ChainDeps } from "../chain-parts.ts";
-import type { Hex } from "../lib/hex.ts";
+import type { ChainDeps } from "../../node/chain-parts.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "./outbox.ts";
 import type { Fields } from "./receivers.ts";

@@ -1,9 +1,9 @@
-import type { Call } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { decodeResults, encodeAggregate3 } from "../market/views.ts";
-import { isRefusal } from "../pool/gauge.ts";
-import type { Answers } from "../pool/gauge.ts";
+import type { Call } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { decodeResults, encodeAggregate3 } from "../../chain/views.ts";
+import { isRefusal } from "../../pool/gauge.ts";
+import type { Answers } from "../../pool/gauge.ts";
 
 export interface Asked {
   readonly answers: Answers;

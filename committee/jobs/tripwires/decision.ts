@@ -1,14 +1,14 @@
 import { ZeroHash } from "ethers";
-import { topicOf } from "../chain/logs.ts";
-import type { RawLog } from "../chain/logs.ts";
-import { quantity } from "../chain/rpc.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { Abi } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { pastBlock } from "../market/rounds.ts";
-import { readView, readViews } from "../market/views.ts";
-import { Past } from "../pool/past.ts";
+import { topicOf } from "../../chain/logs.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import { quantity } from "../../chain/rpc.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { Abi } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { pastBlock } from "../../chain/rounds.ts";
+import { readView, readViews } from "../../chain/views.ts";
+import { Past } from "../../pool/past.ts";
 import type { Survey } from "./survey.ts";
 
 /** A freeze that has just ended. */

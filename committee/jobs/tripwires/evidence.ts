@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { Hex } from "../lib/hex.ts";
-import { address, hex } from "../lib/schema.ts";
-import { trueOf } from "../lib/words.ts";
-import { pastBlock } from "../market/rounds.ts";
-import { Past } from "../pool/past.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { address, hex } from "../../lib/schema.ts";
+import { trueOf } from "../../lib/words.ts";
+import { pastBlock } from "../../chain/rounds.ts";
+import { Past } from "../../pool/past.ts";
 import { look } from "./look.ts";
 import type { Seen } from "./readings.ts";
 import { highOf, lowOf, RULE_NAMES, RULES, THRESHOLDS } from "./rules.ts";

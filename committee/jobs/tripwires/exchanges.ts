@@ -1,14 +1,14 @@
-import { NOBODY } from "../chain/logs.ts";
-import type { PoolConfig } from "../config.ts";
-import type { Call, View } from "../lib/calls.ts";
-import { isHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { CURVE_ABIS, MOST_COINS, openCurve } from "../pool/curve.ts";
-import { ETHER, openUniswap, poolKeyOf, priceAfterSale, uniswapAbi } from "../pool/uniswap.ts";
-import type { Window } from "../pool/window.ts";
-import { addressAt, answerAt, numberOf } from "../pool/gauge.ts";
-import type { Answers, Gauge } from "../pool/gauge.ts";
+import { NOBODY } from "../../chain/logs.ts";
+import type { PoolConfig } from "../../config.ts";
+import type { Call, View } from "../../lib/calls.ts";
+import { isHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { CURVE_ABIS, MOST_COINS, openCurve } from "../../pool/curve.ts";
+import { ETHER, openUniswap, poolKeyOf, priceAfterSale, uniswapAbi } from "../../pool/uniswap.ts";
+import type { Window } from "../../pool/window.ts";
+import { addressAt, answerAt, numberOf } from "../../pool/gauge.ts";
+import type { Answers, Gauge } from "../../pool/gauge.ts";
 
 /** An asset of the lending pool, as it was when the pool was surveyed. */
 export interface Token {

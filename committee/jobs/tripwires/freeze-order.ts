@@ -1,9 +1,9 @@
-import type { Hex } from "../lib/hex.ts";
-import { readGuardian } from "../keeping/orders/guardian.ts";
-import type { GuardianView } from "../keeping/orders/guardian.ts";
-import { reasonHashOf, RUNGS } from "../keeping/orders/order.ts";
-import type { Order } from "../keeping/orders/order.ts";
-import { faultsOf } from "../keeping/orders/terms.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { readGuardian } from "../../consensus/orders/guardian.ts";
+import type { GuardianView } from "../../consensus/orders/guardian.ts";
+import { reasonHashOf, RUNGS } from "../../consensus/orders/order.ts";
+import type { Order } from "../../consensus/orders/order.ts";
+import { faultsOf } from "../../consensus/orders/terms.ts";
 
 /** A rule orders this rung, and never a higher one. */
 const RUNG = "freeze";

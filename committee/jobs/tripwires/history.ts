@@ -1,8 +1,8 @@
 import { id } from "ethers";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { openNotes } from "../pool/store.ts";
-import type { BorrowerStore, Notes } from "../pool/store.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { openNotes } from "../../pool/store.ts";
+import type { BorrowerStore, Notes } from "../../pool/store.ts";
 import type { Seen } from "./readings.ts";
 
 /** The readings of one block, by asset. */

@@ -1,11 +1,11 @@
-import type { ChainDeps } from "../chain-parts.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { HealthCheck } from "../lib/http-server.ts";
-import type { Block } from "../market/chain-reader.ts";
+import type { ChainDeps } from "../../node/chain-parts.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { HealthCheck } from "../../lib/http-server.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import type { Actor, ActorParts } from "./actor.ts";
 import { Alerts } from "./alerts.ts";
-import { Job } from "./job.ts";
+import { Job } from "../../lib/job.ts";
 import { UnknownPoolError } from "./listings.ts";
 import type { Outbox } from "./outbox.ts";
 import { marketsOf, planOf, poolsOf } from "./plans.ts";

@@ -1,8 +1,8 @@
-import { BreakwaterError } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import type { Listings } from "../pool/protocol.ts";
-import { findPool, KINDS_OF_POOL } from "../pool/protocols.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import type { Listings } from "../../pool/protocol.ts";
+import { findPool, KINDS_OF_POOL } from "../../pool/protocols.ts";
 
 /** A contract whose prices cannot be read, such as a protocol that has an adapter and no folder in pool/. */
 export class UnknownPoolError extends BreakwaterError<"POOL_UNKNOWN"> {}

@@ -1,10 +1,10 @@
-import type { Hex } from "../lib/hex.ts";
-import { MarketError } from "../market/chain-reader.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { MarketError } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { askAround } from "./ask-around.ts";
 import type { Quote, Side } from "./exchanges.ts";
-import { isRefusal, numberOf } from "../pool/gauge.ts";
-import type { Answers, FeedGauge, Gauge } from "../pool/gauge.ts";
+import { isRefusal, numberOf } from "../../pool/gauge.ts";
+import type { Answers, FeedGauge, Gauge } from "../../pool/gauge.ts";
 import { agree, AGREEING } from "./sources.ts";
 import type { Said } from "./sources.ts";
 import { saleUsdOf } from "./survey.ts";

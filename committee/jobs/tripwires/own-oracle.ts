@@ -1,10 +1,10 @@
 import { id } from "ethers";
-import type { Rpc } from "../chain/rpc.ts";
-import { isHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../market/feed.ts";
-import { addressAt } from "../pool/gauge.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { isHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../chain/feeds/feed.ts";
+import { addressAt } from "../../pool/gauge.ts";
 import { sharesState, touchedBy } from "./access-costs.ts";
 import type { Watched } from "./survey.ts";
 

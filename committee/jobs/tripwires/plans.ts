@@ -1,7 +1,7 @@
-import type { Config } from "../config.ts";
-import type { Hex } from "../lib/hex.ts";
-import { feedOf, MARKET_KIND } from "../market/roster.ts";
-import type { Market } from "../market/roster.ts";
+import type { Config } from "../../config.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { feedOf, MARKET_KIND } from "../../chain/roster.ts";
+import type { Market } from "../../chain/roster.ts";
 import { THRESHOLDS } from "./rules.ts";
 import type { RuleName, Thresholds } from "./rules.ts";
 import type { Mode, TripwireSettings } from "./settings.ts";

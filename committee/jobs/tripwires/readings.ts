@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Figures, Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
 import type { Reading } from "./rules.ts";

@@ -1,6 +1,6 @@
-import type { Hex } from "../lib/hex.ts";
-import type { Block, ChainReader } from "../market/chain-reader.ts";
-import { pastBlock } from "../market/rounds.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block, ChainReader } from "../../chain/chain-reader.ts";
+import { pastBlock } from "../../chain/rounds.ts";
 import type { History } from "./history.ts";
 import type { Seen } from "./readings.ts";
 import type { Trip } from "./rules.ts";

@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 
 /**
  * One source's comparison of two prices: the pool's price of an asset, and that of a paying asset or a second feed. A price

@@ -1,16 +1,16 @@
 import { concat, toUtf8Bytes } from "ethers";
-import { revertIn } from "../chain/oracle.ts";
-import { sendAndWait } from "../chain/send.ts";
-import type { Outgoing } from "../chain/send.ts";
-import { turnOf } from "../chain/transmit.ts";
-import { guardianAbi } from "../lib/abi.ts";
-import { sleepUnlessAborted } from "../lib/clock.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Roster } from "../market/roster.ts";
-import { orderTuple, refusal, RUNGS } from "../keeping/orders/order.ts";
-import type { MemberSignature, SignedOrder } from "../keeping/orders/order.ts";
-import { answerIn } from "../market/views.ts";
-import type { NodeDeps } from "../parts.ts";
+import { revertIn } from "../../consensus/oracle.ts";
+import { sendAndWait } from "../../chain/send.ts";
+import type { Outgoing } from "../../chain/send.ts";
+import { turnOf } from "../../consensus/transmit.ts";
+import { guardianAbi } from "../../lib/abi.ts";
+import { sleepUnlessAborted } from "../../lib/clock.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Roster } from "../../chain/roster.ts";
+import { orderTuple, refusal, RUNGS } from "../../consensus/orders/order.ts";
+import type { MemberSignature, SignedOrder } from "../../consensus/orders/order.ts";
+import { answerIn } from "../../chain/views.ts";
+import type { NodeDeps } from "../../node/parts.ts";
 
 export interface SendDeps extends Pick<
   NodeDeps,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { address, hex, integer, text } from "../lib/schema.ts";
+import { address, hex, integer, text } from "../../lib/schema.ts";
 import { FORMS } from "./receivers.ts";
 import { RULE_NAMES, THRESHOLDS } from "./rules.ts";
 import type { Thresholds } from "./rules.ts";

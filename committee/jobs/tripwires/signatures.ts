@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { Hex } from "../lib/hex.ts";
-import { hex } from "../lib/schema.ts";
-import type { Transport } from "../network/transport.ts";
-import { orderDigest, readOrder, serialiseOrder } from "../keeping/orders/order.ts";
-import type { MemberSignature, SignedOrder } from "../keeping/orders/order.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { hex } from "../../lib/schema.ts";
+import type { Transport } from "../../consensus/network/transport.ts";
+import { orderDigest, readOrder, serialiseOrder } from "../../consensus/orders/order.ts";
+import type { MemberSignature, SignedOrder } from "../../consensus/orders/order.ts";
 
 const word = hex(32, "a word");
 

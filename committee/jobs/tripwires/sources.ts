@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { findRivals } from "./rivals.ts";
 import type { Comparison } from "./rivals.ts";
 import { gapOf, highOf, lowOf, marketOf } from "./rules.ts";

@@ -1,5 +1,5 @@
-import type { Block, ChainReader } from "../market/chain-reader.ts";
-import { pastBlock } from "../market/rounds.ts";
+import type { Block, ChainReader } from "../../chain/chain-reader.ts";
+import { pastBlock } from "../../chain/rounds.ts";
 
 /**
  * Where blocks come faster than one a second, the looks are at most this many seconds apart. It is a little above two, so

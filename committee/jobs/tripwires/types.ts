@@ -1,4 +1,4 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { RuleName } from "./rules.ts";
 
 /** What /status and the page show of the tripwires. */

@@ -1,10 +1,10 @@
-import type { Rpc } from "../chain/rpc.ts";
-import type { Hex } from "../lib/hex.ts";
-import { trueOf } from "../lib/words.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { pastBlock } from "../market/rounds.ts";
-import { Past } from "../pool/past.ts";
-import type { BorrowerStore } from "../pool/store.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { trueOf } from "../../lib/words.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { pastBlock } from "../../chain/rounds.ts";
+import { Past } from "../../pool/past.ts";
+import type { BorrowerStore } from "../../pool/store.ts";
 import { History, PER_DOUBLING } from "./history.ts";
 import type { Kept } from "./history.ts";
 import { look } from "./look.ts";

@@ -1,5 +1,5 @@
-import type { Hex } from "../lib/hex.ts";
-import { dollars, percent } from "../lib/words.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { dollars, percent } from "../../lib/words.ts";
 import type { Seen } from "./readings.ts";
 import { isStill } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";

@@ -1,16 +1,16 @@
 import { globSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { FeatureEngine } from "../../features/engine.ts";
-import { isOutOfDistribution } from "../../inference/distribution.ts";
-import { readManifest } from "../../inference/manifest.ts";
-import { loadModel } from "../../inference/model.ts";
-import type { Model } from "../../inference/model.ts";
-import { probabilityAt, toScoreBps } from "../../inference/score.ts";
+import type { FeatureEngine } from "../../scoring/features/engine.ts";
+import { isOutOfDistribution } from "../../scoring/inference/distribution.ts";
+import { readManifest } from "../../scoring/inference/manifest.ts";
+import { loadModel } from "../../scoring/inference/model.ts";
+import type { Model } from "../../scoring/inference/model.ts";
+import { probabilityAt, toScoreBps } from "../../scoring/inference/score.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Member } from "../../market/roster.ts";
-import type { Snapshot } from "../../market/snapshot.ts";
-import { weightedMedian } from "../../quorum/aggregate.ts";
-import { createEngineKeeper } from "../../report/engine-keeper.ts";
+import type { Member } from "../../chain/roster.ts";
+import type { Snapshot } from "../../scoring/snapshot.ts";
+import { weightedMedian } from "../../consensus/quorum/aggregate.ts";
+import { createEngineKeeper } from "../../scoring/engine-keeper.ts";
 import type { FallChance } from "./types.ts";
 
 /** What one member's model says of every fall of one price. */

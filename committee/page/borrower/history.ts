@@ -1,6 +1,6 @@
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { readView, readViews } from "../../market/views.ts";
+import { readView, readViews } from "../../chain/views.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
 import { askOracle } from "../../pool/oracle-views.ts";
 import type { Priced } from "../../pool/reader.ts";

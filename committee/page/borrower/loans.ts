@@ -6,7 +6,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
-import type { LoanKeeper } from "../../protection/service.ts";
+import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
 import { createLoanHistoryReader } from "./history.ts";
 import { openJournal } from "./journal.ts";
 import { positionOf } from "./position.ts";

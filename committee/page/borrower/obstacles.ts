@@ -1,8 +1,8 @@
 import { MaxUint256 } from "ethers";
 import { deleveragerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { readOptionalViews } from "../../market/views.ts";
-import { readQuotes } from "../../protection/contract.ts";
+import { readOptionalViews } from "../../chain/views.ts";
+import { readQuotes } from "../../jobs/deleverager/contract.ts";
 import { computeDustUsd, pickDust, sumUsd } from "./dust.ts";
 import type { Collateral, Question, Stake, Stakes } from "./stakes.ts";
 import type { Obstacle } from "./types.ts";

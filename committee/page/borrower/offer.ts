@@ -1,7 +1,7 @@
 import { looksLikeDollar } from "../../pool/dollar.ts";
 import type { Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
-import { suggestBounds } from "../../protection/terms.ts";
+import { suggestBounds } from "../../jobs/deleverager/terms.ts";
 import { computeDustUsd, pickDust } from "./dust.ts";
 import { outlookOf } from "./outlook.ts";
 import type { Stakes } from "./stakes.ts";

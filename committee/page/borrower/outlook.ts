@@ -2,8 +2,8 @@ import { looksLikeDollar } from "../../pool/dollar.ts";
 import { healthOf, usdIn } from "../../pool/loan.ts";
 import type { Held, Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
-import { repaymentOf, triggerBpsOf } from "../../protection/terms.ts";
-import type { Bounds } from "../../protection/terms.ts";
+import { repaymentOf, triggerBpsOf } from "../../jobs/deleverager/terms.ts";
+import type { Bounds } from "../../jobs/deleverager/terms.ts";
 import type { ByScore, Outlook, Step } from "./types.ts";
 
 /** A collateral that a keeper may take, with the score that its trigger follows. */

@@ -1,10 +1,10 @@
 import { deleveragerAbi } from "../../lib/abi.ts";
-import { readViews } from "../../market/views.ts";
+import { readViews } from "../../chain/views.ts";
 import type { Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
-import { termsIn } from "../../protection/contract.ts";
-import type { LoanKeeper } from "../../protection/service.ts";
-import type { Terms } from "../../protection/terms.ts";
+import { termsIn } from "../../jobs/deleverager/contract.ts";
+import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
+import type { Terms } from "../../jobs/deleverager/terms.ts";
 import { listClearings } from "./clearings.ts";
 import { computeDustUsd, pickDust, sumUsd } from "./dust.ts";
 import { readActivity } from "./history.ts";

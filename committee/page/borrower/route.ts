@@ -1,7 +1,7 @@
 import type { PoolConfig } from "../../config.ts";
 import { messageOf } from "../../lib/errors.ts";
-import { MARKET_KIND, feedOf } from "../../market/roster.ts";
-import type { NodeDeps } from "../../parts.ts";
+import { MARKET_KIND, feedOf } from "../../chain/roster.ts";
+import type { NodeDeps } from "../../node/parts.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { PageState, VoteState } from "../types.ts";
 import { createLoanRoute } from "./answers.ts";

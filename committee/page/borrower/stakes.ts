@@ -2,12 +2,12 @@ import { deleveragerAbi, oracleAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalView, readView, readViews } from "../../market/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView, readView, readViews } from "../../chain/views.ts";
 import { decodeConfiguration, poolAbi } from "../../pool/aave/abi.ts";
 import type { Balance, Held, Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
-import { readClosedCollaterals } from "../../protection/holdings.ts";
+import { readClosedCollaterals } from "../../jobs/deleverager/holdings.ts";
 import type { Takeable } from "./outlook.ts";
 
 /** Whose loan is asked about, and at which block. */

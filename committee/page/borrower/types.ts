@@ -1,9 +1,9 @@
 import type { PoolConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Health, ProtocolWords, Stop } from "../../pool/protocol.ts";
-import type { Reason } from "../../protection/reasons.ts";
-import type { KeeperService } from "../../protection/service.ts";
-import type { Bounds, ScoreRange, Terms } from "../../protection/terms.ts";
+import type { Reason } from "../../jobs/deleverager/reasons.ts";
+import type { KeeperService } from "../../jobs/deleverager/service.ts";
+import type { Bounds, ScoreRange, Terms } from "../../jobs/deleverager/terms.ts";
 
 /** What GET /api/loan?address=ADDRESS answers: the loans of one address, read at a block of the last seconds. */
 export interface BorrowerState {

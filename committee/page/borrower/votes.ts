@@ -1,7 +1,7 @@
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { PoolConfig } from "../../config.ts";
-import { parseSnapshot } from "../../governance/proposals/snapshot.ts";
-import { payloadOf, readAround } from "../../governance/simulate.ts";
+import { parseSnapshot } from "../../proposals/snapshot.ts";
+import { payloadOf, readAround } from "../../proposals/chain/simulate.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { Store } from "../../store/sqlite.ts";

@@ -7,12 +7,12 @@ import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import { tokenAbi } from "../../lib/token.ts";
-import type { Block, PinnedReader } from "../../market/chain-reader.ts";
-import { HOUR, hourOf } from "../../market/closes.ts";
-import type { Market } from "../../market/roster.ts";
-import { findSnapshotBlock } from "../../market/rounds.ts";
-import type { ReserveHours, SnapshotTaker } from "../../market/snapshot.ts";
-import { readOptionalViews, wordsOf } from "../../market/views.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { HOUR, hourOf } from "../../chain/feeds/closes.ts";
+import type { Market } from "../../chain/roster.ts";
+import { findSnapshotBlock } from "../../chain/rounds.ts";
+import type { ReserveHours, SnapshotTaker } from "../../scoring/snapshot.ts";
+import { readOptionalViews, wordsOf } from "../../chain/views.ts";
 import type { PoolBudget } from "../pools.ts";
 import { decodeConfiguration, poolAbi } from "./abi.ts";
 

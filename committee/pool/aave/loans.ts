@@ -1,9 +1,9 @@
 import { NOBODY, indexedIn, topicOf } from "../../chain/logs.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import { dollars, trueOf } from "../../lib/words.ts";
-import { readOptionalView, readOptionalViews, readView, readViews } from "../../market/views.ts";
+import { readOptionalView, readOptionalViews, readView, readViews } from "../../chain/views.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi, scaledTokenAbi } from "./abi.ts";
 import { accountData, agreesRoughly, loansOf, stableDebtUsd, totalDebtUsd } from "./accounts.ts";
 import type { AaveBook, AaveTotals, Account, EMode, Reserve } from "./accounts.ts";

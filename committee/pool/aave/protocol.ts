@@ -1,7 +1,7 @@
 import { mapView } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalView } from "../../market/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView } from "../../chain/views.ts";
 import { addressAt, answerAt, gaugeOf } from "../gauge.ts";
 import { AAVE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";

@@ -1,7 +1,7 @@
 import { NOBODY, indexedIn, topicOf } from "../../chain/logs.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalViews, readView, readViews } from "../../market/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews, readView, readViews } from "../../chain/views.ts";
 import type { PriceOf } from "../last-prices.ts";
 import { FREE_CALLS } from "../liquidators.ts";
 import { askOracle, readPrice } from "../oracle-views.ts";

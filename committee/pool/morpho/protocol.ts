@@ -1,6 +1,6 @@
 import { NOBODY } from "../../chain/logs.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { addressAt, gaugeOf, unitOf } from "../gauge.ts";
 import type { Gauge } from "../gauge.ts";
 import { FREE_CALLS } from "../liquidators.ts";

@@ -5,8 +5,8 @@ import type { RawLog } from "../../chain/logs.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalViews } from "../../market/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews } from "../../chain/views.ts";
 import { vaultAbi } from "./abi.ts";
 
 /** Every raise of a cap that a Vault V2's curator has submitted, whatever came of it. No cap exists without one. */

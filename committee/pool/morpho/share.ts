@@ -1,8 +1,8 @@
 import { readAllLogs, topicOf } from "../../chain/logs.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Block, PinnedReader } from "../../market/chain-reader.ts";
-import { readViews, wordsOf } from "../../market/views.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { readViews, wordsOf } from "../../chain/views.ts";
 import { medianOf, recentBlocks } from "../past.ts";
 import { blueAbi } from "./abi.ts";
 import type { Lender, Vault, VaultMarket } from "./vault.ts";

@@ -2,8 +2,8 @@ import { NOBODY } from "../../chain/logs.ts";
 import type { View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readOptionalView, silence } from "../../market/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView, silence } from "../../chain/views.ts";
 import { blueAbi, routeAbi, vaultAbi } from "./abi.ts";
 
 /** Most markets that a MetaMorpho vault may have (its ConstantsLib). */

@@ -1,10 +1,10 @@
-import { ChainError } from "../chain/errors.ts";
-import type { PinnedRpc } from "../chain/rpc.ts";
-import { governorAbi } from "../lib/abi.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { findSnapshotBlock, pastBlock } from "../market/rounds.ts";
-import { readOptionalViews } from "../market/views.ts";
+import { ChainError } from "../../chain/errors.ts";
+import type { PinnedRpc } from "../../chain/rpc.ts";
+import { governorAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { findSnapshotBlock, pastBlock } from "../../chain/rounds.ts";
+import { readOptionalViews } from "../../chain/views.ts";
 import { dialectAbi } from "./dialects.ts";
 
 /** Blocks whose pace is taken for those to come. */

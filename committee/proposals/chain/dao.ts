@@ -1,19 +1,19 @@
-import { NOBODY } from "../chain/logs.ts";
-import type { PinnedRpc } from "../chain/rpc.ts";
-import type { GovernorConfig } from "../config.ts";
-import { feedAbi, governorAbi, timelockAbi, votesAbi } from "../lib/abi.ts";
-import type { View } from "../lib/calls.ts";
-import { currencySymbolOf } from "../lib/currency.ts";
-import { BreakwaterError } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block, PinnedReader } from "../market/chain-reader.ts";
-import { readOptionalView, readOptionalViews } from "../market/views.ts";
+import { NOBODY } from "../../chain/logs.ts";
+import type { PinnedRpc } from "../../chain/rpc.ts";
+import type { GovernorConfig } from "../../config.ts";
+import { feedAbi, governorAbi, timelockAbi, votesAbi } from "../../lib/abi.ts";
+import type { View } from "../../lib/calls.ts";
+import { currencySymbolOf } from "../../lib/currency.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
-import { ETHER } from "./proposals/effects/called.ts";
-import type { ProposalJson } from "./proposals/snapshot.ts";
-import { sum } from "./proposals/tally.ts";
+import { ETHER } from "../effects/called.ts";
+import type { ProposalJson } from "../snapshot.ts";
+import { sum } from "../tally.ts";
 
 type GovernanceErrorCode = "ORACLE_UNFIT" | "GOVERNOR_UNREADABLE" | "LOGS_INCOMPLETE" | "PROPOSALS_FAILED";
 

@@ -1,8 +1,8 @@
-import { governorAbi } from "../lib/abi.ts";
-import { Abi } from "../lib/calls.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readMany, readOptionalViews, wordsOf } from "../market/views.ts";
+import { governorAbi } from "../../lib/abi.ts";
+import { Abi } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readMany, readOptionalViews, wordsOf } from "../../chain/views.ts";
 import type { GovernorHistory } from "./governor-log.ts";
 
 /** What Governor Bravo, Compound's timelock and their tokens answer in the place of OpenZeppelin's functions. */

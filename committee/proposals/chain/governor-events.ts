@@ -1,7 +1,7 @@
 import { AbiCoder, ParamType, id as topicOf } from "ethers";
-import type { RawLog } from "../chain/logs.ts";
-import { fromHex, lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import { fromHex, lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 
 /** Where an event stands: later ones compare greater. */
 export interface Position {

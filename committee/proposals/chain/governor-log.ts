@@ -1,10 +1,10 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { LogCursor, settledBefore } from "../chain/log-cursor.ts";
-import type { RawLog } from "../chain/logs.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Block } from "../market/chain-reader.ts";
-import { assertCanonical, pastBlock } from "../market/rounds.ts";
+import { LogCursor, settledBefore } from "../../chain/log-cursor.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { assertCanonical, pastBlock } from "../../chain/rounds.ts";
 import { readEvent } from "./governor-events.ts";
 import type { CastVote, CreatedProposal, GovernorEvent, Position } from "./governor-events.ts";
 
@@ -48,7 +48,7 @@ async function readEvents(logs: readonly RawLog[], signal: AbortSignal): Promise
   return events;
 }
 
-export { UNSETTLED_BLOCKS as SETTLED_BLOCKS } from "../chain/log-cursor.ts";
+export { UNSETTLED_BLOCKS as SETTLED_BLOCKS } from "../../chain/log-cursor.ts";
 
 /** All logs of a governor up to a block. */
 export interface KnownLogs {

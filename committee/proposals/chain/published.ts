@@ -1,8 +1,8 @@
 import { Interface } from "ethers";
 import type { InterfaceAbi } from "ethers";
-import { fetchThroughProxy } from "../lib/proxy.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { SimulatingReader } from "./simulation/run.ts";
+import { fetchThroughProxy } from "../../lib/proxy.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { SimulatingReader } from "../simulation/run.ts";
 
 /** The functions that a contract has published, with the names of their arguments; none if nothing is known. */
 export type PublishedFunctions = (contract: Hex, at: SimulatingReader) => Promise<readonly string[]>;

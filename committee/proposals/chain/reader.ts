@@ -1,10 +1,10 @@
-import type { Config, ProposalsConfig } from "../config.ts";
-import { governorAbi, oracleAbi, proposalOracleAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../market/chain-reader.ts";
-import { readRoster } from "../market/roster.ts";
-import { readOptionalViews, readViews } from "../market/views.ts";
+import type { Config, ProposalsConfig } from "../../config.ts";
+import { governorAbi, oracleAbi, proposalOracleAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readRoster } from "../../chain/roster.ts";
+import { readOptionalViews, readViews } from "../../chain/views.ts";
 import { GovernanceError } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";

@@ -1,24 +1,24 @@
-import type { Hex } from "../lib/hex.ts";
-import type { Logger } from "../lib/logger.ts";
-import type { Block } from "../market/chain-reader.ts";
-import type { AaveBook } from "../pool/aave/accounts.ts";
-import type { PoolTerms, Question } from "../pool/probes.ts";
-import { addressesIn } from "./proposals/decode/arguments.ts";
-import { decodeActions, flatten } from "./proposals/decode/calls.ts";
-import { ETHER, effectsOf } from "./proposals/effects/called.ts";
-import { wantedBy } from "./proposals/effects/observed.ts";
-import type { ProposalJson, ProposalSnapshot, Simulation } from "./proposals/snapshot.ts";
-import { constantsIn, readCreated, readRebuilt } from "./simulation/code.ts";
-import { readEvents } from "./simulation/events.ts";
-import { compareLoans } from "./simulation/loans.ts";
-import type { BookReader, LoansEffect } from "./simulation/loans.ts";
-import { findMarkets } from "./simulation/markets.ts";
-import { NoSimulation, openRun } from "./simulation/run.ts";
-import type { Payload, Run, SimulatingReader } from "./simulation/run.ts";
-import { SLOTS, powersOf, readBalances, readChanges, readGrants } from "./simulation/watch.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import type { AaveBook } from "../../pool/aave/accounts.ts";
+import type { PoolTerms, Question } from "../../pool/probes.ts";
+import { addressesIn } from "../decode/arguments.ts";
+import { decodeActions, flatten } from "../decode/calls.ts";
+import { ETHER, effectsOf } from "../effects/called.ts";
+import { wantedBy } from "../effects/observed.ts";
+import type { ProposalJson, ProposalSnapshot, Simulation } from "../snapshot.ts";
+import { constantsIn, readCreated, readRebuilt } from "../simulation/code.ts";
+import { readEvents } from "../simulation/events.ts";
+import { compareLoans } from "../simulation/loans.ts";
+import type { BookReader, LoansEffect } from "../simulation/loans.ts";
+import { findMarkets } from "../simulation/markets.ts";
+import { NoSimulation, openRun } from "../simulation/run.ts";
+import type { Payload, Run, SimulatingReader } from "../simulation/run.ts";
+import { SLOTS, powersOf, readBalances, readChanges, readGrants } from "../simulation/watch.ts";
 import { mapInChunks } from "./votes.ts";
 
-export type { Payload } from "./simulation/run.ts";
+export type { Payload } from "../simulation/run.ts";
 
 export interface SimulationInput extends Payload {
   readonly proposalId: bigint;

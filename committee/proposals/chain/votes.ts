@@ -1,17 +1,17 @@
 import { id } from "ethers";
-import { readAllLogs, topicOf } from "../chain/logs.ts";
-import { votesAbi } from "../lib/abi.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Hex } from "../lib/hex.ts";
-import { readOptionalView } from "../market/views.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import { votesAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { readOptionalView } from "../../chain/views.ts";
 import type { Dao } from "./dao.ts";
 import { SIDES, bravoAbi } from "./dialects.ts";
 import type { Counting } from "./dialects.ts";
 import type { CastVote } from "./governor-events.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
-import type { ProposalJson } from "./proposals/snapshot.ts";
-import { sum } from "./proposals/tally.ts";
+import type { ProposalJson } from "../snapshot.ts";
+import { sum } from "../tally.ts";
 
 /** Requests that are under way at once: many more, and endpoints begin to refuse them. */
 const CHUNK = 32;

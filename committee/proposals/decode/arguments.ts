@@ -1,7 +1,7 @@
 import { AbiCoder, Result } from "ethers";
 import type { ParamType } from "ethers";
-import { lowerHex } from "../../../lib/hex.ts";
-import type { Hex } from "../../../lib/hex.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 
 /** A plain value of the ABI: addresses and bytes as hexadecimal, numbers as bigint. */
 export type AbiValue = string | bigint | boolean | readonly AbiValue[];

@@ -1,5 +1,5 @@
 import { FunctionFragment, id } from "ethers";
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { ProposalAction } from "../snapshot.ts";
 import { decodeArguments } from "./arguments.ts";
 import type { AbiValue } from "./arguments.ts";

@@ -1,5 +1,5 @@
 import { ParamType, ZeroAddress } from "ethers";
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { ProposalAction } from "../snapshot.ts";
 import { decodeArguments, fieldsOf, listOf } from "./arguments.ts";
 import type { AbiValue, Fields } from "./arguments.ts";

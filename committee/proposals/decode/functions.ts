@@ -1,5 +1,5 @@
 import { FunctionFragment, ZeroHash, id } from "ethers";
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { INTERFACES } from "./interfaces.ts";
 import type { FunctionKind } from "./interfaces.ts";
 

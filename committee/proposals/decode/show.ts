@@ -1,4 +1,4 @@
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { decodeArguments, fieldsOf, listOf } from "./arguments.ts";
 import type { AbiValue } from "./arguments.ts";
 import { fragmentOf } from "./calls.ts";

@@ -1,5 +1,5 @@
 import { ZeroAddress } from "ethers";
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { addressesIn, fieldsOf, listOf } from "../decode/arguments.ts";
 import type { AbiValue, Fields } from "../decode/arguments.ts";
 import { flatten, hasNoCode } from "../decode/calls.ts";

@@ -1,4 +1,4 @@
-import { sentence as whole } from "../../../lib/words.ts";
+import { sentence as whole } from "../../lib/words.ts";
 import { decodeActions, flatten } from "../decode/calls.ts";
 import type { DecodedCall } from "../decode/calls.ts";
 import { COMPOUND_CONFIGURATORS, isCarrier } from "../decode/functions.ts";

@@ -1,5 +1,5 @@
-import type { Hex } from "../../../lib/hex.ts";
-import { usd } from "../../../lib/words.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { usd } from "../../lib/words.ts";
 import type { Holding, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { ETHER } from "./called.ts";

@@ -1,4 +1,4 @@
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Change, Simulation } from "../snapshot.ts";
 import { isRebuild } from "./called.ts";
 import type { Effect, EffectKind } from "./called.ts";

@@ -1,6 +1,6 @@
-import { nameCurrency } from "../../../lib/currency.ts";
-import type { Hex } from "../../../lib/hex.ts";
-import { usd } from "../../../lib/words.ts";
+import { nameCurrency } from "../../lib/currency.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { usd } from "../../lib/words.ts";
 import type { DecodedCall } from "../decode/calls.ts";
 import { SELECTOR_LENGTH, callByName, fromTemplate, functionOf, roleOf } from "../decode/show.ts";
 import type { ProposalSnapshot, Simulation } from "../snapshot.ts";

@@ -1,4 +1,4 @@
-import type { Hex } from "../../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { flatten } from "../decode/calls.ts";
 import { namedAddresses } from "../effects/called.ts";
 import type { EffectKind, Weighed } from "../effects/called.ts";

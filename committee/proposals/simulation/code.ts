@@ -1,9 +1,9 @@
 import type { Hex } from "../../lib/hex.ts";
-import { addressesIn } from "../proposals/decode/arguments.ts";
-import { isRebuild } from "../proposals/effects/called.ts";
-import type { Effect } from "../proposals/effects/called.ts";
-import { toAddress } from "../proposals/effects/observed.ts";
-import type { Change, Simulation } from "../proposals/snapshot.ts";
+import { addressesIn } from "../decode/arguments.ts";
+import { isRebuild } from "../effects/called.ts";
+import type { Effect } from "../effects/called.ts";
+import { toAddress } from "../effects/observed.ts";
+import type { Change, Simulation } from "../snapshot.ts";
 import { codeIn, decodeWord } from "./run.ts";
 import type { Run } from "./run.ts";
 import { powersAbi } from "./watch.ts";

@@ -3,9 +3,9 @@ import { ChainError } from "../../chain/errors.ts";
 import { quantity } from "../../chain/rpc.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { ETHER } from "../proposals/effects/called.ts";
-import { toAddress } from "../proposals/effects/observed.ts";
-import type { Change } from "../proposals/snapshot.ts";
+import { ETHER } from "../effects/called.ts";
+import { toAddress } from "../effects/observed.ts";
+import type { Change } from "../snapshot.ts";
 import { GAS, toWord, decodeWord } from "./run.ts";
 import type { Run, SimulatingReader } from "./run.ts";
 

@@ -1,14 +1,14 @@
 import { NOBODY } from "../../chain/logs.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Block } from "../../market/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
 import { accountData, collateralValue, isDue } from "../../pool/aave/accounts.ts";
 import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave/accounts.ts";
 import type { PoolReader } from "../../pool/pools.ts";
 import { answersOf, withMuchGas } from "../../pool/probes.ts";
 import type { Ask } from "../../pool/probes.ts";
-import type { Simulation } from "../proposals/snapshot.ts";
+import type { Simulation } from "../snapshot.ts";
 import { NoSimulation, openRun } from "./run.ts";
 import type { Payload, Run } from "./run.ts";
 

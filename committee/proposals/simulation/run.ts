@@ -8,9 +8,9 @@ import type { View } from "../../lib/calls.ts";
 import { BreakwaterError, messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Ask, Question } from "../../pool/probes.ts";
-import { calldataOf } from "../proposals/decode/calls.ts";
-import type { ProposalAction } from "../proposals/snapshot.ts";
-import { sum } from "../proposals/tally.ts";
+import { calldataOf } from "../decode/calls.ts";
+import type { ProposalAction } from "../snapshot.ts";
+import { sum } from "../tally.ts";
 
 /** As in PayloadSimulator.sol: hashes of words, so that nobody has a key for either. */
 const wordAddress = (word: string): Hex => `0x${hashOfText(word).slice(-40)}`;

@@ -4,10 +4,10 @@ import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import { itself, probe } from "../../pool/probes.ts";
 import type { Field, Probe, Question } from "../../pool/probes.ts";
-import { ROLES } from "../proposals/decode/functions.ts";
-import { ETHER } from "../proposals/effects/called.ts";
-import { keyOf } from "../proposals/effects/observed.ts";
-import type { Change, Simulation } from "../proposals/snapshot.ts";
+import { ROLES } from "../decode/functions.ts";
+import { ETHER } from "../effects/called.ts";
+import { keyOf } from "../effects/observed.ts";
+import type { Change, Simulation } from "../snapshot.ts";
 import { slotOf, toWord, decodeWord } from "./run.ts";
 import type { Run } from "./run.ts";
 

@@ -1,11 +1,11 @@
-import type { Hex } from "../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { byHorizon, HORIZONS } from "./horizons.ts";
 import type { ByHorizon, WatchedHorizon } from "./horizons.ts";
 import { advanceMarket, isDrifting, startMarket } from "./market.ts";
 import type { MarketCalibration, MarketHour, CloseSeries } from "./market.ts";
 import { fromRecord, toRecord } from "./record.ts";
-import { lowerHex } from "../lib/hex.ts";
-import type { Logger } from "../lib/logger.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
 import type { Model } from "../inference/model.ts";
 
 /** One market's share of a round. */

@@ -3,8 +3,8 @@ import { HORIZONS } from "./horizons.ts";
 import type { ByHorizon, WatchedHorizon } from "./horizons.ts";
 import { startMarket } from "./market.ts";
 import type { MarketCalibration, PendingForecast } from "./market.ts";
-import { BreakwaterError } from "../lib/errors.ts";
-import { memoised } from "../lib/memo.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
+import { memoised } from "../../lib/memo.ts";
 
 const share = z.number().min(0).max(1);
 

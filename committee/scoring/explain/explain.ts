@@ -2,8 +2,8 @@ import { id } from "ethers";
 import { FEATURE_COUNT, FEATURES } from "../features/schema.ts";
 import type { Model } from "../inference/model.ts";
 import { probabilityAt, toScoreBps } from "../inference/score.ts";
-import type { Hex } from "../lib/hex.ts";
-import { merkleLeaf } from "../lib/merkle.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { merkleLeaf } from "../../lib/merkle.ts";
 import { balancedPermutations, planCoalitions, roundToSum, shapleyValues } from "./shapley.ts";
 
 /** Features that mean one thing to a person, attributed together. */

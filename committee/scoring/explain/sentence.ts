@@ -1,5 +1,5 @@
 import { FEATURE_COUNT, featureIndex } from "../features/schema.ts";
-import { percent } from "../lib/words.ts";
+import { percent } from "../../lib/words.ts";
 import type { Explanation } from "./explain.ts";
 
 /** Hourly closes under the name that a person knows, oldest first, ending with the window's newest hour. */

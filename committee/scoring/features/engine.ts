@@ -1,4 +1,4 @@
-import { BreakwaterError } from "../lib/errors.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
 import { FEATURE_COUNT, FEATURES } from "./schema.ts";
 import { BRIDGE_HOURS, PriceSeries } from "./series.ts";
 

@@ -1,4 +1,4 @@
-import { BreakwaterError } from "../lib/errors.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
 
 export type ModelErrorCode =
   | "MODEL_MANIFEST_MISSING"

@@ -2,10 +2,10 @@ import { globSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { FEATURE_COUNT, FEATURE_SCHEMA_HASH } from "../features/schema.ts";
-import { readJsonFile } from "../lib/json-file.ts";
-import type { JsonFile } from "../lib/json-file.ts";
-import { faultsOf } from "../lib/schema.ts";
-import { FileError } from "../lib/text-file.ts";
+import { readJsonFile } from "../../lib/json-file.ts";
+import type { JsonFile } from "../../lib/json-file.ts";
+import { faultsOf } from "../../lib/schema.ts";
+import { FileError } from "../../lib/text-file.ts";
 import { ModelError } from "./errors.ts";
 import { NEWEST_FORECASTERS } from "./forecasters.ts";
 import type { ForecasterName, ForecasterVersion } from "./forecasters.ts";
@@ -122,7 +122,7 @@ const forecasterSchema = z.object({ id, file, sha256, featureSchema });
 
 /** The folder of a forecaster that comes with the node. */
 export const forecasterFolder = (name: ForecasterName, version = NEWEST_FORECASTERS): string =>
-  join(import.meta.dirname, "../forecasters", name === "reserve" && version === 1 ? "reserve-1" : name);
+  join(import.meta.dirname, "../../forecasters", name === "reserve" && version === 1 ? "reserve-1" : name);
 
 /** That folder, and what its manifest says of the file. Throws ModelError. */
 export function readForecasterManifest(name: ForecasterName, version?: ForecasterVersion) {
@@ -133,7 +133,7 @@ export function readForecasterManifest(name: ForecasterName, version?: Forecaste
   ] as const;
 }
 
-const MODELS = join(import.meta.dirname, "../models");
+const MODELS = join(import.meta.dirname, "../../models");
 
 /** Names of the models that come with the node. */
 export const modelNames = (): readonly string[] =>

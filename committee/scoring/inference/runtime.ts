@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { InferenceSession as Onnx } from "onnxruntime-node";
 import { FEATURE_COUNT } from "../features/schema.ts";
-import { messageOf } from "../lib/errors.ts";
+import { messageOf } from "../../lib/errors.ts";
 import { ModelError } from "./errors.ts";
 import { FORECASTER_INPUT, FORECASTERS, forecasterIn } from "./forecasters.ts";
 import type { ForecasterName } from "./forecasters.ts";

@@ -6,9 +6,9 @@ import type { FeatureWindow } from "../features/engine.ts";
 import { isOutOfDistribution } from "../inference/distribution.ts";
 import type { Model } from "../inference/model.ts";
 import { probabilityAt, toScoreBps } from "../inference/score.ts";
-import type { Hex } from "../lib/hex.ts";
-import { percent, signedPercent } from "../lib/words.ts";
-import type { Market } from "../market/roster.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { percent, signedPercent } from "../../lib/words.ts";
+import type { Market } from "../../chain/roster.ts";
 import { abstain } from "./kind.ts";
 import type { Scored, ScoreKind, ScoringRound } from "./kind.ts";
 

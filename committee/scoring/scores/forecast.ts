@@ -1,9 +1,9 @@
 import { id } from "ethers";
 import type { ForecasterName } from "../inference/forecasters.ts";
 import { probabilityAt, toScoreBps } from "../inference/score.ts";
-import { merkleLeaf } from "../lib/merkle.ts";
-import { percent, sentence } from "../lib/words.ts";
-import type { Market } from "../market/roster.ts";
+import { merkleLeaf } from "../../lib/merkle.ts";
+import { percent, sentence } from "../../lib/words.ts";
+import type { Market } from "../../chain/roster.ts";
 import { abstain } from "./kind.ts";
 import type { Forecaster, ForecastReport, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 

@@ -1,14 +1,14 @@
 import type { Calibrator, MarketCoverage } from "../calibration/calibrator.ts";
-import type { PoolConfig } from "../config.ts";
+import type { PoolConfig } from "../../config.ts";
 import type { Explanation, ExplanationContext } from "../explain/explain.ts";
 import type { FeatureWindow } from "../features/engine.ts";
 import type { ForecasterName } from "../inference/forecasters.ts";
 import type { ModelManifest } from "../inference/manifest.ts";
 import type { Model } from "../inference/model.ts";
-import type { Hex } from "../lib/hex.ts";
-import type { Market } from "../market/roster.ts";
-import type { PoolReading, Snapshot } from "../market/snapshot.ts";
-import type { MarketScore } from "../report/scores.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Market } from "../../chain/roster.ts";
+import type { PoolReading, Snapshot } from "../snapshot.ts";
+import type { MarketScore } from "../../consensus/report/scores.ts";
 import type { PoolReport } from "./pool/report.ts";
 
 /** One kind of score: all that the node, `doctor`, `deploy`, `verify` and the page know of it. None of it needs a key or an oracle. */

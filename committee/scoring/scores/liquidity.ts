@@ -1,4 +1,4 @@
-import { percent, trueOf } from "../lib/words.ts";
+import { percent, trueOf } from "../../lib/words.ts";
 import { forecastKind } from "./forecast.ts";
 import type { ForecasterInput } from "./forecast.ts";
 

@@ -1,10 +1,10 @@
 import { id, sha256 } from "ethers";
 import { toScoreBps } from "../inference/score.ts";
-import type { Hex } from "../lib/hex.ts";
-import { merkleLeaf } from "../lib/merkle.ts";
-import { dollars, percent } from "../lib/words.ts";
-import { ALL_COLLATERAL, WRITE_OFFS } from "../market/roster.ts";
-import type { Market } from "../market/roster.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { merkleLeaf } from "../../lib/merkle.ts";
+import { dollars, percent } from "../../lib/words.ts";
+import { ALL_COLLATERAL, WRITE_OFFS } from "../../chain/roster.ts";
+import type { Market } from "../../chain/roster.ts";
 import { abstain } from "./kind.ts";
 import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 import { toPool } from "./pool/configured.ts";

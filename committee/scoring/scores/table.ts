@@ -1,7 +1,7 @@
 import type { ExplanationContext } from "../explain/explain.ts";
-import type { Hex } from "../lib/hex.ts";
-import { MARKET_KIND } from "../market/roster.ts";
-import type { Market } from "../market/roster.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { MARKET_KIND } from "../../chain/roster.ts";
+import type { Market } from "../../chain/roster.ts";
 import { collateralScore } from "./collateral.ts";
 import type { Explained, MarketEvent, Reads, ScoreKind, Sources } from "./kind.ts";
 import { liquidityScore } from "./liquidity.ts";

@@ -1,7 +1,7 @@
 import { indexedIn, topicOf } from "../../../committee/chain/logs.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { readView, readViews } from "../../../committee/market/views.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import { readView, readViews } from "../../../committee/chain/views.ts";
 import type { PriceOf } from "../../../committee/pool/last-prices.ts";
 import { FREE_CALLS } from "../../../committee/pool/liquidators.ts";
 import { askOracle } from "../../../committee/pool/oracle-views.ts";

@@ -1,5 +1,5 @@
 // Copy this folder into committee/pool/, and add its row to committee/pool/protocols.ts.
-import { readOptionalView, readView } from "../../../committee/market/views.ts";
+import { readOptionalView, readView } from "../../../committee/chain/views.ts";
 import { addressAt, answerAt, gaugeOf } from "../../../committee/pool/gauge.ts";
 import { FREE_CALLS } from "../../../committee/pool/liquidators.ts";
 import { bufferOf } from "../../../committee/pool/protocol.ts";

@@ -1,10 +1,10 @@
-import { toScoreBps } from "../../../../committee/inference/score.ts";
+import { toScoreBps } from "../../../committee/scoring/inference/score.ts";
 import type { History } from "../../forecast/history.ts";
 import type { ScorePath } from "../steward.ts";
 import { HISTORY_SYMBOL } from "../window.ts";
 import type { PricedCollateral, Span, Window } from "../window.ts";
 import type { Thresholds, WindowScores } from "./models.ts";
-import { normalCdf } from "../../../market-data/normal.ts";
+import { normalCdf } from "../../../scripts/market-data/normal.ts";
 
 type Arithmetic = (closes: Closes, fall: number, from: number, to: number) => (number | null)[];
 

@@ -1,5 +1,5 @@
-import { toScoreBps } from "../../../../committee/inference/score.ts";
-import { aggregate } from "../../../../committee/quorum/aggregate.ts";
+import { toScoreBps } from "../../../committee/scoring/inference/score.ts";
+import { aggregate } from "../../../committee/consensus/quorum/aggregate.ts";
 import { probabilitiesAt } from "../../forecast/committee.ts";
 import { forecast } from "../../forecast/forecast.ts";
 import type { Forecast } from "../../forecast/forecast.ts";
@@ -7,7 +7,7 @@ import type { Forecaster } from "../../forecast/manifest.ts";
 import type { History } from "../../forecast/history.ts";
 import { usableRows } from "../../forecast/rows.ts";
 import type { Rows } from "../../forecast/rows.ts";
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import type { ScorePath, HourScore } from "../steward.ts";
 import { COMMITTEE } from "../policies.ts";
 import { HISTORY_SYMBOL, PRICED } from "../window.ts";

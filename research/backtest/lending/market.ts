@@ -1,5 +1,5 @@
-import type { Borrower, Decision, Loan } from "../../../simulation/borrowers.ts";
-import { byCollateral } from "../../../simulation/price-path.ts";
+import type { Borrower, Decision, Loan } from "../../../scripts/simulation/borrowers.ts";
+import { byCollateral } from "../../../scripts/simulation/price-path.ts";
 
 /** One loan: collateral in whole tokens, debt in dollars. */
 export interface Position {

@@ -1,6 +1,6 @@
-import { DAY_HOURS } from "../../../market-data/hours.ts";
-import { byCollateral } from "../../../simulation/price-path.ts";
-import type { Collateral } from "../../../simulation/price-path.ts";
+import { DAY_HOURS } from "../../../scripts/market-data/hours.ts";
+import { byCollateral } from "../../../scripts/simulation/price-path.ts";
+import type { Collateral } from "../../../scripts/simulation/price-path.ts";
 
 /** What the DAO set for a collateral, in bps. */
 export interface Anchor {

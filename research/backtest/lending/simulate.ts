@@ -1,9 +1,9 @@
-import { decide, healthOf, looksAfterLoan, sizeLoan } from "../../../simulation/borrowers.ts";
-import type { CollateralTerms } from "../../../simulation/borrowers.ts";
-import type { HourConditions, Stage } from "../../../simulation/stage.ts";
-import { byCollateral, COLLATERALS } from "../../../simulation/price-path.ts";
-import type { Collateral } from "../../../simulation/price-path.ts";
-import { planLiquidations } from "../../../simulation/liquidation-plan.ts";
+import { decide, healthOf, looksAfterLoan, sizeLoan } from "../../../scripts/simulation/borrowers.ts";
+import type { CollateralTerms } from "../../../scripts/simulation/borrowers.ts";
+import type { HourConditions, Stage } from "../../../scripts/simulation/stage.ts";
+import { byCollateral, COLLATERALS } from "../../../scripts/simulation/price-path.ts";
+import type { Collateral } from "../../../scripts/simulation/price-path.ts";
+import { planLiquidations } from "../../../scripts/simulation/liquidation-plan.ts";
 import { LendingMarket } from "./market.ts";
 import type { Position } from "./market.ts";
 import type { Anchors, RatioPaths } from "./ratios.ts";

@@ -1,4 +1,4 @@
-import type { ReserveTerms } from "../../../deploy/policies.ts";
+import type { ReserveTerms } from "../../../scripts/deploy/policies.ts";
 import { interval } from "../../metrics/bootstrap.ts";
 import type { Blocks, Interval } from "../../metrics/bootstrap.ts";
 

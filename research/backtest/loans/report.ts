@@ -1,5 +1,5 @@
-import { table } from "../../../command-line/report.ts";
-import { formatHour } from "../../../market-data/hours.ts";
+import { table } from "../../../scripts/command-line/report.ts";
+import { formatHour } from "../../../scripts/market-data/hours.ts";
 import { changeWithin, num, percent, usd } from "../../cells.ts";
 import type { LoansStudy, Years } from "./study.ts";
 

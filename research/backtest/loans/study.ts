@@ -1,6 +1,6 @@
-import { gradedPolicy } from "../../../assess/draft/bands.ts";
-import type { StewardParameters } from "../../../deploy/policies.ts";
-import { DAY_HOURS, HOUR_S } from "../../../market-data/hours.ts";
+import { gradedPolicy } from "../../../scripts/assess/draft/bands.ts";
+import type { StewardParameters } from "../../../scripts/deploy/policies.ts";
+import { DAY_HOURS, HOUR_S } from "../../../scripts/market-data/hours.ts";
 import type { Example } from "../../bands/examples.ts";
 import { RULE_FROM, RULE_UNTIL, scoredHours, spanOf } from "../../bands/years.ts";
 import type { History } from "../../forecast/history.ts";

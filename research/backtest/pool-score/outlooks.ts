@@ -1,5 +1,5 @@
-import { loadingsOf } from "../../../../committee/scores/pool/paths.ts";
-import type { Outlook } from "../../../../committee/scores/pool/paths.ts";
+import { loadingsOf } from "../../../committee/scoring/scores/pool/paths.ts";
+import type { Outlook } from "../../../committee/scoring/scores/pool/paths.ts";
 import { medianOf } from "../../forecast/committee.ts";
 import type { AssetHistory, History } from "../../forecast/history.ts";
 import { committeeFor } from "../backtest.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../../command-line/report.ts";
+import { table } from "../../../scripts/command-line/report.ts";
 import { calibrationLine, reliability } from "../../metrics/calibration.ts";
 import { brierSkill, logit, mean } from "../../metrics/probability.ts";
 import { averagePrecision, rank, rocAuc } from "../../metrics/ranking.ts";

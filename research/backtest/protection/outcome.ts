@@ -1,5 +1,5 @@
-import type { Side } from "../../../simulation/market.ts";
-import { recordOf } from "../../../simulation/price-path.ts";
+import type { Side } from "../../../scripts/simulation/market.ts";
+import { recordOf } from "../../../scripts/simulation/price-path.ts";
 
 const MEASURES = [
   /** Keepers' fees and liquidators' penalties, and the part of them from before the crisis. */

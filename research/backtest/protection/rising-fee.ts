@@ -1,11 +1,11 @@
-import { isLoop } from "../../../simulation/borrowers.ts";
-import { Market } from "../../../simulation/market.ts";
-import type { Protection, Side } from "../../../simulation/market.ts";
-import type { GuardedRound, Opening } from "../../../simulation/paper-market.ts";
-import { PaperPool } from "../../../simulation/paper-pool.ts";
-import type { OptIn } from "../../../simulation/pool.ts";
-import type { ScoreRanges, Scores } from "../../../simulation/sellers.ts";
-import type { Stage } from "../../../simulation/stage.ts";
+import { isLoop } from "../../../scripts/simulation/borrowers.ts";
+import { Market } from "../../../scripts/simulation/market.ts";
+import type { Protection, Side } from "../../../scripts/simulation/market.ts";
+import type { GuardedRound, Opening } from "../../../scripts/simulation/paper-market.ts";
+import { PaperPool } from "../../../scripts/simulation/paper-pool.ts";
+import type { OptIn } from "../../../scripts/simulation/pool.ts";
+import type { ScoreRanges, Scores } from "../../../scripts/simulation/sellers.ts";
+import type { Stage } from "../../../scripts/simulation/stage.ts";
 
 /** A pool that rewrites the largest fee in its borrowers' terms. The market holds the same terms, so its keepers follow. */
 class RisingFeePool extends PaperPool {

@@ -1,10 +1,10 @@
-import type { DeploymentParameters } from "../../../deploy/parameters.ts";
-import type { RungParameters } from "../../../deploy/policies.ts";
-import { LOOP_MODE } from "../../../simulation/book.ts";
-import { openingOf } from "../../../simulation/paper-market.ts";
-import type { GuardedRound } from "../../../simulation/paper-market.ts";
-import { COLLATERALS, byCollateral } from "../../../simulation/price-path.ts";
-import type { Collateral } from "../../../simulation/price-path.ts";
+import type { DeploymentParameters } from "../../../scripts/deploy/parameters.ts";
+import type { RungParameters } from "../../../scripts/deploy/policies.ts";
+import { LOOP_MODE } from "../../../scripts/simulation/book.ts";
+import { openingOf } from "../../../scripts/simulation/paper-market.ts";
+import type { GuardedRound } from "../../../scripts/simulation/paper-market.ts";
+import { COLLATERALS, byCollateral } from "../../../scripts/simulation/price-path.ts";
+import type { Collateral } from "../../../scripts/simulation/price-path.ts";
 import { anchorsOf } from "../anchors.ts";
 import { closesCollateral, guard } from "../guardian.ts";
 import type { Held, LadderPolicy, Ladders } from "../guardian.ts";

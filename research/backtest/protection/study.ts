@@ -1,7 +1,7 @@
-import { triggerRangeOf } from "../../../assess/draft/alarms.ts";
-import { ENOUGH_DAYS } from "../../../assess/draft/bands.ts";
-import { COLLATERALS } from "../../../simulation/price-path.ts";
-import type { ScoreRanges } from "../../../simulation/sellers.ts";
+import { triggerRangeOf } from "../../../scripts/assess/draft/alarms.ts";
+import { ENOUGH_DAYS } from "../../../scripts/assess/draft/bands.ts";
+import { COLLATERALS } from "../../../scripts/simulation/price-path.ts";
+import type { ScoreRanges } from "../../../scripts/simulation/sellers.ts";
 import { RULE_UNTIL, scoredHours, spanOf } from "../../bands/years.ts";
 import type { History } from "../../forecast/history.ts";
 import { inThreads } from "../../threads.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../../command-line/report.ts";
+import { table } from "../../../scripts/command-line/report.ts";
 import { DASH, changeWithin, num, usd } from "../../cells.ts";
 import type { Interval } from "../../metrics/bootstrap.ts";
 import { changeOf, differenceOf } from "./judge.ts";

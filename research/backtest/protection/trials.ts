@@ -1,7 +1,7 @@
-import type { Protection, Side } from "../../../simulation/market.ts";
-import { livePaper, openingOf } from "../../../simulation/paper-market.ts";
-import type { GuardedRound } from "../../../simulation/paper-market.ts";
-import { byCollateral, recordOf } from "../../../simulation/price-path.ts";
+import type { Protection, Side } from "../../../scripts/simulation/market.ts";
+import { livePaper, openingOf } from "../../../scripts/simulation/paper-market.ts";
+import type { GuardedRound } from "../../../scripts/simulation/paper-market.ts";
+import { byCollateral, recordOf } from "../../../scripts/simulation/price-path.ts";
 import { stageOf } from "../replay.ts";
 import { lossScores } from "./losses.ts";
 import { meanOf, outcomeOf } from "./outcome.ts";
@@ -10,7 +10,7 @@ import type { Play } from "./play.ts";
 import { liveWithRisingFee } from "./rising-fee.ts";
 import { HARSH_RUNGS, roundsOf, rungsOf } from "./rounds.ts";
 import type { Rungs } from "./rounds.ts";
-import type { Stage } from "../../../simulation/stage.ts";
+import type { Stage } from "../../../scripts/simulation/stage.ts";
 
 /** Where fixed triggers lie between each borrower's lower bound, 0, and upper one, 1. */
 export const PLACES: readonly number[] = [0, 0.25, 0.5, 1];

@@ -1,17 +1,17 @@
-import { badDebtOf } from "../../../../committee/pool/loan.ts";
-import type { Loan } from "../../../../committee/pool/loan.ts";
-import { DAY_HOURS } from "../../../market-data/hours.ts";
-import { isLoop } from "../../../simulation/borrowers.ts";
-import type { Borrower } from "../../../simulation/borrowers.ts";
-import { Market } from "../../../simulation/market.ts";
-import type { Protection } from "../../../simulation/market.ts";
-import type { GuardedRound, Opening } from "../../../simulation/paper-market.ts";
-import { PaperPool } from "../../../simulation/paper-pool.ts";
-import { collateralsOf, partOf, termsFor } from "../../../simulation/pool.ts";
-import type { Balance, Terms } from "../../../simulation/pool.ts";
-import { COLLATERALS } from "../../../simulation/price-path.ts";
-import type { Prices } from "../../../simulation/price-path.ts";
-import type { Stage, StageHour } from "../../../simulation/stage.ts";
+import { badDebtOf } from "../../../committee/pool/loan.ts";
+import type { Loan } from "../../../committee/pool/loan.ts";
+import { DAY_HOURS } from "../../../scripts/market-data/hours.ts";
+import { isLoop } from "../../../scripts/simulation/borrowers.ts";
+import type { Borrower } from "../../../scripts/simulation/borrowers.ts";
+import { Market } from "../../../scripts/simulation/market.ts";
+import type { Protection } from "../../../scripts/simulation/market.ts";
+import type { GuardedRound, Opening } from "../../../scripts/simulation/paper-market.ts";
+import { PaperPool } from "../../../scripts/simulation/paper-pool.ts";
+import { collateralsOf, partOf, termsFor } from "../../../scripts/simulation/pool.ts";
+import type { Balance, Terms } from "../../../scripts/simulation/pool.ts";
+import { COLLATERALS } from "../../../scripts/simulation/price-path.ts";
+import type { Prices } from "../../../scripts/simulation/price-path.ts";
+import type { Stage, StageHour } from "../../../scripts/simulation/stage.ts";
 
 /** The column of the stablecoins, after those of the collaterals. */
 const DOLLAR = COLLATERALS.length;

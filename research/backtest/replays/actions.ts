@@ -1,5 +1,5 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
-import { COLLATERALS } from "../../../simulation/price-path.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
+import { COLLATERALS } from "../../../scripts/simulation/price-path.ts";
 import type { Anchors, RatioPaths } from "../lending/ratios.ts";
 import type { Steering, LtvChange } from "../steward.ts";
 

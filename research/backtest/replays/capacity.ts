@@ -1,4 +1,4 @@
-import { COLLATERALS } from "../../../simulation/price-path.ts";
+import { COLLATERALS } from "../../../scripts/simulation/price-path.ts";
 import type { Anchors, RatioPaths } from "../lending/ratios.ts";
 import type { SimulationResult } from "../lending/simulate.ts";
 

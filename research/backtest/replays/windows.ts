@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { findCrises, marketIndex } from "../../forecast/crises.ts";
 import type { History } from "../../forecast/history.ts";
 import { anchorsOf } from "../anchors.ts";

@@ -1,4 +1,4 @@
-import { formatHour } from "../../../market-data/hours.ts";
+import { formatHour } from "../../../scripts/market-data/hours.ts";
 import type { CrisisResult } from "../backtest.ts";
 import type { Group } from "../judge/compare.ts";
 import type { Outcome } from "../replay.ts";

@@ -1,5 +1,5 @@
-import { table, writeReport } from "../../../command-line/report.ts";
-import { formatHour } from "../../../market-data/hours.ts";
+import { table, writeReport } from "../../../scripts/command-line/report.ts";
+import { formatHour } from "../../../scripts/market-data/hours.ts";
 import { percent } from "../../cells.ts";
 import { DAMAGE_HEADS, DAMAGES } from "../judge/curve.ts";
 import type { Damage } from "../judge/curve.ts";

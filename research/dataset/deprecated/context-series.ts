@@ -1,4 +1,4 @@
-import { RollingSums } from "../../../../committee/features/series.ts";
+import { RollingSums } from "../../../committee/scoring/features/series.ts";
 
 /** Sum and mean of the last `hours` values at constant cost; exact, because values are counted as integers. */
 export class RollingTotal {

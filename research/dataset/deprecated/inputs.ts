@@ -1,5 +1,5 @@
 import type { ContextSample } from "./context.ts";
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { onGrid } from "../../monitors/sources/series.ts";
 import type { Series } from "../../monitors/sources/series.ts";
 

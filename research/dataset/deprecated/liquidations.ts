@@ -1,5 +1,5 @@
-import type { Row } from "../../../market-data/table.ts";
-import { HOUR_S } from "../../../market-data/hours.ts";
+import type { Row } from "../../../scripts/market-data/table.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { plainSeries } from "../../monitors/sources/series.ts";
 import type { Observation, Series } from "../../monitors/sources/series.ts";
 import { contextSource } from "./source.ts";

@@ -1,6 +1,6 @@
-import type { Row } from "../../../market-data/table.ts";
+import type { Row } from "../../../scripts/market-data/table.ts";
 import { confirmJumps } from "../../monitors/sources/series.ts";
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import type { Observation, Series } from "../../monitors/sources/series.ts";
 import { contextSource, holesIn } from "./source.ts";
 

@@ -4,10 +4,10 @@ import { PANEL_COLUMNS, PANEL_FEATURES, PANEL_GROUPS, PANEL_SCHEMA_HASH } from "
 import type { PanelFeature } from "./panel-schema.ts";
 import type { AssetSeries } from "../asset-series.ts";
 import { confirmJumps, onGrid } from "../../monitors/sources/series.ts";
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import type { Observation } from "../../monitors/sources/series.ts";
 import { ParquetTable } from "../parquet-table.ts";
-import type { HourlyCloses } from "../../../market-data/hour-grid.ts";
+import type { HourlyCloses } from "../../../scripts/market-data/hour-grid.ts";
 
 export const PANEL_CONTEXT_FILE = "panel-context.parquet";
 

@@ -1,4 +1,4 @@
-import { PriceSeries, RollingSums } from "../../../../committee/features/series.ts";
+import { PriceSeries, RollingSums } from "../../../committee/scoring/features/series.ts";
 
 const WEEK = 168;
 const MONTH = 720;

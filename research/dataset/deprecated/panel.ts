@@ -1,6 +1,6 @@
 import { LEAD_HOURS, LEADERS, PANEL_COLUMNS, PANEL_FEATURES, PANEL_GROUPS } from "./panel-schema.ts";
 import { PanelSeries, RollingBeta, RollingCorrelation } from "./panel-series.ts";
-import type { HourlySample } from "../../../../committee/features/engine.ts";
+import type { HourlySample } from "../../../committee/scoring/features/engine.ts";
 
 /** A cross-section of fewer assets says nothing. */
 const MIN_ASSETS = 5;

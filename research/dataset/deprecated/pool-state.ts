@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { plainSeries } from "../../monitors/sources/series.ts";
 import type { Observation, Series } from "../../monitors/sources/series.ts";
 import { contextSource } from "./source.ts";

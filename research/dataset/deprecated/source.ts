@@ -1,6 +1,6 @@
-import { findFile } from "../../../market-data/file.ts";
-import { readRows } from "../../../market-data/table.ts";
-import type { Row } from "../../../market-data/table.ts";
+import { findFile } from "../../../scripts/market-data/file.ts";
+import { readRows } from "../../../scripts/market-data/table.ts";
+import type { Row } from "../../../scripts/market-data/table.ts";
 import type { Series, SourceFile } from "../../monitors/sources/series.ts";
 
 /** Counts faults by name while a file is read. */

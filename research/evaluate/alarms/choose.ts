@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { writeFileSync } from "node:fs";
 import { findCrises, knownCrises, marketIndex } from "../../forecast/crises.ts";
 import { forecast } from "../../forecast/forecast.ts";
@@ -6,7 +6,7 @@ import type { Forecaster } from "../../forecast/manifest.ts";
 import { hourIndex } from "../../forecast/history.ts";
 import type { History } from "../../forecast/history.ts";
 import { usableRows } from "../../forecast/rows.ts";
-import { MARKET_ASSETS } from "../../../market-data/panel.ts";
+import { MARKET_ASSETS } from "../../../scripts/market-data/panel.ts";
 import { ALARM_EVENT_BPS, alarmsAt, judgeAlarms, BUDGETS, MAX_SHARE } from "./judge.ts";
 import type { AlarmTruth } from "./judge.ts";
 import { ResearchError } from "../../errors.ts";

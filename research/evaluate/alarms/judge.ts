@@ -1,4 +1,4 @@
-import { MARKET_ASSETS } from "../../../market-data/panel.ts";
+import { MARKET_ASSETS } from "../../../scripts/market-data/panel.ts";
 import type { Crisis } from "../../forecast/crises.ts";
 import type { History } from "../../forecast/history.ts";
 import type { Rows } from "../../forecast/rows.ts";

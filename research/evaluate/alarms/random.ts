@@ -1,4 +1,4 @@
-import { createRandom } from "../../../simulation/random.ts";
+import { createRandom } from "../../../scripts/simulation/random.ts";
 import { judgeAlarms } from "./judge.ts";
 import type { AlarmTruth } from "./judge.ts";
 

@@ -1,5 +1,5 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
-import { MARKET_ASSETS } from "../../../market-data/panel.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
+import { MARKET_ASSETS } from "../../../scripts/market-data/panel.ts";
 import { committeeAt, probabilitiesAt } from "../../forecast/committee.ts";
 import type { Crisis } from "../../forecast/crises.ts";
 import { forecast } from "../../forecast/forecast.ts";

@@ -1,4 +1,4 @@
-import { createRandom } from "../../../simulation/random.ts";
+import { createRandom } from "../../../scripts/simulation/random.ts";
 import { calibrationLine } from "../../metrics/calibration.ts";
 import { mean, logit } from "../../metrics/probability.ts";
 import { averagePrecision, rank, rocAuc, correlation } from "../../metrics/ranking.ts";

@@ -1,4 +1,4 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { inSeconds } from "../../forecast/crises.ts";
 import type { NamedRange } from "../../forecast/crises.ts";
 import { forecast } from "../../forecast/forecast.ts";
@@ -12,8 +12,8 @@ import type { Subject, SubjectKind } from "../subjects.ts";
 import { FHS } from "./quantiles.ts";
 import { judgeSlices } from "./slices.ts";
 import type { Slice, SliceFigures } from "./slices.ts";
-import { toScoreBps } from "../../../../committee/inference/score.ts";
-import { weightedMedian } from "../../../../committee/quorum/aggregate.ts";
+import { toScoreBps } from "../../../committee/scoring/inference/score.ts";
+import { weightedMedian } from "../../../committee/consensus/quorum/aggregate.ts";
 import { probabilitiesAt } from "../../forecast/committee.ts";
 import type { Forecast } from "../../forecast/forecast.ts";
 import type { Rows } from "../../forecast/rows.ts";

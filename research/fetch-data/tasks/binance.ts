@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { PANEL } from "../../../market-data/panel.ts";
+import { PANEL } from "../../../scripts/market-data/panel.ts";
 import { FetchDataError } from "../errors.ts";
 import type { Row } from "../store.ts";
 import { fromApi } from "./task.ts";

@@ -1,5 +1,5 @@
 import { LagRing } from "./lag-ring.ts";
-import { RollingMax, RollingSums } from "../../../../committee/features/series.ts";
+import { RollingMax, RollingSums } from "../../../committee/scoring/features/series.ts";
 
 /** Deviations are counted in hundredths of a bps: sums of their squares are exact integers. */
 const UNITS_PER_BPS = 100;

@@ -1,6 +1,6 @@
 import { LagRing } from "./lag-ring.ts";
 import { writeMonitorRow, RESERVE_FEATURES } from "./schemas.ts";
-import { RollingMax, RollingSums } from "../../../../committee/features/series.ts";
+import { RollingMax, RollingSums } from "../../../committee/scoring/features/series.ts";
 
 const WEEK = 168;
 const BRIDGE_HOURS = 3;

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { featureIndex, FEATURES } from "../../../../committee/features/schema.ts";
+import { featureIndex, FEATURES } from "../../../committee/scoring/features/schema.ts";
 
 /** One input of a monitor: what it is, its unit, and the bounds that the engine clips to. */
 export interface MonitorFeature {

@@ -1,7 +1,7 @@
-import { HOUR_S } from "../../../market-data/hours.ts";
-import { findFile } from "../../../market-data/file.ts";
-import { readRows } from "../../../market-data/table.ts";
-import type { Row } from "../../../market-data/table.ts";
+import { HOUR_S } from "../../../scripts/market-data/hours.ts";
+import { findFile } from "../../../scripts/market-data/file.ts";
+import { readRows } from "../../../scripts/market-data/table.ts";
+import type { Row } from "../../../scripts/market-data/table.ts";
 
 /** A value and the moment (unix s) from which anyone could have known it. */
 export interface Observation {

@@ -1,4 +1,4 @@
-import { speakingIn } from "../../../../committee/governance/proposals/score.ts";
+import { speakingIn } from "../../../committee/proposals/score.ts";
 import { clopperPearson } from "./leave-out.ts";
 import { calibrationOf, catching, scoreOf, allMonths } from "./sample.ts";
 import type { Sample, Case } from "./sample.ts";

@@ -1,4 +1,4 @@
-import { distanceTo, voteFeatures } from "../../../../committee/governance/proposals/usual-votes.ts";
+import { distanceTo, voteFeatures } from "../../../committee/proposals/usual-votes.ts";
 import { fitUsualVotes } from "./fit.ts";
 import { percentileOf } from "./attacks.ts";
 import { allMonths, daosOf, calibrationOf, catching, scoreOf } from "./sample.ts";

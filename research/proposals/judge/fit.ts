@@ -1,11 +1,11 @@
-import { RULES } from "../../../../committee/governance/proposals/rules/rules.ts";
-import type { RuleId } from "../../../../committee/governance/proposals/rules/rules.ts";
-import type { RuleRate, RuleRates } from "../../../../committee/governance/proposals/calibration.ts";
-import type { Findings } from "../../../../committee/governance/proposals/score.ts";
-import type { ProposalSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
-import { distanceTo, scaled, voteFeatures } from "../../../../committee/governance/proposals/usual-votes.ts";
+import { RULES } from "../../../committee/proposals/rules/rules.ts";
+import type { RuleId } from "../../../committee/proposals/rules/rules.ts";
+import type { RuleRate, RuleRates } from "../../../committee/proposals/calibration.ts";
+import type { Findings } from "../../../committee/proposals/score.ts";
+import type { ProposalSnapshot } from "../../../committee/proposals/snapshot.ts";
+import { distanceTo, scaled, voteFeatures } from "../../../committee/proposals/usual-votes.ts";
 import { median } from "../benign.ts";
-import type { UsualVotes } from "../../../../committee/governance/proposals/usual-votes.ts";
+import type { UsualVotes } from "../../../committee/proposals/usual-votes.ts";
 
 /** What the rules found in a benign proposal: the severity of each, null where it abstained. */
 interface BenignFindings {

@@ -1,11 +1,11 @@
-import type { Calibration } from "../../../../committee/governance/proposals/calibration.ts";
-import type { ReadProposal } from "../../../../committee/governance/proposals/rules/rule.ts";
-import { unusualVote } from "../../../../committee/governance/proposals/rules/votes.ts";
-import { combine, findingsOf, readProposal } from "../../../../committee/governance/proposals/score.ts";
-import type { Findings, ProposalScore } from "../../../../committee/governance/proposals/score.ts";
-import type { ProposalSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
+import type { Calibration } from "../../../committee/proposals/calibration.ts";
+import type { ReadProposal } from "../../../committee/proposals/rules/rule.ts";
+import { unusualVote } from "../../../committee/proposals/rules/votes.ts";
+import { combine, findingsOf, readProposal } from "../../../committee/proposals/score.ts";
+import type { Findings, ProposalScore } from "../../../committee/proposals/score.ts";
+import type { ProposalSnapshot } from "../../../committee/proposals/snapshot.ts";
 import { fitUsualVotes, ratesOf, severitiesOf } from "./fit.ts";
-import type { UsualVotes } from "../../../../committee/governance/proposals/usual-votes.ts";
+import type { UsualVotes } from "../../../committee/proposals/usual-votes.ts";
 import type { BenignProposal } from "../benign.ts";
 import { MECHANICS, STRENGTHS, drawn } from "../mechanics/mechanics.ts";
 import type { Mechanic } from "../mechanics/world.ts";

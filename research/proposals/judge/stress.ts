@@ -1,6 +1,6 @@
-import { ASSUMED_RATE, weightOf } from "../../../../committee/governance/proposals/calibration.ts";
-import type { Calibration } from "../../../../committee/governance/proposals/calibration.ts";
-import { RULES } from "../../../../committee/governance/proposals/rules/rules.ts";
+import { ASSUMED_RATE, weightOf } from "../../../committee/proposals/calibration.ts";
+import type { Calibration } from "../../../committee/proposals/calibration.ts";
+import { RULES } from "../../../committee/proposals/rules/rules.ts";
 import { allMonths, calibrationOf, catching, scoreOf } from "./sample.ts";
 import type { Sample } from "./sample.ts";
 

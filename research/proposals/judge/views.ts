@@ -1,5 +1,5 @@
-import { decodeActions } from "../../../../committee/governance/proposals/decode/calls.ts";
-import type { ProposalSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
+import { decodeActions } from "../../../committee/proposals/decode/calls.ts";
+import type { ProposalSnapshot } from "../../../committee/proposals/snapshot.ts";
 
 export type ViewId = "all" | "recorded" | "half" | "before";
 

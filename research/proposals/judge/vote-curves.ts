@@ -1,6 +1,6 @@
 // Deprecated: only the entry `sequences` of `npm run proposals -- --json` needs this file.
-import type { ProposalSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
-import { ratio, sum, tally } from "../../../../committee/governance/proposals/tally.ts";
+import type { ProposalSnapshot } from "../../../committee/proposals/snapshot.ts";
+import { ratio, sum, tally } from "../../../committee/proposals/tally.ts";
 
 /** Points of the voting period at which a vote's course is read. */
 const POINTS = 12;

@@ -1,5 +1,5 @@
-import { parseSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
-import type { ProposalSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
+import { parseSnapshot } from "../../../committee/proposals/snapshot.ts";
+import type { ProposalSnapshot } from "../../../committee/proposals/snapshot.ts";
 import {
   audius,
   compound289,

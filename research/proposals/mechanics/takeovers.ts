@@ -1,4 +1,4 @@
-import type { Hex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
 import { act, actor, attackers, call, fresh, honest, known, stage, wallet } from "./world.ts";
 import type { Mechanic } from "./world.ts";
 

@@ -1,6 +1,6 @@
 import { Interface, id } from "ethers";
-import type { Hex } from "../../../../committee/lib/hex.ts";
-import type { ProposalJson } from "../../../../committee/governance/proposals/snapshot.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import type { ProposalJson } from "../../../committee/proposals/snapshot.ts";
 
 /** A proposal as a fixture: what parseSnapshot reads, drawn in code so that its calldata is real. */
 export interface Mechanic {

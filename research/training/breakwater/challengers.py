@@ -5,7 +5,7 @@ with its seed and calibration months, so that the net and its window alone diffe
 To try another model:
 
 1. Describe it here. It may read only what a node can compute. `npm run train` installs the packages and builds the data set.
-2. Compare it on the three years before 2023-07. Do not choose by the test year. In committee/training:
+2. Compare it on the three years before 2023-07. Do not choose by the test year. In research/training:
    .venv/bin/python walk_forward.py --dataset build/dataset --out build/walk.json --challengers
 3. To have it judged beside the members, run `npm run train` with `--only challengers`, then `npm run evaluate` with
    `--challengers`. No node loads a challenger.

@@ -73,7 +73,7 @@ def familiarity(x: np.ndarray) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
 
 
 def distances(x: np.ndarray, mean: np.ndarray, scale: np.ndarray, precision: np.ndarray) -> np.ndarray:
-    """Squared Mahalanobis distances, as committee/inference/manifest.ts computes them."""
+    """Squared Mahalanobis distances, as committee/scoring/inference/manifest.ts computes them."""
     z = (x - mean) / scale
     return np.einsum("ni,ij,nj->n", z, precision, z)
 

@@ -1,4 +1,4 @@
-"""The data set that scripts/research/dataset.ts wrote, as arrays. Features are read, never computed here."""
+"""The data set that research/dataset.ts wrote, as arrays. Features are read, never computed here."""
 
 import hashlib
 import json

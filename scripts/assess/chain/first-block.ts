@@ -1,8 +1,8 @@
 import { ChainError } from "../../../committee/chain/errors.ts";
 import type { RawLog } from "../../../committee/chain/logs.ts";
 import { quantity } from "../../../committee/chain/rpc.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
-import { findSnapshotBlock } from "../../../committee/market/rounds.ts";
+import type { Block } from "../../../committee/chain/chain-reader.ts";
+import { findSnapshotBlock } from "../../../committee/chain/rounds.ts";
 import { id } from "ethers";
 import { hasCode } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";

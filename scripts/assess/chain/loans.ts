@@ -1,7 +1,7 @@
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import type { Block } from "../../../committee/chain/chain-reader.ts";
 import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { PoolBook, PoolDeps, Search } from "../../../committee/pool/reader.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";

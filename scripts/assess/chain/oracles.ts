@@ -5,9 +5,9 @@ import type { View } from "../../../committee/lib/calls.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../../committee/market/feed.ts";
-import { readOptionalView, readOptionalViews } from "../../../committee/market/views.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../../committee/chain/feeds/feed.ts";
+import { readOptionalView, readOptionalViews } from "../../../committee/chain/views.ts";
 import type { Link } from "../subject.ts";
 import { familyOf, linkOf, seriesOf } from "../symbols.ts";
 

@@ -1,6 +1,6 @@
 import { Abi } from "../../../committee/lib/calls.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import { providerAbi, scaledTokenAbi } from "../../../committee/pool/aave/abi.ts";
 import { addressAt } from "../../../committee/pool/gauge.ts";
 import { findPool, KINDS_OF_POOL, PROTOCOLS } from "../../../committee/pool/protocols.ts";

@@ -1,7 +1,7 @@
 import { ZeroHash } from "ethers";
 import { isRefused, readStretchesBack } from "../../../committee/chain/logs.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import type { Block } from "../../../committee/chain/chain-reader.ts";
 import type { Progress } from "../../../committee/pool/reader.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { startProgress } from "../../command-line/terminal.ts";

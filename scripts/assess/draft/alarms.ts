@@ -1,4 +1,4 @@
-import type { ScoreRange } from "../../../committee/protection/terms.ts";
+import type { ScoreRange } from "../../../committee/jobs/deleverager/terms.ts";
 import type { RungParameters } from "../../deploy/policies.ts";
 import { scoreReachedIn } from "./bands.ts";
 import type { ScoreHistory } from "./bands.ts";

@@ -1,4 +1,4 @@
-import type { Model } from "../../../committee/inference/model.ts";
+import type { Model } from "../../../committee/scoring/inference/model.ts";
 import { percent } from "../../../committee/lib/words.ts";
 import { GUARDED_FALL_BPS, liquidationBufferBps } from "../../deploy/markets.ts";
 import { MOST_MARKETS } from "../../deploy/parameters.ts";

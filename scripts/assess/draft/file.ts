@@ -1,6 +1,6 @@
 import { getAddress } from "ethers";
 import { z } from "zod";
-import { NEWEST_FORECASTERS } from "../../../committee/inference/forecasters.ts";
+import { NEWEST_FORECASTERS } from "../../../committee/scoring/inference/forecasters.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { CapsParameters } from "../../deploy/caps-policy.ts";
 import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";

@@ -1,7 +1,7 @@
-import { createFeatureEngine } from "../../../committee/features/engine.ts";
-import type { Model } from "../../../committee/inference/model.ts";
-import { probabilityAt, toScoreBps } from "../../../committee/inference/score.ts";
-import { aggregate } from "../../../committee/quorum/aggregate.ts";
+import { createFeatureEngine } from "../../../committee/scoring/features/engine.ts";
+import type { Model } from "../../../committee/scoring/inference/model.ts";
+import { probabilityAt, toScoreBps } from "../../../committee/scoring/inference/score.ts";
+import { aggregate } from "../../../committee/consensus/quorum/aggregate.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { ENOUGH_DAYS } from "./bands.ts";
 import type { ScoreHistory } from "./bands.ts";

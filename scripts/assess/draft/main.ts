@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { getAddress } from "ethers";
-import { modelFolder, modelNames } from "../../../committee/inference/manifest.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
+import { modelFolder, modelNames } from "../../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
-import { readMember } from "../../../committee/operator/keys.ts";
+import { readMember } from "../../../committee/commands/keys.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { HOUR_S } from "../../market-data/hours.ts";

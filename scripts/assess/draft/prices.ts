@@ -1,9 +1,9 @@
-import { WARMUP_HOURS, MAX_SPAN_HOURS } from "../../../committee/features/engine.ts";
-import type { Model } from "../../../committee/inference/model.ts";
+import { WARMUP_HOURS, MAX_SPAN_HOURS } from "../../../committee/scoring/features/engine.ts";
+import type { Model } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { seePeg } from "../../../committee/scores/peg.ts";
-import { DOLLAR } from "../../../committee/scores/pool/types.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import { seePeg } from "../../../committee/scoring/scores/peg.ts";
+import { DOLLAR } from "../../../committee/scoring/scores/pool/types.ts";
 import { startProgress } from "../../command-line/terminal.ts";
 import { readCloses } from "../../market-data/closes.ts";
 import { HOUR_S } from "../../market-data/hours.ts";

@@ -1,7 +1,7 @@
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { tokenAbi } from "../../../committee/lib/token.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { readOptionalView, readOptionalViews, readView, readViews } from "../../../committee/market/views.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import { readOptionalView, readOptionalViews, readView, readViews } from "../../../committee/chain/views.ts";
 import {
   decodeConfiguration,
   EMODES,

@@ -1,6 +1,6 @@
-import { createFeatureEngine } from "../../../committee/features/engine.ts";
-import { modelFolder } from "../../../committee/inference/manifest.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
+import { createFeatureEngine } from "../../../committee/scoring/features/engine.ts";
+import { modelFolder } from "../../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { chanceOfLoan } from "../../../committee/page/borrower/chance.ts";

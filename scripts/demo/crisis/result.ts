@@ -1,4 +1,4 @@
-import type { HookAction } from "../../../committee/keeping/hooks/actions.ts";
+import type { HookAction } from "../../../committee/jobs/hooks/actions.ts";
 import type { PoolState } from "../../../committee/page/types.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { HOUR_S, formatHour } from "../../market-data/hours.ts";

@@ -1,6 +1,6 @@
-import { RULE_NAMES, RULES, THRESHOLDS } from "../../../committee/tripwires/rules.ts";
-import type { Reading, RuleName } from "../../../committee/tripwires/rules.ts";
-import type { TripwiresState } from "../../../committee/tripwires/types.ts";
+import { RULE_NAMES, RULES, THRESHOLDS } from "../../../committee/jobs/tripwires/rules.ts";
+import type { Reading, RuleName } from "../../../committee/jobs/tripwires/rules.ts";
+import type { TripwiresState } from "../../../committee/jobs/tripwires/types.ts";
 import type { Common, Hour } from "../recording.ts";
 import { pricesOf } from "./stories.ts";
 import type { Story } from "./stories.ts";

@@ -1,6 +1,6 @@
 import { AbiCoder, keccak256, MaxUint256 } from "ethers";
-import { RUNGS } from "../../../committee/keeping/orders/order.ts";
-import { MARKET_KIND } from "../../../committee/market/roster.ts";
+import { RUNGS } from "../../../committee/consensus/orders/order.ts";
+import { MARKET_KIND } from "../../../committee/chain/roster.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { assetMarketId } from "../../deploy/markets.ts";
 import { addressOf, callOf } from "../../deploy/plan.ts";

@@ -1,4 +1,4 @@
-import type { ModelManifest } from "../../../committee/inference/manifest.ts";
+import type { ModelManifest } from "../../../committee/scoring/inference/manifest.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
 import { mintDemoBonds } from "../../deploy/bonds.ts";
 import { deployBreakwater } from "../../deploy/breakwater.ts";

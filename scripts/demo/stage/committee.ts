@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity } from "ethers";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PageState, PoolState } from "../../../committee/page/types.ts";
-import { unpackScores } from "../../../committee/report/scores.ts";
+import { unpackScores } from "../../../committee/consensus/report/scores.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
 import type { Breakwater } from "../../deploy/breakwater.ts";
 import { addressOf } from "../../deploy/plan.ts";

@@ -3,9 +3,9 @@
 import { loadConfig, requireSeat } from "../../../committee/config.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { useFastCrypto } from "../../../committee/lib/fast-crypto.ts";
-import { startNode } from "../../../committee/node.ts";
-import { openParts } from "../../../committee/parts.ts";
-import type { RunningNode } from "../../../committee/running-node.ts";
+import { startNode } from "../../../committee/node/node.ts";
+import { openParts } from "../../../committee/node/parts.ts";
+import type { RunningNode } from "../../../committee/node/running-node.ts";
 
 /** Whatever has not closed after this time is cut off. */
 const STOP_MS = 900;

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
 
 /** With type information the linter fills Node's default heap of 4 GB, and then spends much of its time collecting garbage. */
 const LARGER_HEAP = ["--max-old-space-size=6144", "--max-semi-space-size=64"];
@@ -10,7 +10,7 @@ const CHECKS: readonly (readonly [string, string, ...string[]])[] = [
   ["types", "tsc", "--project", "."],
   ["types of the page", "tsc", "--project", "test/app"],
   ["format", "prettier", "--check", "--log-level", "warn", "."],
-  ["guarantees", "node", "scripts/docs/guarantees.ts", "--check"],
+  ["guarantees", "node", "scripts/tools/docs/guarantees.ts", "--check"],
 ];
 
 const command = defineCommand({

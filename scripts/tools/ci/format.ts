@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
 
 const command = defineCommand({
   call: "npm run format --",

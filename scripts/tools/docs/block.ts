@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { BreakwaterError, messageOf } from "../../committee/lib/errors.ts";
-import { claimFile } from "../command-line/claim.ts";
+import { BreakwaterError, messageOf } from "../../../committee/lib/errors.ts";
+import { claimFile } from "../../command-line/claim.ts";
 
 const END = "<!-- end -->";
 

@@ -1,20 +1,20 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { extname } from "node:path";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FILE } from "../../committee/lib/command-line/values.ts";
-import { percent } from "../../committee/lib/words.ts";
-import { runCommand } from "../command-line/run.ts";
-import type { DaoResult, GovernanceResult, ProposalResult } from "../demo/governance/result.ts";
-import { ended, lostInWords, passedInWords, votesInWords } from "../demo/governance/words.ts";
-import { count } from "../demo/screen.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { FILE } from "../../../committee/lib/command-line/values.ts";
+import { percent } from "../../../committee/lib/words.ts";
+import { runCommand } from "../../command-line/run.ts";
+import type { DaoResult, GovernanceResult, ProposalResult } from "../../demo/governance/result.ts";
+import { ended, lostInWords, passedInWords, votesInWords } from "../../demo/governance/words.ts";
+import { count } from "../../demo/screen.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { runDemo } from "./run-demo.ts";
 
 const PAGE = "docs/governance.md";
 
 const command = defineCommand({
-  call: "node scripts/setup/run.mjs scripts/docs/governance.ts",
+  call: "node scripts/tools/setup/run.mjs scripts/tools/docs/governance.ts",
   about: `Runs the scenario of the DAO's six proposals and writes what came of it into ${PAGE}, with its picture.
 Takes two to three minutes.`,
   options: { run: { value: FILE, about: "the JSON object of a run that is done, instead of a new run" } },

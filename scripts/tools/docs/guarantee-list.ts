@@ -125,11 +125,11 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   M5: [
     "A raise of a vault's cap that was submitted before Breakwater lowered it, and still waits, is revoked: on MetaMorpho at once, on a Vault V2 by the nodes. A later raise stays.",
-    "`MetaMorphoVaultAdapter._lower`; `MorphoVaultV2Adapter.revokeRaise`: `NotRevocable`; `committee/keeping/vaults/`",
+    "`MetaMorphoVaultAdapter._lower`; `MorphoVaultV2Adapter.revokeRaise`: `NotRevocable`; `committee/jobs/hooks/vaults/`",
   ],
   M6: [
     "Nodes withdraw from a frozen Blue market as loans are repaid. They take turns, pay only for what is still undone, and say what they cannot do. A call that is over the cap on fees holds up no other.",
-    "`committee/keeping/vaults/`: the check `vaults`",
+    "`committee/jobs/hooks/vaults/`: the check `vaults`",
   ],
   M7: [
     "A freeze closes a MetaMorpho vault to deposits until an allocator opens it again, so nobody can buy shares to take what the freeze withdrew. Withdrawals stay open. A cap of 0 with open deposits is no freeze.",
@@ -210,55 +210,55 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   E4: ["The executor keeps no token and no aToken that an order brings.", "`KeeperExecutor._sweep`"],
   K1: [
     "The keeper sends only what it has simulated, and only if the gain covers the gas. While a price or the cost of gas is unknown, it repays nothing.",
-    "`committee/protection/trials.ts`, `packing.ts`, `cost.ts`",
+    "`committee/jobs/deleverager/trials.ts`, `packing.ts`, `cost.ts`",
   ],
   K2: [
     "At most one of its transactions waits at a time, across restarts too. One that a block leaves out is replaced at a higher tip, as far as the gain pays for that.",
-    "`committee/protection/sender.ts`, `committee/chain/send.ts`",
+    "`committee/jobs/deleverager/sender.ts`, `committee/chain/send.ts`",
   ],
   K3: [
     "It shares no account with reports, orders and hooks, and nothing of the node waits for it.",
-    "`committee/protection/assemble.ts`",
+    "`committee/jobs/deleverager/assemble.ts`",
   ],
   K4: [
     "A loan that it cannot read or repay holds up no other. Once it knows the loans, the requests of a look are bounded.",
-    "`committee/protection/watchlist.ts`, `turns.ts`, `trials.ts`",
+    "`committee/jobs/deleverager/watchlist.ts`, `turns.ts`, `trials.ts`",
   ],
   K5: [
     "It repays no loan with more than dust of an asset on which one of its node's tripwires has tripped.",
-    "`committee/protection/offers.ts`",
+    "`committee/jobs/deleverager/offers.ts`",
   ],
   K6: [
     "It keeps collateral only where no route is deep and no thin one sells it, and only of the assets and within the limits that its operator accepts. What it holds counts at cost, across restarts too, and an unknown cost leaves no room.",
-    "`committee/protection/capital.ts`, `purchases.ts`, `sender.ts`",
+    "`committee/jobs/deleverager/capital.ts`, `purchases.ts`, `sender.ts`",
   ],
   K7: [
     "A loan that stays due, is blocked or was liquidated under terms fails its check. A stranger's dust loan does not.",
-    "`committee/protection/backlog.ts`, `liquidations.ts`",
+    "`committee/jobs/deleverager/backlog.ts`, `liquidations.ts`",
   ],
   K8: [
     "A due loan with n due loans ahead of it is quoted within n / 30 + 1 looks, whatever they promise. One that pays but twice finds no room gets a reserved place in a batch, the longest waiting first.",
-    "`committee/protection/turns.ts`, `pairs.ts`, `batch-plan.ts`",
+    "`committee/jobs/deleverager/turns.ts`, `pairs.ts`, `batch-plan.ts`",
   ],
   K9: [
     "It remembers the pools that failed, and never leaves out the deepest route. Liquidity that was added in the last ten blocks counts as no depth.",
-    "`committee/protection/exchange.ts`, `depth.ts`, `failures.ts`",
+    "`committee/jobs/deleverager/exchange.ts`, `depth.ts`, `failures.ts`",
   ],
   K10: [
     "It sends no transaction whose failure could take the gas that it has lost in the last hour past `deleverager.failureGasPerHour`. A pool that fails a whole batch counts against no loan, and spaced probes try the loans that have used up their share. After a restart it counts the orders that failed, but not those that were skipped.",
-    "`committee/protection/failures.ts`, `packing.ts`, `past-losses.ts`",
+    "`committee/jobs/deleverager/failures.ts`, `packing.ts`, `past-losses.ts`",
   ],
   K11: [
     "It fits each batch to the endpoint's cap on fees, with gas limits from the chain. If not even one repayment fits, its check says so.",
-    "`committee/protection/packing.ts`, `gas-needs.ts`, `state.ts`",
+    "`committee/jobs/deleverager/packing.ts`, `gas-needs.ts`, `state.ts`",
   ],
   K12: [
     "The web app calls no loan protected that the keeper reports as overdue or blocked, and none at all while the keeper is stopped or behind the chain.",
-    "`committee/protection/assess.ts`, `looks.ts`, `committee/page/borrower/answers.ts`",
+    "`committee/jobs/deleverager/assess.ts`, `looks.ts`, `committee/page/borrower/answers.ts`",
   ],
   K13: [
     "It reads a loan again once an event names it, prices or interest may have made it due, the pool's ratios change or the chain reorganises. Without logs it reads all loans in turn. A loan whose event an endpoint hides is read within an hour, among up to 18,000.",
-    "`committee/protection/changes.ts`, `watchlist.ts`",
+    "`committee/jobs/deleverager/changes.ts`, `watchlist.ts`",
   ],
   V1: [
     "A proposal's risk class is fixed once, before the second half of its vote. No later score, call or setting changes it.",
@@ -286,7 +286,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   P1: [
     "A pool's score is high if loans have just gone under water or are likely to, whether or not anybody liquidates them.",
-    "`Simulation` in committee/scores/pool/: each loan's bad debt at its worst hour",
+    "`Simulation` in committee/scoring/scores/pool/: each loan's bad debt at its worst hour",
   ],
   P2: [
     "Bad debt that is more than a day old adds nothing to a pool's score. What it grows by does.",
@@ -312,7 +312,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   W1: [
     "A price that depends on a feed never confirms that feed, whether it depends on it through an adapter, a rate or the asset that a DEX pool quotes in. The one exception is a DEX pool between two assets whose adapters hide a common feed that nobody names.",
-    "`traceFeeds` and `judgeSources` in committee/tripwires/",
+    "`traceFeeds` and `judgeSources` in committee/jobs/tripwires/",
   ],
   W2: [
     "A DEX pool's price counts only with liquidity at that price. A pool that is sold out is an upper bound.",

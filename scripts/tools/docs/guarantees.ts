@@ -1,8 +1,8 @@
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
+import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
 import { isLong } from "../hardhat/test-files.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";

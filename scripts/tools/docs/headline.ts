@@ -1,6 +1,6 @@
-import type { CrisisResult } from "../demo/crisis/result.ts";
-import type { IncidentSum } from "../demo/incident/result.ts";
-import { count } from "../demo/screen.ts";
+import type { CrisisResult } from "../../demo/crisis/result.ts";
+import type { IncidentSum } from "../../demo/incident/result.ts";
+import { count } from "../../demo/screen.ts";
 import { pageTable } from "./block.ts";
 
 /** The runs that the README shows. */

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { BreakwaterError } from "../../../committee/lib/errors.ts";
 
 /** Runs `npm start` with these options and returns the JSON object that it prints. */
 export function runDemo(options: readonly string[]): string {

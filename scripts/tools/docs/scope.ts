@@ -78,7 +78,7 @@ export function scopeTable(): string {
   const rest = globSync("contracts/**/*.sol").filter(
     (file) => !counted.has(file) && !file.startsWith("contracts/testing/"),
   );
-  if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/docs/scope.ts.`);
+  if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/tools/docs/scope.ts.`);
   const fork = smallestFork();
   const lines = fork.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
   return `${pageTable(["scope", "what it does", "lines", "deployed by default"], rows)}

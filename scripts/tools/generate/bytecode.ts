@@ -1,4 +1,4 @@
-import { readArtifact, withoutMetadata } from "../deploy/artifacts.ts";
+import { readArtifact, withoutMetadata } from "../../deploy/artifacts.ts";
 
 /** The hash in a contract's metadata depends on which other files were compiled with it, so it is set to zero. */
 const clearSourceHash = (code: string): string =>

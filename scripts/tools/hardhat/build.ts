@@ -1,4 +1,4 @@
-// Compiles the contracts that a program or a test deploys, or all: `node scripts/hardhat/build.ts scripts/demo/run.ts`.
+// Compiles the contracts that a program or a test deploys, or all: `node scripts/tools/hardhat/build.ts scripts/demo/run.ts`.
 import hre from "hardhat";
 import { FileBuildResultType } from "hardhat/types/solidity";
 import { contractsNamedBy, everyContract } from "./contracts-named-by.ts";

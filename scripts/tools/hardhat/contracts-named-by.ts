@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path";
 import hre from "hardhat";
 import { isProof } from "./plugin.ts";
 
-const ROOT = join(import.meta.dirname, "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..");
 const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
 const NAME = /"([A-Z]\w+)"/g;
 

@@ -1,4 +1,4 @@
-import { toJson } from "../../committee/lib/json.ts";
+import { toJson } from "../../../committee/lib/json.ts";
 import { useFixedGas } from "./fixed-gas.ts";
 
 useFixedGas();

@@ -4,7 +4,7 @@ import type { HardhatRuntimeEnvironment } from "hardhat/types/hre";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult, successfulResult } from "hardhat/utils/result";
 import Mocha from "mocha";
-import { compileFor } from "./compile-for.ts";
+import { compileFor } from "../../command-line/compile-for.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {

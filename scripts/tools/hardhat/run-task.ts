@@ -1,8 +1,18 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { UsageError } from "../../committee/lib/command-line/command.ts";
+import { UsageError } from "../../../committee/lib/command-line/command.ts";
 
-const HARDHAT = join(import.meta.dirname, "..", "..", "node_modules", "hardhat", "dist", "src", "cli.js");
+const HARDHAT = join(
+  import.meta.dirname,
+  "..",
+  "..",
+  "..",
+  "node_modules",
+  "hardhat",
+  "dist",
+  "src",
+  "cli.js",
+);
 
 /** Throws UsageError where the arguments have an option that neither Hardhat nor its task knows. */
 export async function checkOptions(task: string, args: readonly string[]): Promise<void> {

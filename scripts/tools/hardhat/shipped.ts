@@ -30,7 +30,7 @@ export function withShippedCode(output: CompilerOutput): CompilerOutput {
       if (file === undefined || evm === undefined || !/^npm\/@(?:uniswap|safe-global)\//.test(source))
         continue;
       const build = JSON.parse(
-        readFileSync(join(import.meta.dirname, "../../node_modules", file), "utf8"),
+        readFileSync(join(import.meta.dirname, "../../../node_modules", file), "utf8"),
       ) as Build;
       for (const key of ["bytecode", "deployedBytecode"] as const) {
         const code = build[key];

@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 
-const ROOT = join(import.meta.dirname, "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..");
 
 /** What takes seconds, a file or a test: nodes, commands, replays, research. `npm run test:long` runs it. */
 const LONG = /\.long\.test\.ts$/;

@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 
 const [setup, source, packed] = [
   "../setup/run.mjs",
-  "../breakwater.ts",
-  "../../dist/scripts/breakwater.js",
+  "../../breakwater.ts",
+  "../../../dist/scripts/breakwater.js",
 ].map((path) => new URL(path, import.meta.url));
 if (existsSync(setup)) {
   process.argv.splice(2, 0, "--demo", "--no-contracts", fileURLToPath(source));

@@ -1,12 +1,13 @@
-import { appendFileSync, existsSync, globSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import ts from "typescript";
-import { bundlePage } from "../../committee/page/bundle.ts";
-import { namesOfImmutables } from "../deploy/artifacts.ts";
-import type { Artifact } from "../deploy/artifacts.ts";
-import { bundlePanel } from "../dev/server.ts";
+import { bundlePage } from "../../../committee/page/bundle.ts";
+import { namesOfImmutables } from "../../deploy/artifacts.ts";
+import type { Artifact } from "../../deploy/artifacts.ts";
+import { bundlePanel } from "../../dev/server.ts";
 import { writeDeclarations } from "./declarations.ts";
-import { read, ROOT, writeTo } from "./sources.ts";
+import { readReleasedModules, writeForwarders } from "./released-modules.ts";
+import { findFiles, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
 
 type Manifest = Readonly<Record<string, string>> & {
@@ -15,21 +16,19 @@ type Manifest = Readonly<Record<string, string>> & {
 
 /** The package's executable; everything that it runs is packed with it. */
 const ENTRY = "scripts/breakwater.ts";
-/** Released modules that no command imports. */
-const RELEASED = ["committee/protection/batch.ts"];
 /** What the programs read beside their own sources. */
 const DATA = [
   "LICENSE",
   "committee/node.example.json",
-  "committee/**/*.{json,onnx}",
+  "committee/{forecasters,models}/*/*.{json,onnx}",
+  "committee/proposals/*.json",
   "committee/operations/{alerts,prometheus}.yml",
   "scripts/assess/example.csv",
   "scripts/deploy/released.json",
-  "scripts/simulation/**/*.{json,csv,gz}",
+  "scripts/simulation/scenarios/*.json",
   "deployments/parameters/*.json",
   "docs/recordings/*",
 ];
-const NOT_READ = /^committee\/(?:training|calibration|challengers|monitors|package\.json)/;
 
 /**
  * Writes the package `breakwater`: the commands as JavaScript, in the folders of the repository, since Node runs no TypeScript
@@ -38,11 +37,12 @@ const NOT_READ = /^committee\/(?:training|calibration|challengers|monitors|packa
 export async function writeCommands(): Promise<string> {
   const folder = "dist";
   const write = writeTo(folder);
-  const programs = programsFrom([ENTRY, ...RELEASED]);
+  const released = readReleasedModules();
+  const releasedSources = released.flatMap(({ sources }) => sources).filter((file) => file.endsWith(".ts"));
+  const programs = programsFrom([ENTRY, ...releasedSources]);
   for (const [file, text] of programs) write(file.replace(/\.ts$/, ".js"), text);
-  for (const file of DATA.flatMap((pattern) => globSync(pattern, { cwd: ROOT }))) {
-    if (!NOT_READ.test(file)) write(file, readFileSync(join(ROOT, file)));
-  }
+  writeForwarders(released, write);
+  for (const file of DATA.flatMap(findFiles)) write(file, readFileSync(join(ROOT, file)));
   const bundles = { node: await bundlePage("node"), run: await bundlePage("run"), dev: await bundlePanel() };
   for (const [bundle, files] of Object.entries(bundles)) {
     for (const [path, load] of files) {
@@ -54,8 +54,8 @@ export async function writeCommands(): Promise<string> {
   writeArtifacts([...programs.values()].join("\n"), write);
   writeRuntime(write);
   writeUniswap(write);
-  write("hardhat.config.js", read("scripts/pack/hardhat.config.js"));
-  write("README.md", read("scripts/pack/breakwater.md"));
+  write("hardhat.config.js", read("scripts/tools/pack/hardhat.config.js"));
+  write("README.md", read("scripts/tools/pack/breakwater.md"));
   writePages(write);
   const { name, version, description, license, type, dependencies, peerDependencies, peerDependenciesMeta } =
     JSON.parse(read("package.json")) as Manifest;
@@ -117,7 +117,7 @@ const PAGES = ["deployments/README.md", "docs/*.md", "docs/reference/*.md"];
 
 /** The manual; a link to what is not in the package becomes its words. */
 function writePages(write: Write): void {
-  const pages = PAGES.flatMap((pattern) => globSync(pattern, { cwd: ROOT }));
+  const pages = PAGES.flatMap(findFiles);
   for (const page of pages) {
     const text = read(page).replaceAll(LINK, (link: string, words: string, path: string) =>
       path === "" || pages.includes(join(dirname(page), path)) ? link : words,
@@ -131,7 +131,7 @@ const LINK = /!?\[([^\]]*)\]\(([^)#:]*)(?:#[^)]*)?\)/g;
 
 /** The contracts that the programs name, the libraries that they link, and what explorers need of their builds. */
 function writeArtifacts(words: string, write: Write): void {
-  const files = globSync("artifacts/**/*.sol/*.json", { cwd: ROOT });
+  const files = findFiles("artifacts/**/*.sol/*.json");
   const all = new Map(files.map((file) => [basename(file, ".json"), file]));
   const builds = new Map<string, Artifact["immutableReferences"]>();
   const done = new Set<string>();

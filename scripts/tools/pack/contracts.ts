@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { basename } from "node:path";
 import ts from "typescript";
-import { read, ROOT, writeTo } from "./sources.ts";
+import { findFiles, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
 
 interface Deployment {
@@ -22,16 +22,16 @@ const TO_JAVASCRIPT: ts.TranspileOptions = {
 /** Writes the package `@breakwater/contracts`: the folder contracts/ with ABIs and addresses. Returns where it is. */
 export function writeContracts(folder = ".breakwater/pack/contracts"): string {
   const write = writeTo(folder);
-  for (const file of globSync("contracts/**/*.{sol,js,d.ts,toml}", { cwd: ROOT })) {
+  for (const file of findFiles("contracts/**/*.{sol,js,d.ts,toml}")) {
     write(file.slice("contracts/".length), read(file));
   }
   // The repository's own manifest leads imports of testing/ to the sources.
   const manifest = { ...(JSON.parse(read("contracts/package.json")) as object), exports: undefined };
   write("package.json", `${JSON.stringify(manifest, null, 2)}\n`);
   writeTesting(write);
-  for (const file of globSync("docs/example/{*.*,contracts/*,test/*}", { cwd: ROOT }))
+  for (const file of findFiles("docs/example/{*.*,contracts/*,test/*}"))
     write(file.slice("docs/".length), read(file));
-  for (const file of globSync("artifacts/contracts/**/*.sol/*.json", { cwd: ROOT })) {
+  for (const file of findFiles("artifacts/contracts/**/*.sol/*.json")) {
     const { abi } = JSON.parse(read(file)) as { abi: unknown };
     const text = JSON.stringify(abi);
     const name = basename(file, ".json");
@@ -41,7 +41,7 @@ export function writeContracts(folder = ".breakwater/pack/contracts"): string {
     write(`abi/${name}.d.ts`, `export declare const abi: ${text.replaceAll("[", "readonly [")};\n`);
   }
   write("addresses.json", `${JSON.stringify(addresses(), null, 2)}\n`);
-  write("README.md", read("scripts/pack/contracts.md"));
+  write("README.md", read("scripts/tools/pack/contracts.md"));
   write("LICENSE", read("LICENSE"));
   return folder;
 }
@@ -61,7 +61,7 @@ const TYPES = /"\.\.\/\.\.\/types\/ethers-contracts\/(.*)\.ts"/g;
 /** The kit for tests as JavaScript, with the contracts that it deploys and their types. */
 function writeTesting(write: Write): void {
   const typed = new Set(["common"]);
-  for (const file of globSync("contracts/testing/*.ts", { cwd: ROOT })) {
+  for (const file of findFiles("contracts/testing/*.ts")) {
     const path = file.slice("contracts/".length, -".ts".length);
     for (const [, name = ""] of read(file).matchAll(TYPES)) typed.add(name);
     const source = read(file).replaceAll(TYPES, '"./types/$1.js"');
@@ -69,7 +69,7 @@ function writeTesting(write: Write): void {
     write(`${path}.d.ts`, ts.transpileDeclaration(source, TO_JAVASCRIPT).outputText);
   }
   for (const name of typed) write(`testing/types/${name}.d.ts`, read(`types/ethers-contracts/${name}.ts`));
-  for (const file of globSync(`artifacts/contracts/**/{${SUITE.join(",")}}.json`, { cwd: ROOT }))
+  for (const file of findFiles(`artifacts/contracts/**/{${SUITE.join(",")}}.json`))
     write(`testing/artifacts/${basename(file)}`, read(file));
 }
 

@@ -1,9 +1,18 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-export const ROOT = join(import.meta.dirname, "../..");
+export const ROOT = join(import.meta.dirname, "../../..");
 
 export const read = (path: string): string => readFileSync(join(ROOT, path), "utf8");
+
+/** Throws if nothing matches: after a move, a package would otherwise lack the files without a word. */
+export function findFiles(pattern: string): readonly string[] {
+  const files = globSync(pattern, { cwd: ROOT });
+  if (files.length === 0)
+    throw new Error(`No file matches ${pattern}, which a package needs: correct the pattern.`);
+
+  return files;
+}
 
 /** Writes one file of a package; its folder is made when absent. */
 export type Write = (path: string, content: string | Uint8Array) => void;

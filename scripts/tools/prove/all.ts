@@ -1,11 +1,11 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { FOLDER, whole } from "../../committee/lib/command-line/values.ts";
-import { claimFile } from "../command-line/claim.ts";
-import { code, table } from "../command-line/report.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
+import { FOLDER, whole } from "../../../committee/lib/command-line/values.ts";
+import { claimFile } from "../../command-line/claim.ts";
+import { code, table } from "../../command-line/report.ts";
+import { runCommand } from "../../command-line/run.ts";
 import { ProveError } from "./errors.ts";
 
 const PROOFS = ["test", "test:long", "invariants", "static", "symbolic", "snapshots", "coverage", "mutate"];

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FILE } from "../../committee/lib/command-line/values.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { FILE } from "../../../committee/lib/command-line/values.ts";
+import { runCommand } from "../../command-line/run.ts";
 import { runTask } from "../hardhat/run-task.ts";
 import { ProveError } from "./errors.ts";
-import { table } from "../command-line/report.ts";
+import { table } from "../../command-line/report.ts";
 
 const GOAL = 0.99;
 const REPORT = join("coverage", "lcov.info");

@@ -1,6 +1,6 @@
 import { globSync } from "node:fs";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
 import { runTask } from "../hardhat/run-task.ts";
 import { ProveError } from "./errors.ts";
 

@@ -1,6 +1,6 @@
-import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
-import { text, whole } from "../../committee/lib/command-line/values.ts";
+import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
+import { text, whole } from "../../../committee/lib/command-line/values.ts";
 
 const isPattern = (words: string): boolean => {
   try {

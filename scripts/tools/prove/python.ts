@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ProveError } from "./errors.ts";
 
-const ROOT = join(import.meta.dirname, "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..");
 const VENV = join(ROOT, ".breakwater", "prove", "venv");
 const REQUIREMENTS = join(import.meta.dirname, "requirements.txt");
 
@@ -16,7 +16,7 @@ function run(command: string, ...args: string[]): void {
   }
 }
 
-/** Path of a tool of scripts/prove/requirements.txt, installed if it is not there in that version. */
+/** Path of a tool of scripts/tools/prove/requirements.txt, installed if it is not there in that version. */
 export function pythonTool(name: string): string {
   const wanted = readFileSync(REQUIREMENTS, "utf8");
   const marker = join(VENV, "breakwater-requirements.txt");

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
 import { ProveError } from "./errors.ts";
 import type { Surface } from "./snapshots/released.ts";
 

@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ProveError } from "./errors.ts";
 
-export const ROOT = join(import.meta.dirname, "..", "..");
+export const ROOT = join(import.meta.dirname, "..", "..", "..");
 
 interface Compiler {
   readonly compile: (input: string, callbacks?: { import: (path: string) => object }) => string;

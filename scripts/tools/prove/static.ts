@@ -1,5 +1,5 @@
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { runCommand } from "../command-line/run.ts";
+import { defineCommand } from "../../../committee/lib/command-line/command.ts";
+import { runCommand } from "../../command-line/run.ts";
 
 const command = defineCommand({
   call: "npm run prove:static --",

@@ -12,7 +12,7 @@ const FILES = ["hardhat.config.ts", "package-lock.json"];
 function filesBelow(folder, ending) {
   return readdirSync(inRoot(folder), { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return filesBelow(path, ending);
+    if (entry.isDirectory()) return entry.name === ".venv" ? [] : filesBelow(path, ending);
     return entry.name.endsWith(ending) ? [path] : [];
   });
 }
@@ -22,7 +22,7 @@ function fingerprint(purpose) {
     ...FILES,
     ...["contracts", "test", "docs/example/contracts"].flatMap((folder) => filesBelow(folder, ".sol")),
     // Which contracts a program or a test deploys is read from its sources.
-    ...(purpose === "all" ? ["scripts/hardhat"] : ["scripts", "test"]).flatMap((folder) =>
+    ...(purpose === "all" ? ["scripts/tools/hardhat"] : ["scripts", "research", "test"]).flatMap((folder) =>
       filesBelow(folder, ".ts"),
     ),
   ];
@@ -49,7 +49,7 @@ export function compile(node, purpose = "all") {
   const print = fingerprint(purpose);
   if (built[purpose] === print || built.all === fingerprint("all")) return;
   say(purpose === "all" ? "Compiling the contracts." : "Compiling the contracts that this command deploys.");
-  const build = inRoot("scripts", "hardhat", "build.ts");
+  const build = inRoot("scripts", "tools", "hardhat", "build.ts");
   const { status, signal } = spawnSync(node, ["--disable-warning=ExperimentalWarning", build, purpose], {
     cwd: ROOT,
     stdio: ["ignore", "ignore", "inherit"],
@@ -67,7 +67,7 @@ export function markCompiled(purpose = "all", print = fingerprint(purpose)) {
   writeFileSync(MARKER, JSON.stringify({ ...readMarker(), [purpose]: print }));
 }
 
-/** `node scripts/setup/compile.mjs PURPOSE...`: for a program that knows only at its start what it deploys. */
+/** `node scripts/tools/setup/compile.mjs PURPOSE...`: for a program that knows only at its start what it deploys. */
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   try {
     for (const purpose of process.argv.slice(2)) compile(process.execPath, purpose);

@@ -1,9 +1,9 @@
 import { MaxUint256, SigningKey, Wallet, id, toQuantity } from "ethers";
 import { askChain } from "../../../scripts/demo/stage/rpc.ts";
-import { aFeeCap } from "../../committee/protection/aFeeCap.ts";
-import { aSteppedKeeper } from "../../committee/protection/aSteppedKeeper.ts";
-import { openBait, openDecoy } from "../../committee/protection/strangers.ts";
-import type { Bait } from "../../committee/protection/strangers.ts";
+import { aFeeCap } from "../../committee/jobs/deleverager/aFeeCap.ts";
+import { aSteppedKeeper } from "../../committee/jobs/deleverager/aSteppedKeeper.ts";
+import { openBait, openDecoy } from "../../committee/jobs/deleverager/strangers.ts";
+import type { Bait } from "../../committee/jobs/deleverager/strangers.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { BLOCKS, DECIMALS, findPrices } from "./market.ts";
 import type { Asset, Loan, Market, Prices } from "./market.ts";

@@ -1,11 +1,11 @@
 import { MaxUint256, parseUnits } from "ethers";
 import { network } from "hardhat";
-import { suggestBounds } from "../../../committee/protection/terms.ts";
+import { suggestBounds } from "../../../committee/jobs/deleverager/terms.ts";
 import { BOOK } from "../../../scripts/simulation/book.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import type { Random } from "../../../scripts/simulation/random.ts";
 import { quantile } from "../../../scripts/simulation/stage.ts";
-import { anExchange } from "../../committee/protection/anExchange.ts";
+import { anExchange } from "../../committee/jobs/deleverager/anExchange.ts";
 import { LOOP_MODE, deployDeleverager } from "../../fixtures/deployDeleverager.ts";
 
 /** Binance's closes of ether by the minute, 2024-08-05 00:53 to 01:13 UTC. */

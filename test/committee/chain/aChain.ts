@@ -1,7 +1,7 @@
 import { AbiCoder, id } from "ethers";
 import { feedAbi, multicallAbi, oracleAbi } from "../../../committee/lib/abi.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { Block, ChainReader } from "../../../committee/market/chain-reader.ts";
+import type { Block, ChainReader } from "../../../committee/chain/chain-reader.ts";
 
 const coder = AbiCoder.defaultAbiCoder();
 

@@ -5,7 +5,7 @@ import { quantity } from "../../../committee/chain/rpc.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
 import type { SendDeps } from "../../../committee/chain/send.ts";
 import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import type { Block } from "../../../committee/chain/chain-reader.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import type { Store } from "../../../committee/store/sqlite.ts";
 

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { dueMask, transmissionOrder } from "../../../committee/chain/transmit.ts";
+import { dueMask, transmissionOrder } from "../../../committee/consensus/transmit.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 
 describe("transmissionOrder", () => {

@@ -2,12 +2,12 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { multicallAbi } from "../../../committee/lib/abi.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { hashCloses, hourlyCloses } from "../../../committee/market/closes.ts";
-import { MarketError } from "../../../committee/market/chain-reader.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import { decodeResults, encodeAggregate3, readMany } from "../../../committee/market/views.ts";
-import { assertCanonical, findSnapshotBlock } from "../../../committee/market/rounds.ts";
-import { createSnapshotTaker } from "../../../committee/market/snapshot.ts";
+import { hashCloses, hourlyCloses } from "../../../committee/chain/feeds/closes.ts";
+import { MarketError } from "../../../committee/chain/chain-reader.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import { decodeResults, encodeAggregate3, readMany } from "../../../committee/chain/views.ts";
+import { assertCanonical, findSnapshotBlock } from "../../../committee/chain/rounds.ts";
+import { createSnapshotTaker } from "../../../committee/scoring/snapshot.ts";
 import { FakeChain, NEVER, aBlock } from "./aChain.ts";
 
 const FEED: Hex = `0x${"fe".repeat(20)}`;

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { readRetryAfter } from "../../../committee/chain/answers.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import type { Block } from "../../../committee/chain/chain-reader.ts";
 import { blockAt } from "../../fixtures/endpoints/aProvider.ts";
 import { NEVER, aReading, endReadings } from "../../fixtures/endpoints/withProviders.ts";
 import type { Reading } from "../../fixtures/endpoints/withProviders.ts";

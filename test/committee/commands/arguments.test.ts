@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { readCommandLine } from "../../../committee/operator/arguments.ts";
+import { readCommandLine } from "../../../committee/commands/arguments.ts";
 import { UsageError } from "../../../committee/lib/command-line/command.ts";
 
 const MARKET = `0x${"Ab".repeat(32)}`;

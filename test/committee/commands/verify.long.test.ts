@@ -4,13 +4,13 @@ import type { NetworkConnection } from "hardhat/types/network";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { loadModel } from "../../../committee/inference/model.ts";
+import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { readCommandLine } from "../../../committee/operator/arguments.ts";
-import type { InputOf } from "../../../committee/operator/arguments.ts";
-import { explain } from "../../../committee/operator/explain.ts";
-import { verify } from "../../../committee/operator/verify.ts";
+import { readCommandLine } from "../../../committee/commands/arguments.ts";
+import type { InputOf } from "../../../committee/commands/arguments.ts";
+import { explain } from "../../../committee/commands/explain.ts";
+import { verify } from "../../../committee/commands/verify.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
 import { aReport, mineNextRound } from "../../fixtures/aReport.ts";
@@ -26,7 +26,7 @@ import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
 import { activateModel, deployOracle } from "../../fixtures/deployOracle.ts";
 import type { OracleSuite } from "../../fixtures/deployOracle.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
-import type { RunningNode } from "../../../committee/node.ts";
+import type { RunningNode } from "../../../committee/node/node.ts";
 
 type Tamper = (method: string, params: readonly unknown[], answer: unknown) => unknown;
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { MULTICALL } from "../../committee/chain/multicall.ts";
-import { ConfigError, hasSeat, parseConfig, requireSeat } from "../../committee/config.ts";
-import { rawConfig } from "../fixtures/committee/aConfig.ts";
+import { MULTICALL } from "../../../committee/chain/multicall.ts";
+import { ConfigError, hasSeat, parseConfig, requireSeat } from "../../../committee/config.ts";
+import { rawConfig } from "../../fixtures/committee/aConfig.ts";
 
 const ADDRESS = `0x${"22".repeat(20)}`;
 const CHAIN = { chainId: 31_337, rpcUrls: ["http://127.0.0.1:8545"] };

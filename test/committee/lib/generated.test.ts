@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
-import { generateAbi } from "../../../scripts/generate/abi.ts";
-import { generateBytecode } from "../../../scripts/generate/bytecode.ts";
+import { generateAbi } from "../../../scripts/tools/generate/abi.ts";
+import { generateBytecode } from "../../../scripts/tools/generate/bytecode.ts";
 
 const textOf = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 

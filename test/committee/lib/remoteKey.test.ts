@@ -6,7 +6,7 @@ import { redactConfig } from "../../../committee/config.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { openKey } from "../../../committee/chain/open-key.ts";
 import { RemoteKey, signTransaction } from "../../../committee/lib/keys.ts";
-import { createObservationSigner } from "../../../committee/report/signer.ts";
+import { createObservationSigner } from "../../../committee/consensus/report/signer.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { anObservation, DOMAIN } from "../../fixtures/committee/anObservation.ts";

@@ -1,17 +1,17 @@
 import { expect } from "chai";
-import type { ChainDeps } from "../../committee/chain-parts.ts";
-import { ChainError } from "../../committee/chain/errors.ts";
-import type { UsedNonce } from "../../committee/chain/nonces.ts";
-import { SendingHealth } from "../../committee/chain/sending-health.ts";
-import { CheckAlerts } from "../../committee/check-alerts.ts";
-import type { NodeView } from "../../committee/jobs.ts";
-import { silentLogger } from "../../committee/lib/logger.ts";
-import { createMetrics } from "../../committee/lib/metrics.ts";
-import { openSqliteStore } from "../../committee/store/sqlite.ts";
-import { requestOf } from "../../committee/tripwires/receivers.ts";
-import type { Fields } from "../../committee/tripwires/receivers.ts";
-import { aConfig } from "../fixtures/committee/aConfig.ts";
-import { VirtualClock } from "../simulator/clock.ts";
+import type { ChainDeps } from "../../../committee/node/chain-parts.ts";
+import { ChainError } from "../../../committee/chain/errors.ts";
+import type { UsedNonce } from "../../../committee/chain/nonces.ts";
+import { SendingHealth } from "../../../committee/chain/sending-health.ts";
+import { CheckAlerts } from "../../../committee/node/check-alerts.ts";
+import type { NodeView } from "../../../committee/node/jobs.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../committee/lib/metrics.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import { requestOf } from "../../../committee/jobs/tripwires/receivers.ts";
+import type { Fields } from "../../../committee/jobs/tripwires/receivers.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
+import { VirtualClock } from "../../simulator/clock.ts";
 
 const WEBHOOK = "http://alerts.org/";
 

@@ -8,12 +8,12 @@ import {
   startCommittee,
   startMember,
   statusOf,
-} from "../fixtures/committee/aCommittee.ts";
-import { aModel } from "../fixtures/committee/aModel.ts";
-import { memberKey, modelHashOf, someMembers } from "../fixtures/deployOracle.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { silentLogger } from "../../committee/lib/logger.ts";
-import type { CommitteeChain, RunningCommittee } from "../fixtures/committee/aCommittee.ts";
+} from "../../fixtures/committee/aCommittee.ts";
+import { aModel } from "../../fixtures/committee/aModel.ts";
+import { memberKey, modelHashOf, someMembers } from "../../fixtures/deployOracle.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { CommitteeChain, RunningCommittee } from "../../fixtures/committee/aCommittee.ts";
 
 describe("A committee of seven on the real contracts", function () {
   this.timeout(600_000);

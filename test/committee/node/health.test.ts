@@ -1,11 +1,11 @@
 import { expect } from "chai";
-import { showChecks } from "../../committee/health.ts";
-import type { HealthInput } from "../../committee/health.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { createMetrics } from "../../committee/lib/metrics.ts";
-import type { RoundRecord } from "../../committee/round/round.ts";
-import { abstain } from "../../committee/scores/kind.ts";
-import { checksOf } from "../fixtures/committee/checksOf.ts";
+import { showChecks } from "../../../committee/node/health.ts";
+import type { HealthInput } from "../../../committee/node/health.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { createMetrics } from "../../../committee/lib/metrics.ts";
+import type { RoundRecord } from "../../../committee/jobs/rounds/round.ts";
+import { abstain } from "../../../committee/scoring/scores/kind.ts";
+import { checksOf } from "../../fixtures/committee/checksOf.ts";
 
 const [POOL, WETH, WBTC] = ["a", "b", "c"].map((digit): Hex => `0x${digit.repeat(64)}`) as [Hex, Hex, Hex];
 const VITALS = { accounts: [], signerFailures: [], unkept: null };

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { SigningKey, id, sha256, toUtf8Bytes } from "ethers";
 import { network } from "hardhat";
-import { parseConfig, redactConfig } from "../../committee/config.ts";
-import { systemClock } from "../../committee/lib/clock.ts";
-import type { RunningNode } from "../../committee/node.ts";
-import { deployCommitteeChain, startMember } from "../fixtures/committee/aCommittee.ts";
-import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
+import { parseConfig, redactConfig } from "../../../committee/config.ts";
+import { systemClock } from "../../../committee/lib/clock.ts";
+import type { RunningNode } from "../../../committee/node/node.ts";
+import { deployCommitteeChain, startMember } from "../../fixtures/committee/aCommittee.ts";
+import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
 
 const ADDRESS = `0x${"0a".repeat(20)}`;
 const RELEASED_FILE = {

@@ -7,16 +7,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { network } from "hardhat";
-import { verify } from "../../committee/operator/verify.ts";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../scripts/demo/stage/rpc.ts";
-import { beginNextHour, deployCommitteeChain, eventually, gasKey } from "../fixtures/committee/aCommittee.ts";
-import type { CommitteeChain } from "../fixtures/committee/aCommittee.ts";
-import { rawConfig } from "../fixtures/committee/aConfig.ts";
-import { activateModel, equalWeights, memberKey } from "../fixtures/deployOracle.ts";
-import { createTransportKey, encryptSigningKey } from "../fixtures/committee/newKeys.ts";
+import { verify } from "../../../committee/commands/verify.ts";
+import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
+import {
+  beginNextHour,
+  deployCommitteeChain,
+  eventually,
+  gasKey,
+} from "../../fixtures/committee/aCommittee.ts";
+import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
+import { rawConfig } from "../../fixtures/committee/aConfig.ts";
+import { activateModel, equalWeights, memberKey } from "../../fixtures/deployOracle.ts";
+import { createTransportKey, encryptSigningKey } from "../../fixtures/committee/newKeys.ts";
 
-const ROOT = new URL("../../", import.meta.url).pathname;
+const ROOT = new URL("../../../", import.meta.url).pathname;
 const MODELS = join(ROOT, "committee/models");
 const MEMBERS = 7;
 const QUORUM = 5;

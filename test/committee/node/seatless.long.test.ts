@@ -5,20 +5,20 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { ZeroAddress, parseEther } from "ethers";
 import { network } from "hardhat";
-import { loadConfig } from "../../committee/config.ts";
-import type { BorrowerState } from "../../committee/page/borrower/types.ts";
-import type { KeeperState } from "../../committee/protection/state.ts";
-import { holdingHead, serveRpc } from "../../scripts/demo/stage/rpc.ts";
-import type { RpcSource } from "../../scripts/demo/stage/rpc.ts";
-import { GREEN } from "../fixtures/anExample.ts";
-import { KEYS } from "../fixtures/aTrial.ts";
-import { eventually } from "../fixtures/committee/aCommittee.ts";
-import { startCommand } from "../fixtures/committee/aProcess.ts";
-import type { RunningCommand } from "../fixtures/committee/aProcess.ts";
-import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
-import { KEEPER, KEEPER_KEY } from "./protection/aKeeper.ts";
-import { anExchange } from "./protection/anExchange.ts";
-import { aReceiver, closeAll } from "./tripwires/aWebhook.ts";
+import { loadConfig } from "../../../committee/config.ts";
+import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
+import type { KeeperState } from "../../../committee/jobs/deleverager/state.ts";
+import { holdingHead, serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import type { RpcSource } from "../../../scripts/demo/stage/rpc.ts";
+import { GREEN } from "../../fixtures/anExample.ts";
+import { KEYS } from "../../fixtures/aTrial.ts";
+import { eventually } from "../../fixtures/committee/aCommittee.ts";
+import { startCommand } from "../../fixtures/committee/aProcess.ts";
+import type { RunningCommand } from "../../fixtures/committee/aProcess.ts";
+import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
+import { KEEPER, KEEPER_KEY } from "../jobs/deleverager/aKeeper.ts";
+import { anExchange } from "../jobs/deleverager/anExchange.ts";
+import { aReceiver, closeAll } from "../jobs/tripwires/aWebhook.ts";
 
 /** Makes a process write the URL of every module that it loads into loaded.txt. */
 const LIST_MODULES = `data:text/javascript,${encodeURIComponent(`
@@ -26,6 +26,14 @@ const LIST_MODULES = `data:text/javascript,${encodeURIComponent(`
   import { registerHooks } from "node:module";
   registerHooks({ load: (url, context, next) => (appendFileSync("loaded.txt", url + "\\n"), next(url, context)) });
 `)}`;
+
+/** What only a committee member needs. */
+const MEMBERS_FOLDERS = [
+  "committee/scoring/inference/",
+  "committee/consensus/network/",
+  "committee/jobs/rounds/",
+];
+const MEMBERS_CODE = new RegExp(`.*(onnxruntime|${MEMBERS_FOLDERS.join("|")}).*`, "g");
 
 describe("A node without a seat, as a process on a chain without Multicall3", function () {
   this.timeout(300_000);
@@ -117,8 +125,8 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
 
     expect((await node.stop()).code).to.equal(0);
     const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
-    expect(loaded).to.contain("committee/tripwires/watcher.ts");
-    expect(loaded.match(/.*(onnxruntime|committee\/(inference|network|round)\/).*/g)).to.equal(null);
+    expect(loaded).to.contain("committee/jobs/tripwires/watcher.ts");
+    expect(loaded.match(MEMBERS_CODE)).to.equal(null);
   });
 
   it("serves a loan from the deleverager's address alone, and loads no model for it", async () => {
@@ -133,7 +141,7 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     expect(protection!.terms).to.include({ lowTriggerBps: 115_00 });
 
     const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
-    expect(loaded.match(/.*(onnxruntime|committee\/(inference|network|round)\/).*/g)).to.equal(null);
+    expect(loaded.match(MEMBERS_CODE)).to.equal(null);
   });
 
   it("is not ready while it names a pool that it cannot watch", async () => {

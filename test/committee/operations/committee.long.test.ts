@@ -12,7 +12,7 @@ import { ChainError } from "../../../committee/chain/errors.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { RemoteKey } from "../../../committee/lib/keys.ts";
-import type { RunningNode } from "../../../committee/node.ts";
+import type { RunningNode } from "../../../committee/node/node.ts";
 import { freePorts } from "../../../scripts/demo/stage/members.ts";
 import { startAnvil } from "../../fixtures/anvil.ts";
 import { eventually, gasKey, startMember, statusOf } from "../../fixtures/committee/aCommittee.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, relative } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { modelFolder, modelNames, readManifest } from "../../../committee/inference/manifest.ts";
+import { modelFolder, modelNames, readManifest } from "../../../committee/scoring/inference/manifest.ts";
 import { freePorts } from "../../../scripts/demo/stage/members.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import { deployCommitteeChain, eventually } from "../../fixtures/committee/aCommittee.ts";
@@ -56,7 +56,7 @@ describe("The image's steps, without Docker", function () {
   it("give a node that makes its keys and its node.json, starts, serves its page and stops", async () => {
     const root = mkdtempSync(join(tmpdir(), "breakwater-image-"));
     const { cwd, entry, command } = build(root);
-    expect(existsSync(join(root, "opt/breakwater/committee/training"))).to.equal(false);
+    expect(existsSync(join(root, "opt/breakwater/committee/operations"))).to.equal(false);
     const start = (...words: readonly string[]) =>
       spawn(process.execPath, [...entry.slice(1), ...words], { cwd, stdio: ["ignore", "ignore", "inherit"] });
     const run = async (...words: readonly string[]) => {

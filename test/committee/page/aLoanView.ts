@@ -1,9 +1,9 @@
 import { readLoanViews } from "../../../committee/page/borrower/loans.ts";
 import type { LoanSource } from "../../../committee/page/borrower/loans.ts";
 import type { Obstacle, PoolOfBorrower } from "../../../committee/page/borrower/types.ts";
-import type { KeeperService, LoanKeeper } from "../../../committee/protection/service.ts";
+import type { KeeperService, LoanKeeper } from "../../../committee/jobs/deleverager/service.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import type { Kept } from "../protection/aKeeper.ts";
+import type { Kept } from "../jobs/deleverager/aKeeper.ts";
 
 /** A keeper that says the same of every loan: that it works and would repay, unless this says otherwise. */
 export const aLoanKeeper = (more: Partial<KeeperService> = {}): LoanKeeper => ({

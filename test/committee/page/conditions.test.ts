@@ -1,16 +1,16 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import { network } from "hardhat";
-import { draftSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
+import { draftSnapshot } from "../../../committee/proposals/snapshot.ts";
 import { conditionAbi } from "../../../committee/lib/abi.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { conditionInWords } from "../../../committee/lib/words.ts";
-import { readEach } from "../../../committee/market/views.ts";
+import { readEach } from "../../../committee/chain/views.ts";
 import { readConditions } from "../../../committee/page/vote.ts";
 import { STATUS, aScore } from "../../fixtures/aScore.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { NEVER } from "../governance/aChainOfLogs.ts";
+import { NEVER } from "../proposals/chain/aChainOfLogs.ts";
 
 const { ethers, networkHelpers, provider } = await network.create();
 const MARKET = id("market");

@@ -7,8 +7,8 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { openJournal } from "../../../committee/page/borrower/journal.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { deployKept } from "../protection/aKeeper.ts";
-import type { Kept } from "../protection/aKeeper.ts";
+import { deployKept } from "../jobs/deleverager/aKeeper.ts";
+import type { Kept } from "../jobs/deleverager/aKeeper.ts";
 import { readPoolView } from "./aLoanView.ts";
 
 describe("A loan's history, as /api/loan gives it", function () {

@@ -4,7 +4,7 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { readLentAssets } from "../../../committee/page/markets.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
-import { NEVER } from "../governance/aChainOfLogs.ts";
+import { NEVER } from "../proposals/chain/aChainOfLogs.ts";
 
 describe("The loans that a guardian's lower rungs stop", () => {
   it("are named by the lending adapter, and are none with the plain one", async () => {

@@ -4,7 +4,7 @@ import { network } from "hardhat";
 import { judge } from "../../../committee/page/findings.ts";
 import type { Answer, Finding } from "../../../committee/page/findings.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { explain } from "../../../committee/operator/explain.ts";
+import { explain } from "../../../committee/commands/explain.ts";
 import type { CallChain } from "../../../app/check/chain.ts";
 import { checkShown } from "../../../app/check/steps.ts";
 import { castVote } from "../../../app/wallet.ts";

@@ -4,12 +4,12 @@ import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { LoanSource } from "../../../committee/page/borrower/loans.ts";
-import type { LoanKeeper } from "../../../committee/protection/service.ts";
+import type { LoanKeeper } from "../../../committee/jobs/deleverager/service.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { LOOP_MODE } from "../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { deployKept } from "../protection/aKeeper.ts";
-import type { Kept } from "../protection/aKeeper.ts";
+import { deployKept } from "../jobs/deleverager/aKeeper.ts";
+import type { Kept } from "../jobs/deleverager/aKeeper.ts";
 import { aLoanKeeper, readPoolView, spellObstacles } from "./aLoanView.ts";
 
 describe("Whether /api/loan calls a loan protected", function () {

@@ -5,8 +5,8 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { STATUS } from "../../fixtures/aScore.ts";
 import { LOOP_MODE, REASON, WETH } from "../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { deployKept } from "../protection/aKeeper.ts";
-import type { Kept } from "../protection/aKeeper.ts";
+import { deployKept } from "../jobs/deleverager/aKeeper.ts";
+import type { Kept } from "../jobs/deleverager/aKeeper.ts";
 import { readPoolView, spellObstacles } from "./aLoanView.ts";
 
 describe("A loan's protection, as /api/loan gives it", function () {

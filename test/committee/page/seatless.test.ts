@@ -7,8 +7,8 @@ import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
 import { openSeatlessPage } from "../../../committee/page/seatless.ts";
 import type { PageState } from "../../../committee/page/types.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { deployKept } from "../protection/aKeeper.ts";
-import type { Kept } from "../protection/aKeeper.ts";
+import { deployKept } from "../jobs/deleverager/aKeeper.ts";
+import type { Kept } from "../jobs/deleverager/aKeeper.ts";
 import { aLoanKeeper } from "./aLoanView.ts";
 
 describe("The page of a node without a seat", function () {

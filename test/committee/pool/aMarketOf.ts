@@ -7,7 +7,7 @@ import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { SnapshotTaker } from "../../../committee/market/snapshot.ts";
+import type { SnapshotTaker } from "../../../committee/scoring/snapshot.ts";
 import { createPoolReaders, withPools } from "../../../committee/pool/pools.ts";
 import type { PoolBook } from "../../../committee/pool/reader.ts";
 import type { BorrowerStore } from "../../../committee/pool/store.ts";

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { accountData, isDue, loansOf } from "../../../committee/pool/aave/accounts.ts";
 import { seizableUsd } from "../../../committee/pool/liquidators.ts";
-import { Simulation } from "../../../committee/scores/pool/simulate.ts";
+import { Simulation } from "../../../committee/scoring/scores/pool/simulate.ts";
 import { aLendingPool } from "./aLendingPool.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 

@@ -5,7 +5,7 @@ import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
-import { Simulation } from "../../../committee/scores/pool/simulate.ts";
+import { Simulation } from "../../../committee/scoring/scores/pool/simulate.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";

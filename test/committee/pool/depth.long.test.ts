@@ -7,7 +7,7 @@ import { blocksOf } from "../../../committee/chain/slot.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { uniformFrom } from "../../../committee/lib/random.ts";
-import { MarketError } from "../../../committee/market/chain-reader.ts";
+import { MarketError } from "../../../committee/chain/chain-reader.ts";
 import { readDepths } from "../../../committee/pool/depth.ts";
 import type { DepthOptions } from "../../../committee/pool/depth.ts";
 import type { KeptLogs } from "../../../committee/pool/window.ts";

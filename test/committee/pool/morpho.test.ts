@@ -3,7 +3,7 @@ import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
-import { Simulation } from "../../../committee/scores/pool/simulate.ts";
+import { Simulation } from "../../../committee/scoring/scores/pool/simulate.ts";
 import { deployMetaMorpho, morphoPrice } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";

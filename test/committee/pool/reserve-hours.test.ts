@@ -4,7 +4,7 @@ import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { SnapshotTaker } from "../../../committee/market/snapshot.ts";
+import type { SnapshotTaker } from "../../../committee/scoring/snapshot.ts";
 import { createReserveReader } from "../../../committee/pool/aave/liquidity.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { USDC, WETH } from "../../fixtures/deployCaps.ts";

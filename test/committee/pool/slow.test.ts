@@ -4,7 +4,7 @@ import { ChainError } from "../../../committee/chain/errors.ts";
 import { createPulse } from "../../../committee/lib/clock.ts";
 import type { Clock } from "../../../committee/lib/clock.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import type { Block } from "../../../committee/chain/chain-reader.ts";
 import { withPools } from "../../../committee/pool/pools.ts";
 import { Turns } from "../../../committee/pool/turns.ts";
 import { NEVER } from "./aLendingPool.ts";

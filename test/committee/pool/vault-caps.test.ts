@@ -3,7 +3,7 @@ import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { ask } from "../../../committee/pool/gauge.ts";
-import { readListings } from "../../../committee/tripwires/listings.ts";
+import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
 import { morphoPrice } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { collateralIdData, deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";

@@ -3,7 +3,7 @@ import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
-import { readListings } from "../../../committee/tripwires/listings.ts";
+import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
 import { requirePool } from "../../../scripts/assess/chain/protocol.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";

@@ -1,8 +1,8 @@
 import { Interface } from "ethers";
-import { readProposal } from "../../../../committee/governance/proposals/score.ts";
-import type { ReadProposal } from "../../../../committee/governance/proposals/rules/rule.ts";
-import { parseSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
-import type { ProposalJson, ProposalSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
+import { readProposal } from "../../../committee/proposals/score.ts";
+import type { ReadProposal } from "../../../committee/proposals/rules/rule.ts";
+import { parseSnapshot } from "../../../committee/proposals/snapshot.ts";
+import type { ProposalJson, ProposalSnapshot } from "../../../committee/proposals/snapshot.ts";
 
 export const CREATED = 1_700_000_000;
 export const HOUR = 3_600;

@@ -1,13 +1,9 @@
 import { expect } from "chai";
 import { AbiCoder, id } from "ethers";
-import {
-  decodeActions,
-  flatten,
-  MOST_LEVELS,
-} from "../../../../committee/governance/proposals/decode/calls.ts";
-import type { ProposalAction } from "../../../../committee/governance/proposals/snapshot.ts";
-import { effectsOf } from "../../../../committee/governance/proposals/effects/called.ts";
-import { describeCalls } from "../../../../committee/governance/proposals/effects/list.ts";
+import { decodeActions, flatten, MOST_LEVELS } from "../../../committee/proposals/decode/calls.ts";
+import type { ProposalAction } from "../../../committee/proposals/snapshot.ts";
+import { effectsOf } from "../../../committee/proposals/effects/called.ts";
+import { describeCalls } from "../../../committee/proposals/effects/list.ts";
 import { STRANGER, TOKEN, VAULT, aProposal, address, call } from "./aProposal.ts";
 
 const raw = (overrides: Partial<ProposalAction>): ProposalAction => ({

@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, parseEther } from "ethers";
-import { accountOf } from "../../../../committee/governance/proposals/effects/list.ts";
-import { precedentOf } from "../../../../committee/governance/proposals/effects/precedent.ts";
-import { classOf, scoreProposal } from "../../../../committee/governance/proposals/score.ts";
-import { draftSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
-import type { ProposalAction, ProposalJson } from "../../../../committee/governance/proposals/snapshot.ts";
-import type { Hex } from "../../../../committee/lib/hex.ts";
-import { createDice } from "../../../simulator/dice.ts";
-import type { Dice } from "../../../simulator/dice.ts";
+import { accountOf } from "../../../committee/proposals/effects/list.ts";
+import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
+import { classOf, scoreProposal } from "../../../committee/proposals/score.ts";
+import { draftSnapshot } from "../../../committee/proposals/snapshot.ts";
+import type { ProposalAction, ProposalJson } from "../../../committee/proposals/snapshot.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { createDice } from "../../simulator/dice.ts";
+import type { Dice } from "../../simulator/dice.ts";
 import { call } from "./aProposal.ts";
 
 const SEEDS = 200;

@@ -5,9 +5,9 @@ import {
   CALIBRATION as calibration,
   rateOf,
   weightOf,
-} from "../../../../committee/governance/proposals/calibration.ts";
-import { ratesOf } from "../../../../scripts/research/proposals/judge/fit.ts";
-import type { Calibration } from "../../../../committee/governance/proposals/calibration.ts";
+} from "../../../committee/proposals/calibration.ts";
+import { ratesOf } from "../../../research/proposals/judge/fit.ts";
+import type { Calibration } from "../../../committee/proposals/calibration.ts";
 import {
   calibrationHash,
   combine,
@@ -16,9 +16,9 @@ import {
   proposalLeaf,
   readProposal,
   scoreProposal,
-} from "../../../../committee/governance/proposals/score.ts";
-import type { Findings } from "../../../../committee/governance/proposals/score.ts";
-import { RULES } from "../../../../committee/governance/proposals/rules/rules.ts";
+} from "../../../committee/proposals/score.ts";
+import type { Findings } from "../../../committee/proposals/score.ts";
+import { RULES } from "../../../committee/proposals/rules/rules.ts";
 import {
   HOUR,
   CREATED,
@@ -29,7 +29,7 @@ import {
   anAction,
   someVotes,
 } from "./aProposal.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 /** A proposal that several rules speak of. */
 const suspect = {

@@ -1,4 +1,4 @@
-import { describeSimulation } from "../../../../committee/governance/proposals/score.ts";
+import { describeSimulation } from "../../../committee/proposals/score.ts";
 import { expect } from "chai";
 import { AbiCoder } from "ethers";
 import { aProposal } from "./aProposal.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { getAddress } from "ethers";
 import { readFileSync } from "node:fs";
-import { ProposalError, parseSnapshot } from "../../../../committee/governance/proposals/snapshot.ts";
+import { ProposalError, parseSnapshot } from "../../../committee/proposals/snapshot.ts";
 import { CREATED, HOUR, TOKEN, VAULT, aProposalJson, aVote } from "./aProposal.ts";
 
 /** Every key of the example, a list's or a record's entries under its name: "votes.weight". */
@@ -15,9 +15,9 @@ function keysOf(value: unknown, path = ""): string[] {
 }
 
 describe("proposal.example.json", () => {
-  const folder = new URL("../../../../committee/proposals/", import.meta.url);
+  const folder = new URL("../../../committee/proposals/", import.meta.url);
   const example: unknown = JSON.parse(readFileSync(new URL("proposal.example.json", folder), "utf8"));
-  const page = readFileSync(new URL("../../../../docs/governance.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../docs/governance.md", import.meta.url), "utf8");
 
   it("is a whole proposal", () => {
     const { contracts, votes, power } = parseSnapshot(example);

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { distanceTo } from "../../../../committee/governance/proposals/usual-votes.ts";
-import { fitBulk } from "../../../../scripts/research/proposals/judge/fit.ts";
-import { lastTurn, passes, tally, topShare } from "../../../../committee/governance/proposals/tally.ts";
+import { distanceTo } from "../../../committee/proposals/usual-votes.ts";
+import { fitBulk } from "../../../research/proposals/judge/fit.ts";
+import { lastTurn, passes, tally, topShare } from "../../../committee/proposals/tally.ts";
 import { aProposal, aVote, someVotes } from "./aProposal.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 describe("passes", () => {
   const counted = (forVotes: bigint, againstVotes: bigint) => ({ forVotes, againstVotes });

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { createSnapshotTaker } from "../../../committee/market/snapshot.ts";
-import type { SnapshotDeps } from "../../../committee/market/snapshot.ts";
-import { FakeChain, NEVER, aBlock } from "./aChain.ts";
+import { createSnapshotTaker } from "../../../committee/scoring/snapshot.ts";
+import type { SnapshotDeps } from "../../../committee/scoring/snapshot.ts";
+import { FakeChain, NEVER, aBlock } from "../chain/aChain.ts";
 
 const HOUR = 3_600;
 const NOW = 480_000 * HOUR + 60;

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { createCalibrator } from "../../../committee/calibration/calibrator.ts";
-import type { CalibrationInput, Calibrator } from "../../../committee/calibration/calibrator.ts";
+import { createCalibrator } from "../../../committee/scoring/calibration/calibrator.ts";
+import type { CalibrationInput, Calibrator } from "../../../committee/scoring/calibration/calibrator.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { toJson } from "../../../committee/lib/json.ts";
-import type { Model } from "../../../committee/inference/model.ts";
-import type { Market } from "../../../committee/market/roster.ts";
-import type { Snapshot } from "../../../committee/market/snapshot.ts";
-import { createScorer, groundsToJson } from "../../../committee/report/scorer.ts";
-import { packScores } from "../../../committee/report/scores.ts";
+import type { Model } from "../../../committee/scoring/inference/model.ts";
+import type { Market } from "../../../committee/chain/roster.ts";
+import type { Snapshot } from "../../../committee/scoring/snapshot.ts";
+import { createScorer, groundsToJson } from "../../../committee/scoring/scorer.ts";
+import { packScores } from "../../../committee/consensus/report/scores.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { aModel } from "../../fixtures/committee/aModel.ts";
 

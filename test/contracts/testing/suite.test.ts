@@ -5,7 +5,7 @@ import { guardianPolicyFor } from "../../../contracts/testing/policies.ts";
 import { deployOracle, deploySuite } from "../../../contracts/testing/suite.ts";
 import type { Hooks } from "../../../contracts/testing/suite.ts";
 import { RUNG } from "../../../contracts/testing/worlds.ts";
-import { SMALLEST_FORK, smallestFork } from "../../../scripts/docs/scope.ts";
+import { SMALLEST_FORK, smallestFork } from "../../../scripts/tools/docs/scope.ts";
 import { STATUS } from "../../fixtures/aScore.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { deployAave } from "../../fixtures/deployAave.ts";

@@ -1,26 +1,20 @@
 import { expect } from "chai";
-import { backtestCrisis } from "../../../../scripts/research/backtest/backtest.ts";
-import type { CrisisResult } from "../../../../scripts/research/backtest/backtest.ts";
-import { crisesByRule } from "../../../../scripts/research/backtest/crises.ts";
-import { capacityShares } from "../../../../scripts/research/backtest/judge/curve.ts";
-import { groupsOf } from "../../../../scripts/research/backtest/judge/compare.ts";
-import { ResearchError } from "../../../../scripts/research/errors.ts";
-import { anchorsOf } from "../../../../scripts/research/backtest/anchors.ts";
-import { staticPaths } from "../../../../scripts/research/backtest/lending/ratios.ts";
-import { windowOf } from "../../../../scripts/research/backtest/window.ts";
-import {
-  COMMITTEE,
-  SCALES,
-  SHIFTED,
-  STATIC,
-  STATIC_BPS,
-} from "../../../../scripts/research/backtest/policies.ts";
-import { jsonOf } from "../../../../scripts/research/backtest/report/json.ts";
-import { drawCurves, reportOf } from "../../../../scripts/research/backtest/report/page.ts";
-import { playDraws } from "../../../../scripts/research/backtest/replay.ts";
-import { readParameters } from "../../../../scripts/deploy/parameters.ts";
-import { readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
+import { backtestCrisis } from "../../../research/backtest/backtest.ts";
+import type { CrisisResult } from "../../../research/backtest/backtest.ts";
+import { crisesByRule } from "../../../research/backtest/crises.ts";
+import { capacityShares } from "../../../research/backtest/judge/curve.ts";
+import { groupsOf } from "../../../research/backtest/judge/compare.ts";
+import { ResearchError } from "../../../research/errors.ts";
+import { anchorsOf } from "../../../research/backtest/anchors.ts";
+import { staticPaths } from "../../../research/backtest/lending/ratios.ts";
+import { windowOf } from "../../../research/backtest/window.ts";
+import { COMMITTEE, SCALES, SHIFTED, STATIC, STATIC_BPS } from "../../../research/backtest/policies.ts";
+import { jsonOf } from "../../../research/backtest/report/json.ts";
+import { drawCurves, reportOf } from "../../../research/backtest/report/page.ts";
+import { playDraws } from "../../../research/backtest/replay.ts";
+import { readParameters } from "../../../scripts/deploy/parameters.ts";
+import { readForecasters } from "../../../research/forecast/manifest.ts";
+import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
 
 describe("backtestCrisis", function () {
   this.timeout(180_000);

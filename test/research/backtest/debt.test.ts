@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { growthBefore, readDebts, turnoverOf } from "../../../../scripts/research/backtest/debt.ts";
-import { ResearchError } from "../../../../scripts/research/errors.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { growthBefore, readDebts, turnoverOf } from "../../../research/backtest/debt.ts";
+import { ResearchError } from "../../../research/errors.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const START = 1_650_002_400;
 const at = (hour: number): number => START + hour * 3_600;

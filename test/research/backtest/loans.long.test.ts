@@ -1,20 +1,15 @@
 import { expect } from "chai";
-import { backtestCommand } from "../../../../scripts/research/backtest/arguments.ts";
-import {
-  againstFixed,
-  againstRival,
-  tallyOf,
-  totalsOf,
-} from "../../../../scripts/research/backtest/loans/lost.ts";
-import { loansReport } from "../../../../scripts/research/backtest/loans/report.ts";
-import { studyLoans } from "../../../../scripts/research/backtest/loans/study.ts";
-import type { LoansDeps, LoansStudy } from "../../../../scripts/research/backtest/loans/study.ts";
-import { distinct, readExamples } from "../../../../scripts/research/bands/examples.ts";
-import { RULE_UNTIL } from "../../../../scripts/research/bands/years.ts";
-import { readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import { readArguments } from "../../../../committee/lib/command-line/command.ts";
-import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { backtestCommand } from "../../../research/backtest/arguments.ts";
+import { againstFixed, againstRival, tallyOf, totalsOf } from "../../../research/backtest/loans/lost.ts";
+import { loansReport } from "../../../research/backtest/loans/report.ts";
+import { studyLoans } from "../../../research/backtest/loans/study.ts";
+import type { LoansDeps, LoansStudy } from "../../../research/backtest/loans/study.ts";
+import { distinct, readExamples } from "../../../research/bands/examples.ts";
+import { RULE_UNTIL } from "../../../research/bands/years.ts";
+import { readForecasters } from "../../../research/forecast/manifest.ts";
+import { readArguments } from "../../../committee/lib/command-line/command.ts";
+import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const RATIOS = { liquidationThresholdBps: 100_00 };
 

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { readArguments } from "../../../../committee/lib/command-line/command.ts";
-import { backtestCommand } from "../../../../scripts/research/backtest/arguments.ts";
-import { compareOutcome } from "../../../../scripts/research/backtest/outcome.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
-import { aReader, PLAIN } from "../../assess/book/reading.ts";
+import { readArguments } from "../../../committee/lib/command-line/command.ts";
+import { backtestCommand } from "../../../research/backtest/arguments.ts";
+import { compareOutcome } from "../../../research/backtest/outcome.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
+import { aReader, PLAIN } from "../../scripts/assess/book/reading.ts";
 
 describe("A real outcome", () => {
   const { read } = aReader();

@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { judge, poolReport } from "../../../../scripts/research/backtest/pool-score/report.ts";
-import type { Outcome } from "../../../../scripts/research/backtest/replay.ts";
-import type { PoolWindow } from "../../../../scripts/research/backtest/pool-score/study.ts";
+import { judge, poolReport } from "../../../research/backtest/pool-score/report.ts";
+import type { Outcome } from "../../../research/backtest/replay.ts";
+import type { PoolWindow } from "../../../research/backtest/pool-score/study.ts";
 
 const anOutcome = (badDebtUsd: number, capacityHoursLost: number): Outcome => ({
   badDebtUsd,

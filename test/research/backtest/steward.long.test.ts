@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { createRandom } from "../../../../scripts/simulation/random.ts";
-import { steer, scaledPolicy, Steward } from "../../../../scripts/research/backtest/steward.ts";
-import type { HourScore, StewardPolicy } from "../../../../scripts/research/backtest/steward.ts";
-import { readParameters } from "../../../../scripts/deploy/parameters.ts";
-import { stewardPolicy } from "../../../../scripts/deploy/policies.ts";
-import { anchorsOf } from "../../../../scripts/research/backtest/anchors.ts";
-import { HEALTHY, deployHooks } from "../../../fixtures/deployHooks.ts";
+import { createRandom } from "../../../scripts/simulation/random.ts";
+import { steer, scaledPolicy, Steward } from "../../../research/backtest/steward.ts";
+import type { HourScore, StewardPolicy } from "../../../research/backtest/steward.ts";
+import { readParameters } from "../../../scripts/deploy/parameters.ts";
+import { stewardPolicy } from "../../../scripts/deploy/policies.ts";
+import { anchorsOf } from "../../../research/backtest/anchors.ts";
+import { HEALTHY, deployHooks } from "../../fixtures/deployHooks.ts";
 
 const connection = await network.create();
 const { networkHelpers } = connection;

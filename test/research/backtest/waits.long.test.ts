@@ -1,12 +1,12 @@
 import { expect } from "chai";
-import { readParameters } from "../../../../scripts/deploy/parameters.ts";
-import { backtestCrisis } from "../../../../scripts/research/backtest/backtest.ts";
-import { crisesByRule } from "../../../../scripts/research/backtest/crises.ts";
-import { ratioPaths, reversalsOf } from "../../../../scripts/research/backtest/lending/ratios.ts";
-import { judgeWaits, waitsOf, waitsReport } from "../../../../scripts/research/backtest/waits.ts";
-import { readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
-import { ANCHORS } from "../../../fixtures/lendingStage.ts";
+import { readParameters } from "../../../scripts/deploy/parameters.ts";
+import { backtestCrisis } from "../../../research/backtest/backtest.ts";
+import { crisesByRule } from "../../../research/backtest/crises.ts";
+import { ratioPaths, reversalsOf } from "../../../research/backtest/lending/ratios.ts";
+import { judgeWaits, waitsOf, waitsReport } from "../../../research/backtest/waits.ts";
+import { readForecasters } from "../../../research/forecast/manifest.ts";
+import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
+import { ANCHORS } from "../../fixtures/lendingStage.ts";
 
 describe("reversalsOf", () => {
   const of = (...ltvBps: number[]): number =>

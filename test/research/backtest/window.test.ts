@@ -1,13 +1,13 @@
 import { expect } from "chai";
-import { backtestCommand } from "../../../../scripts/research/backtest/arguments.ts";
-import { committeeFor } from "../../../../scripts/research/backtest/backtest.ts";
-import { crisesByRule, namedCrises } from "../../../../scripts/research/backtest/crises.ts";
-import { ResearchError } from "../../../../scripts/research/errors.ts";
-import { LEAD_IN_DAYS, windowOf } from "../../../../scripts/research/backtest/window.ts";
-import { readArguments, UsageError } from "../../../../committee/lib/command-line/command.ts";
-import { readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import type { Forecaster } from "../../../../scripts/research/forecast/manifest.ts";
-import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
+import { backtestCommand } from "../../../research/backtest/arguments.ts";
+import { committeeFor } from "../../../research/backtest/backtest.ts";
+import { crisesByRule, namedCrises } from "../../../research/backtest/crises.ts";
+import { ResearchError } from "../../../research/errors.ts";
+import { LEAD_IN_DAYS, windowOf } from "../../../research/backtest/window.ts";
+import { readArguments, UsageError } from "../../../committee/lib/command-line/command.ts";
+import { readForecasters } from "../../../research/forecast/manifest.ts";
+import type { Forecaster } from "../../../research/forecast/manifest.ts";
+import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
 import { aPriceHistory, closesWith, START } from "../evaluate/aSample.ts";
 
 const HOUR = 3_600;

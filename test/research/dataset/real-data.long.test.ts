@@ -2,9 +2,9 @@ import { expect } from "chai";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buildDataset } from "../../../../scripts/research/dataset/build.ts";
-import { pegsSource } from "../../../../scripts/research/monitors/sources/pegs.ts";
-import { DATA, describeWithData } from "../../../fixtures/withData.ts";
+import { buildDataset } from "../../../research/dataset/build.ts";
+import { pegsSource } from "../../../research/monitors/sources/pegs.ts";
+import { DATA, describeWithData } from "../../fixtures/withData.ts";
 
 describeWithData("The market data of 2020 to 2024", function () {
   this.timeout(600_000);

@@ -4,18 +4,18 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { rmSync } from "node:fs";
-import { readManifest } from "../../../../committee/inference/manifest.ts";
-import { OnlineOffset, Tally } from "../../../../scripts/research/drift/tally.ts";
-import { stretchesOf, studyDrift, walkAsset } from "../../../../scripts/research/drift/study.ts";
-import type { ModelDrift } from "../../../../scripts/research/drift/study.ts";
-import { openHistory } from "../../../../scripts/research/forecast/history.ts";
-import type { History } from "../../../../scripts/research/forecast/history.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
-import { MODELS, shippedModels } from "../../../committee/inference/fixtures.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { readManifest } from "../../../committee/scoring/inference/manifest.ts";
+import { OnlineOffset, Tally } from "../../../research/drift/tally.ts";
+import { stretchesOf, studyDrift, walkAsset } from "../../../research/drift/study.ts";
+import type { ModelDrift } from "../../../research/drift/study.ts";
+import { openHistory } from "../../../research/forecast/history.ts";
+import type { History } from "../../../research/forecast/history.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
+import { MODELS, shippedModels } from "../../committee/scoring/inference/fixtures.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { aDataFolder } from "../explain/aFolder.ts";
 
-const COMMAND = fileURLToPath(new URL("../../../../scripts/research/drift.ts", import.meta.url));
+const COMMAND = fileURLToPath(new URL("../../../research/drift.ts", import.meta.url));
 const run = promisify(execFile);
 
 describe("OnlineOffset", () => {
@@ -126,7 +126,7 @@ describe("walkAsset", () => {
   });
 });
 
-describe("node scripts/research/drift.ts", function () {
+describe("node research/drift.ts", function () {
   this.timeout(120_000);
   let folder: string;
   before(() => {

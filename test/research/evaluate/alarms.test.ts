@@ -5,20 +5,20 @@ import {
   marketScores,
   BUDGETS,
   HEADLINE_BUDGET,
-} from "../../../../scripts/research/evaluate/alarms/judge.ts";
-import type { AlarmTruth } from "../../../../scripts/research/evaluate/alarms/judge.ts";
-import { choose } from "../../../../scripts/research/evaluate/alarms/choose.ts";
-import { heldBackAt } from "../../../../scripts/research/evaluate/sections/held-back.ts";
-import { marketEvents } from "../../../../scripts/research/evaluate/sample.ts";
-import { ResearchError } from "../../../../scripts/research/errors.ts";
-import { judgeRandomAlarms } from "../../../../scripts/research/evaluate/alarms/random.ts";
-import { readReference } from "../../../../scripts/research/evaluate/alarms/reference.ts";
-import { marketIndex } from "../../../../scripts/research/forecast/crises.ts";
-import type { Crisis } from "../../../../scripts/research/forecast/crises.ts";
-import { readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import type { Forecast } from "../../../../scripts/research/forecast/forecast.ts";
-import type { ForecastManifest } from "../../../../scripts/research/forecast/manifest.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+} from "../../../research/evaluate/alarms/judge.ts";
+import type { AlarmTruth } from "../../../research/evaluate/alarms/judge.ts";
+import { choose } from "../../../research/evaluate/alarms/choose.ts";
+import { heldBackAt } from "../../../research/evaluate/sections/held-back.ts";
+import { marketEvents } from "../../../research/evaluate/sample.ts";
+import { ResearchError } from "../../../research/errors.ts";
+import { judgeRandomAlarms } from "../../../research/evaluate/alarms/random.ts";
+import { readReference } from "../../../research/evaluate/alarms/reference.ts";
+import { marketIndex } from "../../../research/forecast/crises.ts";
+import type { Crisis } from "../../../research/forecast/crises.ts";
+import { readForecasters } from "../../../research/forecast/manifest.ts";
+import type { Forecast } from "../../../research/forecast/forecast.ts";
+import type { ForecastManifest } from "../../../research/forecast/manifest.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { aPriceHistory, closesWith, START } from "./aSample.ts";
 
 const HOURS = 1_000;

@@ -1,18 +1,15 @@
 import { expect } from "chai";
-import { readArguments } from "../../../../committee/lib/command-line/command.ts";
-import { evaluateCommand } from "../../../../scripts/research/evaluate/arguments.ts";
-import { correlateCorrections } from "../../../../scripts/research/evaluate/sections/controls.ts";
-import {
-  judgeDistribution,
-  judgeVolatility,
-} from "../../../../scripts/research/evaluate/sections/volatility.ts";
-import { judgeLeftOut } from "../../../../scripts/research/evaluate/sections/leave-one-out.ts";
-import { judgeQuantiles } from "../../../../scripts/research/evaluate/sections/quantiles.ts";
-import { judgeThreshold } from "../../../../scripts/research/evaluate/sections/thresholds.ts";
-import { COMMITTEE, subjectsOf } from "../../../../scripts/research/evaluate/subjects.ts";
-import { forecast } from "../../../../scripts/research/forecast/forecast.ts";
-import { CHALLENGERS_FOLDER, readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import { usableRows } from "../../../../scripts/research/forecast/rows.ts";
+import { readArguments } from "../../../committee/lib/command-line/command.ts";
+import { evaluateCommand } from "../../../research/evaluate/arguments.ts";
+import { correlateCorrections } from "../../../research/evaluate/sections/controls.ts";
+import { judgeDistribution, judgeVolatility } from "../../../research/evaluate/sections/volatility.ts";
+import { judgeLeftOut } from "../../../research/evaluate/sections/leave-one-out.ts";
+import { judgeQuantiles } from "../../../research/evaluate/sections/quantiles.ts";
+import { judgeThreshold } from "../../../research/evaluate/sections/thresholds.ts";
+import { COMMITTEE, subjectsOf } from "../../../research/evaluate/subjects.ts";
+import { forecast } from "../../../research/forecast/forecast.ts";
+import { CHALLENGERS_FOLDER, readForecasters } from "../../../research/forecast/manifest.ts";
+import { usableRows } from "../../../research/forecast/rows.ts";
 import { aHistory } from "../forecast/aHistory.ts";
 import { anOutcomeHistory, aSubject, breathing, sampleOfAll } from "./aSample.ts";
 
@@ -69,7 +66,7 @@ describe("A challenger that forecasts best", () => {
 
 describe("The shipped challengers", function () {
   this.timeout(120_000);
-  const forecasters = readForecasters(undefined, "nowhere", CHALLENGERS_FOLDER);
+  const forecasters = readForecasters(undefined, null, CHALLENGERS_FOLDER);
   const shapes = forecasters.map(({ manifest }) => manifest);
 
   it("do not move the committee", async () => {

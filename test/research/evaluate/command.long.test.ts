@@ -4,22 +4,18 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { readArguments, UsageError } from "../../../../committee/lib/command-line/command.ts";
-import { evaluateCommand } from "../../../../scripts/research/evaluate/arguments.ts";
-import type { EvaluateOptions } from "../../../../scripts/research/evaluate/arguments.ts";
-import type { EvaluationResult } from "../../../../scripts/research/evaluate/run.ts";
-import { PRICE_FILE } from "../../../../scripts/market-data/closes.ts";
+import { readArguments, UsageError } from "../../../committee/lib/command-line/command.ts";
+import { evaluateCommand } from "../../../research/evaluate/arguments.ts";
+import type { EvaluateOptions } from "../../../research/evaluate/arguments.ts";
+import type { EvaluationResult } from "../../../research/evaluate/run.ts";
+import { PRICE_FILE } from "../../../scripts/market-data/closes.ts";
 import { aPriceTable } from "../forecast/aHistory.ts";
 
-const ROOT = join(import.meta.dirname, "..", "..", "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..");
 const HOURS = 2_600;
 
 function run(...args: readonly string[]) {
-  const command = [
-    "--disable-warning=ExperimentalWarning",
-    join(ROOT, "scripts", "research", "evaluate.ts"),
-    ...args,
-  ];
+  const command = ["--disable-warning=ExperimentalWarning", join(ROOT, "research", "evaluate.ts"), ...args];
   return spawnSync(process.execPath, command, { encoding: "utf8", maxBuffer: 1 << 28 });
 }
 

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { FEATURE_COUNT, featureIndex } from "../../../../committee/features/schema.ts";
-import { findLeaks } from "../../../../scripts/research/evaluate/leak.ts";
-import { readForecasters, MEMBERS_FOLDER } from "../../../../scripts/research/forecast/manifest.ts";
-import { historyOf } from "../../../../scripts/research/forecast/history.ts";
-import type { HistoryBuilder } from "../../../../scripts/research/evaluate/leak.ts";
+import { FEATURE_COUNT, featureIndex } from "../../../committee/scoring/features/schema.ts";
+import { findLeaks } from "../../../research/evaluate/leak.ts";
+import { readForecasters, MEMBERS_FOLDER } from "../../../research/forecast/manifest.ts";
+import { historyOf } from "../../../research/forecast/history.ts";
+import type { HistoryBuilder } from "../../../research/evaluate/leak.ts";
 import { aPriceTable } from "../forecast/aHistory.ts";
 
 const HOURS = 1_450;
@@ -26,7 +26,7 @@ function leaking(column: string, hoursAhead: number): HistoryBuilder {
 
 describe("findLeaks", function () {
   this.timeout(60_000);
-  const models = readForecasters(MEMBERS_FOLDER, "nowhere").slice(0, 1);
+  const models = readForecasters(MEMBERS_FOLDER, null).slice(0, 1);
 
   it("finds the features and forecasts up to an hour unchanged when the data after it are taken away", async () => {
     const report = await findLeaks(aPriceTable(HOURS), 1_300, models);

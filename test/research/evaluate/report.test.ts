@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { alarmTables } from "../../../../scripts/research/evaluate/alarms/tables.ts";
-import { headlineOf } from "../../../../scripts/research/evaluate/alarms/section.ts";
-import type { AlarmReport } from "../../../../scripts/research/evaluate/alarms/section.ts";
-import type { EvaluationResult } from "../../../../scripts/research/evaluate/run.ts";
+import { alarmTables } from "../../../research/evaluate/alarms/tables.ts";
+import { headlineOf } from "../../../research/evaluate/alarms/section.ts";
+import type { AlarmReport } from "../../../research/evaluate/alarms/section.ts";
+import type { EvaluationResult } from "../../../research/evaluate/run.ts";
 import { START } from "./aSample.ts";
 
 const random = (hours: number): AlarmReport["nulls"]["scattered"] => ({

@@ -1,24 +1,13 @@
 import { expect } from "chai";
-import { countEpisodes, eventsOf, insideEpisode } from "../../../../scripts/research/evaluate/sample.ts";
-import {
-  judgeShuffled,
-  correlateCorrections,
-} from "../../../../scripts/research/evaluate/sections/controls.ts";
-import {
-  judgeDistribution,
-  judgeVolatility,
-} from "../../../../scripts/research/evaluate/sections/volatility.ts";
-import { judgeQuantiles } from "../../../../scripts/research/evaluate/sections/quantiles.ts";
-import {
-  byAsset,
-  byPhase,
-  byYear,
-  judgeSlices,
-} from "../../../../scripts/research/evaluate/sections/slices.ts";
-import { judgeThreshold } from "../../../../scripts/research/evaluate/sections/thresholds.ts";
-import { COMMITTEE } from "../../../../scripts/research/evaluate/subjects.ts";
-import type { Subject } from "../../../../scripts/research/evaluate/subjects.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { countEpisodes, eventsOf, insideEpisode } from "../../../research/evaluate/sample.ts";
+import { judgeShuffled, correlateCorrections } from "../../../research/evaluate/sections/controls.ts";
+import { judgeDistribution, judgeVolatility } from "../../../research/evaluate/sections/volatility.ts";
+import { judgeQuantiles } from "../../../research/evaluate/sections/quantiles.ts";
+import { byAsset, byPhase, byYear, judgeSlices } from "../../../research/evaluate/sections/slices.ts";
+import { judgeThreshold } from "../../../research/evaluate/sections/thresholds.ts";
+import { COMMITTEE } from "../../../research/evaluate/subjects.ts";
+import type { Subject } from "../../../research/evaluate/subjects.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { anOutcomeHistory, aSubject, breathing, sampleOfAll, START } from "./aSample.ts";
 
 const HOURS = 8_784;

@@ -11,13 +11,13 @@ import {
   iso,
   readAssetPrices,
   situationAt,
-} from "../../../../scripts/research/explain/members.ts";
-import type { MemberExplanation } from "../../../../scripts/research/explain/members.ts";
-import { FIRST_HOUR } from "../../../committee/features/synthetic.ts";
-import { shippedModels } from "../../../committee/inference/fixtures.ts";
+} from "../../../research/explain/members.ts";
+import type { MemberExplanation } from "../../../research/explain/members.ts";
+import { FIRST_HOUR } from "../../committee/scoring/features/synthetic.ts";
+import { shippedModels } from "../../committee/scoring/inference/fixtures.ts";
 import { aDataFolder, HOURS } from "./aFolder.ts";
 
-const COMMAND = fileURLToPath(new URL("../../../../scripts/research/explain.ts", import.meta.url));
+const COMMAND = fileURLToPath(new URL("../../../research/explain.ts", import.meta.url));
 const run = promisify(execFile);
 
 describe("npm run explain", function () {

@@ -1,11 +1,6 @@
 import { expect } from "chai";
-import {
-  deletionArea,
-  insertionArea,
-  orderOf,
-  topMovesMost,
-} from "../../../../scripts/research/explain/exact.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { deletionArea, insertionArea, orderOf, topMovesMost } from "../../../research/explain/exact.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 /** Players worth 6, 3 and 1, each by itself. */
 const WORTH = [3, 6, 1];

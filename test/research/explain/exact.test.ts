@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { exactShapley } from "../../../../scripts/research/explain/exact.ts";
-import { planCoalitions, shapleyValues } from "../../../../committee/explain/shapley.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { exactShapley } from "../../../research/explain/exact.ts";
+import { planCoalitions, shapleyValues } from "../../../committee/scoring/explain/shapley.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 /** Every order of the players. */
 function permutations(players: readonly number[]): number[][] {

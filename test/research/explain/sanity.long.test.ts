@@ -1,13 +1,13 @@
-import { GROUPS } from "../../../../committee/explain/explain.ts";
+import { GROUPS } from "../../../committee/scoring/explain/explain.ts";
 import { expect } from "chai";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { loadModel } from "../../../../committee/inference/model.ts";
-import { sampleWindows, readAssetPrices } from "../../../../scripts/research/explain/members.ts";
-import { checkSanity, timeExplanation } from "../../../../scripts/research/explain/sanity.ts";
-import type { Sanity } from "../../../../scripts/research/explain/sanity.ts";
-import { FIRST_HOUR } from "../../../committee/features/synthetic.ts";
-import { MODELS, shippedModels } from "../../../committee/inference/fixtures.ts";
+import { loadModel } from "../../../committee/scoring/inference/model.ts";
+import { sampleWindows, readAssetPrices } from "../../../research/explain/members.ts";
+import { checkSanity, timeExplanation } from "../../../research/explain/sanity.ts";
+import type { Sanity } from "../../../research/explain/sanity.ts";
+import { FIRST_HOUR } from "../../committee/scoring/features/synthetic.ts";
+import { MODELS, shippedModels } from "../../committee/scoring/inference/fixtures.ts";
 import { aDataFolder, HOURS } from "./aFolder.ts";
 
 const WINDOWS = 40;

@@ -1,15 +1,11 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readManifest } from "../../../../committee/inference/manifest.ts";
-import { createRandom } from "../../../../scripts/simulation/random.ts";
-import { ResearchError } from "../../../../scripts/research/errors.ts";
-import {
-  weightTensors,
-  openUnverified,
-  randomiseWeights,
-} from "../../../../scripts/research/explain/randomise.ts";
-import { MODELS, shippedModels, vectorWindow } from "../../../committee/inference/fixtures.ts";
+import { readManifest } from "../../../committee/scoring/inference/manifest.ts";
+import { createRandom } from "../../../scripts/simulation/random.ts";
+import { ResearchError } from "../../../research/errors.ts";
+import { weightTensors, openUnverified, randomiseWeights } from "../../../research/explain/randomise.ts";
+import { MODELS, shippedModels, vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
 
 describe("randomiseWeights", () => {
   for (const id of shippedModels()) {

@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { getAddress } from "ethers";
-import { readArguments, UsageError } from "../../../../committee/lib/command-line/command.ts";
-import { DAY } from "../../../../committee/lib/command-line/values.ts";
-import { fetchDataCommand, TASK_NAMES } from "../../../../scripts/research/fetch-data/arguments.ts";
-import type { FetchRequest } from "../../../../scripts/research/fetch-data/arguments.ts";
-import * as contracts from "../../../../scripts/research/fetch-data/contracts.ts";
-import { TASKS } from "../../../../scripts/research/fetch-data/fetch.ts";
-import { endsOf, gapsOf, monthNamed, monthsOf } from "../../../../scripts/research/fetch-data/months.ts";
+import { readArguments, UsageError } from "../../../committee/lib/command-line/command.ts";
+import { DAY } from "../../../committee/lib/command-line/values.ts";
+import { fetchDataCommand, TASK_NAMES } from "../../../research/fetch-data/arguments.ts";
+import type { FetchRequest } from "../../../research/fetch-data/arguments.ts";
+import * as contracts from "../../../research/fetch-data/contracts.ts";
+import { TASKS } from "../../../research/fetch-data/fetch.ts";
+import { endsOf, gapsOf, monthNamed, monthsOf } from "../../../research/fetch-data/months.ts";
 import { HOSTS } from "./doubles.ts";
 
 const DAY_S = 86_400;

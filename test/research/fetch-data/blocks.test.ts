@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { BlockFinder } from "../../../../scripts/research/fetch-data/blocks.ts";
-import { JsonClient } from "../../../../scripts/research/fetch-data/http.ts";
-import { Rpc } from "../../../../scripts/research/fetch-data/rpc.ts";
-import { FetchDataError } from "../../../../scripts/research/fetch-data/errors.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
+import { BlockFinder } from "../../../research/fetch-data/blocks.ts";
+import { JsonClient } from "../../../research/fetch-data/http.ts";
+import { Rpc } from "../../../research/fetch-data/rpc.ts";
+import { FetchDataError } from "../../../research/fetch-data/errors.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
 import { aWorld, NodeDouble } from "./doubles.ts";
 
 const LATEST = 200_000;

@@ -3,16 +3,12 @@ import type { Interface } from "ethers";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { DAY } from "../../../../committee/lib/command-line/values.ts";
-import { readRows } from "../../../../scripts/market-data/table.ts";
-import type { Row } from "../../../../scripts/market-data/table.ts";
-import {
-  chainlinkSource,
-  pegsSource,
-  stethSource,
-} from "../../../../scripts/research/monitors/sources/pegs.ts";
-import { poolsSource, reservesSource } from "../../../../scripts/research/monitors/sources/reserves.ts";
-import type { Source } from "../../../../scripts/research/monitors/sources/series.ts";
+import { DAY } from "../../../committee/lib/command-line/values.ts";
+import { readRows } from "../../../scripts/market-data/table.ts";
+import type { Row } from "../../../scripts/market-data/table.ts";
+import { chainlinkSource, pegsSource, stethSource } from "../../../research/monitors/sources/pegs.ts";
+import { poolsSource, reservesSource } from "../../../research/monitors/sources/reserves.ts";
+import type { Source } from "../../../research/monitors/sources/series.ts";
 import {
   AAVE,
   AAVE_ORACLE,
@@ -25,10 +21,10 @@ import {
   TOKENS,
   UNISWAP_POOL,
   UNISWAP_POOLS,
-} from "../../../../scripts/research/fetch-data/contracts.ts";
-import { fetchData } from "../../../../scripts/research/fetch-data/fetch.ts";
-import type { TaskName } from "../../../../scripts/research/fetch-data/arguments.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+} from "../../../research/fetch-data/contracts.ts";
+import { fetchData } from "../../../research/fetch-data/fetch.ts";
+import type { TaskName } from "../../../research/fetch-data/arguments.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { answer, aWorld, HOSTS, NodeDouble } from "./doubles.ts";
 import type { Answer, NodeLog, NodeOptions } from "./doubles.ts";
 

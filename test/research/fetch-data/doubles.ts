@@ -1,4 +1,4 @@
-import type { Fetch, HttpDeps } from "../../../../scripts/research/fetch-data/http.ts";
+import type { Fetch, HttpDeps } from "../../../research/fetch-data/http.ts";
 
 /** A clock that only moves when someone sleeps, and a record of the sleeps. */
 export function aWorld(fetch: Fetch): HttpDeps & { readonly slept: number[]; readonly said: string[] } {

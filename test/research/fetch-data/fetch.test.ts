@@ -3,14 +3,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { PANEL } from "../../../../scripts/market-data/panel.ts";
-import { readAllCloses } from "../../../../scripts/market-data/closes.ts";
-import { readRows } from "../../../../scripts/market-data/table.ts";
-import { DAY } from "../../../../committee/lib/command-line/values.ts";
-import type { Fetch } from "../../../../scripts/research/fetch-data/http.ts";
-import { FetchDataError } from "../../../../scripts/research/fetch-data/errors.ts";
-import { fetchData, TASKS } from "../../../../scripts/research/fetch-data/fetch.ts";
-import type { TaskName } from "../../../../scripts/research/fetch-data/arguments.ts";
+import { PANEL } from "../../../scripts/market-data/panel.ts";
+import { readAllCloses } from "../../../scripts/market-data/closes.ts";
+import { readRows } from "../../../scripts/market-data/table.ts";
+import { DAY } from "../../../committee/lib/command-line/values.ts";
+import type { Fetch } from "../../../research/fetch-data/http.ts";
+import { FetchDataError } from "../../../research/fetch-data/errors.ts";
+import { fetchData, TASKS } from "../../../research/fetch-data/fetch.ts";
+import type { TaskName } from "../../../research/fetch-data/arguments.ts";
 import { answer, aWorld, HOSTS } from "./doubles.ts";
 
 const FROM = DAY.parse("2024-01-01")!;

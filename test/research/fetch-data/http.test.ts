@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { hideKeysOf } from "../../../../committee/lib/secrets.ts";
-import { JsonClient } from "../../../../scripts/research/fetch-data/http.ts";
-import { FetchDataError } from "../../../../scripts/research/fetch-data/errors.ts";
+import { hideKeysOf } from "../../../committee/lib/secrets.ts";
+import { JsonClient } from "../../../research/fetch-data/http.ts";
+import { FetchDataError } from "../../../research/fetch-data/errors.ts";
 import { answer, aWorld } from "./doubles.ts";
 
 const URL_ = "https://api.example.org/v1/things";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { JsonClient } from "../../../../scripts/research/fetch-data/http.ts";
-import { Rpc } from "../../../../scripts/research/fetch-data/rpc.ts";
-import { FetchDataError } from "../../../../scripts/research/fetch-data/errors.ts";
+import { JsonClient } from "../../../research/fetch-data/http.ts";
+import { Rpc } from "../../../research/fetch-data/rpc.ts";
+import { FetchDataError } from "../../../research/fetch-data/errors.ts";
 import { answer, aWorld, NodeDouble } from "./doubles.ts";
 import type { NodeOptions, RpcRequest } from "./doubles.ts";
 

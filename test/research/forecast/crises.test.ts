@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { findCrises, knownCrises, marketIndex } from "../../../../scripts/research/forecast/crises.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { findCrises, knownCrises, marketIndex } from "../../../research/forecast/crises.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { aPriceHistory, closesWith, START } from "../evaluate/aSample.ts";
 
 const HOURS = 1_000;

@@ -1,15 +1,15 @@
 import { expect } from "chai";
-import { createFeatureEngine } from "../../../../committee/features/engine.ts";
-import { loadModel } from "../../../../committee/inference/model.ts";
-import { probabilityAt, toScoreBps } from "../../../../committee/inference/score.ts";
-import { aggregate } from "../../../../committee/quorum/aggregate.ts";
-import { committeeAt, probabilitiesAt } from "../../../../scripts/research/forecast/committee.ts";
-import { ResearchError } from "../../../../scripts/research/errors.ts";
-import { forecast } from "../../../../scripts/research/forecast/forecast.ts";
-import { MEMBERS_FOLDER, readForecasters } from "../../../../scripts/research/forecast/manifest.ts";
-import { historyOf } from "../../../../scripts/research/forecast/history.ts";
-import { usableRows, completeWindows, windows } from "../../../../scripts/research/forecast/rows.ts";
-import { modelError, withModelCopy } from "../../../committee/inference/fixtures.ts";
+import { createFeatureEngine } from "../../../committee/scoring/features/engine.ts";
+import { loadModel } from "../../../committee/scoring/inference/model.ts";
+import { probabilityAt, toScoreBps } from "../../../committee/scoring/inference/score.ts";
+import { aggregate } from "../../../committee/consensus/quorum/aggregate.ts";
+import { committeeAt, probabilitiesAt } from "../../../research/forecast/committee.ts";
+import { ResearchError } from "../../../research/errors.ts";
+import { forecast } from "../../../research/forecast/forecast.ts";
+import { MEMBERS_FOLDER, readForecasters } from "../../../research/forecast/manifest.ts";
+import { historyOf } from "../../../research/forecast/history.ts";
+import { usableRows, completeWindows, windows } from "../../../research/forecast/rows.ts";
+import { modelError, withModelCopy } from "../../committee/scoring/inference/fixtures.ts";
 import { aHistory, aPriceTable, FIRST_HOUR } from "./aHistory.ts";
 import { join } from "node:path";
 
@@ -94,7 +94,7 @@ describe("usableRows", () => {
 
 describe("forecast", function () {
   this.timeout(60_000);
-  const models = readForecasters(MEMBERS_FOLDER, "nowhere").slice(0, 3);
+  const models = readForecasters(MEMBERS_FOLDER, null).slice(0, 3);
   const history = aHistory(HOURS);
   const rows = usableRows(
     history,
@@ -144,12 +144,9 @@ describe("forecast", function () {
       mkdirSync(join(parent, models[0]!.id), { recursive: true });
       cpSync(join(MEMBERS_FOLDER, models[0]!.id), join(parent, models[0]!.id), { recursive: true });
       writeFileSync(join(parent, models[0]!.id, "model.onnx"), "changed");
-      const error = await modelError(Promise.resolve().then(() => readForecasters(parent, "nowhere")));
+      const error = await modelError(Promise.resolve().then(() => readForecasters(parent, null)));
       expect(error.code).to.equal("MODEL_SHA256_MISMATCH");
     });
-    expect(() => readForecasters("nowhere", "nowhere")).to.throw(
-      ResearchError,
-      /There is no model in nowhere/,
-    );
+    expect(() => readForecasters("nowhere", null)).to.throw(ResearchError, /There is no model in nowhere/);
   });
 });

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { InferenceSession, Tensor } from "../../../../committee/inference/runtime.ts";
-import { chancesOf, fit } from "../../../../scripts/research/forecasters/fit.ts";
-import type { Case } from "../../../../scripts/research/forecasters/fit.ts";
-import { toOnnx } from "../../../../scripts/research/forecasters/onnx.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { InferenceSession, Tensor } from "../../../committee/scoring/inference/runtime.ts";
+import { chancesOf, fit } from "../../../research/forecasters/fit.ts";
+import type { Case } from "../../../research/forecasters/fit.ts";
+import { toOnnx } from "../../../research/forecasters/onnx.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 /** So many cases with this input for each number of events reached, from none on. */
 const casesOf = (input: number, counts: readonly number[]): Case[] =>

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { stepsUnder, arithmeticScores } from "../../../../scripts/research/liquidity/drivers.ts";
+import { stepsUnder, arithmeticScores } from "../../../research/liquidity/drivers.ts";
 import {
   feeAt,
   arbitrage,
@@ -7,10 +7,10 @@ import {
   isInRange,
   openPool,
   valueOf,
-} from "../../../../scripts/research/liquidity/pool.ts";
-import { replay } from "../../../../scripts/research/liquidity/replay.ts";
-import type { Assumed } from "../../../../scripts/research/liquidity/replay.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+} from "../../../research/liquidity/pool.ts";
+import { replay } from "../../../research/liquidity/replay.ts";
+import type { Assumed } from "../../../research/liquidity/replay.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const WHOLE = [0, Infinity] as const;
 const HOUR = 3_600;

@@ -7,8 +7,8 @@ import {
   prAucDifference,
   quantileOf,
   ratioWithin,
-} from "../../../../scripts/research/metrics/bootstrap.ts";
-import { calibrationLine, reliability } from "../../../../scripts/research/metrics/calibration.ts";
+} from "../../../research/metrics/bootstrap.ts";
+import { calibrationLine, reliability } from "../../../research/metrics/calibration.ts";
 import {
   correlation,
   rankCorrelation,
@@ -16,8 +16,8 @@ import {
   precisionRecall,
   rank,
   rocAuc,
-} from "../../../../scripts/research/metrics/ranking.ts";
-import { dieboldMariano } from "../../../../scripts/research/metrics/diebold-mariano.ts";
+} from "../../../research/metrics/ranking.ts";
+import { dieboldMariano } from "../../../research/metrics/diebold-mariano.ts";
 import {
   qlike,
   twcrps,
@@ -25,15 +25,9 @@ import {
   fallAtLevel,
   pinball,
   quantiles,
-} from "../../../../scripts/research/metrics/losses.ts";
-import {
-  brier,
-  brierSkill,
-  logit,
-  logLoss,
-  logSkill,
-} from "../../../../scripts/research/metrics/probability.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+} from "../../../research/metrics/losses.ts";
+import { brier, brierSkill, logit, logLoss, logSkill } from "../../../research/metrics/probability.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const floats = (...values: number[]): Float64Array => Float64Array.from(values);
 const bits = (...values: number[]): Uint8Array => Uint8Array.from(values);

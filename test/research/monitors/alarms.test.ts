@@ -1,10 +1,10 @@
 import { expect } from "chai";
-import { judgeAlarms, thresholdWithin } from "../../../../scripts/research/monitors/alarms.ts";
-import type { IncidentRule } from "../../../../scripts/research/monitors/incidents.ts";
-import { incidentsOf } from "../../../../scripts/research/monitors/incidents.ts";
-import type { ScoredSeries } from "../../../../scripts/research/monitors/scored.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { judgeAlarms, thresholdWithin } from "../../../research/monitors/alarms.ts";
+import type { IncidentRule } from "../../../research/monitors/incidents.ts";
+import { incidentsOf } from "../../../research/monitors/incidents.ts";
+import type { ScoredSeries } from "../../../research/monitors/scored.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const HOURS = 8766;
 const RULE: IncidentRule = {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { fall, pegPath } from "./features/peg-synthetic.ts";
 
-const ROOT = join(import.meta.dirname, "..", "..", "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..");
 
 /** The stablecoins that the synthetic pegs stand for. */
 const COINS: Readonly<Record<string, string>> = {
@@ -18,7 +18,7 @@ const COINS: Readonly<Record<string, string>> = {
 };
 
 function run(...args: string[]): { status: number | null; stdout: string; stderr: string } {
-  const command = join(ROOT, "scripts", "research", "monitors.ts");
+  const command = join(ROOT, "research", "monitors.ts");
   return spawnSync(process.execPath, [command, ...args], { encoding: "utf8" });
 }
 

@@ -3,25 +3,25 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { MARKET_INPUTS } from "../../../../scripts/research/monitors/features/schemas.ts";
-import { loadMonitor } from "../../../../scripts/research/monitors/manifest.ts";
-import { confirmJumps, plainSeries } from "../../../../scripts/research/monitors/sources/series.ts";
-import { PEG_RULE } from "../../../../scripts/research/monitors/sources/pegs.ts";
-import type { Observation, Series } from "../../../../scripts/research/monitors/sources/series.ts";
-import { BreakwaterError } from "../../../../committee/lib/errors.ts";
-import { windowAt } from "../../../../scripts/research/monitors/history.ts";
-import { readHistories } from "../../../../scripts/research/monitors/histories.ts";
-import { runFeed } from "../../../../scripts/research/monitors/peg-history.ts";
-import type { Feed } from "../../../../scripts/research/monitors/peg-history.ts";
-import { runPool } from "../../../../scripts/research/monitors/pool-history.ts";
-import { runReserve } from "../../../../scripts/research/monitors/reserve-history.ts";
-import { scoreHistory } from "../../../../scripts/research/monitors/scored.ts";
+import { MARKET_INPUTS } from "../../../research/monitors/features/schemas.ts";
+import { loadMonitor } from "../../../research/monitors/manifest.ts";
+import { confirmJumps, plainSeries } from "../../../research/monitors/sources/series.ts";
+import { PEG_RULE } from "../../../research/monitors/sources/pegs.ts";
+import type { Observation, Series } from "../../../research/monitors/sources/series.ts";
+import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { windowAt } from "../../../research/monitors/history.ts";
+import { readHistories } from "../../../research/monitors/histories.ts";
+import { runFeed } from "../../../research/monitors/peg-history.ts";
+import type { Feed } from "../../../research/monitors/peg-history.ts";
+import { runPool } from "../../../research/monitors/pool-history.ts";
+import { runReserve } from "../../../research/monitors/reserve-history.ts";
+import { scoreHistory } from "../../../research/monitors/scored.ts";
 import { fall, PEG_ASSETS, pegEngineAfter, pegPath, rowOf } from "./features/peg-synthetic.ts";
-import { PRICE_FILE } from "../../../../scripts/market-data/closes.ts";
+import { PRICE_FILE } from "../../../scripts/market-data/closes.ts";
 import { writeCsv } from "./sources/write-csv.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
 
-const MONITORS = join(import.meta.dirname, "..", "..", "..", "..", "committee", "monitors");
+const MONITORS = join(import.meta.dirname, "..", "..", "..", "research", "models", "monitors");
 const PATH = pegPath({
   seed: 31,
   hours: 420,

@@ -2,13 +2,13 @@ import { expect } from "chai";
 import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { HourlySample } from "../../../../committee/features/engine.ts";
-import { ModelError } from "../../../../committee/inference/errors.ts";
-import { loadMonitor } from "../../../../scripts/research/monitors/manifest.ts";
-import type { Monitor } from "../../../../scripts/research/monitors/manifest.ts";
+import type { HourlySample } from "../../../committee/scoring/features/engine.ts";
+import { ModelError } from "../../../committee/scoring/inference/errors.ts";
+import { loadMonitor } from "../../../research/monitors/manifest.ts";
+import type { Monitor } from "../../../research/monitors/manifest.ts";
 import { fall, PEG_ASSETS, pegEngineAfter, pegPath, rowOf } from "./features/peg-synthetic.ts";
 
-const MONITORS = join(import.meta.dirname, "..", "..", "..", "..", "committee", "monitors");
+const MONITORS = join(import.meta.dirname, "..", "..", "..", "research", "models", "monitors");
 const IDS = ["peg", "liquidations", "utilisation", "liquidity"] as const;
 const START = 300;
 

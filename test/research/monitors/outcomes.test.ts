@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { highestAhead, sustained } from "../../../../scripts/research/monitors/history.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
+import { highestAhead, sustained } from "../../../research/monitors/history.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
 
 describe("highestAhead", () => {
   it("is the highest of the next hours, this hour left out, and unknown where the horizon is not whole", () => {

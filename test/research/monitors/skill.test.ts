@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import type { MonitorEvent } from "../../../../scripts/research/monitors/manifest.ts";
-import type { ScoredSeries } from "../../../../scripts/research/monitors/scored.ts";
-import { skillOfEvent } from "../../../../scripts/research/monitors/skill.ts";
-import { seededRandom } from "../../../committee/features/synthetic.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import type { MonitorEvent } from "../../../research/monitors/manifest.ts";
+import type { ScoredSeries } from "../../../research/monitors/scored.ts";
+import { skillOfEvent } from "../../../research/monitors/skill.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const EVENT: MonitorEvent = {
   name: "bad",

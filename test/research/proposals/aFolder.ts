@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { address } from "../../../committee/governance/proposals/aProposal.ts";
+import { address } from "../../committee/proposals/aProposal.ts";
 
 export const FIRST = 1_620_000_000;
 export const DAY = 86_400;

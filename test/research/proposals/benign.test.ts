@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { MarketDataError } from "../../../../scripts/market-data/errors.ts";
-import { rebuild, blockClock } from "../../../../scripts/research/proposals/benign.ts";
-import { readRecords } from "../../../../scripts/research/proposals/records.ts";
-import type { ProposalRecord } from "../../../../scripts/research/proposals/records.ts";
+import { MarketDataError } from "../../../scripts/market-data/errors.ts";
+import { rebuild, blockClock } from "../../../research/proposals/benign.ts";
+import { readRecords } from "../../../research/proposals/records.ts";
+import type { ProposalRecord } from "../../../research/proposals/records.ts";
 import { DAY, FIRST, PROPOSALS_EACH, aGovernanceFolder } from "./aFolder.ts";
 
 describe("blockClock", () => {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { clopperPearson } from "../../../../scripts/research/proposals/judge/leave-out.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { clopperPearson } from "../../../research/proposals/judge/leave-out.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 describe("clopperPearson", () => {
   it("agrees with the closed forms at the ends", () => {

@@ -3,19 +3,16 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ProposalScore } from "../../../../committee/governance/proposals/score.ts";
-import type { ProposalsResult } from "../../../../scripts/research/proposals/evaluation.ts";
-import { aProposalJson, CREATED } from "../../../committee/governance/proposals/aProposal.ts";
+import type { ProposalScore } from "../../../committee/proposals/score.ts";
+import type { ProposalsResult } from "../../../research/proposals/evaluation.ts";
+import { aProposalJson, CREATED } from "../../committee/proposals/aProposal.ts";
 import { aGovernanceFolder } from "./aFolder.ts";
 
-const ROOT = join(import.meta.dirname, "..", "..", "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..");
 const EXAMPLE = join(ROOT, "committee", "proposals", "proposal.example.json");
 
 function run(...args: string[]): { status: number | null; stdout: string; stderr: string } {
-  const command = [
-    "--disable-warning=ExperimentalWarning",
-    join(ROOT, "scripts", "research", "proposals.ts"),
-  ];
+  const command = ["--disable-warning=ExperimentalWarning", join(ROOT, "research", "proposals.ts")];
   return spawnSync(process.execPath, [...command, ...args], {
     encoding: "utf8",
     cwd: ROOT,
@@ -121,11 +118,7 @@ describe("npm run proposals", function () {
 
   it("asks a stranger for data", () => {
     const options = { encoding: "utf8", cwd: mkdtempSync(join(folder, "clone-")) } as const;
-    const { status, stderr } = spawnSync(
-      process.execPath,
-      [join(ROOT, "scripts/research/proposals.ts")],
-      options,
-    );
+    const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "research/proposals.ts")], options);
     expect(status).to.equal(2);
     expect(stderr).to.contain("--data FOLDER or --explain FILE is needed");
   });

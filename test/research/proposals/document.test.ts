@@ -2,19 +2,19 @@ import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { withBlock } from "../../../../scripts/docs/block.ts";
-import { CALIBRATION } from "../../../../committee/governance/proposals/calibration.ts";
-import { rebuild } from "../../../../scripts/research/proposals/benign.ts";
-import type { BenignProposal } from "../../../../scripts/research/proposals/benign.ts";
-import { evaluateProposals, shippedCalibration } from "../../../../scripts/research/proposals/evaluation.ts";
-import type { ProposalsResult } from "../../../../scripts/research/proposals/evaluation.ts";
-import { AIM } from "../../../../scripts/research/proposals/judge/baselines.ts";
-import { readRecords } from "../../../../scripts/research/proposals/records.ts";
-import { realThresholds } from "../../../../scripts/research/proposals/real-report.ts";
-import { judgeReal, readRealProposals } from "../../../../scripts/research/proposals/real.ts";
-import { DATA, describeWithData } from "../../../fixtures/withData.ts";
+import { withBlock } from "../../../scripts/tools/docs/block.ts";
+import { CALIBRATION } from "../../../committee/proposals/calibration.ts";
+import { rebuild } from "../../../research/proposals/benign.ts";
+import type { BenignProposal } from "../../../research/proposals/benign.ts";
+import { evaluateProposals, shippedCalibration } from "../../../research/proposals/evaluation.ts";
+import type { ProposalsResult } from "../../../research/proposals/evaluation.ts";
+import { AIM } from "../../../research/proposals/judge/baselines.ts";
+import { readRecords } from "../../../research/proposals/records.ts";
+import { realThresholds } from "../../../research/proposals/real-report.ts";
+import { judgeReal, readRealProposals } from "../../../research/proposals/real.ts";
+import { DATA, describeWithData } from "../../fixtures/withData.ts";
 
-const PAGE = fileURLToPath(new URL("../../../../docs/governance.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../../docs/governance.md", import.meta.url));
 
 describeWithData("The scores of the real proposals", function () {
   this.timeout(120_000);

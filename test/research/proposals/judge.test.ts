@@ -1,25 +1,16 @@
 import { expect } from "chai";
 import { rmSync } from "node:fs";
-import { rebuild } from "../../../../scripts/research/proposals/benign.ts";
-import type { BenignProposal } from "../../../../scripts/research/proposals/benign.ts";
-import {
-  percentileOf,
-  thresholdTable,
-  thresholdWithin,
-} from "../../../../scripts/research/proposals/judge/attacks.ts";
-import { leaveOneDaoOut } from "../../../../scripts/research/proposals/judge/leave-out.ts";
-import {
-  calibrationOf,
-  catching,
-  sampleOf,
-  scoreOf,
-} from "../../../../scripts/research/proposals/judge/sample.ts";
-import type { Sample } from "../../../../scripts/research/proposals/judge/sample.ts";
-import { stressOf } from "../../../../scripts/research/proposals/judge/stress.ts";
-import { VIEWS } from "../../../../scripts/research/proposals/judge/views.ts";
-import { readRecords } from "../../../../scripts/research/proposals/records.ts";
+import { rebuild } from "../../../research/proposals/benign.ts";
+import type { BenignProposal } from "../../../research/proposals/benign.ts";
+import { percentileOf, thresholdTable, thresholdWithin } from "../../../research/proposals/judge/attacks.ts";
+import { leaveOneDaoOut } from "../../../research/proposals/judge/leave-out.ts";
+import { calibrationOf, catching, sampleOf, scoreOf } from "../../../research/proposals/judge/sample.ts";
+import type { Sample } from "../../../research/proposals/judge/sample.ts";
+import { stressOf } from "../../../research/proposals/judge/stress.ts";
+import { VIEWS } from "../../../research/proposals/judge/views.ts";
+import { readRecords } from "../../../research/proposals/records.ts";
 import { aGovernanceFolder } from "./aFolder.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 describe("Judging proposals", () => {
   let benign: BenignProposal[];

@@ -1,11 +1,11 @@
 import { expect } from "chai";
-import { CALIBRATION } from "../../../../committee/governance/proposals/calibration.ts";
-import { flatten } from "../../../../committee/governance/proposals/decode/calls.ts";
-import { readProposal, scoreProposal } from "../../../../committee/governance/proposals/score.ts";
-import { passes, tally } from "../../../../committee/governance/proposals/tally.ts";
-import { MECHANICS, STRENGTHS, drawn } from "../../../../scripts/research/proposals/mechanics/mechanics.ts";
-import type { Mechanic } from "../../../../scripts/research/proposals/mechanics/world.ts";
-import { expectNearly } from "../../../fixtures/nearly.ts";
+import { CALIBRATION } from "../../../committee/proposals/calibration.ts";
+import { flatten } from "../../../committee/proposals/decode/calls.ts";
+import { readProposal, scoreProposal } from "../../../committee/proposals/score.ts";
+import { passes, tally } from "../../../committee/proposals/tally.ts";
+import { MECHANICS, STRENGTHS, drawn } from "../../../research/proposals/mechanics/mechanics.ts";
+import type { Mechanic } from "../../../research/proposals/mechanics/world.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 /** What each mechanic must trip at full strength, or it is not the attack that it names. */
 const TRIPS: Readonly<Record<string, readonly string[]>> = {

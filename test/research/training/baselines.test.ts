@@ -2,13 +2,13 @@ import { expect } from "chai";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { readVerifiedModel } from "../../../committee/inference/model.ts";
-import { openRuntime } from "../../../committee/inference/runtime.ts";
-import { BASELINES_FOLDER, readForecastManifest } from "../../../scripts/research/forecast/manifest.ts";
-import { usableRows, windows } from "../../../scripts/research/forecast/rows.ts";
+import { readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
+import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
+import { BASELINES_FOLDER, readForecastManifest } from "../../../research/forecast/manifest.ts";
+import { usableRows, windows } from "../../../research/forecast/rows.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { aHistory, FIRST_HOUR } from "../../scripts/research/forecast/aHistory.ts";
-import { vectorWindow } from "../inference/fixtures.ts";
+import { aHistory, FIRST_HOUR } from "../forecast/aHistory.ts";
+import { vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
 
 const IDS = [
   "ewma-var",

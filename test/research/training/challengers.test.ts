@@ -2,18 +2,18 @@ import { expect } from "chai";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { loadModel, readVerifiedModel } from "../../../committee/inference/model.ts";
-import { openRuntime } from "../../../committee/inference/runtime.ts";
+import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
+import { loadModel, readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
+import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
 import { readModels } from "../../../scripts/demo/stage/members.ts";
 import {
   CHALLENGERS_FOLDER,
   readForecasters,
   readForecastManifest,
-} from "../../../scripts/research/forecast/manifest.ts";
+} from "../../../research/forecast/manifest.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { readVector } from "../features/vector.ts";
-import { modelError } from "../inference/fixtures.ts";
+import { readVector } from "../../committee/scoring/features/vector.ts";
+import { modelError } from "../../committee/scoring/inference/fixtures.ts";
 import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
 
 const TRAINED = ["gaf-cnn", "gaf-cnn-lstm"];

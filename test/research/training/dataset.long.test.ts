@@ -6,12 +6,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { BreakwaterError } from "../../../committee/lib/errors.ts";
-import { createFeatureEngine } from "../../../committee/features/engine.ts";
-import { FEATURE_COUNT, FEATURE_SCHEMA_HASH } from "../../../committee/features/schema.ts";
-import { buildDataset, MANIFEST_FILE, PARQUET_FILE } from "../../../scripts/research/dataset/build.ts";
+import { createFeatureEngine } from "../../../committee/scoring/features/engine.ts";
+import { FEATURE_COUNT, FEATURE_SCHEMA_HASH } from "../../../committee/scoring/features/schema.ts";
+import { buildDataset, MANIFEST_FILE, PARQUET_FILE } from "../../../research/dataset/build.ts";
 import { MARKET_ASSETS, PANEL } from "../../../scripts/market-data/panel.ts";
 import { PRICE_FILE } from "../../../scripts/market-data/closes.ts";
-import { seededRandom } from "../features/synthetic.ts";
+import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
 
 const FIRST_OPEN = 1_577_836_800;
 const HOURS = 800;

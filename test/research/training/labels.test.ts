@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { repairSeries } from "../../../scripts/research/dataset/asset-series.ts";
-import { labelSeries } from "../../../scripts/research/dataset/labels.ts";
-import { syntheticPath } from "../features/synthetic.ts";
+import { repairSeries } from "../../../research/dataset/asset-series.ts";
+import { labelSeries } from "../../../research/dataset/labels.ts";
+import { syntheticPath } from "../../committee/scoring/features/synthetic.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 
 const closes = syntheticPath({ seed: 31, hours: 200 }).map((sample) => sample.closes["ETH"]!);

@@ -3,13 +3,13 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { THRESHOLDS } from "../../../../committee/tripwires/rules.ts";
-import { waitingUnder } from "../../../../scripts/research/tripwires/caps.ts";
-import { chooseThresholds } from "../../../../scripts/research/tripwires/judge.ts";
-import type { Verdict } from "../../../../scripts/research/tripwires/judge.ts";
-import { replay } from "../../../../scripts/research/tripwires/replay.ts";
-import type { Track } from "../../../../scripts/research/tripwires/replay.ts";
-import { lateFeed } from "../../../../scripts/research/tripwires/trials.ts";
+import { THRESHOLDS } from "../../../committee/jobs/tripwires/rules.ts";
+import { waitingUnder } from "../../../research/tripwires/caps.ts";
+import { chooseThresholds } from "../../../research/tripwires/judge.ts";
+import type { Verdict } from "../../../research/tripwires/judge.ts";
+import { replay } from "../../../research/tripwires/replay.ts";
+import type { Track } from "../../../research/tripwires/replay.ts";
+import { lateFeed } from "../../../research/tripwires/trials.ts";
 
 const HOUR = 3_600;
 const APART = ["stuck-price", "price-gap"] as const;
@@ -86,7 +86,7 @@ describe("npm run tripwires", () => {
     return folder;
   };
   const run = (...args: string[]) =>
-    spawnSync(process.execPath, ["scripts/research/tripwires.ts", ...args], { encoding: "utf8" });
+    spawnSync(process.execPath, ["research/tripwires.ts", ...args], { encoding: "utf8" });
   const data = aFolder(FROM - 200 * HOUR, hoursOf([50, 100], [50, 130]));
 
   it("chooses on the earlier folder alone, and names the rules that it could not judge", () => {

@@ -10,7 +10,7 @@ import { checkBounds } from "../../../scripts/deploy/bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 import { openDeployment } from "../../../scripts/deploy/open.ts";
 import { Plan } from "../../../scripts/deploy/plan.ts";
-import { aUniswapFactory } from "../../committee/tripwires/aUniswapPool.ts";
+import { aUniswapFactory } from "../../committee/jobs/tripwires/aUniswapPool.ts";
 import { deployCore } from "../../fixtures/deployCore.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { anEndpoint } from "./anEndpoint.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
-import { openRpc } from "../../../committee/operator/open-rpc.ts";
+import { openRpc } from "../../../committee/commands/open-rpc.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { readLoans } from "../../../scripts/assess/chain/loans.ts";
 import { requirePool } from "../../../scripts/assess/chain/protocol.ts";

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { AbiCoder, id, toBeHex } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import { linkBehind, oracleInWords, readOracle } from "../../../scripts/assess/chain/oracles.ts";
 import { NEVER } from "../../committee/pool/aLendingPool.ts";
 import { aggregate3 } from "../../simulator/multicall.ts";

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { modelNames } from "../../../committee/inference/manifest.ts";
+import { modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { checkBounds } from "../../../scripts/deploy/bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 

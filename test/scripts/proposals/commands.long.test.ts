@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { parseEther, toBeHex } from "ethers";
 import type { Review } from "../../../scripts/proposals/reviewer.ts";
-import { call } from "../../committee/governance/proposals/aProposal.ts";
+import { call } from "../../committee/proposals/aProposal.ts";
 import { aGovernedMarket } from "./aGovernedMarket.ts";
 
 const THIEF = `0x${"5e".repeat(20)}`;

@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AbiCoder, FunctionFragment, ZeroAddress, ZeroHash, id } from "ethers";
 import type { ParamType } from "ethers";
-import { isCarrier, knownFunctions } from "../../../committee/governance/proposals/decode/functions.ts";
+import { isCarrier, knownFunctions } from "../../../committee/proposals/decode/functions.ts";
 import { readDraftFile } from "../../../scripts/proposals/draft-file.ts";
 import { reviewCalls } from "../../../scripts/proposals/reviewer.ts";
 import { verdictOf } from "../../../scripts/proposals/text.ts";
-import { call } from "../../committee/governance/proposals/aProposal.ts";
+import { call } from "../../committee/proposals/aProposal.ts";
 
 const [TARGET, OTHER] = [`0x${"a1".repeat(20)}`, `0x${"5e".repeat(20)}`] as const;
 const coder = AbiCoder.defaultAbiCoder();

@@ -7,7 +7,7 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Chain } from "../../../scripts/command-line/chain.ts";
 import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
 import { asText } from "../../../scripts/proposals/text.ts";
-import { NEVER } from "../../committee/governance/aChainOfLogs.ts";
+import { NEVER } from "../../committee/proposals/chain/aChainOfLogs.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { VOTE_TERMS, deployGovernance, percentOfVotes } from "../../fixtures/deployGovernance.ts";
 import type { GovernanceOptions } from "../../fixtures/deployGovernance.ts";

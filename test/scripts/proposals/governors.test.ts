@@ -11,8 +11,8 @@ import type { Chain } from "../../../scripts/command-line/chain.ts";
 import { choose } from "../../../scripts/proposals/choose.ts";
 import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
 import { asText } from "../../../scripts/proposals/text.ts";
-import { NEVER } from "../../committee/governance/aChainOfLogs.ts";
-import { call } from "../../committee/governance/proposals/aProposal.ts";
+import { NEVER } from "../../committee/proposals/chain/aChainOfLogs.ts";
+import { call } from "../../committee/proposals/aProposal.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { suggestBounds } from "../../../committee/protection/terms.ts";
+import { suggestBounds } from "../../../committee/jobs/deleverager/terms.ts";
 import { NO_SCORES } from "../../../scripts/simulation/market.ts";
 import type { Protection, Side } from "../../../scripts/simulation/market.ts";
 import { livePaper } from "../../../scripts/simulation/paper-market.ts";

@@ -1,7 +1,7 @@
 import { topicOf } from "../../../committee/chain/logs.ts";
 import { executorAbi } from "../../../committee/lib/abi.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
-import { USUAL_BUDGET_GAS } from "../../../committee/protection/failures.ts";
+import { USUAL_BUDGET_GAS } from "../../../committee/jobs/deleverager/failures.ts";
 import { GWEI } from "./chain.ts";
 import type { CrashChain } from "./chain.ts";
 import type { Duty, Judge } from "./judge.ts";

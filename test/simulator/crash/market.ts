@@ -1,13 +1,13 @@
 import { parseEther } from "ethers";
 import type { Signer } from "ethers";
 import { network } from "hardhat";
-import { WARMUP_HOURS } from "../../../committee/features/engine.ts";
+import { WARMUP_HOURS } from "../../../committee/scoring/features/engine.ts";
 import { fitToCommittee } from "../../../scripts/deploy/bounds.ts";
 import { readParameters } from "../../../scripts/deploy/parameters.ts";
 import type { DeploymentParameters } from "../../../scripts/deploy/parameters.ts";
-import { KEEPER, addEmptyOptIns, deploySelling } from "../../committee/protection/aKeeper.ts";
-import type { Selling } from "../../committee/protection/aKeeper.ts";
-import { aStranger } from "../../committee/protection/strangers.ts";
+import { KEEPER, addEmptyOptIns, deploySelling } from "../../committee/jobs/deleverager/aKeeper.ts";
+import type { Selling } from "../../committee/jobs/deleverager/aKeeper.ts";
+import { aStranger } from "../../committee/jobs/deleverager/strangers.ts";
 import { gasKey } from "../../fixtures/committee/aCommittee.ts";
 import { OPENING_PRICES } from "../../fixtures/deployAave.ts";
 import { LOOP_MODE } from "../../fixtures/deployDeleverager.ts";

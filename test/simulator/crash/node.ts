@@ -1,18 +1,17 @@
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import type * as Answers from "../../../committee/chain/answers.ts";
 import type { Endpoint } from "../../../committee/chain/endpoint.ts";
 import type * as Configs from "../../../committee/config.ts";
-import type { Model } from "../../../committee/inference/model.ts";
+import type { Model } from "../../../committee/scoring/inference/model.ts";
+import { loadFromCheckout } from "../../fixtures/loadFromCheckout.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Logger } from "../../../committee/lib/logger.ts";
 import type * as Metrics from "../../../committee/lib/metrics.ts";
-import type * as Members from "../../../committee/node.ts";
-import type { RunningNode } from "../../../committee/node.ts";
+import type * as Members from "../../../committee/node/node.ts";
+import type { RunningNode } from "../../../committee/node/node.ts";
 import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
-import type * as Seatless from "../../../committee/seatless.ts";
+import type * as Seatless from "../../../committee/node/seatless.ts";
 import { revertDataOf } from "../../../scripts/deploy/record.ts";
-import { KEEPER_KEY } from "../../committee/protection/aKeeper.ts";
+import { KEEPER_KEY } from "../../committee/jobs/deleverager/aKeeper.ts";
 import { gasKey } from "../../fixtures/committee/aCommittee.ts";
 import { aModel } from "../../fixtures/committee/aModel.ts";
 import { memberKey, modelHashOf } from "../../fixtures/deployOracle.ts";
@@ -32,16 +31,15 @@ export type NodeCode = Awaited<ReturnType<typeof loadNodeCode>>;
 
 /** The nodes' code of a checkout, which may be that of an earlier release. */
 export async function loadNodeCode(root: string) {
-  const load = <Module>(path: string) =>
-    import(pathToFileURL(join(root, "committee", path)).href) as Promise<Module>;
+  const load = <Module>(path: string) => loadFromCheckout<Module>(root, `committee/${path}`);
   const { parseConfig, hasSeat, configSchema } = await load<typeof Configs>("config.ts");
 
   return {
     parseConfig,
     hasSeat,
     hasSendUrls: "sendUrls" in configSchema.shape.chain.shape,
-    ...(await load<typeof Members>("node.ts")),
-    ...(await load<typeof Seatless>("seatless.ts")),
+    ...(await load<typeof Members>("node/node.ts")),
+    ...(await load<typeof Seatless>("node/seatless.ts")),
     ...(await load<typeof Answers>("chain/answers.ts")),
     ...(await load<typeof Metrics>("lib/metrics.ts")),
   };

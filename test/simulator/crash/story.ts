@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { toJson } from "../../../committee/lib/json.ts";
-import { KEEPER } from "../../committee/protection/aKeeper.ts";
+import { KEEPER } from "../../committee/jobs/deleverager/aKeeper.ts";
 import { VirtualClock } from "../clock.ts";
 import { createDice } from "../dice.ts";
 import { isDeath } from "../disk.ts";

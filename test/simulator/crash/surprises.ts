@@ -1,5 +1,5 @@
 import { MaxUint256 } from "ethers";
-import { growDebts } from "../../committee/protection/aKeeper.ts";
+import { growDebts } from "../../committee/jobs/deleverager/aKeeper.ts";
 import { USDC } from "../../fixtures/deployDeleverager.ts";
 import { COLLATERAL_USD, QUIET_HEALTH } from "./market.ts";
 import type { Market } from "./market.ts";

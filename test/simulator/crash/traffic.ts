@@ -1,6 +1,6 @@
 import { MaxUint256 } from "ethers";
-import { openBait, openDecoy } from "../../committee/protection/strangers.ts";
-import type { Bait } from "../../committee/protection/strangers.ts";
+import { openBait, openDecoy } from "../../committee/jobs/deleverager/strangers.ts";
+import type { Bait } from "../../committee/jobs/deleverager/strangers.ts";
 import { createDice } from "../dice.ts";
 import type { CrashChain, Traffic } from "./chain.ts";
 import { TRIGGER, findOpeningUsd } from "./market.ts";

@@ -1,13 +1,13 @@
-import { ChainError } from "../../chain/errors.ts";
-import { NOBODY } from "../../chain/logs.ts";
-import { quantity } from "../../chain/rpc.ts";
-import type { Rpc } from "../../chain/rpc.ts";
-import { guardianAbi, vaultAdapterAbi } from "../../lib/abi.ts";
-import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { readEach, readOptionalView, readOptionalViews, readView } from "../../market/views.ts";
-import { vaultAbi } from "../../pool/morpho/abi.ts";
-import { readExecutableAt, readRaises } from "../../pool/morpho/raises.ts";
+import { ChainError } from "../../../chain/errors.ts";
+import { NOBODY } from "../../../chain/logs.ts";
+import { quantity } from "../../../chain/rpc.ts";
+import type { Rpc } from "../../../chain/rpc.ts";
+import { guardianAbi, vaultAdapterAbi } from "../../../lib/abi.ts";
+import type { Hex } from "../../../lib/hex.ts";
+import type { PinnedReader } from "../../../chain/chain-reader.ts";
+import { readEach, readOptionalView, readOptionalViews, readView } from "../../../chain/views.ts";
+import { vaultAbi } from "../../../pool/morpho/abi.ts";
+import { readExecutableAt, readRaises } from "../../../pool/morpho/raises.ts";
 
 /** A collateral of a Morpho vault that the guardian may freeze. */
 export interface Guarded {

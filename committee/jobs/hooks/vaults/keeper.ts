@@ -1,15 +1,15 @@
-import { ChainError } from "../../chain/errors.ts";
-import { sendAndWait } from "../../chain/send.ts";
-import { turnOf } from "../../chain/transmit.ts";
-import type { Config } from "../../config.ts";
-import { createPulse, sleepUnlessAborted, withDeadline } from "../../lib/clock.ts";
-import { messageOf } from "../../lib/errors.ts";
-import type { Hex } from "../../lib/hex.ts";
-import type { HealthCheck } from "../../lib/http-server.ts";
-import type { Block } from "../../market/chain-reader.ts";
-import type { Roster } from "../../market/roster.ts";
-import { roundAt } from "../../market/rounds.ts";
-import type { NodeDeps } from "../../parts.ts";
+import { ChainError } from "../../../chain/errors.ts";
+import { sendAndWait } from "../../../chain/send.ts";
+import { turnOf } from "../../../consensus/transmit.ts";
+import type { Config } from "../../../config.ts";
+import { createPulse, sleepUnlessAborted, withDeadline } from "../../../lib/clock.ts";
+import { messageOf } from "../../../lib/errors.ts";
+import type { Hex } from "../../../lib/hex.ts";
+import type { HealthCheck } from "../../../lib/http-server.ts";
+import type { Block } from "../../../chain/chain-reader.ts";
+import type { Roster } from "../../../chain/roster.ts";
+import { roundAt } from "../../../chain/rounds.ts";
+import type { NodeDeps } from "../../../node/parts.ts";
 import {
   isFrozen,
   isLendingStopped,

@@ -1,5 +1,5 @@
-import { callsThatPay, fullUsd, seizableUsd, takenUsd } from "../../pool/liquidators.ts";
-import type { CallRules } from "../../pool/liquidators.ts";
+import { callsThatPay, fullUsd, seizableUsd, takenUsd } from "../../../pool/liquidators.ts";
+import type { CallRules } from "../../../pool/liquidators.ts";
 import { priceOf } from "./columns.ts";
 import type { Columns, Trading } from "./columns.ts";
 

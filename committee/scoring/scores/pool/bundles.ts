@@ -1,5 +1,5 @@
-import { usdIn } from "../../pool/loan.ts";
-import type { Loan } from "../../pool/loan.ts";
+import { usdIn } from "../../../pool/loan.ts";
+import type { Loan } from "../../../pool/loan.ts";
 import { oldBadDebtOf } from "./columns.ts";
 import type { Bundle } from "./columns.ts";
 

@@ -1,6 +1,6 @@
-import type { Selling } from "../../pool/liquidators.ts";
-import { badDebtOf, usdIn } from "../../pool/loan.ts";
-import type { Loan } from "../../pool/loan.ts";
+import type { Selling } from "../../../pool/liquidators.ts";
+import { badDebtOf, usdIn } from "../../../pool/loan.ts";
+import type { Loan } from "../../../pool/loan.ts";
 
 /** How an asset sells, and where a path has its prices. An asset's number is the column of what it is worth. */
 export interface Trading extends Selling {

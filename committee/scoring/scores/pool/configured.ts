@@ -1,7 +1,7 @@
-import type { PoolConfig } from "../../config.ts";
-import { dollars } from "../../lib/words.ts";
-import { isNear, looksLikeDollar, usdOf } from "../../pool/dollar.ts";
-import type { PoolBook, Priced } from "../../pool/reader.ts";
+import type { PoolConfig } from "../../../config.ts";
+import { dollars } from "../../../lib/words.ts";
+import { isNear, looksLikeDollar, usdOf } from "../../../pool/dollar.ts";
+import type { PoolBook, Priced } from "../../../pool/reader.ts";
 import { NEGLIGIBLE } from "./coverage.ts";
 import { ownDebtOf } from "./forecast.ts";
 import { DOLLAR } from "./types.ts";

@@ -1,6 +1,6 @@
-import { dollars, percent, trueOf } from "../../lib/words.ts";
-import { badDebtOf, usdIn } from "../../pool/loan.ts";
-import type { Balance, Loan } from "../../pool/loan.ts";
+import { dollars, percent, trueOf } from "../../../lib/words.ts";
+import { badDebtOf, usdIn } from "../../../pool/loan.ts";
+import type { Balance, Loan } from "../../../pool/loan.ts";
 import { oldBadDebtOf } from "./columns.ts";
 import { ownDebtOf } from "./forecast.ts";
 import type { Coverage, Pool } from "./types.ts";

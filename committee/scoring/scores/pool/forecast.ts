@@ -1,6 +1,6 @@
-import type { CallRules } from "../../pool/liquidators.ts";
-import { usdIn } from "../../pool/loan.ts";
-import type { Loan } from "../../pool/loan.ts";
+import type { CallRules } from "../../../pool/liquidators.ts";
+import { usdIn } from "../../../pool/loan.ts";
+import type { Loan } from "../../../pool/loan.ts";
 import { bundled } from "./bundles.ts";
 import type { Bundle, Trading } from "./columns.ts";
 import { HOURS } from "./paths.ts";

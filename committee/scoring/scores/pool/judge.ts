@@ -1,6 +1,6 @@
 import { isOutOfDistribution } from "../../inference/distribution.ts";
-import { usdIn, usedBy } from "../../pool/loan.ts";
-import type { Balance, Loan } from "../../pool/loan.ts";
+import { usdIn, usedBy } from "../../../pool/loan.ts";
+import type { Balance, Loan } from "../../../pool/loan.ts";
 import type { Forecaster, RerunModel } from "../kind.ts";
 import { oldBadDebtOf } from "./columns.ts";
 import { coverageOf, gapsOf, NEGLIGIBLE, ownLoansOf, valuedLoansOf } from "./coverage.ts";

@@ -1,5 +1,5 @@
 import { depthOf, logOdds } from "../../inference/score.ts";
-import { normalFrom, uniformFrom } from "../../lib/random.ts";
+import { normalFrom, uniformFrom } from "../../../lib/random.ts";
 import type { Path } from "./simulate.ts";
 
 export const HOURS = 24;

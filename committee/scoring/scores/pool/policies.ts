@@ -1,10 +1,10 @@
-import { guardianAbi } from "../../lib/abi.ts";
-import type { Hex } from "../../lib/hex.ts";
-import type { PinnedReader } from "../../market/chain-reader.ts";
-import { MARKET_KIND } from "../../market/roster.ts";
-import type { Market } from "../../market/roster.ts";
-import type { SnapshotTaker } from "../../market/snapshot.ts";
-import { readOptionalView, readOptionalViews } from "../../market/views.ts";
+import { guardianAbi } from "../../../lib/abi.ts";
+import type { Hex } from "../../../lib/hex.ts";
+import type { PinnedReader } from "../../../chain/chain-reader.ts";
+import { MARKET_KIND } from "../../../chain/roster.ts";
+import type { Market } from "../../../chain/roster.ts";
+import type { SnapshotTaker } from "../../snapshot.ts";
+import { readOptionalView, readOptionalViews } from "../../../chain/views.ts";
 
 /** Where no guardian's policy is known for a market: the score from which the example policies act. */
 export const USUAL_ACTS_FROM_BPS = 5_00;

@@ -1,4 +1,4 @@
-import { dollars, percent } from "../../lib/words.ts";
+import { dollars, percent } from "../../../lib/words.ts";
 import type { Coverage, Fall, Judgement, Pool, PoolForecast, Prospect, Range } from "./types.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { AAVE_CALLS } from "../../pool/liquidators.ts";
+import { AAVE_CALLS } from "../../../pool/liquidators.ts";
 import { Balances } from "./balances.ts";
 import { priceOf, ratioOf, toColumns } from "./columns.ts";
 import type { Bundle, Columns, Group, Trading } from "./columns.ts";

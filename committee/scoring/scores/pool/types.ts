@@ -1,5 +1,5 @@
-import type { CallRules } from "../../pool/liquidators.ts";
-import type { Loan } from "../../pool/loan.ts";
+import type { CallRules } from "../../../pool/liquidators.ts";
+import type { Loan } from "../../../pool/loan.ts";
 
 /** An asset of a lending pool, and what is known of how its price moves. */
 export interface PoolAsset {

@@ -1,4 +1,4 @@
-"""Histories that scripts/research/monitor-dataset.ts wrote with the node's own engines: rows, states, outcomes, windows."""
+"""Histories that research/monitor-dataset.ts wrote with the node's own engines: rows, states, outcomes, windows."""
 
 import hashlib
 import json
@@ -54,7 +54,7 @@ def load(folder: Path, kind: str) -> History:
     manifest = json.loads((folder / "monitors.json").read_text())[kind]
     sha256 = "0x" + hashlib.sha256(path.read_bytes()).hexdigest()
     if sha256 != manifest["sha256"]:
-        raise SystemExit(f"{path} has another sha256 than monitors.json says: run scripts/research/monitor-dataset.ts again.")
+        raise SystemExit(f"{path} has another sha256 than monitors.json says: run research/monitor-dataset.ts again.")
     table = pq.read_table(path)
     names, series = np.unique(table["series"].to_numpy(zero_copy_only=False).astype(str), return_inverse=True)
     features = [feature["name"] for feature in manifest["features"]]

@@ -17,7 +17,7 @@ MIN_EVENTS = 20
 
 
 def judge_folds(history: History, spec: dict, path: Path, seed: int) -> list[dict]:
-    """Forecasts of every hour by a model that has not seen it, written for scripts/research/monitors.ts."""
+    """Forecasts of every hour by a model that has not seen it, written for research/monitors.ts."""
     labels = history.labels(spec["events"])
     usable = history.usable(spec["steps"])
     tables, summary = [], []

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { BreakwaterError } from "../../../../committee/lib/errors.ts";
 import { renderPage } from "./page.ts";
 
 /** As much of a node of solc's syntax tree as the reference reads. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { configSchema } from "../../../committee/config.ts";
-import { schema as parametersSchema } from "../../deploy/network-parameters.ts";
+import { configSchema } from "../../../../committee/config.ts";
+import { schema as parametersSchema } from "../../../deploy/network-parameters.ts";
 import { pageTable } from "../block.ts";
 import { DEPLOYMENT_SECTIONS } from "./deployment-keys.ts";
 import { GOVERNANCE_SECTION } from "./governance-keys.ts";
@@ -112,10 +112,10 @@ export function renderParameters(): string {
   requireDescribed(
     [...leaves.keys()],
     described,
-    "scripts/docs/reference/policy-keys.ts, governance-keys.ts or deployment-keys.ts",
+    "scripts/tools/docs/reference/policy-keys.ts, governance-keys.ts or deployment-keys.ts",
   );
 
-  return renderPage("Deployment parameters", "the descriptions in scripts/docs/reference/", [
+  return renderPage("Deployment parameters", "the descriptions in scripts/tools/docs/reference/", [
     PARAMETERS_INTRODUCTION,
     ...sections.flatMap(({ heading, introduction, keys }) => [
       `## ${heading}`,
@@ -140,9 +140,9 @@ freeze a market, so it may not set a rule in \`tripwires.rules\` to \`act\`. If 
 export function renderNodeKeys(): string {
   const described = Object.keys(NODE_KEYS);
   const leaves = new Map(findLeaves(toJsonSchema(configSchema), (path) => described.includes(path)));
-  requireDescribed([...leaves.keys()], described, "scripts/docs/reference/node-keys.ts");
+  requireDescribed([...leaves.keys()], described, "scripts/tools/docs/reference/node-keys.ts");
 
-  return renderPage("The keys of node.json", "scripts/docs/reference/node-keys.ts", [
+  return renderPage("The keys of node.json", "scripts/tools/docs/reference/node-keys.ts", [
     NODE_INTRODUCTION,
     renderKeys(NODE_KEYS, leaves),
     "If a guardian reads the scores, leave `due` at its default so that every round is reported, because the guardian counts consecutive rounds.",

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { METRICS } from "../../../committee/lib/metrics.ts";
+import { METRICS } from "../../../../committee/lib/metrics.ts";
 import { pageTable } from "../block.ts";
 import { renderPage, requireDescribed } from "./page.ts";
 
@@ -46,7 +46,7 @@ const findPaths = (file: string): readonly string[] =>
 
 function renderRouteTable(routes: Routes, server: string): string {
   const paths = Object.keys(routes).map((route) => route.replace(/\?.*/, ""));
-  requireDescribed(findPaths(server), paths, "scripts/docs/reference/monitoring.ts");
+  requireDescribed(findPaths(server), paths, "scripts/tools/docs/reference/monitoring.ts");
 
   return pageTable(
     ["route", "answer"],
@@ -57,7 +57,7 @@ function renderRouteTable(routes: Routes, server: string): string {
 export function renderRoutes(): string {
   const seatless = findPaths("committee/page/seatless.ts").map((path) => `\`${path}\``);
 
-  return renderPage("HTTP routes", "scripts/docs/reference/monitoring.ts", [
+  return renderPage("HTTP routes", "scripts/tools/docs/reference/monitoring.ts", [
     "A node runs up to two HTTP servers. Both answer only `GET` and `HEAD` requests. Later releases may add fields to an answer, but never remove a field or change its meaning.",
     "## Status routes",
     "These routes are served on the address in `http.listen`. Keep that address private, because `/status` shows the node's configuration.",

@@ -1,4 +1,4 @@
-import { BreakwaterError } from "../../../committee/lib/errors.ts";
+import { BreakwaterError } from "../../../../committee/lib/errors.ts";
 
 /** What the reference says of one key of a file. */
 interface Key {

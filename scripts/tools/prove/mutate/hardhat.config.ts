@@ -1,5 +1,5 @@
 import type { HardhatUserConfig } from "hardhat/config";
-import { config } from "../../../hardhat.config.ts";
+import { config } from "../../../../hardhat.config.ts";
 
 /**
  * The project's, for contracts that hold all their mutants: of any size, in blocks that stop a mutant that never ends,

@@ -5,7 +5,7 @@ import type { AstNode } from "../solc.ts";
 import { fromBytes, toBytes } from "./mutants.ts";
 import type { Mutant } from "./mutants.ts";
 
-const SWITCH = "project/scripts/prove/mutate/isMutant.sol";
+const SWITCH = "project/scripts/tools/prove/mutate/isMutant.sol";
 
 /** The source with all of its mutants. */
 export function merge(source: string, mutants: readonly Mutant[]): string {

@@ -1,4 +1,4 @@
-import type { FeedRound, ReadRounds } from "../../../committee/market/feed.ts";
+import type { FeedRound, ReadRounds } from "../../../../committee/chain/feeds/feed.ts";
 
 /** A proxy's feed in memory: phases of rounds. A round without a time is missing, one without a price is there. */
 export type Phases = readonly (readonly Omit<FeedRound, "id">[])[];

@@ -5,8 +5,8 @@ import {
   jsonOfCloses,
   noteSuccession,
   numbersOfCloses,
-} from "../../../committee/market/closes.ts";
-import { createDice } from "../../simulator/dice.ts";
+} from "../../../../committee/chain/feeds/closes.ts";
+import { createDice } from "../../../simulator/dice.ts";
 
 describe("A window of closes", () => {
   it("has the same hash, JSON and numbers whether it goes on from the hour before or not", () => {

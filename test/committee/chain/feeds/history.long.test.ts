@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { hourlyCloses, HOUR, hourOf } from "../../../committee/market/closes.ts";
-import type { FeedRound } from "../../../committee/market/feed.ts";
-import { extendHistory, readHistory } from "../../../committee/market/history.ts";
-import { createRandom } from "../../../scripts/simulation/random.ts";
+import { hourlyCloses, HOUR, hourOf } from "../../../../committee/chain/feeds/closes.ts";
+import type { FeedRound } from "../../../../committee/chain/feeds/feed.ts";
+import { extendHistory, readHistory } from "../../../../committee/chain/feeds/history.ts";
+import { createRandom } from "../../../../scripts/simulation/random.ts";
 import { everyRound, newestRound, readFrom } from "./aFeed.ts";
 import type { Phases } from "./aFeed.ts";
 

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { hourlyCloses, learnStaleAfter, HOUR } from "../../../committee/market/closes.ts";
+import { hourlyCloses, learnStaleAfter, HOUR } from "../../../../committee/chain/feeds/closes.ts";
 
 const DAY = 24n * HOUR;
 const START = 472_000n * HOUR;

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
-import type { Roster } from "../../../../committee/market/roster.ts";
-import { listActionsOfSeat } from "../../../../committee/operator/doctor/actions.ts";
+import type { Roster } from "../../../../committee/chain/roster.ts";
+import { listActionsOfSeat } from "../../../../committee/commands/doctor/actions.ts";
 import { STATUS, aScore } from "../../../fixtures/aScore.ts";
 import { deployVaultV2 } from "../../../fixtures/adapters/deployVaultV2.ts";
 import { deployHooksOn, freezeOnly } from "../../../fixtures/adapters/hooks.ts";

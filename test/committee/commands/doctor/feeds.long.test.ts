@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { createRpc } from "../../../../committee/chain/rpc.ts";
-import { diagnoseFeeds } from "../../../../committee/operator/doctor/feeds.ts";
+import { diagnoseFeeds } from "../../../../committee/commands/doctor/feeds.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
-import { MARKET_KIND } from "../../../../committee/market/roster.ts";
+import { MARKET_KIND } from "../../../../committee/chain/roster.ts";
 import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { deployCommitteeChain, memberConfig, startMember } from "../../../fixtures/committee/aCommittee.ts";

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
-import { gasOfRound } from "../../../../committee/keeping/vitals.ts";
-import { costOfReports, moneyOf } from "../../../../committee/operator/doctor/check.ts";
-import type { Roster } from "../../../../committee/market/roster.ts";
+import { gasOfRound } from "../../../../committee/node/vitals.ts";
+import { costOfReports, moneyOf } from "../../../../committee/commands/doctor/check.ts";
+import type { Roster } from "../../../../committee/chain/roster.ts";
 import { gasKey } from "../../../fixtures/committee/aCommittee.ts";
 
 const GWEI = 10n ** 9n;

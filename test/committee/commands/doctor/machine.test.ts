@@ -3,7 +3,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { diagnoseMachine } from "../../../../committee/operator/doctor/doctor.ts";
+import { diagnoseMachine } from "../../../../committee/commands/doctor/doctor.ts";
 import { startStatusServer } from "../../../../committee/lib/http-server.ts";
 import type { StatusServer } from "../../../../committee/lib/http-server.ts";
 import { openSqliteStore } from "../../../../committee/store/sqlite.ts";

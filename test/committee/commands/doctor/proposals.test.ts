@@ -1,12 +1,12 @@
 import { expect } from "chai";
-import { diagnoseProposals } from "../../../../committee/operator/doctor/proposals.ts";
-import type { ProposalNote } from "../../../../committee/governance/types.ts";
-import type { ProposalsState } from "../../../../committee/governance/proposal-keeper.ts";
+import { diagnoseProposals } from "../../../../committee/commands/doctor/proposals.ts";
+import type { ProposalNote } from "../../../../committee/jobs/governance/types.ts";
+import type { ProposalsState } from "../../../../committee/jobs/governance/proposal-keeper.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { checksOf } from "../../../fixtures/committee/checksOf.ts";
-import { NEVER } from "../../governance/aChainOfLogs.ts";
-import { inSeconds, networkHelpers, openRpc } from "../../governance/aReadDao.ts";
+import { NEVER } from "../../proposals/chain/aChainOfLogs.ts";
+import { inSeconds, networkHelpers, openRpc } from "../../proposals/chain/aReadDao.ts";
 
 /** A DAO on a chain, and what the doctor says of a configuration of its proposals. */
 const aPatient = async () => {

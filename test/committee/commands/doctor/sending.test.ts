@@ -9,9 +9,9 @@ import {
   TIGHTEN_GAS,
   UPDATE_CAP_GAS,
   WITNESS_GAS,
-} from "../../../../committee/operator/doctor/actions.ts";
-import type { Check } from "../../../../committee/operator/doctor/check.ts";
-import { diagnoseSending } from "../../../../committee/operator/doctor/sending.ts";
+} from "../../../../committee/commands/doctor/actions.ts";
+import type { Check } from "../../../../committee/commands/doctor/check.ts";
+import { diagnoseSending } from "../../../../committee/commands/doctor/sending.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { GWEI, Mempool } from "../../chain/aMempool.ts";
 

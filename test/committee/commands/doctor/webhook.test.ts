@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { readCommandLine } from "../../../../committee/operator/arguments.ts";
-import { diagnoseWebhook } from "../../../../committee/operator/doctor/webhook.ts";
+import { readCommandLine } from "../../../../committee/commands/arguments.ts";
+import { diagnoseWebhook } from "../../../../committee/commands/doctor/webhook.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
-import { aReceiver, closeAll } from "../../tripwires/aWebhook.ts";
+import { aReceiver, closeAll } from "../../jobs/tripwires/aWebhook.ts";
 
 async function examine(webhook: string | undefined, sendsTest: boolean): Promise<string> {
   const { lines, check } = aCheck();

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { network } from "hardhat";
-import { readOrder } from "../../../../committee/keeping/orders/order.ts";
+import { readOrder } from "../../../../committee/consensus/orders/order.ts";
 import { encryptSigningKey } from "../../../fixtures/committee/newKeys.ts";
 import { serveRpc } from "../../../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../../../scripts/demo/stage/rpc.ts";

@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import { createChannels } from "../../../committee/network/channels.ts";
-import type { Channels } from "../../../committee/network/channels.ts";
-import type { Transport, TransportHandlers } from "../../../committee/network/transport.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import { createChannels } from "../../../../committee/consensus/network/channels.ts";
+import type { Channels } from "../../../../committee/consensus/network/channels.ts";
+import type { Transport, TransportHandlers } from "../../../../committee/consensus/network/transport.ts";
 
 const [A, B] = [id("a") as Hex, id("b") as Hex];
 

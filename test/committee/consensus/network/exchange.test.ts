@@ -1,13 +1,13 @@
 import { expect } from "chai";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { Exchange } from "../../../committee/network/exchange.ts";
-import type { SharedRound } from "../../../committee/network/exchange.ts";
-import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
-import type { Fault } from "../../fixtures/committee/memoryHub.ts";
-import { decodeMessage, encodeMessage } from "../../../committee/network/messages.ts";
-import { eventually } from "../../fixtures/committee/aCommittee.ts";
-import { DOMAIN, HEADER, MEMBERS, signedBy } from "../../fixtures/committee/anObservation.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { Exchange } from "../../../../committee/consensus/network/exchange.ts";
+import type { SharedRound } from "../../../../committee/consensus/network/exchange.ts";
+import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
+import type { Fault } from "../../../fixtures/committee/memoryHub.ts";
+import { decodeMessage, encodeMessage } from "../../../../committee/consensus/network/messages.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import { DOMAIN, HEADER, MEMBERS, signedBy } from "../../../fixtures/committee/anObservation.ts";
 
 const VERIFY = { domain: DOMAIN, header: HEADER, members: MEMBERS, markets: 2 };
 

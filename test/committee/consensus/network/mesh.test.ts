@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { createPrivateKey } from "node:crypto";
 import { WebSocket } from "ws";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { HttpError } from "../../../committee/lib/http-server.ts";
-import { createFrames, NetworkError } from "../../../committee/network/handshake.ts";
-import { Mesh } from "../../../committee/network/mesh.ts";
-import { eventually } from "../../fixtures/committee/aCommittee.ts";
-import { createTransportKey } from "../../fixtures/committee/newKeys.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { HttpError } from "../../../../committee/lib/http-server.ts";
+import { createFrames, NetworkError } from "../../../../committee/consensus/network/handshake.ts";
+import { Mesh } from "../../../../committee/consensus/network/mesh.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import { createTransportKey } from "../../../fixtures/committee/newKeys.ts";
 
 const ORACLE: Hex = `0x${"0a".repeat(20)}`;
 const keys = Array.from({ length: 4 }, () => createTransportKey());

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import type { Clock } from "../../../committee/lib/clock.ts";
-import { createPacedSender } from "../../../committee/network/channels.ts";
+import type { Clock } from "../../../../committee/lib/clock.ts";
+import { createPacedSender } from "../../../../committee/consensus/network/channels.ts";
 
 /** Time that passes only when the test says so. */
 class HeldClock implements Clock {

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { RoundBook } from "../../../committee/network/round-book.ts";
-import { commitmentOf, observationDigest } from "../../../committee/report/observation.ts";
-import type { SignedObservation } from "../../../committee/report/observation.ts";
-import { DOMAIN, HEADER, MEMBERS, scoresOf, signedBy } from "../../fixtures/committee/anObservation.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { RoundBook } from "../../../../committee/consensus/network/round-book.ts";
+import { commitmentOf, observationDigest } from "../../../../committee/consensus/report/observation.ts";
+import type { SignedObservation } from "../../../../committee/consensus/report/observation.ts";
+import { DOMAIN, HEADER, MEMBERS, scoresOf, signedBy } from "../../../fixtures/committee/anObservation.ts";
 
 const VERIFY = { domain: DOMAIN, header: HEADER, members: MEMBERS, markets: 2 };
 const commitment = (signed: SignedObservation): Hex =>

@@ -4,8 +4,8 @@ import {
   readOrder,
   reasonHashOf,
   serialiseOrder,
-} from "../../../../committee/keeping/orders/order.ts";
-import type { SignedOrder } from "../../../../committee/keeping/orders/order.ts";
+} from "../../../../committee/consensus/orders/order.ts";
+import type { SignedOrder } from "../../../../committee/consensus/orders/order.ts";
 
 const word = (byte: string) => `0x${byte.repeat(32)}` as const;
 

@@ -8,7 +8,7 @@ import {
   orderDigest,
   orderTuple,
   signerOfOrder,
-} from "../../../../committee/keeping/orders/order.ts";
+} from "../../../../committee/consensus/orders/order.ts";
 import { A_REASON, orderDeskOn, refusalOf } from "../../../fixtures/committee/anOrderDesk.ts";
 import { assetAt, RUNG } from "../../../fixtures/deployHooks.ts";
 

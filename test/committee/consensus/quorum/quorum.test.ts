@@ -1,10 +1,10 @@
 import { expect } from "chai";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import type { SharedRound } from "../../../committee/network/exchange.ts";
-import type { AcceptedObservation } from "../../../committee/network/round-book.ts";
-import { aggregate, weightedMedian } from "../../../committee/quorum/aggregate.ts";
-import { collect, selectReport } from "../../../committee/quorum/select.ts";
-import { HEADER, ROSTER, scoresOf, signedBy } from "../../fixtures/committee/anObservation.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import type { SharedRound } from "../../../../committee/consensus/network/exchange.ts";
+import type { AcceptedObservation } from "../../../../committee/consensus/network/round-book.ts";
+import { aggregate, weightedMedian } from "../../../../committee/consensus/quorum/aggregate.ts";
+import { collect, selectReport } from "../../../../committee/consensus/quorum/select.ts";
+import { HEADER, ROSTER, scoresOf, signedBy } from "../../../fixtures/committee/anObservation.ts";
 
 const votes = (...pairs: readonly (readonly [number, number])[]) =>
   pairs.map(([value, weight]) => ({ value, weight }));

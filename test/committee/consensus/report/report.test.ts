@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { id } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { ReportError, observationDigest } from "../../../committee/report/observation.ts";
-import { packScores, unpackScores } from "../../../committee/report/scores.ts";
-import { createObservationSigner } from "../../../committee/report/signer.ts";
-import { verifyObservation } from "../../../committee/report/verify.ts";
-import type { Refusal } from "../../../committee/report/verify.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { ReportError, observationDigest } from "../../../../committee/consensus/report/observation.ts";
+import { packScores, unpackScores } from "../../../../committee/consensus/report/scores.ts";
+import { createObservationSigner } from "../../../../committee/consensus/report/signer.ts";
+import { verifyObservation } from "../../../../committee/consensus/report/verify.ts";
+import type { Refusal } from "../../../../committee/consensus/report/verify.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
 import {
   DOMAIN,
   HEADER,
@@ -17,9 +17,9 @@ import {
   anObservation,
   scoresOf,
   signedBy,
-} from "../../fixtures/committee/anObservation.ts";
-import { observationDomain, observationDigest as referenceDigest } from "../../fixtures/anObservation.ts";
-import { memberKey } from "../../fixtures/deployOracle.ts";
+} from "../../../fixtures/committee/anObservation.ts";
+import { observationDomain, observationDigest as referenceDigest } from "../../../fixtures/anObservation.ts";
+import { memberKey } from "../../../fixtures/deployOracle.ts";
 
 describe("packScores", () => {
   const entry = (scoreBps: number | null, outOfDistribution = false, degraded = false) => ({

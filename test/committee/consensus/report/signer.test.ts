@@ -1,12 +1,15 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { ReportError, domainSeparator } from "../../../committee/report/observation.ts";
-import { createProposalSigner, createObservationSigner } from "../../../committee/report/signer.ts";
-import { signerOf } from "../../../committee/report/verify.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { DOMAIN, MEMBERS, anObservation, scoresOf } from "../../fixtures/committee/anObservation.ts";
-import { memberKey } from "../../fixtures/deployOracle.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { ReportError, domainSeparator } from "../../../../committee/consensus/report/observation.ts";
+import {
+  createProposalSigner,
+  createObservationSigner,
+} from "../../../../committee/consensus/report/signer.ts";
+import { signerOf } from "../../../../committee/consensus/report/verify.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { DOMAIN, MEMBERS, anObservation, scoresOf } from "../../../fixtures/committee/anObservation.ts";
+import { memberKey } from "../../../fixtures/deployOracle.ts";
 
 const [P, Q] = [id("proposal p") as Hex, id("proposal q") as Hex];
 const KEY = memberKey(0).signingKey;

@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import type { Clock } from "../../../committee/lib/clock.ts";
+import type { Clock } from "../../../../committee/lib/clock.ts";
 
 /** A longer sleep is a deadline that runs beside the work, and no wait of the keeper's. */
 const LONGEST_WAIT_MS = 60_000;

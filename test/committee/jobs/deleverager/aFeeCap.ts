@@ -1,7 +1,7 @@
 import { Transaction } from "ethers";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { describeOverCap } from "../chain/aMempool.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { describeOverCap } from "../../chain/aMempool.ts";
 
 /** A client that refuses a transaction which could cost more than its cap, in geth's words. A test may change `wei`. */
 export function aFeeCap(next?: Tamper) {

@@ -11,17 +11,17 @@ import {
   toBeHex,
 } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { createMetrics } from "../../../committee/lib/metrics.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
-import { ProtectionKeeper } from "../../../committee/protection/keeper.ts";
-import type { KeeperDeps } from "../../../committee/protection/keeper.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { USDC, deployDeleverager } from "../../fixtures/deployDeleverager.ts";
+import { createPulse, systemClock } from "../../../../committee/lib/clock.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../../committee/lib/metrics.ts";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
+import { ProtectionKeeper } from "../../../../committee/jobs/deleverager/keeper.ts";
+import type { KeeperDeps } from "../../../../committee/jobs/deleverager/keeper.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { USDC, deployDeleverager } from "../../../fixtures/deployDeleverager.ts";
 import { anExchange } from "./anExchange.ts";
 
 export const KEEPER_KEY = new SigningKey(id("breakwater test keeper"));

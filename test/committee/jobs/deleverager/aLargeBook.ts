@@ -1,7 +1,7 @@
 import type { NetworkConnection } from "hardhat/types/network";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { aKeeper, addEmptyOptIns, deploySelling } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 

@@ -1,7 +1,7 @@
 import { Transaction, toQuantity } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 
 export const GWEI = 10n ** 9n;
 

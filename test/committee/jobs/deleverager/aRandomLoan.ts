@@ -1,8 +1,8 @@
 import { MaxUint256, parseUnits } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Random } from "../../../scripts/simulation/random.ts";
-import { LOOP_MODE } from "../../fixtures/deployDeleverager.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Random } from "../../../../scripts/simulation/random.ts";
+import { LOOP_MODE } from "../../../fixtures/deployDeleverager.ts";
 import { KEEPER, deploySelling } from "./aKeeper.ts";
 import type { ExchangePool } from "./anExchange.ts";
 

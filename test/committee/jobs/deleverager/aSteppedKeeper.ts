@@ -1,15 +1,15 @@
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import type { SigningKey } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { createPulse } from "../../../committee/lib/clock.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
-import type * as Keeper from "../../../committee/protection/keeper.ts";
-import type * as Metrics from "../../../committee/lib/metrics.ts";
-import type * as Store from "../../../committee/store/sqlite.ts";
-import type * as Configs from "../../fixtures/committee/aConfig.ts";
-import type * as Endpoints from "../../fixtures/committee/hardhatEndpoint.ts";
+import { createPulse } from "../../../../committee/lib/clock.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
+import type * as Keeper from "../../../../committee/jobs/deleverager/keeper.ts";
+import type * as Metrics from "../../../../committee/lib/metrics.ts";
+import type * as Store from "../../../../committee/store/sqlite.ts";
+import type * as Configs from "../../../fixtures/committee/aConfig.ts";
+import type * as Endpoints from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { loadFromCheckout } from "../../../fixtures/loadFromCheckout.ts";
 import { SteppedClock } from "./SteppedClock.ts";
 
 interface Options extends Partial<Pick<Keeper.KeeperDeps, "alerts" | "log">> {
@@ -30,10 +30,10 @@ export async function aSteppedKeeper({ provider }: NetworkConnection, options: O
     settings,
     tamper,
     alerts = () => [],
-    root = join(import.meta.dirname, "../../.."),
+    root = join(import.meta.dirname, "../../../.."),
   } = options;
-  const load = <Module>(path: string) => import(pathToFileURL(join(root, path)).href) as Promise<Module>;
-  const { ProtectionKeeper } = await load<typeof Keeper>("committee/protection/keeper.ts");
+  const load = <Module>(path: string) => loadFromCheckout<Module>(root, path);
+  const { ProtectionKeeper } = await load<typeof Keeper>("committee/jobs/deleverager/keeper.ts");
   const { createMetrics } = await load<typeof Metrics>("committee/lib/metrics.ts");
   const { openSqliteStore } = await load<typeof Store>("committee/store/sqlite.ts");
   const { aConfig } = await load<typeof Configs>("test/fixtures/committee/aConfig.ts");

@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 import { ContractFactory, ZeroAddress } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { lowerHex } from "../../../committee/lib/hex.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { aUniswapFactory } from "../tripwires/aUniswapPool.ts";
 
 const ROUTER = "@uniswap/swap-router-contracts/artifacts/contracts/SwapRouter02.sol/SwapRouter02.json";

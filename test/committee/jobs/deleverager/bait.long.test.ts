@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { SigningKey, computeAddress, id, parseEther } from "ethers";
 import { network } from "hardhat";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { KEEPER, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { aheadOfEachTransaction, openBait, openGreedyLoan } from "./strangers.ts";

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { LOOP_MODE, WETH } from "../../fixtures/deployDeleverager.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { LOOP_MODE, WETH } from "../../../fixtures/deployDeleverager.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { addEmptyOptIns, growDebts, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { deployLargeBook, hideLogs, startCounting } from "./aLargeBook.ts";

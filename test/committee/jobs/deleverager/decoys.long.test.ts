@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import { network } from "hardhat";
-import { readPoolView } from "../page/aLoanView.ts";
+import { readPoolView } from "../../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
 import { aKeeper, deploySelling } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";

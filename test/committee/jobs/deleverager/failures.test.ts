@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { Failures, HOUR_MS } from "../../../committee/protection/failures.ts";
-import type { Route } from "../../../committee/protection/routes.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { Failures, HOUR_MS } from "../../../../committee/jobs/deleverager/failures.ts";
+import type { Route } from "../../../../committee/jobs/deleverager/routes.ts";
 
 const MINUTE = 60_000;
 const BAIT: Hex = "0xba";

@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { Wallet, id, parseEther, toBeHex } from "ethers";
 import { network } from "hardhat";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { createLogger } from "../../../committee/lib/logger.ts";
-import { assembleKeeper } from "../../../committee/protection/assemble.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { LOOP_MODE } from "../../fixtures/deployDeleverager.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { messageOf } from "../../../../committee/lib/errors.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { createLogger } from "../../../../committee/lib/logger.ts";
+import { assembleKeeper } from "../../../../committee/jobs/deleverager/assemble.ts";
+import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { LOOP_MODE } from "../../../fixtures/deployDeleverager.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, addEmptyOptIns, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 

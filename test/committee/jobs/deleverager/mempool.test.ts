@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { SigningKey, computeAddress, id, parseEther } from "ethers";
 import { network } from "hardhat";
-import { createLogger, silentLogger } from "../../../committee/lib/logger.ts";
-import { readPoolView } from "../page/aLoanView.ts";
+import { createLogger, silentLogger } from "../../../../committee/lib/logger.ts";
+import { readPoolView } from "../../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { MaxUint256 } from "ethers";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 

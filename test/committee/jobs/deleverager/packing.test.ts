@@ -1,17 +1,17 @@
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { planBatch } from "../../../committee/protection/batch-plan.ts";
-import { DeskReader } from "../../../committee/protection/desk.ts";
-import { createSimulator } from "../../../committee/protection/executor.ts";
-import type { Simulator } from "../../../committee/protection/executor.ts";
-import { packBatch } from "../../../committee/protection/packing.ts";
-import { createFreshRules } from "../../../committee/protection/single-look.ts";
-import { surveyLoans } from "../../../committee/protection/survey.ts";
-import { Trials } from "../../../committee/protection/trials.ts";
-import type { TriedPlan } from "../../../committee/protection/trials.ts";
-import { Watchlist } from "../../../committee/protection/watchlist.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { planBatch } from "../../../../committee/jobs/deleverager/batch-plan.ts";
+import { DeskReader } from "../../../../committee/jobs/deleverager/desk.ts";
+import { createSimulator } from "../../../../committee/jobs/deleverager/executor.ts";
+import type { Simulator } from "../../../../committee/jobs/deleverager/executor.ts";
+import { packBatch } from "../../../../committee/jobs/deleverager/packing.ts";
+import { createFreshRules } from "../../../../committee/jobs/deleverager/single-look.ts";
+import { surveyLoans } from "../../../../committee/jobs/deleverager/survey.ts";
+import { Trials } from "../../../../committee/jobs/deleverager/trials.ts";
+import type { TriedPlan } from "../../../../committee/jobs/deleverager/trials.ts";
+import { Watchlist } from "../../../../committee/jobs/deleverager/watchlist.ts";
 import { KEEPER, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Kept } from "./aKeeper.ts";
 

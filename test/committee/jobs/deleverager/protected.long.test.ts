@@ -1,10 +1,10 @@
 // The property behind the page's word "protected". Other seeds: BREAKWATER_SEEDS=1000-1200 npm run test:long -- FILE
 import { expect } from "chai";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { createRandom } from "../../../scripts/simulation/random.ts";
-import type { Random } from "../../../scripts/simulation/random.ts";
-import { readPoolView } from "../page/aLoanView.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { createRandom } from "../../../../scripts/simulation/random.ts";
+import type { Random } from "../../../../scripts/simulation/random.ts";
+import { readPoolView } from "../../page/aLoanView.ts";
 import { KEEPER_KEY, aKeeper } from "./aKeeper.ts";
 import { GWEI, aMempool } from "./aMempool.ts";
 import type { MempoolRules } from "./aMempool.ts";

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { keccak256, toQuantity } from "ethers";
 import { network } from "hardhat";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { readPoolView } from "../page/aLoanView.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { readPoolView } from "../../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
 import { aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";

@@ -1,13 +1,14 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { assessLoan } from "../../../committee/protection/assess.ts";
-import { buildBatch, planBatch } from "../../../committee/protection/batch.ts";
-import { DeskReader } from "../../../committee/protection/desk.ts";
-import { simulate } from "../../../committee/protection/executor.ts";
-import { listRoutes } from "../../../committee/protection/planner.ts";
-import { surveyLoans } from "../../../committee/protection/survey.ts";
-import { Watchlist } from "../../../committee/protection/watchlist.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { assessLoan } from "../../../../committee/jobs/deleverager/assess.ts";
+import { planBatch } from "../../../../committee/jobs/deleverager/batch-plan.ts";
+import { buildBatch } from "../../../../committee/jobs/deleverager/packing.ts";
+import { DeskReader } from "../../../../committee/jobs/deleverager/desk.ts";
+import { simulate } from "../../../../committee/jobs/deleverager/executor.ts";
+import { listRoutes } from "../../../../committee/jobs/deleverager/planner.ts";
+import { surveyLoans } from "../../../../committee/jobs/deleverager/survey.ts";
+import { Watchlist } from "../../../../committee/jobs/deleverager/watchlist.ts";
 import { KEEPER, aKeeper, deploySelling } from "./aKeeper.ts";
 
 const { signal } = new AbortController();

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { USDC } from "../../fixtures/deployDeleverager.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { USDC } from "../../../fixtures/deployDeleverager.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { KEEPER, aKeeper, deployKept, deploySelling } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
 import { anExchange } from "./anExchange.ts";

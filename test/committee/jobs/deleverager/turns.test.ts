@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { toBeHex } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { Backlog } from "../../../committee/protection/backlog.ts";
-import type { Desk } from "../../../committee/protection/desk.ts";
-import type { Holdup } from "../../../committee/protection/holdup.ts";
-import type { DueLoan } from "../../../committee/protection/readings.ts";
-import { LONGEST_WAITING, Turns } from "../../../committee/protection/turns.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { Backlog } from "../../../../committee/jobs/deleverager/backlog.ts";
+import type { Desk } from "../../../../committee/jobs/deleverager/desk.ts";
+import type { Holdup } from "../../../../committee/jobs/deleverager/holdup.ts";
+import type { DueLoan } from "../../../../committee/jobs/deleverager/readings.ts";
+import { LONGEST_WAITING, Turns } from "../../../../committee/jobs/deleverager/turns.ts";
 
 const ASSETS = Array.from({ length: 8 }, (_, id) => ({ id, asset: toBeHex(id + 1, 20) as Hex }));
 const DESK = { stocks: ASSETS, cost: { usdPerGas: 1e-5, postingUsd: 0 } } as unknown as Desk;

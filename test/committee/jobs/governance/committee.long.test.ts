@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { id } from "ethers";
 import { network } from "hardhat";
-import { transmissionOrder } from "../../../committee/chain/transmit.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { toJson } from "../../../committee/lib/json.ts";
-import { merkleLeaf } from "../../../committee/lib/merkle.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { acceptedIn, fixes, reportedBy } from "../../fixtures/committee/proposalReports.ts";
-import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
+import { transmissionOrder } from "../../../../committee/consensus/transmit.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { toJson } from "../../../../committee/lib/json.ts";
+import { merkleLeaf } from "../../../../committee/lib/merkle.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { acceptedIn, fixes, reportedBy } from "../../../fixtures/committee/proposalReports.ts";
+import { eventually, gasKey } from "../../../fixtures/committee/aCommittee.ts";
 import {
   HIDEOUT,
   HOUR,
@@ -18,12 +18,12 @@ import {
   notesOf,
   startGovernedCommittee,
   untilBeforeVote,
-} from "../../fixtures/committee/aGovernedCommittee.ts";
-import type { GovernedChain, GovernedCommittee } from "../../fixtures/committee/aGovernedCommittee.ts";
-import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { CLASS, RISK_REASON } from "../../fixtures/deployGovernance.ts";
-import type { Proposal } from "../../fixtures/deployGovernance.ts";
+} from "../../../fixtures/committee/aGovernedCommittee.ts";
+import type { GovernedChain, GovernedCommittee } from "../../../fixtures/committee/aGovernedCommittee.ts";
+import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { CLASS, RISK_REASON } from "../../../fixtures/deployGovernance.ts";
+import type { Proposal } from "../../../fixtures/deployGovernance.ts";
 
 describe("A committee that scores governance proposals", function () {
   this.timeout(300_000);

@@ -1,15 +1,18 @@
 import { expect } from "chai";
 import { id, recoverAddress, Signature } from "ethers";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { observationDigest } from "../../../committee/report/observation.ts";
-import type { SignedObservation, SigningDomain } from "../../../committee/report/observation.ts";
-import { createProposalSigner, createObservationSigner } from "../../../committee/report/signer.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { anObservation, scoresOf } from "../../fixtures/committee/anObservation.ts";
-import { deployCourt } from "../../fixtures/deployBonds.ts";
-import { memberKey } from "../../fixtures/deployOracle.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { observationDigest } from "../../../../committee/consensus/report/observation.ts";
+import type { SignedObservation, SigningDomain } from "../../../../committee/consensus/report/observation.ts";
+import {
+  createProposalSigner,
+  createObservationSigner,
+} from "../../../../committee/consensus/report/signer.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { anObservation, scoresOf } from "../../../fixtures/committee/anObservation.ts";
+import { deployCourt } from "../../../fixtures/deployBonds.ts";
+import { memberKey } from "../../../fixtures/deployOracle.ts";
 
 const { ethers, networkHelpers } = await network.create();
 const MEMBER = 2;

@@ -1,18 +1,24 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { createProposalExchange } from "../../../committee/governance/exchange.ts";
-import type { ProposalExchange } from "../../../committee/governance/exchange.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { createChannels } from "../../../committee/network/channels.ts";
-import type { Channels } from "../../../committee/network/channels.ts";
-import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
-import type { Observation, SigningDomain } from "../../../committee/report/observation.ts";
-import { createObservationSigner } from "../../../committee/report/signer.ts";
-import { eventually } from "../../fixtures/committee/aCommittee.ts";
-import { DOMAIN, HEADER, MEMBERS, anObservation, scoresOf } from "../../fixtures/committee/anObservation.ts";
-import { memberKey } from "../../fixtures/deployOracle.ts";
+import { createProposalExchange } from "../../../../committee/jobs/governance/exchange.ts";
+import type { ProposalExchange } from "../../../../committee/jobs/governance/exchange.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { createChannels } from "../../../../committee/consensus/network/channels.ts";
+import type { Channels } from "../../../../committee/consensus/network/channels.ts";
+import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
+import type { Observation, SigningDomain } from "../../../../committee/consensus/report/observation.ts";
+import { createObservationSigner } from "../../../../committee/consensus/report/signer.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import {
+  DOMAIN,
+  HEADER,
+  MEMBERS,
+  anObservation,
+  scoresOf,
+} from "../../../fixtures/committee/anObservation.ts";
+import { memberKey } from "../../../fixtures/deployOracle.ts";
 
 const [P, Q] = [id("proposal p") as Hex, id("proposal q") as Hex];
 const GOVERNOR: Hex = `0x${"60".repeat(20)}`;

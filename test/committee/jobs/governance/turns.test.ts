@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { GovernanceError } from "../../../committee/governance/dao.ts";
-import { persist } from "../../../committee/governance/proposal-keeper.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { NEVER } from "./aChainOfLogs.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { GovernanceError } from "../../../../committee/proposals/chain/dao.ts";
+import { persist } from "../../../../committee/jobs/governance/proposal-keeper.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { NEVER } from "../../proposals/chain/aChainOfLogs.ts";
 
 describe("Persisting", () => {
   const clock = { now: () => 0, sleep: () => Promise.resolve() };

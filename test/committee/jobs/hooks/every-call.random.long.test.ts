@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { callHooks } from "../../../../committee/keeping/hooks/call-hooks.ts";
+import { callHooks } from "../../../../committee/jobs/hooks/call-hooks.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { createRandom } from "../../../../scripts/simulation/random.ts";
 import { aFullPolicy } from "../../../fixtures/aFullPolicy.ts";

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { ChainError } from "../../../../committee/chain/errors.ts";
-import { callHooks } from "../../../../committee/keeping/hooks/call-hooks.ts";
-import type { HookDeps } from "../../../../committee/keeping/hooks/due.ts";
+import { callHooks } from "../../../../committee/jobs/hooks/call-hooks.ts";
+import type { HookDeps } from "../../../../committee/jobs/hooks/due.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import released from "../../../../scripts/deploy/released.json" with { type: "json" };
 import { aHookCallerOn } from "../../../fixtures/committee/aHookCaller.ts";

@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { setImmediate } from "node:timers/promises";
-import { HookTurns } from "../../../../committee/keeping/hooks/turns.ts";
-import type { HooksState } from "../../../../committee/keeping/hooks/turns.ts";
-import type { HookDeps } from "../../../../committee/keeping/hooks/due.ts";
+import { HookTurns } from "../../../../committee/jobs/hooks/turns.ts";
+import type { HooksState } from "../../../../committee/jobs/hooks/turns.ts";
+import type { HookDeps } from "../../../../committee/jobs/hooks/due.ts";
 import type { Clock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { createMetrics } from "../../../../committee/lib/metrics.ts";
-import type { Roster } from "../../../../committee/market/roster.ts";
+import type { Roster } from "../../../../committee/chain/roster.ts";
 import { aHookCallerOn } from "../../../fixtures/committee/aHookCaller.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { checksOf } from "../../../fixtures/committee/checksOf.ts";

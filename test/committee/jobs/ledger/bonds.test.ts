@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { bondAdvice, isBondSafe } from "../../../committee/keeping/bonds.ts";
-import type { BondState } from "../../../committee/keeping/bonds.ts";
+import { bondAdvice, isBondSafe } from "../../../../committee/jobs/ledger/bonds.ts";
+import type { BondState } from "../../../../committee/jobs/ledger/bonds.ts";
 
 const aBond = (overrides: Partial<BondState> = {}): BondState => ({
   covered: true,

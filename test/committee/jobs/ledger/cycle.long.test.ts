@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { keepLedger } from "../../../committee/keeping/cycle.ts";
-import type { KeepingDeps } from "../../../committee/keeping/types.ts";
-import { witnessRound } from "../../../committee/keeping/witness.ts";
-import { readMissed } from "../../../committee/keeping/missed.ts";
-import { readLedgerState } from "../../../committee/keeping/ledger.ts";
-import { pinnedAt } from "../../../committee/keeping/types.ts";
-import { aKeepingOn } from "../../fixtures/committee/aKeeping.ts";
-import { aReport, mineNextRound } from "../../fixtures/aReport.ts";
+import { keepLedger } from "../../../../committee/jobs/ledger/cycle.ts";
+import type { KeepingDeps } from "../../../../committee/jobs/ledger/types.ts";
+import { witnessRound } from "../../../../committee/jobs/ledger/witness.ts";
+import { readMissed } from "../../../../committee/jobs/ledger/missed.ts";
+import { readLedgerState } from "../../../../committee/jobs/ledger/ledger.ts";
+import { pinnedAt } from "../../../../committee/chain/chain-reader.ts";
+import { aKeepingOn } from "../../../fixtures/committee/aKeeping.ts";
+import { aReport, mineNextRound } from "../../../fixtures/aReport.ts";
 import {
   DAY,
   HOUR,
@@ -16,9 +16,9 @@ import {
   batchHashOf,
   deployLedger,
   writeHours,
-} from "../../fixtures/deployLedger.ts";
-import type { LedgerSuite } from "../../fixtures/deployLedger.ts";
-import type { Report } from "../../fixtures/aReport.ts";
+} from "../../../fixtures/deployLedger.ts";
+import type { LedgerSuite } from "../../../fixtures/deployLedger.ts";
+import type { Report } from "../../../fixtures/aReport.ts";
 
 const NEVER = new AbortController().signal;
 

@@ -1,18 +1,18 @@
 import { expect } from "chai";
 import { SigningKey, id, parseEther, parseUnits, toQuantity } from "ethers";
 import { network } from "hardhat";
-import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
-import { SendingHealth } from "../../../committee/chain/sending-health.ts";
-import { deliver } from "../../../committee/keeping/deliver.ts";
-import type { KeepingCall, KeepingDeps } from "../../../committee/keeping/types.ts";
-import { createPulse, systemClock } from "../../../committee/lib/clock.ts";
-import { messageOf } from "../../../committee/lib/errors.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { createMetrics } from "../../../committee/lib/metrics.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { aFeeCap } from "../protection/aFeeCap.ts";
+import { createGasWallet } from "../../../../committee/chain/gas-wallet.ts";
+import { SendingHealth } from "../../../../committee/chain/sending-health.ts";
+import { deliver } from "../../../../committee/jobs/ledger/deliver.ts";
+import type { KeepingCall, KeepingDeps } from "../../../../committee/jobs/ledger/types.ts";
+import { createPulse, systemClock } from "../../../../committee/lib/clock.ts";
+import { messageOf } from "../../../../committee/lib/errors.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../../committee/lib/metrics.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { aFeeCap } from "../deleverager/aFeeCap.ts";
 
 /** Writes 1 into so many new slots, which takes 22,100 gas each. */
 const writeSlots = (count: number): string =>

@@ -1,10 +1,10 @@
 import { expect } from "chai";
-import { closeEpochCall } from "../../../committee/keeping/cycle.ts";
-import type { LedgerState } from "../../../committee/keeping/ledger.ts";
-import { witnessWaitMs } from "../../../committee/keeping/witness.ts";
-import { transmissionOrder, turnOf } from "../../../committee/chain/transmit.ts";
-import type { Roster } from "../../../committee/market/roster.ts";
-import { HEADER } from "../../fixtures/committee/anObservation.ts";
+import { closeEpochCall } from "../../../../committee/jobs/ledger/cycle.ts";
+import type { LedgerState } from "../../../../committee/jobs/ledger/ledger.ts";
+import { witnessWaitMs } from "../../../../committee/jobs/ledger/witness.ts";
+import { transmissionOrder, turnOf } from "../../../../committee/consensus/transmit.ts";
+import type { Roster } from "../../../../committee/chain/roster.ts";
+import { HEADER } from "../../../fixtures/committee/anObservation.ts";
 
 const HOUR = 3_600n;
 const DAY = 24n * HOUR;

@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { readLedgerState } from "../../../committee/keeping/ledger.ts";
-import { batchHash, batchOf, membersOf } from "../../../committee/keeping/witness.ts";
-import { readMissed } from "../../../committee/keeping/missed.ts";
-import { pinnedAt } from "../../../committee/keeping/types.ts";
-import { aKeepingOn } from "../../fixtures/committee/aKeeping.ts";
-import { aReport, mineNextRound } from "../../fixtures/aReport.ts";
-import { batchHashOf, deployLedger } from "../../fixtures/deployLedger.ts";
+import { readLedgerState } from "../../../../committee/jobs/ledger/ledger.ts";
+import { batchHash, batchOf, membersOf } from "../../../../committee/jobs/ledger/witness.ts";
+import { readMissed } from "../../../../committee/jobs/ledger/missed.ts";
+import { pinnedAt } from "../../../../committee/chain/chain-reader.ts";
+import { aKeepingOn } from "../../../fixtures/committee/aKeeping.ts";
+import { aReport, mineNextRound } from "../../../fixtures/aReport.ts";
+import { batchHashOf, deployLedger } from "../../../fixtures/deployLedger.ts";
 
 const NEVER = new AbortController().signal;
 const DAY = 86_400n;

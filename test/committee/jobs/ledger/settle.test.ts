@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { KeepingError } from "../../../committee/keeping/types.ts";
-import { roundInForce } from "../../../committee/keeping/settle.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../../committee/market/chain-reader.ts";
-import type { PhasedFeed } from "../../../types/ethers-contracts/index.js";
-import { PRICE, roundId } from "../../fixtures/deployLedger.ts";
+import { KeepingError } from "../../../../committee/lib/errors.ts";
+import { roundInForce } from "../../../../committee/jobs/ledger/settle.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import type { PinnedReader } from "../../../../committee/chain/chain-reader.ts";
+import type { PhasedFeed } from "../../../../types/ethers-contracts/index.js";
+import { PRICE, roundId } from "../../../fixtures/deployLedger.ts";
 
 const NEVER = new AbortController().signal;
 

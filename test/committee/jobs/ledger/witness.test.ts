@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { concat, keccak256 } from "ethers";
-import { batchHash, batchOf, likelyBatches, membersOf } from "../../../committee/keeping/witness.ts";
-import { encodeMessage } from "../../../committee/network/messages.ts";
-import { observationDigest } from "../../../committee/report/observation.ts";
-import type { Observation } from "../../../committee/report/observation.ts";
-import type { StoredObservation } from "../../../committee/store/sqlite.ts";
-import { DOMAIN, HEADER, signedBy } from "../../fixtures/committee/anObservation.ts";
+import { batchHash, batchOf, likelyBatches, membersOf } from "../../../../committee/jobs/ledger/witness.ts";
+import { encodeMessage } from "../../../../committee/consensus/network/messages.ts";
+import { observationDigest } from "../../../../committee/consensus/report/observation.ts";
+import type { Observation } from "../../../../committee/consensus/report/observation.ts";
+import type { StoredObservation } from "../../../../committee/store/sqlite.ts";
+import { DOMAIN, HEADER, signedBy } from "../../../fixtures/committee/anObservation.ts";
 
 const stored = (member: number, overrides: Partial<Observation> = {}): StoredObservation => {
   const signed = signedBy(member, overrides);

@@ -7,9 +7,9 @@ import {
   roundOf,
   startCommittee,
   statusOf,
-} from "../fixtures/committee/aCommittee.ts";
-import type { CommitteeChain, RunningCommittee } from "../fixtures/committee/aCommittee.ts";
-import { aMarket } from "../fixtures/deployOracle.ts";
+} from "../../../fixtures/committee/aCommittee.ts";
+import type { CommitteeChain, RunningCommittee } from "../../../fixtures/committee/aCommittee.ts";
+import { aMarket } from "../../../fixtures/deployOracle.ts";
 
 const BROKEN_FEED = `0x${"0b".repeat(20)}`;
 

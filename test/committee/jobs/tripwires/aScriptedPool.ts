@@ -1,16 +1,16 @@
 // A lending pool, its feeds and pools of Uniswap v3 as functions of the minute, for many seeded runs of a real watcher.
 import { id, toBeHex } from "ethers";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
-import type { BorrowerStore } from "../../../committee/pool/store.ts";
-import { planOf } from "../../../committee/tripwires/plans.ts";
-import { tripwiresSchema } from "../../../committee/tripwires/settings.ts";
-import { Watcher } from "../../../committee/tripwires/watcher.ts";
-import type { WatchDeps } from "../../../committee/tripwires/watcher.ts";
-import { aggregate3, word } from "../../simulator/multicall.ts";
-import type { Word } from "../../simulator/multicall.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
+import type { BorrowerStore } from "../../../../committee/pool/store.ts";
+import { planOf } from "../../../../committee/jobs/tripwires/plans.ts";
+import { tripwiresSchema } from "../../../../committee/jobs/tripwires/settings.ts";
+import { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import type { WatchDeps } from "../../../../committee/jobs/tripwires/watcher.ts";
+import { aggregate3, word } from "../../../simulator/multicall.ts";
+import type { Word } from "../../../simulator/multicall.ts";
 
 const named = (name: string): Hex => lowerHex(`0x${id(name).slice(-40)}`);
 

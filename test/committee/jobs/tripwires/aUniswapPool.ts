@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type { NetworkConnection } from "hardhat/types/network";
-import { lowerHex } from "../../../committee/lib/hex.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
 
 const SPACINGS: Record<number, number> = { 100: 1, 200: 4, 300: 6, 400: 8, 500: 10, 3_000: 60, 10_000: 200 };
 const LAST_TICK = 887_272;

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { tokenAbi } from "../../../committee/lib/token.ts";
-import { askAround } from "../../../committee/tripwires/ask-around.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { tokenAbi } from "../../../../committee/lib/token.ts";
+import { askAround } from "../../../../committee/jobs/tripwires/ask-around.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 
 const NEVER = new AbortController().signal;
 

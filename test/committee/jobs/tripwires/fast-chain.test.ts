@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { toBeHex } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
-import { planOf } from "../../../committee/tripwires/plans.ts";
-import { tripwiresSchema } from "../../../committee/tripwires/settings.ts";
-import { measureStride } from "../../../committee/tripwires/stride.ts";
-import { Watcher } from "../../../committee/tripwires/watcher.ts";
-import type { WatchDeps } from "../../../committee/tripwires/watcher.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
+import { planOf } from "../../../../committee/jobs/tripwires/plans.ts";
+import { tripwiresSchema } from "../../../../committee/jobs/tripwires/settings.ts";
+import { measureStride } from "../../../../committee/jobs/tripwires/stride.ts";
+import { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import type { WatchDeps } from "../../../../committee/jobs/tripwires/watcher.ts";
 import { ASSET, POOL, ScriptedPool, step } from "./aScriptedPool.ts";
 
 const STRIDE = 8;

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { GAP_RULES } from "../../../committee/tripwires/rules.ts";
-import { FACTORIES, findSecondPrices } from "../../../scripts/assess/draft/exchanges.ts";
-import { readMarket } from "../../../scripts/assess/draft/reserves.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { CORE_RESERVES } from "../../fixtures/coreTerms.ts";
-import { deployCore } from "../../fixtures/deployCore.ts";
-import { createDice } from "../../simulator/dice.ts";
-import type { Dice } from "../../simulator/dice.ts";
-import { pushPrice } from "../pool/aMarketOf.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { GAP_RULES } from "../../../../committee/jobs/tripwires/rules.ts";
+import { FACTORIES, findSecondPrices } from "../../../../scripts/assess/draft/exchanges.ts";
+import { readMarket } from "../../../../scripts/assess/draft/reserves.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { CORE_RESERVES } from "../../../fixtures/coreTerms.ts";
+import { deployCore } from "../../../fixtures/deployCore.ts";
+import { createDice } from "../../../simulator/dice.ts";
+import type { Dice } from "../../../simulator/dice.ts";
+import { pushPrice } from "../../pool/aMarketOf.ts";
 import { aUniswapFactory } from "./aUniswapPool.ts";
 import { aWatcher, NEVER } from "./aWatchedPool.ts";
 

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { createMetrics } from "../../../committee/lib/metrics.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { assembleTripwires } from "../../../committee/tripwires/keeper.ts";
-import { eventually } from "../../fixtures/committee/aCommittee.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { NEVER } from "../governance/aChainOfLogs.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../../committee/lib/metrics.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { assembleTripwires } from "../../../../committee/jobs/tripwires/keeper.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { NEVER } from "../../proposals/chain/aChainOfLogs.ts";
 
 describe("A member's check of its tripwires", () => {
   it("fails where none of its pools can be read", async () => {

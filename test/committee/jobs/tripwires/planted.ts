@@ -1,7 +1,7 @@
 // node planted.ts FAULT: puts a fault into the tripwires, and prints the first seed on which its property fails.
-import { createDice } from "../../simulator/dice.ts";
-import { plant } from "../../simulator/planted.ts";
-import type { Fault } from "../../simulator/planted.ts";
+import { createDice } from "../../../simulator/dice.ts";
+import { plant } from "../../../simulator/planted.ts";
+import type { Fault } from "../../../simulator/planted.ts";
 import type { PropertyName } from "./properties.ts";
 
 const fault = (
@@ -11,7 +11,7 @@ const fault = (
   by: string,
 ): Fault & { foundBy: PropertyName } => ({
   foundBy,
-  file: `tripwires/${file}`,
+  file: `jobs/tripwires/${file}`,
   text,
   by,
 });

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { rationed } from "../../../committee/tripwires/evidence.ts";
-import { createDice } from "../../simulator/dice.ts";
+import { rationed } from "../../../../committee/jobs/tripwires/evidence.ts";
+import { createDice } from "../../../simulator/dice.ts";
 import { ScriptedPool } from "./aScriptedPool.ts";
 import { PROPERTIES } from "./properties.ts";
 import type { PropertyName } from "./properties.ts";

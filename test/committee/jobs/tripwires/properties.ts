@@ -1,11 +1,11 @@
 // The tripwires' guarantees as properties. Each plays one seeded story on a real watcher, and throws where the story breaks it.
 import { expect } from "chai";
 import { ZeroHash } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { Freezes } from "../../../committee/tripwires/freezes.ts";
-import { pin } from "../../../committee/tripwires/watcher.ts";
-import type { Watcher } from "../../../committee/tripwires/watcher.ts";
-import type { Dice } from "../../simulator/dice.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { Freezes } from "../../../../committee/jobs/tripwires/freezes.ts";
+import { pin } from "../../../../committee/jobs/tripwires/watcher.ts";
+import type { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import type { Dice } from "../../../simulator/dice.ts";
 import {
   aStore,
   ASSET,

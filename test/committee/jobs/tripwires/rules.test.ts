@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { RULE_NAMES, RULES, THRESHOLDS } from "../../../committee/tripwires/rules.ts";
-import type { Reading, RuleName } from "../../../committee/tripwires/rules.ts";
+import { RULE_NAMES, RULES, THRESHOLDS } from "../../../../committee/jobs/tripwires/rules.ts";
+import type { Reading, RuleName } from "../../../../committee/jobs/tripwires/rules.ts";
 
 /** Below `gapBps` by a margin, whatever the data has chosen. */
 const LIMITS = { ...THRESHOLDS, stuckBps: 5_00 };

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { AbiCoder, concat, keccak256, toBeHex } from "ethers";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { aMarketOf, pushPrice } from "../pool/aMarketOf.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { aMarketOf, pushPrice } from "../../pool/aMarketOf.ts";
 import { aUniswapFactory } from "./aUniswapPool.ts";
 import { aWatchedPool, aWatcher } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";

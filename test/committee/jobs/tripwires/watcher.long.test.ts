@@ -1,12 +1,17 @@
 import { expect } from "chai";
 import { MaxUint256 } from "ethers";
-import { readRoster } from "../../../committee/market/roster.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { checkReadings, evidenceIn, reasonOf, tripOf } from "../../../committee/tripwires/evidence.ts";
-import { pin } from "../../../committee/tripwires/watcher.ts";
-import { sentenceOf } from "../../../committee/tripwires/words.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { pushPrice } from "../pool/aMarketOf.ts";
+import { readRoster } from "../../../../committee/chain/roster.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import {
+  checkReadings,
+  evidenceIn,
+  reasonOf,
+  tripOf,
+} from "../../../../committee/jobs/tripwires/evidence.ts";
+import { pin } from "../../../../committee/jobs/tripwires/watcher.ts";
+import { sentenceOf } from "../../../../committee/jobs/tripwires/words.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { pushPrice } from "../../pool/aMarketOf.ts";
 import { aWatchedPool, aWatcher, NEVER, tokens } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";
 

@@ -1,7 +1,7 @@
 import { AbiCoder, id, toBeHex, zeroPadValue } from "ethers";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
 
 export const NEVER = new AbortController().signal;
 export const GOVERNOR: Hex = `0x${"60".repeat(20)}`;

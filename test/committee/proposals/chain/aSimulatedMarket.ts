@@ -1,14 +1,14 @@
 import type { NetworkConnection } from "hardhat/types/network";
-import { wordsOf } from "../../../committee/page/words.ts";
-import { classOf, scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import { draftSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
-import { createSimulator } from "../../../committee/governance/simulate.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { AaveBook } from "../../../committee/pool/aave/accounts.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { wordsOf } from "../../../../committee/page/words.ts";
+import { classOf, scoreProposal } from "../../../../committee/proposals/score.ts";
+import { draftSnapshot } from "../../../../committee/proposals/snapshot.ts";
+import { createSimulator } from "../../../../committee/proposals/chain/simulate.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import type { AaveBook } from "../../../../committee/pool/aave/accounts.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER } from "./aChainOfLogs.ts";
 
 export type Call = readonly [target: string, data: string];

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { createTimepoints } from "../../../committee/governance/clock.ts";
-import type { Block } from "../../../committee/market/chain-reader.ts";
+import { createTimepoints } from "../../../../committee/proposals/chain/clock.ts";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
 import { NEVER, blockAt } from "./aChainOfLogs.ts";
 
 /** A reader of nothing but blocks. */

@@ -2,14 +2,14 @@ import { expect } from "chai";
 import { AbiCoder } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { surveyAave } from "../../../committee/pool/aave/loans.ts";
-import { createBookReader } from "../../../committee/pool/bookkeeper.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { MULTICALL, deployCore } from "../../fixtures/deployCore.ts";
-import { NEVER, aBorrowerStore } from "../pool/aLendingPool.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { surveyAave } from "../../../../committee/pool/aave/loans.ts";
+import { createBookReader } from "../../../../committee/pool/bookkeeper.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { MULTICALL, deployCore } from "../../../fixtures/deployCore.ts";
+import { NEVER, aBorrowerStore } from "../../pool/aLendingPool.ts";
 import { simulated } from "./aSimulatedMarket.ts";
-import { call } from "./proposals/aProposal.ts";
+import { call } from "../aProposal.ts";
 
 describe("What a proposal changes in Aave's Core market", function () {
   this.timeout(900_000);

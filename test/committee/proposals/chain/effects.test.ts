@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { ZeroHash, id, zeroPadValue } from "ethers";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { aLendingPool } from "../pool/aLendingPool.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { aLendingPool } from "../../pool/aLendingPool.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 import type { Call } from "./aSimulatedMarket.ts";
-import { call } from "./proposals/aProposal.ts";
+import { call } from "../aProposal.ts";
 
 const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
 

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import type { ProposalSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
-import { VIEWS } from "../../../scripts/research/proposals/judge/views.ts";
-import type { ViewId } from "../../../scripts/research/proposals/judge/views.ts";
-import { MECHANICS, drawn } from "../../../scripts/research/proposals/mechanics/mechanics.ts";
+import { scoreProposal } from "../../../../committee/proposals/score.ts";
+import type { ProposalSnapshot } from "../../../../committee/proposals/snapshot.ts";
+import { VIEWS } from "../../../../research/proposals/judge/views.ts";
+import type { ViewId } from "../../../../research/proposals/judge/views.ts";
+import { MECHANICS, drawn } from "../../../../research/proposals/mechanics/mechanics.ts";
 
 /** What a node leaves unknown: ages, whether code can be replaced, and that a source is not published. */
 const asANodeReads = (snapshot: ProposalSnapshot): ProposalSnapshot => ({

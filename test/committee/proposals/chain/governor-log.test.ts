@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { readAllLogs, readStretchesBack } from "../../../committee/chain/logs.ts";
-import { isBefore, createGovernorLog } from "../../../committee/governance/governor-log.ts";
-import { pastOf, proposerOf } from "../../../committee/governance/votes.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { readAllLogs, readStretchesBack } from "../../../../committee/chain/logs.ts";
+import { isBefore, createGovernorLog } from "../../../../committee/proposals/chain/governor-log.ts";
+import { pastOf, proposerOf } from "../../../../committee/proposals/chain/votes.ts";
 import { GOVERNOR, NEVER, aChainOfLogs, created, executed, voted } from "./aChainOfLogs.ts";
 
 const voter = (n: number) => `0x${n.toString(16).padStart(40, "0")}`;

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { AbiCoder, MaxUint256, ZeroHash, concat, parseEther, solidityPacked } from "ethers";
-import type { GovernorConfig } from "../../../committee/config.ts";
-import { classOf, scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import { titleOf } from "../../../committee/governance/snapshot.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { wordsOf } from "../../../committee/page/words.ts";
-import type { Action } from "../../fixtures/deployGovernance.ts";
+import type { GovernorConfig } from "../../../../committee/config.ts";
+import { classOf, scoreProposal } from "../../../../committee/proposals/score.ts";
+import { titleOf } from "../../../../committee/proposals/chain/snapshot.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { wordsOf } from "../../../../committee/page/words.ts";
+import type { Action } from "../../../fixtures/deployGovernance.ts";
 import { ethers, inSeconds, networkHelpers, take } from "./aReadDao.ts";
 import type { World } from "./aReadDao.ts";
-import { call } from "./proposals/aProposal.ts";
+import { call } from "../aProposal.ts";
 
 const [A, B, C] = ["a1", "b2", "c3"].map((byte): Hex => `0x${byte.repeat(20)}`) as [Hex, Hex, Hex];
 const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";

@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { readTerms } from "../../../committee/governance/reader.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { deployOracle } from "../../fixtures/deployOracle.ts";
+import { readTerms } from "../../../../committee/proposals/chain/reader.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { deployOracle } from "../../../fixtures/deployOracle.ts";
 import { NEVER } from "./aChainOfLogs.ts";
 import { FRESH, configOf, ethers, inSeconds, networkHelpers, openRpc, read } from "./aReadDao.ts";
 import type { World } from "./aReadDao.ts";

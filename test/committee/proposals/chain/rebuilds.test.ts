@@ -2,12 +2,12 @@ import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { Result } from "ethers";
 import { network } from "hardhat";
-import { scoreProposal } from "../../../committee/governance/proposals/score.ts";
-import { draftSnapshot } from "../../../committee/governance/proposals/snapshot.ts";
-import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { scoreProposal } from "../../../../committee/proposals/score.ts";
+import { draftSnapshot } from "../../../../committee/proposals/snapshot.ts";
+import { deployComet } from "../../../fixtures/adapters/deployComet.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 import type { Call } from "./aSimulatedMarket.ts";
-import { address, call } from "./proposals/aProposal.ts";
+import { address, call } from "../aProposal.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;

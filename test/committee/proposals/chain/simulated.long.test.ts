@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { parseEther } from "ethers";
-import { eventually } from "../../fixtures/committee/aCommittee.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import {
   deployGovernedChain,
   notesOf,
   startGovernedCommittee,
-} from "../../fixtures/committee/aGovernedCommittee.ts";
-import type { GovernedChain, GovernedCommittee } from "../../fixtures/committee/aGovernedCommittee.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
+} from "../../../fixtures/committee/aGovernedCommittee.ts";
+import type { GovernedChain, GovernedCommittee } from "../../../fixtures/committee/aGovernedCommittee.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
 
 describe("A committee that simulates proposals", function () {
   this.timeout(300_000);

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { VOTE, percentOfVotes } from "../../fixtures/deployGovernance.ts";
-import type { Proposal } from "../../fixtures/deployGovernance.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
+import type { Proposal } from "../../../fixtures/deployGovernance.ts";
 import {
   ETHER,
   FRESH,

@@ -5,10 +5,10 @@ import {
   issuance,
   outflow,
   strangeCode,
-} from "../../../../../committee/governance/proposals/rules/actions.ts";
-import type { ProposalJson } from "../../../../../committee/governance/proposals/snapshot.ts";
+} from "../../../../committee/proposals/rules/actions.ts";
+import type { ProposalJson } from "../../../../committee/proposals/snapshot.ts";
 import { STRANGER, TOKEN, VAULT, address, anAction, call, read } from "../aProposal.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 type Facts = NonNullable<ProposalJson["contracts"]>[string];
 const known: Facts = { hasCode: true, verified: true, ageDays: 300, replaceable: false, established: true };

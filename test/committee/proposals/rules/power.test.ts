@@ -1,11 +1,7 @@
 import { expect } from "chai";
-import {
-  borrowedPower,
-  freshPower,
-  unknownDeciders,
-} from "../../../../../committee/governance/proposals/rules/votes.ts";
+import { borrowedPower, freshPower, unknownDeciders } from "../../../../committee/proposals/rules/votes.ts";
 import { address, aVote, read, someVotes } from "../aProposal.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** Twenty votes for it, of which some hold `held` of their 100 at another time. */
 const moved = (field: "weightBefore" | "weightAfter", count: number, held: string) => ({

@@ -4,11 +4,11 @@ import {
   lateSwing,
   thinTurnout,
   unusualVote,
-} from "../../../../../committee/governance/proposals/rules/votes.ts";
-import { readProposal } from "../../../../../committee/governance/proposals/score.ts";
-import { fitUsualVotes } from "../../../../../scripts/research/proposals/judge/fit.ts";
+} from "../../../../committee/proposals/rules/votes.ts";
+import { readProposal } from "../../../../committee/proposals/score.ts";
+import { fitUsualVotes } from "../../../../research/proposals/judge/fit.ts";
 import { CREATED, HOUR, aProposal, aVote, read, someVotes } from "../aProposal.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** A moment as a share of the voting period. */
 const at = (share: number): number => CREATED + 24 * HOUR + Math.round(share * 72 * HOUR);

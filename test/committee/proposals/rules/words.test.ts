@@ -1,9 +1,6 @@
 import { expect } from "chai";
-import {
-  newProposer,
-  timeToReact,
-} from "../../../../../committee/governance/proposals/rules/circumstances.ts";
-import { undisclosed } from "../../../../../committee/governance/proposals/rules/circumstances.ts";
+import { newProposer, timeToReact } from "../../../../committee/proposals/rules/circumstances.ts";
+import { undisclosed } from "../../../../committee/proposals/rules/circumstances.ts";
 import { CREATED, HOUR, STRANGER, TOKEN, address, anAction, call, read } from "../aProposal.ts";
 
 describe("not said in the text", () => {

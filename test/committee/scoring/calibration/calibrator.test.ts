@@ -4,12 +4,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { createCalibrator } from "../../../committee/calibration/calibrator.ts";
-import type { MarketCoverage } from "../../../committee/calibration/calibrator.ts";
-import { CalibrationError } from "../../../committee/calibration/record.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import type { Store } from "../../../committee/store/sqlite.ts";
+import { createCalibrator } from "../../../../committee/scoring/calibration/calibrator.ts";
+import type { MarketCoverage } from "../../../../committee/scoring/calibration/calibrator.ts";
+import { CalibrationError } from "../../../../committee/scoring/calibration/record.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import type { Store } from "../../../../committee/store/sqlite.ts";
 import { GRID, HOUR, lineForecast } from "./synthetic.ts";
 
 const START = 1_700_002_800 - (1_700_002_800 % HOUR);

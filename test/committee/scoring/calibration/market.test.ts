@@ -1,8 +1,12 @@
 import { expect } from "chai";
-import { HORIZONS } from "../../../committee/calibration/horizons.ts";
-import { advanceMarket, startMarket, realisedDepth } from "../../../committee/calibration/market.ts";
-import type { MarketCalibration } from "../../../committee/calibration/market.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { HORIZONS } from "../../../../committee/scoring/calibration/horizons.ts";
+import {
+  advanceMarket,
+  startMarket,
+  realisedDepth,
+} from "../../../../committee/scoring/calibration/market.ts";
+import type { MarketCalibration } from "../../../../committee/scoring/calibration/market.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { HOUR, lineForecast, SHAPE } from "./synthetic.ts";
 
 const START = 1_700_002_800 - (1_700_002_800 % HOUR);

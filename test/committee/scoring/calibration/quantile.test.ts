@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { depthAtOdds, MAX_DEPTH, oddsOf } from "../../../committee/calibration/tracker.ts";
-import { depthOf, logOdds, probabilityAt } from "../../../committee/inference/score.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { depthAtOdds, MAX_DEPTH, oddsOf } from "../../../../committee/scoring/calibration/tracker.ts";
+import { depthOf, logOdds, probabilityAt } from "../../../../committee/scoring/inference/score.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { seededRandom } from "../features/synthetic.ts";
 import { GRID, lineForecast, ODDS_AT_ZERO } from "./synthetic.ts";
 

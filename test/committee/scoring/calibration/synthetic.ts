@@ -1,5 +1,5 @@
-import { HORIZONS } from "../../../committee/calibration/horizons.ts";
-import { depthOf } from "../../../committee/inference/score.ts";
+import { HORIZONS } from "../../../../committee/scoring/calibration/horizons.ts";
+import { depthOf } from "../../../../committee/scoring/inference/score.ts";
 
 export const HOUR = 3_600;
 export const GRID: readonly number[] = [300, 500, 800, 1_200, 2_000, 3_000];

@@ -1,8 +1,13 @@
 import { expect } from "chai";
-import { HORIZONS } from "../../../committee/calibration/horizons.ts";
-import { HALF_LIFE, judgeLevel, quantilesOf, startLevel } from "../../../committee/calibration/tracker.ts";
-import type { LevelState, WatchedLevel } from "../../../committee/calibration/tracker.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { HORIZONS } from "../../../../committee/scoring/calibration/horizons.ts";
+import {
+  HALF_LIFE,
+  judgeLevel,
+  quantilesOf,
+  startLevel,
+} from "../../../../committee/scoring/calibration/tracker.ts";
+import type { LevelState, WatchedLevel } from "../../../../committee/scoring/calibration/tracker.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { seededRandom } from "../features/synthetic.ts";
 import { drawDepth, GRID, lineForecast } from "./synthetic.ts";
 

@@ -5,15 +5,19 @@ import {
   GROUPS,
   scoreAndExplain,
   explanationLeaf,
-} from "../../../committee/explain/explain.ts";
-import type { Explanation } from "../../../committee/explain/explain.ts";
-import { strongestMove, describeExplanation, describeWindow } from "../../../committee/explain/sentence.ts";
-import { FEATURE_COUNT, featureIndex } from "../../../committee/features/schema.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
-import type { Model } from "../../../committee/inference/model.ts";
-import { probabilityAt, toScoreBps } from "../../../committee/inference/score.ts";
+} from "../../../../committee/scoring/explain/explain.ts";
+import type { Explanation } from "../../../../committee/scoring/explain/explain.ts";
+import {
+  strongestMove,
+  describeExplanation,
+  describeWindow,
+} from "../../../../committee/scoring/explain/sentence.ts";
+import { FEATURE_COUNT, featureIndex } from "../../../../committee/scoring/features/schema.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
+import type { Model } from "../../../../committee/scoring/inference/model.ts";
+import { probabilityAt, toScoreBps } from "../../../../committee/scoring/inference/score.ts";
 import { MODELS, shippedModels, vectorWindow } from "../inference/fixtures.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const THRESHOLD_BPS = 600;
 

@@ -4,9 +4,9 @@ import {
   planCoalitions,
   roundToSum,
   shapleyValues,
-} from "../../../committee/explain/shapley.ts";
+} from "../../../../committee/scoring/explain/shapley.ts";
 import { seededRandom } from "../features/synthetic.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const ORDERS = [
   [0, 1, 2, 3],

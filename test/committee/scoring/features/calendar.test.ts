@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { weekendShare } from "../../../committee/features/engine.ts";
+import { weekendShare } from "../../../../committee/scoring/features/engine.ts";
 
 const at = (iso: string): number => Date.parse(iso) / 1000;
 

@@ -1,10 +1,14 @@
 import { expect } from "chai";
-import { createFeatureEngine, MAX_SPAN_HOURS, WARMUP_HOURS } from "../../../committee/features/engine.ts";
+import {
+  createFeatureEngine,
+  MAX_SPAN_HOURS,
+  WARMUP_HOURS,
+} from "../../../../committee/scoring/features/engine.ts";
 import { refusal } from "./refusal.ts";
-import { FEATURE_COUNT, featureIndex } from "../../../committee/features/schema.ts";
-import type { FeatureEngine, HourlySample } from "../../../committee/features/engine.ts";
+import { FEATURE_COUNT, featureIndex } from "../../../../committee/scoring/features/schema.ts";
+import type { FeatureEngine, HourlySample } from "../../../../committee/scoring/features/engine.ts";
 import { FIRST_HOUR, SYNTHETIC_ASSETS, syntheticPath } from "./synthetic.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const SHAPE = { steps: 40, strideHours: 6 };
 /** Hours of history after which such a window is the same whenever the engine was started. */

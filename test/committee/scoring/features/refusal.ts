@@ -1,4 +1,4 @@
-import { FeatureError } from "../../../committee/features/engine.ts";
+import { FeatureError } from "../../../../committee/scoring/features/engine.ts";
 
 /** The FeatureError that a call ends in; anything else is passed on. */
 export function refusal(act: () => unknown): FeatureError {

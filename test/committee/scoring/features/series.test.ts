@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { PriceSeries, RollingMax, RollingSums } from "../../../committee/features/series.ts";
+import { PriceSeries, RollingMax, RollingSums } from "../../../../committee/scoring/features/series.ts";
 import { seededRandom, syntheticPath } from "./synthetic.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 describe("RollingSums", () => {
   it("equals the sum of the last values for every window at every step", () => {

@@ -1,4 +1,4 @@
-import type { HourlySample } from "../../../committee/features/engine.ts";
+import type { HourlySample } from "../../../../committee/scoring/features/engine.ts";
 
 export const SYNTHETIC_ASSETS: readonly string[] = ["BTC", "ETH", "LINK"];
 export const FIRST_HOUR = 1_600_000_000 - (1_600_000_000 % 3600);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { FEATURE_SCHEMA_HASH } from "../../../committee/features/schema.ts";
+import { FEATURE_SCHEMA_HASH } from "../../../../committee/scoring/features/schema.ts";
 import { computeRows, readVector } from "./vector.ts";
 
 describe("test/vectors/features.json", () => {

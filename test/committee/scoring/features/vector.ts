@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { createFeatureEngine, MAX_SPAN_HOURS } from "../../../committee/features/engine.ts";
-import { FEATURE_SCHEMA_HASH, FEATURES } from "../../../committee/features/schema.ts";
-import type { HourlySample } from "../../../committee/features/engine.ts";
+import { createFeatureEngine, MAX_SPAN_HOURS } from "../../../../committee/scoring/features/engine.ts";
+import { FEATURE_SCHEMA_HASH, FEATURES } from "../../../../committee/scoring/features/schema.ts";
+import type { HourlySample } from "../../../../committee/scoring/features/engine.ts";
 import { SYNTHETIC_ASSETS, syntheticPath } from "./synthetic.ts";
 
 /** Ties this code to training: prices in, rows out. Python recomputes the rows from the prices, torch reads them. */
@@ -21,7 +21,7 @@ export interface FeatureVector {
   readonly rows: readonly (readonly number[])[];
 }
 
-export const VECTOR_PATH: string = fileURLToPath(new URL("../../vectors/features.json", import.meta.url));
+export const VECTOR_PATH: string = fileURLToPath(new URL("../../../vectors/features.json", import.meta.url));
 
 export function readVector(): FeatureVector {
   return JSON.parse(readFileSync(VECTOR_PATH, "utf8")) as FeatureVector;
@@ -43,7 +43,7 @@ export function computeRows(vector: Omit<FeatureVector, "rows">): number[][] {
 
 function create(samples: readonly HourlySample[]): FeatureVector {
   const vector = {
-    note: "Seeded synthetic prices (seed 2020), no market data. Written by test/committee/features/vector.ts.",
+    note: "Seeded synthetic prices (seed 2020), no market data. Written by test/committee/scoring/features/vector.ts.",
     featureSchema: FEATURE_SCHEMA_HASH,
     features: FEATURES.map((feature) => feature.name),
     assets: SYNTHETIC_ASSETS,

@@ -3,10 +3,10 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ModelError } from "../../../committee/inference/errors.ts";
+import { ModelError } from "../../../../committee/scoring/inference/errors.ts";
 import { readVector } from "../features/vector.ts";
 
-export const MODELS: string = fileURLToPath(new URL("../../../committee/models", import.meta.url));
+export const MODELS: string = fileURLToPath(new URL("../../../../committee/models", import.meta.url));
 
 /** Ids of the shipped models. */
 export function shippedModels(): string[] {

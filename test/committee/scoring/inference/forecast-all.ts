@@ -1,6 +1,6 @@
 // Prints what every shipped model forecasts for the newest window of the features vector.
 import { join } from "node:path";
-import { loadModel } from "../../../committee/inference/model.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
 import { MODELS, shippedModels, vectorWindow } from "./fixtures.ts";
 
 const forecasts: Record<string, number[]> = {};

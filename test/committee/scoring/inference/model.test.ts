@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FEATURE_COUNT, featureIndex } from "../../../committee/features/schema.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
-import type { Model } from "../../../committee/inference/model.ts";
+import { FEATURE_COUNT, featureIndex } from "../../../../committee/scoring/features/schema.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
+import type { Model } from "../../../../committee/scoring/inference/model.ts";
 import {
   editManifest,
   modelError,
@@ -13,7 +13,7 @@ import {
   vectorWindow,
   withModelCopy,
 } from "./fixtures.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const ID = "conv-lstm-6h-40";
 

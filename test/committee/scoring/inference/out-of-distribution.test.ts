@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { join } from "node:path";
-import { FEATURE_COUNT, featureIndex } from "../../../committee/features/schema.ts";
-import { isOutOfDistribution, mahalanobis } from "../../../committee/inference/distribution.ts";
-import { readManifest } from "../../../committee/inference/manifest.ts";
+import { FEATURE_COUNT, featureIndex } from "../../../../committee/scoring/features/schema.ts";
+import { isOutOfDistribution, mahalanobis } from "../../../../committee/scoring/inference/distribution.ts";
+import { readManifest } from "../../../../committee/scoring/inference/manifest.ts";
 import { MODELS, shippedModels, vectorWindow } from "./fixtures.ts";
 
 describe("isOutOfDistribution", () => {

@@ -2,14 +2,14 @@ import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
+import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
 import { MODELS, shippedModels, split, vectorWindow } from "./fixtures.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
-import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
+import { PARITY, itAfterTraining } from "../../../fixtures/withData.ts";
 
 const TOLERANCE = 1e-5;
-const VECTOR = fileURLToPath(new URL("../../vectors/probabilities.json", import.meta.url));
+const VECTOR = fileURLToPath(new URL("../../../vectors/probabilities.json", import.meta.url));
 
 interface ProbabilityVector {
   /** What torch gave for the newest window of features.json, by model. */

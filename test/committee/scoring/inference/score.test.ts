@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { join } from "node:path";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { ModelError } from "../../../committee/inference/errors.ts";
-import { isOutOfDistribution, mahalanobis } from "../../../committee/inference/distribution.ts";
-import { readManifest } from "../../../committee/inference/manifest.ts";
-import { probabilityAt, toScoreBps } from "../../../committee/inference/score.ts";
+import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
+import { ModelError } from "../../../../committee/scoring/inference/errors.ts";
+import { isOutOfDistribution, mahalanobis } from "../../../../committee/scoring/inference/distribution.ts";
+import { readManifest } from "../../../../committee/scoring/inference/manifest.ts";
+import { probabilityAt, toScoreBps } from "../../../../committee/scoring/inference/score.ts";
 import { MODELS, shippedModels, vectorWindow } from "./fixtures.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const GRID = [300, 500, 800, 1_200, 2_000, 3_000];
 const PROBABILITIES = [0.4, 0.2, 0.08, 0.03, 0.006, 0.001];

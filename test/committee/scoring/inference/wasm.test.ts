@@ -2,12 +2,12 @@ import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { readManifest } from "../../../committee/inference/manifest.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
+import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
+import { readManifest } from "../../../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
 import { readVector } from "../features/vector.ts";
 import { MODELS, shippedModels, split } from "./fixtures.ts";
-import { PARITY, itAfterTraining } from "../../fixtures/withData.ts";
+import { PARITY, itAfterTraining } from "../../../fixtures/withData.ts";
 
 const TOLERANCE = 1e-5;
 const BATCH = 500;

@@ -1,5 +1,5 @@
-import { uniformFrom } from "../../../committee/lib/random.ts";
-import type { Loan } from "../../../committee/pool/loan.ts";
+import { uniformFrom } from "../../../../committee/lib/random.ts";
+import type { Loan } from "../../../../committee/pool/loan.ts";
 
 export const [THRESHOLD, BONUS] = [0.83, 1.05];
 

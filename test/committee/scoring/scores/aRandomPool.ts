@@ -1,16 +1,16 @@
 import { id } from "ethers";
-import type { Model } from "../../../committee/inference/model.ts";
-import { toScoreBps } from "../../../committee/inference/score.ts";
-import { normalFrom, uniformFrom } from "../../../committee/lib/random.ts";
-import { AAVE_CALLS, FREE_CALLS } from "../../../committee/pool/liquidators.ts";
-import { usdIn } from "../../../committee/pool/loan.ts";
-import type { Held, Loan } from "../../../committee/pool/loan.ts";
-import type { Forecaster } from "../../../committee/scores/kind.ts";
-import { chanceOfLoss } from "../../../committee/scores/pool/forecast.ts";
-import { judgePool } from "../../../committee/scores/pool/judge.ts";
-import { DOLLAR } from "../../../committee/scores/pool/types.ts";
-import type { Pool, PoolAsset } from "../../../committee/scores/pool/types.ts";
-import { aManifest, aModel } from "../../fixtures/committee/aModel.ts";
+import type { Model } from "../../../../committee/scoring/inference/model.ts";
+import { toScoreBps } from "../../../../committee/scoring/inference/score.ts";
+import { normalFrom, uniformFrom } from "../../../../committee/lib/random.ts";
+import { AAVE_CALLS, FREE_CALLS } from "../../../../committee/pool/liquidators.ts";
+import { usdIn } from "../../../../committee/pool/loan.ts";
+import type { Held, Loan } from "../../../../committee/pool/loan.ts";
+import type { Forecaster } from "../../../../committee/scoring/scores/kind.ts";
+import { chanceOfLoss } from "../../../../committee/scoring/scores/pool/forecast.ts";
+import { judgePool } from "../../../../committee/scoring/scores/pool/judge.ts";
+import { DOLLAR } from "../../../../committee/scoring/scores/pool/types.ts";
+import type { Pool, PoolAsset } from "../../../../committee/scoring/scores/pool/types.ts";
+import { aManifest, aModel } from "../../../fixtures/committee/aModel.ts";
 
 export const PROTOCOLS = ["aave", "comet", "morpho"] as const;
 export type Protocol = (typeof PROTOCOLS)[number];

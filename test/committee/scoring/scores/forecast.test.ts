@@ -1,14 +1,18 @@
 import { expect } from "chai";
-import { probabilityAt } from "../../../committee/inference/score.ts";
-import { chanceOfLoss, fallTable, forecastLosses } from "../../../committee/scores/pool/forecast.ts";
-import { HOURS, depthAt, drawPaths, loadingsOf } from "../../../committee/scores/pool/paths.ts";
-import type { Outlook } from "../../../committee/scores/pool/paths.ts";
-import { bundled } from "../../../committee/scores/pool/bundles.ts";
-import { Simulation } from "../../../committee/scores/pool/simulate.ts";
-import { AAVE_CALLS, FREE_CALLS } from "../../../committee/pool/liquidators.ts";
-import { normalFrom, uniformFrom } from "../../../committee/lib/random.ts";
+import { probabilityAt } from "../../../../committee/scoring/inference/score.ts";
+import {
+  chanceOfLoss,
+  fallTable,
+  forecastLosses,
+} from "../../../../committee/scoring/scores/pool/forecast.ts";
+import { HOURS, depthAt, drawPaths, loadingsOf } from "../../../../committee/scoring/scores/pool/paths.ts";
+import type { Outlook } from "../../../../committee/scoring/scores/pool/paths.ts";
+import { bundled } from "../../../../committee/scoring/scores/pool/bundles.ts";
+import { Simulation } from "../../../../committee/scoring/scores/pool/simulate.ts";
+import { AAVE_CALLS, FREE_CALLS } from "../../../../committee/pool/liquidators.ts";
+import { normalFrom, uniformFrom } from "../../../../committee/lib/random.ts";
 import { DEEP, aLoan, someLoans } from "./aLoan.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const GRID = [100, 200, 300, 500, 800, 1_200, 2_000, 3_000, 4_500];
 const anOutlook = (probabilities: readonly number[], loading = 0.9): Outlook => ({

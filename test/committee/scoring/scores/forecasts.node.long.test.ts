@@ -1,23 +1,23 @@
 import { expect } from "chai";
 import { MaxUint256, ZeroHash, zeroPadValue } from "ethers";
 import { network } from "hardhat";
-import { createRpc } from "../../../committee/chain/rpc.ts";
-import { modelFolder } from "../../../committee/inference/manifest.ts";
-import { loadModel, readMemberFile } from "../../../committee/inference/model.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { MARKET_KIND } from "../../../committee/market/roster.ts";
-import type { RunningNode } from "../../../committee/node.ts";
-import { diagnoseFeeds } from "../../../committee/operator/doctor/feeds.ts";
-import { readPage, readState } from "../../../committee/operator/evidence.ts";
-import { explain } from "../../../committee/operator/explain.ts";
-import { MACHINE, verify } from "../../../committee/operator/verify.ts";
-import type { CheckState } from "../../../committee/page/check-types.ts";
-import { judge } from "../../../committee/page/findings.ts";
-import { addressOf } from "../../../scripts/deploy/plan.ts";
-import { deployScoreFeeHook } from "../../../scripts/deploy/score-fee-hook.ts";
-import { aCheck } from "../../fixtures/committee/aCheck.ts";
+import { createRpc } from "../../../../committee/chain/rpc.ts";
+import { modelFolder } from "../../../../committee/scoring/inference/manifest.ts";
+import { loadModel, readMemberFile } from "../../../../committee/scoring/inference/model.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { MARKET_KIND } from "../../../../committee/chain/roster.ts";
+import type { RunningNode } from "../../../../committee/node/node.ts";
+import { diagnoseFeeds } from "../../../../committee/commands/doctor/feeds.ts";
+import { readPage, readState } from "../../../../committee/commands/evidence.ts";
+import { explain } from "../../../../committee/commands/explain.ts";
+import { MACHINE, verify } from "../../../../committee/commands/verify.ts";
+import type { CheckState } from "../../../../committee/page/check-types.ts";
+import { judge } from "../../../../committee/page/findings.ts";
+import { addressOf } from "../../../../scripts/deploy/plan.ts";
+import { deployScoreFeeHook } from "../../../../scripts/deploy/score-fee-hook.ts";
+import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import {
   HOUR,
   beginNextHour,
@@ -26,12 +26,12 @@ import {
   memberConfig,
   startMember,
   statusOf,
-} from "../../fixtures/committee/aCommittee.ts";
-import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
-import { USDC, WETH } from "../../fixtures/deployCaps.ts";
-import { activateModel, aMarket, memberKey } from "../../fixtures/deployOracle.ts";
-import { deployStewardOnAave } from "../../fixtures/deployStewardOnAave.ts";
+} from "../../../fixtures/committee/aCommittee.ts";
+import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
+import { USDC, WETH } from "../../../fixtures/deployCaps.ts";
+import { activateModel, aMarket, memberKey } from "../../../fixtures/deployOracle.ts";
+import { deployStewardOnAave } from "../../../fixtures/deployStewardOnAave.ts";
 
 /** The markets, by their places in the oracle's list. */
 const [PEG, PEG_3_DAYS, RESERVE, EXCHANGE, FLOATING] = [0, 1, 2, 3, 4];

@@ -2,31 +2,35 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { sha256, toUtf8Bytes } from "ethers";
-import { FEATURE_COUNT } from "../../../committee/features/schema.ts";
-import { FORECASTERS, FORECASTER_VERSIONS, forecasterIn } from "../../../committee/inference/forecasters.ts";
+import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
+import {
+  FORECASTERS,
+  FORECASTER_VERSIONS,
+  forecasterIn,
+} from "../../../../committee/scoring/inference/forecasters.ts";
 import {
   forecasterFolder,
   modelFolder,
   modelNames,
   readForecasterManifest,
   readManifest,
-} from "../../../committee/inference/manifest.ts";
-import { loadModel, readMemberFile } from "../../../committee/inference/model.ts";
-import type { Model } from "../../../committee/inference/model.ts";
-import { MARKET_KIND } from "../../../committee/market/roster.ts";
-import type { Market } from "../../../committee/market/roster.ts";
-import type { ScoringRound } from "../../../committee/scores/kind.ts";
-import type { ForecasterInput } from "../../../committee/scores/forecast.ts";
+} from "../../../../committee/scoring/inference/manifest.ts";
+import { loadModel, readMemberFile } from "../../../../committee/scoring/inference/model.ts";
+import type { Model } from "../../../../committee/scoring/inference/model.ts";
+import { MARKET_KIND } from "../../../../committee/chain/roster.ts";
+import type { Market } from "../../../../committee/chain/roster.ts";
+import type { ScoringRound } from "../../../../committee/scoring/scores/kind.ts";
+import type { ForecasterInput } from "../../../../committee/scoring/scores/forecast.ts";
 import {
   RESERVE_GRID_BPS,
   RESERVE_INPUTS,
   liquidityScore,
   reserveHoursFor,
   seeReserve,
-} from "../../../committee/scores/liquidity.ts";
-import { PEG_GRID_BPS, PEG_INPUTS, seePeg } from "../../../committee/scores/peg.ts";
-import { whyUnsupported } from "../../../committee/scores/table.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+} from "../../../../committee/scoring/scores/liquidity.ts";
+import { PEG_GRID_BPS, PEG_INPUTS, seePeg } from "../../../../committee/scoring/scores/peg.ts";
+import { whyUnsupported } from "../../../../committee/scoring/scores/table.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const FOLDER = modelFolder("har-lstm-12h-20");
 const times = <T>(count: number, value: T): T[] => Array<T>(count).fill(value);

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { badDebtOf } from "../../../committee/pool/loan.ts";
-import type { Held, Loan } from "../../../committee/pool/loan.ts";
-import { fallsOf, shocked } from "../../../committee/scores/pool/judge.ts";
-import type { Pool, PoolAsset } from "../../../committee/scores/pool/types.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { badDebtOf } from "../../../../committee/pool/loan.ts";
+import type { Held, Loan } from "../../../../committee/pool/loan.ts";
+import { fallsOf, shocked } from "../../../../committee/scoring/scores/pool/judge.ts";
+import type { Pool, PoolAsset } from "../../../../committee/scoring/scores/pool/types.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import {
   COLLATERALS,
   CRASH,

@@ -1,17 +1,17 @@
 import { expect } from "chai";
 import { zeroPadValue } from "ethers";
 import { network } from "hardhat";
-import { modelFolder } from "../../../committee/inference/manifest.ts";
-import { loadModel } from "../../../committee/inference/model.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS } from "../../../committee/market/roster.ts";
-import type { RunningNode } from "../../../committee/node.ts";
-import { readPage, readState } from "../../../committee/operator/evidence.ts";
-import { MACHINE } from "../../../committee/operator/verify.ts";
-import type { CheckState } from "../../../committee/page/check-types.ts";
-import { judge } from "../../../committee/page/findings.ts";
-import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { modelFolder } from "../../../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS } from "../../../../committee/chain/roster.ts";
+import type { RunningNode } from "../../../../committee/node/node.ts";
+import { readPage, readState } from "../../../../committee/commands/evidence.ts";
+import { MACHINE } from "../../../../committee/commands/verify.ts";
+import type { CheckState } from "../../../../committee/page/check-types.ts";
+import { judge } from "../../../../committee/page/findings.ts";
+import { deployComet } from "../../../fixtures/adapters/deployComet.ts";
 import {
   HOUR,
   beginNextHour,
@@ -19,11 +19,11 @@ import {
   eventually,
   startMember,
   statusOf,
-} from "../../fixtures/committee/aCommittee.ts";
-import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
-import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
-import { DAY, GAP_LIMIT, POLICY } from "../../fixtures/deployLedger.ts";
-import { activateModel, aMarket } from "../../fixtures/deployOracle.ts";
+} from "../../../fixtures/committee/aCommittee.ts";
+import type { CommitteeChain } from "../../../fixtures/committee/aCommittee.ts";
+import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
+import { DAY, GAP_LIMIT, POLICY } from "../../../fixtures/deployLedger.ts";
+import { activateModel, aMarket } from "../../../fixtures/deployOracle.ts";
 
 /** The markets, by their places in the oracle's list. */
 const [ONE_DAY, THREE_DAYS, WEEK, PEG, WRITTEN_OFF, ALL, ETHER] = [0, 1, 2, 3, 4, 5, 6];

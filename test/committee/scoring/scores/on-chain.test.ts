@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { uniformFrom } from "../../../committee/lib/random.ts";
-import { ALL_COLLATERAL, MARKET_KIND } from "../../../committee/market/roster.ts";
-import { scorePools } from "../../../committee/scores/pool.ts";
-import { DAY, PROTOCOLS, aMarketOf } from "../pool/aMarketOf.ts";
-import type { Market } from "../pool/aMarketOf.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { uniformFrom } from "../../../../committee/lib/random.ts";
+import { ALL_COLLATERAL, MARKET_KIND } from "../../../../committee/chain/roster.ts";
+import { scorePools } from "../../../../committee/scoring/scores/pool.ts";
+import { DAY, PROTOCOLS, aMarketOf } from "../../pool/aMarketOf.ts";
+import type { Market } from "../../pool/aMarketOf.ts";
 import { FIRST_RUNG, aForecaster } from "./aRandomPool.ts";
 
 const FEED: Hex = `0x${"fe".repeat(20)}`;

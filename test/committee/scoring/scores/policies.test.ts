@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { MARKET_KIND } from "../../../committee/market/roster.ts";
-import type { Market } from "../../../committee/market/roster.ts";
-import type { Snapshot, SnapshotTaker } from "../../../committee/market/snapshot.ts";
-import { withPolicies } from "../../../committee/scores/pool/policies.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { aRung, deployHooks } from "../../fixtures/deployHooks.ts";
-import { NEVER } from "../pool/aLendingPool.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { MARKET_KIND } from "../../../../committee/chain/roster.ts";
+import type { Market } from "../../../../committee/chain/roster.ts";
+import type { Snapshot, SnapshotTaker } from "../../../../committee/scoring/snapshot.ts";
+import { withPolicies } from "../../../../committee/scoring/scores/pool/policies.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { aRung, deployHooks } from "../../../fixtures/deployHooks.ts";
+import { NEVER } from "../../pool/aLendingPool.ts";
 
 const connection = await network.create();
 

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { absorbedUsd } from "../../../committee/pool/liquidators.ts";
-import { healthOf } from "../../../committee/pool/loan.ts";
-import { Simulation } from "../../../committee/scores/pool/simulate.ts";
+import { absorbedUsd } from "../../../../committee/pool/liquidators.ts";
+import { healthOf } from "../../../../committee/pool/loan.ts";
+import { Simulation } from "../../../../committee/scoring/scores/pool/simulate.ts";
 import { BONUS, DEEP, THRESHOLD, aLoan, fallen, someLoans } from "./aLoan.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const sum = (values: Float64Array): number => values.reduce((total, value) => total + value, 0);
 

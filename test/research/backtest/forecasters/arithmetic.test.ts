@@ -1,13 +1,13 @@
 import { expect } from "chai";
-import { createRandom } from "../../../../../scripts/simulation/random.ts";
+import { createRandom } from "../../../../scripts/simulation/random.ts";
 import {
   ewma,
   HISTORICAL_HOURS,
   historicalVar,
   shifted,
-} from "../../../../../scripts/research/backtest/forecasters/arithmetic.ts";
-import { normalCdf } from "../../../../../scripts/market-data/normal.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+} from "../../../../research/backtest/forecasters/arithmetic.ts";
+import { normalCdf } from "../../../../scripts/market-data/normal.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** A seeded walk with hourly volatility `sigma`. */
 function walk(hours: number, sigma: number, seed = 1): number[] {

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { createRandom } from "../../../../../scripts/simulation/random.ts";
-import { guard, guardedPaths, Guardian } from "../../../../../scripts/research/backtest/guardian.ts";
-import { staticPaths } from "../../../../../scripts/research/backtest/lending/ratios.ts";
-import type { HourScore } from "../../../../../scripts/research/backtest/steward.ts";
-import { POOL, RUNG as RUNG_AT, assetAt, deployHooks } from "../../../../fixtures/deployHooks.ts";
-import { ANCHORS } from "../../../../fixtures/lendingStage.ts";
+import { createRandom } from "../../../../scripts/simulation/random.ts";
+import { guard, guardedPaths, Guardian } from "../../../../research/backtest/guardian.ts";
+import { staticPaths } from "../../../../research/backtest/lending/ratios.ts";
+import type { HourScore } from "../../../../research/backtest/steward.ts";
+import { POOL, RUNG as RUNG_AT, assetAt, deployHooks } from "../../../fixtures/deployHooks.ts";
+import { ANCHORS } from "../../../fixtures/lendingStage.ts";
 
 const connection = await network.create();
 const { networkHelpers } = connection;

@@ -1,15 +1,10 @@
 import { expect } from "chai";
-import type { CrisisResult } from "../../../../../scripts/research/backtest/backtest.ts";
-import { compare, groupsOf } from "../../../../../scripts/research/backtest/judge/compare.ts";
-import {
-  capacityShares,
-  curveOf,
-  damageOf,
-  mixAt,
-} from "../../../../../scripts/research/backtest/judge/curve.ts";
-import { SCALES } from "../../../../../scripts/research/backtest/policies.ts";
-import type { Outcome } from "../../../../../scripts/research/backtest/replay.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import type { CrisisResult } from "../../../../research/backtest/backtest.ts";
+import { compare, groupsOf } from "../../../../research/backtest/judge/compare.ts";
+import { capacityShares, curveOf, damageOf, mixAt } from "../../../../research/backtest/judge/curve.ts";
+import { SCALES } from "../../../../research/backtest/policies.ts";
+import type { Outcome } from "../../../../research/backtest/replay.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const anOutcome = (badDebtUsd: number, capacityHoursLost = 0): Outcome => ({
   badDebtUsd,

@@ -1,10 +1,10 @@
 import { expect } from "chai";
-import { COLLATERALS } from "../../../../../scripts/simulation/price-path.ts";
-import { ratioPaths, staticPaths } from "../../../../../scripts/research/backtest/lending/ratios.ts";
-import { simulate } from "../../../../../scripts/research/backtest/lending/simulate.ts";
-import type { SimulationResult } from "../../../../../scripts/research/backtest/lending/simulate.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
-import { ANCHORS, aStage } from "../../../../fixtures/lendingStage.ts";
+import { COLLATERALS } from "../../../../scripts/simulation/price-path.ts";
+import { ratioPaths, staticPaths } from "../../../../research/backtest/lending/ratios.ts";
+import { simulate } from "../../../../research/backtest/lending/simulate.ts";
+import type { SimulationResult } from "../../../../research/backtest/lending/simulate.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
+import { ANCHORS, aStage } from "../../../fixtures/lendingStage.ts";
 
 const HOURS = 240;
 const stage = aStage(HOURS, 0.35);

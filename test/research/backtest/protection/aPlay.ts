@@ -1,8 +1,8 @@
-import { readParameters } from "../../../../../scripts/deploy/parameters.ts";
-import { crisesByRule } from "../../../../../scripts/research/backtest/crises.ts";
-import { prepare } from "../../../../../scripts/research/backtest/protection/play.ts";
-import { readForecasters } from "../../../../../scripts/research/forecast/manifest.ts";
-import { CRASH, aCrashHistory } from "../../../../fixtures/crashHistory.ts";
+import { readParameters } from "../../../../scripts/deploy/parameters.ts";
+import { crisesByRule } from "../../../../research/backtest/crises.ts";
+import { prepare } from "../../../../research/backtest/protection/play.ts";
+import { readForecasters } from "../../../../research/forecast/manifest.ts";
+import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
 
 export const HOUR = 3_600;
 

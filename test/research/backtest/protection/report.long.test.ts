@@ -1,17 +1,17 @@
 import { expect } from "chai";
-import { readArguments } from "../../../../../committee/lib/command-line/command.ts";
-import { backtestCommand } from "../../../../../scripts/research/backtest/arguments.ts";
+import { readArguments } from "../../../../committee/lib/command-line/command.ts";
+import { backtestCommand } from "../../../../research/backtest/arguments.ts";
 import {
   changeOf,
   differenceOf,
   harmsOf,
   sellingAsMuch,
-} from "../../../../../scripts/research/backtest/protection/judge.ts";
-import { sumOf } from "../../../../../scripts/research/backtest/protection/outcome.ts";
-import type { Outcome } from "../../../../../scripts/research/backtest/protection/outcome.ts";
-import { protectionReport } from "../../../../../scripts/research/backtest/protection/report.ts";
-import { studyProtection } from "../../../../../scripts/research/backtest/protection/study.ts";
-import type { Tried } from "../../../../../scripts/research/backtest/protection/trials.ts";
+} from "../../../../research/backtest/protection/judge.ts";
+import { sumOf } from "../../../../research/backtest/protection/outcome.ts";
+import type { Outcome } from "../../../../research/backtest/protection/outcome.ts";
+import { protectionReport } from "../../../../research/backtest/protection/report.ts";
+import { studyProtection } from "../../../../research/backtest/protection/study.ts";
+import type { Tried } from "../../../../research/backtest/protection/trials.ts";
 import { aPlay } from "./aPlay.ts";
 
 const anOutcome = (own: Partial<Outcome> = {}): Outcome => ({ ...sumOf([]), paidUsd: 100, ...own });

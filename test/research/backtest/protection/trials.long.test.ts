@@ -1,28 +1,20 @@
 import { expect } from "chai";
-import { chanceOfLoss, forecastLosses } from "../../../../../committee/scores/pool/forecast.ts";
-import { drawPaths } from "../../../../../committee/scores/pool/paths.ts";
-import {
-  chancesOfLoss,
-  deepestFirst,
-  stillHolds,
-} from "../../../../../scripts/research/backtest/protection/losses.ts";
-import { prepare } from "../../../../../scripts/research/backtest/protection/play.ts";
-import type { ScorePaths } from "../../../../../scripts/research/backtest/protection/play.ts";
-import { liveWithRisingFee } from "../../../../../scripts/research/backtest/protection/rising-fee.ts";
-import {
-  HARSH_RUNGS,
-  roundsOf,
-  rungsOf,
-} from "../../../../../scripts/research/backtest/protection/rounds.ts";
-import { tryAll } from "../../../../../scripts/research/backtest/protection/trials.ts";
-import { WatchedMarket } from "../../../../../scripts/research/backtest/protection/watched-market.ts";
-import { stageOf } from "../../../../../scripts/research/backtest/replay.ts";
-import { UNPROTECTED } from "../../../../../scripts/simulation/market.ts";
-import { livePaper, openingOf } from "../../../../../scripts/simulation/paper-market.ts";
-import { COLLATERALS, byCollateral } from "../../../../../scripts/simulation/price-path.ts";
-import type { Collateral } from "../../../../../scripts/simulation/price-path.ts";
+import { chanceOfLoss, forecastLosses } from "../../../../committee/scoring/scores/pool/forecast.ts";
+import { drawPaths } from "../../../../committee/scoring/scores/pool/paths.ts";
+import { chancesOfLoss, deepestFirst, stillHolds } from "../../../../research/backtest/protection/losses.ts";
+import { prepare } from "../../../../research/backtest/protection/play.ts";
+import type { ScorePaths } from "../../../../research/backtest/protection/play.ts";
+import { liveWithRisingFee } from "../../../../research/backtest/protection/rising-fee.ts";
+import { HARSH_RUNGS, roundsOf, rungsOf } from "../../../../research/backtest/protection/rounds.ts";
+import { tryAll } from "../../../../research/backtest/protection/trials.ts";
+import { WatchedMarket } from "../../../../research/backtest/protection/watched-market.ts";
+import { stageOf } from "../../../../research/backtest/replay.ts";
+import { UNPROTECTED } from "../../../../scripts/simulation/market.ts";
+import { livePaper, openingOf } from "../../../../scripts/simulation/paper-market.ts";
+import { COLLATERALS, byCollateral } from "../../../../scripts/simulation/price-path.ts";
+import type { Collateral } from "../../../../scripts/simulation/price-path.ts";
 import { HOUR, aPlay } from "./aPlay.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 describe("The study of protected loans", function () {
   this.timeout(120_000);

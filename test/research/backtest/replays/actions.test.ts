@@ -1,8 +1,8 @@
 import { expect } from "chai";
-import { staticPaths } from "../../../../../scripts/research/backtest/lending/ratios.ts";
-import { actionsOf } from "../../../../../scripts/research/backtest/replays/actions.ts";
-import type { LtvChange } from "../../../../../scripts/research/backtest/steward.ts";
-import { ANCHORS } from "../../../../fixtures/lendingStage.ts";
+import { staticPaths } from "../../../../research/backtest/lending/ratios.ts";
+import { actionsOf } from "../../../../research/backtest/replays/actions.ts";
+import type { LtvChange } from "../../../../research/backtest/steward.ts";
+import { ANCHORS } from "../../../fixtures/lendingStage.ts";
 
 const HOUR = 3_600;
 const HOURS = 100;

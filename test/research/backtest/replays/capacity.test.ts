@@ -1,14 +1,14 @@
 import { expect } from "chai";
-import { ratioPaths, staticPaths } from "../../../../../scripts/research/backtest/lending/ratios.ts";
-import { simulate } from "../../../../../scripts/research/backtest/lending/simulate.ts";
+import { ratioPaths, staticPaths } from "../../../../research/backtest/lending/ratios.ts";
+import { simulate } from "../../../../research/backtest/lending/simulate.ts";
 import {
   SEARCHED_SCALES,
   bracketOf,
   calmCapacityLost,
   partOf,
-} from "../../../../../scripts/research/backtest/replays/capacity.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
-import { ANCHORS, aStage } from "../../../../fixtures/lendingStage.ts";
+} from "../../../../research/backtest/replays/capacity.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
+import { ANCHORS, aStage } from "../../../fixtures/lendingStage.ts";
 
 describe("calmCapacityLost", () => {
   const heldUsd = { WETH: [100, 100, 300], WBTC: [300, 100, 100], wstETH: [0, 0, 0], LINK: [0, 0, 0] };

@@ -1,18 +1,18 @@
 import { expect } from "chai";
-import { crisesByRule } from "../../../../../scripts/research/backtest/crises.ts";
-import { COMMITTEE, STATIC } from "../../../../../scripts/research/backtest/policies.ts";
-import { RIVALS } from "../../../../../scripts/research/backtest/replays/match.ts";
-import { policyOf, replay } from "../../../../../scripts/research/backtest/replays/replays.ts";
-import type { Replay, Replays } from "../../../../../scripts/research/backtest/replays/replays.ts";
-import { spreadOf } from "../../../../../scripts/research/backtest/replays/drawings.ts";
-import { prepareWindow } from "../../../../../scripts/research/backtest/replays/windows.ts";
-import { replayJsonOf } from "../../../../../scripts/research/backtest/report/json.ts";
-import { replayReport } from "../../../../../scripts/research/backtest/report/replay-page.ts";
-import type { HourScore } from "../../../../../scripts/research/backtest/steward.ts";
-import { readParameters } from "../../../../../scripts/deploy/parameters.ts";
-import { readForecasters } from "../../../../../scripts/research/forecast/manifest.ts";
-import { CRASH, aCrashHistory } from "../../../../fixtures/crashHistory.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { crisesByRule } from "../../../../research/backtest/crises.ts";
+import { COMMITTEE, STATIC } from "../../../../research/backtest/policies.ts";
+import { RIVALS } from "../../../../research/backtest/replays/match.ts";
+import { policyOf, replay } from "../../../../research/backtest/replays/replays.ts";
+import type { Replay, Replays } from "../../../../research/backtest/replays/replays.ts";
+import { spreadOf } from "../../../../research/backtest/replays/drawings.ts";
+import { prepareWindow } from "../../../../research/backtest/replays/windows.ts";
+import { replayJsonOf } from "../../../../research/backtest/report/json.ts";
+import { replayReport } from "../../../../research/backtest/report/replay-page.ts";
+import type { HourScore } from "../../../../research/backtest/steward.ts";
+import { readParameters } from "../../../../scripts/deploy/parameters.ts";
+import { readForecasters } from "../../../../research/forecast/manifest.ts";
+import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** Scores that rise over the bands of a market once every so many hours, and stay there for a day. */
 const alarms = (hours: number, every: number, scoreBps: number): HourScore[] =>

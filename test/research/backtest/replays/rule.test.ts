@@ -1,19 +1,15 @@
 import { expect } from "chai";
-import { gradedBands } from "../../../../../scripts/assess/draft/bands.ts";
-import type { ScoreHistory } from "../../../../../scripts/assess/draft/bands.ts";
-import { readParameters } from "../../../../../scripts/deploy/parameters.ts";
-import { thresholdsOf } from "../../../../../scripts/research/backtest/anchors.ts";
-import { namedCrises } from "../../../../../scripts/research/backtest/crises.ts";
-import {
-  eventsOf,
-  heldOutParameters,
-  ruleScores,
-} from "../../../../../scripts/research/backtest/replays/rule.ts";
-import { REPLAYED } from "../../../../../scripts/research/backtest/replays/windows.ts";
-import { openHistory } from "../../../../../scripts/research/forecast/history.ts";
-import { readForecasters } from "../../../../../scripts/research/forecast/manifest.ts";
-import { CRASH, aCrashHistory } from "../../../../fixtures/crashHistory.ts";
-import { DATA, describeWithData } from "../../../../fixtures/withData.ts";
+import { gradedBands } from "../../../../scripts/assess/draft/bands.ts";
+import type { ScoreHistory } from "../../../../scripts/assess/draft/bands.ts";
+import { readParameters } from "../../../../scripts/deploy/parameters.ts";
+import { thresholdsOf } from "../../../../research/backtest/anchors.ts";
+import { namedCrises } from "../../../../research/backtest/crises.ts";
+import { eventsOf, heldOutParameters, ruleScores } from "../../../../research/backtest/replays/rule.ts";
+import { REPLAYED } from "../../../../research/backtest/replays/windows.ts";
+import { openHistory } from "../../../../research/forecast/history.ts";
+import { readForecasters } from "../../../../research/forecast/manifest.ts";
+import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
+import { DATA, describeWithData } from "../../../fixtures/withData.ts";
 
 const parameters = await readParameters("demo");
 

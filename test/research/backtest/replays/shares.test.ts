@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { outcomeFrom } from "../../../../../scripts/research/backtest/replay.ts";
-import type { Outcome } from "../../../../../scripts/research/backtest/replay.ts";
+import { outcomeFrom } from "../../../../research/backtest/replay.ts";
+import type { Outcome } from "../../../../research/backtest/replay.ts";
 import {
   mixed,
   partAtEqualLoss,
@@ -8,8 +8,8 @@ import {
   scoreOf,
   shareOf,
   spreadOf,
-} from "../../../../../scripts/research/backtest/replays/drawings.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+} from "../../../../research/backtest/replays/drawings.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const anOutcome = (badDebtUsd: number, calmCapacityHoursLost = 0): Outcome => ({
   ...outcomeFrom(() => 1),

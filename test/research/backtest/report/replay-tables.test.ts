@@ -1,10 +1,6 @@
 import { expect } from "chai";
-import { outcomeFrom } from "../../../../../scripts/research/backtest/replay.ts";
-import {
-  policyCell,
-  scoreCells,
-  shareCell,
-} from "../../../../../scripts/research/backtest/report/replay-tables.ts";
+import { outcomeFrom } from "../../../../research/backtest/replay.ts";
+import { policyCell, scoreCells, shareCell } from "../../../../research/backtest/report/replay-tables.ts";
 
 const aPolicy = (id: string, loud: number, soft: number, part: number) => ({
   id,

@@ -1,6 +1,6 @@
-import type { HourlySample } from "../../../../../committee/features/engine.ts";
-import { PegEngine } from "../../../../../scripts/research/monitors/features/peg.ts";
-import { FIRST_HOUR, seededRandom } from "../../../../committee/features/synthetic.ts";
+import type { HourlySample } from "../../../../committee/scoring/features/engine.ts";
+import { PegEngine } from "../../../../research/monitors/features/peg.ts";
+import { FIRST_HOUR, seededRandom } from "../../../committee/scoring/features/synthetic.ts";
 
 export const PEG_ASSETS: readonly string[] = ["AAA", "BBB", "CCC", "DDD", "EEE"];
 

@@ -1,10 +1,10 @@
 import { expect } from "chai";
-import { commonModeBps } from "../../../../../scripts/research/monitors/features/peg.ts";
-import type { PegEngine } from "../../../../../scripts/research/monitors/features/peg.ts";
-import { PEG_FEATURES } from "../../../../../scripts/research/monitors/features/schemas.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
+import { commonModeBps } from "../../../../research/monitors/features/peg.ts";
+import type { PegEngine } from "../../../../research/monitors/features/peg.ts";
+import { PEG_FEATURES } from "../../../../research/monitors/features/schemas.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 import { fall, PEG_ASSETS, pegEngineAfter, pegPath, rowOf } from "./peg-synthetic.ts";
-import { FIRST_HOUR } from "../../../../committee/features/synthetic.ts";
+import { FIRST_HOUR } from "../../../committee/scoring/features/synthetic.ts";
 
 /** After so many hours a row is the same whenever the engine was started: a week of runs and what is bridged. */
 const WARM_UP_HOURS = 176;

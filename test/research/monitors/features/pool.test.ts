@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { MARKET_INPUTS, POOL_FEATURES } from "../../../../../scripts/research/monitors/features/schemas.ts";
-import { PoolSeries } from "../../../../../scripts/research/monitors/features/pool.ts";
-import type { PoolSample } from "../../../../../scripts/research/monitors/features/pool.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
-import { seededRandom } from "../../../../committee/features/synthetic.ts";
+import { MARKET_INPUTS, POOL_FEATURES } from "../../../../research/monitors/features/schemas.ts";
+import { PoolSeries } from "../../../../research/monitors/features/pool.ts";
+import type { PoolSample } from "../../../../research/monitors/features/pool.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
+import { seededRandom } from "../../../committee/scoring/features/synthetic.ts";
 
 /** After so many a row is the same whenever the engine was started: a week, the hour before it, and what is bridged. */
 const WARM_UP_HOURS = 168 + 1 + 6;

@@ -3,12 +3,12 @@ import {
   MARKET_INPUTS,
   marketValues,
   RESERVE_FEATURES,
-} from "../../../../../scripts/research/monitors/features/schemas.ts";
-import { ReserveSeries } from "../../../../../scripts/research/monitors/features/reserve.ts";
-import type { ReserveSample } from "../../../../../scripts/research/monitors/features/reserve.ts";
-import { FEATURE_COUNT } from "../../../../../committee/features/schema.ts";
-import { expectNearly } from "../../../../fixtures/nearly.ts";
-import { seededRandom } from "../../../../committee/features/synthetic.ts";
+} from "../../../../research/monitors/features/schemas.ts";
+import { ReserveSeries } from "../../../../research/monitors/features/reserve.ts";
+import type { ReserveSample } from "../../../../research/monitors/features/reserve.ts";
+import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
+import { seededRandom } from "../../../committee/scoring/features/synthetic.ts";
 
 /** After so many a row is the same whenever the engine was started. */
 const WEEK_HOURS = 168;

@@ -2,19 +2,11 @@ import { expect } from "chai";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { MarketDataError } from "../../../../../scripts/market-data/errors.ts";
-import {
-  chainlinkSource,
-  pegsSource,
-  stethSource,
-} from "../../../../../scripts/research/monitors/sources/pegs.ts";
-import { poolsSource, reservesSource } from "../../../../../scripts/research/monitors/sources/reserves.ts";
-import { onGrid } from "../../../../../scripts/research/monitors/sources/series.ts";
-import type {
-  Series,
-  SettledObservation,
-  Source,
-} from "../../../../../scripts/research/monitors/sources/series.ts";
+import { MarketDataError } from "../../../../scripts/market-data/errors.ts";
+import { chainlinkSource, pegsSource, stethSource } from "../../../../research/monitors/sources/pegs.ts";
+import { poolsSource, reservesSource } from "../../../../research/monitors/sources/reserves.ts";
+import { onGrid } from "../../../../research/monitors/sources/series.ts";
+import type { Series, SettledObservation, Source } from "../../../../research/monitors/sources/series.ts";
 import { writeCsv } from "./write-csv.ts";
 
 const HOUR = 3600;

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { Hex } from "../../../../committee/lib/hex.ts";
-import { decodeActions } from "../../../../committee/governance/proposals/decode/calls.ts";
-import { effectsOf } from "../../../../committee/governance/proposals/effects/called.ts";
+import { decodeActions } from "../../../../committee/proposals/decode/calls.ts";
+import { effectsOf } from "../../../../committee/proposals/effects/called.ts";
 import { votesOf } from "../../../../scripts/demo/governance/daos.ts";
 import { PROPOSALS } from "../../../../scripts/demo/governance/proposals.ts";
 import { tellGovernance } from "../../../../scripts/demo/governance/show.ts";

@@ -2,10 +2,10 @@ import { expect } from "chai";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { openPage } from "../../../scripts/docs/block.ts";
-import { AFolder } from "../market-data/a-folder.ts";
+import { openPage } from "../../../../scripts/tools/docs/block.ts";
+import { AFolder } from "../../market-data/a-folder.ts";
 
-const ROOT = join(import.meta.dirname, "..", "..", "..");
+const ROOT = join(import.meta.dirname, "..", "..", "..", "..");
 const [BEGIN, END] = ["<!-- generated: a test -->", "<!-- end -->"];
 const REFUSAL = "holds text that this command did not write";
 
@@ -74,7 +74,7 @@ describe("A command that would overwrite a user's text", function () {
     ["out/monitors.json", "research/monitor-dataset.ts --data none --out out"],
     [
       "deployments/parameters/mine.json",
-      `deploy-market.ts --name mine --rpc http://127.0.0.1:1 --key file://none --owner ${address} --signers ${signers}`,
+      `scripts/deploy-market.ts --name mine --rpc http://127.0.0.1:1 --key file://none --owner ${address} --signers ${signers}`,
     ],
   ] as const;
   for (const [file, line] of commands) {
@@ -83,11 +83,7 @@ describe("A command that would overwrite a user's text", function () {
       mkdirSync(dirname(join(folder.path, file)), { recursive: true });
       const path = folder.write(file, "My own sentence.");
       const options = { cwd: folder.path, encoding: "utf8" } as const;
-      const { status, stderr } = spawnSync(
-        process.execPath,
-        [join(ROOT, "scripts", script), ...words],
-        options,
-      );
+      const { status, stderr } = spawnSync(process.execPath, [join(ROOT, script), ...words], options);
       expect(stderr).to.contain(REFUSAL);
       expect([status, readFileSync(path, "utf8")]).to.deep.equal([1, "My own sentence."]);
     });

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { governanceTable } from "../../../scripts/docs/governance.ts";
-import type { GovernanceResult, ProposalResult } from "../../../scripts/demo/governance/result.ts";
-import { aClass, aHindsight, aProposed, aScored } from "../../fixtures/aTimeline.ts";
+import { governanceTable } from "../../../../scripts/tools/docs/governance.ts";
+import type { GovernanceResult, ProposalResult } from "../../../../scripts/demo/governance/result.ts";
+import { aClass, aHindsight, aProposed, aScored } from "../../../fixtures/aTimeline.ts";
 
 const HOUR = Date.parse("2020-03-12T12:00:00Z") / 1000;
 const RAIDER = "0x9965507d1a55bcc2695c58ba16fb37d819b0a4dc";
@@ -111,7 +111,7 @@ describe("governanceTable", () => {
   });
 
   it("is what docs/governance.md was written by: its table has these columns, and rows for all six", () => {
-    const file = join(import.meta.dirname, "../../../docs/governance.md");
+    const file = join(import.meta.dirname, "../../../../docs/governance.md");
     const cells = (row: string): string[] => row.split("|").map((cell) => cell.trim());
     const rows = readFileSync(file, "utf8").split("\n").map(cells);
     const head = cells(page.split("\n")[0] ?? "");

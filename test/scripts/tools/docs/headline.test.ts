@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { headlineOf } from "../../../scripts/docs/headline.ts";
-import type { Headline } from "../../../scripts/docs/headline.ts";
+import { headlineOf } from "../../../../scripts/tools/docs/headline.ts";
+import type { Headline } from "../../../../scripts/tools/docs/headline.ts";
 
 type Figures = readonly [borrowersPaidUsd: number, badDebtUsd: number];
 

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { contractsNamedBy, everyContract } from "../../../scripts/hardhat/contracts-named-by.ts";
+import { contractsNamedBy, everyContract } from "../../../../scripts/tools/hardhat/contracts-named-by.ts";
 
 describe("The contracts that a command compiles", () => {
   const namesOf = (files: readonly string[]): readonly string[] =>

@@ -6,7 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const HOOKS = pathToFileURL(join(import.meta.dirname, "../../../scripts/hardhat/mocha-hooks.ts")).href;
+const HOOKS = pathToFileURL(
+  join(import.meta.dirname, "../../../../scripts/tools/hardhat/mocha-hooks.ts"),
+).href;
 
 describe("A process that runs tests", () => {
   it("reports a failure that holds integers", async () => {

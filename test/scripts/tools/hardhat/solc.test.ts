@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { chmodSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { findSolc, solcOf, solcPath } from "../../../scripts/hardhat/solc.ts";
+import { findSolc, solcOf, solcPath } from "../../../../scripts/tools/hardhat/solc.ts";
 
 const NPM = "/node_modules/solc/soljson.js";
 

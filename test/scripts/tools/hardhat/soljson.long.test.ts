@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { expect } from "chai";
 
-const CACHED = "./scripts/hardhat/soljson.ts";
+const CACHED = "./scripts/tools/hardhat/soljson.ts";
 const SOURCE = "contract Sum { function add(uint a, uint b) external pure returns (uint) { return a + b; } }";
 
 /** Loads the compilers that its arguments name, and compiles its input with the last one. */

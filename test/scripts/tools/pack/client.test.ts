@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { readScore } from "../../../contracts/client.js";
-import type { Chain } from "../../../contracts/client.js";
-import { aReport, mineNextRound } from "../../fixtures/aReport.ts";
-import { deployOracle } from "../../fixtures/deployOracle.ts";
+import { readScore } from "../../../../contracts/client.js";
+import type { Chain } from "../../../../contracts/client.js";
+import { aReport, mineNextRound } from "../../../fixtures/aReport.ts";
+import { deployOracle } from "../../../fixtures/deployOracle.ts";
 
 describe("The client of @breakwater/contracts", () => {
   it("R9 gives a score with its status, and none once it is stale, over ethers and viem", async () => {

@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
-import { freePorts } from "../../../scripts/demo/stage/members.ts";
-import { AS_IN_A_TERMINAL, INSTALL, installExample } from "../../../scripts/pack/example.ts";
-import { main as pack } from "../../../scripts/pack/main.ts";
-import type { Project } from "../../../scripts/pack/project.ts";
-import { read } from "../../../scripts/pack/sources.ts";
+import { freePorts } from "../../../../scripts/demo/stage/members.ts";
+import { AS_IN_A_TERMINAL, INSTALL, installExample } from "../../../../scripts/tools/pack/example.ts";
+import { main as pack } from "../../../../scripts/tools/pack/main.ts";
+import type { Project } from "../../../../scripts/tools/pack/project.ts";
+import { read } from "../../../../scripts/tools/pack/sources.ts";
 
 const STRICT = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
 

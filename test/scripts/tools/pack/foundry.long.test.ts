@@ -2,9 +2,9 @@ import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { FORGE, INSTALL, SOLC } from "../../../scripts/pack/example.ts";
-import { Project } from "../../../scripts/pack/project.ts";
-import { read, ROOT } from "../../../scripts/pack/sources.ts";
+import { FORGE, INSTALL, SOLC } from "../../../../scripts/tools/pack/example.ts";
+import { Project } from "../../../../scripts/tools/pack/project.ts";
+import { read, ROOT } from "../../../../scripts/tools/pack/sources.ts";
 
 describe("A Foundry project with this repository in lib/", () => {
   it("compiles every contract within the size limit, and tests its own against the mock", function () {

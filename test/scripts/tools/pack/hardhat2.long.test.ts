@@ -2,10 +2,10 @@ import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { writeContracts } from "../../../scripts/pack/contracts.ts";
-import { INSTALL } from "../../../scripts/pack/example.ts";
-import { Project } from "../../../scripts/pack/project.ts";
-import { ROOT, read } from "../../../scripts/pack/sources.ts";
+import { writeContracts } from "../../../../scripts/tools/pack/contracts.ts";
+import { INSTALL } from "../../../../scripts/tools/pack/example.ts";
+import { Project } from "../../../../scripts/tools/pack/project.ts";
+import { ROOT, read } from "../../../../scripts/tools/pack/sources.ts";
 
 const DEPENDENCIES = {
   "@nomiclabs/hardhat-ethers": "2.2.3",

@@ -4,7 +4,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 
-const ALL = join(import.meta.dirname, "../../scripts/prove/all.ts");
+const ALL = join(import.meta.dirname, "../../../../scripts/tools/prove/all.ts");
 
 describe("npm run prove:all", () => {
   const folder = mkdtempSync(join(tmpdir(), "prove-all-"));

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { blamed } from "../../scripts/prove/mutate/build.ts";
-import { merge } from "../../scripts/prove/mutate/merge.ts";
-import { fixedConstants, mutantsOf, sampleOf } from "../../scripts/prove/mutate/mutants.ts";
-import type { Mutant } from "../../scripts/prove/mutate/mutants.ts";
-import { assertCompiled, compile, errorsOf, readSource } from "../../scripts/prove/solc.ts";
+import { blamed } from "../../../../scripts/tools/prove/mutate/build.ts";
+import { merge } from "../../../../scripts/tools/prove/mutate/merge.ts";
+import { fixedConstants, mutantsOf, sampleOf } from "../../../../scripts/tools/prove/mutate/mutants.ts";
+import type { Mutant } from "../../../../scripts/tools/prove/mutate/mutants.ts";
+import { assertCompiled, compile, errorsOf, readSource } from "../../../../scripts/tools/prove/solc.ts";
 
 const SOURCE = `// SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { breaksOf } from "../../scripts/prove/snapshots/released.ts";
+import { breaksOf } from "../../../../scripts/tools/prove/snapshots/released.ts";
 
 describe("What breaks a release", () => {
   const released = { "interface I": ["function f()"], "contract C": ["function f()"], routes: ["/status"] };

@@ -2,11 +2,11 @@ import { expect } from "chai";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { conclusionOf } from "../../scripts/prove/mutate/conclusion.ts";
-import { Judge } from "../../scripts/prove/mutate/judge.ts";
-import type { Mutant } from "../../scripts/prove/mutate/mutants.ts";
-import type { Request } from "../../scripts/prove/mutate/parent.ts";
-import { Results } from "../../scripts/prove/mutate/results.ts";
+import { conclusionOf } from "../../../../scripts/tools/prove/mutate/conclusion.ts";
+import { Judge } from "../../../../scripts/tools/prove/mutate/judge.ts";
+import type { Mutant } from "../../../../scripts/tools/prove/mutate/mutants.ts";
+import type { Request } from "../../../../scripts/tools/prove/mutate/parent.ts";
+import { Results } from "../../../../scripts/tools/prove/mutate/results.ts";
 
 const aMutant = (id: string) =>
   ({ id, file: "contracts/One.sol", place: { form: "statement" } }) as unknown as Mutant;

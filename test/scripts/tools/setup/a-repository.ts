@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const SETUP = fileURLToPath(new URL("../../../scripts/setup", import.meta.url));
+const SETUP = fileURLToPath(new URL("../../../../scripts/tools/setup", import.meta.url));
 const FAKE_NPM = fileURLToPath(new URL("fake-npm-cli.js", import.meta.url));
 
 const LOCKFILE = {
@@ -44,7 +44,7 @@ export class Repository {
   constructor() {
     this.folder = join(this.#parent, "first");
     mkdirSync(this.folder);
-    cpSync(SETUP, join(this.folder, "scripts", "setup"), { recursive: true });
+    cpSync(SETUP, join(this.folder, "scripts", "tools", "setup"), { recursive: true });
     writeFileSync(join(this.folder, "package.json"), '{ "type": "module" }');
     writeFileSync(join(this.folder, "package-lock.json"), JSON.stringify(LOCKFILE));
     writeFileSync(join(this.folder, "command.js"), "console.log(process.argv0, ...process.argv.slice(2));");
@@ -57,11 +57,17 @@ export class Repository {
   /** Has the set-up compile from now on. */
   addContracts(): void {
     this.#options = [];
-    for (const folder of ["contracts", "test", "scripts/hardhat", "docs/example/contracts"]) {
+    for (const folder of [
+      "contracts",
+      "research",
+      "test",
+      "scripts/tools/hardhat",
+      "docs/example/contracts",
+    ]) {
       mkdirSync(this.path(folder), { recursive: true });
     }
     writeFileSync(this.path("hardhat.config.ts"), "");
-    writeFileSync(this.path("scripts/hardhat/build.ts"), BUILD);
+    writeFileSync(this.path("scripts/tools/hardhat/build.ts"), BUILD);
     this.write("contracts/A.sol", "contract A {}");
   }
 
@@ -73,7 +79,7 @@ export class Repository {
   start(options: readonly string[], env: Record<string, string> = {}, node: readonly string[] = []) {
     const args = [
       ...node,
-      this.path("scripts/setup/run.mjs"),
+      this.path("scripts/tools/setup/run.mjs"),
       ...this.#options,
       ...options,
       "command.js",

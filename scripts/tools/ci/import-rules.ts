@@ -1,0 +1,127 @@
+// Which source may import which. The linter runs these rules, and committee/README.md draws the layers.
+import { dirname, join, relative, sep } from "node:path";
+import type { Rule } from "eslint";
+
+const ROOT = join(import.meta.dirname, "../../..");
+
+/** The folders of committee/ that hold code, the lowest first. `config.ts` belongs to `config`, and `main` is `main.ts`. */
+export const LAYERS = [
+  "lib",
+  "store",
+  "chain",
+  "pool",
+  "scoring",
+  "proposals",
+  "consensus",
+  "jobs",
+  "page",
+  "config",
+  "node",
+  "commands",
+  "main",
+];
+
+/** The manual of an earlier release names these files, so they stay in `pool/` and forward to `scoring/`. */
+const FORWARDERS = ["committee/pool/forecast.ts", "committee/pool/score.ts"];
+
+/** Both files are named by their paths in the repository. */
+interface Import {
+  readonly from: string;
+  readonly to: string;
+  /** False for `import type`, which loads nothing. */
+  readonly loadsValues: boolean;
+}
+
+const isIn = (file: string, ...folders: readonly string[]): boolean =>
+  folders.some((folder) => file.startsWith(`${folder}/`));
+
+const isProduct = (file: string): boolean =>
+  isIn(file, "app", "committee", "scripts") && !isIn(file, "scripts/tools");
+
+const isProposalRule = (file: string): boolean =>
+  isIn(file, "committee/proposals") &&
+  !isIn(file, "committee/proposals/chain", "committee/proposals/simulation");
+
+const layerOf = (file: string): string => /^committee\/([^/.]+)/.exec(file)?.[1] ?? "";
+
+const jobOf = (file: string): string | undefined => /^committee\/jobs\/([^/]+)/.exec(file)?.[1];
+
+/** These rules hold for types too. */
+function findFaultBetweenParts({ from, to }: Import): string | null {
+  if (isProduct(from) && isIn(to, "research", "scripts/tools")) {
+    return "The product imports nothing from research/ or scripts/tools/.";
+  }
+  if (isIn(from, "scripts/tools") && isIn(to, "research")) return "The tools import nothing from research/.";
+  if (isIn(from, "app", "committee", "scripts", "research") && isIn(to, "test"))
+    return "Only tests import tests.";
+  if (isIn(from, "committee") && isIn(to, "scripts")) return "Nothing in committee/ imports scripts/.";
+
+  if (isIn(from, "research", "scripts/simulation") && isIn(to, "scripts/demo")) {
+    return "What the demo shares belongs in scripts/simulation/.";
+  }
+  if (
+    isProposalRule(from) &&
+    !isProposalRule(to) &&
+    !isIn(to, "committee/lib", "committee/scoring/explain")
+  ) {
+    return "The rules about proposals read no chain: they import only lib/ and scoring/explain/.";
+  }
+
+  return null;
+}
+
+function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | null {
+  if (!isIn(from, "committee") || !isIn(to, "committee")) return null;
+
+  const unknown = [from, to].map(layerOf).find((layer) => !LAYERS.includes(layer));
+  if (unknown !== undefined) {
+    return `committee/${unknown} is in no layer: move it into one, or add it to LAYERS in scripts/tools/ci/import-rules.ts.`;
+  }
+  if (!loadsValues || FORWARDERS.includes(from)) return null;
+
+  if (LAYERS.indexOf(layerOf(to)) > LAYERS.indexOf(layerOf(from))) {
+    return `${layerOf(from)}/ imports values only from the layers below it, and ${layerOf(to)} is above it: import a type, or move the value down.`;
+  }
+  if (jobOf(from) !== undefined && jobOf(to) !== undefined && jobOf(from) !== jobOf(to)) {
+    return "No job imports another job's values: move what both need into a layer below jobs/.";
+  }
+  if (to === "committee/node/node.ts" && from !== "committee/main.ts") {
+    return "Only main.ts starts a member's node, because that loads the models and the peer network.";
+  }
+
+  return null;
+}
+
+/** What the rule reads of an import, an export from another file, and a call of `import()`. */
+interface ImportNode {
+  readonly source?: { readonly value?: unknown } | null;
+  readonly importKind?: string;
+  readonly exportKind?: string;
+}
+
+/** The rule for ESLint. It resolves each path, because the same relative path means different folders in different files. */
+export const importRules: Rule.RuleModule = {
+  create(context) {
+    const inRepository = (file: string): string => relative(ROOT, file).replaceAll(sep, "/");
+
+    const check = (node: Rule.Node): void => {
+      const { source, importKind, exportKind } = node as ImportNode;
+      if (typeof source?.value !== "string" || !source.value.startsWith(".")) return;
+
+      const found = {
+        from: inRepository(context.filename),
+        to: inRepository(join(dirname(context.filename), source.value)),
+        loadsValues: (importKind ?? exportKind) !== "type",
+      };
+      const message = findFaultBetweenParts(found) ?? findFaultBetweenLayers(found);
+      if (message !== null) context.report({ node, message });
+    };
+
+    return {
+      ImportDeclaration: check,
+      ImportExpression: check,
+      ExportAllDeclaration: check,
+      ExportNamedDeclaration: check,
+    };
+  },
+};
