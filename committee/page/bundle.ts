@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { BuildOptions } from "esbuild";
 
 const APP = join(import.meta.dirname, "../../app");
 
@@ -30,24 +31,26 @@ export async function bundlePage(shows: Shows): Promise<Files> {
   ]);
 }
 
+/** How esbuild bundles the sources in app/. */
+export const BUNDLE_OPTIONS = {
+  absWorkingDir: APP,
+  outdir: APP,
+  bundle: true,
+  format: "esm",
+  minify: true,
+  write: false,
+  target: "es2022",
+  legalComments: "none",
+  logLevel: "silent",
+  alias: { "node:crypto": "./check/crypto.ts" },
+  // ONNX Runtime asks for the first two only where it runs on Node. The third is loaded with the first chart.
+  external: ["module", "worker_threads", "./plot.js"],
+} satisfies BuildOptions;
+
 /** @param entryPoints sources in app/, by the names of their bundles */
 export async function bundleSources(entryPoints: Readonly<Record<string, string>>): Promise<Files> {
   const { build, stop } = await import("esbuild");
-  const { outputFiles } = await build({
-    absWorkingDir: APP,
-    entryPoints,
-    outdir: APP,
-    bundle: true,
-    format: "esm",
-    minify: true,
-    write: false,
-    target: "es2022",
-    legalComments: "none",
-    logLevel: "silent",
-    alias: { "node:crypto": "./check/crypto.ts" },
-    // ONNX Runtime asks for the first two only where it runs on Node. The third is loaded with the first chart.
-    external: ["module", "worker_threads", "./plot.js"],
-  });
+  const { outputFiles } = await build({ ...BUNDLE_OPTIONS, entryPoints });
   // Its helper process would wait for more to build.
   await stop();
 

@@ -1,9 +1,8 @@
 // Deploys all of Breakwater on the small lender. It needs the package `breakwater`.
 //   npx hardhat run deploy.js                       a trial on a chain in memory
 //   npx hardhat run deploy.js --network localhost   on the chain of `npx breakwater dev`, for the nodes in keys1 to keys4
-import { modelNames } from "breakwater/committee/inference/manifest.js";
 import { fitToCommittee } from "breakwater/scripts/deploy/bounds.js";
-import { deployOnMarket } from "breakwater/scripts/deploy/breakwater.js";
+import { deployOnMarket, modelNames } from "breakwater/scripts/deploy/breakwater.js";
 import { committeeOf } from "breakwater/scripts/deploy/network-parameters.js";
 import { readParameters } from "breakwater/scripts/deploy/parameters.js";
 import { network } from "hardhat";

@@ -7,6 +7,7 @@ import { carryOutOwn } from "./own-deployment.ts";
 import { observeMarket } from "./own-protocol.ts";
 import { Plan, carryOutWithHardhat, deployerOf } from "./plan.ts";
 
+export { modelNames } from "../../committee/scoring/inference/manifest.ts";
 export { planBreakwater, planName, planOnMarket, planOnProtocol } from "./breakwater-plan.ts";
 export type { AnyBreakwater, Breakwater } from "./breakwater-plan.ts";
 

@@ -1,8 +1,10 @@
-import { concat, dataSlice, getAddress, keccak256, toBeHex } from "ethers";
+import { ContractFactory, concat, dataSlice, getAddress, keccak256, toBeHex } from "ethers";
 import type { AddressLike } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
+import { readArtifact } from "./artifacts.ts";
 import { CREATE2_FACTORY, ensureCreate2Factory } from "./create2-factory.ts";
 import { deployerOf } from "./plan.ts";
+import type { ContractOf } from "./plan.ts";
 
 /** IScoreFeeHook.FeePolicy: fees in hundredths of a bip, scores in bps. */
 export interface FeePolicy {
@@ -44,6 +46,21 @@ const saltFor = (codeHash: string, permissions: bigint): { salt: string; address
   }
 };
 
+/** The number of Hardhat's error for a contract that the project has not compiled. */
+const ARTIFACT_NOT_FOUND = 1000;
+
+/** The project's own build of the hook if it has one, and otherwise the one that comes with Breakwater. */
+async function findFactory({ ethers }: NetworkConnection): Promise<ContractFactory> {
+  try {
+    return await ethers.getContractFactory("ScoreFeeHook");
+  } catch (error) {
+    if ((error as { readonly number?: unknown }).number !== ARTIFACT_NOT_FOUND) throw error;
+
+    const artifact = readArtifact("ScoreFeeHook");
+    return new ContractFactory(artifact.interface, artifact.bytecode);
+  }
+}
+
 /**
  * Deploys a hook at an address that asks v4 to be called before swaps and before liquidity is added, and for nothing
  * else. The same input gives the same address on every chain; a second time it is found there.
@@ -53,11 +70,11 @@ export const deployScoreFeeHook = async (connection: NetworkConnection, input: H
   const { oracle, marketId, feePolicy, gatePolicy } = input;
   const deployer = await deployerOf(connection);
   await ensureCreate2Factory(deployer);
-  const factory = await ethers.getContractFactory("ScoreFeeHook");
+  const factory = await findFactory(connection);
   const { data } = await factory.getDeployTransaction(oracle, marketId, feePolicy, gatePolicy);
   const { salt, address } = saltFor(keccak256(data), BEFORE_ADD_LIQUIDITY | BEFORE_SWAP);
   if ((await ethers.provider.getCode(address)) === "0x") {
     await (await deployer.sendTransaction({ to: CREATE2_FACTORY, data: concat([salt, data]) })).wait();
   }
-  return ethers.getContractAt("ScoreFeeHook", address);
+  return factory.attach(address).connect(deployer) as ContractOf<"ScoreFeeHook">;
 };

@@ -1,14 +1,17 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
-import { basename, dirname, extname, join } from "node:path";
+import { dirname, extname, join } from "node:path";
+import { build, stop } from "esbuild";
 import ts from "typescript";
-import { bundlePage } from "../../../committee/page/bundle.ts";
-import { namesOfImmutables } from "../../deploy/artifacts.ts";
-import type { Artifact } from "../../deploy/artifacts.ts";
+import { BUNDLE_OPTIONS, bundlePage } from "../../../committee/page/bundle.ts";
 import { bundlePanel } from "../../dev/server.ts";
+import { writeArtifacts } from "./artifacts.ts";
 import { writeDeclarations } from "./declarations.ts";
-import { readReleasedModules, writeForwarders } from "./released-modules.ts";
+import { listExports, PUBLIC_MODULES, readReleasedModules, writeForwarders } from "./modules.ts";
+import type { ReleasedModule } from "./modules.ts";
 import { findFiles, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
+import { THIRD_PARTY_LIST, writeThirdParty } from "./third-party.ts";
+import type { ThirdPartyUse } from "./third-party.ts";
 
 type Manifest = Readonly<Record<string, string>> & {
   readonly dependencies: Readonly<Record<string, string>>;
@@ -34,37 +37,43 @@ const DATA = [
  * Writes the package `breakwater`: the commands as JavaScript, in the folders of the repository, since Node runs no TypeScript
  * below node_modules. Returns where it is.
  */
-export async function writeCommands(): Promise<string> {
-  const folder = "dist";
+export async function writeCommands(folder = "dist"): Promise<string> {
   const write = writeTo(folder);
+
   const released = readReleasedModules();
   const releasedSources = released.flatMap(({ sources }) => sources).filter((file) => file.endsWith(".ts"));
-  const programs = programsFrom([ENTRY, ...releasedSources]);
+  const programs = programsFrom([ENTRY, ...PUBLIC_MODULES, ...releasedSources]);
   for (const [file, text] of programs) write(file.replace(/\.ts$/, ".js"), text);
   writeForwarders(released, write);
+
   for (const file of DATA.flatMap(findFiles)) write(file, readFileSync(join(ROOT, file)));
-  const bundles = { node: await bundlePage("node"), run: await bundlePage("run"), dev: await bundlePanel() };
-  for (const [bundle, files] of Object.entries(bundles)) {
-    for (const [path, load] of files) {
-      if (!path.endsWith(".wasm"))
-        write(join("app/bundle", bundle, path === "/" ? "index.html" : path), await load());
-    }
-  }
-  writeDeclarations([...programs.keys()], write);
-  writeArtifacts([...programs.values()].join("\n"), write);
-  writeRuntime(write);
-  writeUniswap(write);
   write("hardhat.config.js", read("scripts/tools/pack/hardhat.config.js"));
   write("README.md", read("scripts/tools/pack/breakwater.md"));
   writePages(write);
-  const { name, version, description, license, type, dependencies, peerDependencies, peerDependenciesMeta } =
+
+  const uses = [
+    ...(await writeBundles(write)),
+    ...writeDeclarations([...programs.keys()], write),
+    ...writeArtifacts([...programs.values()].join("\n"), write),
+    writeRuntime(write),
+    ...writeUniswap(write),
+  ];
+  writeThirdParty(uses, write);
+
+  writeManifest(released, write);
+  return folder;
+}
+
+function writeManifest(released: readonly ReleasedModule[], write: Write): void {
+  const { name, version, description, type, dependencies, peerDependencies, peerDependenciesMeta } =
     JSON.parse(read("package.json")) as Manifest;
   const bundled = [RUNTIME, ...Object.keys(UNISWAP_BUILDS)];
+
   const manifest = {
     name,
     version,
     description,
-    license,
+    license: `SEE LICENSE IN ${THIRD_PARTY_LIST}`,
     type,
     engines: { node: ">=22.18" },
     bin: { breakwater: ENTRY.replace(/\.ts$/, ".js") },
@@ -72,9 +81,29 @@ export async function writeCommands(): Promise<string> {
     bundleDependencies: bundled,
     peerDependencies,
     peerDependenciesMeta,
+    exports: listExports(released),
   };
   write("package.json", `${JSON.stringify(manifest, null, 2)}\n`);
-  return folder;
+}
+
+/** Writes the web app. Returns the libraries that its sources bring into it. */
+async function writeBundles(write: Write): Promise<readonly ThirdPartyUse[]> {
+  const bundles = { node: await bundlePage("node"), run: await bundlePage("run"), dev: await bundlePanel() };
+  for (const [bundle, files] of Object.entries(bundles)) {
+    for (const [path, load] of files) {
+      if (!path.endsWith(".wasm"))
+        write(join("app/bundle", bundle, path === "/" ? "index.html" : path), await load());
+    }
+  }
+
+  const entryPoints = findFiles("app/{.,check,dev}/*.{ts,tsx,css}").map((file) => join(ROOT, file));
+  const { metafile } = await build({ ...BUNDLE_OPTIONS, entryPoints, metafile: true });
+  await stop();
+
+  return Object.values(metafile.outputs)
+    .flatMap(({ inputs }) => Object.keys(inputs))
+    .flatMap((file) => /node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? [])
+    .map((name) => ({ name, form: "part of the web app" }));
 }
 
 /** The programs and every source that they name, as JavaScript, by their paths. */
@@ -129,45 +158,12 @@ function writePages(write: Write): void {
 /** [words](path#heading) and pictures, not what has a host. */
 const LINK = /!?\[([^\]]*)\]\(([^)#:]*)(?:#[^)]*)?\)/g;
 
-/** The contracts that the programs name, the libraries that they link, and what explorers need of their builds. */
-function writeArtifacts(words: string, write: Write): void {
-  const files = findFiles("artifacts/**/*.sol/*.json");
-  const all = new Map(files.map((file) => [basename(file, ".json"), file]));
-  const builds = new Map<string, Artifact["immutableReferences"]>();
-  const done = new Set<string>();
-  const visit = (name: string): void => {
-    const file = all.get(name);
-    if (file === undefined || done.has(name)) return;
-    done.add(name);
-    const text = read(file);
-    const { buildInfoId, linkReferences, immutableReferences } = JSON.parse(text) as Artifact;
-    write(file, text);
-    builds.set(buildInfoId, { ...builds.get(buildInfoId), ...immutableReferences });
-    for (const libraries of Object.values(linkReferences)) Object.keys(libraries).forEach(visit);
-  };
-  for (const [, name = ""] of words.matchAll(/"([A-Z]\w+)"/g)) visit(name);
-  for (const [id, immutableReferences] of builds) {
-    const build = `artifacts/build-info/${id}`;
-    write(`${build}.json`, read(`${build}.json`));
-    // Hardhat reads the whole form, and traces no source of these. The names of immutables are all that is read of it besides.
-    const output = { contracts: {}, sources: {} };
-    const names = [...namesOfImmutables({ buildInfoId: id, immutableReferences })];
-    const declarations = names.map(([one, name]) => ({
-      id: Number(one),
-      nodeType: "VariableDeclaration",
-      name,
-    }));
-    const form = { _format: "hh3-sol-build-info-output-1", id, output, declarations };
-    write(`${build}.output.json`, JSON.stringify(form));
-  }
-}
-
 const RUNTIME = "onnxruntime-web";
 /** Of its 139 MB one build runs on Node, and in the page. */
 const RUNTIME_FILES = ["ort.node.min.mjs", "ort-wasm-simd-threaded.mjs", "ort-wasm-simd-threaded.wasm"];
 
 /** Travels in the tarball, since npm would install all of its builds. */
-function writeRuntime(write: Write): void {
+function writeRuntime(write: Write): ThirdPartyUse {
   const folder = `node_modules/${RUNTIME}`;
   const { name, version, license } = JSON.parse(read(`${folder}/package.json`)) as Manifest;
   const [main = ""] = RUNTIME_FILES;
@@ -175,6 +171,8 @@ function writeRuntime(write: Write): void {
   write(`${folder}/package.json`, JSON.stringify({ name, version, license, type: "module", exports }));
   for (const file of RUNTIME_FILES)
     write(`${folder}/dist/${file}`, readFileSync(join(ROOT, folder, "dist", file)));
+
+  return { name: RUNTIME, form: "JavaScript and WebAssembly" };
 }
 
 /** The demo's exchange, as its makers built it. */
@@ -184,14 +182,16 @@ const UNISWAP_BUILDS = {
 };
 
 /** These travel in the tarball too, since the router's package would install a plugin that demands Hardhat 2. */
-function writeUniswap(write: Write): void {
-  for (const [name, build] of Object.entries(UNISWAP_BUILDS)) {
+function writeUniswap(write: Write): readonly ThirdPartyUse[] {
+  return Object.entries(UNISWAP_BUILDS).map(([name, artifact]) => {
     const folder = `node_modules/${name}`;
     const { version, license } = JSON.parse(read(`${folder}/package.json`)) as Manifest;
 
     write(`${folder}/package.json`, JSON.stringify({ name, version, license }));
-    for (const file of [build, "LICENSE"]) write(`${folder}/${file}`, read(`${folder}/${file}`));
-  }
+    for (const file of [artifact, "LICENSE"]) write(`${folder}/${file}`, read(`${folder}/${file}`));
+
+    return { name, form: "compiled contracts" };
+  });
 }
 
 /** npm hides what `prepare` prints, so this goes to the terminal itself, where there is one. */
@@ -209,6 +209,6 @@ function announce(): void {
 if (import.meta.main) {
   announce();
   const { buildFor } = await import("../hardhat/build.ts");
-  if (!(await buildFor(ENTRY))) process.exit(1);
+  for (const program of [ENTRY, ...PUBLIC_MODULES]) if (!(await buildFor(program))) process.exit(1);
   await writeCommands();
 }

@@ -1,10 +1,26 @@
-// What programs could import from the package `breakwater` up to release 0.6.0, which had no list of public modules.
-// After you move a file that released-modules.tsv names, enter its new place there: the packer then forwards the old path.
+// What programs may import from the package `breakwater`.
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { read, ROOT } from "./sources.ts";
 import type { Write } from "./sources.ts";
 
+/** deployments/README.md describes these. A module that is added here is promised to users from the next release on. */
+export const PUBLIC_MODULES = [
+  "scripts/deploy/aave-market.ts",
+  "scripts/deploy/bounds.ts",
+  "scripts/deploy/breakwater.ts",
+  "scripts/deploy/demo-assets.ts",
+  "scripts/deploy/governance.ts",
+  "scripts/deploy/mirror.ts",
+  "scripts/deploy/network-parameters.ts",
+  "scripts/deploy/parameters.ts",
+  "scripts/deploy/score-fee-hook.ts",
+];
+
+/**
+ * Up to release 0.6.0, programs could import every module of the package, and this table lists them. After you move one of
+ * their sources, enter its new place there. The packer then forwards the old path.
+ */
 const TABLE = "scripts/tools/pack/released-modules.tsv";
 
 export interface ReleasedModule {
@@ -57,4 +73,19 @@ export function writeForwarders(modules: readonly ReleasedModule[], write: Write
     write(path, lines.join(""));
     write(path.replace(/\.js$/, ".d.ts"), lines.join(""));
   }
+}
+
+/** The field `exports` of the package. Data files are open to all, and of the modules only the public and the released ones. */
+export function listExports(released: readonly ReleasedModule[]): Readonly<Record<string, string | null>> {
+  const paths = [
+    ...PUBLIC_MODULES.map((source) => source.replace(/\.ts$/, ".js")),
+    ...released.map(({ path }) => path),
+  ];
+
+  // Bundlers and tsx found a module without its ending while the package had no `exports`.
+  const entries = paths.flatMap((path) =>
+    [path, path.replace(/\.js$/, "")].map((key) => [`./${key}`, `./${path}`] as const),
+  );
+
+  return { "./*": "./*", "./committee/*.js": null, "./scripts/*.js": null, ...Object.fromEntries(entries) };
 }

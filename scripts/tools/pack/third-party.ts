@@ -1,0 +1,81 @@
+// The list of other projects' code in the package `breakwater`, and their licences.
+import { globSync } from "node:fs";
+import { basename, join } from "node:path";
+import { pageTable } from "../docs/block.ts";
+import { read, ROOT } from "./sources.ts";
+import type { Write } from "./sources.ts";
+
+export const THIRD_PARTY_LIST = "THIRD-PARTY.md";
+
+/** Code of another project that is in the package. */
+export interface ThirdPartyUse {
+  /** Of its package on npm. */
+  readonly name: string;
+  /** How it is there, such as "compiled contracts". */
+  readonly form: string;
+  /** What the file itself says, where it says so. Otherwise the licence of its package holds. */
+  readonly licence?: string | undefined;
+}
+
+/** These packages are under the MIT licence, and only their repositories have its text with this line. */
+const COPYRIGHTS: Readonly<Record<string, string>> = {
+  "@openzeppelin/contracts": "Copyright (c) 2016-2026 Zeppelin Group Ltd",
+  "onnxruntime-common": "Copyright (c) Microsoft Corporation",
+  "onnxruntime-web": "Copyright (c) Microsoft Corporation",
+};
+
+const INTRODUCTION = `# Third-party code
+
+Breakwater's own code is under the [MIT licence](LICENSE). This package also contains the code below, which stays under its
+makers' licences. **Not all of these are open-source licences:** BUSL-1.1 restricts use in production, so read it before you
+deploy such a contract anywhere but on a test chain.
+
+The sources of all these packages are on npm, in the versions below. The package's dependencies are not listed, because npm
+installs them with their own licences.`;
+
+/** The texts of a package's licences, by their files' names. Throws if it has none, since the code could not be passed on. */
+export function readLicences(name: string): ReadonlyMap<string, string> {
+  const folder = `node_modules/${name}`;
+  const files = globSync("{LICENSE,LICENSE.*,licenses/*}", { cwd: join(ROOT, folder) }).sort();
+  if (files.length > 0) return new Map(files.map((file) => [basename(file), read(`${folder}/${file}`)]));
+
+  const copyright = COPYRIGHTS[name];
+  if (copyright === undefined) {
+    throw new Error(
+      `${folder} has no licence file: find its licence, and add it in scripts/tools/pack/third-party.ts.`,
+    );
+  }
+
+  return new Map([["LICENSE", read("LICENSE").replace(/^Copyright .*$/m, copyright)]]);
+}
+
+const joinDistinct = (words: readonly string[]): string => [...new Set(words)].sort().join(", ");
+
+/** Writes the licences into licenses/, and the list of them. */
+export function writeThirdParty(uses: readonly ThirdPartyUse[], write: Write): void {
+  const byPackage = [...Map.groupBy(uses, ({ name }) => name)].sort(([a], [b]) => (a < b ? -1 : 1));
+
+  const rows = byPackage.map(([name, own]) => {
+    const { version, license } = JSON.parse(read(`node_modules/${name}/package.json`)) as Record<
+      "version" | "license",
+      string
+    >;
+
+    const links = [...readLicences(name)].map(([file, text]) => {
+      write(`licenses/${name}/${file}`, text);
+      return `[${file}](licenses/${name}/${file})`;
+    });
+
+    const forms = joinDistinct(own.map(({ form }) => form));
+    return [
+      `\`${name}\``,
+      version,
+      forms,
+      joinDistinct(own.map(({ licence = license }) => licence)),
+      links.join(", "),
+    ];
+  });
+
+  const table = pageTable(["package", "version", "included as", "licences of these files", "text"], rows);
+  write(THIRD_PARTY_LIST, `${INTRODUCTION}\n\n${table}\n`);
+}

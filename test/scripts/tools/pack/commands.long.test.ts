@@ -1,0 +1,145 @@
+import { expect } from "chai";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { BuildInfo } from "../../../../scripts/deploy/artifacts.ts";
+import { writeCommands } from "../../../../scripts/tools/pack/commands.ts";
+import { INSTALL } from "../../../../scripts/tools/pack/example.ts";
+import { makeTarball } from "../../../../scripts/tools/pack/main.ts";
+import { PUBLIC_MODULES, readReleasedModules } from "../../../../scripts/tools/pack/modules.ts";
+import { Project } from "../../../../scripts/tools/pack/project.ts";
+import { read } from "../../../../scripts/tools/pack/sources.ts";
+
+const PROGRAM = "test/scripts/tools/pack/deploy-everything.js";
+
+/** Prints the names that each path of paths.json exports, or the code of Node's refusal. */
+const LIST_EXPORTS = `import paths from "./paths.json" with { type: "json" };
+const found = {};
+for (const path of paths) found[path] = await import("breakwater/" + path).then(Object.keys, ({ code }) => code);
+process.stdout.write(JSON.stringify(found), () => process.exit(0));`;
+
+/** The manual's table of public modules: each source, with the functions that its row names. */
+function readDocumentedModules(): ReadonlyMap<string, readonly string[]> {
+  const rows = read("deployments/README.md").matchAll(/^\| `([\w-]+)\.js` +\|([^|]+)\|/gm);
+
+  return new Map(
+    [...rows].map(([, name, cell]) => [`scripts/deploy/${name!}.ts`, cell!.match(/\w+/g) ?? []]),
+  );
+}
+
+describe("The installed package breakwater", function () {
+  this.timeout(900_000);
+  const folder = mkdtempSync(join(tmpdir(), "breakwater-package-"));
+  const installed = join(folder, "user/node_modules/breakwater");
+  let project: Project;
+
+  const listExports = (paths: readonly string[]) => {
+    project.write({ "paths.json": JSON.stringify(paths), "list.js": LIST_EXPORTS });
+    return JSON.parse(project.run("Import", "node", "--no-warnings", "list.js")) as Record<
+      string,
+      string[] | string
+    >;
+  };
+  const findInstalled = (pattern: string) => globSync(pattern, { cwd: installed });
+  const readInstalled = (file: string) => readFileSync(join(installed, file), "utf8");
+
+  before(async () => {
+    const tarball = makeTarball(await writeCommands(".breakwater/pack/tested"), folder);
+
+    project = new Project(folder, "user", {
+      "hardhat.config.js": read("scripts/tools/pack/hardhat.config.js"),
+    });
+    project.run("Install", "npm", ...INSTALL, tarball);
+  });
+
+  after(() => {
+    rmSync(folder, { recursive: true });
+  });
+
+  it("runs every function that the manual lists, in a project without contracts", () => {
+    const documented = readDocumentedModules();
+    expect([...documented.keys()]).to.have.members(PUBLIC_MODULES);
+    for (const name of [...documented.values()].flat()) expect(read(PROGRAM)).to.contain(`${name}(`);
+
+    project.write({ "deploy.js": read(PROGRAM) });
+    const { refusal, ...deployed } = JSON.parse(
+      project.run("Deploy", "node", "--no-warnings", "deploy.js"),
+    ) as {
+      readonly refusal: string;
+    };
+
+    expect(refusal).to.contain("MissingAdapter is not compiled");
+    expect(deployed).to.deep.equal({
+      members: 4,
+      maxFee: 10_000,
+      isGovernorProposer: true,
+      hasSameConfiguration: true,
+      callsToFollow: [],
+    });
+  });
+
+  it("exports all that release 0.6.0 did, at the same paths and with types", () => {
+    const released = readReleasedModules();
+    const withValues = released.filter(({ names }) => names.length > 0);
+    expect(withValues).to.have.length.above(500);
+
+    const found = listExports(withValues.map(({ path }) => path));
+    for (const { path, names } of withValues) expect(found[path], path).to.include.members(names);
+
+    const files = released.flatMap(({ path }) => [path, path.replace(/\.js$/, ".d.ts")]);
+    expect(files.filter((file) => !existsSync(join(installed, file)))).to.deep.equal([]);
+  });
+
+  it("refuses an internal module, even the new path of a released one", () => {
+    const internal = [
+      "committee/chain/views.js",
+      "committee/chain/log-cursor.js",
+      "scripts/demo/recorder.js",
+    ];
+    expect(findInstalled(`{${internal.join()}}`)).to.have.members(internal);
+
+    const found = listExports([...internal, "committee/market/views"]);
+
+    for (const path of internal) expect(found[path], path).to.equal("ERR_PACKAGE_PATH_NOT_EXPORTED");
+    expect(found["committee/market/views"]).to.include("readView");
+  });
+
+  it("lists each project whose code it carries, and has its licence", () => {
+    const list = readInstalled("THIRD-PARTY.md");
+    const folders = findInstalled("{artifacts,types/ethers-contracts}/@*/*").filter(
+      (path) => !path.endsWith(".ts"),
+    );
+    const carried = folders.map((path) => path.slice(path.indexOf("@")));
+    expect(carried).to.include.members([
+      "@aave-dao/aave-v3-origin",
+      "@morpho-org/morpho-blue",
+      "@safe-global/safe-smart-account",
+    ]);
+
+    for (const name of [...carried, "@uniswap/v3-core", "onnxruntime-web", "preact", "uplot"]) {
+      expect(list).to.contain(`| \`${name}\` |`);
+      expect(findInstalled(`licenses/${name}/*`), name).to.not.deep.equal([]);
+    }
+
+    const aave = "@aave-dao/aave-v3-origin/LICENSE";
+    expect(readInstalled(`licenses/${aave}`)).to.equal(read(`node_modules/${aave}`));
+  });
+
+  it("carries only Solidity sources under the MIT licence, and no code in its types", () => {
+    const builds = findInstalled("artifacts/build-info/*.json").filter(
+      (file) => !file.endsWith(".output.json"),
+    );
+    const sources = builds.flatMap((file) =>
+      Object.entries((JSON.parse(readInstalled(file)) as BuildInfo).input.sources),
+    );
+    expect(sources.map(([name]) => name)).to.include("project/contracts/RiskOracle.sol");
+
+    const others = sources.filter(([, { content }]) => !content.includes("SPDX-License-Identifier: MIT\n"));
+    expect(others.map(([name]) => name)).to.deep.equal([]);
+
+    const withCode = findInstalled("types/**/*.d.ts").filter((file) =>
+      /0x[\da-f]{200}/.test(readInstalled(file)),
+    );
+    expect(withCode).to.deep.equal([]);
+  });
+});
