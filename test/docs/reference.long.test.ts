@@ -1,7 +1,12 @@
 import { globSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect } from "chai";
-import { parseUnits, renderUnit } from "../../scripts/tools/docs/reference/contracts.ts";
+import {
+  listUndescribed,
+  parseUnits,
+  renderUnit,
+  requireDescriptions,
+} from "../../scripts/tools/docs/reference/contracts.ts";
 import { requireDescribed } from "../../scripts/tools/docs/reference/page.ts";
 
 const SOURCE = `pragma solidity 0.8.37;
@@ -17,8 +22,19 @@ interface IDoor {
         uint256 key // any number
     ) external;
 }
+/// @notice A door.
+/// Time model: none.
+/// Guarantees
+/// - D1 It opens
+///   for a key.
+/// Trusts: the lock.
 contract Door is IDoor {
-    uint256 public constant KEY = 7;
+    /// @notice What opens it,
+    /// for 1 €.
+    uint256 public constant KEY = 7 * 2;
+    mapping(address owner => uint256 key) public keys;
+    uint256 public tries = 3;
+    /// @notice Nobody sees it.
     uint256 private secret;
     error Shut(Reason reason);
     /// @inheritdoc IDoor
@@ -45,9 +61,33 @@ describe("The reference", () => {
       .and.include("- Locked: The key is wrong.");
     expect(ofContract)
       .to.include("It inherits [IDoor](#idoor).")
-      .and.include("**`uint256 public constant KEY`**")
+      .and.include(
+        "A door.\n\nTime model: none.\n\nGuarantees:\n\n- D1 It opens\n  for a key.\n\nTrusts: the lock.",
+      )
+      .and.include("**`uint256 public constant KEY = 7 * 2`**\n\nWhat opens it,\nfor 1 €.\n\n**`mapping(")
+      .and.include("public keys`**\n\n**`uint256 public tries`**\n\n####")
       .and.include("**`error Shut(Reason reason)`**")
-      .and.not.match(/open|secret|_turn/);
+      .and.not.match(/function open|secret|Nobody|_turn/);
+  });
+
+  it("is refused while a new public declaration lacks its description", () => {
+    const undescribed = listUndescribed(parseUnits(new Map([["contracts/Door.sol", Buffer.from(SOURCE)]])));
+    const older = [
+      "IDoor",
+      "Door: mapping(address owner => uint256 key) public keys",
+      "Door: uint256 public tries",
+    ];
+    const error = "Door: error Shut(Reason reason)";
+
+    expect(undescribed).to.deep.equal([...older, error]);
+    requireDescriptions(undescribed, undescribed);
+
+    expect(() => {
+      requireDescriptions(undescribed, older);
+    }).to.throw(`above each:\n${error}`);
+    expect(() => {
+      requireDescriptions(older, undescribed);
+    }).to.throw(`older-undescribed.txt:\n${error}`);
   });
 
   it("is refused while a name lacks its description, or a description its name", () => {

@@ -10,6 +10,7 @@ interface Declaration {
   /** Offset and length in bytes, and the file's index. */
   readonly src: string;
   readonly visibility?: string;
+  readonly constant?: boolean;
   readonly contractKind?: "contract" | "interface" | "library";
   readonly documentation?: { readonly text: string };
   readonly baseContracts?: readonly { readonly baseName: { readonly name: string } }[];
@@ -42,6 +43,17 @@ const SECTIONS: readonly (readonly [heading: string, nodeTypes: readonly string[
   ["Types", ["StructDefinition", "EnumDefinition", "UserDefinedValueTypeDefinition"]],
 ];
 
+/** When solc only parses, it drops the comments of state variables. So they are read from the lines above the declaration. */
+function restoreComment(member: Declaration, source: Buffer): Declaration {
+  if (member.nodeType !== "VariableDeclaration") return member;
+
+  const above = source.toString("utf8", 0, Number.parseInt(member.src)).split("\n").slice(0, -1);
+  const comment = above.slice(above.findLastIndex((line) => !line.trimStart().startsWith("///")) + 1);
+  const text = comment.map((line) => line.trimStart().slice("///".length)).join("\n");
+
+  return text === "" ? member : { ...member, documentation: { text } };
+}
+
 /** Only parses, so it needs no imports and no build. */
 export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[] {
   const solc = createRequire(import.meta.url)("solc") as { compile(input: string): string };
@@ -64,11 +76,23 @@ export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[
       return { name: /(\w+)\.sol$/.exec(file)?.[1] ?? file, file, source, definition: null, members: free };
 
     return definitions.map((definition, place) => {
-      const members = [...(place === 0 ? free : []), ...(definition.nodes ?? [])];
+      const own = (definition.nodes ?? []).map((member) => restoreComment(member, source));
+      const members = [...(place === 0 ? free : []), ...own];
       return { name: definition.name ?? "", file, source, definition, members };
     });
   });
 }
+
+/** A header's parts begin with a label, such as "Time model:", and no empty line parts them in the source. */
+const LABEL = /(?<=[.:)`]\n)(?=Guarantees$|[A-Z][a-z]+(?: [a-z]+){0,2}: )/gm;
+/** In Markdown, a line without indentation would continue the last item of a list. */
+const END_OF_LIST = /^((?:- |  ).*\n)(?=[^-\s])/gm;
+
+const separateParagraphs = (text: string): string =>
+  text
+    .replaceAll(END_OF_LIST, "$1\n")
+    .replaceAll(LABEL, "\n")
+    .replaceAll(/^Guarantees\n/gm, "Guarantees:\n\n");
 
 /** NatSpec as Markdown: the notice as paragraphs, and parameters and results as a list. */
 function renderNatSpec({ documentation }: Declaration): string {
@@ -77,7 +101,7 @@ function renderNatSpec({ documentation }: Declaration): string {
 
   const prose = tags
     .filter(([, tag = "notice"]) => tag === "notice" || tag === "dev")
-    .map(([, , words = ""]) => words);
+    .map(([, , words = ""]) => separateParagraphs(words));
   const items = tags.flatMap(([, tag, words = ""]) => {
     const line = words.replaceAll(/\s+/g, " ");
     if (tag === "param") return `- ${line.replace(/^\w+/, "`$&`:")}`;
@@ -87,8 +111,8 @@ function renderNatSpec({ documentation }: Declaration): string {
   return [...prose, items.join("\n")].filter((part) => part !== "").join("\n\n");
 }
 
-/** The declaration on one line, without comments and without a function's body. */
-function renderSignature({ src, body }: Declaration, source: Buffer): string {
+/** The declaration on one line, without comments and without a function's body. A constant keeps its value. */
+function renderSignature({ src, body, constant }: Declaration, source: Buffer): string {
   const [start = 0, length = 0] = src.split(":").map(Number);
   const end = body === undefined ? start + length : Number.parseInt(body.src);
 
@@ -97,7 +121,7 @@ function renderSignature({ src, body }: Declaration, source: Buffer): string {
     .replaceAll(/\/\/.*/g, "")
     .replaceAll(/\s+/g, " ")
     .replaceAll(/(?<=\() | (?=\))/g, "")
-    .replace(/( =[^>].*|[; ]+)$/, "");
+    .replace(constant === true ? /[; ]+$/ : /( =[^>].*|[; ]+)$/, "");
 }
 
 function renderMember(member: Declaration, source: Buffer): string {
@@ -117,9 +141,12 @@ function findBases({ definition }: Unit, units: readonly Unit[]): readonly Unit[
   return [...direct, ...direct.flatMap((base) => findBases(base, units))];
 }
 
-/** What a caller can meet, and no base of the unit describes already. Of a library that is only its errors and events. */
+const listInheritedNames = (unit: Unit, units: readonly Unit[]): ReadonlySet<string | undefined> =>
+  new Set(findBases(unit, units).flatMap(({ members }) => members.map(({ name }) => name)));
+
+/** What a caller can meet, and no base of the unit shows already. Of a library that is only its errors and events. */
 function listPublicMembers(unit: Unit, units: readonly Unit[]): readonly Declaration[] {
-  const inherited = new Set(findBases(unit, units).flatMap(({ members }) => members.map(({ name }) => name)));
+  const inherited = listInheritedNames(unit, units);
 
   return unit.members.filter((member) => {
     const { nodeType, name, visibility = "" } = member;
@@ -128,7 +155,8 @@ function listPublicMembers(unit: Unit, units: readonly Unit[]): readonly Declara
     if (nodeType !== "FunctionDefinition" && nodeType !== "VariableDeclaration") return true;
     if (unit.file.includes("/types/")) return name?.startsWith("to") === true;
 
-    const isNew = name === "" || !inherited.has(name) || renderNatSpec(member) !== "";
+    const isNew =
+      name === "" || !inherited.has(name) || member.constant === true || renderNatSpec(member) !== "";
     return isNew && ["external", "public"].includes(visibility);
   });
 }
@@ -155,6 +183,48 @@ export function renderUnit(unit: Unit, units: readonly Unit[]): string | null {
   return [`### ${unit.name}`, origin, header, ...sections].filter((part) => part !== "").join("\n\n");
 }
 
+/** The public declarations without a description, each as its unit's name and its signature up to the parameters' end. */
+export function listUndescribed(units: readonly Unit[]): readonly string[] {
+  return units.flatMap((unit) => {
+    const { definition, source } = unit;
+    const lacksHeader =
+      definition !== null && definition.contractKind !== "library" && renderNatSpec(definition) === "";
+
+    const inherited = listInheritedNames(unit, units);
+    const signatures = listPublicMembers(unit, units)
+      .filter(({ nodeType }) => SECTIONS.some(([, nodeTypes]) => nodeTypes.includes(nodeType)))
+      .filter(
+        (member) => renderNatSpec(member) === "" && !(member.constant === true && inherited.has(member.name)),
+      )
+      .map((member) =>
+        renderSignature(member, source).replace(/(?<=^(?:function|event|error) [^)]*\)).*| [={] .*/, ""),
+      );
+
+    return [
+      ...(lacksHeader ? [unit.name] : []),
+      ...signatures.map((signature) => `${unit.name}: ${signature}`),
+    ];
+  });
+}
+
+/** Declarations that were there before descriptions were required. The list may only become shorter. */
+const OLDER_UNDESCRIBED = "scripts/tools/docs/reference/older-undescribed.txt";
+
+/** Throws unless every public declaration has a description, or is one of the older ones. */
+export function requireDescriptions(undescribed: readonly string[], older: readonly string[]): void {
+  const added = undescribed.filter((line) => !older.includes(line));
+  if (added.length > 0) {
+    const message = `These public declarations have no description. Write a \`/// @notice\` above each:\n${added.join("\n")}`;
+    throw new BreakwaterError("UNDESCRIBED", message);
+  }
+
+  const mended = older.filter((line) => !undescribed.includes(line));
+  if (mended.length > 0) {
+    const message = `These are described or gone. Remove them from ${OLDER_UNDESCRIBED}:\n${mended.join("\n")}`;
+    throw new BreakwaterError("UNDESCRIBED", message);
+  }
+}
+
 function findGroup({ file }: Unit): string {
   if (file.includes("/libraries/")) return "Libraries and base contracts";
   return /\/(interfaces|types)\//.test(file) ? "Interfaces and types" : "Contracts";
@@ -169,6 +239,8 @@ If a call did nothing, look up its skip reason under the type \`Reason\` of [the
 export function renderContracts(): string {
   const files = globSync(SOURCES).sort();
   const units = parseUnits(new Map(files.map((file) => [file, readFileSync(file)])));
+  requireDescriptions(listUndescribed(units), readFileSync(OLDER_UNDESCRIBED, "utf8").trimEnd().split("\n"));
+
   const shown = units.filter((unit) => renderUnit(unit, units) !== null);
 
   const groups = [...Map.groupBy(shown, findGroup)];
