@@ -41,7 +41,8 @@ import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { fragmentOf } from "./proposals/decode/calls.ts";
 import { deleveragerSchema } from "./jobs/deleverager/settings.ts";
-import { alertsSchema, tripwiresSchema } from "./jobs/tripwires/settings.ts";
+import { alertsSchema } from "./alerts/settings.ts";
+import { tripwiresSchema } from "./jobs/tripwires/settings.ts";
 
 /** The configuration cannot be used; the message names the file, the key and the remedy. */
 export class ConfigError extends BreakwaterError<"CONFIG_INVALID"> {}

@@ -1,5 +1,5 @@
 import type { Hex } from "../lib/hex.ts";
-import type { Key } from "../lib/keys.ts";
+import type { Key } from "../lib/keys/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { ChainError } from "./errors.ts";
 import { postingGas } from "./fees.ts";

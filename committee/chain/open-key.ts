@@ -1,8 +1,8 @@
 import type { NodeConfig } from "../config.ts";
 import { lowerHex } from "../lib/hex.ts";
-import { RemoteKey } from "../lib/keys.ts";
-import type { Key } from "../lib/keys.ts";
-import { loadSigningKey } from "../lib/keystore.ts";
+import { RemoteKey } from "../lib/keys/keys.ts";
+import type { Key } from "../lib/keys/keys.ts";
+import { loadSigningKey } from "../lib/keys/keystore.ts";
 import { SIGNER_SCHEME } from "../lib/schema.ts";
 import { openEndpoint } from "./endpoint.ts";
 

@@ -1,6 +1,6 @@
 import type { Hex } from "../lib/hex.ts";
-import { addressOfKey } from "../lib/keys.ts";
-import type { Key } from "../lib/keys.ts";
+import { addressOfKey } from "../lib/keys/keys.ts";
+import type { Key } from "../lib/keys/keys.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { findLowestCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";

@@ -5,7 +5,7 @@ import { Wallet } from "ethers";
 import { z } from "zod";
 import { BreakwaterError } from "../lib/errors.ts";
 import { readJsonFile } from "../lib/json-file.ts";
-import { loadSigningKey, publicKeyOf } from "../lib/keystore.ts";
+import { loadSigningKey, publicKeyOf } from "../lib/keys/keystore.ts";
 import { address, faultsOf, hex, socket } from "../lib/schema.ts";
 import { readTextFile } from "../lib/text-file.ts";
 import type { InputOf } from "./arguments.ts";

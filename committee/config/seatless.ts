@@ -19,7 +19,8 @@ import {
 import type { ReportFault } from "./sections.ts";
 import { address, socket } from "../lib/schema.ts";
 import { deleveragerSchema } from "../jobs/deleverager/settings.ts";
-import { alertsSchema, tripwiresSchema } from "../jobs/tripwires/settings.ts";
+import { alertsSchema } from "../alerts/settings.ts";
+import { tripwiresSchema } from "../jobs/tripwires/settings.ts";
 
 /** As `store`: nothing is kept beyond the process's end. */
 export const NO_FILE = ":memory:";

@@ -3,7 +3,8 @@ import { isHex } from "../lib/hex.ts";
 import { LOG_LEVELS } from "../lib/logger.ts";
 import { address, hex, integer, rpcUrl, SIGNER_SCHEME, text } from "../lib/schema.ts";
 import { PROTOCOL_NAMES } from "../pool/protocols.ts";
-import type { TripwireSettings, WebhookConfig } from "../jobs/tripwires/settings.ts";
+import type { WebhookConfig } from "../alerts/settings.ts";
+import type { TripwireSettings } from "../jobs/tripwires/settings.ts";
 
 // The parts of node.json that are the same with a seat in a committee and without.
 

@@ -7,7 +7,7 @@ import { SendingHealth } from "../chain/sending-health.ts";
 import type { NodeConfig } from "../config.ts";
 import { createPulse, systemClock } from "../lib/clock.ts";
 import type { Clock, Pulse } from "../lib/clock.ts";
-import type { Key } from "../lib/keys.ts";
+import type { Key } from "../lib/keys/keys.ts";
 import { createLogger } from "../lib/logger.ts";
 import type { Logger } from "../lib/logger.ts";
 import { createMetrics } from "../lib/metrics.ts";

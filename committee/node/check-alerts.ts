@@ -2,7 +2,7 @@ import type { ChainDeps } from "./chain-parts.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
-import { Outbox } from "../jobs/tripwires/outbox.ts";
+import { Outbox } from "../alerts/outbox.ts";
 
 /** The checks that fail while a report, a hook call, a freeze or a repayment cannot be made. Tripwires alert by themselves. */
 const URGENT_CHECKS: ReadonlySet<string> = new Set([

@@ -6,7 +6,7 @@ import { CheckAlerts } from "./check-alerts.ts";
 import type { SeatlessConfig } from "../config/seatless.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
-import { RemoteKey } from "../lib/keys.ts";
+import { RemoteKey } from "../lib/keys/keys.ts";
 import { openSeatlessPage } from "../page/seatless.ts";
 import { RunningNode } from "./running-node.ts";
 

@@ -4,7 +4,7 @@ import { readFees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
-import { addressOfKey, RemoteKey } from "../lib/keys.ts";
+import { addressOfKey, RemoteKey } from "../lib/keys/keys.ts";
 import { Turns } from "../lib/turns.ts";
 import { pinnedAt } from "../chain/chain-reader.ts";
 import type { Block } from "../chain/chain-reader.ts";

@@ -9,7 +9,7 @@ import type { Rpc } from "../../committee/chain/rpc.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { Clock } from "../../committee/lib/clock.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
-import { KeyError, loadSigningKey } from "../../committee/lib/keystore.ts";
+import { KeyError, loadSigningKey } from "../../committee/lib/keys/keystore.ts";
 import { silentLogger } from "../../committee/lib/logger.ts";
 import type { Sender } from "./plan.ts";
 

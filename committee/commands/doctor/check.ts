@@ -4,8 +4,8 @@ import type { Rpc } from "../../chain/rpc.ts";
 import type { Config, NodeConfig } from "../../config.ts";
 import { gasOfRound } from "../../node/vitals.ts";
 import { messageOf } from "../../lib/errors.ts";
-import { addressOfKey } from "../../lib/keys.ts";
-import type { Key } from "../../lib/keys.ts";
+import { addressOfKey } from "../../lib/keys/keys.ts";
+import type { Key } from "../../lib/keys/keys.ts";
 import type { Roster } from "../../chain/roster.ts";
 
 /** One line: what is checked, the check, and what to say when it holds. */

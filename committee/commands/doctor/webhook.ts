@@ -1,10 +1,10 @@
 import type { NodeConfig } from "../../config.ts";
 import { systemClock } from "../../lib/clock.ts";
 import { hideKeysOf, hostOf } from "../../lib/secrets.ts";
-import { post } from "../../jobs/tripwires/post.ts";
-import { lackOf, receiverOf, TEST_EVENT } from "../../jobs/tripwires/receivers.ts";
-import type { Receiver } from "../../jobs/tripwires/receivers.ts";
-import { findWebhook } from "../../jobs/tripwires/settings.ts";
+import { post } from "../../alerts/post.ts";
+import { lackOf, receiverOf, TEST_EVENT } from "../../alerts/receivers.ts";
+import type { Receiver } from "../../alerts/receivers.ts";
+import { findWebhook } from "../../alerts/settings.ts";
 import type { Doctor } from "./check.ts";
 
 /** Says how the webhook is spoken to. Sends nothing but the one test alert that is asked for. */

@@ -3,7 +3,7 @@ import type { KeyObject } from "node:crypto";
 import { BreakwaterError } from "../../lib/errors.ts";
 import { fromHex, isHex, toHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { importPublicKey, publicKeyOf } from "../../lib/keystore.ts";
+import { importPublicKey, publicKeyOf } from "../../lib/keys/keystore.ts";
 
 /** A peer is not who it says it is, or a payload cannot be carried. */
 export class NetworkError extends BreakwaterError<

@@ -5,7 +5,7 @@ import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { openServer } from "../../lib/http-server.ts";
 import type { StatusServer } from "../../lib/http-server.ts";
-import { importPublicKey } from "../../lib/keystore.ts";
+import { importPublicKey } from "../../lib/keys/keystore.ts";
 import type { Logger } from "../../lib/logger.ts";
 import { NetworkError } from "./handshake.ts";
 import { acceptSession, dialSession, MAX_PAYLOAD_BYTES } from "./session.ts";

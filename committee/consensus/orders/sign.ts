@@ -1,8 +1,8 @@
 import { guardianAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { addressOfKey } from "../../lib/keys.ts";
-import type { Key } from "../../lib/keys.ts";
+import { addressOfKey } from "../../lib/keys/keys.ts";
+import type { Key } from "../../lib/keys/keys.ts";
 import { readGuardian } from "./guardian.ts";
 import type { GuardianView, OrderDeps } from "./guardian.ts";
 import { OrderError, orderDigest, orderTuple, reasonHashOf, refuse, signOrder } from "./order.ts";

@@ -2,7 +2,7 @@ import { id, TypedDataEncoder } from "ethers";
 import { abiEncode, keccakOf } from "../../lib/abi-words.ts";
 import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { TypedData } from "../../lib/keys.ts";
+import type { TypedData } from "../../lib/keys/keys.ts";
 import { memoised } from "../../lib/memo.ts";
 
 type ReportErrorCode = "SCORE_INVALID" | "ALREADY_SIGNED";

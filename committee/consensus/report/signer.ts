@@ -1,6 +1,6 @@
 import type { Hex } from "../../lib/hex.ts";
-import { addressOfKey, signTyped } from "../../lib/keys.ts";
-import type { Answer, Key } from "../../lib/keys.ts";
+import { addressOfKey, signTyped } from "../../lib/keys/keys.ts";
+import type { Answer, Key } from "../../lib/keys/keys.ts";
 import type { Store } from "../../store/sqlite.ts";
 import { domainSeparator, observationData, ReportError } from "./observation.ts";
 import type { Observation, SignedObservation, SigningDomain } from "./observation.ts";

@@ -1,5 +1,5 @@
-import { addressOfKey } from "../../lib/keys.ts";
-import type { Key } from "../../lib/keys.ts";
+import { addressOfKey } from "../../lib/keys/keys.ts";
+import type { Key } from "../../lib/keys/keys.ts";
 import { ProtectionKeeper } from "./keeper.ts";
 import type { KeeperDeps } from "./keeper.ts";
 import { ProtectionError } from "./reserves.ts";

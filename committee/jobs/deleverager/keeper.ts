@@ -5,7 +5,7 @@ import { sleepUnlessAborted, withDeadline } from "../../lib/clock.ts";
 import type { Clock, Pulse } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { HealthCheck } from "../../lib/http-server.ts";
-import type { Key } from "../../lib/keys.ts";
+import type { Key } from "../../lib/keys/keys.ts";
 import type { Logger } from "../../lib/logger.ts";
 import type { Metrics } from "../../lib/metrics.ts";
 import { trueOf } from "../../lib/words.ts";

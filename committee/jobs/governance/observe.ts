@@ -1,6 +1,6 @@
 import { withDeadline } from "../../lib/clock.ts";
 import { lowerHex } from "../../lib/hex.ts";
-import { SignerError } from "../../lib/keys.ts";
+import { SignerError } from "../../lib/keys/keys.ts";
 import { collect, selectReport } from "../../consensus/quorum/select.ts";
 import type { QuorumReport } from "../../consensus/quorum/select.ts";
 import { ReportError } from "../../consensus/report/observation.ts";

@@ -4,7 +4,7 @@ import type { Model } from "../../scoring/inference/model.ts";
 import { ledgerAbi, registryAbi, shadowAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { signTyped } from "../../lib/keys.ts";
+import { signTyped } from "../../lib/keys/keys.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { feedOf, MARKET_KIND } from "../../chain/roster.ts";

@@ -1,6 +1,6 @@
 import { ChainError } from "../../chain/errors.ts";
 import { stopwatch } from "../../lib/clock.ts";
-import { SignerError } from "../../lib/keys.ts";
+import { SignerError } from "../../lib/keys/keys.ts";
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { findSnapshotBlock, waitForConfirmations } from "../../chain/rounds.ts";

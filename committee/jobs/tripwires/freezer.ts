@@ -1,6 +1,6 @@
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { addressOfKey } from "../../lib/keys.ts";
+import { addressOfKey } from "../../lib/keys/keys.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Roster } from "../../chain/roster.ts";
 import type { OrderContracts } from "../../consensus/orders/guardian.ts";

@@ -7,7 +7,7 @@ import type { Actor, ActorParts } from "./actor.ts";
 import { Alerts } from "./alerts.ts";
 import { Job } from "../../lib/job.ts";
 import { UnknownPoolError } from "./listings.ts";
-import type { Outbox } from "./outbox.ts";
+import type { Outbox } from "../../alerts/outbox.ts";
 import { marketsOf, planOf, poolsOf } from "./plans.ts";
 import type { TripwireConfig } from "./plans.ts";
 import { GAP_RULES } from "./rules.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { address, hex, integer, text } from "../../lib/schema.ts";
-import { FORMS } from "./receivers.ts";
+import { alertsSchema } from "../../alerts/settings.ts";
+import { address, hex, integer } from "../../lib/schema.ts";
 import { RULE_NAMES, THRESHOLDS } from "./rules.ts";
 import type { Thresholds } from "./rules.ts";
 
@@ -50,15 +50,6 @@ const tuning = {
   thresholds: thresholdsSchema.default({}),
 };
 
-const WEBHOOK = "an http:// or https:// URL without a user name";
-const isWebhook = (url: string): boolean => /^https?:\/\/[^/@]+(?:\/|$)/.test(url) && URL.canParse(url);
-
-/** The section `alerts` of node.json, which a node without tripwires can have too. */
-export const alertsSchema = z.strictObject({
-  webhook: text(WEBHOOK).refine(isWebhook, `must be ${WEBHOOK}`),
-  webhookForm: z.enum(FORMS, { error: `must be one of ${FORMS.join(", ")}` }).optional(),
-});
-
 /** The section `tripwires` of node.json. */
 export const tripwiresSchema = z.strictObject({
   ...tuning,
@@ -68,14 +59,3 @@ export const tripwiresSchema = z.strictObject({
 });
 
 export type TripwireSettings = z.infer<typeof tripwiresSchema>;
-
-export interface WebhookConfig {
-  readonly alerts?: z.infer<typeof alertsSchema> | undefined;
-  readonly tripwires?: TripwireSettings | undefined;
-}
-
-/** A node's one webhook, and the section of node.json that names it. */
-export function findWebhook({ alerts, tripwires }: WebhookConfig) {
-  const { webhook, webhookForm } = alerts ?? tripwires ?? {};
-  return { webhook, webhookForm, section: alerts === undefined ? "tripwires" : "alerts" };
-}

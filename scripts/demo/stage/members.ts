@@ -11,7 +11,7 @@ import { Wallet } from "ethers";
 import { modelFolder, modelNames, readManifest } from "../../../committee/scoring/inference/manifest.ts";
 import { readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
-import { publicKeyOf } from "../../../committee/lib/keystore.ts";
+import { publicKeyOf } from "../../../committee/lib/keys/keystore.ts";
 import { DemoError } from "../arguments.ts";
 import { writeFile } from "../run-folder.ts";
 

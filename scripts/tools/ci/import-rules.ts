@@ -13,6 +13,7 @@ export const LAYERS = [
   "scoring",
   "proposals",
   "consensus",
+  "alerts",
   "jobs",
   "page",
   "config",

@@ -8,7 +8,7 @@ import { network } from "hardhat";
 import { loadConfig, requireSeat } from "../../../committee/config.ts";
 import { modelFolder } from "../../../committee/scoring/inference/manifest.ts";
 import { readMemberFile } from "../../../committee/scoring/inference/model.ts";
-import { loadSigningKey, loadTransportKey, publicKeyOf } from "../../../committee/lib/keystore.ts";
+import { loadSigningKey, loadTransportKey, publicKeyOf } from "../../../committee/lib/keys/keystore.ts";
 import { makeKeys } from "../../../committee/commands/keys.ts";
 import { configure } from "../../../committee/commands/setup.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";

@@ -8,7 +8,7 @@ import { openEndpoint } from "../../../committee/chain/endpoint.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { findProxy } from "../../../committee/lib/proxy.ts";
-import { post } from "../../../committee/jobs/tripwires/post.ts";
+import { post } from "../../../committee/alerts/post.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
 

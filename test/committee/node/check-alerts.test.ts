@@ -8,8 +8,8 @@ import type { NodeView } from "../../../committee/node/jobs.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createMetrics } from "../../../committee/lib/metrics.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { requestOf } from "../../../committee/jobs/tripwires/receivers.ts";
-import type { Fields } from "../../../committee/jobs/tripwires/receivers.ts";
+import { requestOf } from "../../../committee/alerts/receivers.ts";
+import type { Fields } from "../../../committee/alerts/receivers.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { VirtualClock } from "../../simulator/clock.ts";
 

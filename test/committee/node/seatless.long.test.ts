@@ -18,7 +18,7 @@ import type { RunningCommand } from "../../fixtures/committee/aProcess.ts";
 import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
 import { KEEPER, KEEPER_KEY } from "../jobs/deleverager/aKeeper.ts";
 import { anExchange } from "../jobs/deleverager/anExchange.ts";
-import { aReceiver, closeAll } from "../jobs/tripwires/aWebhook.ts";
+import { aReceiver, closeAll } from "../alerts/aWebhook.ts";
 
 /** Makes a process write the URL of every module that it loads into loaded.txt. */
 const LIST_MODULES = `data:text/javascript,${encodeURIComponent(`

@@ -11,7 +11,7 @@ import { openEndpoint } from "../../../committee/chain/endpoint.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { systemClock } from "../../../committee/lib/clock.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { RemoteKey } from "../../../committee/lib/keys.ts";
+import { RemoteKey } from "../../../committee/lib/keys/keys.ts";
 import type { RunningNode } from "../../../committee/node/node.ts";
 import { freePorts } from "../../../scripts/demo/stage/members.ts";
 import { startAnvil } from "../../fixtures/anvil.ts";

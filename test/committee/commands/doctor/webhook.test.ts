@@ -3,7 +3,7 @@ import { readCommandLine } from "../../../../committee/commands/arguments.ts";
 import { diagnoseWebhook } from "../../../../committee/commands/doctor/webhook.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
-import { aReceiver, closeAll } from "../../jobs/tripwires/aWebhook.ts";
+import { aReceiver, closeAll } from "../../alerts/aWebhook.ts";
 
 async function examine(webhook: string | undefined, sendsTest: boolean): Promise<string> {
   const { lines, check } = aCheck();

@@ -12,7 +12,7 @@ import { memberKey } from "../../../fixtures/deployOracle.ts";
 import { pushPrice } from "../../pool/aMarketOf.ts";
 import { tokens } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";
-import { aReceiver, closeAll } from "./aWebhook.ts";
+import { aReceiver, closeAll } from "../../alerts/aWebhook.ts";
 import { FIVE, MARK, stateOf, withWatchingNodes } from "./watchingNodes.ts";
 
 const GAS = { gasLimit: 3e6 };

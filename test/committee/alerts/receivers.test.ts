@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { redactConfig } from "../../../../committee/config.ts";
-import { receiverOf } from "../../../../committee/jobs/tripwires/receivers.ts";
-import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { redactConfig } from "../../../committee/config.ts";
+import { receiverOf } from "../../../committee/alerts/receivers.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { anOutbox, aReceiver, aTrip, closeAll, POOL } from "./aWebhook.ts";
 
 const NAME = "@everyone <!channel> & ``` [a](b)";

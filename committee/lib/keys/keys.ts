@@ -1,9 +1,9 @@
 import { computeAddress, recoverAddress, Signature, toQuantity, Transaction, TypedDataEncoder } from "ethers";
 import type { SigningKey, TypedDataDomain, TypedDataField } from "ethers";
-import { BreakwaterError, messageOf } from "./errors.ts";
-import { lowerHex } from "./hex.ts";
-import type { Hex } from "./hex.ts";
-import { hostOf } from "./secrets.ts";
+import { BreakwaterError, messageOf } from "../errors.ts";
+import { lowerHex } from "../hex.ts";
+import type { Hex } from "../hex.ts";
+import { hostOf } from "../secrets.ts";
 
 /** A remote signer gave no signature, or a wrong one. */
 export class SignerError extends BreakwaterError<"SIGNER_FAILED"> {}

@@ -3,15 +3,15 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setImmediate as turn } from "node:timers/promises";
-import { createPulse } from "../../../../committee/lib/clock.ts";
-import type { Clock } from "../../../../committee/lib/clock.ts";
-import { createMetrics } from "../../../../committee/lib/metrics.ts";
-import { silentLogger } from "../../../../committee/lib/logger.ts";
-import type { BorrowerStore } from "../../../../committee/pool/store.ts";
-import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
-import { Outbox, REPEAT_MS } from "../../../../committee/jobs/tripwires/outbox.ts";
-import { ANSWER_MS } from "../../../../committee/jobs/tripwires/post.ts";
-import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { createPulse } from "../../../committee/lib/clock.ts";
+import type { Clock } from "../../../committee/lib/clock.ts";
+import { createMetrics } from "../../../committee/lib/metrics.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { BorrowerStore } from "../../../committee/pool/store.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import { Outbox, REPEAT_MS } from "../../../committee/alerts/outbox.ts";
+import { ANSWER_MS } from "../../../committee/alerts/post.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
 
 export const POOL = `0x${"b0".repeat(20)}` as const;
 

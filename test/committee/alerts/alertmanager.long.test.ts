@@ -6,10 +6,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { diagnoseWebhook } from "../../../../committee/commands/doctor/webhook.ts";
-import { REPEAT_MS } from "../../../../committee/jobs/tripwires/outbox.ts";
-import { aCheck } from "../../../fixtures/committee/aCheck.ts";
-import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { diagnoseWebhook } from "../../../committee/commands/doctor/webhook.ts";
+import { REPEAT_MS } from "../../../committee/alerts/outbox.ts";
+import { aCheck } from "../../fixtures/committee/aCheck.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { anOutbox, aReceiver, aTrip, closeAll, POOL, until } from "./aWebhook.ts";
 
 interface Held {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
-import { MOST_WAITING } from "../../../../committee/jobs/tripwires/outbox.ts";
-import { ANSWER_MS } from "../../../../committee/jobs/tripwires/post.ts";
+import { openSqliteStore } from "../../../committee/store/sqlite.ts";
+import { MOST_WAITING } from "../../../committee/alerts/outbox.ts";
+import { ANSWER_MS } from "../../../committee/alerts/post.ts";
 import { anOutbox, aReceiver, aTrip, closeAll, POOL, until } from "./aWebhook.ts";
 import type { Reply } from "./aWebhook.ts";
 

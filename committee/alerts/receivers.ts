@@ -1,5 +1,5 @@
 import { id } from "ethers";
-import type { Hex } from "../../lib/hex.ts";
+import type { Hex } from "../lib/hex.ts";
 
 export const FORMS = ["json", "slack", "discord", "telegram", "pagerduty", "alertmanager"] as const;
 

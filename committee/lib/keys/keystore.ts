@@ -1,11 +1,11 @@
 import { createPrivateKey, createPublicKey, scrypt as nodeScrypt } from "node:crypto";
 import type { KeyObject, ScryptOptions } from "node:crypto";
 import { scrypt, SigningKey, Wallet } from "ethers";
-import { BreakwaterError, messageOf } from "./errors.ts";
-import { fromHex, toHex } from "./hex.ts";
-import type { Hex } from "./hex.ts";
-import { parseJsonFile } from "./json-file.ts";
-import { FileError, readTextFile } from "./text-file.ts";
+import { BreakwaterError, messageOf } from "../errors.ts";
+import { fromHex, toHex } from "../hex.ts";
+import type { Hex } from "../hex.ts";
+import { parseJsonFile } from "../json-file.ts";
+import { FileError, readTextFile } from "../text-file.ts";
 
 type KeyErrorCode = "KEY_MISSING" | "KEY_INVALID" | "PASSWORD_MISSING" | "PASSWORD_WRONG";
 

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { withDeadline } from "../../lib/clock.ts";
-import type { Clock } from "../../lib/clock.ts";
-import { messageOf } from "../../lib/errors.ts";
-import { fetchThroughProxy } from "../../lib/proxy.ts";
-import { redact } from "../../lib/secrets.ts";
+import { withDeadline } from "../lib/clock.ts";
+import type { Clock } from "../lib/clock.ts";
+import { messageOf } from "../lib/errors.ts";
+import { fetchThroughProxy } from "../lib/proxy.ts";
+import { redact } from "../lib/secrets.ts";
 import { requestOf } from "./receivers.ts";
 import type { Alert, Form, Receiver } from "./receivers.ts";
 

@@ -3,8 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { computeAddress, encryptKeystoreJson, id } from "ethers";
-import { KeyError, loadSigningKey, loadTransportKey, publicKeyOf } from "../../../committee/lib/keystore.ts";
-import { createTransportKey, encryptSigningKey } from "../../fixtures/committee/newKeys.ts";
+import {
+  KeyError,
+  loadSigningKey,
+  loadTransportKey,
+  publicKeyOf,
+} from "../../../../committee/lib/keys/keystore.ts";
+import { createTransportKey, encryptSigningKey } from "../../../fixtures/committee/newKeys.ts";
 
 /** A public test key: worthless anywhere else. */
 const KEY = id("breakwater test key");

@@ -1,16 +1,16 @@
 import { expect } from "chai";
 import { Transaction, Wallet } from "ethers";
 import type { TypedDataDomain, TypedDataField } from "ethers";
-import { ChainError } from "../../../committee/chain/errors.ts";
-import { redactConfig } from "../../../committee/config.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import { openKey } from "../../../committee/chain/open-key.ts";
-import { RemoteKey, signTransaction } from "../../../committee/lib/keys.ts";
-import { createObservationSigner } from "../../../committee/consensus/report/signer.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { anObservation, DOMAIN } from "../../fixtures/committee/anObservation.ts";
-import { memberKey } from "../../fixtures/deployOracle.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { redactConfig } from "../../../../committee/config.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { openKey } from "../../../../committee/chain/open-key.ts";
+import { RemoteKey, signTransaction } from "../../../../committee/lib/keys/keys.ts";
+import { createObservationSigner } from "../../../../committee/consensus/report/signer.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { anObservation, DOMAIN } from "../../../fixtures/committee/anObservation.ts";
+import { memberKey } from "../../../fixtures/deployOracle.ts";
 
 const [OWN, OTHER] = [new Wallet(memberKey(0).privateKey), new Wallet(memberKey(1).privateKey)];
 const ADDRESS = lowerHex(OWN.address);
