@@ -3,11 +3,11 @@ import { createRequire } from "node:module";
 import { expect } from "chai";
 import {
   listUndescribed,
-  parseUnits,
   renderUnit,
   requireDescriptions,
 } from "../../scripts/tools/docs/reference/contracts.ts";
 import { requireDescribed } from "../../scripts/tools/docs/reference/page.ts";
+import { parseUnits } from "../../scripts/tools/docs/reference/solidity.ts";
 
 const SOURCE = `pragma solidity 0.8.37;
 interface IDoor {
@@ -88,6 +88,41 @@ describe("The reference", () => {
     expect(() => {
       requireDescriptions(older, undescribed);
     }).to.throw(`older-undescribed.txt:\n${error}`);
+  });
+
+  it("finds descriptions in every form, and takes no overload for an inherited function", () => {
+    const source = `pragma solidity 0.8.37;
+/// @notice The base.
+contract Base {
+    /// @notice Opens.
+    function open(uint256 key) public virtual {}
+    function shut() internal {}
+}
+/// @notice The gate.
+contract Gate is Base {
+    /** @notice Its
+      * home. */
+    string public constant HOME = "https://example.org/gate"; // a link
+    /// @notice Who came last.
+    // slither-disable-next-line constable-states
+    address public visitor;
+    uint256 public visits;
+    function open(uint256 key) public override {}
+    function open(address key) public {}
+    function shut(uint256 key) public {}
+    /// @inheritdoc IERC165
+    function supportsInterface(bytes4) public {}
+}`;
+    const units = parseUnits(new Map([["contracts/Gate.sol", Buffer.from(source)]]));
+
+    expect(renderUnit(units[1]!, units))
+      .to.include('HOME = "https://example.org/gate"`**\n\nIts\nhome.')
+      .and.include("visitor`**\n\nWho came last.");
+    expect(listUndescribed(units)).to.deep.equal([
+      "Gate: uint256 public visits",
+      "Gate: function open(address key)",
+      "Gate: function shut(uint256 key)",
+    ]);
   });
 
   it("is refused while a name lacks its description, or a description its name", () => {

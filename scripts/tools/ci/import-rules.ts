@@ -78,6 +78,8 @@ function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | nul
   if (unknown !== undefined) {
     return `committee/${unknown} is in no layer: move it into one, or add it to LAYERS in scripts/tools/ci/import-rules.ts.`;
   }
+  if (FORWARDERS.includes(to))
+    return "This file only forwards for earlier releases: import from scoring/scores/.";
   if (!loadsValues || FORWARDERS.includes(from)) return null;
 
   if (LAYERS.indexOf(layerOf(to)) > LAYERS.indexOf(layerOf(from))) {
@@ -93,9 +95,14 @@ function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | nul
   return null;
 }
 
-/** What the rule reads of an import, an export from another file, and a call of `import()`. */
+/** What the rule reads of an import, an export from another file, and `import()` as a call or as a type. */
 interface ImportNode {
-  readonly source?: { readonly value?: unknown } | null;
+  readonly type: string;
+  readonly source?: {
+    readonly value?: unknown;
+    /** The fixed parts of a template. */
+    readonly quasis?: readonly { readonly value: { readonly raw: string } }[];
+  } | null;
   readonly importKind?: string;
   readonly exportKind?: string;
 }
@@ -106,13 +113,14 @@ export const importRules: Rule.RuleModule = {
     const inRepository = (file: string): string => relative(ROOT, file).replaceAll(sep, "/");
 
     const check = (node: Rule.Node): void => {
-      const { source, importKind, exportKind } = node as ImportNode;
-      if (typeof source?.value !== "string" || !source.value.startsWith(".")) return;
+      const { type, source, importKind, exportKind } = node as ImportNode;
+      const path = source?.value ?? source?.quasis?.[0]?.value.raw;
+      if (typeof path !== "string" || !path.startsWith(".")) return;
 
       const found = {
         from: inRepository(context.filename),
-        to: inRepository(join(dirname(context.filename), source.value)),
-        loadsValues: (importKind ?? exportKind) !== "type",
+        to: inRepository(join(dirname(context.filename), path)),
+        loadsValues: type !== "TSImportType" && (importKind ?? exportKind) !== "type",
       };
       const message = findFaultBetweenParts(found) ?? findFaultBetweenLayers(found);
       if (message !== null) context.report({ node, message });
@@ -123,6 +131,7 @@ export const importRules: Rule.RuleModule = {
       ImportExpression: check,
       ExportAllDeclaration: check,
       ExportNamedDeclaration: check,
+      TSImportType: check,
     };
   },
 };

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The quick checks of the training, which need no data, and ruff and mypy on Python files that are newer than those two.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
 venv=.breakwater/ci/venv
 wanted="$(cat research/training/requirements.txt scripts/tools/ci/requirements.txt)"

@@ -25,7 +25,7 @@ const DATA = [
   "committee/node.example.json",
   "committee/{forecasters,models}/*/*.{json,onnx}",
   "committee/proposals/*.json",
-  "committee/operations/{alerts,prometheus}.yml",
+  "committee/operations/{alerts.yml,dashboard.json,prometheus.yml}",
   "scripts/assess/example.csv",
   "scripts/deploy/released.json",
   "scripts/simulation/scenarios/*.json",
@@ -102,7 +102,7 @@ async function writeBundles(write: Write): Promise<readonly ThirdPartyUse[]> {
 
   return Object.values(metafile.outputs)
     .flatMap(({ inputs }) => Object.keys(inputs))
-    .flatMap((file) => /node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? [])
+    .flatMap((file) => /node_modules\/((?:.*node_modules\/)?(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? [])
     .map((name) => ({ name, form: "part of the web app" }));
 }
 
@@ -197,7 +197,7 @@ function writeUniswap(write: Write): readonly ThirdPartyUse[] {
 /** npm hides what `prepare` prints, so this goes to the terminal itself, where there is one. */
 function announce(): void {
   const words =
-    "breakwater: compiling its contracts, which takes minutes. This installs the commands, not @breakwater/contracts.\n";
+    "breakwater: compiling its contracts, which takes minutes. This installs the commands, not @breakwater/contracts. Other projects' licences are in dist/THIRD-PARTY.md.\n";
   try {
     appendFileSync("/dev/tty", `\n${words}`, { flag: "r+" });
   } catch {

@@ -1,5 +1,5 @@
 // What programs may import from the package `breakwater`.
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { read, ROOT } from "./sources.ts";
 import type { Write } from "./sources.ts";
@@ -18,7 +18,7 @@ export const PUBLIC_MODULES = [
 ];
 
 /**
- * Up to release 0.6.0, programs could import every module of the package, and this table lists them. After you move one of
+ * Up to release 0.6.0, programs could import every module and data file of the package, and this table lists them. After you move one of
  * their sources, enter its new place there. The packer then forwards the old path.
  */
 const TABLE = "scripts/tools/pack/released-modules.tsv";
@@ -31,6 +31,7 @@ export interface ReleasedModule {
   readonly hasMoved: boolean;
   /** The values that it exported. */
   readonly names: readonly string[];
+  readonly typeNames: readonly string[];
 }
 
 const splitWords = (cell: string): readonly string[] => (cell === "" ? [] : cell.split(" "));
@@ -40,7 +41,7 @@ export function readReleasedModules(table = read(TABLE)): readonly ReleasedModul
   const [, ...rows] = table.trimEnd().split("\n");
 
   return rows.map((row) => {
-    const [path = "", moved = "", names = ""] = row.split("\t");
+    const [path = "", moved = "", names = "", typeNames = ""] = row.split("\t");
     const hasMoved = moved !== "";
     const sources = hasMoved ? splitWords(moved) : [path.replace(/\.js$/, ".ts")];
 
@@ -51,15 +52,15 @@ export function readReleasedModules(table = read(TABLE)): readonly ReleasedModul
       );
     }
 
-    return { path, sources, hasMoved, names: splitWords(names) };
+    return { path, sources, hasMoved, names: splitWords(names), typeNames: splitWords(typeNames) };
   });
 }
 
-/** Writes a file at the old path of each module that has moved, with its type declarations. */
+/** Writes a file at the old path of each module that has moved, with its type declarations. Data files are copied. */
 export function writeForwarders(modules: readonly ReleasedModule[], write: Write): void {
   for (const { path, sources } of modules.filter(({ hasMoved }) => hasMoved)) {
-    if (path.endsWith(".json")) {
-      write(path, read(sources[0] ?? path));
+    if (!path.endsWith(".js")) {
+      write(path, readFileSync(join(ROOT, sources[0] ?? path)));
       continue;
     }
 
@@ -76,16 +77,23 @@ export function writeForwarders(modules: readonly ReleasedModule[], write: Write
 }
 
 /** The field `exports` of the package. Data files are open to all, and of the modules only the public and the released ones. */
-export function listExports(released: readonly ReleasedModule[]): Readonly<Record<string, string | null>> {
+export function listExports(released: readonly ReleasedModule[]): object {
   const paths = [
     ...PUBLIC_MODULES.map((source) => source.replace(/\.ts$/, ".js")),
-    ...released.map(({ path }) => path),
+    ...released.map(({ path }) => path).filter((path) => /\.js(?:on)?$/.test(path)),
   ];
 
-  // Bundlers and tsx found a module without its ending while the package had no `exports`.
+  // While the package had no `exports`, bundlers, tsx and `require` found a file without its ending, and a folder's index.
   const entries = paths.flatMap((path) =>
-    [path, path.replace(/\.js$/, "")].map((key) => [`./${key}`, `./${path}`] as const),
+    [path, path.replace(/\.\w+$/, "")].map((key) => [`./${key}`, `./${path}`] as const),
   );
+  const types = { types: ["./types/*.d.ts", "./types/*/index.d.ts"], default: "./types/*" };
 
-  return { "./*": "./*", "./committee/*.js": null, "./scripts/*.js": null, ...Object.fromEntries(entries) };
+  return {
+    "./*": "./*",
+    "./types/*": types,
+    "./committee/*.js": null,
+    "./scripts/*.js": null,
+    ...Object.fromEntries(entries),
+  };
 }

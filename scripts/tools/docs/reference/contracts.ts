@@ -1,40 +1,11 @@
 import { globSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { BreakwaterError } from "../../../../committee/lib/errors.ts";
 import { renderPage } from "./page.ts";
+import { findBases, isInherited, parseUnits } from "./solidity.ts";
+import type { Declaration, Unit } from "./solidity.ts";
 
-/** As much of a node of solc's syntax tree as the reference reads. */
-interface Declaration {
-  readonly nodeType: string;
-  readonly name?: string;
-  /** Offset and length in bytes, and the file's index. */
-  readonly src: string;
-  readonly visibility?: string;
-  readonly constant?: boolean;
-  readonly contractKind?: "contract" | "interface" | "library";
-  readonly documentation?: { readonly text: string };
-  readonly baseContracts?: readonly { readonly baseName: { readonly name: string } }[];
-  readonly nodes?: readonly Declaration[];
-  readonly members?: readonly Declaration[];
-  readonly body?: Declaration;
-}
-
-/** A contract, interface or library, or the declarations that a file has outside of these. */
-export interface Unit {
-  readonly name: string;
-  readonly file: string;
-  readonly source: Buffer;
-  readonly definition: Declaration | null;
-  readonly members: readonly Declaration[];
-}
-
-interface CompilerOutput {
-  readonly errors?: readonly { readonly severity: string; readonly formattedMessage: string }[];
-  readonly sources: Readonly<Record<string, { readonly ast: Declaration }>>;
-}
-
-/** Interfaces of other protocols and the tools for tests are left out. */
-const SOURCES = "contracts/{*,{adapters,feeds,governance,liquidity,interfaces,types}/*,libraries/**/*}.sol";
+/** The interfaces of other protocols, and the tools for tests. */
+const LEFT_OUT = ["contracts/interfaces/*/*.sol", "contracts/testing/**", "**/node_modules"];
 
 const SECTIONS: readonly (readonly [heading: string, nodeTypes: readonly string[]])[] = [
   ["Functions", ["FunctionDefinition", "VariableDeclaration"]],
@@ -43,48 +14,8 @@ const SECTIONS: readonly (readonly [heading: string, nodeTypes: readonly string[
   ["Types", ["StructDefinition", "EnumDefinition", "UserDefinedValueTypeDefinition"]],
 ];
 
-/** When solc only parses, it drops the comments of state variables. So they are read from the lines above the declaration. */
-function restoreComment(member: Declaration, source: Buffer): Declaration {
-  if (member.nodeType !== "VariableDeclaration") return member;
-
-  const above = source.toString("utf8", 0, Number.parseInt(member.src)).split("\n").slice(0, -1);
-  const comment = above.slice(above.findLastIndex((line) => !line.trimStart().startsWith("///")) + 1);
-  const text = comment.map((line) => line.trimStart().slice("///".length)).join("\n");
-
-  return text === "" ? member : { ...member, documentation: { text } };
-}
-
-/** Only parses, so it needs no imports and no build. */
-export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[] {
-  const solc = createRequire(import.meta.url)("solc") as { compile(input: string): string };
-  const input = {
-    language: "Solidity",
-    sources: Object.fromEntries([...sources].map(([file, source]) => [file, { content: source.toString() }])),
-    settings: { stopAfter: "parsing", outputSelection: { "*": { "": ["ast"] } } },
-  };
-
-  const output = JSON.parse(solc.compile(JSON.stringify(input))) as CompilerOutput;
-  const error = output.errors?.find(({ severity }) => severity === "error");
-  if (error !== undefined) throw new BreakwaterError("SOLIDITY_INVALID", error.formattedMessage);
-
-  return [...sources].flatMap(([file, source]): Unit | Unit[] => {
-    const all = output.sources[file]?.ast.nodes ?? [];
-    const definitions = all.filter(({ contractKind }) => contractKind !== undefined);
-    const free = all.filter(({ contractKind }) => contractKind === undefined);
-
-    if (definitions.length === 0)
-      return { name: /(\w+)\.sol$/.exec(file)?.[1] ?? file, file, source, definition: null, members: free };
-
-    return definitions.map((definition, place) => {
-      const own = (definition.nodes ?? []).map((member) => restoreComment(member, source));
-      const members = [...(place === 0 ? free : []), ...own];
-      return { name: definition.name ?? "", file, source, definition, members };
-    });
-  });
-}
-
 /** A header's parts begin with a label, such as "Time model:", and no empty line parts them in the source. */
-const LABEL = /(?<=[.:)`]\n)(?=Guarantees$|[A-Z][a-z]+(?: [a-z]+){0,2}: )/gm;
+const LABEL = /(?<=[.:)`*]\n)(?=Guarantees\b|[A-Z][a-z]+(?: [a-z]+){0,2}: )/gm;
 /** In Markdown, a line without indentation would continue the last item of a list. */
 const END_OF_LIST = /^((?:- |  ).*\n)(?=[^-\s])/gm;
 
@@ -92,7 +23,7 @@ const separateParagraphs = (text: string): string =>
   text
     .replaceAll(END_OF_LIST, "$1\n")
     .replaceAll(LABEL, "\n")
-    .replaceAll(/^Guarantees\n/gm, "Guarantees:\n\n");
+    .replaceAll(/^(Guarantees.*)\n(?=- )/gm, "$1:\n\n");
 
 /** NatSpec as Markdown: the notice as paragraphs, and parameters and results as a list. */
 function renderNatSpec({ documentation }: Declaration): string {
@@ -118,7 +49,7 @@ function renderSignature({ src, body, constant }: Declaration, source: Buffer): 
 
   return source
     .toString("utf8", start, end)
-    .replaceAll(/\/\/.*/g, "")
+    .replaceAll(/("(?:\\.|[^"\\\n])*")|\/\/.*/g, "$1")
     .replaceAll(/\s+/g, " ")
     .replaceAll(/(?<=\() | (?=\))/g, "")
     .replace(constant === true ? /[; ]+$/ : /( =[^>].*|[; ]+)$/, "");
@@ -134,20 +65,8 @@ function renderMember(member: Declaration, source: Buffer): string {
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
-function findBases({ definition }: Unit, units: readonly Unit[]): readonly Unit[] {
-  const names = (definition?.baseContracts ?? []).map(({ baseName }) => baseName.name);
-  const direct = units.filter(({ name }) => names.includes(name));
-
-  return [...direct, ...direct.flatMap((base) => findBases(base, units))];
-}
-
-const listInheritedNames = (unit: Unit, units: readonly Unit[]): ReadonlySet<string | undefined> =>
-  new Set(findBases(unit, units).flatMap(({ members }) => members.map(({ name }) => name)));
-
 /** What a caller can meet, and no base of the unit shows already. Of a library that is only its errors and events. */
 function listPublicMembers(unit: Unit, units: readonly Unit[]): readonly Declaration[] {
-  const inherited = listInheritedNames(unit, units);
-
   return unit.members.filter((member) => {
     const { nodeType, name, visibility = "" } = member;
     if (nodeType === "ErrorDefinition" || nodeType === "EventDefinition") return true;
@@ -156,7 +75,10 @@ function listPublicMembers(unit: Unit, units: readonly Unit[]): readonly Declara
     if (unit.file.includes("/types/")) return name?.startsWith("to") === true;
 
     const isNew =
-      name === "" || !inherited.has(name) || member.constant === true || renderNatSpec(member) !== "";
+      name === "" ||
+      !isInherited(member, unit, units) ||
+      member.constant === true ||
+      renderNatSpec(member) !== "";
     return isNew && ["external", "public"].includes(visibility);
   });
 }
@@ -190,12 +112,10 @@ export function listUndescribed(units: readonly Unit[]): readonly string[] {
     const lacksHeader =
       definition !== null && definition.contractKind !== "library" && renderNatSpec(definition) === "";
 
-    const inherited = listInheritedNames(unit, units);
     const signatures = listPublicMembers(unit, units)
       .filter(({ nodeType }) => SECTIONS.some(([, nodeTypes]) => nodeTypes.includes(nodeType)))
-      .filter(
-        (member) => renderNatSpec(member) === "" && !(member.constant === true && inherited.has(member.name)),
-      )
+      .filter((member) => renderNatSpec(member) === "" && !isInherited(member, unit, units))
+      .filter(({ documentation }) => documentation?.text.includes("@inheritdoc") !== true)
       .map((member) =>
         renderSignature(member, source).replace(/(?<=^(?:function|event|error) [^)]*\)).*| [={] .*/, ""),
       );
@@ -237,7 +157,7 @@ If a call did nothing, look up its skip reason under the type \`Reason\` of [the
 [the guardian](#ipauseguardian), [the trailing caps](#itrailingcaps) or [the deleverager](#ideleverager).`;
 
 export function renderContracts(): string {
-  const files = globSync(SOURCES).sort();
+  const files = globSync("contracts/**/*.sol", { exclude: LEFT_OUT }).sort();
   const units = parseUnits(new Map(files.map((file) => [file, readFileSync(file)])));
   requireDescriptions(listUndescribed(units), readFileSync(OLDER_UNDESCRIBED, "utf8").trimEnd().split("\n"));
 

@@ -66,6 +66,7 @@ describe("The linter's rules about imports", () => {
       'export * from "PATH";',
       'export { one } from "PATH";',
       'await import("PATH");',
+      "await import(`PATH`);",
     ];
 
     for (const statement of statements) {
@@ -85,7 +86,13 @@ describe("The linter's rules about imports", () => {
 
   const forbidden = [
     ["committee/lib/hex.ts", "research/errors.ts", TYPE, "The product imports nothing"],
-    ["scripts/assess.ts", "research/errors.ts", TYPE, "The product imports nothing"],
+    ["committee/pool/loan.ts", "committee/pool/score.ts", VALUE, "only forwards"],
+    [
+      "scripts/assess.ts",
+      "research/errors.ts",
+      'type One = import("PATH").One;',
+      "The product imports nothing",
+    ],
     ["scripts/assess.ts", "scripts/tools/docs/block.ts", TYPE, "The product imports nothing"],
     ["app/run.ts", "scripts/tools/docs/block.ts", TYPE, "The product imports nothing"],
     ["scripts/tools/test.ts", "research/errors.ts", TYPE, "The tools import nothing"],

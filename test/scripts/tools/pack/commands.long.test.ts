@@ -8,9 +8,10 @@ import { INSTALL } from "../../../../scripts/tools/pack/example.ts";
 import { makeTarball } from "../../../../scripts/tools/pack/main.ts";
 import { PUBLIC_MODULES, readReleasedModules } from "../../../../scripts/tools/pack/modules.ts";
 import { Project } from "../../../../scripts/tools/pack/project.ts";
-import { read } from "../../../../scripts/tools/pack/sources.ts";
+import { read, ROOT } from "../../../../scripts/tools/pack/sources.ts";
 
 const PROGRAM = "test/scripts/tools/pack/deploy-everything.js";
+const TSC = join(ROOT, "node_modules/.bin/tsc");
 
 /** Prints the names that each path of paths.json exports, or the code of Node's refusal. */
 const LIST_EXPORTS = `import paths from "./paths.json" with { type: "json" };
@@ -78,7 +79,7 @@ describe("The installed package breakwater", function () {
     });
   });
 
-  it("exports all that release 0.6.0 did, at the same paths and with types", () => {
+  it("exports all that release 0.6.0 did, at the same paths", () => {
     const released = readReleasedModules();
     const withValues = released.filter(({ names }) => names.length > 0);
     expect(withValues).to.have.length.above(500);
@@ -88,6 +89,38 @@ describe("The installed package breakwater", function () {
 
     const files = released.flatMap(({ path }) => [path, path.replace(/\.js$/, ".d.ts")]);
     expect(files.filter((file) => !existsSync(join(installed, file)))).to.deep.equal([]);
+  });
+
+  it("declares every value and type that release 0.6.0 did", () => {
+    const lines = readReleasedModules()
+      .map(({ path, names, typeNames }) => ({ path, all: [...names, ...typeNames] }))
+      .filter(({ all }) => all.length > 0)
+      .map(
+        ({ path, all }, i) =>
+          `import type { ${all.map((name) => `${name} as ${name}_${i}`).join()} } from "breakwater/${path}";`,
+      );
+    const ofContracts = ["", "/index.js", "/contracts/RiskOracle"].map(
+      (path, i) =>
+        `import type { RiskOracle as Oracle${i} } from "breakwater/types/ethers-contracts${path}";`,
+    );
+    const wrong = [
+      "// @ts-expect-error",
+      'import type { Missing } from "breakwater/committee/market/views.js";',
+    ];
+    project.write({ "types.ts": [...lines, ...ofContracts, ...wrong].join("\n") });
+
+    const options = "--noEmit --skipLibCheck --module preserve --moduleResolution bundler".split(" ");
+    const said = project.run(
+      "Check types",
+      "sh",
+      "-c",
+      '"$@"; echo exit $?',
+      "sh",
+      TSC,
+      ...options,
+      "types.ts",
+    );
+    expect(said).to.equal("exit 0\n");
   });
 
   it("refuses an internal module, even the new path of a released one", () => {
@@ -116,10 +149,21 @@ describe("The installed package breakwater", function () {
       "@safe-global/safe-smart-account",
     ]);
 
-    for (const name of [...carried, "@uniswap/v3-core", "onnxruntime-web", "preact", "uplot"]) {
+    for (const name of [
+      ...carried,
+      "@uniswap/v3-core",
+      "onnxruntime-web",
+      "@noble/curves",
+      "preact",
+      "uplot",
+    ]) {
       expect(list).to.contain(`| \`${name}\` |`);
       expect(findInstalled(`licenses/${name}/*`), name).to.not.deep.equal([]);
     }
+
+    for (const [, file] of list.matchAll(/\]\((.+?)\)/g))
+      expect(readInstalled(file!)).to.have.length.above(500);
+    expect(readInstalled("licenses/LGPL-3.0-or-later.txt")).to.contain("GNU GENERAL PUBLIC LICENSE");
 
     const aave = "@aave-dao/aave-v3-origin/LICENSE";
     expect(readInstalled(`licenses/${aave}`)).to.equal(read(`node_modules/${aave}`));
