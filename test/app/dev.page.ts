@@ -69,7 +69,8 @@ describe("A visitor of breakwater dev", function () {
     await page.goto(findPrinted(/Page +(\S+)/));
     await see("Connected: 0x7099…79C8");
     const drain = page.getByRole("link", { name: /reserve factor/ });
-    expect(await drain.innerText()).to.match(
+    // A card's `innerText` is empty until the browser has laid it out, which it puts off (`content-visibility`).
+    expect(await drain.textContent()).to.match(
       /High risk[^]*2,000 WETH[^]*For 60,000[^]*Against 12,000[^]*20,000 votes short/,
     );
 
