@@ -17,13 +17,20 @@ const run = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, { cwd: ROOT, encoding: "utf8" });
 
 describe("The command breakwater in a clone", () => {
-  const breakwater = (...args: readonly string[]) => run("scripts/tools/pack/bin.js", ...args);
+  const breakwater = (...args: readonly string[]) => run("scripts/pack/bin.js", ...args);
 
   it("has the one version of the packages, the node and the changelog", () => {
     expect(breakwater("--version")).to.include({ status: 0, stdout: `${version}\n` });
     expect(run("committee/main.ts", "--version")).to.include({ status: 0, stdout: `${version}\n` });
     for (const folder of ["contracts", "scripts/demo"]) expect(manifestOf(folder).version).to.equal(version);
     expect(/^## (\S+)/m.exec(read("CHANGELOG.md"))?.[1]).to.equal(version);
+  });
+
+  it("is still the program that npx has linked to in clones of earlier releases", () => {
+    const linked = spawnSync(join(ROOT, "scripts/pack/bin.js"), ["--version"], { encoding: "utf8" });
+
+    expect(linked).to.include({ status: 0, stdout: `${version}\n` });
+    expect(manifestOf(".")).to.have.property("bin", "scripts/pack/bin.js");
   });
 
   it("runs the same commands as their aliases, and refuses others", () => {

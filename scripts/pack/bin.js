@@ -1,13 +1,14 @@
 #!/usr/bin/env -S node --disable-warning=ExperimentalWarning
 // The command `breakwater` of a clone, and of an installation from the repository's URL. A clone runs the sources, after the
 // set-up has installed what they need. An installation has only dist/, which npm's script `prepare` has written.
+// This file cannot move: npx links to it once, and keeps that link when the clone is upgraded.
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const [setup, source, packed] = [
-  "../setup/run.mjs",
-  "../../breakwater.ts",
-  "../../../dist/scripts/breakwater.js",
+  "../tools/setup/run.mjs",
+  "../breakwater.ts",
+  "../../dist/scripts/breakwater.js",
 ].map((path) => new URL(path, import.meta.url));
 if (existsSync(setup)) {
   process.argv.splice(2, 0, "--demo", "--no-contracts", fileURLToPath(source));
