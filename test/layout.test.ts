@@ -89,6 +89,15 @@ describe("The layout of the TypeScript sources", () => {
       ),
     ].map(([, path = ""]) => join(dirname(file), path));
 
+  it("keeps the paths that the protocol reader in the manual of release 0.6.0 imports", async () => {
+    expect(await import("../committee/market/views.ts")).to.include.keys(
+      "readOptionalView",
+      "readView",
+      "readViews",
+    );
+    expect(await import("../committee/market/chain-reader.ts")).to.include.keys("MarketError");
+  });
+
   it("has no circle of imports", () => {
     expect(loadedBy("committee/main.ts")).to.include("committee/lib/errors.ts");
     let left = new Map(sources.map((file) => [file, loadedBy(file)]));
@@ -121,8 +130,8 @@ describe("Paths that are written as text", () => {
     (text.match(PATH) ?? []).filter((path) => !existsSync(join(ROOT, path)));
 
   it("are noticed when their file or folder is gone", () => {
-    const text = "See committee/market/views.ts, scripts/research/ and committee/chain/views.ts.";
-    expect(findMissingPaths(text)).to.deep.equal(["committee/market/views.ts", "scripts/research/"]);
+    const text = "See committee/market/rounds.ts, scripts/research/ and committee/chain/views.ts.";
+    expect(findMissingPaths(text)).to.deep.equal(["committee/market/rounds.ts", "scripts/research/"]);
   });
 
   it("all exist, in sources, lists and the manual", () => {

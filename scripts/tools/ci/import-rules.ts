@@ -22,8 +22,16 @@ export const LAYERS = [
   "main",
 ];
 
-/** The manual of an earlier release names these files, so they stay in `pool/` and forward to `scoring/`. */
-const FORWARDERS = ["committee/pool/forecast.ts", "committee/pool/score.ts"];
+/** The manual of an earlier release uses these files, so they stay, and forward to the folder beside each. */
+const FORWARDERS = new Map([
+  ["committee/market/chain-reader.ts", "chain/"],
+  ["committee/market/views.ts", "chain/"],
+  ["committee/pool/forecast.ts", "scoring/scores/"],
+  ["committee/pool/score.ts", "scoring/scores/"],
+]);
+
+/** All that `scoring/` needs of `chain/`. The rest of that folder holds keys and sends transactions. */
+const CHAIN_READERS = /^committee\/chain\/(?:feeds\/|(?:chain-reader|roster|views)\.ts$)/;
 
 /** Both files are named by their paths in the repository. */
 interface Import {
@@ -37,7 +45,7 @@ const isIn = (file: string, ...folders: readonly string[]): boolean =>
   folders.some((folder) => file.startsWith(`${folder}/`));
 
 const isProduct = (file: string): boolean =>
-  isIn(file, "app", "committee", "scripts") && !isIn(file, "scripts/tools");
+  isIn(file, "app", "committee", "contracts", "docs", "scripts") && !isIn(file, "scripts/tools");
 
 const isProposalRule = (file: string): boolean =>
   isIn(file, "committee/proposals") &&
@@ -53,7 +61,7 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
     return "The product imports nothing from research/ or scripts/tools/.";
   }
   if (isIn(from, "scripts/tools") && isIn(to, "research")) return "The tools import nothing from research/.";
-  if (isIn(from, "app", "committee", "scripts", "research") && isIn(to, "test"))
+  if ((isProduct(from) || isIn(from, "scripts", "research")) && isIn(to, "test"))
     return "Only tests import tests.";
   if (isIn(from, "committee") && isIn(to, "scripts")) return "Nothing in committee/ imports scripts/.";
 
@@ -72,21 +80,30 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
 }
 
 function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | null {
-  if (!isIn(from, "committee") || !isIn(to, "committee")) return null;
+  if (!isIn(from, "committee") || !isIn(to, "committee") || FORWARDERS.has(from)) return null;
+
+  const forwardedTo = FORWARDERS.get(to);
+  if (forwardedTo !== undefined)
+    return `This file only forwards for earlier releases: import from ${forwardedTo}.`;
 
   const unknown = [from, to].map(layerOf).find((layer) => !LAYERS.includes(layer));
   if (unknown !== undefined) {
     return `committee/${unknown} is in no layer: move it into one, or add it to LAYERS in scripts/tools/ci/import-rules.ts.`;
   }
-  if (FORWARDERS.includes(to))
-    return "This file only forwards for earlier releases: import from scoring/scores/.";
-  if (!loadsValues || FORWARDERS.includes(from)) return null;
+  if (!loadsValues) return null;
 
   if (LAYERS.indexOf(layerOf(to)) > LAYERS.indexOf(layerOf(from))) {
     return `${layerOf(from)}/ imports values only from the layers below it, and ${layerOf(to)} is above it: import a type, or move the value down.`;
   }
   if (jobOf(from) !== undefined && jobOf(to) !== undefined && jobOf(from) !== jobOf(to)) {
     return "No job imports another job's values: move what both need into a layer below jobs/.";
+  }
+  if (
+    layerOf(from) === "scoring" &&
+    isIn(to, "committee/store", "committee/chain") &&
+    !CHAIN_READERS.test(to)
+  ) {
+    return "Anybody must be able to compute a score again, so scoring/ only reads the chain, and uses no store.";
   }
   if (to === "committee/node/node.ts" && from !== "committee/main.ts") {
     return "Only main.ts starts a member's node, because that loads the models and the peer network.";

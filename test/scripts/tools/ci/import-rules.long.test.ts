@@ -86,7 +86,11 @@ describe("The linter's rules about imports", () => {
 
   const forbidden = [
     ["committee/lib/hex.ts", "research/errors.ts", TYPE, "The product imports nothing"],
+    ["docs/protocols/simple-lender/loans.ts", "research/errors.ts", TYPE, "The product imports nothing"],
     ["committee/pool/loan.ts", "committee/pool/score.ts", VALUE, "only forwards"],
+    ["committee/pool/loan.ts", "committee/market/views.ts", VALUE, "import from chain/"],
+    ["committee/scoring/scores/pool.ts", "committee/chain/send.ts", VALUE, "only reads the chain"],
+    ["committee/scoring/scores/pool.ts", "committee/store/sqlite.ts", VALUE, "uses no store"],
     [
       "scripts/assess.ts",
       "research/errors.ts",
