@@ -92,6 +92,9 @@ describe("The reference", () => {
 
   it("finds descriptions in every form, and takes no overload for an inherited function", () => {
     const source = `pragma solidity 0.8.37;
+/// @dev The widest gate.
+uint256 constant WIDEST = 9;
+uint256 constant SHIFT = 2;
 /// @notice The base.
 contract Base {
     /// @notice Opens.
@@ -102,7 +105,13 @@ contract Base {
 contract Gate is Base {
     /** @notice Its
       * home. */
-    string public constant HOME = "https://example.org/gate"; // a link
+    string public constant HOME = "https://example.org/(  gate )"; // a link
+    /** @notice On one line. */ uint256 public width;
+    /// @notice After an empty line.
+
+    uint256 public height;
+    /// @notice
+    uint256 public depth;
     /// @notice Who came last.
     // slither-disable-next-line constable-states
     address public visitor;
@@ -115,10 +124,16 @@ contract Gate is Base {
 }`;
     const units = parseUnits(new Map([["contracts/Gate.sol", Buffer.from(source)]]));
 
+    expect(renderUnit(units[0]!, units))
+      .to.include("WIDEST = 9`**\n\nThe widest gate.")
+      .and.not.include("SHIFT");
     expect(renderUnit(units[1]!, units))
-      .to.include('HOME = "https://example.org/gate"`**\n\nIts\nhome.')
+      .to.include('HOME = "https://example.org/(  gate )"`**\n\nIts\nhome.')
+      .and.include("width`**\n\nOn one line.")
+      .and.include("height`**\n\nAfter an empty line.")
       .and.include("visitor`**\n\nWho came last.");
     expect(listUndescribed(units)).to.deep.equal([
+      "Gate: uint256 public depth",
       "Gate: uint256 public visits",
       "Gate: function open(address key)",
       "Gate: function shut(uint256 key)",

@@ -28,7 +28,7 @@ const separateParagraphs = (text: string): string =>
 /** NatSpec as Markdown: the notice as paragraphs, and parameters and results as a list. */
 function renderNatSpec({ documentation }: Declaration): string {
   const text = (documentation?.text ?? "").replaceAll(/^ /gm, "").replaceAll(/<(?=[a-z])/gi, "&lt;");
-  const tags = text.split(/^(?=@\w)/m).map((part) => /^(?:@(\S+) )?([^]*)$/.exec(part.trim()) ?? []);
+  const tags = text.split(/^(?=@\w)/m).map((part) => /^(?:@(\S+)\s*)?([^]*)$/.exec(part.trim()) ?? []);
 
   const prose = tags
     .filter(([, tag = "notice"]) => tag === "notice" || tag === "dev")
@@ -50,8 +50,8 @@ function renderSignature({ src, body, constant }: Declaration, source: Buffer): 
   return source
     .toString("utf8", start, end)
     .replaceAll(/("(?:\\.|[^"\\\n])*")|\/\/.*/g, "$1")
-    .replaceAll(/\s+/g, " ")
-    .replaceAll(/(?<=\() | (?=\))/g, "")
+    .replaceAll(/("(?:\\.|[^"\\\n])*")|(?<=\()\s+|\s+(?=\))/g, "$1")
+    .replaceAll(/"(?:\\.|[^"\\\n])*"|\s+/g, (part) => (part.startsWith('"') ? part : " "))
     .replace(constant === true ? /[; ]+$/ : /( =[^>].*|[; ]+)$/, "");
 }
 
@@ -72,6 +72,9 @@ function listPublicMembers(unit: Unit, units: readonly Unit[]): readonly Declara
     if (nodeType === "ErrorDefinition" || nodeType === "EventDefinition") return true;
     if (unit.definition?.contractKind === "library") return false;
     if (nodeType !== "FunctionDefinition" && nodeType !== "VariableDeclaration") return true;
+
+    const isInContract = unit.definition?.nodes?.some(({ src }) => src === member.src) === true;
+    if (member.constant === true && !isInContract) return renderNatSpec(member) !== "";
     if (unit.file.includes("/types/")) return name?.startsWith("to") === true;
 
     const isNew =

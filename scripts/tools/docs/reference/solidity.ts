@@ -33,9 +33,8 @@ interface CompilerOutput {
   readonly sources: Readonly<Record<string, { readonly ast: Declaration }>>;
 }
 
-/** The NatSpec at the end of a text, in either form. Plain comments, such as a linter's, may follow it. */
-const LAST_NATSPEC =
-  /(?:((?:^ *\/\/\/.*\n)+)|\/\*\*((?:(?!\*\/)[^])*)\*\/\s*?\n)(?: *\/\/(?!\/).*\n)* *(?![^])/m;
+/** The NatSpec at the end of a text, in either form. Empty lines and plain comments, such as a linter's, may follow it. */
+const LAST_NATSPEC = /(?:((?:^ *\/\/\/.*\n)+)|\/\*\*((?:(?!\*\/)[^])*)\*\/)\s*(?:\/\/(?!\/).*\n\s*)*(?![^])/m;
 
 /** When solc only parses, it drops the comments of state variables. So they are read from the text above the declaration. */
 function restoreComment(member: Declaration, source: Buffer): Declaration {
@@ -63,7 +62,9 @@ export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[
   return [...sources].flatMap(([file, source]): Unit | Unit[] => {
     const all = output.sources[file]?.ast.nodes ?? [];
     const definitions = all.filter(({ contractKind }) => contractKind !== undefined);
-    const free = all.filter(({ contractKind }) => contractKind === undefined);
+    const free = all
+      .filter(({ contractKind }) => contractKind === undefined)
+      .map((member) => restoreComment(member, source));
 
     if (definitions.length === 0)
       return { name: /(\w+)\.sol$/.exec(file)?.[1] ?? file, file, source, definition: null, members: free };
