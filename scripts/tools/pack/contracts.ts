@@ -3,6 +3,7 @@ import { basename } from "node:path";
 import ts from "typescript";
 import { findFiles, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
+import { readLicences } from "./third-party.ts";
 
 interface Deployment {
   readonly chainId: number;
@@ -43,6 +44,9 @@ export function writeContracts(folder = ".breakwater/pack/contracts"): string {
   write("addresses.json", `${JSON.stringify(addresses(), null, 2)}\n`);
   write("README.md", read("scripts/tools/pack/contracts.md"));
   write("LICENSE", read("LICENSE"));
+  // The bytecode in testing/artifacts/ contains OpenZeppelin's code.
+  for (const [file, text] of readLicences("@openzeppelin/contracts"))
+    write(`testing/artifacts/OpenZeppelin-${file}`, text);
   return folder;
 }
 

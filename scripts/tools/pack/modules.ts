@@ -91,6 +91,10 @@ export function listExports(released: readonly ReleasedModule[]): object {
 
   return {
     "./*": "./*",
+    "./package": "./package.json",
+    "./hardhat.config": "./hardhat.config.js",
+    "./artifacts/*": "./artifacts/*.json",
+    "./artifacts/*.json": "./artifacts/*.json",
     "./types/*": types,
     "./committee/*.js": null,
     "./scripts/*.js": null,

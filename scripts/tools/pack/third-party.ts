@@ -33,7 +33,8 @@ makers' licences. **Not all of these are open-source licences:** BUSL-1.1 restri
 deploy such a contract anywhere but on a test chain.
 
 The sources of all these packages are on npm, in the versions below. The package's dependencies are not listed, because npm
-installs them with their own licences.`;
+installs them with their own licences. Uniswap's compiled contracts and the WebAssembly of ONNX Runtime are their makers' own
+builds, and contain further libraries, which their makers list.`;
 
 /** The texts of a package's licences, by their files' names. Throws if it has none, since the code could not be passed on. */
 export function readLicences(name: string): ReadonlyMap<string, string> {
@@ -69,37 +70,32 @@ export function linkStandardText(id: string, write: Write): string {
   return `[${id}](licenses/${id}.txt)`;
 }
 
-const joinDistinct = (words: readonly string[]): string => [...new Set(words)].sort().join(", ");
-
-/** Writes the licences of one package, and returns its row of the list. */
+/** Writes the licences of one package, and returns its rows of the list, one for each form in which it is included. */
 function writePackageLicences(
   folder: string,
   uses: readonly ThirdPartyUse[],
   write: Write,
-): readonly string[] {
+): readonly (readonly string[])[] {
   const { name, version, license } = JSON.parse(read(`node_modules/${folder}/package.json`)) as Manifest;
 
   const notices = [...readLicences(folder)].map(([file, text]) => {
     write(`licenses/${name}/${file}`, text);
     return `[${file}](licenses/${name}/${file})`;
   });
-  const ids = new Set(uses.map(({ licence = license }) => licence));
-  const licences = [...ids].map((id) => linkStandardText(id, write));
 
-  return [
-    `\`${name}\``,
-    version,
-    joinDistinct(uses.map(({ form }) => form)),
-    joinDistinct(licences),
-    notices.join(", "),
-  ];
+  return [...Map.groupBy(uses, ({ form }) => form)].map(([form, own]) => {
+    const ids = new Set(own.map(({ licence = license }) => licence));
+    const licences = [...ids].map((id) => linkStandardText(id, write)).sort();
+
+    return [`\`${name}\``, version, form, licences.join(", "), notices.join(", ")];
+  });
 }
 
 /** Writes the licences into licenses/, and the list of them. */
 export function writeThirdParty(uses: readonly ThirdPartyUse[], write: Write): void {
   const rows = [...Map.groupBy(uses, ({ name }) => name)]
-    .map(([folder, own]) => writePackageLicences(folder, own, write))
-    .sort(([a = ""], [b = ""]) => (a < b ? -1 : 1));
+    .flatMap(([folder, own]) => writePackageLicences(folder, own, write))
+    .sort((a, b) => (a.join() < b.join() ? -1 : 1));
 
   const table = pageTable(
     ["package", "version", "included as", "licences of these files", "the maker's own text"],

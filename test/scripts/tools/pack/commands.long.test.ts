@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BuildInfo } from "../../../../scripts/deploy/artifacts.ts";
@@ -121,6 +122,16 @@ describe("The installed package breakwater", function () {
       "types.ts",
     );
     expect(said).to.equal("exit 0\n");
+  });
+
+  it("lets `require` find a data file with and without its ending, as release 0.6.0 did", () => {
+    const { resolve } = createRequire(join(folder, "user/program.js"));
+
+    for (const path of ["package", "artifacts/contracts/RiskOracle.sol/RiskOracle"]) {
+      expect(resolve(`breakwater/${path}`)).to.equal(join(installed, `${path}.json`));
+      expect(resolve(`breakwater/${path}.json`)).to.equal(join(installed, `${path}.json`));
+    }
+    expect(resolve("breakwater/hardhat.config")).to.equal(join(installed, "hardhat.config.js"));
   });
 
   it("refuses an internal module, even the new path of a released one", () => {
