@@ -76,17 +76,24 @@ export function writeForwarders(modules: readonly ReleasedModule[], write: Write
   }
 }
 
+/** What programs may import from the folders of modules, without being named one by one. */
+const DATA_ENDINGS = ["csv", "d.ts", "json", "onnx", "yml"];
+
 /** The field `exports` of the package. Data files are open to all, and of the modules only the public and the released ones. */
 export function listExports(released: readonly ReleasedModule[]): object {
+  const releasedPaths = released.map(({ path }) => path);
   const paths = [
+    ...releasedPaths.filter((path) => path.endsWith(".json")),
+    ...releasedPaths.filter((path) => path.endsWith(".js")),
     ...PUBLIC_MODULES.map((source) => source.replace(/\.ts$/, ".js")),
-    ...released.map(({ path }) => path).filter((path) => /\.js(?:on)?$/.test(path)),
   ];
 
   // While the package had no `exports`, bundlers, tsx and `require` found a file without its ending, and a folder's index.
+  // They preferred a module to a JSON file of the same name, so the modules come last, and take that name.
   const entries = paths.flatMap((path) =>
     [path, path.replace(/\.\w+$/, "")].map((key) => [`./${key}`, `./${path}`] as const),
   );
+  const data = DATA_ENDINGS.flatMap((ending) => [`./committee/*.${ending}`, `./scripts/*.${ending}`]);
   const types = { types: ["./types/*.d.ts", "./types/*/index.d.ts"], default: "./types/*" };
 
   return {
@@ -96,8 +103,9 @@ export function listExports(released: readonly ReleasedModule[]): object {
     "./artifacts/*": "./artifacts/*.json",
     "./artifacts/*.json": "./artifacts/*.json",
     "./types/*": types,
-    "./committee/*.js": null,
-    "./scripts/*.js": null,
+    "./committee/*": null,
+    "./scripts/*": null,
+    ...Object.fromEntries(data.map((pattern) => [pattern, pattern])),
     ...Object.fromEntries(entries),
   };
 }

@@ -124,14 +124,22 @@ describe("The installed package breakwater", function () {
     expect(said).to.equal("exit 0\n");
   });
 
-  it("lets `require` find a data file with and without its ending, as release 0.6.0 did", () => {
+  it("lets `require` find each released file, also without its ending, as release 0.6.0 did", () => {
     const { resolve } = createRequire(join(folder, "user/program.js"));
+    const released = readReleasedModules().map(({ path }) => path);
+    const paths = [
+      ...released,
+      "package.json",
+      "hardhat.config.js",
+      "artifacts/contracts/RiskOracle.sol/RiskOracle.json",
+    ];
 
-    for (const path of ["package", "artifacts/contracts/RiskOracle.sol/RiskOracle"]) {
-      expect(resolve(`breakwater/${path}`)).to.equal(join(installed, `${path}.json`));
-      expect(resolve(`breakwater/${path}.json`)).to.equal(join(installed, `${path}.json`));
+    for (const path of paths) expect(resolve(`breakwater/${path}`)).to.equal(join(installed, path));
+
+    for (const bare of paths.flatMap((path) => /^(.*)\.js(?:on)?$/.exec(path)?.[1] ?? [])) {
+      const ending = paths.includes(`${bare}.js`) ? "js" : "json";
+      expect(resolve(`breakwater/${bare}`)).to.equal(join(installed, `${bare}.${ending}`));
     }
-    expect(resolve("breakwater/hardhat.config")).to.equal(join(installed, "hardhat.config.js"));
   });
 
   it("refuses an internal module, even the new path of a released one", () => {
@@ -142,9 +150,10 @@ describe("The installed package breakwater", function () {
     ];
     expect(findInstalled(`{${internal.join()}}`)).to.have.members(internal);
 
-    const found = listExports([...internal, "committee/market/views"]);
+    const refused = internal.flatMap((path) => [path, path.replace(/\.js$/, "")]);
+    const found = listExports([...refused, "committee/market/views"]);
 
-    for (const path of internal) expect(found[path], path).to.equal("ERR_PACKAGE_PATH_NOT_EXPORTED");
+    for (const path of refused) expect(found[path], path).to.equal("ERR_PACKAGE_PATH_NOT_EXPORTED");
     expect(found["committee/market/views"]).to.include("readView");
   });
 
