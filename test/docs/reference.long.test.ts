@@ -112,6 +112,9 @@ contract Gate is Base {
     uint256 public height;
     /// @notice
     uint256 public depth;
+    /// @param key
+    /// @return
+    function knock(uint256 key) public returns (bool) {}
     /// @notice Who came last.
     // slither-disable-next-line constable-states
     address public visitor;
@@ -134,6 +137,7 @@ contract Gate is Base {
       .and.include("visitor`**\n\nWho came last.");
     expect(listUndescribed(units)).to.deep.equal([
       "Gate: uint256 public depth",
+      "Gate: function knock(uint256 key)",
       "Gate: uint256 public visits",
       "Gate: function open(address key)",
       "Gate: function shut(uint256 key)",

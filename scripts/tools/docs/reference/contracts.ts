@@ -35,8 +35,8 @@ function renderNatSpec({ documentation }: Declaration): string {
     .map(([, , words = ""]) => separateParagraphs(words));
   const items = tags.flatMap(([, tag, words = ""]) => {
     const line = words.replaceAll(/\s+/g, " ");
-    if (tag === "param") return `- ${line.replace(/^\w+/, "`$&`:")}`;
-    return tag === "return" ? `- Returns: ${line}` : [];
+    if (tag === "param" && line.includes(" ")) return `- ${line.replace(/^\w+/, "`$&`:")}`;
+    return tag === "return" && line !== "" ? `- Returns: ${line}` : [];
   });
 
   return [...prose, items.join("\n")].filter((part) => part !== "").join("\n\n");
