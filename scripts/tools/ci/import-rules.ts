@@ -30,8 +30,9 @@ const FORWARDERS = new Map([
   ["committee/pool/score.ts", "scoring/scores/"],
 ]);
 
-/** All that `scoring/` needs of `chain/`. The rest of that folder holds keys and sends transactions. */
-const CHAIN_READERS = /^committee\/chain\/(?:feeds\/|(?:chain-reader|roster|views)\.ts$)/;
+/** All that `scoring/` and `pool/` need of `chain/`. Other files of that folder open keys and send transactions. */
+const CHAIN_READERS =
+  /^committee\/chain\/(?:feeds\/|(?:chain-reader|errors|log-cursor|logs|roster|rounds|rpc|views)\.ts$)/;
 
 /** Both files are named by their paths in the repository. */
 interface Import {
@@ -65,6 +66,11 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
     return "Only tests import tests.";
   if (isIn(from, "committee") && isIn(to, "scripts")) return "Nothing in committee/ imports scripts/.";
 
+  const forwardedTo = FORWARDERS.get(to);
+  if (forwardedTo !== undefined && !isIn(from, "test")) {
+    return `This file only forwards for earlier releases: import from ${forwardedTo}.`;
+  }
+
   if (isIn(from, "research", "scripts/simulation") && isIn(to, "scripts/demo")) {
     return "What the demo shares belongs in scripts/simulation/.";
   }
@@ -82,10 +88,6 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
 function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | null {
   if (!isIn(from, "committee") || !isIn(to, "committee") || FORWARDERS.has(from)) return null;
 
-  const forwardedTo = FORWARDERS.get(to);
-  if (forwardedTo !== undefined)
-    return `This file only forwards for earlier releases: import from ${forwardedTo}.`;
-
   const unknown = [from, to].map(layerOf).find((layer) => !LAYERS.includes(layer));
   if (unknown !== undefined) {
     return `committee/${unknown} is in no layer: move it into one, or add it to LAYERS in scripts/tools/ci/import-rules.ts.`;
@@ -99,11 +101,11 @@ function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | nul
     return "No job imports another job's values: move what both need into a layer below jobs/.";
   }
   if (
-    layerOf(from) === "scoring" &&
-    isIn(to, "committee/store", "committee/chain") &&
+    isIn(from, "committee/scoring", "committee/pool") &&
+    isIn(to, "committee/store", "committee/chain", "committee/lib/keys") &&
     !CHAIN_READERS.test(to)
   ) {
-    return "Anybody must be able to compute a score again, so scoring/ only reads the chain, and uses no store.";
+    return "Anybody must be able to compute a score again, so scoring/ and pool/ only read the chain, and use no key or store.";
   }
   if (to === "committee/node/node.ts" && from !== "committee/main.ts") {
     return "Only main.ts starts a member's node, because that loads the models and the peer network.";

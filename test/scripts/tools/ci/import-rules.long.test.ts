@@ -29,7 +29,8 @@ async function lintImport(from: string, to: string, statement = VALUE): Promise<
 function findFileIn(layer: string): string {
   if (layer === "main") return "committee/main.ts";
 
-  const folder = layer === "proposals" ? "proposals/chain" : layer;
+  // Stricter rules hold for the other parts of these two layers.
+  const folder = { chain: "chain/feeds", proposals: "proposals/chain" }[layer] ?? layer;
   return globSync(`committee/${folder}/**/*.ts`, { cwd: ROOT }).sort()[0]!;
 }
 
@@ -88,9 +89,11 @@ describe("The linter's rules about imports", () => {
     ["committee/lib/hex.ts", "research/errors.ts", TYPE, "The product imports nothing"],
     ["docs/protocols/simple-lender/loans.ts", "research/errors.ts", TYPE, "The product imports nothing"],
     ["committee/pool/loan.ts", "committee/pool/score.ts", VALUE, "only forwards"],
-    ["committee/pool/loan.ts", "committee/market/views.ts", VALUE, "import from chain/"],
-    ["committee/scoring/scores/pool.ts", "committee/chain/send.ts", VALUE, "only reads the chain"],
-    ["committee/scoring/scores/pool.ts", "committee/store/sqlite.ts", VALUE, "uses no store"],
+    ["docs/protocols/simple-lender/loans.ts", "committee/market/views.ts", VALUE, "import from chain/"],
+    ["committee/scoring/scores/pool.ts", "committee/chain/send.ts", VALUE, "only read the chain"],
+    ["committee/pool/loan.ts", "committee/chain/send.ts", VALUE, "only read the chain"],
+    ["committee/pool/loan.ts", "committee/lib/keys/keys.ts", VALUE, "use no key"],
+    ["committee/scoring/scores/pool.ts", "committee/store/sqlite.ts", VALUE, "use no key or store"],
     [
       "scripts/assess.ts",
       "research/errors.ts",
