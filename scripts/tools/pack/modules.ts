@@ -93,6 +93,11 @@ export function listExports(released: readonly ReleasedModule[]): object {
   const entries = paths.flatMap((path) =>
     [path, path.replace(/\.\w+$/, "")].map((key) => [`./${key}`, `./${path}`] as const),
   );
+  // The type checker also found a module's declarations under the name of its source.
+  const sources = paths
+    .filter((path) => path.endsWith(".js"))
+    .map((path) => `./${path.slice(0, -".js".length)}`)
+    .map((name) => [`${name}.ts`, { types: `${name}.d.ts` }] as const);
   const data = DATA_ENDINGS.flatMap((ending) => [`./committee/*.${ending}`, `./scripts/*.${ending}`]);
   const types = { types: ["./types/*.d.ts", "./types/*/index.d.ts"], default: "./types/*" };
 
@@ -103,9 +108,12 @@ export function listExports(released: readonly ReleasedModule[]): object {
     "./artifacts/*": "./artifacts/*.json",
     "./artifacts/*.json": "./artifacts/*.json",
     "./types/*": types,
+    "./types/*.ts": { types: "./types/*.d.ts" },
+    "./types/*.d.ts": "./types/*.d.ts",
     "./committee/*": null,
     "./scripts/*": null,
     ...Object.fromEntries(data.map((pattern) => [pattern, pattern])),
     ...Object.fromEntries(entries),
+    ...Object.fromEntries(sources),
   };
 }

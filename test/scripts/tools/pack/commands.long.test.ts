@@ -100,15 +100,16 @@ describe("The installed package breakwater", function () {
         ({ path, all }, i) =>
           `import type { ${all.map((name) => `${name} as ${name}_${i}`).join()} } from "breakwater/${path}";`,
       );
-    const ofContracts = ["", "/index.js", "/contracts/RiskOracle"].map(
+    const ofContracts = ["", "/index.js", "/index.ts", "/index.d.ts", "/contracts/RiskOracle"].map(
       (path, i) =>
         `import type { RiskOracle as Oracle${i} } from "breakwater/types/ethers-contracts${path}";`,
     );
+    const bySource = 'import type { Hex } from "breakwater/committee/lib/hex.ts";';
     const wrong = [
       "// @ts-expect-error",
       'import type { Missing } from "breakwater/committee/market/views.js";',
     ];
-    project.write({ "types.ts": [...lines, ...ofContracts, ...wrong].join("\n") });
+    project.write({ "types.ts": [...lines, ...ofContracts, bySource, ...wrong].join("\n") });
 
     const options = "--noEmit --skipLibCheck --module preserve --moduleResolution bundler".split(" ");
     const said = project.run(
