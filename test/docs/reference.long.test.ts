@@ -118,6 +118,7 @@ contract Gate is Base {
     /// @notice Who came last.
     // slither-disable-next-line constable-states
     address public visitor;
+    ////////////////
     uint256 public visits;
     function open(uint256 key) public override {}
     function open(address key) public {}
@@ -128,7 +129,7 @@ contract Gate is Base {
     const units = parseUnits(new Map([["contracts/Gate.sol", Buffer.from(source)]]));
 
     expect(renderUnit(units[0]!, units))
-      .to.include("WIDEST = 9`**\n\nThe widest gate.")
+      .to.include("WIDEST = 9`**\n\nThe widest gate.\n\nThis constant has no getter")
       .and.not.include("SHIFT");
     expect(renderUnit(units[1]!, units))
       .to.include('HOME = "https://example.org/(  gate )"`**\n\nIts\nhome.')

@@ -60,7 +60,13 @@ function renderMember(member: Declaration, source: Buffer): string {
   const explained = values
     .filter(({ documentation }) => documentation !== undefined)
     .map((value) => `- ${value.name ?? ""}: ${renderNatSpec(value).replaceAll(/\s+/g, " ")}`);
-  const parts = [`**\`${renderSignature(member, source)}\`**`, renderNatSpec(member), explained.join("\n")];
+  const isFileConstant = member.constant === true && member.visibility !== "public";
+  const parts = [
+    `**\`${renderSignature(member, source)}\`**`,
+    renderNatSpec(member),
+    isFileConstant ? "This constant has no getter: import it from the file." : "",
+    explained.join("\n"),
+  ];
 
   return parts.filter((part) => part !== "").join("\n\n");
 }
