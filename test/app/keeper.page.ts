@@ -15,6 +15,7 @@ import { says } from "./browser.ts";
 const ROOT = join(import.meta.dirname, "../..");
 const BREAKWATER = join(ROOT, "scripts/breakwater.ts");
 const PATIENCE_MS = 180_000;
+const ANSWER_KEPT_MS = 15_000;
 
 const [port, pagePort, statusPort] = (await freePorts(3)).map(String) as [string, string, string];
 
@@ -101,6 +102,8 @@ describe("A reader of the tutorial on protecting a loan", function () {
     expect(printed).to.include('"ready":true');
     expect(status.deleverager).to.include({ borrowers: 1 });
 
+    // On a fast machine, the steps above take less time than the node keeps its last answer.
+    await delay(ANSWER_KEPT_MS);
     await press("Look");
     await says(page, /A keeper repaid/, PATIENCE_MS);
   });
