@@ -119,6 +119,7 @@ contract Gate is Base {
     // slither-disable-next-line constable-states
     address public visitor;
     ////////////////
+    /**** Storage ****/
     uint256 public visits;
     function open(uint256 key) public override {}
     function open(address key) public {}

@@ -105,7 +105,7 @@ function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | nul
     isIn(to, "committee/store", "committee/chain", "committee/lib/keys") &&
     !CHAIN_READERS.test(to)
   ) {
-    return "Anybody must be able to compute a score again, so scoring/ and pool/ only read the chain, and use no key or store. If this file only reads, add it to CHAIN_READERS in scripts/tools/ci/import-rules.ts.";
+    return "Anybody must be able to compute a score again, so scoring/ and pool/ only read the chain, and use no key or store. If the imported file is in chain/ and only reads, add it to CHAIN_READERS in scripts/tools/ci/import-rules.ts.";
   }
   if (to === "committee/node/node.ts" && from !== "committee/main.ts") {
     return "Only main.ts starts a member's node, because that loads the models and the peer network.";

@@ -35,7 +35,7 @@ interface CompilerOutput {
 
 /** The NatSpec at the end of a text, in either form. Empty lines and plain comments, such as a linter's, may follow it. */
 const LAST_NATSPEC =
-  /(?:((?:^ *\/\/\/(?!\/).*\n)+)|^ *\/\*\*((?:(?!\*\/)[^])*)\*\/)\s*(?:\/\/(?!\/).*\n\s*)*(?![^])/m;
+  /(?:((?:^ *\/\/\/(?!\/).*\n)+)|^ *\/\*\*(?![*/])((?:(?!\*\/)[^])*)\*\/)\s*(?:\/\/(?!\/).*\n\s*)*(?![^])/m;
 
 /** When solc only parses, it drops the comments of state variables. So they are read from the text above the declaration. */
 function restoreComment(member: Declaration, source: Buffer): Declaration {
