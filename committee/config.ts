@@ -78,6 +78,7 @@ const SIGNATURE = "a function signature such as setFee(uint256)";
 const governorSchema = z.strictObject({
   governor: address,
   name: text("the DAO's name"),
+  canceller: address.optional(),
   fromBlock: block.default(0),
   treasury: listOf(address, "addresses").default([]),
   tokens: listOf(z.strictObject({ address, feed: address }), "tokens with their feeds").default([]),

@@ -185,7 +185,22 @@ export const governorAbi = new Abi([
   "function votingPeriod() view returns (uint256)",
 ]);
 
-export const timelockAbi = new Abi(["function getMinDelay() view returns (uint256)"]);
+export const cancellerAbi = new Abi([
+  "function activate()",
+  "function cancel(uint256 proposalId, address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash)",
+  "function governor() view returns (address)",
+  "function isActive() view returns (bool)",
+  "function isExempt(address[] targets, uint256[] values, bytes[] calldatas) view returns (bool)",
+  "function isGated(uint256 proposalId) view returns (bool)",
+  "function quorumVotes(uint256 proposalId) view returns (uint256)",
+  "function riskOracle() view returns (address)",
+]);
+
+export const timelockAbi = new Abi([
+  "function getMinDelay() view returns (uint256)",
+  "function hasRole(bytes32 role, address account) view returns (bool)",
+  "function revokeRole(bytes32 role, address account)",
+]);
 
 export const conditionAbi = new Abi([
   "function oracle() view returns (address)",
@@ -239,6 +254,7 @@ export const revertsAbi = new Abi([
   "error AuthorityEnded(bytes32 marketId, uint256 authorityUntil)",
   "error BatchTooLong(uint256 length, uint256 max)",
   "error BlockNotPast(uint64 blockNumber, uint256 current)",
+  "error ClassNotFinal(uint256 proposalId, uint48 closesAt)",
   "error EmergencyBudgetSpent(bytes32 marketId, uint8 budget)",
   "error EmptyBatch()",
   "error EpochNotOver(uint256 current, uint256 end)",
@@ -262,6 +278,7 @@ export const revertsAbi = new Abi([
   "error NotEnoughGas(uint256 left, uint256 needed)",
   "error NotHealthier(uint256 healthAfter, uint256 healthBefore)",
   "error NotSettled(bytes32 marketId, uint64 observedAt, uint8 outcome)",
+  "error NotTheProposalsOperation(uint256 proposalId, bytes32 operationId)",
   "error NotWitnessed(bytes32 batchHash, uint256 witnessedAt, uint256 latest)",
   "error NothingToAccount(uint64 round)",
   "error NothingToRecord(uint256 timestamp, uint256 earliest)",
@@ -273,6 +290,10 @@ export const revertsAbi = new Abi([
   "error OrderValidTooLong(uint64 validUntil, uint256 latest)",
   "error OtherObservation(bytes32 marketId, uint64 round)",
   "error OutsideScoreWindow(uint256 proposalId, uint48 timepoint, uint48 opensAt, uint48 closesAt)",
+  "error ProposalIsExempt(uint256 proposalId)",
+  "error ProposalNotGated(uint256 proposalId)",
+  "error ProposalNotQueued(uint256 proposalId)",
+  "error QuorumReached(uint256 proposalId, uint256 votes, uint256 quorumRequired)",
   "error ReportTooOld(uint64 observedAt, uint256 earliest)",
   "error RiskFixedAlready(uint256 proposalId, uint48 fixedAt)",
   "error RoundAfterObservation(uint80 roundId, uint256 updatedAt, uint256 observedAt)",

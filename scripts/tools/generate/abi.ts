@@ -57,7 +57,12 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "RiskGatedGovernor",
     "ProposalCreated ProposalExecuted VoteCast VoteCastWithParams CLOCK_MODE token timelock state quorum proposalVotes proposalDeadline proposalRisk riskSettings riskOracle fixRisk proposalEta propose queue execute name votingDelay votingPeriod",
   ],
-  ["timelockAbi", "TimelockController", "getMinDelay"],
+  [
+    "cancellerAbi",
+    "RiskCanceller",
+    "activate cancel governor isActive isExempt isGated quorumVotes riskOracle",
+  ],
+  ["timelockAbi", "TimelockController", "getMinDelay hasRole revokeRole"],
   ["conditionAbi", "IScoreCondition", "oracle requireScoreBelow"],
   [
     "votesAbi",
@@ -91,6 +96,10 @@ const ERRORS: readonly (readonly [contract: string, names?: string])[] = [
   [
     "RiskGatedGovernor",
     "OutsideScoreWindow RiskFixedAlready ScoreBeforeVote ScoreNotFresh ScoreOfAnotherClock",
+  ],
+  [
+    "RiskCanceller",
+    "ClassNotFinal NotTheProposalsOperation ProposalIsExempt ProposalNotGated ProposalNotQueued QuorumReached",
   ],
 ];
 

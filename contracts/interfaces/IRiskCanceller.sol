@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+pragma solidity ^0.8.19;
+
+import {MarketId} from "../types/MarketId.sol";
+import {IGovernorRiskGate} from "./IGovernorRiskGate.sol";
+import {IProposalOracle} from "./IProposalOracle.sol";
+
+/// @notice The risk gate for a DAO that keeps its own OpenZeppelin Governor: anybody can cancel a queued proposal whose
+/// votes missed the quorum of its risk class. Classes, settings and the errors of `fixRisk` are those of
+/// `IGovernorRiskGate`, and the functions that both interfaces have take the same arguments.
+interface IRiskCanceller {
+    /// @notice Only the DAO's timelock may call this, so it takes a proposal.
+    error OnlyTimelock(address caller);
+    /// @notice The governor has no such proposal.
+    error ProposalUnknown(uint256 proposalId);
+    /// @notice The canceller is not active, or the proposal is from before its activation.
+    error ProposalNotGated(uint256 proposalId);
+    /// @notice The proposal does not wait in the timelock, or this contract has cancelled it before.
+    error ProposalNotQueued(uint256 proposalId);
+    /// @notice All calls of the proposal are exempt, so the normal quorum is enough for it.
+    error ProposalIsExempt(uint256 proposalId);
+    /// @notice A score can still fix the proposal's class, until `closesAt`.
+    error ClassNotFinal(uint256 proposalId, uint48 closesAt);
+    /// @notice The proposal has the votes that its class asks for.
+    error QuorumReached(uint256 proposalId, uint256 votes, uint256 quorumRequired);
+    /// @notice The calls and the description are not those that the governor queued for this proposal.
+    error NotTheProposalsOperation(uint256 proposalId, bytes32 operationId);
+
+    /// @notice The gate holds for proposals whose snapshot is later than `gatedAfter`, in the governor's clock.
+    event Activated(uint48 gatedAfter);
+    /// @notice A proposal missed the quorum of its class, and its operation was removed from the timelock.
+    event ProposalCancelled(uint256 indexed proposalId, bytes32 operationId, uint256 votes, uint256 quorumRequired);
+
+    /// @notice Gates the proposals that are made from now on, and no earlier one. Only the timelock may call it, in the
+    /// proposal that grants `CANCELLER_ROLE`. Call it again whenever the role is granted again.
+    function activate() external;
+
+    /// @notice Fixes a proposal's class by the oracle's present score. Anybody may call it once the vote has begun, until
+    /// the score window closes. The first call with a fresh score that was observed during the vote decides.
+    function fixRisk(uint256 proposalId) external;
+
+    /// @notice Cancels a queued proposal whose votes missed the quorum of its class. Anybody may call it.
+    /// @param descriptionHash `keccak256` of the description's bytes. It and the calls are those that `queue` took.
+    function cancel(
+        uint256 proposalId,
+        address[] calldata targets,
+        uint256[] calldata values,
+        bytes[] calldata calldatas,
+        bytes32 descriptionHash
+    ) external;
+
+    /// @notice Sets the classes for votes that begin from now on. Both delays must be 0. Only the timelock may call it.
+    function setRiskSettings(IGovernorRiskGate.RiskSettings calldata newSettings) external;
+
+    /// @notice Exempts a contract's calls that only switch a part of Breakwater off, or ends that. Only the timelock may
+    /// call it.
+    function setExemptTarget(address target, bool exempt) external;
+
+    /// @notice The governor whose proposals are gated.
+    function governor() external view returns (address);
+
+    /// @notice The timelock in which they are cancelled.
+    function timelock() external view returns (address);
+
+    /// @notice The oracle whose score fixes a class.
+    function riskOracle() external view returns (IProposalOracle);
+
+    /// @notice Whether abstentions count towards a quorum, beside the votes for.
+    function countsAbstentions() external view returns (bool);
+
+    /// @notice Only proposals with a later snapshot are gated; zero before the first activation.
+    function gatedAfter() external view returns (uint48);
+
+    /// @notice Whether it is activated and holds its role, and the governor still uses the timelock.
+    function isActive() external view returns (bool);
+
+    /// @notice Whether it is active, and the proposal was made after its activation.
+    function isGated(uint256 proposalId) external view returns (bool);
+
+    /// @notice Whether a proposal with these calls can never be cancelled. That is so if it sends no ether, and each
+    /// call revokes this contract's role or switches off an exempt target.
+    function isExempt(
+        address[] calldata targets,
+        uint256[] calldata values,
+        bytes[] calldata calldatas
+    ) external view returns (bool);
+
+    /// @notice Whether the calls that switch this contract of Breakwater off are exempt.
+    function isExemptTarget(address target) external view returns (bool);
+
+    /// @notice A proposal's class and its quorum. A proposal that is not gated is Low, with the reason `Exempt`. A governor
+    /// does not store a proposal's calls, so ask `isExempt` too: an exempt proposal needs only the normal quorum.
+    function proposalRisk(uint256 proposalId) external view returns (IGovernorRiskGate.ProposalRisk memory);
+
+    /// @notice A proposal's votes that count towards a quorum.
+    function quorumVotes(uint256 proposalId) external view returns (uint256);
+
+    /// @notice The market under which the oracle keeps a proposal's score.
+    function proposalMarketId(uint256 proposalId) external view returns (MarketId);
+
+    /// @notice The classes for a vote that begins now.
+    function riskSettings() external view returns (IGovernorRiskGate.RiskSettings memory);
+
+    /// @notice What no settings can exceed.
+    function riskLimits() external view returns (IGovernorRiskGate.RiskLimits memory);
+}
