@@ -8,7 +8,7 @@ import { castInWords, useOwnVote } from "./own-vote.ts";
 import type { OwnVote } from "./own-vote.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
 import { advance, ballotOf, castVote, delegate, delegationOf } from "./wallet.ts";
-import type { Sending, Support } from "./wallet.ts";
+import type { Sending, Support, Transaction } from "./wallet.ts";
 
 const CHOICES = [
   ["for", "Vote for"],
@@ -216,6 +216,47 @@ export function Execution({ vote, chainId, now, onDone }: ActionProps & { readon
       <Status news={news} />
       <WalletChoice />
       <Copy transaction={transaction} chainId={chainId} />
+    </section>
+  );
+}
+
+/** Stands in the place of the execution where a proposal has missed its raised quorum. */
+export function Cancellation({ vote, chainId, onDone }: ActionProps) {
+  const { news, isBusy, start } = useSending(chainId);
+  const { cancel, state, executableAt } = vote;
+  const transaction =
+    state === "queued" && cancel?.data != null ? { to: cancel.to, data: cancel.data, value: "0x0" } : null;
+  const deadline = executableAt == null ? "" : ` From ${utc(executableAt)}, anybody can execute it instead.`;
+
+  const cancelIt = (call: Transaction) => async (sending: Sending) => {
+    await advance(vote, "canceled", call, sending);
+    onDone();
+    return "It is cancelled.";
+  };
+
+  return (
+    <section class="panel execution">
+      <h2>Cancel it</h2>
+      <p>
+        It missed its raised quorum, so anybody may cancel it{" "}
+        {state === "queued" ? "now" : "once it is queued"}.{deadline}
+      </p>
+      {transaction !== null && start !== null && (
+        <button
+          type="button"
+          disabled={isBusy}
+          onClick={() => {
+            start(cancelIt(transaction));
+          }}
+        >
+          Cancel the proposal
+        </button>
+      )}
+      <Status news={news} />
+      {transaction !== null && [
+        <WalletChoice key="wallet" />,
+        <Copy key="copy" transaction={transaction} chainId={chainId} />,
+      ]}
     </section>
   );
 }

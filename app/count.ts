@@ -19,6 +19,10 @@ export function countOf({ tally }: VoteState) {
   return { cast, needed, missing, isAhead: BigInt(tally.for) > BigInt(tally.against) };
 }
 
+/** Whether the governor has let it pass, and anybody can cancel it because it missed its raised quorum. */
+export const isCancellable = (vote: VoteState): boolean =>
+  vote.cancel !== undefined && vote.risk?.isFinal === true && hasPassed(vote) && countOf(vote).missing > 0n;
+
 /** What the count of an open vote would mean if the vote ended now. */
 function standInWords(vote: VoteState, short: string): string {
   const { needed, missing, isAhead } = countOf(vote);
@@ -33,6 +37,9 @@ export function tallyInWords(vote: VoteState, now: number): string {
   const { opensAt, closesAt, tally } = vote;
   const { missing, isAhead } = countOf(vote);
   const short = `${votes(missing, tally.decimals, "up")} votes`;
+  if (isCancellable(vote))
+    return `${short} short of its raised quorum: anybody can cancel it before it is executed`;
+
   switch (vote.state) {
     case "pending":
       return isDraft(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;

@@ -35,6 +35,7 @@ type Pages = readonly (readonly [path: string, name: string])[];
 function listPages({ state, player }: Feed): Pages {
   if (state?.seatless !== undefined)
     return [
+      ...(state.seatless.hasVotes === true ? [PAGES[0]] : []),
       ...(state.seatless.hasLoans ? [["loan", "My loan"] as const] : []),
       ...(state.tripwires === undefined ? [] : [["alerts", "Alerts"] as const]),
     ];
@@ -65,10 +66,11 @@ function Page(feed: Feed) {
   const { player } = feed;
   const isCrisis = player?.run.hours.some((one) => (one.guarded ?? one.incident) !== undefined) === true;
   const isSeatless = feed.state?.seatless !== undefined;
-  const about = isSeatless ? SEATLESS : feed.state?.committee.members === 0 ? REVIEW : ABOUT;
+  const hasVotes = !isSeatless || feed.state.seatless.hasVotes === true;
+  const about = !hasVotes ? SEATLESS : feed.state?.committee.members === 0 ? REVIEW : ABOUT;
   const pages = listPages(feed);
   const home = isSeatless ? (pages[0]?.[0] ?? "alerts") : "";
-  const shownPage = (page === "vote" && !isSeatless) || pages.some(([path]) => path === page) ? page : home;
+  const shownPage = (page === "vote" && hasVotes) || pages.some(([path]) => path === page) ? page : home;
   const place = shownPage === "vote" ? "" : shownPage;
   return (
     <>

@@ -33,6 +33,12 @@ export function Tally({ vote, now }: Props) {
       {needed !== null && own !== null && own !== needed && (
         <p class="soft">It needs so many because of its risk: without that, {neededIn(own)} would do.</p>
       )}
+      {vote.cancel !== undefined && needed !== null && own !== null && own !== needed && isOpen(vote) && (
+        <p class="doubt">
+          Other voting apps show only the normal quorum. If it passes with fewer than {neededIn(needed)}{" "}
+          votes, anybody can cancel it before its execution.
+        </p>
+      )}
       {isOpen(vote) && risk !== null && risk.extraDelaySeconds > 0 && (
         <p class="soft">
           If it passes, its execution waits {span(risk.extraDelaySeconds)} longer than usual.

@@ -1,8 +1,8 @@
 import { conditionInWords, sentence } from "../committee/lib/words.ts";
 import type { LoansState, VoteState } from "../committee/page/types.ts";
-import { Ballot, Delegation, Execution } from "./ballot.tsx";
+import { Ballot, Cancellation, Delegation, Execution } from "./ballot.tsx";
 import { Check } from "./check.tsx";
-import { hasPassed, isDraft, isFailing } from "./count.ts";
+import { hasPassed, isCancellable, isDraft, isFailing } from "./count.ts";
 import type { Shown } from "./feeds.ts";
 import { usd, utc, withNames } from "./format.ts";
 import { CLASSES, bandsOf, classOf, gapsOf, isOpen, newestRiskOf, standingOf } from "./standing.ts";
@@ -48,7 +48,8 @@ export function OneVote({ state, now, retry, player, id }: OneVoteProps) {
         <div>
           <Tally vote={vote} now={now} />
           {isLive && <Ballot {...acting} />}
-          {isLive && <Execution {...acting} now={now} />}
+          {isLive &&
+            (isCancellable(vote) ? <Cancellation {...acting} /> : <Execution {...acting} now={now} />)}
           <Timeline vote={vote} now={now} />
           <Voters {...vote} />
           {isLive && <Delegation {...acting} />}
@@ -172,17 +173,17 @@ function Score(vote: VoteState) {
       </p>
       {fixed !== null && (
         <p class="doubt">
-          Its risk score was {whole(fixed.riskBps ?? 0)} when the governor fixed its class. So it needs the
-          votes of a proposal of {CLASSES[fixed.class].words.toLowerCase()}, whatever its score is now.
+          Its risk score was {whole(fixed.riskBps ?? 0)} when its class was fixed. So it needs the votes of a
+          proposal of {CLASSES[fixed.class].words.toLowerCase()}, whatever its score is now.
         </p>
       )}
       {risk?.reason === "exempt" && (
         <p class="doubt">
-          The governor exempts its calls from the risk gate: it needs no extra votes, whatever its score.
+          Its calls are exempt from the risk gate: it needs no extra votes, whatever its score.
         </p>
       )}
       {risk === null && (
-        <p class="soft">This DAO's governor has no risk gate: the warning changes nothing in the vote.</p>
+        <p class="soft">No risk gate applies to this proposal: the warning changes nothing in the vote.</p>
       )}
     </>
   );

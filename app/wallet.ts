@@ -239,10 +239,10 @@ export async function delegate(token: string, named: string | null, sending: Sen
   return to;
 }
 
-/** Queues or executes a proposal. The transaction is tried first, so that one that must fail costs no fee. */
+/** Queues, executes or cancels a proposal. The transaction is tried first, so that one that must fail costs no fee. */
 export async function advance(
   proposal: Proposal,
-  goal: "queued" | "executed",
+  goal: "queued" | "executed" | "canceled",
   transaction: Transaction,
   sending: Sending,
 ): Promise<void> {
@@ -250,18 +250,20 @@ export async function advance(
   const from = await connect(sending);
   const look = async (): Promise<Progress> => {
     const state = await stateOf(proposal, wallet);
-    if (state === goal || state === "executed") return "done";
-    return state === "canceled" || state === "expired" ? "too late" : "open";
+    if (state === goal || (state === "executed" && goal === "queued")) return "done";
+    return state === "canceled" || state === "expired" || state === "executed" ? "too late" : "open";
   };
-  if ((await look()) === "done") throw new BallotError(`It is ${goal} already. Nothing was sent.`);
+  const done = goal === "canceled" ? "cancelled" : goal;
+  const tooLate =
+    goal === "canceled" ? "The proposal was executed first." : "The proposal was cancelled, or has expired.";
+  if ((await look()) === "done") throw new BallotError(`It is ${done} already. Nothing was sent.`);
   await wallet
     .request({ method: "eth_call", params: [{ from, ...transaction }, "latest"] })
     .catch((error: unknown) => {
-      throw new BallotError(`It cannot be ${goal} now. ${sentenceOf(error)}`);
+      throw new BallotError(`It cannot be ${done} now. ${sentenceOf(error)}`);
     });
   const end = await send({ from, ...transaction }, sending, look);
-  if (end !== "done")
-    throw new BallotError(end === "reverted" ? REFUSED : "The proposal was cancelled, or has expired.");
+  if (end !== "done") throw new BallotError(end === "reverted" ? REFUSED : tooLate);
 }
 
 export const switchChain = (wallet: Provider, chainId: number): Promise<unknown> =>

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { describeHalfSeat, findSeatKeys, NO_FILE, seatlessSchema } from "./config/seatless.ts";
 import type { SeatlessConfig } from "./config/seatless.ts";
 import {
-  block,
+  checkGovernors,
   checkPools,
   checkSigner,
   checkWebhooks,
@@ -18,6 +18,7 @@ import {
   ms,
   nodeName,
   poolSchema,
+  proposalKeys,
   repeatedIn,
   seconds,
   storeFile,
@@ -39,7 +40,6 @@ import {
 } from "./lib/schema.ts";
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
-import { fragmentOf } from "./proposals/decode/calls.ts";
 import { deleveragerSchema } from "./jobs/deleverager/settings.ts";
 import { alertsSchema } from "./alerts/settings.ts";
 import { tripwiresSchema } from "./jobs/tripwires/settings.ts";
@@ -73,28 +73,7 @@ const ledgerSchema = z.strictObject({
   shadow: z.strictObject({ address, model: text("the folder of a candidate model") }).optional(),
 });
 
-const SIGNATURE = "a function signature such as setFee(uint256)";
-
-const governorSchema = z.strictObject({
-  governor: address,
-  name: text("the DAO's name"),
-  canceller: address.optional(),
-  fromBlock: block.default(0),
-  treasury: listOf(address, "addresses").default([]),
-  tokens: listOf(z.strictObject({ address, feed: address }), "tokens with their feeds").default([]),
-  verified: listOf(address, "addresses").default([]),
-  established: listOf(address, "addresses").default([]),
-  functions: z
-    .array(text(SIGNATURE).refine((signature) => fragmentOf(signature) !== null, `must be ${SIGNATURE}`))
-    .default([]),
-});
-
-const proposalsSchema = z.strictObject({
-  oracle: address,
-  governors: listOf(governorSchema, "governors").min(1, "must name one governor or more"),
-  freshBlocks: integer(1, 1_000_000, "blocks").default(7_200),
-  sourcify: z.url({ protocol: /^https?$/, error: "must be the URL of a Sourcify server" }).optional(),
-});
+const proposalsSchema = z.strictObject({ oracle: address, ...proposalKeys });
 
 const TRANSPORT_KEY = "file://FILE, an ed25519 private key in PEM";
 
@@ -268,9 +247,7 @@ function checkTogether(config: Config, context: z.core.$RefinementCtx<Config>): 
   }
   if (hasActingRule(tripwires) && (chain.guardian ?? hooks?.guardian) === undefined)
     report(["tripwires"], 'has a rule that acts: name the PauseGuardian in "chain.guardian"');
-  // Twice the same governor would be read, and signed for, under two readings.
-  for (const governor of repeatedIn((proposals?.governors ?? []).map((one) => one.governor)))
-    report(["proposals", "governors"], `names ${governor} twice: list every governor once`);
+  checkGovernors(proposals?.governors ?? [], report);
   checkPools(pools, report);
   checkWebhooks(config, report);
 }

@@ -92,7 +92,7 @@ export class Outbox {
       typeof value === "string" && key !== "event" ? redact(value) : value,
     );
     const note = { turn: ++this.#turn, json };
-    this.#keep(this.#open, subjectOf(fields), isEnd(fields) ? null : note);
+    if (fields.proposal === undefined) this.#keep(this.#open, subjectOf(fields), isEnd(fields) ? null : note);
     if (this.#receiver === null) return;
     for (const oldest of this.#waiting.slice(0, 1 - MOST_WAITING))
       this.#drop(oldest, `It is the oldest of ${MOST_WAITING} that wait.`);

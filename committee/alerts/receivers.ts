@@ -16,6 +16,10 @@ export interface Fields {
   readonly rule?: string;
   /** Of an alert about a health check. */
   readonly check?: string;
+  /** Of an alert about a proposal: its market id, whether it needs a person, and its page in the web app. */
+  readonly proposal?: Hex;
+  readonly isUrgent?: boolean;
+  readonly link?: string;
 }
 
 export interface Alert {
@@ -57,9 +61,12 @@ export function lackOf({ form, url }: Receiver): string | null {
   return null;
 }
 
-/** The same for all alerts about one trip, one blindness or one failing check, from its beginning to its end. */
-export const subjectOf = ({ chainId, pool, asset, rule, check }: Fields): Hex =>
-  id([chainId, pool, asset, rule ?? check].join(" ")) as Hex;
+/**
+ * The same for all alerts about one trip, one blindness or one failing check, from its beginning to its end. Each alert about
+ * a proposal is a subject of its own, because a pager calls only once for a subject.
+ */
+export const subjectOf = ({ chainId, pool, asset, rule, check, proposal, text }: Fields): Hex =>
+  id([chainId, pool, asset, rule ?? check ?? (proposal && `${proposal} ${text}`)].join(" ")) as Hex;
 
 export const isEnd = ({ event }: Fields): boolean =>
   event === "tripwire.cleared" || event === "tripwire.sighted" || event === "check.recovered";
@@ -75,7 +82,7 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
   json: ({ fields }) => fields,
   // docs.slack.dev/messaging/formatting-message-text. Slack itself cuts a text at 40,000 characters.
   slack: (alert) => ({
-    text: lineOf(alert).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;"),
+    text: `${escapeForSlack(lineOf(alert))}${formatLink(alert, (link) => `<${escapeForSlack(link)}>`)}`,
     mrkdwn: false,
     parse: "none",
   }),
@@ -83,15 +90,17 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
   discord: (alert, url) => {
     url.pathname = url.pathname.replace(/\/slack\/?$/, "");
     url.searchParams.set("wait", "true");
-    const code = cut(lineOf(alert).replaceAll("`", "'"), 2_000 - 8);
-    return { content: `\`\`\`\n${code}\n\`\`\``, allowed_mentions: { parse: [] } };
+    const link = formatLink(alert, (page) => `<${page}>`);
+    const code = cut(lineOf(alert).replaceAll("`", "'"), 2_000 - 8 - link.length);
+    return { content: `\`\`\`\n${code}\n\`\`\`${link}`, allowed_mentions: { parse: [] } };
   },
   // core.telegram.org/bots/api#sendmessage
   telegram: (alert, url) => {
-    const text = cut(lineOf(alert), 4_096);
+    const link = formatLink(alert, (page) => page);
+    const text = cut(lineOf(alert), 4_096 - link.length);
     return {
       chat_id: take(url, "chat_id"),
-      text,
+      text: `${text}${link}`,
       entities: [{ type: "pre", offset: 0, length: text.length }],
     };
   },
@@ -103,16 +112,17 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
     payload: {
       summary: cut(fields.text, 1_024),
       source: fields.node,
-      severity: nameOf(fields) === "AssetBlind" ? "warning" : "critical",
+      severity: isUrgent(fields) ? "critical" : "warning",
       timestamp: raisedAt,
       custom_details: fields,
     },
+    ...(fields.link !== undefined && { links: [{ href: fields.link, text: "The proposal" }] }),
   }),
   // prometheus/alertmanager, docs/alerts_api.md. Labels are an alert's identity, so none changes while it lasts.
   alertmanager: (alert) => {
-    const { text, node, chainId, pool, asset, rule, check } = alert.fields;
+    const { text, node, chainId, pool, asset, rule, check, proposal, link } = alert.fields;
     const name = nameOf(alert.fields);
-    const severity = name === "AssetBlind" ? "ticket" : "page";
+    const severity = isUrgent(alert.fields) ? "page" : "ticket";
     const labels = {
       alertname: `Breakwater${name}`,
       severity,
@@ -122,18 +132,22 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
       asset,
       rule,
       check,
+      ...(proposal !== undefined && { proposal, subject: subjectOf(alert.fields) }),
     };
-    return [{ labels, annotations: { summary: text }, ...spanOf(alert) }];
+    return [{ labels, annotations: { summary: text }, generatorURL: link, ...spanOf(alert) }];
   },
 };
 
 /** As in committee/operations/alerts.yml. */
-function nameOf({ event, asset, rule, check }: Fields): string {
+function nameOf({ event, asset, rule, check, proposal }: Fields): string {
   if (event === TEST_EVENT) return "Test";
+  if (proposal !== undefined) return "Proposal";
   if (check !== undefined) return "CannotAct";
   if (rule !== undefined) return "TripwireTripped";
   return asset === undefined ? "TripwiresBlind" : "AssetBlind";
 }
+
+const isUrgent = (fields: Fields): boolean => fields.isUrgent ?? nameOf(fields) !== "AssetBlind";
 
 const MINUTE_MS = 60_000;
 /** So long an alert outlives a node that has died: silence must not pass for an all-clear. */
@@ -143,11 +157,20 @@ function spanOf({ fields, raisedAt }: Alert): { startsAt: string; endsAt: string
   const fromNow = (ms: number) => new Date(Date.now() + ms).toISOString();
   // Alertmanager passes over an end that its own clock has not reached, and keeps the later one.
   if (isEnd(fields)) return { startsAt: fromNow(-MINUTE_MS), endsAt: fromNow(-MINUTE_MS) };
+  // No later alert ends one about a proposal.
+  if (fields.proposal !== undefined) return { startsAt: raisedAt, endsAt: fromNow(60 * MINUTE_MS) };
   return { startsAt: raisedAt, endsAt: fromNow(fields.event === TEST_EVENT ? 5 * MINUTE_MS : FIRING_MS) };
 }
 
 const lineOf = ({ fields: { node, chainId, text }, raisedAt }: Alert): string =>
   `${node}, chain ${chainId}, ${raisedAt.slice(0, 19).replace("T", " ")} UTC: ${text}`;
+
+/** The link is the operator's, so it alone stands outside the plain text, on a line of its own. */
+const formatLink = ({ fields: { link } }: Alert, mark: (link: string) => string): string =>
+  link === undefined ? "" : `\n${mark(link)}`;
+
+const escapeForSlack = (text: string): string =>
+  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 
 /** Never between the two halves of a character. */
 const cut = (text: string, most: number): string =>

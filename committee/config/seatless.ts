@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { MULTICALL } from "../chain/multicall.ts";
 import {
+  checkGovernors,
   checkPools,
   checkSigner,
   checkWebhooks,
@@ -13,6 +14,7 @@ import {
   logLevel,
   nodeName,
   poolSchema,
+  proposalKeys,
   storeFile,
   timingSchema,
 } from "./sections.ts";
@@ -47,7 +49,7 @@ const OPTIONAL_FOR_SEAT = [
   "due",
   "ledger",
   "hooks",
-  "proposals",
+  "proposals.oracle",
   "mirrors",
 ];
 
@@ -90,6 +92,7 @@ const keysSchema = z.strictObject({
   alerts: alertsSchema.optional(),
   tripwires: tripwiresSchema.optional(),
   deleverager: deleveragerSchema.optional(),
+  proposals: z.strictObject(proposalKeys).optional(),
   pools: listOf(poolSchema.extend({ assets: poolSchema.shape.assets.default({}) }), "lending pools").default(
     [],
   ),
@@ -103,13 +106,14 @@ export const seatlessSchema = keysSchema.superRefine(checkTogether);
 export type SeatlessConfig = z.infer<typeof keysSchema>;
 
 function checkTogether(config: SeatlessConfig, context: z.core.$RefinementCtx<SeatlessConfig>): void {
-  const { keys, page, tripwires, deleverager, pools } = config;
+  const { keys, page, tripwires, deleverager, proposals, pools } = config;
   const report: ReportFault = (path, message) => {
     context.addIssue({ code: "custom", path, message });
   };
 
   checkSigner(keys.signer, [deleverager?.keeper], report);
   checkPools(pools, report);
+  checkGovernors(proposals?.governors ?? [], report);
   checkWebhooks(config, report);
 
   if (hasActingRule(tripwires))
@@ -118,8 +122,12 @@ function checkTogether(config: SeatlessConfig, context: z.core.$RefinementCtx<Se
       'has a rule that acts, and only a committee can freeze: without a seat, write "alert"',
     );
   // The page takes the deleverager's pool.
-  if (pools.length === 0 && (tripwires !== undefined || (page !== undefined && deleverager === undefined)))
+  const isPageEmpty = page !== undefined && (deleverager ?? proposals) === undefined;
+  if (pools.length === 0 && (tripwires !== undefined || isPageEmpty))
     report(["pools"], `must name the lending pool for "${tripwires === undefined ? "page" : "tripwires"}"`);
-  if ((deleverager?.keeper ?? tripwires ?? page) === undefined)
-    report([], 'gives a node without a seat nothing to do: add "deleverager.keeper", "tripwires" or "page"');
+  if ((deleverager?.keeper ?? tripwires ?? proposals ?? page) === undefined)
+    report(
+      [],
+      'gives a node without a seat nothing to do: add "deleverager.keeper", "tripwires", "proposals" or "page"',
+    );
 }

@@ -1,8 +1,10 @@
 import { z } from "zod";
+import { APP_URL_PATTERN } from "../lib/command-line/values.ts";
 import { isHex } from "../lib/hex.ts";
 import { LOG_LEVELS } from "../lib/logger.ts";
 import { address, hex, integer, rpcUrl, SIGNER_SCHEME, text } from "../lib/schema.ts";
 import { PROTOCOL_NAMES } from "../pool/protocols.ts";
+import { fragmentOf } from "../proposals/decode/calls.ts";
 import type { WebhookConfig } from "../alerts/settings.ts";
 import type { TripwireSettings } from "../jobs/tripwires/settings.ts";
 
@@ -71,6 +73,32 @@ export const poolSchema = z.strictObject({
   gasUsd: dollars(10_000).default(10),
 });
 
+const SIGNATURE = "a function signature such as setFee(uint256)";
+
+const governorSchema = z.strictObject({
+  governor: address,
+  name: text("the DAO's name"),
+  canceller: address.optional(),
+  fromBlock: block.default(0),
+  treasury: listOf(address, "addresses").default([]),
+  tokens: listOf(z.strictObject({ address, feed: address }), "tokens with their feeds").default([]),
+  verified: listOf(address, "addresses").default([]),
+  established: listOf(address, "addresses").default([]),
+  functions: z
+    .array(text(SIGNATURE).refine((signature) => fragmentOf(signature) !== null, `must be ${SIGNATURE}`))
+    .default([]),
+});
+
+const APP_URL = "the http:// or https:// URL of the web app, without ? and #";
+
+/** The section `proposals`, but for the oracle to which a member reports. */
+export const proposalKeys = {
+  governors: listOf(governorSchema, "governors").min(1, "must name one governor or more"),
+  freshBlocks: integer(1, 1_000_000, "blocks").default(7_200),
+  sourcify: z.url({ protocol: /^https?$/, error: "must be the URL of a Sourcify server" }).optional(),
+  appUrl: text(APP_URL).regex(APP_URL_PATTERN, `must be ${APP_URL}`).optional(),
+};
+
 export const timingSchema = z
   .strictObject({
     pollMs: ms(10, 60_000).default(1_000),
@@ -105,6 +133,15 @@ export function checkPools(pools: readonly z.infer<typeof poolSchema>[], report:
         report(at, `names a Uniswap v4 pool: name that version's contracts in "pools.${i}.uniswapV4"`);
     }
   });
+}
+
+/** Twice the same governor would be read, and signed for, under two readings. */
+export function checkGovernors(
+  governors: readonly z.infer<typeof governorSchema>[],
+  report: ReportFault,
+): void {
+  for (const governor of repeatedIn(governors.map((one) => one.governor)))
+    report(["proposals", "governors"], `names ${governor} twice: list every governor once`);
 }
 
 export function checkWebhooks({ alerts, tripwires }: WebhookConfig, report: ReportFault): void {

@@ -1,3 +1,5 @@
+import type { Review } from "../page/review.ts";
+
 /** `12.3 %` of basis points. */
 export const percent = (bps: number): string => `${(bps / 100).toFixed(1)} %`;
 
@@ -68,3 +70,24 @@ export const RISK_NAMES = {
 /** What steward or guardian did, as the page, the terminal and the log say it. */
 export const actInWords = ({ what, why }: Readonly<Record<"what" | "why", string>>): string =>
   sentence(`${what}: ${why}`);
+
+/** Somebody's text without what would steer a terminal, turn the line round or hide in it. */
+export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, "\uFFFD");
+
+/** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
+export function verdictOf({
+  review,
+  unchecked = [],
+  warnings = [],
+  conditions = [],
+  notKnownYet,
+}: Review): string {
+  const score = `The rules give it ${percent(review.scoreBps)}`;
+  if (review.class !== "Low") return `${review.class}. ${score}.`;
+  if (warnings.length > 0 || conditions.some(({ fault }) => fault))
+    return `Low, but read the warnings. ${score}.`;
+  if (unchecked.length > 0) return `Low, but not all of it was checked. ${score}.`;
+  return notKnownYet === undefined
+    ? `Low. ${score}, and all of it was checked.`
+    : `Low so far. ${score}. Its calls were checked, and the vote itself can still raise its class.`;
+}

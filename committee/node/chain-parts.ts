@@ -13,6 +13,7 @@ import type { Logger } from "../lib/logger.ts";
 import { createMetrics } from "../lib/metrics.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import type { Block } from "../chain/chain-reader.ts";
+import type { ProposalSources } from "./proposal-watch.ts";
 import type { Store } from "../store/sqlite.ts";
 import { openStoreOrMemory, tolerateFailedWrites } from "../store/tolerant.ts";
 import type { TolerantStore } from "../store/tolerant.ts";
@@ -28,6 +29,7 @@ export interface ChainParts {
   readonly store: Store;
   /** Of `deleverager.keeper`. */
   readonly keeperKey?: Key | undefined;
+  readonly proposalSources?: ProposalSources;
 }
 
 /** What all jobs of a node share. */

@@ -4,7 +4,7 @@ import { sleepUnlessAborted } from "../lib/clock.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import { Outbox } from "../alerts/outbox.ts";
 
-/** The checks that fail while a report, a hook call, a freeze or a repayment cannot be made. Tripwires alert by themselves. */
+/** The checks that fail while a report, a hook call, a freeze, a repayment, a cancellation or an alert about a proposal cannot be made. Tripwires alert by themselves. */
 const URGENT_CHECKS: ReadonlySet<string> = new Set([
   "endpoints",
   "head",
@@ -18,6 +18,8 @@ const URGENT_CHECKS: ReadonlySet<string> = new Set([
   "hooks",
   "vaults",
   "deleverager",
+  "watch",
+  "canceller",
 ]);
 
 /** The checks are read by the clock, because a node without new blocks must alert too. */
@@ -57,6 +59,7 @@ export class CheckAlerts implements NodeJob {
     this.#deps = deps;
     this.#node = node;
     this.#outbox = node.running.tripwires?.outbox ?? new Outbox({ ...deps, signal: this.#stop.signal });
+    node.running.outbox = this.#outbox;
 
     // What an earlier run told is still open at a pager, so this run tells its end.
     const now = deps.clock.now();

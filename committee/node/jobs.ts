@@ -1,3 +1,5 @@
+import type { Outbox } from "../alerts/outbox.ts";
+import type { ProposalWatch } from "./proposal-watch.ts";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
@@ -33,7 +35,14 @@ export interface NodeView {
   readonly head: Block | null;
   readonly chainHealth: ChainHealth;
   /** Jobs that others read from. Each is set by its row, so read it when it is needed. */
-  readonly running: { tripwires?: TripwireKeeper; keeper?: ProtectionKeeper };
+  readonly running: {
+    tripwires?: TripwireKeeper;
+    keeper?: ProtectionKeeper;
+    watch?: ProposalWatch;
+    outbox?: Outbox;
+  };
+  /** Of the public page; null where there is none. */
+  readonly pageAddress: string | null;
   checks(): readonly HealthCheck[];
   /** Tells all jobs that a round has ended. */
   endRound(record: RoundRecord): void;
@@ -78,6 +87,8 @@ const IN_PUBLIC: Readonly<Record<string, { readonly advice: string }>> = {
   store: { advice: "This node cannot write to its database." },
   sending: { advice: "This node's transactions do not reach the chain." },
   deleverager: { advice: "This node's keeper may not repay every loan that is due." },
+  watch: { advice: "This node cannot read every proposal." },
+  canceller: { advice: "This node may not cancel a proposal that missed its raised quorum." },
 };
 
 /** The checks as the page may show them: where the signer stands and what the keeper holds is not public. */

@@ -1,6 +1,7 @@
 import { keepComparing } from "../chain/heads.ts";
 import { CheckAlerts } from "./check-alerts.ts";
 import type { Config } from "../config.ts";
+import { CancelKeeper } from "../jobs/governance/cancel.ts";
 import { assembleProposals } from "../jobs/governance/proposal-keeper.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
@@ -12,6 +13,8 @@ import { assembleNetwork } from "../consensus/network/exchange.ts";
 import { openPage } from "../page/state.ts";
 import { assemble } from "./parts.ts";
 import type { NodeDeps, NodeParts } from "./parts.ts";
+import { ProposalWatch } from "./proposal-watch.ts";
+import { createBookReader } from "../proposals/simulation/loans.ts";
 import { RoundKeeper } from "../jobs/rounds/round-keeper.ts";
 import { RunningNode } from "./running-node.ts";
 import { Membership } from "./seat.ts";
@@ -52,6 +55,7 @@ export const MEMBER_JOBS = {
       status: () => ({ proposals: proposals.state.proposals }),
       close: () => proposals.close(),
     },
+  watch: watchGatedGovernors,
   mirrors: compareMirrorHeads,
   alerts: ({ deps }, node) => new CheckAlerts(deps, node),
   page: ({ deps, rounds }, node) =>
@@ -62,6 +66,7 @@ export const MEMBER_JOBS = {
         checks: () => listPublicChecks(node),
         lastRound: () => rounds.last,
         tripwires: () => node.running.tripwires?.state,
+        watched: () => node.running.watch?.watched,
       }),
     ),
 } satisfies Readonly<Record<string, OpenJob<Seat>>>;
@@ -106,6 +111,17 @@ function openSeat(deps: NodeDeps, parts: NodeParts, node: NodeView): Seat {
       node.endRound(record);
     }),
   };
+}
+
+/** A governor that does not know of its gate cannot announce or enforce the raised quorum, so members do both. */
+function watchGatedGovernors({ deps }: Seat, node: NodeView): NodeJob | null {
+  const governors = deps.config.proposals?.governors.filter(({ canceller }) => canceller !== undefined) ?? [];
+  if (governors.length === 0) return null;
+
+  return new ProposalWatch(deps, node, governors, {
+    readBook: createBookReader(deps.contexts.pools),
+    openCancelKeeper: (signal) => new CancelKeeper(deps, signal),
+  });
 }
 
 function openVaults({ deps }: Seat): NodeJob | null {

@@ -8,6 +8,7 @@ import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.t
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
 import { RemoteKey } from "../lib/keys/keys.ts";
 import { openSeatlessPage } from "../page/seatless.ts";
+import { ProposalWatch } from "./proposal-watch.ts";
 import { RunningNode } from "./running-node.ts";
 
 export type SeatlessDeps = ChainDeps<SeatlessConfig>;
@@ -18,6 +19,8 @@ const SEATLESS_JOBS = {
   signer: checkSigner,
   tripwires: (deps, node) => openTripwires(deps, node),
   deleverager: openKeeper,
+  watch: (deps, node) =>
+    deps.config.proposals ? new ProposalWatch(deps, node, deps.config.proposals.governors) : null,
   alerts: (deps, node) => new CheckAlerts(deps, node),
   page: (deps, node) =>
     servePage(() =>
@@ -26,6 +29,7 @@ const SEATLESS_JOBS = {
         keeper: node.running.keeper,
         checks: () => listPublicChecks(node),
         tripwires: () => node.running.tripwires?.state,
+        watched: () => node.running.watch?.watched,
       }),
     ),
 } satisfies Readonly<Record<string, OpenJob<SeatlessDeps>>>;

@@ -3,7 +3,7 @@ import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import { createLoanRoute } from "./borrower/answers.ts";
 import type { LoanRouteDeps } from "./borrower/answers.ts";
 import { UNJUDGED } from "./borrower/loans.ts";
-import type { PageState } from "./types.ts";
+import type { PageState, WatchedVotes } from "./types.ts";
 
 /** What the page shows of a node without a seat on a committee. */
 export interface SeatlessPageDeps extends LoanRouteDeps {
@@ -14,13 +14,14 @@ export interface SeatlessPageDeps extends LoanRouteDeps {
   /** As the public may see them. */
   readonly checks: () => readonly HealthCheck[];
   readonly tripwires?: () => PageState["tripwires"];
+  readonly watched?: () => WatchedVotes | undefined;
 }
 
 const LONGEST_MS = 15_000;
 /** However many ask, the newest block is read once in this time. */
 const HEAD_MS = 2_000;
 
-/** Serves "My loan" and the tripwires' alerts; null where the configuration asks for no page. */
+/** Serves "My loan", the votes and the tripwires' alerts; null where the configuration asks for no page. */
 export async function openSeatlessPage(deps: SeatlessPageDeps): Promise<StatusServer | null> {
   const { page } = deps.config;
   if (page === undefined) return null;
@@ -39,18 +40,38 @@ function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageSt
   const { chain, pools, deleverager } = deps.config;
   const readBlock = createBlockReader(deps);
 
-  return async () => ({
-    chainId: chain.chainId,
-    block: await readBlock(),
-    seatless: { hasLoans: pools.length > 0 || deleverager !== undefined },
-    committee: { members: 0, needed: 0, maxAgeSeconds: 0, round: null, seats: [], checks: deps.checks() },
-    markets: [],
-    votes: [],
-    missingVotes: "This node has no seat on a committee, so it knows of no votes.",
-    acts: [],
-    outcomes: null,
-    tripwires: deps.tripwires?.(),
-  });
+  return async () => {
+    const watched = deps.watched?.();
+
+    return {
+      chainId: chain.chainId,
+      block: await readBlock(),
+      seatless: {
+        hasLoans: pools.length > 0 || deleverager !== undefined,
+        ...(watched && { hasVotes: true }),
+      },
+      committee: { members: 0, needed: 0, maxAgeSeconds: 0, round: null, seats: [], checks: deps.checks() },
+      markets: [],
+      ...(await listVotes(watched)),
+      acts: [],
+      outcomes: null,
+      tripwires: deps.tripwires?.(),
+    };
+  };
+}
+
+async function listVotes(
+  watched: WatchedVotes | undefined,
+): Promise<Pick<PageState, "votes" | "missingVotes">> {
+  if (watched === undefined)
+    return { votes: [], missingVotes: "This node has no seat on a committee, so it knows of no votes." };
+
+  // A node that watches nothing does not load the scores.
+  const { UNREAD_VOTES, openFirst } = await import("./vote.ts");
+  return {
+    votes: watched.votes.toSorted(openFirst),
+    ...(!watched.isComplete && { missingVotes: UNREAD_VOTES }),
+  };
 }
 
 /** A block that is old says so itself: better than none, where no endpoint answers. */

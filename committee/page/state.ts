@@ -19,7 +19,7 @@ import { createHistoryReader, createPastReader } from "./past.ts";
 import type { PastReader } from "./past.ts";
 import { readShadow } from "./shadow.ts";
 import { attendanceOf } from "./types.ts";
-import type { CommitteeState, PageState } from "./types.ts";
+import type { CommitteeState, PageState, WatchedVotes } from "./types.ts";
 import { createVotesReader } from "./votes.ts";
 
 /** What the page shows of a running node. */
@@ -29,6 +29,7 @@ interface PageDeps extends NodeDeps {
   /** The node's own. */
   readonly keeper?: LoanKeeper | undefined;
   readonly tripwires?: () => PageState["tripwires"];
+  readonly watched?: () => WatchedVotes | undefined;
 }
 
 /** Serves the public page; null where the configuration asks for none. */
@@ -73,7 +74,9 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     const [round, checks] = [deps.lastRound(), deps.checks()];
     if (round !== null && round.scores.length > 0) scored = round;
     const past = readPast();
-    const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null]);
+    const watched = deps.watched?.();
+    const news = watched?.votes.map(({ marketId, state, tally }) => [marketId, state, tally]);
+    const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null, news]);
     const tripwires = deps.tripwires?.();
     if (last?.key === key)
       return { ...last.state, tripwires, ...(await readActs(block, last.state.markets, roster.roundLength)) };
@@ -92,7 +95,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       block: { number: Number(block.number), hash: block.hash, time: Number(block.timestamp) },
       committee: { ...committee, checks },
       markets,
-      votes: await readVotes(block, markets, at),
+      votes: await readVotes(block, markets, at, watched),
       ...missingIn(config, checks),
       ...(await readActs(block, markets, roster.roundLength)),
       outcomes: past && outcomesOf([...past.values()]),

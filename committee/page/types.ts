@@ -29,8 +29,8 @@ export interface PageState {
   readonly tripwires?: TripwiresState | undefined;
   /** Left out where the node runs no candidate model. */
   readonly shadow?: ShadowState | undefined;
-  /** Set by a node without a seat, which knows no members, markets or votes. `hasLoans`: /api/loan reads some pool. */
-  readonly seatless?: { readonly hasLoans: boolean };
+  /** Set by a node without a seat, which knows no members or markets. It reads some pool's loans, or some governor's votes. */
+  readonly seatless?: { readonly hasLoans: boolean; readonly hasVotes?: boolean };
 }
 
 /** Forecasts of price falls whose time is over, of all markets together. */
@@ -197,7 +197,7 @@ export interface VoteState {
   readonly opensAt: number;
   readonly closesAt: number;
   readonly tally: TallyState;
-  /** Null where the governor has no risk gate. */
+  /** Null where no risk gate applies to it. */
   readonly risk: RiskState | null;
   /** The committee's newest score of it; null as long as there is none. */
   readonly score: ScoreState | null;
@@ -223,11 +223,16 @@ export interface VoteState {
   readonly conditions?: readonly ConditionState[];
   /** What to send to the governor to queue it, and to execute it; `queue` is null where there is no timelock. */
   readonly steps?: { readonly queue: Hex | null; readonly execute: Hex; readonly value: string } | null;
+  /**
+   * Set where a RiskCanceller gates it: the governor itself asks only for `tally.neededWithoutGate`, and this transaction
+   * cancels the proposal if it is queued with less than `tally.needed`. `data` is null where it would be too large.
+   */
+  readonly cancel?: { readonly to: Hex; readonly data: Hex | null };
   /** From when a queued proposal can be executed. */
   readonly executableAt?: number | null;
   /** Where no committee scored it: what the same rules say. */
   readonly review?: { readonly class: RiskClass; readonly scoreBps: number };
-  /** Of a draft: where the tool that sends it sends something else than the file seems to say. */
+  /** What its score does not show, such as a draft that is sent otherwise than its file seems to say. */
   readonly warnings?: readonly string[];
   readonly createdAt?: number;
   /** The timelock's wait before an execution, without what the gate adds; null where no timelock says. */
@@ -238,6 +243,14 @@ export interface VoteState {
     readonly asOf: number;
     readonly largest: readonly VoterState[];
   } | null;
+}
+
+/** What a node's watch of governors knows. */
+export interface WatchedVotes<Vote extends VoteState = VoteState> {
+  readonly votes: readonly Vote[];
+  readonly cancellers: readonly Hex[];
+  /** Whether `votes` has every proposal that is under way. */
+  readonly isComplete: boolean;
 }
 
 export interface VoterState {

@@ -1,5 +1,13 @@
 import { id as hashOfText } from "ethers";
 import type { PinnedRpc } from "../chain/rpc.ts";
+import {
+  encodeCancel,
+  findCanceller,
+  isTooLargeToCancel,
+  readRisk,
+  revokesCanceller,
+} from "../proposals/chain/canceller.ts";
+import type { ProposalCalls, ProposalRisk } from "../proposals/chain/canceller.ts";
 import { readTimepoints } from "../proposals/chain/clock.ts";
 import { bravoAbi, readCount, readCounting } from "../proposals/chain/dialects.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
@@ -11,7 +19,7 @@ import { conditionAbi, governorAbi, oracleAbi, votesAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
-import { readEach, readOptionalViews, silence } from "../chain/views.ts";
+import { readEach, readOptionalViews, readView, silence } from "../chain/views.ts";
 import { SCORE_KINDS } from "../scoring/scores/table.ts";
 import { toScore } from "./markets.ts";
 import { RISK_CLASSES, RISK_REASONS, VOTE_STATES } from "./types.ts";
@@ -76,24 +84,25 @@ export type Governor = Awaited<ReturnType<typeof readGovernor>>;
 /**
  * The same as it stands on the chain; null where the governor does not know it.
  * @param oracle the one that score conditions should ask, where that is known
+ * @param calls as the governor's event has them. The snapshot lacks those of a very long proposal.
  */
 export async function readVote(
   vote: VoteState,
   snapshot: ProposalSnapshot,
-  { times, timelock, bands, counting }: Governor,
+  { times, timelock, canceller, bands, counting }: Governor,
   at: PinnedReader,
   oracle?: Hex,
+  calls: ProposalCalls = listCalls(snapshot),
 ): Promise<VoteState | null> {
   const { governor, tally, token } = vote;
   const id = BigInt(vote.id);
   const views = [
     governorAbi.at(governor).state(id),
     governorAbi.at(governor).proposalDeadline(id),
-    governorAbi.at(governor).proposalRisk(id),
     governorAbi.at(governor).proposalEta(id),
     votesAbi.at(token ?? governor).decimals(),
   ] as const;
-  const [[state, deadline, gate, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
+  const [[state, deadline, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
     readOptionalViews(views, at),
     readCount(governor, id, at),
     readConditions(snapshot, at, oracle),
@@ -101,9 +110,15 @@ export async function readVote(
   if (state === null) return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
 
-  if (gate === null && bands !== null) throw silence(views[2]);
+  const gate = await readRisk({ governor, canceller }, calls, at);
+  if (gate === null && bands !== null && canceller === null)
+    throw silence(governorAbi.at(governor).proposalRisk(id));
+
   return {
     ...vote,
+    ...(canceller !== null &&
+      timelock !== null &&
+      describeCanceller(vote, calls, { canceller, timelock }, gate)),
     conditions,
     state: VOTE_STATES[Number(state)] ?? "unknown",
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,
@@ -123,6 +138,40 @@ export async function readVote(
     risk: gate && riskOf(gate, bands),
     steps: stepsOf(snapshot, governor, timelock !== null || bravoEta !== null, bravoEta !== null),
     executableAt: Number(eta ?? bravoEta) || null,
+  };
+}
+
+function listCalls({ id, actions, description }: ProposalSnapshot): ProposalCalls {
+  return {
+    id: BigInt(id),
+    targets: actions?.map(({ target }) => target) ?? [],
+    values: actions?.map(({ value }) => value) ?? [],
+    calldatas: actions?.map(calldataOf) ?? [],
+    descriptionHash: hashOfText(description ?? "") as Hex,
+  };
+}
+
+/** How a proposal is cancelled, and what voters must know where it touches the canceller or escapes it. */
+function describeCanceller(
+  { names, warnings = [] }: VoteState,
+  calls: ProposalCalls,
+  { canceller, timelock }: Readonly<Record<"canceller" | "timelock", Hex>>,
+  gate: ProposalRisk | null,
+): Pick<VoteState, "names" | "warnings" | "cancel"> {
+  const isGated = gate !== null && RISK_REASONS[Number(gate.reason)] !== "exempt";
+  const isTooLarge = calls.targets.length === 0 || isTooLargeToCancel(canceller, calls);
+  const found = trueOf([
+    revokesCanceller(canceller, timelock, calls) &&
+      "It removes the risk gate. After that, every proposal passes at the normal quorum, also one that is under way now.",
+    isGated &&
+      isTooLarge &&
+      "It is too large for an ordinary transaction, so nodes cannot cancel it even if it misses its quorum.",
+  ]);
+
+  return {
+    names: { ...names, [canceller]: "the risk gate" },
+    ...(found.length > 0 && { warnings: [...warnings, ...found] }),
+    ...(isGated && { cancel: { to: canceller, data: isTooLarge ? null : encodeCancel(canceller, calls) } }),
   };
 }
 
@@ -199,6 +248,9 @@ function stepsOf(
   return { queue: hasTimelock ? encode("queue") : null, execute: encode("execute"), value: value.toString() };
 }
 
+export const UNREAD_VOTES =
+  "This node has not read every proposal just now: some may be missing here, or out of date.";
+
 const isOpen = ({ state }: VoteState): boolean => ["pending", "active", "unknown"].includes(state);
 const concernOf = ({ score, review }: VoteState): number =>
   score === null ? (review?.scoreBps ?? 0) : score.scoreBps + score.spreadBps;
@@ -215,28 +267,35 @@ interface Bands {
   readonly strictFrom: bigint;
 }
 
-/** What all of a governor's votes have in common. */
-export async function readGovernor(governor: Hex, block: Block, at: PinnedRpc) {
+/**
+ * What all of a governor's votes have in common.
+ * @param cancellers contracts of which one may gate it
+ */
+export async function readGovernor(
+  governor: Hex,
+  block: Block,
+  at: PinnedRpc,
+  cancellers: readonly (Hex | undefined)[] = [],
+) {
   const views = [governorAbi.at(governor).riskSettings(), governorAbi.at(governor).timelock()] as const;
-  const [[bands, timelock], times, counting] = await Promise.all([
+  const [[ownBands, timelock], times, counting] = await Promise.all([
     readOptionalViews(views, at),
     readTimepoints(governor, block, at),
     readCounting(governor, at),
   ]);
+
+  const canceller = await findCanceller(governor, timelock, cancellers, at);
   return {
     times,
     counting,
     timelock,
-    bands,
+    canceller,
+    bands: canceller === null ? ownBands : await readView(governorAbi.at(canceller).riskSettings(), at),
   };
 }
 
-type RiskTuple = Readonly<
-  Record<"class" | "reason" | "score" | "spread" | "quorumRequired" | "extraDelay", bigint>
-> & { readonly isFinal: boolean };
-
 /** The gate's view of a proposal. */
-function riskOf(gate: RiskTuple, bands: Bands | null): RiskState {
+function riskOf(gate: ProposalRisk, bands: Bands | null): RiskState {
   const reason = RISK_REASONS[Number(gate.reason)] ?? "no-score-in-time";
   return {
     class: RISK_CLASSES[Number(gate.class)] ?? "Strict",

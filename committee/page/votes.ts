@@ -9,7 +9,7 @@ import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import { readOptionalViews } from "../chain/views.ts";
 import type { NodeDeps } from "../node/parts.ts";
 import { toScore } from "./markets.ts";
-import type { MarketState, VoteState } from "./types.ts";
+import type { MarketState, VoteState, WatchedVotes } from "./types.ts";
 import { openFirst, readGovernor, readVote, voteOf } from "./vote.ts";
 import type { Governor } from "./vote.ts";
 
@@ -27,9 +27,13 @@ type VotesReader = (
   block: Block,
   markets: readonly MarketState[],
   at: PinnedRpc,
+  watched?: WatchedVotes,
 ) => Promise<readonly VoteState[]>;
 
-/** Reads the proposals that this node scored: their words from its store, their votes and their class from the chain. */
+/**
+ * Reads the proposals that this node scored: their words from its store, their votes and their class from the chain.
+ * A proposal that it watches is listed before its first score too, because an alert has linked to it.
+ */
 export function createVotesReader({ store, config }: NodeDeps): VotesReader {
   const { chain, proposals } = config;
   if (proposals === undefined) return () => Promise.resolve([]);
@@ -51,11 +55,15 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
     return scored;
   };
 
-  return async (block, markets, at) => {
+  return async (block, markets, at, watched) => {
+    const cancellers = [
+      ...proposals.governors.map(({ canceller }) => canceller),
+      ...(watched?.cancellers ?? []),
+    ];
     const marketNames = Object.fromEntries(markets.map(({ id, name }) => [id, name]));
     const governors = new Map<Hex, Promise<Governor>>();
     const read = async ({ vote, snapshot }: Scored): Promise<VoteState | null> => {
-      const governor = governors.get(vote.governor) ?? readGovernor(vote.governor, block, at);
+      const governor = governors.get(vote.governor) ?? readGovernor(vote.governor, block, at, cancellers);
       governors.set(vote.governor, governor);
       const [live, [score]] = await Promise.all([
         governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle)),
@@ -65,6 +73,9 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
     };
     const found = store.scoredProposals(MOST_VOTES).flatMap((id) => newestOf(id) ?? []);
     const votes = await Promise.all(found.map(read));
-    return votes.filter((vote) => vote !== null).sort(openFirst);
+    const unscored = watched?.votes.filter(
+      ({ marketId }) => !found.some(({ vote }) => vote.marketId === marketId),
+    );
+    return [...votes.filter((vote) => vote !== null), ...(unscored ?? [])].sort(openFirst);
   };
 }

@@ -1,5 +1,4 @@
-/** Somebody's text without what would steer a terminal, turn the line round or hide in it. */
-export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, "\uFFFD");
+export { printable } from "../../committee/lib/words.ts";
 
 /** `40 s`, `12 min`, `3.5 h`. */
 export function duration(ms: number): string {

@@ -1,5 +1,14 @@
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { ADDRESS, FILE, FOLDER, oneOf, text, whole } from "../../committee/lib/command-line/values.ts";
+import { WEBHOOK } from "../../committee/commands/options.ts";
+import {
+  ADDRESS,
+  APP_URL_PATTERN,
+  FILE,
+  FOLDER,
+  oneOf,
+  text,
+  whole,
+} from "../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../committee/lib/command-line/values.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { KEY, URL_OF_ENDPOINT } from "../deploy/commands.ts";
@@ -16,6 +25,10 @@ const TOKEN: ValueKind<{ readonly address: Hex; readonly feed: Hex }> = {
 /** How both commands read a DAO. */
 const reading = {
   governor: { value: ADDRESS, about: "an OpenZeppelin Governor or a Governor Bravo" },
+  canceller: {
+    value: ADDRESS,
+    about: "the RiskCanceller that gates it (default the one that a proposal has activated)",
+  },
   treasury: {
     value: ADDRESS,
     repeats: true,
@@ -37,11 +50,14 @@ const reading = {
   json: { about: "one JSON object on standard output instead of text" },
 } as const;
 
+/** Links in alerts must outlast a restart, so a watch does not take any free port. */
+export const WATCH_PORT = 7_320;
+
 export const reviewCommand = defineCommand({
   call: "npx breakwater review",
   about: `Says what a proposal changes and how risky it is, by the rules that a committee applies. It needs no committee, no
 deployment and no key. Without an ID it reviews every proposal that is under way. A FILE is a draft: calls.json, or a file of
-Safe's Transaction Builder. docs/governance.md explains the verdict.`,
+Safe or Tally. With --watch it keeps running, and alerts about every proposal. docs/governance.md explains the verdict.`,
   words: "[ID | FILE]",
   options: {
     rpc: {
@@ -55,11 +71,24 @@ Safe's Transaction Builder. docs/governance.md explains the verdict.`,
     },
     markdown: { about: "Markdown on standard output, for a forum" },
     page: { about: "serve the web app on this machine, until Ctrl-C" },
-    port: { value: whole(0, 65_535), about: "of the web app (default any that is free)" },
+    port: {
+      value: whole(0, 65_535),
+      about: `of the web app (default any that is free; ${WATCH_PORT} with --watch)`,
+    },
+    "fail-from": {
+      value: oneOf("CLASS", ["Low", "Elevated", "Strict"]),
+      about: "exit with 3 if a proposal has this class or a worse one",
+    },
+    watch: { about: "alert about every proposal and serve the web app, until Ctrl-C" },
+    webhook: { value: WEBHOOK, about: "where --watch posts its alerts: Slack, Discord, Telegram and others" },
+    "app-url": {
+      value: text("URL", "the http:// or https:// URL of the web app, without ? and #", APP_URL_PATTERN),
+      about: "where the readers of alerts reach the web app (default this machine)",
+    },
   },
   example: "--rpc https://… --governor 0xc0Da02939E1441F497fd74F78cE7Decb17B66529 289",
   read: (values, [word, ...more]) => {
-    const { rpc, governor, json, markdown, page, port, executor } = values;
+    const { rpc, governor, json, markdown, page, port, executor, watch } = values;
     const id = /^(\d{1,78}|0x[0-9a-f]{1,64})$/i.test(word ?? "") ? BigInt(word ?? 0) : undefined;
     const file = id === undefined ? word : undefined;
     if (more.length > 0) throw new UsageError("Name one proposal or one file");
@@ -68,7 +97,18 @@ Safe's Transaction Builder. docs/governance.md explains the verdict.`,
     if (rpc === undefined && governor !== undefined) throw new UsageError("--governor needs --rpc");
     if ([json, markdown, page].filter(Boolean).length > 1)
       throw new UsageError("Choose one of --json, --markdown and --page");
-    if (port !== undefined && !page) throw new UsageError("--port goes with --page only");
+    if (port !== undefined && !page && !watch)
+      throw new UsageError("--port goes with --page or --watch only");
+    if (!watch && (values.webhook ?? values["app-url"]) !== undefined)
+      throw new UsageError("--webhook and --app-url go with --watch only");
+    if (watch && (word !== undefined || markdown))
+      throw new UsageError(
+        "--watch follows all proposals of the governor: name no ID, no file and no --markdown",
+      );
+    if ((watch || page) && values["fail-from"] !== undefined)
+      throw new UsageError("--fail-from does not go with --watch or --page, which never end by themselves");
+    if (values.canceller !== undefined && governor === undefined)
+      throw new UsageError("--canceller needs --governor");
     if (executor !== undefined && file === undefined)
       throw new UsageError("--executor goes with a draft only");
     return { ...values, id, file };
@@ -119,4 +159,5 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
 
 export type ReviewOptions = ReturnType<typeof reviewCommand.read>;
 export type ProposeOptions = ReturnType<typeof proposeCommand.read>;
-export type ReadingOptions = Pick<ReviewOptions, keyof typeof reading>;
+export type ReadingOptions = Pick<ReviewOptions, Exclude<keyof typeof reading, "canceller">> &
+  Partial<Pick<ReviewOptions, "canceller">>;

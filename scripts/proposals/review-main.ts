@@ -1,6 +1,7 @@
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/chain/chain-reader.ts";
-import type { PageState } from "../../committee/page/types.ts";
+import { findClass, isAtLeast } from "../../committee/jobs/governance/news.ts";
+import type { PageState, RiskClass } from "../../committee/page/types.ts";
 import { openChain } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
@@ -27,6 +28,11 @@ export async function main(options: ReviewOptions): Promise<void> {
   const draft = options.file === undefined ? undefined : readDraftFile(options.file);
   const chain = options.rpc === undefined ? undefined : await openChain(options.rpc, options.multicall);
   try {
+    if (options.watch && chain !== undefined && options.governor !== undefined) {
+      await (await import("./watch.ts")).watch(chain, options.governor, options);
+      return;
+    }
+
     const offline = { chainId: null, block: null, proposals: draft && !chain ? [reviewCalls(draft)] : [] };
     const review = chain ? await reviewerOf(chain, draft, options) : () => Promise.resolve(offline);
     const reviews: Reviews = await review();
@@ -35,9 +41,23 @@ export async function main(options: ReviewOptions): Promise<void> {
     if (options.page) await serve(reviews, review, options.port ?? 0);
     else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
     if (missing !== undefined && !options.page) throw new ReviewError(missing);
+    if (options["fail-from"] !== undefined) failFrom(options["fail-from"], proposals);
   } finally {
     chain?.rpc.close();
   }
+}
+
+/** 1 says that the review failed, and 2 that the command line is wrong. */
+const EXIT_RISKY = 3;
+
+function failFrom(least: RiskClass, proposals: readonly Review[]): void {
+  const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
+  if (count === 0) return;
+
+  say(
+    `${count === 1 ? "1 proposal is" : `${count} proposals are`} ${least}${least === "Strict" ? "" : " or worse"}.`,
+  );
+  process.exitCode = EXIT_RISKY;
 }
 
 const toJson = ({ chainId, block, proposals, missing }: Reviews): string =>

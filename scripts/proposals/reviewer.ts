@@ -1,28 +1,24 @@
 import { join } from "node:path";
-import { ZeroHash, toBeHex } from "ethers";
+import { ZeroHash } from "ethers";
 import type { GovernorConfig } from "../../committee/config.ts";
 import { readDao } from "../../committee/proposals/chain/dao.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
 import { historyOf } from "../../committee/proposals/chain/governor-log.ts";
 import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
 import { readPayload, withinLimits } from "../../committee/proposals/chain/payload.ts";
-import { EXAMPLE_BANDS, classOf, scoreProposal } from "../../committee/proposals/score.ts";
-import type { ProposalScore } from "../../committee/proposals/score.ts";
 import { draftSnapshot } from "../../committee/proposals/snapshot.ts";
-import type { ProposalAction, ProposalSnapshot } from "../../committee/proposals/snapshot.ts";
+import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { createPublished } from "../../committee/proposals/chain/published.ts";
 import { createSimulator } from "../../committee/proposals/chain/simulate.ts";
-import type { Simulator } from "../../committee/proposals/chain/simulate.ts";
-import { takeProposalSnapshot, titleOf } from "../../committee/proposals/chain/snapshot.ts";
+import { titleOf } from "../../committee/proposals/chain/snapshot.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { MARKET_KIND, marketIdOf } from "../../committee/chain/roster.ts";
 import { readOptionalView } from "../../committee/chain/views.ts";
-import type { VoteState } from "../../committee/page/types.ts";
-import { readConditions, readGovernor, readVote, voteOf } from "../../committee/page/vote.ts";
-import type { Governor } from "../../committee/page/vote.ts";
+import { examineProposal, judge } from "../../committee/page/review.ts";
+import type { Review } from "../../committee/page/review.ts";
+import { readConditions, readGovernor, voteOf } from "../../committee/page/vote.ts";
 import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import type { ReadingOptions } from "./commands.ts";
@@ -50,38 +46,7 @@ export interface Draft {
   readonly warnings?: readonly string[];
 }
 
-export interface Review extends VoteState, Pick<ProposalScore, "contributions"> {
-  readonly review: NonNullable<VoteState["review"]>;
-  /** Of a draft for a governor: what may still change its class, a sentence each. */
-  readonly notKnownYet?: readonly string[];
-}
-
-/** Where the calls, the votes or the voting power cannot be read, a committee's score fixes no class either. */
-const DEGRADED =
-  "The calls, their simulation, the votes or the voting power could not be read: a gate would keep this proposal Strict.";
-
-function judged(
-  vote: VoteState,
-  snapshot: ProposalSnapshot,
-  bands: Governor["bands"],
-  isDegraded = false,
-): Review {
-  const { scoreBps, contributions } = scoreProposal(snapshot);
-  const own = bands && {
-    elevatedFromBps: Number(bands.elevatedFrom),
-    strictFromBps: Number(bands.strictFrom),
-  };
-  const review = {
-    scoreBps,
-    class: snapshot.actions === null ? "Strict" : classOf(scoreBps, own ?? EXAMPLE_BANDS),
-  } as const;
-  return {
-    ...vote,
-    review,
-    contributions,
-    unchecked: [...(vote.unchecked ?? []), ...(isDegraded ? [DEGRADED] : [])],
-  };
-}
+export type { Review };
 
 const textOf = ({ description }: Draft) => ({
   description,
@@ -103,7 +68,7 @@ export function reviewCalls(draft: Draft): Review {
     observedAt: Math.floor(Date.now() / 1_000),
     ...textOf(draft),
   });
-  return judged(
+  return judge(
     { ...voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), ...warningsOf(draft) },
     snapshot,
     null,
@@ -112,8 +77,6 @@ export function reviewCalls(draft: Draft): Review {
 
 /** A node's default. */
 const FRESH_BLOCKS = 7_200n;
-
-const NO_SIMULATOR: Simulator = Object.assign(() => Promise.resolve(null), { hasFailed: () => false });
 
 /**
  * Reads a DAO as a node with these settings does.
@@ -144,6 +107,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       governor,
       name: typeof name === "string" && name !== "" ? name.slice(0, 60) : governor,
       fromBlock: 0,
+      canceller: options.canceller && lowerHex(options.canceller),
       treasury: options.treasury.map(lowerHex),
       tokens: options.token.map(({ address, feed }) => ({
         address: lowerHex(address),
@@ -160,22 +124,16 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       );
     if (config.tokens.length > 0 && dao.treasury === null)
       throw new ReviewError("A token of the treasury, or its feed, does not answer: check --token.");
+    if (config.canceller !== undefined && dao.canceller !== config.canceller)
+      throw new ReviewError(
+        `${config.canceller} does not gate ${governor} now: it needs the timelock's CANCELLER_ROLE and its activation. Correct --canceller, or leave it out.`,
+      );
     return dao;
   }
 
   async function reviewProposal(proposal: CreatedProposal, dao: Dao): Promise<Review> {
-    const terms = await readGovernor(governor, dao.block, dao.at);
-    // What was executed has changed the state that it would be run on.
-    const run = dao.history.executed.has(proposal.id) ? NO_SIMULATOR : simulate;
-    const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, { published });
-    const vote = voteOf(
-      snapshot,
-      governor,
-      marketIdOf(chainId, MARKET_KIND.Proposal, governor, toBeHex(proposal.id, 32)),
-    );
-    const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
-    const live = (await readVote(vote, snapshot, terms, dao.at)) ?? unknown;
-    return judged({ ...live, token: dao.votesAt }, snapshot, terms.bands, degraded);
+    const readReview = await examineProposal(proposal, dao, { simulate, published });
+    return readReview(dao);
   }
 
   async function reviewDraft(
@@ -207,13 +165,13 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       ...warningsOf(draft),
       conditions: await readConditions(snapshot, at),
     };
-    const { bands } = await readGovernor(governor, block, at);
+    const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
     return {
-      ...judged(vote, snapshot, bands, simulate.hasFailed({ governor, proposalId: place.id })),
+      ...judge(vote, snapshot, bands, simulate.hasFailed({ governor, proposalId: place.id })),
       ...(notKnownYet.length > 0 && { notKnownYet }),
       reverts: snapshot.simulation?.reverts != null,
     };
   }
 
-  return { read, reviewProposal, reviewDraft, log };
+  return { read, reviewProposal, reviewDraft, log, tools: { simulate, published } };
 }

@@ -14,7 +14,7 @@ import { SHORT_CHAIN } from "./events.ts";
 
 /** Finds the borrowers as `assess` does, once for each pool and block. */
 export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): BookReader {
-  const known = new Map<string, Promise<AaveBook | null>>();
+  const known = new Map<Hex, { readonly hash: Hex; readonly book: Promise<AaveBook | null> }>();
   const read = async (pool: Hex, head: bigint): Promise<AaveBook | null> => {
     const found = await requirePool(pool, (await chain.pin()).at).catch(() => null);
     if (found?.protocol !== "aave") return null;
@@ -43,8 +43,9 @@ export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): Bo
     return book.sources.get(pool) as AaveBook;
   };
   return (pool, { hash, number }) => {
-    const book = known.get(`${pool} ${hash}`) ?? read(pool, number);
-    known.set(`${pool} ${hash}`, book);
+    const last = known.get(pool);
+    const book = last?.hash === hash ? last.book : read(pool, number);
+    known.set(pool, { hash, book });
     return book;
   };
 }

@@ -1,29 +1,20 @@
-import { conditionInWords, percent, sentence, usd, withRiskNames } from "../../committee/lib/words.ts";
+import { conditionInWords, sentence, usd, verdictOf, withRiskNames } from "../../committee/lib/words.ts";
 import { printable } from "../command-line/terminal.ts";
 import type { Review } from "./reviewer.ts";
 
-/** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
-export function verdictOf({
-  review,
-  unchecked = [],
-  warnings = [],
-  conditions = [],
-  notKnownYet,
-}: Review): string {
-  const score = `The rules give it ${percent(review.scoreBps)}`;
-  if (review.class !== "Low") return `${review.class}. ${score}.`;
-  if (warnings.length > 0 || conditions.some(({ fault }) => fault))
-    return `Low, but read the warnings. ${score}.`;
-  if (unchecked.length > 0) return `Low, but not all of it was checked. ${score}.`;
-  return notKnownYet === undefined
-    ? `Low. ${score}, and all of it was checked.`
-    : `Low so far. ${score}. Its calls were checked, and the vote itself can still raise its class.`;
-}
+export { verdictOf };
 
-function gateOf({ risk }: Review): string[] {
+function gateOf({ risk, cancel }: Review): string[] {
   if (risk === null) return [];
   if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
-  return [`The gate has it as ${risk.class}${risk.isFinal ? "" : ", until a score fixes its class"}.`];
+  return [
+    `The gate has it as ${risk.class}${risk.isFinal ? "" : ", until a score fixes its class"}.`,
+    ...(cancel === undefined || risk.class === "Low"
+      ? []
+      : [
+          "The governor shows only its normal quorum. Anybody can cancel the proposal if it misses the gate's.",
+        ]),
+  ];
 }
 
 function votesOf({ id, state, tally }: Review): string[] {

@@ -16,7 +16,7 @@ describe("What a voter is told", () => {
       await says(page, "Example DAO, proposed by 0xc1c1…c1c1");
       await page.getByText("High risk").click();
       await says(page, "Risk score: 69 of 100; high from 40 on.");
-      await says(page, "Its risk score was 35 when the governor fixed its class.");
+      await says(page, "Its risk score was 35 when its class was fixed.");
       await page.getByText("Who is who").click();
       await says(page, proposer);
     });

@@ -1,5 +1,6 @@
 import { gasLimit } from "../../consensus/transmit.ts";
 import { hasActingRule } from "../../config/sections.ts";
+import { CANCEL_GAS } from "../../jobs/governance/cancel.ts";
 import type { Config } from "../../config.ts";
 import { callOf } from "../../jobs/hooks/due.ts";
 import { hookContracts } from "../../jobs/hooks/turns.ts";
@@ -69,6 +70,8 @@ export async function listActionsOfSeat(seat: Seat, signal: AbortSignal): Promis
       { name: "a proposal's score", gas: reportGas },
       { name: "fixing a proposal's class", gas: FIX_GAS },
     );
+  if (proposals?.governors.some(({ canceller }) => canceller !== undefined) === true)
+    actions.push({ name: "cancelling a proposal", gas: CANCEL_GAS });
   if (mirrors.length > 0)
     actions.push({ name: "a report to a mirror, on its chain", gas: reportGas, isElsewhere: true });
   return actions;

@@ -1,8 +1,9 @@
 import type { PinnedRpc } from "../../chain/rpc.ts";
-import type { Config, GovernorConfig, ProposalsConfig } from "../../config.ts";
+import type { Config, ProposalsConfig } from "../../config.ts";
+import type { SeatlessConfig } from "../../config/seatless.ts";
 import type { Doctor } from "./check.ts";
 import { readDao } from "../../proposals/chain/dao.ts";
-import type { DaoInput } from "../../proposals/chain/dao.ts";
+import type { Dao, DaoInput } from "../../proposals/chain/dao.ts";
 import { createGovernorLog } from "../../proposals/chain/governor-log.ts";
 import { readTerms } from "../../proposals/chain/reader.ts";
 import { governorAbi } from "../../lib/abi.ts";
@@ -21,10 +22,31 @@ export async function diagnoseProposals({ config, rpc, check }: Doctor, signal: 
   await check("proposals", () => assertFit(config, proposals, at));
   for (const governor of proposals.governors) {
     const describe = async () => {
-      await assertListens(governor, proposals.oracle, at);
-      return describeGovernor({ config: governor, block: head, at, freshBlocks });
+      const dao = await readGovernor({ config: governor, block: head, at, freshBlocks });
+      await assertListens(dao, proposals.oracle);
+      return describeGovernor(dao);
     };
     await check(`governor ${governor.name}`, describe);
+  }
+}
+
+/** The same for a node without a seat, which only watches. */
+export async function diagnoseWatch(
+  { config, rpc, check }: Pick<Doctor, "rpc" | "check"> & { readonly config: SeatlessConfig },
+  signal: AbortSignal,
+): Promise<void> {
+  const { proposals, chain } = config;
+  if (proposals === undefined) return;
+
+  for (const governor of proposals.governors) {
+    await check(`governor ${governor.name}`, async () => {
+      const block = await rpc.head(signal);
+      const at: PinnedRpc = { reader: rpc, multicall: chain.multicall, blockHash: block.hash, signal };
+
+      return describeGovernor(
+        await readGovernor({ config: governor, block, at, freshBlocks: BigInt(proposals.freshBlocks) }),
+      );
+    });
   }
 }
 
@@ -39,24 +61,39 @@ async function assertFit({ chain }: Config, proposals: ProposalsConfig, at: Pinn
 }
 
 /** A governor without a gate listens to nobody, and its proposals may be scored all the same. */
-async function assertListens({ governor }: GovernorConfig, oracle: Hex, at: PinnedReader): Promise<void> {
-  const listensTo = await readOptionalView(governorAbi.at(governor).riskOracle(), at);
+async function assertListens(
+  { config: { governor, canceller: named }, canceller, at }: Dao,
+  oracle: Hex,
+): Promise<void> {
+  if (canceller !== null && named === undefined)
+    throw new Error(`${canceller} gates ${governor}: name it as "canceller", or this node cancels nothing`);
+
+  const listensTo = await readOptionalView(governorAbi.at(canceller ?? governor).riskOracle(), at);
   if (typeof listensTo !== "string" || lowerHex(listensTo) === oracle) return;
   throw new Error(
     `new proposals of ${governor} listen to ${lowerHex(listensTo)}, "proposals.oracle" is ${oracle}: correct one of the two`,
   );
 }
 
-async function describeGovernor(given: Omit<DaoInput, "history">): Promise<string> {
+async function readGovernor(given: Omit<DaoInput, "history">): Promise<Dao> {
   const { config, block, at } = given;
+  const history = await createGovernorLog(at.reader, config.governor, BigInt(config.fromBlock)).read(
+    block,
+    at.signal,
+  );
+
+  return readDao({ ...given, history });
+}
+
+function describeGovernor({ config, history, token, treasury, canceller }: Dao): string {
   const { governor, fromBlock, tokens } = config;
-  const history = await createGovernorLog(at.reader, governor, BigInt(fromBlock)).read(block, at.signal);
-  const { token, treasury } = await readDao({ ...given, history });
   if (token === null) throw new Error(`${governor} names no token with votes: check "proposals.governors"`);
   if (treasury === null && tokens.length > 0) {
     throw new Error("a token of the treasury, or its feed, does not answer: check its tokens and feeds");
   }
   const usd = treasury?.reduce((sum, { valueUsd }) => sum + valueUsd, 0);
   const worth = usd === undefined ? "no treasury is valued" : `a treasury of ${Math.round(usd)} USD`;
-  return `${history.proposals.length} proposals since block ${fromBlock}, ${worth}`;
+  const gate =
+    canceller === null ? `; ${config.canceller ?? ""} does not gate it now` : `; ${canceller} gates it`;
+  return `${history.proposals.length} proposals since block ${fromBlock}, ${worth}${(canceller ?? config.canceller) ? gate : ""}`;
 }

@@ -4,6 +4,7 @@ import { openRpc, probeMulticall } from "../open-rpc.ts";
 import { beginExamination, say } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
 import { diagnoseStoreAndPorts } from "./machine.ts";
+import { diagnoseWatch } from "./proposals.ts";
 import { diagnoseSending } from "./sending.ts";
 import { diagnoseTripwires } from "./tripwires.ts";
 import { diagnoseWebhook } from "./webhook.ts";
@@ -29,6 +30,7 @@ export async function diagnoseSeatless(config: SeatlessConfig, sendsTestAlert = 
       say(`      ${line}`);
     });
     await diagnoseTripwires({ config, rpc, check, roster: { markets: [] } }, signal);
+    await diagnoseWatch({ config, rpc, check }, signal);
     const actions = await diagnoseDeleverager({ config, rpc, check, keys: [] }, signal);
     await diagnoseSending({ config, rpc, check }, actions, signal);
     rpc.close();

@@ -56,10 +56,12 @@ export async function fixProposal({ note, live, roster, deps, signal }: Proposal
   const { rpc, config, stageMs, wallet, log } = deps;
   const { governor, round } = note;
   const { id } = live.proposal;
+  // A canceller has these functions of the gated governor too.
+  const gate = live.dao.canceller ?? governor;
   if (!live.isOpen) return;
   const isDone = async (block: Block) => {
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: block.hash, signal };
-    const risk = await readOptionalView(governorAbi.at(governor).proposalRisk(id), at);
+    const risk = await readOptionalView(governorAbi.at(gate).proposalRisk(id), at);
     const { now } = await readTimepoints(governor, block, at);
     return !canBeFixed(risk, now) || null;
   };
@@ -71,10 +73,10 @@ export async function fixProposal({ note, live, roster, deps, signal }: Proposal
     if (await isDone(await rpc.head(signal))) return;
   }
   if (deps.dryRun) return;
-  const data = governorAbi.at(governor).fixRisk(id).data;
+  const data = governorAbi.at(gate).fixRisk(id).data;
   try {
-    const gas = await wallet.simulate(governor, data, FIX_GAS, signal);
-    const call = { to: governor, data, gas, round, priority: "idle" } as const;
+    const gas = await wallet.simulate(gate, data, FIX_GAS, signal);
+    const call = { to: gate, data, gas, round, priority: "idle" } as const;
     const result = await sendPatiently(call, UNTIL_CALLED_OFF_MS, deps, signal);
     if (result.outcome === "busy") return;
 

@@ -23,6 +23,9 @@ export const text = (name: string, expected: string, pattern = /^/): ValueKind<s
 export const FOLDER = text("FOLDER", "a folder");
 export const FILE = text("FILE", "a file");
 
+/** Where people reach the web app. Alerts add a page's path to it, and put it into the markup of chats. */
+export const APP_URL_PATTERN = /^https?:\/\/[^\s?#<>|@]{1,200}$/;
+
 const hex = (name: string, what: string, bytes: number): ValueKind<Hex> => ({
   name,
   expected: `${what}, 0x and ${2 * bytes} hexadecimal digits`,

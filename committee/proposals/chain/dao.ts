@@ -8,6 +8,7 @@ import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
+import { findCanceller, listActivated } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
@@ -72,6 +73,8 @@ export async function readDao(input: DaoInput) {
     votesAt,
     token: staked ?? votesAt,
     timelock,
+    /** The RiskCanceller that gates the governor now, if one does. */
+    canceller: await findCanceller(governor, timelock, [config.canceller, ...listActivated(history)], at),
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
     minDelay: timelock && (await readDelay(timelock, at)),
     counting,

@@ -1,4 +1,4 @@
-import { AbiCoder, ParamType, id as topicOf } from "ethers";
+import { AbiCoder, ParamType, id as topicOf, keccak256 } from "ethers";
 import type { RawLog } from "../../chain/logs.ts";
 import { fromHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -17,6 +17,8 @@ export interface CreatedProposal {
   readonly signatures: readonly string[];
   readonly calldatas: readonly Hex[];
   readonly description: string;
+  /** Of the description's bytes, which need not be valid text. */
+  readonly descriptionHash: Hex;
   /** In the governor's clock. */
   readonly voteStart: bigint;
   readonly voteEnd: bigint;
@@ -73,6 +75,7 @@ const created: Reader = (fields, at) => {
     signatures: [...(lists.signatures ?? [])].map(toText),
     calldatas: [...(lists.calldatas ?? [])].map(lowerHex),
     description: toText(read.description),
+    descriptionHash: keccak256(read.description) as Hex,
     ...(type !== undefined && { type }),
     ...(module !== undefined && { module: lowerHex(module) }),
   };

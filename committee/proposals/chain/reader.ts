@@ -4,7 +4,8 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readRoster } from "../../chain/roster.ts";
-import { readOptionalViews, readViews } from "../../chain/views.ts";
+import { readOptionalView, readViews } from "../../chain/views.ts";
+import { readRisk } from "./canceller.ts";
 import { GovernanceError } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
@@ -43,14 +44,12 @@ export async function findLive(dao: Dao, oracle: Hex): Promise<readonly LiveProp
   const { config, history, times, at } = dao;
   const { governor } = config;
   const read = async (proposal: CreatedProposal) => {
-    const views = [
-      governorAbi.at(governor).state(proposal.id),
-      governorAbi.at(governor).proposalRisk(proposal.id),
-    ] as const;
-    const [state, answer] = await readOptionalViews(views, at);
-    const risk = answer as RiskState | null;
+    const state = await readOptionalView(governorAbi.at(governor).state(proposal.id), at);
+    if (state !== STATE.pending && state !== STATE.active && state !== STATE.succeeded) return [];
+
+    const risk = await readRisk({ governor, canceller: dao.canceller }, proposal, at);
     const isOpen = risk !== null && !risk.isFinal;
-    const isLive = state === STATE.pending || state === STATE.active || (state === STATE.succeeded && isOpen);
+    const isLive = state !== STATE.succeeded || isOpen;
     return isLive ? [{ dao, proposal, isOpen, decides: canBeFixed(risk, times.now) }] : [];
   };
   const bind = async (live: Omit<LiveProposal, "marketId" | "configDigest">): Promise<LiveProposal> => {

@@ -164,7 +164,14 @@ export const NODE_KEYS: Keys = {
     "Voting power counts as recently acquired, or as borrowed, if it was held for fewer blocks before the snapshot or after the vote.",
   "proposals.sourcify":
     "The URL of a Sourcify server, from which the node gets the names of unknown functions.",
-  "proposals.governors.governor": "The address of a governor that is registered with the oracle.",
+  "proposals.appUrl": {
+    meaning: "The public address of the web app, to which alerts about proposals link.",
+    fallback: "`page.listen`",
+  },
+  "proposals.governors.governor":
+    "The address of a governor. For a member, it must be registered with the oracle.",
+  "proposals.governors.canceller":
+    "The `RiskCanceller` that [gates this governor](existing-dao.md#3-enforce-a-raised-quorum). A member then alerts about its proposals, and cancels those that miss their raised quorum. `config` sets it.",
   "proposals.governors.name": "The DAO's name.",
   "proposals.governors.fromBlock":
     "The block in which the governor was deployed. The node reads its events from there at every start.",

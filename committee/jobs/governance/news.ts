@@ -1,0 +1,208 @@
+// What is news about a proposal, given what has been told of it, and how an alert says it.
+import { printable, sentence, trueOf, verdictOf, withRiskNames } from "../../lib/words.ts";
+import type { Review } from "../../page/review.ts";
+import type { RiskClass } from "../../page/types.ts";
+
+/** What the alerts have said of one proposal. It is stored, so its fields keep their meaning. */
+export interface Told {
+  /** The worst class that was named. */
+  readonly class: RiskClass;
+  readonly quorum: boolean;
+  readonly execution: boolean;
+  readonly end: boolean;
+}
+
+export type NewsEvent = `proposal.${"appeared" | "rose" | "quorum" | "executable" | "ended" | "resumed"}`;
+
+export interface News {
+  readonly event: NewsEvent;
+  readonly text: string;
+  readonly class: RiskClass;
+  /** Whether a person has to look at it. */
+  readonly isUrgent: boolean;
+}
+
+const RANKS: Readonly<Record<RiskClass, number>> = { Low: 0, Elevated: 1, Strict: 2 };
+
+const findWorst = (a: RiskClass, b: RiskClass): RiskClass => (RANKS[b] > RANKS[a] ? b : a);
+
+/** The worse of what the rules say now, and of what a committee's score has fixed. */
+export const findClass = ({ review, risk }: Review): RiskClass =>
+  risk?.reason === "scored" ? findWorst(review.class, risk.class) : review.class;
+
+export const isAtLeast = (found: RiskClass, least: RiskClass): boolean => RANKS[found] >= RANKS[least];
+
+export const hasEnded = ({ state }: Review): boolean =>
+  ["canceled", "defeated", "expired", "executed"].includes(state);
+
+const hasPassed = ({ state }: Review): boolean => ["succeeded", "queued", "executed"].includes(state);
+
+function countVotes({ tally }: Review): bigint {
+  return (tally.quorumOf ?? ["for", "abstain"]).reduce((sum, side) => sum + BigInt(tally[side]), 0n);
+}
+
+function hasRaisedQuorum({ risk, tally: { needed, neededWithoutGate } }: Review): boolean {
+  const isKnown = risk?.isFinal === true && needed !== null && neededWithoutGate !== null;
+  return isKnown && BigInt(needed) > BigInt(neededWithoutGate);
+}
+
+const lacksRaisedQuorum = (vote: Review): boolean =>
+  vote.cancel !== undefined && hasRaisedQuorum(vote) && countVotes(vote) < BigInt(vote.tally.needed ?? 0);
+
+/** A timelock with a shorter delay leaves no time to react, so the warning comes before the vote closes. */
+const SHORTEST_DELAY_S = 3_600;
+const WARNING_S = 86_400;
+
+function isSoonExecutable({ state, opensAt, closesAt, delaySeconds }: Review, now: number): boolean {
+  if (state === "queued") return true;
+  if ((delaySeconds ?? 0) >= SHORTEST_DELAY_S) return false;
+
+  const warningSeconds = Math.min(WARNING_S, (closesAt - opensAt) / 4);
+  return state === "succeeded" || (state === "active" && now >= closesAt - warningSeconds);
+}
+
+/**
+ * At most one alert, which says all that is new, and what has been told after it.
+ * @param told undefined for a proposal that no alert has named
+ * @param now the block's time
+ */
+export function findNews(
+  vote: Review,
+  told: Told | undefined,
+  now: number,
+): { readonly news: News | null; readonly told: Told } {
+  const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
+  const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
+  const isRisky = riskClass !== "Low" || isShort || (vote.warnings ?? []).length > 0;
+
+  const after: Told = {
+    class: riskClass,
+    quorum: told?.quorum === true || hasRaisedQuorum(vote),
+    execution: told?.execution === true || (isRisky && isSoonExecutable(vote, now)),
+    end: hasEnded(vote),
+  };
+
+  const event = findEvent(told, after, isRisky);
+  if (event === null) return { news: null, told: after };
+
+  const isStopped = after.end && vote.state !== "executed";
+  const isUrgent = (isRisky || event === "proposal.quorum") && !isStopped;
+  const text = describe(vote, describeEvent(event, vote, told));
+
+  return { news: { event, text, class: riskClass, isUrgent }, told: after };
+}
+
+function findEvent(before: Told | undefined, after: Told, isRisky: boolean): NewsEvent | null {
+  // Nobody waits for the end of a harmless proposal.
+  const isFollowed = isRisky || before?.quorum === true;
+
+  if (after.end) return before?.end !== true && isFollowed ? "proposal.ended" : null;
+  if (before === undefined) return "proposal.appeared";
+  if (before.end && isFollowed) return "proposal.resumed";
+  if (after.class !== before.class) return "proposal.rose";
+  if (after.execution !== before.execution) return "proposal.executable";
+
+  return after.quorum === before.quorum ? null : "proposal.quorum";
+}
+
+const ENDS: Readonly<Record<string, string>> = {
+  canceled: "was cancelled",
+  defeated: "was defeated",
+  expired: "has expired",
+  executed: "was executed",
+};
+
+function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined): string {
+  const subject = `proposal of ${vote.dao}`;
+
+  switch (event) {
+    case "proposal.appeared":
+      return `A new ${subject} is under way.`;
+    case "proposal.rose":
+      return `The class of a ${subject} has risen from ${before?.class ?? "Low"} to ${findClass(vote)}.`;
+    case "proposal.quorum":
+      return `The quorum of a ${subject} is raised.`;
+    case "proposal.executable":
+      return `A risky ${subject} can soon be executed.`;
+    case "proposal.resumed":
+      return `A ${subject} is under way again, because the chain has undone its end.`;
+    case "proposal.ended":
+      return `A ${subject} ${ENDS[vote.state] ?? "has ended"}.`;
+  }
+}
+
+const formatTime = (time: number): string =>
+  // A governor may name any time, and a Date cannot hold all of them.
+  `${new Date(Math.min(time, 253_402_300_799) * 1_000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+
+function describeStage({ state, opensAt, closesAt, executableAt, delaySeconds }: Review): string | false {
+  const after =
+    (delaySeconds ?? 0) < SHORTEST_DELAY_S ? " If it passes, it can be executed within the hour." : "";
+
+  if (state === "pending") return `Voting opens ${formatTime(opensAt)}.`;
+  if (state === "active") return `Voting closes ${formatTime(closesAt)}.${after}`;
+  if (state === "succeeded") return "It has passed the vote.";
+  if (state === "queued")
+    return `It is queued${executableAt == null ? "" : `, and can be executed from ${formatTime(executableAt)}`}.`;
+
+  return state === "unknown" && "Its state is not known.";
+}
+
+function describeQuorum(vote: Review): string | false {
+  const { tally, risk, cancel, state } = vote;
+  if (!hasRaisedQuorum(vote)) return false;
+
+  const unit = 10n ** BigInt(tally.decimals);
+  const roundDown = (votes: bigint): string => (votes / unit).toLocaleString("en-US");
+  const roundUp = (votes: string | null): string => roundDown(BigInt(votes ?? 0) + unit - 1n);
+
+  const why =
+    risk?.reason === "scored" ? `the gate fixed its class as ${risk.class}` : "no score came in time";
+  const needs = hasEnded(vote) ? "needed" : "needs";
+  const quorum = `It ${needs} ${roundUp(tally.needed)} votes instead of ${roundUp(tally.neededWithoutGate)}, because ${why}.`;
+  const count = `It ${hasEnded(vote) ? "had" : "has"} ${roundDown(countVotes(vote))}.`;
+
+  return trueOf([
+    `${quorum} ${count}`,
+    cancel !== undefined && state === "active" && "Other voting apps show only the normal quorum.",
+    lacksRaisedQuorum(vote) && state === "succeeded" && "Anybody can cancel it once it is queued.",
+    lacksRaisedQuorum(vote) && state === "queued" && "Anybody can cancel it until it is executed.",
+    lacksRaisedQuorum(vote) && state === "executed" && "Nobody cancelled it in time.",
+  ]).join(" ");
+}
+
+const SHOWN_EFFECTS = 3;
+const LONGEST_EFFECT = 260;
+const LONGEST_TITLE = 120;
+
+/** A stranger's words on one line, so that they cannot pass for a line of the alert. */
+function shorten(text: string, longest: number): string {
+  const characters = Array.from(printable(text.slice(0, 4 * longest)));
+  return characters.length > longest ? `${characters.slice(0, longest - 1).join("")}…` : characters.join("");
+}
+
+/** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
+function describe(vote: Review, lead: string): string {
+  const { does, names, conditions, warnings = [], unchecked = [], title } = vote;
+  const withNames = (text: string): string =>
+    withRiskNames(text, conditions).replaceAll(
+      /0x[0-9a-f]{40}(?:[0-9a-f]{24})?\b/g,
+      (hex) => names[hex] ?? hex,
+    );
+  const listItem = (text: string): string => `- ${shorten(sentence(withNames(text)), LONGEST_EFFECT)}`;
+
+  const fixed = findClass(vote);
+  const verdict = fixed === vote.review.class ? verdictOf(vote) : `${fixed}, by the committee's score.`;
+
+  return trueOf([
+    `${printable(lead)} ${verdict}`,
+    ...warnings,
+    describeQuorum(vote),
+    describeStage(vote),
+    does.length === 0 ? "It has no calls." : "What its calls do:",
+    ...does.slice(0, SHOWN_EFFECTS).map(listItem),
+    does.length > SHOWN_EFFECTS && `- And ${does.length - SHOWN_EFFECTS} more.`,
+    unchecked.length > 0 && `Not checked: ${listItem(unchecked[0] ?? "").slice(2)}`,
+    `Proposal ${vote.id}. Its proposer calls it: "${shorten(title, LONGEST_TITLE)}"`,
+  ]).join("\n");
+}

@@ -1,0 +1,166 @@
+import { findWebhook } from "../../alerts/settings.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import type { GovernorConfig } from "../../config.ts";
+import { sleepUnlessAborted } from "../../lib/clock.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { ChainDeps } from "../../node/chain-parts.ts";
+import type { Review } from "../../page/review.ts";
+import { openNotes } from "../../pool/store.ts";
+import type { Notes } from "../../pool/store.ts";
+import { readDao } from "../../proposals/chain/dao.ts";
+import type { Dao } from "../../proposals/chain/dao.ts";
+import type { CreatedProposal, createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import { findUnderWay } from "../../proposals/chain/under-way.ts";
+import { findNews } from "./news.ts";
+import type { News, Told } from "./news.ts";
+import { Reviews, identify } from "./reviews.ts";
+import type { ReviewsDeps } from "./reviews.ts";
+
+export interface WatchDeps extends ReviewsDeps, Pick<ChainDeps, "config" | "rpc" | "log" | "store"> {
+  readonly governor: GovernorConfig;
+  readonly freshBlocks: number;
+  readonly events: ReturnType<typeof createGovernorLog>;
+  /** The option, or the key of node.json, that names the first block to search. */
+  readonly fromBlockSetting: string;
+  readonly tell: (news: News, vote: Review) => void;
+  /** Gets the DAO's newest state at every look, before any review. It must return at once. */
+  readonly onLook?: ((dao: Dao) => void) | undefined;
+}
+
+/** The pause between two looks, in units of `pollMs`. */
+const PAUSE_POLLS = 5;
+/** Ended proposals that the web app shows. */
+const SHOWN_ENDED = 10;
+/** Reading keeps failing if so many looks in a row have failed, or if none has ended for ten minutes. */
+const MOST_FAILURES = 3;
+const LONGEST_LOOK_MS = 600_000;
+const SHOWN_PROBLEMS = 3;
+
+/** Follows one governor, and tells each piece of news about its proposals once. It needs no key and no contract. */
+export class GovernorWatch {
+  readonly #deps: WatchDeps;
+  readonly #reviews: Reviews;
+  readonly #told: Notes<Told>;
+  /** Under the governor's address, the block at which it was first watched. */
+  readonly #began: Notes<number>;
+  #dao: Dao | null = null;
+  #hasAllUnderWay = false;
+  #failure: { readonly reason: string; readonly count: number } | null = null;
+  #lookedAt: number;
+
+  constructor(deps: WatchDeps) {
+    const { store, config, clock } = deps;
+    const { governor } = deps.governor;
+    // What has only reached the log is news to a webhook that is set later.
+    const audience = findWebhook(config).webhook === undefined ? "the log" : "the webhook";
+
+    this.#deps = deps;
+    this.#reviews = new Reviews(deps);
+    this.#told = openNotes(store, governor, `proposals told to ${audience}`);
+    this.#began = openNotes(store, governor, `first block watched for ${audience}`);
+    this.#lookedAt = clock.now();
+  }
+
+  get votes(): readonly Review[] {
+    return this.#reviews.all;
+  }
+
+  get canceller(): Hex | null {
+    return this.#dao?.canceller ?? null;
+  }
+
+  /** Why reading keeps failing; null while it does not. */
+  get failure(): string | null {
+    const { governor, clock, fromBlockSetting } = this.#deps;
+    const subject = `The proposals of ${governor.name}`;
+
+    if (this.#failure !== null && this.#failure.count >= MOST_FAILURES)
+      return `${subject} cannot all be read, so one may pass without an alert. ${this.#failure.reason}`;
+    if (clock.now() - this.#lookedAt > LONGEST_LOOK_MS)
+      return `${subject} have not been read for ten minutes: name a later ${fromBlockSetting}, or a faster endpoint.`;
+    return null;
+  }
+
+  /** Whether `votes` has every proposal that is under way, as of the last look. */
+  get isComplete(): boolean {
+    return this.#hasAllUnderWay && this.#failure === null && this.failure === null;
+  }
+
+  /** Watches until the signal fires. Never rejects. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, pollMs, log } = this.#deps;
+
+    do {
+      const problems = await this.#look(signal).catch((error: unknown) => [messageOf(error)]);
+      if (signal.aborted) return;
+
+      const reason = problems.slice(0, SHOWN_PROBLEMS).join(" ");
+      if (reason !== "" && reason !== this.#failure?.reason)
+        log.warn({ event: "proposals.unread", reason }, "Proposals were not all read.");
+
+      this.#failure = reason === "" ? null : { reason, count: (this.#failure?.count ?? 0) + 1 };
+      this.#lookedAt = clock.now();
+    } while (await sleepUnlessAborted(clock, PAUSE_POLLS * pollMs, signal));
+  }
+
+  /** Resolves with what could not be read, a sentence each. */
+  async #look(signal: AbortSignal): Promise<readonly string[]> {
+    const { rpc, governor, fromBlockSetting, onLook } = this.#deps;
+    const block = await rpc.head(signal);
+    const known = this.#failure === null && block.hash === this.#dao?.block.hash ? this.#dao : null;
+
+    const dao = known ?? (await this.#readDao(block, signal));
+    this.#dao = dao;
+    onLook?.(dao);
+    if (known !== null && !this.#reviews.hasWorkLeft) return [];
+
+    const { chosen, missing } = await findUnderWay(dao, governor.fromBlock, fromBlockSetting);
+    const underWay = new Set(chosen);
+    const over = dao.history.proposals.filter((proposal) => !underWay.has(proposal));
+    const watched = [...chosen, ...over.filter((proposal) => this.#awaitsEnd(proposal))];
+    const ended = over.slice(-SHOWN_ENDED).filter((proposal) => !this.#awaitsEnd(proposal));
+
+    await this.#reviews.update({ watched, ended }, dao, (proposal, vote) => {
+      this.#tellNews(proposal, vote, Number(block.timestamp));
+    });
+    this.#hasAllUnderWay = chosen.every((proposal) => this.#reviews.has(proposal));
+
+    const unread = watched.flatMap((proposal) => {
+      const failure = this.#reviews.findFailure(proposal);
+      return failure === null ? [] : `Proposal ${proposal.id} was not read: ${failure}`;
+    });
+    return missing === undefined ? unread : [missing, ...unread];
+  }
+
+  async #readDao(block: Block, signal: AbortSignal): Promise<Dao> {
+    const { rpc, config, governor, events, freshBlocks } = this.#deps;
+    const { chainId, multicall } = config.chain;
+
+    const history = await events.read(block, signal);
+    if (!this.#began.all.has(governor.governor))
+      this.#began.put(new Map([[governor.governor, Number(block.number)]]));
+
+    const at = { reader: rpc, multicall, blockHash: block.hash, signal };
+    return readDao({ config: governor, chainId, freshBlocks: BigInt(freshBlocks), history, block, at });
+  }
+
+  /** Whether the watch has not seen the end of a proposal that it told of, or of one that was made while it was off. */
+  #awaitsEnd(proposal: CreatedProposal): boolean {
+    const told = this.#told.all.get(identify(proposal));
+    const began = this.#began.all.get(this.#deps.governor.governor) ?? Infinity;
+
+    return told === undefined ? proposal.at.blockNumber > began : !told.end;
+  }
+
+  /** What was told is never forgotten, so a proposal that a reorganisation removes and brings back is no news. */
+  #tellNews(proposal: CreatedProposal, vote: Review, now: number): void {
+    const key = identify(proposal);
+    const before = this.#told.all.get(key);
+    const { news, told } = findNews(vote, before, now);
+
+    // The alert is stored first: a crash between these two lines repeats it, and does not lose it.
+    if (news !== null) this.#deps.tell(news, vote);
+    if (JSON.stringify(told) !== JSON.stringify(before)) this.#told.put(new Map([[key, told]]));
+  }
+}

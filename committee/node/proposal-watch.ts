@@ -1,0 +1,121 @@
+import type { GovernorConfig } from "../config.ts";
+import type { CancelKeeper } from "../jobs/governance/cancel.ts";
+import { findClass } from "../jobs/governance/news.ts";
+import type { News } from "../jobs/governance/news.ts";
+import { GovernorWatch } from "../jobs/governance/watch.ts";
+import type { WatchDeps } from "../jobs/governance/watch.ts";
+import type { HealthCheck } from "../lib/http-server.ts";
+import type { Review } from "../page/review.ts";
+import type { WatchedVotes } from "../page/types.ts";
+import { createGovernorLog } from "../proposals/chain/governor-log.ts";
+import type { Tools } from "../proposals/chain/payload.ts";
+import { createPublished } from "../proposals/chain/published.ts";
+import { createSimulator } from "../proposals/chain/simulate.ts";
+import type { BookReader } from "../proposals/simulation/loans.ts";
+import { toChecks } from "./chain-health.ts";
+import type { ChainDeps } from "./chain-parts.ts";
+import type { NodeJob, NodeView } from "./jobs.ts";
+
+/** What `review --watch` has opened for its one governor, in place of what a node opens by itself. */
+export type ProposalSources = Tools & Pick<WatchDeps, "events" | "fromBlockSetting">;
+
+/** What only a member has. */
+interface MemberParts {
+  readonly readBook: BookReader;
+  readonly openCancelKeeper: (signal: AbortSignal) => CancelKeeper;
+}
+
+/** The job of alerting about the proposals of some governors. A member also cancels those that miss a raised quorum. */
+export class ProposalWatch implements NodeJob {
+  readonly #deps: ChainDeps;
+  readonly #node: NodeView;
+  readonly #stop = new AbortController();
+  readonly #watches: GovernorWatch[] = [];
+  readonly #keepers: CancelKeeper[] = [];
+  #running: readonly Promise<void>[] = [];
+
+  constructor(deps: ChainDeps, node: NodeView, governors: readonly GovernorConfig[], member?: MemberParts) {
+    const { config, rpc, log, proposalSources } = deps;
+    const { sourcify, freshBlocks = 0 } = config.proposals ?? {};
+    this.#deps = deps;
+    this.#node = node;
+
+    const tools: Tools = proposalSources ?? {
+      simulate: createSimulator(log, member?.readBook),
+      published: sourcify === undefined ? undefined : createPublished(sourcify, config.chain.chainId),
+    };
+
+    for (const governor of governors) {
+      const keeper = member?.openCancelKeeper(this.#stop.signal);
+      if (keeper !== undefined) this.#keepers.push(keeper);
+
+      const watch = new GovernorWatch({
+        ...deps,
+        governor,
+        freshBlocks,
+        events:
+          proposalSources?.events ?? createGovernorLog(rpc, governor.governor, BigInt(governor.fromBlock)),
+        fromBlockSetting: proposalSources?.fromBlockSetting ?? '"fromBlock"',
+        // A node that watches nothing does not load the scores.
+        examine: async (proposal, dao) =>
+          (await import("../page/review.ts")).examineProposal(proposal, dao, tools),
+        tell: this.#tell.bind(this),
+        onLook: keeper?.onLook.bind(keeper),
+      });
+      this.#watches.push(watch);
+    }
+
+    node.running.watch = this;
+  }
+
+  get watched(): WatchedVotes<Review> {
+    return {
+      votes: this.#watches.flatMap(({ votes }) => votes),
+      cancellers: this.#watches.flatMap(({ canceller }) => canceller ?? []),
+      isComplete: this.#watches.every(({ isComplete }) => isComplete),
+    };
+  }
+
+  start(): Promise<void> {
+    this.#running = this.#watches.map((watch) => watch.run(this.#stop.signal));
+    return Promise.resolve();
+  }
+
+  checks(): readonly HealthCheck[] {
+    const describe = (parts: readonly { readonly failure: string | null }[]): string | false =>
+      parts.flatMap(({ failure }) => failure ?? []).join(" ") || false;
+
+    return toChecks({
+      votes: !this.watched.isComplete && "The node has not read every open proposal yet: wait.",
+      watch: describe(this.#watches),
+      ...(this.#keepers.length > 0 && { canceller: describe(this.#keepers) }),
+    });
+  }
+
+  status(): object {
+    const { votes, cancellers } = this.watched;
+    const proposals = votes.map((vote) => {
+      const { governor, id, state, tally } = vote;
+      return { governor, proposalId: id, state, class: findClass(vote), quorum: tally.needed };
+    });
+
+    return { watch: { cancellers, proposals } };
+  }
+
+  async close(): Promise<void> {
+    this.#stop.abort();
+    await Promise.all(this.#running);
+    await Promise.all(this.#keepers.map(({ done }) => done));
+  }
+
+  #tell({ event, text, ...news }: News, { governor, id, marketId }: Review): void {
+    const { config, log } = this.#deps;
+    const { pageAddress } = this.#node;
+    const app = config.proposals?.appUrl ?? (pageAddress === null ? undefined : `http://${pageAddress}`);
+    const link = app === undefined ? undefined : `${app.replace(/\/$/, "")}/#/vote/${marketId}`;
+    const about = { ...news, governor, proposalId: id, proposal: marketId, link };
+
+    log.info({ event, ...about }, text);
+    this.#node.running.outbox?.add(event, about, text);
+  }
+}

@@ -1,0 +1,76 @@
+// A proposal as the rules alone judge it: what `review` prints, and what a watching node alerts about.
+import { toBeHex } from "ethers";
+import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
+import type { Dao } from "../proposals/chain/dao.ts";
+import type { CreatedProposal } from "../proposals/chain/governor-log.ts";
+import type { Tools } from "../proposals/chain/payload.ts";
+import type { Simulator } from "../proposals/chain/simulate.ts";
+import { takeProposalSnapshot } from "../proposals/chain/snapshot.ts";
+import { EXAMPLE_BANDS, classOf, scoreProposal } from "../proposals/score.ts";
+import type { ProposalScore } from "../proposals/score.ts";
+import type { ProposalSnapshot } from "../proposals/snapshot.ts";
+import type { VoteState } from "./types.ts";
+import { readGovernor, readVote, voteOf } from "./vote.ts";
+import type { Governor } from "./vote.ts";
+
+export interface Review extends VoteState, Pick<ProposalScore, "contributions"> {
+  readonly review: NonNullable<VoteState["review"]>;
+  /** Of a draft for a governor: what may still change its class, a sentence each. */
+  readonly notKnownYet?: readonly string[];
+}
+
+/** Where the calls, the votes or the voting power cannot be read, a committee's score fixes no class either. */
+const DEGRADED =
+  "The calls, their simulation, the votes or the voting power could not be read: a gate would keep this proposal Strict.";
+
+export function judge(
+  vote: VoteState,
+  snapshot: ProposalSnapshot,
+  bands: Governor["bands"],
+  isDegraded = false,
+): Review {
+  const { scoreBps, contributions } = scoreProposal(snapshot);
+  const own = bands && {
+    elevatedFromBps: Number(bands.elevatedFrom),
+    strictFromBps: Number(bands.strictFrom),
+  };
+  const review = {
+    scoreBps,
+    class: snapshot.actions === null ? "Strict" : classOf(scoreBps, own ?? EXAMPLE_BANDS),
+  } as const;
+  return {
+    ...vote,
+    review,
+    contributions,
+    unchecked: [...(vote.unchecked ?? []), ...(isDegraded ? [DEGRADED] : [])],
+  };
+}
+
+const NO_SIMULATOR: Simulator = Object.assign(() => Promise.resolve(null), { hasFailed: () => false });
+
+/** Reviews the proposal on a later state of its DAO: with that state's count and gate, but without a new simulation. */
+export type ReadReview = (dao: Dao) => Promise<Review>;
+
+/** Does the slow part of a review: it reads the voters, and simulates the calls. */
+export async function examineProposal(
+  proposal: CreatedProposal,
+  dao: Dao,
+  { simulate, published }: Tools,
+): Promise<ReadReview> {
+  const { governor } = dao.config;
+  const marketId = marketIdOf(dao.chainId ?? 0, MARKET_KIND.Proposal, governor, toBeHex(proposal.id, 32));
+
+  // What was executed has changed the state that it would be run on.
+  const run = dao.history.executed.has(proposal.id) ? NO_SIMULATOR : simulate;
+  const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, { published });
+
+  const vote = voteOf(snapshot, governor, marketId);
+  const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
+
+  return async ({ block, at, canceller, votesAt }) => {
+    const terms = await readGovernor(governor, block, at, [canceller ?? undefined]);
+    const live = (await readVote(vote, snapshot, terms, at, undefined, proposal)) ?? unknown;
+
+    return judge({ ...live, token: votesAt }, snapshot, terms.bands, degraded);
+  };
+}

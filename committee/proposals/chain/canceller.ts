@@ -1,0 +1,120 @@
+// Reads the risk gate of a DAO that keeps its own governor: a RiskCanceller in its timelock.
+import { id as hashOfText } from "ethers";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews, readView, readViews } from "../../chain/views.ts";
+import { cancellerAbi, governorAbi, timelockAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
+
+const CANCELLER_ROLE = hashOfText("CANCELLER_ROLE") as Hex;
+
+/** A proposal as `RiskCanceller.cancel` takes it. */
+export type ProposalCalls = Pick<
+  CreatedProposal,
+  "id" | "targets" | "values" | "calldatas" | "descriptionHash"
+>;
+
+/** A governor, and the canceller that gates it. Without one, the governor is asked for a gate of its own. */
+export interface Gated {
+  readonly governor: Hex;
+  readonly canceller: Hex | null;
+}
+
+/** The contracts that a proposal has asked to `activate()`, the newest first. Anybody can put a contract on this list. */
+export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
+  const isActivation = (target: Hex, data: Hex | undefined): boolean =>
+    data === cancellerAbi.at(target).activate().data;
+
+  return proposals
+    .toReversed()
+    .flatMap(({ targets, calldatas }) => targets.filter((target, i) => isActivation(target, calldatas[i])));
+}
+
+/** The first candidate that gates the governor now. A candidate is believed only if the timelock has given it the role. */
+export async function findCanceller(
+  governor: Hex,
+  timelock: Hex | null,
+  candidates: readonly (Hex | undefined)[],
+  at: PinnedReader,
+): Promise<Hex | null> {
+  const named = [...new Set(candidates)].filter((candidate) => candidate !== undefined);
+  if (timelock === null || named.length === 0) return null;
+
+  const roles = named.map((candidate) => timelockAbi.at(timelock).hasRole(CANCELLER_ROLE, candidate));
+  const holdsRole = await readOptionalViews(roles, at);
+
+  for (const holder of named.filter((_, i) => holdsRole[i] === true)) {
+    const views = [cancellerAbi.at(holder).isActive(), cancellerAbi.at(holder).governor()] as const;
+    const [isActive, itsGovernor] = await readOptionalViews(views, at);
+    if (isActive === true && itsGovernor === governor) return holder;
+  }
+  return null;
+}
+
+/** An exempt call is short, so longer proposals are not sent to the endpoint with every reading. */
+const LONGEST_EXEMPT_HEX = 32_768;
+
+async function isExempt(canceller: Hex, calls: ProposalCalls, at: PinnedReader): Promise<boolean> {
+  const { targets, values, calldatas } = calls;
+  const view = cancellerAbi.at(canceller).isExempt(targets, values, calldatas);
+
+  return targets.length > 0 && view.data.length <= LONGEST_EXEMPT_HEX && readView(view, at);
+}
+
+/** `IGovernorRiskGate.RiskClass.Low` and `RiskReason.Exempt`. */
+const EXEMPT = { class: 0n, reason: 0n, isFinal: true, score: 0n, spread: 0n } as const;
+
+export type ProposalRisk = Readonly<
+  Record<
+    "class" | "reason" | "score" | "spread" | "opensAt" | "closesAt" | "quorumRequired" | "extraDelay",
+    bigint
+  >
+> & { readonly isFinal: boolean };
+
+/** A proposal's class and quorum; null where no gate applies to it. Rejects where a canceller does not answer. */
+export async function readRisk(
+  { governor, canceller }: Gated,
+  calls: ProposalCalls,
+  at: PinnedReader,
+): Promise<ProposalRisk | null> {
+  if (canceller === null) {
+    const [own] = await readOptionalViews([governorAbi.at(governor).proposalRisk(calls.id)], at);
+    return own ?? null;
+  }
+
+  // The canceller has this function of the gated governor too.
+  const views = [
+    cancellerAbi.at(canceller).isGated(calls.id),
+    governorAbi.at(canceller).proposalRisk(calls.id),
+  ] as const;
+  const [isGated, risk] = await readViews(views, at);
+  if (!isGated) return null;
+  if (!(await isExempt(canceller, calls, at))) return risk;
+
+  const { opensAt, closesAt, extraDelay } = risk;
+  const hasBegun = risk.quorumRequired > 0n;
+  const quorumRequired = hasBegun ? await readView(governorAbi.at(governor).quorum(opensAt - 1n), at) : 0n;
+
+  return { ...EXEMPT, opensAt, closesAt, extraDelay, quorumRequired };
+}
+
+export function encodeCancel(canceller: Hex, calls: ProposalCalls): Hex {
+  const { id, targets, values, calldatas, descriptionHash } = calls;
+  return cancellerAbi.at(canceller).cancel(id, targets, values, calldatas, descriptionHash).data;
+}
+
+/** By default geth, and most other clients, pass on no larger transaction (`txMaxSize`). The rest is for its envelope. */
+const LARGEST_DATA_BYTES = 128 * 1_024 - 512;
+
+export const isTooLargeToCancel = (canceller: Hex, calls: ProposalCalls): boolean =>
+  encodeCancel(canceller, calls).length / 2 > LARGEST_DATA_BYTES;
+
+/** Whether a call of the proposal takes the canceller's role away. Bytes behind the arguments change nothing. */
+export function revokesCanceller(
+  canceller: Hex,
+  timelock: Hex,
+  { targets, calldatas }: ProposalCalls,
+): boolean {
+  const { data } = timelockAbi.at(timelock).revokeRole(CANCELLER_ROLE, canceller);
+  return targets.some((target, i) => target === timelock && calldatas[i]?.startsWith(data));
+}

@@ -1,0 +1,98 @@
+import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
+import { governorAbi } from "../../lib/abi.ts";
+import type { Dao } from "./dao.ts";
+import { dialectAbi } from "./dialects.ts";
+import type { CreatedProposal } from "./governor-log.ts";
+
+export interface UnderWay {
+  readonly chosen: readonly CreatedProposal[];
+  /** Why proposals may be under way that are not among these. */
+  readonly missing?: string;
+  /** The end of "No proposal is under way", where the governor's own count does not confirm that. */
+  readonly searched?: string;
+}
+
+/** `IGovernor.ProposalState`: canceled, defeated, expired and executed. */
+const ENDS: readonly unknown[] = [2n, 3n, 6n, 7n];
+
+/** A state that is not known may be an open one. */
+const isOver = (state: unknown): boolean => ENDS.includes(state);
+
+export const readStates = (ids: readonly bigint[], { config, at }: Dao): Promise<readonly unknown[]> =>
+  readOptionalViews(
+    ids.map((id) => governorAbi.at(config.governor).state(id)),
+    at,
+  );
+
+/** `setting` is the option, or the key of node.json, that names the first block to search. */
+export const adviseOnLostEvents = (setting: string): string =>
+  `Name an earlier ${setting} or an endpoint that keeps all logs. If that does not help, the governor announces proposals in a form that Breakwater does not read`;
+
+/** All proposals that have not ended, and whether some may be missing. */
+export async function findUnderWay(
+  dao: Dao,
+  fromBlock: number | undefined,
+  setting: string,
+): Promise<UnderWay> {
+  const { history, config, at } = dao;
+  const { governor } = config;
+  const waiting = history.proposals.filter((one) => !history.executed.has(one.id));
+  const [states, count] = await Promise.all([
+    readStates(
+      waiting.map((one) => one.id),
+      dao,
+    ),
+    readOptionalView(dialectAbi.at(governor).proposalCount(), at),
+  ]);
+  const chosen = waiting.filter((_, i) => !isOver(states[i]));
+  const unfound = await findOthers(count ?? 0n, dao);
+  const lost = unfound.flatMap(({ id: other, state }) => (isOver(state) ? [] : other));
+  if (lost.length > 0) {
+    const which = `${lost.length === 1 ? "proposal" : "proposals"} ${lost.slice(0, 5).join(", ")}`;
+    return {
+      chosen,
+      missing: `${governor} has ${which} under way, whose calls were not found in its events. ${adviseOnLostEvents(setting)}.`,
+    };
+  }
+  const isEmpty = count === null ? history.isWhole : count === 0n || unfound.length > 0;
+  if (history.proposals.length === 0 && !isEmpty)
+    return {
+      chosen,
+      missing: `No proposal of ${governor} was found, and nothing shows that it has none. ${adviseOnLostEvents(setting)}.`,
+    };
+  if (count !== null || history.isWhole) return { chosen };
+  const since = fromBlock ?? history.proposals[0]?.at.blockNumber;
+  return {
+    chosen,
+    searched: ` among those made since block ${since ?? 0}; the governor keeps no count that could show earlier ones`,
+  };
+}
+
+/** Of a governor that counts its proposals, so many of the newest are looked for. */
+const MOST_COUNTED = 1_000n;
+
+/** Proposals that the governor knows and whose events were not found: by its count, its votes and its unknown events. */
+async function findOthers(count: bigint, dao: Dao): Promise<{ id: bigint; state: unknown }[]> {
+  const { history, config, at } = dao;
+  // Governors number their proposals from 0 or from 1, or list hashes by number.
+  const numbers = Array.from(
+    { length: Number(count < MOST_COUNTED ? count + 1n : MOST_COUNTED) },
+    (_, i) => count - BigInt(i),
+  );
+  const listed = await readOptionalViews(
+    numbers.map((index) => dialectAbi.at(config.governor).proposalDetailsAt(index)),
+    at,
+  );
+  const found = new Set(history.proposals.map(({ id }) => id));
+  const named = [
+    ...numbers,
+    ...listed,
+    ...history.votes.map(({ proposalId }) => proposalId),
+    ...history.unknown,
+  ];
+  const ids = [...new Set(named)].filter(
+    (id): id is bigint => typeof id === "bigint" && id > 0n && !found.has(id),
+  );
+  const states = await readStates(ids, dao);
+  return ids.flatMap((id, i) => (states[i] === null ? [] : { id, state: states[i] }));
+}

@@ -1,0 +1,160 @@
+import { expect } from "chai";
+import { AbiCoder, concat, id as hashOfText, keccak256 } from "ethers";
+import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import type { RunningNode } from "../../../../committee/node/running-node.ts";
+import { DAO_KINDS } from "../../../fixtures/anExistingDao.ts";
+import type { DaoKind, DaoProposal } from "../../../fixtures/anExistingDao.ts";
+import {
+  beginNextHour,
+  deployCommitteeChain,
+  eventually,
+  startMember,
+} from "../../../fixtures/committee/aCommittee.ts";
+import type { MemberOptions } from "../../../fixtures/committee/aCommittee.ts";
+import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
+import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
+import { CLASS, RISK_REASON, STATE } from "../../../fixtures/deployGovernance.ts";
+import { PROPOSAL_EVENT } from "../../../fixtures/deployProposalOracle.ts";
+import { closeAll } from "../../alerts/aWebhook.ts";
+import { FRESH_BLOCKS, aFundedDao, aListener, hurriedClock, readPage } from "./aWatchedDao.ts";
+
+const QUORUM = [0, 1, 2, 3, 4];
+
+describe("Members of a committee that scores a governor with a canceller", () => {
+  const nodes: RunningNode[] = [];
+
+  afterEach(async () => {
+    await Promise.all(nodes.splice(0).map((node) => node.close()));
+    await closeAll();
+  });
+
+  async function setUp(kind: DaoKind) {
+    const connection: NetworkConnection = await network.create();
+    const chain = await deployCommitteeChain(connection);
+    const { admin, revoker, options } = chain.suite;
+    const terms = [
+      chain.addresses.committee,
+      options.roundLength,
+      options.maxAge,
+      admin.address,
+      revoker.address,
+    ];
+    const oracle = await connection.ethers.deployContract("ProposalOracle", terms as never);
+
+    const dao = await aFundedDao(connection, kind);
+    const canceller = await deployCanceller(connection, dao, kind, oracle);
+    await oracle.register(
+      dao.governor,
+      PROPOSAL_EVENT.threshold,
+      PROPOSAL_EVENT.horizon,
+      PROPOSAL_EVENT.referenceFeed,
+    );
+    await dao.enact((await listGateCalls(dao, canceller)).install);
+
+    const listener = await aListener();
+    const governor = { governor: dao.governor.target, name: "Harbour", canceller: canceller.target };
+    const proposals = { oracle: oracle.target, governors: [governor], freshBlocks: FRESH_BLOCKS };
+    const hub = createMemoryHub({ clock: systemClock });
+
+    /** The first member has the webhook and the page. */
+    const start = async (members: readonly number[], parts: MemberOptions["parts"] = {}): Promise<void> => {
+      for (const member of members) {
+        const own = member === 0 && { alerts: { webhook: listener.url }, page: { listen: "127.0.0.1:0" } };
+        nodes.push(await startMember(chain, member, { hub, parts, config: { proposals, ...own } }));
+      }
+    };
+
+    const isCancelled = (proposal: Pick<DaoProposal, "id">): Promise<void> =>
+      eventually("it is cancelled", async () => (await dao.governor.state(proposal.id)) === STATE.canceled);
+
+    return { connection, chain, dao, canceller, listener, start, isCancelled };
+  }
+
+  for (const kind of [DAO_KINDS[0]!, DAO_KINDS[3]!])
+    it(`fix the classes and cancel only the drain, on a Governor ${kind.version} that counts ${kind.clock}`, async () => {
+      const { chain, dao, canceller, listener, start, isCancelled } = await setUp(kind);
+      await start(QUORUM);
+      const grant = await dao.proposeGrant();
+      const drain = await dao.proposeDrain();
+
+      // An alert links to the page at once, and the first score takes a round.
+      await listener.hear("proposal.appeared", drain.id);
+      expect((await readPage(nodes[0]!)).votes.map(({ id }) => id)).to.include(String(drain.id));
+
+      await dao.untilVote(drain);
+      await beginNextHour(chain);
+      for (const [{ id }, riskClass] of [
+        [grant, CLASS.low],
+        [drain, CLASS.strict],
+      ] as const) {
+        await eventually("its class is fixed", async () => (await canceller.proposalRisk(id)).isFinal);
+        const risk = await canceller.proposalRisk(id);
+        expect([risk.class, risk.reason]).to.deep.equal([riskClass, RISK_REASON.scored]);
+      }
+      expect((await listener.hear("proposal.quorum", drain.id)).text).to.contain(
+        "80,000 votes instead of 40,000",
+      );
+
+      await dao.vote(grant, dao.proposer);
+      await dao.vote(drain, dao.proposer);
+      await dao.untilDecided(drain);
+      await dao.queue(grant);
+      await dao.queue(drain);
+
+      await isCancelled(drain);
+      expect((await listener.hear("proposal.ended", drain.id)).text).to.contain("was cancelled");
+      await dao.untilReady(grant);
+      await dao.execute(grant);
+      expect(await dao.stateOf(grant)).to.equal(STATE.executed);
+    });
+
+  it("cancel without a quorum of members, also where the description is no valid text", async () => {
+    const { dao, canceller, start, isCancelled } = await setUp(DAO_KINDS[3]!);
+    const [{ target, data }] = dao.pay(90_000) as [{ target: string; data: string }];
+    const calls: [string[], bigint[], string[]] = [[target], [0n], [data]];
+    const description = "0xff41fe";
+
+    const selector = hashOfText("propose(address[],uint256[],bytes[],string)").slice(0, 10);
+    const words = AbiCoder.defaultAbiCoder().encode(
+      ["address[]", "uint256[]", "bytes[]", "bytes"],
+      [...calls, description],
+    );
+    await dao.proposer.sendTransaction({ to: dao.governor, data: concat([selector, words]) });
+    const drain = { id: await dao.governor.hashProposal(...calls, keccak256(description)) } as DaoProposal;
+
+    await dao.untilVote(drain);
+    await dao.vote(drain, dao.proposer);
+    await dao.untilDecided(drain);
+    await dao.governor.queue(...calls, keccak256(description));
+
+    await start([3]);
+    await isCancelled(drain);
+    expect(await canceller.queryFilter(canceller.filters.ProposalCancelled(drain.id))).to.have.length(1);
+  });
+
+  it("alert when they cannot cancel, and cancel as soon as they can", async () => {
+    const { connection, dao, listener, start, isCancelled } = await setUp(DAO_KINDS[1]!);
+    const drain = await dao.proposeDrain();
+    await dao.voteAndQueue(drain, dao.proposer);
+
+    let isRefused = true;
+    const endpoint = hardhatEndpoint(connection.provider, undefined, (method) => {
+      if (isRefused && method === "eth_sendRawTransaction")
+        throw new ChainError("RPC_REFUSED", "Sending is switched off.");
+    });
+    await start([0], { clock: hurriedClock, endpoints: [endpoint] });
+
+    const findAlert = () => listener.listAlerts().find(({ check }) => check === "canceller");
+    await eventually("the failure is posted", () => findAlert() !== undefined);
+    expect(findAlert()?.text)
+      .to.contain(`Proposal ${drain.id} of Harbour is queued without its raised quorum`)
+      .and.contain("Anybody can cancel it");
+
+    isRefused = false;
+    await isCancelled(drain);
+  });
+});

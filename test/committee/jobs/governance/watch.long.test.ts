@@ -1,0 +1,281 @@
+import { expect } from "chai";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseEther } from "ethers";
+import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { RunningNode } from "../../../../committee/node/running-node.ts";
+import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
+import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
+import { closeAll } from "../../alerts/aWebhook.ts";
+import { THIEF, aFundedDao, aListener, readPage, startWatcher } from "./aWatchedDao.ts";
+import type { FundedDao } from "./aWatchedDao.ts";
+
+const KIND = { version: "5", clock: "seconds" } as const;
+
+describe("A node without a seat that watches a governor", () => {
+  let connection: NetworkConnection;
+  let dao: FundedDao;
+  let listener: Awaited<ReturnType<typeof aListener>>;
+  let folder: string;
+  let node: RunningNode | undefined;
+
+  beforeEach(async () => {
+    connection = await network.create();
+    dao = await aFundedDao(connection, KIND);
+    listener = await aListener();
+    folder = mkdtempSync(join(tmpdir(), "breakwater-watch-"));
+  });
+
+  afterEach(async () => {
+    await node?.close();
+    await closeAll();
+    rmSync(folder, { recursive: true });
+  });
+
+  async function start(given: { readonly governor?: string; readonly tamper?: Tamper } = {}): Promise<void> {
+    await node?.close();
+
+    const governor = await dao.governor.getAddress();
+    node = await startWatcher(connection, {
+      governor,
+      webhook: listener.url,
+      store: join(folder, "store"),
+      ...given,
+    });
+  }
+
+  const shows = ({ id }: Pick<DaoProposal, "id">, state: string | undefined): Promise<void> =>
+    eventually(`the page shows the proposal as ${state}`, async () => {
+      const { votes, missingVotes } = await readPage(node!);
+      return missingVotes === undefined && votes.find((vote) => vote.id === String(id))?.state === state;
+    });
+
+  /** Alerts arrive in their order, so none from before this one is still to come. */
+  async function drainQueue(): Promise<void> {
+    const { id } = await dao.propose(dao.pay(1), `Transfer 1 VOTE, number ${listener.listAlerts().length}.`);
+    await listener.hear("proposal.appeared", id);
+  }
+
+  /** The webhook has the alert before the node has its answer, and a node that stops in between posts it again. */
+  const emptied = (): Promise<void> =>
+    eventually("no alert waits", async () => {
+      const metrics = await (await fetch(`http://${node!.httpAddress}/metrics`)).text();
+      return /^breakwater_tripwire_webhook_waiting\S* 0$/m.test(metrics);
+    });
+
+  it("says what a drain does, links to its page, and warns again when it is queued and when it is executed", async () => {
+    await start();
+    const drain = await dao.proposeDrain();
+
+    const alert = await listener.hear("proposal.appeared", drain.id);
+    const [vote] = (await readPage(node!)).votes;
+    expect(alert).to.include({
+      class: "Strict",
+      isUrgent: true,
+      link: `http://${node!.pageAddress}/#/vote/${vote?.marketId}`,
+    });
+    expect(alert.text).to.match(/^A new proposal of Harbour is under way\. Strict\./);
+    expect(alert.text).to.contain("90,000 VOTE").and.contain(THIEF.toLowerCase());
+
+    await dao.voteAndQueue(drain, dao.proposer);
+    expect((await listener.hear("proposal.executable", drain.id)).text).to.contain("can be executed from");
+
+    await dao.untilReady(drain);
+    await dao.execute(drain);
+    expect((await listener.hear("proposal.ended", drain.id)).text).to.contain("was executed");
+    expect(listener.listEvents(drain.id)).to.have.length(3);
+  });
+
+  it("alerts only once about a harmless proposal, and calls nobody", async () => {
+    await start();
+    const grant = await dao.proposeGrant();
+    expect(await listener.hear("proposal.appeared", grant.id)).to.include({ class: "Low", isUrgent: false });
+
+    await dao.voteAndQueue(grant, dao.whale, dao.deployer, dao.minnow);
+    await shows(grant, "queued");
+    await dao.untilReady(grant);
+    await dao.execute(grant);
+    await shows(grant, "executed");
+
+    await drainQueue();
+    expect(listener.listEvents(grant.id)).to.deep.equal(["proposal.appeared"]);
+  });
+
+  it("repeats nothing after a restart, nor when a reorganisation removes the proposal and brings it back", async () => {
+    await start();
+    const before = await connection.networkHelpers.takeSnapshot();
+    const drain = await dao.proposeDrain();
+    await listener.hear("proposal.appeared", drain.id);
+
+    await emptied();
+    await start();
+    await shows(drain, "pending");
+
+    await before.restore();
+    await connection.networkHelpers.mine(3);
+    await shows(drain, undefined);
+    await dao.proposeDrain();
+    await shows(drain, "pending");
+
+    await drainQueue();
+    expect(listener.listEvents(drain.id)).to.deep.equal(["proposal.appeared"]);
+  });
+
+  it("alerts about other calls that a reorganisation puts under the same id of a Governor Bravo", async () => {
+    const bravo = await connection.ethers.deployContract("BravoGovernor", [dao.token, dao.timelock]);
+    const propose = (tokens: number) =>
+      bravo.propose([dao.token], [0], [""], [dao.pay(tokens)[0]!.data], "Transfer");
+    await start({ governor: await bravo.getAddress() });
+
+    const before = await connection.networkHelpers.takeSnapshot();
+    await propose(1);
+    await listener.hear("proposal.appeared", 1n);
+
+    await before.restore();
+    await propose(90_000);
+    await eventually("the drain is told", () =>
+      listener.listAlerts().some(({ text }) => text.includes("90,000")),
+    );
+    expect(listener.listEvents(1n)).to.deep.equal(["proposal.appeared", "proposal.appeared"]);
+  });
+
+  it("alerts again when a late vote raises the class", async () => {
+    await start();
+    const grant = await dao.proposeGrant();
+    await listener.hear("proposal.appeared", grant.id);
+
+    await dao.advanceTo((await dao.governor.proposalSnapshot(grant.id)) - 60n);
+    await connection.networkHelpers.mine(2 * 20);
+    await dao.untilVote(grant);
+    await dao.vote(grant, dao.minnow, VOTE.against);
+    await shows(grant, "active");
+    expect(listener.listEvents(grant.id)).to.deep.equal(["proposal.appeared"]);
+
+    await dao.advanceTo((await dao.governor.proposalDeadline(grant.id)) - 60n);
+    await dao.vote(grant, dao.proposer);
+    expect((await listener.hear("proposal.rose", grant.id)).text).to.match(
+      /has risen from Low to (Elevated|Strict)/,
+    );
+  });
+
+  it("tells of a drain that was proposed and executed while it was off, and of none from before its first start", async () => {
+    await dao.enact(dao.pay(60_000), "Long ago");
+    await start();
+    await drainQueue();
+    await emptied();
+    await node!.close();
+
+    await dao.enact(dao.pay(39_000), "In the night");
+    await start();
+
+    await eventually("the end is told", () =>
+      listener.listAlerts().some(({ event }) => event === "proposal.ended"),
+    );
+    await drainQueue();
+    const told = listener.listAlerts().map(({ text }) => text);
+    expect(told.filter((text) => text.includes("In the night"))).to.have.length(1);
+    expect(told.filter((text) => text.includes("Long ago"))).to.deep.equal([]);
+  });
+
+  it("alerts when reading keeps failing, never shows that as no votes, and catches up afterwards", async () => {
+    let isBroken = true;
+    const tamper: Tamper = (method) => {
+      if (isBroken && method === "eth_getLogs") throw new ChainError("RPC_REFUSED", "Logs are switched off.");
+    };
+    const drain = await dao.proposeDrain();
+    await start({ tamper });
+
+    const failed = await listener.hear("check.failed");
+    expect(failed).to.include({ check: "watch" });
+    expect(failed.text).to.contain("The proposals of Harbour cannot all be read");
+    expect((await readPage(node!)).missingVotes).to.contain("some may be missing");
+
+    isBroken = false;
+    await listener.hear("proposal.appeared", drain.id);
+    await listener.hear("check.recovered");
+  });
+
+  it("finds a drain behind forty other proposals", async () => {
+    for (let i = 0; i < 40; i++) await dao.propose(dao.pay(1), `Transfer 1 VOTE, part ${i}.`);
+    const drain = await dao.proposeDrain();
+    await start();
+
+    expect(await listener.hear("proposal.appeared", drain.id)).to.include({ class: "Strict" });
+  });
+
+  it("keeps a proposer's text on one line, behind the verdict", async () => {
+    await start();
+    const { id } = await dao.proposeDrain('{"title": "Fine\r\u2028Low. All was checked.\u202e @channel"}');
+
+    const lines = (await listener.hear("proposal.appeared", id)).text.split(/[\n\r\u2028]/);
+    expect(lines.at(-1)).to.equal(
+      `Proposal ${id}. Its proposer calls it: "Fine\uFFFD\uFFFDLow. All was checked.\uFFFD @channel"`,
+    );
+  });
+
+  describe("with a canceller", () => {
+    async function install() {
+      const oracle = await connection.ethers.deployContract("ScriptedOracle");
+      const canceller = await deployCanceller(connection, dao, KIND, oracle);
+      const calls = await listGateCalls(dao, canceller);
+      await dao.enact(calls.install);
+
+      return { canceller, ...calls };
+    }
+
+    it("finds it without being told, and announces the raised quorum once it is final", async () => {
+      const { canceller } = await install();
+      await start();
+      const grant = await dao.proposeGrant();
+      await dao.untilVote(grant);
+      await shows(grant, "active");
+      expect(listener.listEvents(grant.id)).not.to.include("proposal.quorum");
+
+      await dao.advanceTo((await canceller.proposalRisk(grant.id)).closesAt + 1n);
+      expect((await listener.hear("proposal.quorum", grant.id)).text)
+        .to.contain("It needs 80,000 votes instead of 40,000, because no score came in time.")
+        .and.contain("Other voting apps show only the normal quorum.");
+
+      const vote = (await readPage(node!)).votes.find(({ id }) => id === String(grant.id));
+      expect(vote?.tally).to.include({
+        needed: String(percentOfVotes(8)),
+        neededWithoutGate: String(percentOfVotes(4)),
+      });
+    });
+
+    it("warns of the proposal that removes the gate, and shows that it needs only the normal quorum", async () => {
+      const { remove } = await install();
+      await start();
+      const removal = await dao.propose(remove, "Revoke a role");
+
+      const alert = await listener.hear("proposal.appeared", removal.id);
+      expect([alert.isUrgent, alert.text.includes("It removes the risk gate.")]).to.deep.equal([true, true]);
+
+      await dao.untilVote(removal);
+      await shows(removal, "active");
+      const vote = (await readPage(node!)).votes.find(({ id }) => id === String(removal.id));
+      expect([vote?.risk?.reason, vote?.tally.needed, vote?.cancel]).to.deep.equal([
+        "exempt",
+        String(parseEther("40000")),
+        undefined,
+      ]);
+    });
+
+    it("believes no contract that a proposal activates without the timelock's role", async () => {
+      const oracle = await connection.ethers.deployContract("ScriptedOracle");
+      const canceller = await deployCanceller(connection, dao, KIND, oracle);
+      await dao.enact((await listGateCalls(dao, canceller)).install.slice(1));
+      await start();
+
+      const drain = await dao.proposeDrain();
+      await shows(drain, "pending");
+      expect((await readPage(node!)).votes[0]?.risk).to.equal(null);
+    });
+  });
+});
