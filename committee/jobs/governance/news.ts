@@ -2,6 +2,7 @@
 import { printable, sentence, trueOf, verdictOf, withRiskNames } from "../../lib/words.ts";
 import type { Review } from "../../page/review.ts";
 import type { RiskClass } from "../../page/types.ts";
+import { EXAMPLE_BANDS, classOf } from "../../proposals/score.ts";
 
 /** What the alerts have said of one proposal. It is stored, so its fields keep their meaning. */
 export interface Told {
@@ -49,6 +50,25 @@ function hasRaisedQuorum({ risk, tally: { needed, neededWithoutGate } }: Review)
 const lacksRaisedQuorum = (vote: Review): boolean =>
   vote.cancel !== undefined && hasRaisedQuorum(vote) && countVotes(vote) < BigInt(vote.tally.needed ?? 0);
 
+/** These rules find fault with the first few votes of every proposal. */
+const EARLY_RULES: readonly string[] = ["concentration", "unknown-deciders"];
+
+/** The class that is worth another alert. Who has voted so far counts only once the votes could pass the proposal. */
+function findSettledClass(vote: Review): RiskClass {
+  const { state, tally, review, risk, contributions } = vote;
+  const isEarly = state === "active" && countVotes(vote) < BigInt(tally.neededWithoutGate ?? 0);
+  const earlyBps = contributions.reduce((sum, { rule, bps }) => sum + (EARLY_RULES.includes(rule) ? bps : 0), 0);
+  if (!isEarly || earlyBps === 0) return findClass(vote);
+
+  // A rule's share of the score is its share of the exponent in the score's formula.
+  const scoreBps = 10_000 * (1 - (1 - review.scoreBps / 10_000) ** (1 - earlyBps / review.scoreBps));
+  const bands = {
+    elevatedFromBps: risk?.elevatedFromBps ?? EXAMPLE_BANDS.elevatedFromBps,
+    strictFromBps: risk?.strictFromBps ?? EXAMPLE_BANDS.strictFromBps,
+  };
+  return findClass({ ...vote, review: { scoreBps, class: classOf(scoreBps, bands) } });
+}
+
 /** A timelock with a shorter delay leaves no time to react, so the warning comes before the vote closes. */
 const SHORTEST_DELAY_S = 3_600;
 const WARNING_S = 86_400;
@@ -71,7 +91,7 @@ export function findNews(
   told: Told | undefined,
   now: number,
 ): { readonly news: News | null; readonly told: Told } {
-  const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
+  const riskClass = told === undefined ? findClass(vote) : findWorst(findSettledClass(vote), told.class);
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
   const isRisky = riskClass !== "Low" || isShort || (vote.warnings ?? []).length > 0;
 
@@ -119,7 +139,7 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.appeared":
       return `A new ${subject} is under way.`;
     case "proposal.rose":
-      return `The class of a ${subject} has risen from ${before?.class ?? "Low"} to ${findClass(vote)}.`;
+      return `The class of a ${subject} has risen. It was ${before?.class ?? "Low"}, and is now:`;
     case "proposal.quorum":
       return `The quorum of a ${subject} is raised.`;
     case "proposal.executable":
@@ -172,7 +192,8 @@ function describeQuorum(vote: Review): string | false {
 }
 
 const SHOWN_EFFECTS = 3;
-const LONGEST_EFFECT = 260;
+const SHOWN_REASONS = 2;
+const LONGEST_EFFECT = 200;
 const LONGEST_TITLE = 120;
 
 /** A stranger's words on one line, so that they cannot pass for a line of the alert. */
@@ -183,7 +204,7 @@ function shorten(text: string, longest: number): string {
 
 /** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
 function describe(vote: Review, lead: string): string {
-  const { does, names, conditions, warnings = [], unchecked = [], title } = vote;
+  const { does, why, names, conditions, warnings = [], unchecked = [], title } = vote;
   const withNames = (text: string): string =>
     withRiskNames(text, conditions).replaceAll(
       /0x[0-9a-f]{40}(?:[0-9a-f]{24})?\b/g,
@@ -202,6 +223,8 @@ function describe(vote: Review, lead: string): string {
     does.length === 0 ? "It has no calls." : "What its calls do:",
     ...does.slice(0, SHOWN_EFFECTS).map(listItem),
     does.length > SHOWN_EFFECTS && `- And ${does.length - SHOWN_EFFECTS} more.`,
+    fixed !== "Low" && why.length > 0 && "What raises its score most:",
+    ...(fixed === "Low" ? [] : why.slice(0, SHOWN_REASONS).map(listItem)),
     unchecked.length > 0 && `Not checked: ${listItem(unchecked[0] ?? "").slice(2)}`,
     `Proposal ${vote.id}. Its proposer calls it: "${shorten(title, LONGEST_TITLE)}"`,
   ]).join("\n");

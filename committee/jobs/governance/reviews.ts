@@ -100,7 +100,8 @@ export class Reviews {
     for (const { proposal, entry } of current) {
       const { readReview } = entry;
       const vote = readReview && (await this.#attempt(entry, dao, readReview));
-      if (vote !== null) onReview(proposal, vote);
+      // A new count beside the old verdict would mislead, so it waits for the examination, unless that keeps failing.
+      if (vote !== null && (describeBasis(vote) === entry.basis || entry.failure !== null)) onReview(proposal, vote);
     }
 
     // The one that has waited longest comes first, so proposals that keep failing cannot starve a new one.

@@ -58,13 +58,15 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const listener = await aListener();
     const governor = { governor: dao.governor.target, name: "Harbour", canceller: canceller.target };
     const proposals = { oracle: oracle.target, governors: [governor], freshBlocks: FRESH_BLOCKS };
+    // The example's guardian is a precompile, which burns all gas that the page gives it.
+    const shared = { proposals, chain: { ...chain.addresses, guardian: undefined } };
     const hub = createMemoryHub({ clock: systemClock });
 
     /** The first member has the webhook and the page. */
     const start = async (members: readonly number[], parts: MemberOptions["parts"] = {}): Promise<void> => {
       for (const member of members) {
         const own = member === 0 && { alerts: { webhook: listener.url }, page: { listen: "127.0.0.1:0" } };
-        nodes.push(await startMember(chain, member, { hub, parts, config: { proposals, ...own } }));
+        nodes.push(await startMember(chain, member, { hub, parts, config: { ...shared, ...own } }));
       }
     };
 

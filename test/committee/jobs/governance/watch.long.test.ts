@@ -13,7 +13,7 @@ import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
 import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
-import { THIEF, aFundedDao, aListener, readPage, startWatcher } from "./aWatchedDao.ts";
+import { FRESH_BLOCKS, THIEF, aFundedDao, aListener, readPage, startWatcher } from "./aWatchedDao.ts";
 import type { FundedDao } from "./aWatchedDao.ts";
 
 const KIND = { version: "5", clock: "seconds" } as const;
@@ -93,11 +93,21 @@ describe("A node without a seat that watches a governor", () => {
   });
 
   it("alerts only once about a harmless proposal, and calls nobody", async () => {
+    await dao.token.connect(dao.minnow).transfer(dao.stranger, percentOfVotes(2));
+    await dao.token.connect(dao.stranger).delegate(dao.stranger);
+    await connection.networkHelpers.mine(2 * FRESH_BLOCKS);
     await start();
     const grant = await dao.proposeGrant();
     expect(await listener.hear("proposal.appeared", grant.id)).to.include({ class: "Low", isUrgent: false });
 
-    await dao.voteAndQueue(grant, dao.whale, dao.deployer, dao.minnow);
+    // The first voter has cast all votes so far, which is no reason for an alert.
+    await dao.untilVote(grant);
+    await dao.vote(grant, dao.stranger);
+    await eventually("the rules have seen the first vote", async () => (await readPage(node!)).votes[0]?.review?.class === "Elevated");
+
+    await dao.vote(grant, dao.minnow);
+    await dao.untilDecided(grant);
+    await dao.queue(grant);
     await shows(grant, "queued");
     await dao.untilReady(grant);
     await dao.execute(grant);
@@ -150,8 +160,6 @@ describe("A node without a seat that watches a governor", () => {
     const grant = await dao.proposeGrant();
     await listener.hear("proposal.appeared", grant.id);
 
-    await dao.advanceTo((await dao.governor.proposalSnapshot(grant.id)) - 60n);
-    await connection.networkHelpers.mine(2 * 20);
     await dao.untilVote(grant);
     await dao.vote(grant, dao.minnow, VOTE.against);
     await shows(grant, "active");
@@ -160,7 +168,7 @@ describe("A node without a seat that watches a governor", () => {
     await dao.advanceTo((await dao.governor.proposalDeadline(grant.id)) - 60n);
     await dao.vote(grant, dao.proposer);
     expect((await listener.hear("proposal.rose", grant.id)).text).to.match(
-      /has risen from Low to (Elevated|Strict)/,
+      /It was Low, and is now: (Elevated|Strict)[^]*of the voting period the votes against it led/,
     );
   });
 
