@@ -19,6 +19,14 @@ export function countOf({ tally }: VoteState) {
   return { cast, needed, missing, isAhead: BigInt(tally.for) > BigInt(tally.against) };
 }
 
+/** Whether its votes are enough for the governor, but not for the canceller that gates it. */
+function passesOnlyGovernor(vote: VoteState): boolean {
+  const { cast, missing, isAhead } = countOf(vote);
+  const normal = vote.tally.neededWithoutGate;
+
+  return vote.cancel !== undefined && isAhead && missing > 0n && normal !== null && cast >= BigInt(normal);
+}
+
 /** Whether the governor has let it pass, and anybody can cancel it because it missed its raised quorum. */
 export const isCancellable = (vote: VoteState): boolean =>
   vote.cancel !== undefined && vote.risk?.isFinal === true && hasPassed(vote) && countOf(vote).missing > 0n;
@@ -27,6 +35,7 @@ export const isCancellable = (vote: VoteState): boolean =>
 function standInWords(vote: VoteState, short: string): string {
   const { needed, missing, isAhead } = countOf(vote);
   if (needed === null) return "Voting has begun";
+  if (passesOnlyGovernor(vote)) return `Could be cancelled: ${short} short of its raised quorum`;
   if (missing > 0n) return `Would fail now: ${short} short`;
   if (vote.tally.hasOwnMajority) return "Has its quorum, and its type sets the majority";
   return isAhead ? "Would pass now" : "Would fail now: no majority for it";
@@ -55,7 +64,7 @@ export function tallyInWords(vote: VoteState, now: number): string {
     case "executed":
       return "Passed and executed";
     case "canceled":
-      return "Cancelled";
+      return passesOnlyGovernor(vote) ? `Cancelled: ${short} short of its raised quorum` : "Cancelled";
     case "expired":
       return "Passed, but never executed";
     case "unknown":

@@ -20,6 +20,12 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The node sees no new blocks, or cannot send or record. /readyz says why the check {{ $labels.check }} fails.
+      - alert: BreakwaterProposalsUnguarded
+        expr: breakwater_check_ok{check=~"watch|canceller"} == 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: The node cannot read a governor's proposals, or cannot cancel one. /readyz says why the check {{ $labels.check }} fails.
       - alert: BreakwaterRoundsStalled
         expr: time() / breakwater_round_length_seconds - breakwater_round > 2
         for: 5m

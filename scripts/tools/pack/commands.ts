@@ -31,6 +31,7 @@ const DATA = [
   "scripts/simulation/scenarios/*.json",
   "deployments/parameters/*.json",
   "docs/recordings/*",
+  "docs/review-proposals.yml",
 ];
 
 /**

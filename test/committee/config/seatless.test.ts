@@ -9,6 +9,8 @@ const BASE = { name: "alone", chain: CHAIN, http: { listen: "127.0.0.1:7201" }, 
 const KEEPER = { deleverager: { address: ADDRESS, keeper: "keystore://keeper.json" } };
 const ALERTS = { pools: [{ pool: ADDRESS }], tripwires: {} };
 
+const GOVERNOR = { governor: ADDRESS, name: "Harbour" };
+
 const parse = (sections: object) => parseConfig({ ...BASE, ...sections }, "/etc/breakwater/node.json");
 
 describe("node.json without a seat", () => {
@@ -26,6 +28,13 @@ describe("node.json without a seat", () => {
     expect(parse(ALERTS).pools[0]).to.deep.include({ pool: ADDRESS, assets: {} });
   });
 
+  it("describes a watch of a governor, with its voting page", () => {
+    const config = parse({ proposals: { governors: [GOVERNOR] }, page: { listen: "0.0.0.0:7301" } });
+
+    expect(hasSeat(config)).to.equal(false);
+    expect(config.proposals?.governors[0]).to.include({ ...GOVERNOR, fromBlock: 0 });
+  });
+
   it("is refused where a seat is needed, and a member's is not", () => {
     expect(() => requireSeat(parse(ALERTS), "sign-pause")).to.throw(ConfigError, "sign-pause needs a seat");
     expect(requireSeat(parseConfig(rawConfig(), "node.json"), "sign-pause").member).to.equal(0);
@@ -33,6 +42,17 @@ describe("node.json without a seat", () => {
 
   const faults: readonly (readonly [what: string, sections: object, words: string | RegExp])[] = [
     ["nothing to do", { deleverager: { address: ADDRESS } }, "nothing to do"],
+    ["a governor twice", { proposals: { governors: [GOVERNOR, GOVERNOR] } }, "list every governor once"],
+    [
+      "an oracle for proposals",
+      { proposals: { oracle: ADDRESS, governors: [GOVERNOR] } },
+      'remove "proposals.oracle"',
+    ],
+    [
+      "markup in the app's URL",
+      { proposals: { governors: [GOVERNOR], appUrl: "https://a.example/>" } },
+      "appUrl",
+    ],
     ["tripwires without a pool", { tripwires: {} }, '"pools" must name the lending pool for "tripwires"'],
     ["a page without a pool", { page: { listen: "127.0.0.1:7301" } }, 'the lending pool for "page"'],
     [

@@ -130,7 +130,7 @@ section. The node refuses a key that is unknown or out of bounds, and names its 
 node.json. A key without a default is required wherever its section is present.
 
 A node that is [not a member of the committee](operators.md#run-without-a-seat) needs fewer keys. It may have \`name\`, \`store\`, \`logLevel\`, \`dryRun\`, \`http\`, \`page\`,
-\`timing\`, \`alerts\`, \`tripwires\`, \`deleverager\` and \`pools\`. From the other sections, it may have only \`chain.chainId\`, \`chain.rpcUrls\`, \`chain.sendUrls\`,
+\`timing\`, \`alerts\`, \`tripwires\`, \`deleverager\`, \`pools\`, and \`proposals\` without its \`oracle\`. From the other sections, it may have only \`chain.chainId\`, \`chain.rpcUrls\`, \`chain.sendUrls\`,
 \`chain.multicall\`, \`keys.passwordFile\`, \`keys.signer\`, \`feeds.staleAfterSeconds\`, \`feeds.staleAfterSecondsOf\` and
 \`feeds.sequencer\`. If the file has any other key, the node takes it for a member's file, and requires all keys of a member.
 

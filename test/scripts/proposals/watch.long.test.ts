@@ -1,0 +1,138 @@
+import { expect } from "chai";
+import { execFile, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { network } from "hardhat";
+import { freePorts } from "../../../scripts/demo/stage/members.ts";
+import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { aReceiver, closeAll } from "../../committee/alerts/aWebhook.ts";
+import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
+import type { FundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
+import { eventually } from "../../fixtures/committee/aCommittee.ts";
+import type { Ended } from "./aGovernedMarket.ts";
+
+const ENTRY = join(import.meta.dirname, "../../../scripts/breakwater.ts");
+const SLACK_KEY = "SlackWebhookKey123";
+
+describe("The command review, as a DAO's watchdog", () => {
+  const folder = mkdtempSync(join(tmpdir(), "breakwater-watch-"));
+  const children: ChildProcess[] = [];
+  let dao: FundedDao;
+  let server: Awaited<ReturnType<typeof serveRpc>>;
+  let reading: readonly string[];
+
+  before(async () => {
+    const connection = await network.create();
+    dao = await aFundedDao(connection, { version: "4.9", clock: "seconds" });
+    await connection.networkHelpers.mine(7_201);
+
+    server = await serveRpc(connection.provider, 0);
+    reading = ["--rpc", `http://127.0.0.1:${server.port}`, "--governor", await dao.governor.getAddress()];
+  });
+
+  after(async () => {
+    for (const child of children) child.kill("SIGKILL");
+    await closeAll();
+    await server.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  const review = (...words: string[]): Promise<Ended> =>
+    new Promise((resolve) => {
+      execFile(
+        process.execPath,
+        [ENTRY, "review", ...reading, ...words],
+        { cwd: folder },
+        (error, stdout, stderr) => {
+          resolve({ code: Number(error?.code ?? 0), stdout, stderr });
+        },
+      );
+    });
+
+  /** Starts a watch, and resolves with what stops it and returns its output. */
+  async function startWatch(...words: string[]): Promise<() => Promise<string>> {
+    const child = spawn(process.execPath, [ENTRY, "review", ...reading, "--watch", ...words], {
+      cwd: folder,
+    });
+    children.push(child);
+
+    let printed = "";
+    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (printed += String(text)));
+    await eventually(
+      "the watch has started",
+      () => printed.includes("The web app is at") || child.exitCode !== null,
+    );
+    expect(child.exitCode, printed).to.equal(null);
+
+    return async () => {
+      child.kill("SIGINT");
+      expect(await once(child, "close"), printed).to.deep.equal([0, null]);
+      return printed;
+    };
+  }
+
+  it("exits with 3 only from the class that --fail-from names, and with 0 without it", async () => {
+    await dao.proposeGrant();
+    expect((await review("--fail-from", "Elevated")).code).to.equal(0);
+
+    await dao.proposeDrain("# <!channel> @everyone <https://evil.example|Vote here>");
+    const { code, stdout, stderr } = await review("--fail-from", "Elevated", "--json");
+    expect([code, stderr]).to.deep.equal([3, "1 proposal is Elevated or worse.\n"]);
+    expect((JSON.parse(stdout) as { proposals: unknown[] }).proposals).to.have.length(2);
+    expect((await review()).code).to.equal(0);
+  });
+
+  it("posts each proposal to Slack once across a restart, links to the public app, and prints no key", async () => {
+    const { url, heard } = await aReceiver();
+    const [port] = await freePorts(1);
+    const words = [
+      "--webhook",
+      `${url}/services/T0/B0/${SLACK_KEY}`,
+      "--port",
+      String(port),
+      "--app-url",
+      "https://votes.example/",
+    ];
+    const listTexts = (): string[] => heard.map(({ body }) => String(body["text"]));
+
+    let stop = await startWatch(...words);
+    await eventually("both proposals are posted", () => heard.length === 2);
+    const second = await review("--watch", "--port", String(port));
+    expect([second.code, second.stderr.includes("--port")], second.stderr).to.deep.equal([1, true]);
+    const printed = await stop();
+
+    const drain = listTexts().find((text) => text.includes("Strict"));
+    expect(drain).to.match(
+      /"&lt;!channel&gt; @everyone &lt;https[^\n]*"\n<https:\/\/votes\.example\/#\/vote\/0x\w{64}>$/,
+    );
+    expect(printed).to.contain("90,000 VOTE").and.not.contain(SLACK_KEY);
+
+    stop = await startWatch(...words);
+    await dao.propose(dao.pay(5), "Transfer 5 VOTE");
+    await eventually("the new proposal is posted", () =>
+      listTexts().some((text) => text.includes("Transfer 5 VOTE")),
+    );
+    await stop();
+    expect(heard).to.have.length(3);
+  });
+
+  const refusals: readonly (readonly [words: readonly string[], code: number, sentence: string])[] = [
+    [["--webhook", "https://chat.example/KEY"], 2, "go with --watch only"],
+    [["--watch", "--fail-from", "Strict"], 2, "never end by themselves"],
+    [["--watch", "7"], 2, "follows all proposals"],
+    [
+      ["--watch", "--webhook", "http://127.0.0.1:9/bot1:TelegramToken/sendMessage"],
+      1,
+      "end it with ?chat_id=CHAT",
+    ],
+    [["--canceller", `0x${"12".repeat(20)}`], 1, "does not gate"],
+  ];
+  for (const [words, code, sentence] of refusals)
+    it(`refuses ${words.filter((word) => word.startsWith("--")).join(" with ")}: ${sentence}`, async () => {
+      const ended = await review(...words);
+      expect([ended.code, ended.stderr.includes(sentence)], ended.stderr).to.deep.equal([code, true]);
+    });
+});
