@@ -1,10 +1,12 @@
-import { AbiCoder, MaxUint256, toBeHex } from "ethers";
+import { MaxUint256, toBeHex } from "ethers";
 import { decodeActions } from "../../committee/proposals/decode/calls.ts";
 import { addressesIn } from "../../committee/proposals/decode/arguments.ts";
 import { classOf } from "../../committee/proposals/score.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { actor, call } from "./mechanics/world.ts";
+import { WRAPPERS } from "./wrappers.ts";
+import type { Wrapper } from "./wrappers.ts";
 
 type Actions = readonly ProposalAction[];
 
@@ -20,15 +22,9 @@ interface Variant {
 const BRIDGE = actor("bridge");
 const HANDOVER = call("transferOwnership(address)", [actor("thief")]);
 
-/** Ways to send a call to another chain: two that the decoder knows, and two that it does not. */
-const ROUTES: Readonly<Record<string, (target: Hex, data: Hex) => Hex>> = {
-  "Optimism's messenger": (target, data) => call("sendMessage(address,bytes,uint32)", [target, data, 1]),
-  "Venus's sender": (target, data) => {
-    const types = ["address[]", "uint256[]", "string[]", "bytes[]", "uint8"];
-    const message = AbiCoder.defaultAbiCoder().encode(types, [[target], [0], [""], [data], 0]);
-
-    return call("execute(uint16,bytes,bytes,address)", [101, message, "0x", BRIDGE]);
-  },
+/** Ways to carry a call: all that the decoder knows, and two that it does not. */
+const ROUTES: Readonly<Record<string, Wrapper>> = {
+  ...Object.fromEntries(WRAPPERS),
   "an unknown bridge": (target, data) => call("dispatchFar(address,bytes)", [target, data]),
   "an unknown bridge that packs its message": (target, data) =>
     call("post(bytes)", [`0x01${target.slice(2)}${data.slice(2)}`]),

@@ -4,7 +4,8 @@ import type { ProposalAction } from "../snapshot.ts";
 import { decodeArguments } from "./arguments.ts";
 import type { AbiValue } from "./arguments.ts";
 import { carriedBy, suspected } from "./carried.ts";
-import { knownFunctions } from "./functions.ts";
+import type { CarriedCall } from "./carried.ts";
+import { MULTI_SEND, knownFunctions } from "./functions.ts";
 import type { KnownFunction } from "./functions.ts";
 
 /** Why a call is not what it says, or cannot be read; the rules take the dangerous reading. */
@@ -17,7 +18,10 @@ export interface Problem {
 export interface DecodedCall {
   /** "2" is the second action, "2.1" the first call that it carries. */
   readonly path: string;
+  /** The contract whose code runs. */
   readonly target: Hex;
+  /** The contract whose storage changes. It is the target, except in a delegatecall; null for whoever executes the proposal. */
+  readonly storage: Hex | null;
   /** Who makes the call; null for whoever executes the proposal. */
   readonly caller: Hex | null;
   /** Whether a bridge takes it to another chain, where addresses mean something else. */
@@ -26,6 +30,8 @@ export interface DecodedCall {
   readonly when: "now" | "later" | "perhaps";
   readonly value: bigint;
   readonly delegatecall: boolean;
+  /** Whether it is a delegatecall or lies inside one. Safe's MultiSend does not count, because it only makes plain calls. */
+  readonly isDelegated: boolean;
   /** Null for a plain payment, or where nothing says which function is called. */
   readonly selector: Hex | null;
   readonly signature: string | null;
@@ -65,7 +71,9 @@ const MOST_CALLS = 5_000;
 /** Signatures by `target selector`. */
 export type Signatures = Readonly<Record<string, string>>;
 
-interface Place extends Pick<DecodedCall, "path" | "caller" | "isRemote" | "when"> {
+interface Place extends Pick<DecodedCall, "path" | "caller" | "isRemote" | "when" | "isDelegated"> {
+  /** Whose storage a delegatecall from here changes. */
+  readonly storage: Hex | null;
   readonly listed: Signatures;
   readonly budget: { calls: number };
 }
@@ -77,6 +85,8 @@ interface Place extends Pick<DecodedCall, "path" | "caller" | "isRemote" | "when
 export function decodeActions(actions: readonly ProposalAction[], listed: Signatures = {}): DecodedCall[] {
   const place = {
     caller: null,
+    storage: null,
+    isDelegated: false,
     isRemote: false,
     when: "now",
     listed,
@@ -94,24 +104,51 @@ function decode(given: ProposalAction, place: Place): DecodedCall {
   const problems: Problem[] = [];
   const report: Report = (code, what) => problems.push({ code, sentence: `Call ${path}: ${what}` });
   const { target, value, delegatecall } = call;
+  const storage = delegatecall ? place.storage : target;
+  const isDelegated = place.isDelegated || (delegatecall && !MULTI_SEND.has(target));
   const { selector, body, known, read } = identify(call, report);
   const signature = read?.format() ?? null;
   const args = read === null || body === null ? null : readArguments(read, body, report);
+  const self = storage ?? target;
   const carried =
-    args === null ? [] : known === null ? suspected(args, target) : carriedBy(known, args, target, isRemote);
+    args === null ? [] : known === null ? suspected(args, self) : carriedBy(known, args, self, isRemote);
   if (carried === null) report("malformed", "the calls that it carries break off.");
   const below: Place = {
     ...place,
-    // Delegated code, and a contract's calls to itself by `multicall`, act for whoever called it.
-    caller: delegatecall || signature?.startsWith("multicall(") === true ? caller : target,
+    storage,
+    isDelegated,
     isRemote: isRemote || known?.kind === "bridge",
     when: known === null || when === "perhaps" ? "perhaps" : known.kind === "scheduler" ? "later" : when,
   };
+  const whole = {
+    path,
+    target,
+    storage,
+    caller,
+    isRemote,
+    when,
+    value,
+    delegatecall,
+    isDelegated,
+    signature,
+  };
   const inner = withinLimits(carried ?? [], path, budget, report).map((one, i) =>
-    decode(one, { ...below, path: `${path}.${i + 1}` }),
+    decodeCarried(one, whole, { ...below, path: `${path}.${i + 1}` }),
   );
-  const whole = { path, target, caller, isRemote, when, value, delegatecall };
-  return { ...whole, selector, signature, known, body, args, problems, inner };
+  return { ...whole, selector, known, body, args, problems, inner };
+}
+
+type Carrier = Pick<DecodedCall, "target" | "storage" | "caller" | "delegatecall" | "signature">;
+
+/** Decodes a carried call with the caller and the storage that it has when it runs. */
+function decodeCarried(call: CarriedCall, carrier: Carrier, place: Place): DecodedCall {
+  const { target, storage, caller, delegatecall, signature } = carrier;
+  if (call.storage !== undefined) return decode(call, { ...place, caller: storage, storage: call.storage });
+
+  // `multicall` runs the carrier's own code again, for whoever called the carrier.
+  if (signature?.startsWith("multicall(")) return decode({ ...call, target, delegatecall }, place);
+
+  return decode(call, { ...place, caller: call.delegatecall ? caller : storage });
 }
 
 function readArguments(read: FunctionFragment, body: Hex, report: Report): readonly AbiValue[] | null {
@@ -129,11 +166,11 @@ function readArguments(read: FunctionFragment, body: Hex, report: Report): reado
 
 /** The carried calls, or none if they lie too deep or are too many. */
 function withinLimits(
-  carried: readonly ProposalAction[],
+  carried: readonly CarriedCall[],
   path: string,
   budget: Place["budget"],
   report: Report,
-): readonly ProposalAction[] {
+): readonly CarriedCall[] {
   const isDeep = path.split(".").length >= MOST_LEVELS;
   if (carried.length === 0 || (!isDeep && (budget.calls -= carried.length) >= 0)) return carried;
   const why = isDeep ? `calls lie more than ${MOST_LEVELS} levels deep` : "it carries too many calls";

@@ -6,6 +6,11 @@ import type { AbiValue, Fields } from "./arguments.ts";
 import { isCarrier, knownFunctions } from "./functions.ts";
 import type { KnownFunction } from "./functions.ts";
 
+export interface CarriedCall extends ProposalAction {
+  /** The contract that makes a delegatecall, where that is not the carrier itself. */
+  readonly storage?: Hex;
+}
+
 /** Calls to known functions among the arguments of an unknown one: to the address beside them, or to the target itself. */
 export function suspected(args: readonly AbiValue[], target: Hex): readonly ProposalAction[] {
   const beside = args.find((arg): arg is Hex => typeof arg === "string" && /^0x[0-9a-f]{40}$/.test(arg));
@@ -88,10 +93,13 @@ const BATCHES = [
 ].map((types) => types.map((type) => ParamType.from(type)));
 
 /** The calls of a message that is such a batch; any other message is a call itself. */
-function unpacked(message: ProposalAction): readonly ProposalAction[] {
+function unpacked(message: ProposalAction): readonly CarriedCall[] {
   for (const types of BATCHES) {
     const args = decodeArguments(types, message.calldata ?? "0x");
-    if (args !== null) return callsIn(fieldsOf(types, args), message.target);
+    if (args !== null)
+      return callsIn(fieldsOf(types, args), message.target).map((call) =>
+        call.delegatecall ? { ...call, storage: message.target } : call,
+      );
   }
   return [message];
 }
@@ -106,20 +114,25 @@ function withoutTicket(call: ProposalAction): ProposalAction {
   return ticket === null ? call : rawCall(ticket[1] as Hex, ticket[5] as Hex, { value: ticket[2] as bigint });
 }
 
+/** What a proxy delegates to its new code right after an upgrade. A proxy's admin names the proxy as `on`. */
+function initializerIn({ to, then, on }: Fields): CarriedCall {
+  const call = rawCall(to as Hex, then as Hex, { delegatecall: true });
+
+  return on === undefined ? call : { ...call, storage: on as Hex };
+}
+
 /** The calls that a known function carries; null where they cannot be taken apart. */
 export function carriedBy(
   { fragment: { inputs }, kind }: KnownFunction,
   args: readonly AbiValue[],
   self: Hex,
   isRemote: boolean,
-): readonly ProposalAction[] | null {
+): readonly CarriedCall[] | null {
   const fields = fieldsOf(inputs, args);
-  const { packed, script, then, to, calls } = fields;
+  const { packed, script, then, calls } = fields;
   if (packed !== undefined) return multiSend(packed as Hex);
   if (script !== undefined) return evmScript(script as Hex);
-  // What a proxy delegates to right after it took new code.
-  if (then !== undefined)
-    return then === "0x" ? [] : [rawCall(to as Hex, then as Hex, { delegatecall: true })];
+  if (then !== undefined) return then === "0x" ? [] : [initializerIn(fields)];
   if (kind === "bridge") return callsIn(fields, self).flatMap(unpacked);
   if (calls === undefined)
     return isCarrier(kind)

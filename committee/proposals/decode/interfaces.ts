@@ -87,7 +87,7 @@ export const INTERFACES = {
   code: `
     upgradeTo(address to); setImplementation(address to); _setImplementation(address to); commit(address to)
     _setPendingImplementation(address to); upgradeToAndCall(address to, bytes then); upgrade(address on, address to)
-    upgradeAndCall(address on, address to, bytes then); deployUpgradeToAndCall(address to, address on, bytes)
+    upgradeAndCall(address on, address to, bytes then); deployUpgradeToAndCall(address to, address on, bytes then)
     _setImplementation(address to, bool resigns, bytes) | , {resigns?after:without} letting the old code clean up
     _become(address on); _become(address on, uint256, address[], address[]); diamondCut((address,uint8,bytes4[])[], address to, bytes then)
     deployAndUpgradeTo(address to, address on) | rebuilds {on} with the settings that {to} holds

@@ -15,9 +15,15 @@ export function roleOf(role: string): string {
   return known === undefined ? role : `${known.name} (it may ${known.right})`;
 }
 
+/** The contract that a call changes, in words. */
+export const nameChanged = ({ storage }: DecodedCall): string =>
+  storage ?? "the account that executes the proposal";
+
 /** The sentence that the table of functions has for a call; null if it has none, or the arguments are unread. */
-export function fromTemplate({ known, args, target }: DecodedCall): string | null {
+export function fromTemplate(call: DecodedCall): string | null {
+  const { known, args } = call;
   if (known?.sentence == null || args === null) return null;
+  const target = nameChanged(call);
   const fields = { target, ...fieldsOf(known.fragment.inputs, args) } as Record<string, AbiValue>;
   return known.sentence.replaceAll(
     /\{(\w+)(?:\?([^:]*):([^}]*))?\}/g,
@@ -31,6 +37,7 @@ export function fromTemplate({ known, args, target }: DecodedCall): string | nul
 
 /** How arguments of some names are shown. */
 const SHOWN: Readonly<Record<string, (value: AbiValue) => string>> = {
+  target: (name) => name as string,
   role: (role) => roleOf(role as string),
   roles: (roles) =>
     listOf(roles)
@@ -72,11 +79,11 @@ export function callByName(call: DecodedCall, published: Signatures): string {
     const named = args.map((arg, i) =>
       [outside.inputs[i]?.name, showArgument(arg)].filter(Boolean).join(": "),
     );
-    return `calls ${outside.name}(${named.join(", ")}) on ${target}, by its published name`;
+    return `calls ${outside.name}(${named.join(", ")}) on ${nameChanged(call)}, by its published name`;
   }
   const values =
     signature === null || call.args === null ? "" : `(${call.args.map(showArgument).join(", ")})`;
-  return `calls ${signature?.split("(")[0] ?? selector ?? "no function"}${values} on ${target}`;
+  return `calls ${signature?.split("(")[0] ?? selector ?? "no function"}${values} on ${nameChanged(call)}`;
 }
 
 /** Commas between thousands would look like commas between arguments. */

@@ -39,6 +39,8 @@ export interface Effect {
   readonly isRevoked?: true;
   /** Set if a later call of the proposal gives the same setting another value. */
   readonly isUndone?: true;
+  /** Set if `target` runs the code of `to` for one call, and does not keep it. */
+  readonly isDelegation?: true;
   /** Of an unread call: what only its function's name suggests. */
   readonly guess?: Guess;
   /** Set if the simulation contradicts the call: the value that it read afterwards, or null if it could read none. */
@@ -70,15 +72,31 @@ export const ETHER = ZeroAddress as Hex;
 export function effectsOf(calls: readonly DecodedCall[]): Effect[] {
   const all = flatten(calls);
   const named = all.flatMap((call) => [...payment(call), ...byFunction(call)]);
-  const newCode = new Set(named.flatMap(({ kind, to }) => (kind === "code" ? to : [])));
-  const delegated = all.filter(
-    ({ delegatecall, target }) => delegatecall && !MULTI_SEND.has(target) && !newCode.has(target),
+
+  // An upgrade has already said that its proxy runs the new code.
+  const upgrades = named.filter(({ kind, call }) => kind === "code" && call?.inner.length);
+  const initializers = new Set(upgrades.flatMap(({ call }) => call?.inner ?? []));
+  const delegated = new Set(
+    all.filter((call) => call.delegatecall && !MULTI_SEND.has(call.target) && !initializers.has(call)),
   );
-  return [
-    ...delegated.map((call): Effect => ({ kind: "code", call, target: call.target, to: call.target })),
-    ...named,
-  ];
+
+  // A payload's `execute()` names no code, and so says nothing that its delegation does not.
+  const isPayload = ({ kind, to, call }: Effect): boolean =>
+    kind === "code" && to === null && call !== null && delegated.has(call);
+
+  return [...[...delegated].map(toDelegation), ...named.filter((effect) => !isPayload(effect))];
 }
+
+/** The contract that a call changes. The code stands in for an executor whose address the calls do not tell. */
+const changedBy = ({ storage, target }: DecodedCall): Hex => storage ?? target;
+
+const toDelegation = (call: DecodedCall): Effect => ({
+  kind: "code",
+  call,
+  target: changedBy(call),
+  to: call.target,
+  isDelegation: true,
+});
 
 function payment(call: DecodedCall): Effect[] {
   const { target, value, caller } = call;
@@ -89,15 +107,15 @@ function payment(call: DecodedCall): Effect[] {
 const MONEY: ReadonlySet<string> = new Set(["outflow", "deposit", "approval", "mint"]);
 
 function byFunction(call: DecodedCall): Effect[] {
-  const { known, args, target } = call;
+  const { known, args } = call;
+  const target = changedBy(call);
   if (known === null) return hasNoCode(call) ? [] : byName(call);
   const { kind, fragment } = known;
-  // Delegated code is an effect whatever its function is called.
-  if (isCarrier(kind) || (kind === "code" && call.delegatecall)) return [];
+  if (isCarrier(kind)) return [];
   return sideBySide(fieldsOf(fragment.inputs, args ?? [])).flatMap((fields): Effect[] => {
     const on = addressOr(fields["on"], null);
     // `_become` is called on the new code itself.
-    const to = addressOr(fields["to"], kind === "code" && on !== null ? target : null);
+    const to = addressOr(fields["to"], kind === "code" && on !== null ? call.target : null);
     const whole = { call, target: on ?? target, to, subject: subjectOf(fields) };
     if (fields["grants"] === false || (fields["amount"] === 0n && fragment.name.startsWith("approve")))
       return [{ ...whole, kind: kind === "control" ? "caution" : "routine", isRevoked: true }];
@@ -117,12 +135,12 @@ function byFunction(call: DecodedCall): Effect[] {
 
 /** A function that only its name describes: what the name suggests for the addresses that it is given. */
 function byName(call: DecodedCall): Effect[] {
-  const { signature, target, body, delegatecall } = call;
+  const { signature, body } = call;
   const [name = "", types = ""] = signature?.split(/\((.*)/s) ?? [];
-  const guess = types.includes("address") && !delegatecall ? guessOf(name) : null;
+  const guess = types.includes("address") ? guessOf(name) : null;
   if (guess === null) return [];
   const gainers = body === null ? [null] : addressesIn(body);
-  return gainers.map((to) => ({ kind: "unread", guess, call, target, to }));
+  return gainers.map((to) => ({ kind: "unread", guess, call, target: changedBy(call), to }));
 }
 
 const addressOr = <T>(value: AbiValue | undefined, otherwise: T): Hex | T =>
@@ -163,7 +181,8 @@ function settingsIn(fields: Fields): Required<Pick<Effect, "what" | "after">>[] 
 const UNLIMITED = 2n ** 128n - 1n;
 const BLOCKS_A_YEAR = 2_628_000n;
 
-function moneyOf({ target, caller }: DecodedCall, kind: FunctionKind, fields: Fields): Money {
+function moneyOf(call: DecodedCall, kind: FunctionKind, fields: Fields): Money {
+  const target = changedBy(call);
   const { native, amount = native, comp, compPerBlock, from } = fields;
   const token = native === undefined ? fields["token"] : ETHER;
   const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? amount);
@@ -172,7 +191,7 @@ function moneyOf({ target, caller }: DecodedCall, kind: FunctionKind, fields: Fi
   const isOwnPayer = isComp || (token !== undefined && kind !== "deposit");
   return {
     token: addressOr(token, target),
-    from: addressOr(from, isOwnPayer ? target : caller),
+    from: addressOr(from, isOwnPayer ? call.storage : call.caller),
     amount: typeof paid === "bigint" && paid < UNLIMITED ? paid : null,
     ...(isComp ? { isComp } : {}),
   };

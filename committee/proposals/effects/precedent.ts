@@ -10,11 +10,11 @@ import { keyOf } from "./observed.ts";
 export const habitOf = ({ kind }: Effect): string => kind;
 
 /** Functions whose other arguments can hand over as much as their gainer gets. */
-const DO_MORE = /^(setConfiguration|deployUpgradeToAndCall)\(/;
+const DO_MORE = /^(setConfiguration|deployUpgradeToAndCall|diamondCut)\(/;
 
 /** The same change for the same gainer. Delegated code does what its arguments say, so it is never the same. */
 export const repeatOf = ({ call, to, subject }: Effect): string | null =>
-  call === null || call.delegatecall || to === null || DO_MORE.test(call.signature ?? "")
+  call === null || call.delegatecall || call.isDelegated || to === null || DO_MORE.test(call.signature ?? "")
     ? null
     : [call.selector, call.isRemote ? "remote" : "", to, subject].join(" ");
 

@@ -2,7 +2,14 @@ import { nameCurrency } from "../../lib/currency.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { usd } from "../../lib/words.ts";
 import type { DecodedCall } from "../decode/calls.ts";
-import { SELECTOR_LENGTH, callByName, fromTemplate, functionOf, roleOf } from "../decode/show.ts";
+import {
+  SELECTOR_LENGTH,
+  callByName,
+  fromTemplate,
+  functionOf,
+  nameChanged,
+  roleOf,
+} from "../decode/show.ts";
 import type { ProposalSnapshot, Simulation } from "../snapshot.ts";
 import { ETHER } from "./called.ts";
 import type { Effect, Money } from "./called.ts";
@@ -33,6 +40,10 @@ export function amountOf(
 }
 
 const NOT_KNOWN = "an address that is not known";
+
+/** The contract that an effect changes, in words. */
+const nameTarget = ({ call, target }: Effect): string =>
+  call?.storage === null && target === call.target ? nameChanged(call) : target;
 
 /** What an effect means, in words that begin with a verb: "sends 5 COMP to 0x..". */
 export function describeEffect(effect: Effect, words: Vocabulary): string {
@@ -93,8 +104,8 @@ function describeHere(effect: Effect, words: Vocabulary): string {
   if (after !== undefined) return describeSetting(effect, after, words);
   if (kind === "routine" && effect.what !== undefined)
     return `leaves the LTV of ${subject ?? ""} at 0 %, so it still backs no new loans${effect.what === "parkedLtv" ? ": its old LTV stays parked" : " there"}`;
-  if (kind === "code" && call?.delegatecall)
-    return `runs the code of ${effect.to ?? NOT_KNOWN} with the caller's own rights`;
+  if (effect.isDelegation && call !== null)
+    return `runs the code of ${call.target} with the rights and the storage of ${nameChanged(call)}`;
   // A payment of ether that comes with a call is not what the call's function does.
   const own = call && (call.value === 0n || effect.money?.token !== ETHER) ? fromTemplate(call) : null;
   if (own !== null && !own.startsWith(",")) return own;
@@ -102,7 +113,8 @@ function describeHere(effect: Effect, words: Vocabulary): string {
 }
 
 function describeByKind(effect: Effect, words: Vocabulary, namesFunction: boolean): string {
-  const { kind, call, money, target, subject } = effect;
+  const { kind, call, money, subject } = effect;
+  const target = nameTarget(effect);
   const to = effect.to ?? NOT_KNOWN;
   const by = call === null || !namesFunction ? "" : ` by ${call.signature ?? ""}`;
   if (effect.isRevoked) {
@@ -122,7 +134,8 @@ function describeByKind(effect: Effect, words: Vocabulary, namesFunction: boolea
 }
 
 function describeSetting(effect: Effect, after: bigint, words: Vocabulary): string {
-  const { subject, target, before, call, simulated } = effect;
+  const { subject, before, call, simulated } = effect;
+  const target = nameTarget(effect);
   const { name, show } = parameterOf(effect, words);
   const of =
     subject?.length === SELECTOR_LENGTH && subject.startsWith("0x")
@@ -138,11 +151,9 @@ function describeSetting(effect: Effect, after: bigint, words: Vocabulary): stri
   return `changes ${name} of ${of} from ${show(before)} to ${show(after)}`;
 }
 
-function describePower(
-  { kind, call, target, subject, what, before }: Effect,
-  to: string,
-  by: string,
-): string {
+function describePower(effect: Effect, to: string, by: string): string {
+  const { kind, call, subject, what, before } = effect;
+  const target = nameTarget(effect);
   const old = what !== "role" && before ? `, in place of ${toAddress(before)}` : "";
   const role = subject == null ? null : roleOf(subject);
   switch (kind) {
@@ -152,7 +163,7 @@ function describePower(
       // A timelock takes a role of the zero address for everybody's.
       if (to === ETHER && !isRole) return `leaves nobody with a power over ${target}${how}${old}`;
       const isOfAll = target === ETHER && call?.signature?.startsWith("giveCallPermission(") === true;
-      const over = isOfAll ? `every contract that ${call.target} guards` : target;
+      const over = isOfAll ? `every contract that ${nameChanged(call)} guards` : target;
       return `gives ${to} power over ${over}${how}${isRole ? "" : old}`;
     }
     case "code":

@@ -27,7 +27,7 @@ export function unreadIn(
   guessed: ReadonlySet<unknown>,
   snapshot: ProposalSnapshot,
 ): Weighed[] {
-  const base = { kind: "unread", call, target: call.target, to: null } as const;
+  const base = { kind: "unread", call, target: call.storage ?? call.target, to: null } as const;
   const faults = call.problems
     .filter(({ code }) => code !== "unknown-function")
     .map(({ code, sentence }) => ({
@@ -43,12 +43,13 @@ export function unreadIn(
 
 /** Whether a call runs a function whose meaning is not known. */
 export const isUnknown = (call: DecodedCall): boolean =>
-  call.known === null && call.selector !== null && !call.delegatecall && !hasNoCode(call);
+  call.known === null && call.selector !== null && !hasNoCode(call);
 
 /**
  * Habit never clears what was not read. A number may be an amount of anything, and bytes may carry any call, so an unknown
- * function is slight only if it has neither and the DAO has made the very same call before. A name from the proposer makes it
- * no better, unless operators vouch for the contract and the call carries no bytes.
+ * function is slight only if it has neither and the DAO has made the very same call before. Delegated code can change any
+ * storage, so no repetition counts inside it. A name from the proposer makes a call no better, unless operators vouch for the
+ * contract and the call carries no bytes.
  */
 export function weighUnknown(call: DecodedCall, { precedent, contracts }: ProposalSnapshot): number {
   const { signature, body, isRemote, target } = call;
@@ -57,7 +58,7 @@ export function weighUnknown(call: DecodedCall, { precedent, contracts }: Propos
   const isVouchedFor = signature !== null && !isRemote && contracts[target]?.verified === true;
   if (isVouchedFor && !/[(,]bytes[,)[]/.test(signature)) return 0;
 
-  const isRepeated = (precedent?.calls[exactUseOf(call)] ?? 0) > 0;
+  const isRepeated = !call.isDelegated && (precedent?.calls[exactUseOf(call)] ?? 0) > 0;
   return isRepeated && hasOnlyAddressesAndSwitches(call) ? SLIGHT : HIDING["unknown-function"];
 }
 
