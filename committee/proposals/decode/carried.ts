@@ -5,6 +5,8 @@ import { decodeArguments, fieldsOf, listOf } from "./arguments.ts";
 import type { AbiValue, Fields } from "./arguments.ts";
 import { isCarrier, knownFunctions } from "./functions.ts";
 import type { KnownFunction } from "./functions.ts";
+import { refundsOf } from "./refund.ts";
+import type { RefundTerms } from "./refund.ts";
 
 export interface CarriedCall extends ProposalAction {
   /** The contract that makes a delegatecall, where that is not the carrier itself. */
@@ -133,6 +135,8 @@ export function carriedBy(
   if (packed !== undefined) return multiSend(packed as Hex);
   if (script !== undefined) return evmScript(script as Hex);
   if (then !== undefined) return then === "0x" ? [] : [initializerIn(fields)];
+  if ("refundReceiver" in fields)
+    return [...callsIn(fields, self), ...refundsOf(fields as Fields & RefundTerms)];
   if (kind === "bridge") return callsIn(fields, self).flatMap(unpacked);
   if (calls === undefined)
     return isCarrier(kind)

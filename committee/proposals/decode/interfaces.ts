@@ -1,3 +1,5 @@
+import { LAYER_ZERO } from "./layer-zero.ts";
+
 /**
  * The functions that proposals call, by what they can do to a DAO. A row is a signature, and behind `|` its sentence where
  * its kind has none. A sentence that begins with a comma is added to that of its kind. `{name}` is an argument, and
@@ -83,7 +85,7 @@ export const INTERFACES = {
     setMarketAdminPermissionChecker(address to); setMarketAdmin(address to); setRewardsController(address to)
     setGuardian(address to); setPendingOwner(address to); setPendingGovernor(address to); setManager(address to)
     giveCallPermission(address on, string name, address to) | , to call {name}
-    setProtocolFeeController(address to); setRiskOracle(address to)`,
+    setProtocolFeeController(address to); setRiskOracle(address to)${LAYER_ZERO.control}`,
   code: `
     upgradeTo(address to); setImplementation(address to); _setImplementation(address to); commit(address to)
     _setPendingImplementation(address to); upgradeToAndCall(address to, bytes then); upgrade(address on, address to)
@@ -173,7 +175,7 @@ export const INTERFACES = {
     setEdge((address source, address who, bytes32,uint16,uint16,uint8,uint8,uint8,uint16,uint32,uint32,uint128,uint128)) | lets scores move the treasury from {source} to {who}
     setTotalCap(uint128 cap) | lets {target} move up to {cap} units a day
     setEmission(uint256 rate) | sets the rewards of {target} to {rate} units a second
-    list(bytes32 market, (uint16,uint16,uint16,uint16,uint16,uint16,uint16,uint32,uint32,uint32,uint128)) | sells cover for {market}`,
+    list(bytes32 market, (uint16,uint16,uint16,uint16,uint16,uint16,uint16,uint32,uint32,uint32,uint128)) | sells cover for {market}${LAYER_ZERO.caution}`,
   routine: `
     requireScoreBelow(bytes32 asset, uint16 scoreBound, uint32)
     configureReserveAsCollateral(address asset, uint256 ltv, uint256 threshold, uint256 bonus)
@@ -309,7 +311,7 @@ export const INTERFACES = {
     aggregate3((address target, bool, bytes data)[] calls); aggregate3Value((address target, bool, uint256 value, bytes data)[] calls)
     execute(address target, uint256 value, bytes data); execute(address target, bytes delegated); forward(address target, bytes data)
     relay(address target, uint256 value, bytes data); executeCall(address target, bytes data); performAction(address target, bytes data)
-    execTransaction(address target, uint256 value, bytes data, uint8 delegates, uint256, uint256, uint256, address, address, bytes)
+    execTransaction(address target, uint256 value, bytes data, uint8 delegates, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, bytes)
     execTransactionFromModule(address target, uint256 value, bytes data, uint8 delegates)
     execute(address target, uint256 value, bytes data, bytes32, bytes32)
     executeBatch(address[] target, uint256[] value, bytes[] data, bytes32, bytes32)
@@ -322,6 +324,7 @@ export const INTERFACES = {
     queueTransaction(address target, uint256 value, string signature, bytes data, uint256)
     queueTransaction(address target, uint256 value, string signature, bytes data, uint256, bool delegates)
     queue(address[] target, uint256[] value, string[] signature, bytes[] data, bool[] delegates)
+    createPayload((address target, bool delegates, uint8, uint256 value, string signature, bytes data)[] calls)
     propose(address[] target, uint256[] value, bytes[] data, string)
     propose(address[] target, uint256[] value, string[] signature, bytes[] data, string)`,
   /** Carriers whose calls are made on another chain. */

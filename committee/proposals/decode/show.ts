@@ -4,6 +4,7 @@ import type { AbiValue } from "./arguments.ts";
 import { fragmentOf } from "./calls.ts";
 import type { DecodedCall, Signatures } from "./calls.ts";
 import { ROLES, knownFunctions } from "./functions.ts";
+import { LAYER_ZERO_SHOWN } from "./layer-zero.ts";
 
 export const SELECTOR_LENGTH = 10;
 export const functionOf = (selector: string): string =>
@@ -37,6 +38,7 @@ export function fromTemplate(call: DecodedCall): string | null {
 
 /** How arguments of some names are shown. */
 const SHOWN: Readonly<Record<string, (value: AbiValue) => string>> = {
+  ...LAYER_ZERO_SHOWN,
   target: (name) => name as string,
   role: (role) => roleOf(role as string),
   roles: (roles) =>

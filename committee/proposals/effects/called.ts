@@ -7,6 +7,7 @@ import type { DecodedCall } from "../decode/calls.ts";
 import { MULTI_SEND, guessOf, isCarrier } from "../decode/functions.ts";
 import type { Guess } from "../decode/functions.ts";
 import type { FunctionKind } from "../decode/interfaces.ts";
+import { letsNobodyMint } from "../decode/layer-zero.ts";
 import { PARAMETERS } from "./parameters.ts";
 
 /** `outflow` to `mint` move value, `control` to `destroy` move power. An `unread` call may do anything. */
@@ -119,6 +120,7 @@ function byFunction(call: DecodedCall): Effect[] {
     const whole = { call, target: on ?? target, to, subject: subjectOf(fields) };
     if (fields["grants"] === false || (fields["amount"] === 0n && fragment.name.startsWith("approve")))
       return [{ ...whole, kind: kind === "control" ? "caution" : "routine", isRevoked: true }];
+    if (letsNobodyMint(fields)) return [{ ...whole, kind: "caution" }];
     if (MONEY.has(kind)) return [{ ...whole, kind, money: moneyOf(call, kind, fields) }];
     const bound = fields["scoreBound"];
     if (typeof bound === "bigint") return [{ ...whole, kind: "condition", after: bound }];

@@ -9,7 +9,8 @@ const WORDS = {
     /transfer|send|pay|fund|grant|budget|stream|withdraw|compensat|reimburs|invest|deposit|donat|swap|buy|sell|distribut|reward|treasury/,
   approval: /approv|allowance|spend|transfer|fund|grant|budget|deposit|invest|swap|stream|distribut|reward/,
   mint: /mint|issu|inflation|supply|emission/,
-  control: /owner|admin|govern|role|minter|control|guardian|authority|permission|multisig|timelock/,
+  control:
+    /owner|admin|govern|role|minter|control|guardian|authority|permission|multisig|timelock|layerzero|\b(peer|dvn)s?\b/,
   code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix|payload|model|strateg|configurat/,
   oracle: /oracle|price|feed|validator/,
   voting: /voting|quorum|threshold|delay|period|guardian|whitelist|governance/,

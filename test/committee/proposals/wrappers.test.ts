@@ -69,7 +69,8 @@ const WITHOUT_CALLS = `
   depositERC20 depositERC20To bridgeERC20To outboundTransfer outboundTransferCustomRefund depositFor depositETHTo
   _setImplementation setReserveInterestRateStrategyAddress updateAToken updateVariableDebtToken initReserves
   setReserveInterestRateData scopeFunction scopeParameterAsOneOf revoke allocate deallocate setLiquidityAdapterAndData
-  increaseAbsoluteCap increaseRelativeCap decreaseAbsoluteCap decreaseRelativeCap`;
+  increaseAbsoluteCap increaseRelativeCap decreaseAbsoluteCap decreaseRelativeCap
+  setTrustedRemote setTrustedRemoteAddress setConfig setEnforcedOptions forceResumeReceive`;
 
 describe("The wrappers that the decoder knows", () => {
   it("are all of its functions that take bytes, except those whose bytes are no call", () => {
