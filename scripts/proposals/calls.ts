@@ -1,3 +1,4 @@
+import { PARAMETERS } from "../../committee/proposals/effects/parameters.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { conditionAbi, oracleAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -29,6 +30,7 @@ export interface Calls {
 interface Plan extends Calls {
   /** What must be true afterwards. */
   readonly expected: readonly Expectation[];
+  readonly warnings: readonly string[];
 }
 
 const act = ({ target, data }: Call): ProposalAction => ({
@@ -68,7 +70,23 @@ export async function callsFor(
   );
   const made = plans.flatMap(({ steps }) => steps.map(act));
   const { actions, names } = await conditionsOf(wishes, reserves, pool, condition, at);
-  return { actions: [...actions, ...made], names, expected: plans.flatMap(({ expected }) => expected) };
+  const tightenings = plans.flatMap((plan) => plan.tightenings);
+
+  return {
+    actions: [...actions, ...made],
+    names,
+    expected: plans.flatMap(({ expected }) => expected),
+    warnings: wishes.some((wish) => wish.condition !== null) ? tightenings.map(describeBlocked) : [],
+  };
+}
+
+/** A failed condition reverts the whole execution, so it blocks the changes on all lines. */
+function describeBlocked({ place, asset, parameter, condition }: Wish): string {
+  const change =
+    parameter === "frozen" ? `freezes ${asset}` : `lowers ${String(PARAMETERS[parameter]?.name)} of ${asset}`;
+  const blocker = condition === null ? "The condition on another line" : "Its condition";
+
+  return `${place} ${change}, which reduces risk. ${blocker} blocks the whole proposal while the score is high or missing, which is when this change matters most. Make the change in a proposal without a condition.`;
 }
 
 function find(written: string, place: string, reserves: readonly Reserve[]): Reserve {

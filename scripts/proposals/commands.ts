@@ -79,10 +79,11 @@ export const proposeCommand = defineCommand({
   call: "npx breakwater propose",
   about: `Turns a short file into a proposal for an Aave v3 market, and reviews it. Each line is one change:
 
-  # Lower the LTV of WETH
-  WETH's LTV to 78 % if its score is below 30 %
-  USDC's supply cap to 5,000,000
+  # Raise the LTV of WETH
+  WETH's LTV to 81 % if its score is below 30 %
+  USDC's reserve factor to 15 %
 
+A condition blocks the whole proposal, so the command warns if any line reduces risk, such as a lower LTV.
 Nothing is sent without --send. docs/governance.md lists what a line can say.`,
   words: "FILE",
   options: {
@@ -106,7 +107,7 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
       about: "send it although the review gives this class, or the endpoint cannot simulate it",
     },
   },
-  example: "lower-weth.txt --pool 0x… --governor 0x… --condition 0x… --key keystore://me.json --send",
+  example: "raise-weth.txt --pool 0x… --governor 0x… --condition 0x… --key keystore://me.json --send",
   read: (values, [file, ...more]) => {
     const { governor, safe, send, key, out } = values;
     if (file === undefined || more.length > 0) throw new UsageError("Name one file with the changes");

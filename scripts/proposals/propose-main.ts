@@ -37,13 +37,14 @@ export async function main(options: ProposeOptions): Promise<void> {
   try {
     const reviewer = await openReviewer(chain, lowerHex(governor ?? safe ?? ""), options);
     const dao = await reviewer.read();
-    const { actions, names, expected } = await callsFor(
+    const { actions, names, expected, warnings } = await callsFor(
       wishes,
       lowerHex(options.pool),
       options.condition,
       dao.at,
     );
-    const [draft, proposer] = [{ description, actions }, governor && (safe ?? (key && computeAddress(key)))];
+    const draft = { description, actions, warnings };
+    const proposer = governor && (safe ?? (key && computeAddress(key)));
     const { reverts, ...told } = await reviewer.reviewDraft(
       draft,
       dao,

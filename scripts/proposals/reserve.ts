@@ -129,7 +129,30 @@ export async function planReserve(wishes: readonly Wish[], place: Place, at: Pin
     }),
     ...when(frozen?.value === 1n, configurator.setReserveFreeze(asset, true)),
   ];
-  return { steps, expected: expectationsOf(wishes, terms, reserve, place) };
+  return {
+    steps,
+    expected: expectationsOf(wishes, terms, reserve, place),
+    tightenings: wishes.filter((wish) => tightens(wish, reserve, frozen)),
+  };
+}
+
+/** Whether a line lowers the pool's risk. A bonus or a reserve factor has no safe direction. */
+function tightens({ parameter, value }: Wish, { now, parked, isFrozen }: Reserve, freeze?: Wish): boolean {
+  switch (parameter) {
+    case "frozen":
+      return value === 1n;
+    case "ltv":
+      // While the reserve stays frozen, a new LTV replaces the parked one. Otherwise it replaces the one in force.
+      return value < (isFrozen && freeze === undefined ? now.ltv + parked : now.ltv);
+    case "threshold":
+      return value < now.threshold;
+    case "supplyCap":
+    case "borrowCap":
+      // Aave takes a cap of 0 for no limit.
+      return value !== 0n && (now[parameter] === 0n || value < now[parameter]);
+    default:
+      return false;
+  }
 }
 
 function expectationsOf(

@@ -39,7 +39,7 @@ const SETTING = new RegExp(String.raw`^(?:set )?${ASSET}(?:'s)? (${NAMES}) to (.
 const SWITCH = new RegExp(`^(freeze|unfreeze) ${ASSET}$`, "i");
 const RESTORE = new RegExp(`^(restore) ${ASSET}(?:'s)? LTV$`, "i");
 const CONDITION = new RegExp(String.raw`^(?:its|${ASSET}(?:'s)?) score is below (.+)$`, "i");
-const EXAMPLE = `write it like "WETH's LTV to 78 % if its score is below 30 %", or begin it with > to make it text`;
+const EXAMPLE = `write it like "WETH's LTV to 81 % if its score is below 30 %", or begin it with > to make it text`;
 const MOST_BYTES = 2 ** 20;
 
 /** Lines that begin with # or > are text. Throws a sentence with the line. */

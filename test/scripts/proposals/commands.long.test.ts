@@ -186,6 +186,56 @@ describe("The commands about proposals", function () {
       expect([vote?.title, vote?.calls.length, vote?.review.class]).to.deep.equal(["Lower it", 2, "Low"]);
     });
 
+    it("warns in every output when a condition would block a tightening on another line", async () => {
+      const text = "WETH's LTV to 81 % if its score is below 30 %\nfreeze LINK";
+      const words = ["--governor", world.governor, "--condition", world.condition];
+      const warning =
+        "Line 2 of wish.txt freezes LINK, which reduces risk. The condition on another line blocks";
+
+      const printed = await propose(text, ...words, "--out", "warned");
+      const json = await propose(text, ...words, "--json");
+
+      expect(printed.stdout, printed.stderr).to.contain(`Warnings:\n  - ${warning}`);
+      expect(readFileSync(join(world.folder, "warned", "proposal.md"), "utf8")).to.contain(warning);
+      expect((JSON.parse(json.stdout) as { review: Review }).review.warnings?.[0]).to.contain(warning);
+      expect((await review("warned/calls.json")).code).to.equal(0);
+    });
+
+    it("warns of exactly the lines that tighten, and only beside a condition", async () => {
+      const { aave, weth } = world;
+      const IF = " if WETH's score is below 30 %";
+      const findWarned = async (text: string): Promise<string[]> => {
+        const words = ["--governor", world.governor, "--condition", world.condition, "--json"];
+        const { stdout, stderr, code } = await propose(text, ...words);
+        expect(code, stderr).to.equal(0);
+
+        const { warnings = [] } = (JSON.parse(stdout) as { review: Review }).review;
+        return warnings.map((warning) => /wish\.txt (.*?),/.exec(warning)![1]!);
+      };
+
+      await aave.configurator.setSupplyCap(weth, 0);
+      await aave.configurator.setBorrowCap(weth, 1_000);
+      const lower =
+        "WETH's threshold to 82 %\nWETH's supply cap to 9,000,000\nWETH's borrow cap to 999\nWETH's LTV to 78 %";
+
+      expect(await findWarned(lower + IF)).to.deep.equal(
+        ["liquidation threshold", "supply cap", "borrow cap", "LTV"].map(
+          (name) => `lowers the ${name} of WETH`,
+        ),
+      );
+      expect(await findWarned(lower)).to.deep.equal([]);
+      expect(
+        await findWarned(`WETH's threshold to 84 %\nWETH's borrow cap to no limit\nWETH's LTV to 81 %${IF}`),
+      ).to.deep.equal([]);
+
+      await aave.configurator.setReserveFreeze(weth, true);
+
+      expect(await findWarned(`WETH's LTV to 78 %${IF}`)).to.deep.equal(["lowers the LTV of WETH"]);
+      expect(
+        await findWarned(`unfreeze WETH\nWETH's LTV to 78 %${IF}\nWETH's borrow cap to 1,001`),
+      ).to.deep.equal([]);
+    });
+
     it("writes files for a Safe, whose call makes a proposal that changes the market", async () => {
       const { dao, aave, weth, governor, folder } = world;
       await propose(
