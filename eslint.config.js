@@ -62,7 +62,7 @@ export default tseslint.config(
     ignores: [
       "committee/lib/{abi-decoder,calls}.ts",
       "scripts/deploy/plan.ts",
-      "scripts/proposals/draft-file.ts",
+      "scripts/proposals/draft-call.ts",
       "scripts/demo/**",
     ],
     rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING] },
