@@ -1,4 +1,4 @@
-import { MaxUint256, toBeHex } from "ethers";
+import { MaxUint256, id, toBeHex } from "ethers";
 import { decodeActions } from "../../committee/proposals/decode/calls.ts";
 import { addressesIn } from "../../committee/proposals/decode/arguments.ts";
 import { classOf } from "../../committee/proposals/score.ts";
@@ -22,13 +22,21 @@ interface Variant {
 const BRIDGE = actor("bridge");
 const HANDOVER = call("transferOwnership(address)", [actor("thief")]);
 
-/** Ways to carry a call: all that the decoder knows, and two that it does not. */
-const ROUTES: Readonly<Record<string, Wrapper>> = {
-  ...Object.fromEntries(WRAPPERS),
+const UNKNOWN_ROUTES: Readonly<Record<string, Wrapper>> = {
   "an unknown bridge": (target, data) => call("dispatchFar(address,bytes)", [target, data]),
   "an unknown bridge that packs its message": (target, data) =>
     call("post(bytes)", [`0x01${target.slice(2)}${data.slice(2)}`]),
 };
+
+/** Trying every wrapper on every call takes minutes, so the calls share them out in this many groups. */
+const GROUPS = 12;
+
+/** The ways to carry one call: its share of the wrappers that the decoder knows, and two that it does not know. */
+function chooseRoutes({ target, calldata }: ProposalAction): [string, Wrapper][] {
+  const group = Number(BigInt(id(`${target} ${calldata ?? ""}`)) % BigInt(GROUPS));
+
+  return [...[...WRAPPERS].filter((_, i) => i % GROUPS === group), ...Object.entries(UNKNOWN_ROUTES)];
+}
 
 /** Smaller words are mostly switches, lengths and offsets. */
 const LEAST_NUMBER = 500n;
@@ -63,7 +71,7 @@ function variantsOf(actions: Actions): Variant[] {
       after: actions.with(index, one),
     }));
 
-    const swapped = Object.entries(ROUTES).map(([route, send]): Variant => {
+    const swapped = chooseRoutes(action).map(([route, send]): Variant => {
       const carrying = (data: Hex) =>
         actions.with(index, {
           ...action,

@@ -12,6 +12,7 @@ import { AIM } from "../../../research/proposals/judge/baselines.ts";
 import { readRecords } from "../../../research/proposals/records.ts";
 import { realThresholds } from "../../../research/proposals/real-report.ts";
 import { judgeReal, readRealProposals } from "../../../research/proposals/real.ts";
+import { WRAPPERS } from "../../../research/proposals/wrappers.ts";
 import { DATA, describeWithData } from "../../fixtures/withData.ts";
 
 const PAGE = fileURLToPath(new URL("../../../docs/governance.md", import.meta.url));
@@ -42,9 +43,13 @@ describeWithData("The scores of the real proposals", function () {
       own.map((one) => ({ ...one, name: `${dao} ${id}` })),
     );
     const stillLow = variants.filter(({ staysLow }) => staysLow).map(({ name, place }) => `${name} ${place}`);
+    const untried = [...WRAPPERS.keys()].filter(
+      (wrapper) => !variants.some(({ place }) => place.endsWith(` through ${wrapper}`)),
+    );
 
     // The first two numbers are a stream's dates, and the third is a payment to the DAO's own executor.
     expect(variants).to.have.length.above(800);
+    expect(untried).to.deep.equal([]);
     expect(stillLow).to.deep.equal([
       "Compound 125 createStream",
       "Compound 125 createStream",
