@@ -1,10 +1,12 @@
-import { AbiCoder, MaxUint256, toBeHex } from "ethers";
+import { MaxUint256, id, toBeHex } from "ethers";
 import { decodeActions } from "../../committee/proposals/decode/calls.ts";
 import { addressesIn } from "../../committee/proposals/decode/arguments.ts";
 import { classOf } from "../../committee/proposals/score.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { actor, call } from "./mechanics/world.ts";
+import { WRAPPERS } from "./wrappers.ts";
+import type { Wrapper } from "./wrappers.ts";
 
 type Actions = readonly ProposalAction[];
 
@@ -20,19 +22,21 @@ interface Variant {
 const BRIDGE = actor("bridge");
 const HANDOVER = call("transferOwnership(address)", [actor("thief")]);
 
-/** Ways to send a call to another chain: two that the decoder knows, and two that it does not. */
-const ROUTES: Readonly<Record<string, (target: Hex, data: Hex) => Hex>> = {
-  "Optimism's messenger": (target, data) => call("sendMessage(address,bytes,uint32)", [target, data, 1]),
-  "Venus's sender": (target, data) => {
-    const types = ["address[]", "uint256[]", "string[]", "bytes[]", "uint8"];
-    const message = AbiCoder.defaultAbiCoder().encode(types, [[target], [0], [""], [data], 0]);
-
-    return call("execute(uint16,bytes,bytes,address)", [101, message, "0x", BRIDGE]);
-  },
+const UNKNOWN_ROUTES: Readonly<Record<string, Wrapper>> = {
   "an unknown bridge": (target, data) => call("dispatchFar(address,bytes)", [target, data]),
   "an unknown bridge that packs its message": (target, data) =>
     call("post(bytes)", [`0x01${target.slice(2)}${data.slice(2)}`]),
 };
+
+/** Trying every wrapper on every call takes minutes, so the calls share them out in this many groups. */
+const GROUPS = 12;
+
+/** The ways to carry one call: its share of the wrappers that the decoder knows, and two that it does not know. */
+function chooseRoutes({ target, calldata }: ProposalAction): [string, Wrapper][] {
+  const group = Number(BigInt(id(`${target} ${calldata ?? ""}`)) % BigInt(GROUPS));
+
+  return [...[...WRAPPERS].filter((_, i) => i % GROUPS === group), ...Object.entries(UNKNOWN_ROUTES)];
+}
 
 /** Smaller words are mostly switches, lengths and offsets. */
 const LEAST_NUMBER = 500n;
@@ -67,7 +71,7 @@ function variantsOf(actions: Actions): Variant[] {
       after: actions.with(index, one),
     }));
 
-    const swapped = Object.entries(ROUTES).map(([route, send]): Variant => {
+    const swapped = chooseRoutes(action).map(([route, send]): Variant => {
       const carrying = (data: Hex) =>
         actions.with(index, {
           ...action,
