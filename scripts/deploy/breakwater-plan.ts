@@ -39,7 +39,9 @@ export const planOnMarket = async <A extends Adapters>(
   const caps = planTrailingCaps(plan, core, { ...input, chainId, scoreIds });
   const deleverager = planDeleverager(plan, core, { ...input, scoreIds });
   const governance = input.planGovernor?.(plan, { ...core, caps, deleverager }) ?? null;
+  const canceller = input.planCanceller?.(plan, { ...core, caps, deleverager }) ?? null;
   const { timelock, oracle, history, bonds } = core;
+  if (input.scoreCondition === true && governance === null) plan.create("ScoreCondition", [oracle]);
 
   plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));
   for (const batch of setupBatches(core, markets, [...pools, ...forecasts], input)) {
@@ -58,6 +60,7 @@ export const planOnMarket = async <A extends Adapters>(
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
   if (governance !== null) plan.steps.push(...batchSteps(timelock, governance.setup, deployer));
+  if (canceller !== null) plan.steps.push(...batchSteps(timelock, canceller.setup, deployer));
   plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
 
   plan.steps.push(...grants, ...(caps?.grants ?? []), ...policySteps.map(([, execute]) => execute));
@@ -77,6 +80,8 @@ export const planOnMarket = async <A extends Adapters>(
     deleverager,
     /** Null without a governor. */
     governance,
+    /** Null unless the DAO's own governor gets the gate. */
+    canceller,
     scoreFeeds: Object.fromEntries(feeds),
     /** Operations of the timelock that wait for the adapters' roles. */
     policyOperations: policies.map(({ calls }) => operationOf(calls)),

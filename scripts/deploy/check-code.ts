@@ -16,6 +16,11 @@ const RELEASED: Readonly<
 const SIGNAL = new AbortController().signal;
 const OTHER_CODE = "the code is not the reviewed source's";
 
+/** Immutables that a constructor reads from another contract, which may rightly answer otherwise today. */
+const READ_AT_CREATION: Readonly<Record<string, readonly string[]>> = {
+  RiskCanceller: ["FIRST_VOTING_DELAY"],
+};
+
 /** What creation code leaves at an address, run there on the present state; null where the constructor reverts. */
 async function leftBy(rpc: Pick<Rpc, "send">, address: string, code: string): Promise<string | null> {
   const overrides = { [address]: { code, state: {} } };
@@ -64,6 +69,7 @@ function codeDifferences(artifact: Artifact, live: string, reviewed: string): re
       for (const { start, length } of places) bytes.fill(0, start, start + length);
       return `0x${value ?? ""}`;
     });
+    if (READ_AT_CREATION[artifact.contractName]?.includes(names.get(id) ?? id) === true) continue;
     if (is !== was) changed.push(`immutable ${names.get(id) ?? id} is ${is}, reviewed ${was}`);
   }
   const [a, b] = codes.map((bytes) => withoutMetadata(`0x${bytes.toString("hex")}`));

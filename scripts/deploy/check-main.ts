@@ -15,7 +15,7 @@ const ofRelease = (release: string): string =>
 async function openChecked(file: string, url: string, from: string | undefined) {
   if (isDeleveragerAlone(file)) {
     const alone = await openAlone(file, url);
-    return { findDifferences: () => checkAlone(alone), notices: [], unscored: null };
+    return { findDifferences: () => checkAlone(alone), notices: [], gateNotices: [], unscored: null };
   }
 
   const { input, chain, fromBlock = 0, ...deployment } = await openDeployment(file, url, from);
@@ -23,17 +23,18 @@ async function openChecked(file: string, url: string, from: string | undefined) 
   return {
     findDifferences: () => checkDeployment(subject),
     notices: deployment.notices,
+    gateNotices: await deployment.listGateNotices(),
     unscored: horizonProblem(input.parameters),
   };
 }
 
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main({ parameters, rpc, from, watch }: InputOf<typeof checkCommand>): Promise<void> {
-  const { findDifferences, notices, unscored } = await openChecked(parameters, rpc, from);
+  const { findDifferences, notices, gateNotices, unscored } = await openChecked(parameters, rpc, from);
   const write = (line: string): void => {
     process.stdout.write(`${line}\n`);
   };
-  for (const notice of notices) write(`NOTE  ${notice}`);
+  for (const notice of [...notices, ...gateNotices]) write(`NOTE  ${notice}`);
   const { compare, compareAgain } = tellChanges(findDifferences, write);
   const { differing, parts } = await compare();
   process.exitCode = differing === 0 ? 0 : 1;

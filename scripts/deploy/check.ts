@@ -149,7 +149,7 @@ const OWNED_BY_STEWARD = 3n;
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
-  const { markets, pools, forecasts, oracle, protocol, governance, deleverager } = breakwater;
+  const { markets, pools, forecasts, oracle, protocol, governance, canceller, deleverager } = breakwater;
   const events: EventsOf = (...query) => eventsOf(input, ...query);
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
@@ -185,6 +185,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       ? []
       : [["policies of the deleverager", () => deleverager.differences(events)] as const]),
     ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
+    ...(canceller === null ? [] : [["gate on the DAO's governor", canceller.differences] as const]),
   ];
   for (const contract of plan.contracts)
     yield {

@@ -82,6 +82,21 @@ export interface Governed {
   readonly changes: () => Promise<Readonly<Record<"scheduled" | "voted", readonly Call[]>>>;
 }
 
+/** A canceller in the timelock of a DAO that keeps its own governor. */
+export interface Cancelling extends Omit<Governed, "changes"> {
+  readonly address: string;
+  /** The DAO's own. */
+  readonly timelock: string;
+  /** No event of the governor is older. */
+  readonly fromBlock: number;
+  /** The calls of the DAO's timelock that switch the gate on. */
+  readonly activation: readonly Step[];
+  /** What those calls mean, for the voters. */
+  readonly explanation: string;
+  /** What is open now: calls to schedule in Breakwater's timelock, and calls of the DAO's timelock. */
+  readonly changes: () => Promise<{ readonly scheduled: readonly Call[]; readonly voted: readonly Step[] }>;
+}
+
 /** The core, and the optional hooks that a governor can disable. */
 export type GovernedContracts = CoreContracts & OptionalHooks;
 
@@ -101,6 +116,10 @@ export interface MarketInput<A extends Adapters = Adapters> {
   readonly brake?: string | undefined;
   /** Plans a governor that proposes besides them; default none. */
   readonly planGovernor?: ((plan: Plan, contracts: GovernedContracts) => Governed) | undefined;
+  /** Plans a canceller for a governor that stands already; default none. */
+  readonly planCanceller?: ((plan: Plan, contracts: GovernedContracts) => Cancelling) | undefined;
+  /** Whether to create a `ScoreCondition` where no governor brings one. */
+  readonly scoreCondition?: boolean | undefined;
   /** Deployments of the same contracts on one chain differ in it. */
   readonly deploymentId?: string;
 }

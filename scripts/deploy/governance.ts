@@ -46,17 +46,28 @@ type GovernorInput = Pick<GovernanceInput, "breakwater" | "token" | "parameters"
   readonly maxAge: number | bigint;
 };
 
-/** Plans a gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
-export const createGovernor = (plan: Plan, input: GovernorInput) => {
-  const { token, parameters, roundLength, maxAge, brake = ZeroAddress } = input;
-  const { timelock, committee, registry, oracle, guardian, steward, caps, deleverager } = input.breakwater;
-  const { votes, settings, limits } = termsOf(parameters, input.decimals);
+/** Plans the oracle that scores proposals, and lists the contracts that a gate exempts. */
+export const createProposalOracle = (
+  plan: Plan,
+  input: Pick<GovernorInput, "breakwater" | "brake" | "roundLength" | "maxAge">,
+) => {
+  const { roundLength, maxAge, brake = ZeroAddress } = input;
+  const { timelock, committee, registry, guardian, steward, caps, deleverager } = input.breakwater;
   const proposalOracle = plan.create("ProposalOracle", [committee, roundLength, maxAge, timelock, brake]);
   // Whose calls are exempt, as far as they can be (`ExemptCalls`).
   const hooks = [caps?.contract, deleverager?.contract];
   const exemptTargets = [committee, registry, guardian, steward, proposalOracle, ...hooks].flatMap((one) =>
     one === undefined ? [] : addressOf(one),
   );
+  return { proposalOracle, exemptTargets };
+};
+
+/** Plans a gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
+export const createGovernor = (plan: Plan, input: GovernorInput) => {
+  const { token, parameters } = input;
+  const { timelock, oracle } = input.breakwater;
+  const { votes, settings, limits } = termsOf(parameters, input.decimals);
+  const { proposalOracle, exemptTargets } = createProposalOracle(plan, input);
   const gate = { oracle: proposalOracle.target, settings, limits, exemptTargets };
   const governor = plan.create("RiskGatedGovernor", [parameters.name, token, timelock, votes, gate]);
   return { proposalOracle, governor, condition: plan.create("ScoreCondition", [oracle]), exemptTargets };

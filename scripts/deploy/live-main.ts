@@ -2,6 +2,7 @@ import type { SigningKey } from "ethers";
 import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { checkDeployment } from "./check.ts";
+import { askParties } from "./dao-proposal.ts";
 import { planLive } from "./live.ts";
 import type { LivePlan } from "./live.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -9,7 +10,7 @@ import { addressOf, carryOut } from "./plan.ts";
 import type { Step } from "./plan.ts";
 import { rehearse } from "./proposal.ts";
 import { explainWith } from "./record.ts";
-import { askOthers, record, say, showPlan } from "./stages.ts";
+import { record, say, showPlan } from "./stages.ts";
 import type { Batch } from "./timelock.ts";
 
 const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDeployment): CheckInput => ({
@@ -41,10 +42,12 @@ export async function change(
   for (;;) {
     const live = await planLive(inputOf(deployment), [signer, admin]);
     const { steps, waiting } = live;
+    const { voted = [] } = (await deployment.breakwater.canceller?.changes()) ?? {};
     await deployment.input.protocol.checkMarkets(await withoutPolicy(deployment));
     await rehearseChanges(deployment, live);
-    if (sent === 0) await showPlan(deployment, steps);
-    if (sent === 0 && steps.length > 0) for (const sentence of await deployment.advice()) say(sentence);
+    if (sent === 0) await showPlan(deployment, steps, voted);
+    if (sent === 0 && steps.length + voted.length > 0)
+      for (const sentence of await deployment.advice()) say(sentence);
     const sender = key && createSender(key, deployment.chain, explainWith(deployment.plan));
     const before = sent;
     const onSent = ({ title }: Step) => {
@@ -58,12 +61,12 @@ export async function change(
       continue;
     }
     const asked = left.filter(({ by }) => by !== null);
-    if (asked.length > 0 && (sender !== undefined || left[0]?.by !== null))
-      await askOthers(deployment, left, sender?.address ?? "", live);
+    if (asked.length + voted.length > 0 && (sender !== undefined || left[0]?.by !== null))
+      await askParties(deployment, left, sender?.address ?? "", live);
     if (sender === undefined && left.length > 0)
       say(`Nothing was sent. Add --send and --key to carry out what that key may.`);
     for (const sentence of waiting) say(sentence);
-    if (left.length + waiting.length > 0) return;
+    if (left.length + waiting.length + voted.length > 0) return;
     if (sent > 0) await waitForFinality(deployment.chain);
     differing = sent > 0 ? await showDifferences(deployment) : differing;
     if (differing > 0) throw new DeployError(CANNOT_MEND);

@@ -4,6 +4,7 @@ import { checkBounds } from "./bounds.ts";
 import { DeployError, createSender, readKey, waitForFinality } from "./chain.ts";
 import type { deployCommand, InputOf } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
+import { askParties } from "./dao-proposal.ts";
 import { deployAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
 import { change } from "./live-main.ts";
 import { openDeployment } from "./open.ts";
@@ -12,7 +13,7 @@ import { ParametersError, horizonProblem } from "./parameters.ts";
 import { carryOut, openSteps } from "./plan.ts";
 import type { Step } from "./plan.ts";
 import { explainWith } from "./record.ts";
-import { askOthers, record, say, showPlan } from "./stages.ts";
+import { record, say, showPlan } from "./stages.ts";
 
 /** A horizon that nodes do not score may stay where a live deployment has it already. */
 async function checkHorizon(
@@ -25,6 +26,17 @@ async function checkHorizon(
   const live = first === undefined ? null : Number((await oracle.marketOf(first)).horizon);
   if (live !== input.parameters.oracle.horizon) throw new ParametersError(`${file}: ${problem}`);
   say(problem);
+}
+
+/** Whoever proposes with a condition has to name this contract. */
+async function showCondition({ input, plan }: OpenDeployment): Promise<void> {
+  const condition = plan.contracts.find(({ id }) => id === "ScoreCondition");
+  if (!input.scoreCondition || condition === undefined) return;
+
+  if ((await plan.provider.getCode(condition.address)) !== "0x")
+    say(
+      `ScoreCondition has the address ${condition.address}, which npx breakwater propose takes as --condition.`,
+    );
 }
 
 /** Plans, and with `send` carries out what the key may sign; ends with what others have to. */
@@ -47,6 +59,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   await checkHorizon(deployment, args.parameters);
   if (deployment.isLive) {
     await change(deployment, reopen, args.send ? key : undefined, signer);
+    await showCondition(deployment);
     return;
   }
   const { protocol } = deployment.input;
@@ -61,11 +74,13 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   await protocol.checkMarkets(
     open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.guarded : [],
   );
-  await showPlan(deployment, open);
+  await showPlan(deployment, open, deployment.breakwater.canceller?.activation);
   for (const sentence of await deployment.advice()) say(sentence);
   if (open.length === 0) {
     await record(deployment);
     say(`Everything stands as planned. ${folder}/ has the addresses.`);
+    await askParties(deployment, [], signer ?? "");
+    await showCondition(deployment);
     return;
   }
   if (!args.send || key === undefined) {
@@ -82,7 +97,8 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   for (;;) {
     const left = await carryOut(plan.steps, sender, onSent);
     if (left.length > 0) {
-      await askOthers(deployment, left, sender.address);
+      await askParties(deployment, left, sender.address);
+      await showCondition(deployment);
       return;
     }
     say("Every transaction is mined. Waiting until the chain cannot undo them.");
@@ -93,4 +109,6 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   say(
     `Breakwater is live. ${folder}/ has the addresses and what explorers need. Now run npx breakwater check.`,
   );
+  await askParties(deployment, [], sender.address);
+  await showCondition(deployment);
 }

@@ -8,6 +8,7 @@ import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
 import { sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
+import { cancellerSchema, findCancellerProblems } from "./canceller-parameters.ts";
 import type { MarketInput, ModelInput } from "./core.ts";
 import { governanceProblems, governanceSchema } from "./governance-parameters.ts";
 import { ownProtocolSchema } from "./own-protocol.ts";
@@ -90,6 +91,10 @@ export const schema = z.strictObject({
   brake: address.optional(),
   /** A gated governor, which proposes to the timelock: `token` votes, and `treasuryFeed` values what the timelock holds. */
   governance: governanceSchema.extend({ token: address, treasuryFeed: address }).optional(),
+  /** The gate for a DAO that keeps its own OpenZeppelin Governor. */
+  canceller: cancellerSchema.optional(),
+  /** Creates a `ScoreCondition`, as `governance` and `canceller` do too. */
+  scoreCondition: z.boolean().default(false),
 });
 
 const vaultSchema = schema.extend({ steward: z.record(z.string(), vaultStewardSchema) });
@@ -133,8 +138,17 @@ export const readNetworkParameters = (file: string) => {
     ownProtocol,
     brake,
     governance,
+    canceller,
+    scoreCondition,
     ...parameters
   } = read;
+  if (governance !== undefined && canceller !== undefined) {
+    throw new ParametersError(
+      `${file} has both "governance" and "canceller": keep "canceller" if the DAO has a governor, and "governance" to give it one.`,
+    );
+  }
+  const [fault] = canceller === undefined ? [] : findCancellerProblems(canceller);
+  if (fault !== undefined) throw new ParametersError(`${file}: in "canceller", ${fault}`);
   const [problem] = governance === undefined ? [] : governanceProblems(governance);
   if (problem !== undefined) throw new ParametersError(`${file}: in "governance", ${problem}`);
   const { proposers } = parameters.timelock;
@@ -174,6 +188,8 @@ export const readNetworkParameters = (file: string) => {
     morphoVaultV2,
     ownProtocol,
     governance,
+    canceller,
+    scoreCondition: scoreCondition || canceller !== undefined,
     parameters: { ...parameters, guardian: Object.fromEntries(guardian) },
     brake,
     notices: [...noticesOf(read), ...unfed.map(noticeOfUnfed)],

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { getAddress } from "ethers";
 import { planOnProtocol } from "./breakwater-plan.ts";
 import type { AnyBreakwater } from "./breakwater-plan.ts";
+import { openCanceller } from "./canceller.ts";
 import { openChain } from "./chain.ts";
 import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";
@@ -42,7 +43,6 @@ export const openDeployment = async (file: string, url: string, payer: string | 
   const protocol = await openProtocol(reader, reviewed, deployer);
   const governed = reviewed.governance && (await openGovernance(reader, reviewed.governance, reviewed));
   const planGovernor = governed?.planGovernor;
-  const input = { protocol, parameters, members, models, proposers, brake, planGovernor, deploymentId: name };
   const standing = await Promise.all(
     Object.entries(record?.contracts ?? {}).map(async ([id, contract]) =>
       (await chain.provider.getCode(contract.address)) === "0x" ? [] : [[id, contract] as const],
@@ -53,6 +53,19 @@ export const openDeployment = async (file: string, url: string, payer: string | 
   /** Whether the timelock is closed: from then on the contracts stay, and only the DAO changes them. */
   const isLive =
     timelock !== undefined && (await reader.at("TimelockController", timelock).getMinDelay()) > 0n;
+  const gate = await openCanceller({ chain, reader, reviewed, record, known, isLive });
+  const input = {
+    protocol,
+    parameters,
+    members,
+    models,
+    proposers,
+    brake,
+    planGovernor,
+    planCanceller: gate?.planCanceller,
+    scoreCondition: reviewed.scoreCondition,
+    deploymentId: name,
+  };
   const pinned = standing
     .flat()
     .map(([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const);
@@ -69,6 +82,7 @@ export const openDeployment = async (file: string, url: string, payer: string | 
   const outdated = await outdatedFeeds(first.plan, first.breakwater);
   const { plan, breakwater } = Object.keys(outdated).length === 0 ? first : await planWith(outdated);
   const { notices } = reviewed;
+  const listGateNotices = async (): Promise<readonly string[]> => (await gate?.listNotices()) ?? [];
   return {
     chain,
     name,
@@ -80,10 +94,13 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     breakwater,
     isLive,
     notices,
+    /** What weakens the gate on the DAO's own governor. */
+    listGateNotices,
     /** What the reviewers should know before they send. */
     advice: async () => [
       ...(await protocol.advice()),
       ...(governed?.notices ?? []),
+      ...(await listGateNotices()),
       ...(governed && protocol.admin !== deployer
         ? await adviseOnVotes(protocol, addressOf(breakwater.timelock))
         : []),

@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Interface, isError } from "ethers";
+import { Interface, id as hashOfText, isError } from "ethers";
 import type { ParamType } from "ethers";
+import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import type { TimelockController } from "../../types/ethers-contracts/index.ts";
 import { GAS, NoSimulation, openRun } from "../../committee/proposals/simulation/run.ts";
@@ -71,9 +72,6 @@ const show = (value: unknown, type: ParamType, names: Names): string => {
   return name === undefined ? String(value) : `${String(value)} (${name})`;
 };
 
-const GOVERNOR = new Abi([
-  "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
-]);
 /** Of Aave's governance v3. An action is a plain call by the executor of level 1, with its selector in `callData`. */
 const PAYLOADS_CONTROLLER = new Abi([
   "function createPayload((address target, bool withDelegateCall, uint8 accessLevel, uint256 value, string signature, bytes callData)[] actions) returns (uint40)",
@@ -141,24 +139,29 @@ interface ProposalInput {
   readonly now: number;
   /** Where the executor is its timelock. */
   readonly governor?: string;
+  /** Markdown whose first line is the title. */
+  readonly description?: string;
 }
 
 /** Writes the proposal for people, governors, timelocks and Safes; resolves with what came of trying it. */
 export const writeProposal = async (folder: string, input: ProposalInput): Promise<string> => {
-  const { steps, executor, chain, plan, others, now } = input;
+  const { steps, executor, chain, plan, others, now, description = DESCRIPTION } = input;
   const [targets, values, payloads] = argumentsOf(steps);
   const timelock = plan.at("TimelockController", executor);
   const delay = await delayOf(timelock);
   const { data: scheduleBatch } = callOf(timelock, "scheduleBatch", [...argumentsOf(steps), delay ?? 0n]);
   const { data: executeBatch } = callOf(timelock, "executeBatch", argumentsOf(steps));
+  const governor = governorAbi.at(executor);
   const calls = {
     chainId: chain.chainId,
     executor,
-    description: DESCRIPTION,
+    description,
     calls: steps.map(({ to, data, title, reason }) => ({ to, value: "0", data, title, reason })),
     governor: {
       address: input.governor,
-      propose: GOVERNOR.at(executor).propose(targets, values, payloads, DESCRIPTION).data,
+      propose: governor.propose(targets, values, payloads, description).data,
+      queue: governor.queue(targets, values, payloads, hashOfText(description)).data,
+      execute: governor.execute(targets, values, payloads, hashOfText(description)).data,
     },
     aave: {
       createPayload: PAYLOADS_CONTROLLER.at(executor).createPayload(
@@ -176,7 +179,8 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     ].join("\n"),
   );
   const tried = await rehearse(steps, executor, chain, explainWith(plan), input.governor);
-  const text = `# ${DESCRIPTION}\n\n${steps.length} calls by ${executor} on chain ${chain.chainId}. ${tried}\n\n${lines.join("\n\n")}\n`;
+  const heading = description.includes("\n") ? "## The calls\n\n" : "";
+  const text = `# ${description}\n\n${heading}${steps.length} calls by ${executor} on chain ${chain.chainId}. ${tried}\n\n${lines.join("\n\n")}\n`;
   mkdirSync(folder, { recursive: true });
   const write = (file: string, json: object) => {
     writeFileSync(join(folder, file), `${JSON.stringify(json, null, 2)}\n`);
@@ -187,7 +191,7 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     "safe-transaction-builder.json",
     forSafe(steps, {
       name: "Breakwater",
-      description: DESCRIPTION,
+      description,
       safe: executor,
       chainId: chain.chainId,
       now,

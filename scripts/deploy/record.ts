@@ -16,6 +16,9 @@ const schema = z.object({
   fromBlock: z.number(),
   /** By their names in the plan. */
   contracts: z.record(z.string(), z.object({ address: z.string(), constructorArguments: z.string() })),
+  proposals: z
+    .object({ governors: z.array(z.object({ governor: z.string(), fromBlock: z.number().default(0) })) })
+    .optional(),
 });
 
 /** What a deployment left in `deployments/NAME/deployment.json`. */

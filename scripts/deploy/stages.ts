@@ -49,13 +49,19 @@ function poolsOf(
 }
 
 /** What a node has to know of the governor, in the form of `proposals` in node.json. */
-function proposalsOf({ protocol }: Recorded["input"], { governance }: OwnBreakwater, fromBlock: number) {
-  if (governance === null) return {};
-  const { oracle, governor, name } = governance;
+function proposalsOf(
+  { protocol }: Recorded["input"],
+  { governance, canceller }: OwnBreakwater,
+  fromBlock: number,
+) {
+  const gated = governance ?? canceller;
+  if (gated === null) return {};
+  const { oracle, governor, name } = gated;
+  const ofCanceller = canceller && { fromBlock: canceller.fromBlock, canceller: canceller.address };
   const tokens = Object.entries(protocol.feeds)
     .map(([symbol, feed]) => ({ address: protocol.tokens[symbol], feed }))
     .filter(({ address }) => address !== undefined);
-  return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens }] } };
+  return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens, ...ofCanceller }] } };
 }
 
 export const record = async ({
@@ -105,10 +111,13 @@ async function timesUsualGas(
   return asked > 1.5 * usual ? asked / usual : 1;
 }
 
+/** @param voted The calls that the DAO's own timelock makes for a canceller. */
 export const showPlan = async (
   { plan, chain, name, deployer, input, breakwater }: OpenDeployment,
-  open: readonly Step[],
+  steps: readonly Step[],
+  voted: readonly Step[] = [],
 ) => {
+  const open = [...steps, ...voted];
   const { admin } = input.protocol;
   const adminName = `${input.protocol.name}'s admin`;
   const nameOf = (by: string | null) =>
@@ -118,10 +127,12 @@ export const showPlan = async (
         ? "deployer"
         : by === admin
           ? adminName
-          : by === breakwater.timelock.target
+          : by === breakwater.timelock.target || by === breakwater.canceller?.timelock
             ? "a vote"
             : by;
-  say(`${name} on chain ${chain.chainId}: ${open.length} of ${plan.steps.length} transactions are open.`);
+  say(
+    `${name} on chain ${chain.chainId}: ${open.length} of ${plan.steps.length + voted.length} transactions are open.`,
+  );
   say(`The deployer is ${deployer}, ${adminName} ${admin}.`);
   if (open.length === 0) return;
   const times = await timesUsualGas(open, chain, deployer);

@@ -7,7 +7,7 @@ const ROOT = join(import.meta.dirname, "..", "..", "..");
 const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
 const NAME = /"([A-Z]\w+)"/g;
 
-const GOVERNANCE = "RiskGatedGovernor|ProposalOracle|ScoreCondition";
+const GOVERNANCE = "RiskGatedGovernor|RiskCanceller|ProposalOracle|ScoreCondition";
 const OTHER_PROTOCOLS = "Comet.*|.*Morpho.*";
 const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer";
 

@@ -1,0 +1,63 @@
+// What a DAO did before Breakwater was deployed. Many endpoints do not serve that.
+import { dataSlice, getAddress, id as hashOfText } from "ethers";
+import { ChainError } from "../../committee/chain/errors.ts";
+import type { RawLog } from "../../committee/chain/logs.ts";
+import { quantity } from "../../committee/chain/rpc.ts";
+import type { Chain } from "./chain.ts";
+import { PROPOSER_ROLE } from "./existing-dao.ts";
+import type { ExistingDao } from "./existing-dao.ts";
+import { ParametersError } from "./parameters.ts";
+import type { Plan } from "./plan.ts";
+
+const SIGNAL = new AbortController().signal;
+const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
+
+/** Null where the endpoint does not answer. */
+async function tryToRead<Answer>({ rpc }: Chain, method: string, params: readonly unknown[]) {
+  try {
+    return (await rpc.send(method, params, SIGNAL)) as Answer;
+  } catch (error) {
+    if (error instanceof ChainError) return null;
+    throw error;
+  }
+}
+
+/** The block in which the governor was created, by bisection. */
+export async function findCreationBlock(chain: Chain, governor: string): Promise<number> {
+  let low = 0;
+  let high = await chain.provider.getBlockNumber();
+
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    const code = await tryToRead<string>(chain, "eth_getCode", [governor, quantity(middle)]);
+    if (code === null) {
+      throw new ParametersError(
+        `The endpoint has no state of block ${middle}, so the governor's creation cannot be found: set canceller.fromBlock ` +
+          `to the block in which ${governor} was created, as a block explorer shows it.`,
+      );
+    }
+
+    if (code === "0x") low = middle + 1;
+    else high = middle;
+  }
+
+  return low;
+}
+
+/** Who else can schedule calls in the DAO's timelock. It takes one request; null where the endpoint refuses that. */
+export async function findOtherProposers(
+  chain: Chain,
+  reader: Plan,
+  { governor, timelock }: ExistingDao,
+): Promise<readonly string[] | null> {
+  const filter = { address: timelock, topics: [ROLE_GRANTED, PROPOSER_ROLE], fromBlock: "0x0" };
+  const logs = await tryToRead<readonly RawLog[]>(chain, "eth_getLogs", [{ ...filter, toBlock: "latest" }]);
+  const granted = new Set(logs?.map(({ topics }) => getAddress(dataSlice(topics[2] ?? "", 12))));
+
+  // An answer that lacks the governor's own grant is not the whole history.
+  if (!granted.delete(governor)) return null;
+
+  const contract = reader.at("TimelockController", timelock);
+  const holds = await Promise.all([...granted].map((account) => contract.hasRole(PROPOSER_ROLE, account)));
+  return [...granted].filter((_, index) => holds[index]);
+}
