@@ -65,3 +65,51 @@ export const GOVERNANCE_SECTION: Section = {
 seconds. Only \`votes\` and \`risk\` can be changed after the deployment.`,
   keys: GOVERNANCE,
 };
+
+const CANCELLER: Keys = {
+  scoreCondition:
+    "Whether to create `ScoreCondition`, with which any governor or Safe can make a change depend on a score. The sections `governance` and `canceller` always create it.",
+  "canceller.governor": "The address of the DAO's OpenZeppelin Governor, of version 4.9 or 5.",
+  "canceller.treasuryFeed": "The address of an AggregatorV3 feed of the treasury's value.",
+  "canceller.fromBlock": {
+    meaning:
+      "The block from which the nodes read the governor's events. Set it if the RPC endpoint has no old state.",
+    fallback: "the block in which the governor was created",
+  },
+  "canceller.risk.elevatedFromBps": {
+    meaning: "The score plus spread from which a proposal is Elevated.",
+    bounds: "1 to `strictFromBps`",
+  },
+  "canceller.risk.strictFromBps": "The score plus spread from which a proposal is Strict.",
+  "canceller.risk.elevatedQuorumBps": {
+    meaning:
+      "The quorum of an Elevated proposal, relative to the normal quorum. 15,000 means 1.5 times as much.",
+    bounds: "10,000 to `strictQuorumBps`",
+  },
+  "canceller.risk.strictQuorumBps": {
+    meaning: "The quorum of a Strict proposal, relative to the normal quorum.",
+    bounds: "10,000 to `limits.quorumBps`",
+  },
+  "canceller.risk.scoreWindow": {
+    meaning: "How long after the start of a vote a score can still fix the class.",
+    unit: "the governor's clock",
+    bounds: "twice `oracle.roundLength` to half of the voting period",
+    fallback:
+      "a quarter of the voting period; once the canceller exists, the value with which it was created",
+  },
+  "canceller.limits.quorumBps": "The highest relative quorum that `risk` may ever set.",
+  "canceller.limits.quorumShareBps": "The gate never raises a quorum above this share of all votes.",
+  "canceller.event.thresholdBps":
+    "The fall of the treasury's value that is recorded as the event of a proposal's market.",
+  "canceller.event.horizon": {
+    meaning: "The time after the execution within which that fall counts.",
+    unit: "seconds",
+  },
+};
+
+export const CANCELLER_SECTION: Section = {
+  heading: "An existing governor",
+  introduction: `These optional keys serve [a DAO that keeps its own governor](../../deployments/README.md#keep-your-own-governor). A file cannot
+have both \`canceller\` and \`governance\`. Only \`risk\` and \`fromBlock\` can be changed after the deployment.`,
+  keys: CANCELLER,
+};

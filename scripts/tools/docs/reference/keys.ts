@@ -3,7 +3,7 @@ import { configSchema } from "../../../../committee/config.ts";
 import { schema as parametersSchema } from "../../../deploy/network-parameters.ts";
 import { pageTable } from "../block.ts";
 import { DEPLOYMENT_SECTIONS } from "./deployment-keys.ts";
-import { GOVERNANCE_SECTION } from "./governance-keys.ts";
+import { CANCELLER_SECTION, GOVERNANCE_SECTION } from "./governance-keys.ts";
 import { NODE_KEYS } from "./node-keys.ts";
 import { renderPage, requireDescribed } from "./page.ts";
 import type { Keys } from "./page.ts";
@@ -104,7 +104,7 @@ const PARAMETERS_INTRODUCTION = `These are the keys of the parameters file that 
 wherever its section is present. The letter f stands for \`committee.faults\`.`;
 
 export function renderParameters(): string {
-  const sections = [...POLICY_SECTIONS, GOVERNANCE_SECTION, ...DEPLOYMENT_SECTIONS];
+  const sections = [...POLICY_SECTIONS, GOVERNANCE_SECTION, CANCELLER_SECTION, ...DEPLOYMENT_SECTIONS];
   const described = sections.flatMap(({ keys }) => Object.keys(keys));
 
   const found = findLeaves(toJsonSchema(parametersSchema), (path) => described.includes(foldPath(path)));
