@@ -60,7 +60,6 @@ export const planOnMarket = async <A extends Adapters>(
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
   if (governance !== null) plan.steps.push(...batchSteps(timelock, governance.setup, deployer));
-  if (canceller !== null) plan.steps.push(...batchSteps(timelock, canceller.setup, deployer));
   plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
 
   plan.steps.push(...grants, ...(caps?.grants ?? []), ...policySteps.map(([, execute]) => execute));

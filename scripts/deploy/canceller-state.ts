@@ -39,10 +39,17 @@ const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): 
 });
 
 /** The calls that switch the gate on. */
-export function listActivation(gate: Gate): readonly [grant: Step, activate: Step] {
-  const { timelock, canceller } = gate;
+export function listActivation(gate: Gate): readonly [register: Step, grant: Step, activate: Step] {
+  const { dao, timelock, canceller, proposalOracle } = gate;
+  const { threshold, horizon, referenceFeed } = gate.terms.event;
 
   return [
+    toVotedStep(
+      gate,
+      "Register the governor in the ProposalOracle",
+      "the committee can then score its proposals",
+      callOf(proposalOracle, "register", [dao.governor, threshold, horizon, referenceFeed]),
+    ),
     toVotedStep(
       gate,
       "Grant the canceller CANCELLER_ROLE",
@@ -80,7 +87,7 @@ async function isActivatedSinceGrant({ timelock, canceller, logs }: Gate): Promi
 }
 
 async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
-  const [grant, activate] = listActivation(gate);
+  const [, grant, activate] = listActivation(gate);
 
   if (!(await gate.timelock.hasRole(CANCELLER_ROLE, gate.canceller))) {
     const sentence =
@@ -136,7 +143,7 @@ async function compareRegistration({ proposalOracle, dao, terms }: Gate): Promis
   }
 
   const state = version === 0n ? "is not registered in" : "was retired from";
-  return [`the governor ${state} the ProposalOracle, so its proposals get no score and count as Strict`];
+  return [`the governor ${state} the ProposalOracle, so its proposals get no score`];
 }
 
 export async function findGateDifferences(gate: Gate): Promise<readonly string[]> {
@@ -145,19 +152,15 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
   return [...(await compareRegistration(gate)), ...own.map(({ sentence }) => sentence)];
 }
 
-/**
- * Whether Breakwater's timelock has to register the governor, and what the DAO's timelock has to do now. The gate is never
- * switched on for a governor that is not registered, because all of its proposals would be Strict.
- */
-export async function findOpenCalls(
-  gate: Gate,
-): Promise<{ readonly needsRegistration: boolean; readonly voted: readonly Step[] }> {
-  const registration = await orNull(gate.proposalOracle.registrationOf(gate.dao.governor));
-  // A governor that was retired was somebody's decision in an emergency: no file ends it in passing.
-  const needsRegistration = registration === null || registration.version === 0n;
-  if ((await orNull(gate.canceller.governor())) === null) return { needsRegistration, voted: [] };
+/** What the DAO's timelock has to do now. The gate is never switched on without scores, because all would be Strict. */
+export async function findOpenCalls(gate: Gate): Promise<readonly Step[]> {
+  if ((await orNull(gate.canceller.governor())) === null) return [];
 
-  const activation = registration?.registered === true ? await compareActivation(gate) : [];
-  const open = [...(await compareSettings(gate)), ...activation];
-  return { needsRegistration, voted: open.flatMap(({ steps }) => steps) };
+  const { version, registered } = await gate.proposalOracle.registrationOf(gate.dao.governor);
+  const [register] = listActivation(gate);
+  // A governor that was retired was somebody's decision in an emergency: no file ends it in passing.
+  const isRetired = version > 0n && !registered;
+
+  const open = [...(await compareSettings(gate)), ...(isRetired ? [] : await compareActivation(gate))];
+  return [...(version === 0n ? [register] : []), ...open.flatMap(({ steps }) => steps)];
 }

@@ -36,6 +36,10 @@ If a proposal passes but misses its raised quorum, anybody can have the cancelle
 - It cannot cancel a proposal from before its activation, or an operation that another proposer scheduled.
 - It cannot cancel a proposal that only switches parts of Breakwater off, or that only revokes its role.
 
+## What it cannot prevent
+
+Whoever can pass a proposal at the normal quorum can also remove the gate. The gate then costs an attacker a second proposal, which is public, and Breakwater's alerts warn of it.
+
 ## How to remove it
 
 The normal quorum is always enough, whatever the committee does. Pass ${describeRemoval(timelock, address)}`;

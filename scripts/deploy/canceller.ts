@@ -5,7 +5,6 @@ import { describeGate, describeRemoval } from "./canceller-words.ts";
 import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
 import type { Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
-import { SCORE_PROPOSALS } from "./changes.ts";
 import type { Cancelling, GovernedContracts } from "./core.ts";
 import { findCreationBlock, findOtherProposers } from "./dao-history.ts";
 import { differencesOf } from "./differences.ts";
@@ -15,13 +14,12 @@ import { createProposalOracle } from "./governance.ts";
 import { newestAnswer } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
-import { addressOf, callOf } from "./plan.ts";
+import { addressOf } from "./plan.ts";
 import type { KnownContract, Plan } from "./plan.ts";
 import type { DeploymentRecord } from "./record.ts";
 import { checkScoreWindow, findDefaultWindow } from "./score-window.ts";
 
 const DAY = 86_400n;
-const REGISTER_GAS = 100_000;
 
 interface CancellerInput {
   readonly chain: Chain;
@@ -48,7 +46,8 @@ export async function openCanceller(input: CancellerInput) {
 
   const planCanceller = (plan: Plan, breakwater: GovernedContracts): Cancelling => {
     const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
-    const { proposalOracle, exemptTargets } = createProposalOracle(plan, oracleInput);
+    // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
+    const { proposalOracle, exemptTargets } = createProposalOracle(plan, oracleInput, dao.timelock);
     const canceller = plan.create("RiskCanceller", [
       dao.governor,
       proposalOracle,
@@ -173,9 +172,7 @@ async function listNotices({ chain, reader, known }: CancellerInput, dao: Existi
 
 /** @param checkAgain `check --watch` runs for long, and the DAO may change its governor or its timelock meanwhile. */
 function toCancelling(gate: Gate, fromBlock: number, checkAgain: () => Promise<unknown>): Cancelling {
-  const { dao, terms, canceller, proposalOracle } = gate;
-  const { threshold, horizon, referenceFeed } = terms.event;
-  const register = callOf(proposalOracle, "register", [dao.governor, threshold, horizon, referenceFeed]);
+  const { dao, canceller, proposalOracle } = gate;
 
   const findRefusal = (): Promise<readonly string[]> =>
     checkAgain().then(
@@ -193,13 +190,9 @@ function toCancelling(gate: Gate, fromBlock: number, checkAgain: () => Promise<u
     fromBlock,
     oracle: addressOf(proposalOracle),
     address: addressOf(canceller),
-    setup: { title: SCORE_PROPOSALS, calls: [register], gas: REGISTER_GAS },
     activation: listActivation(gate),
     explanation: describeGate(gate),
     differences: async () => [...(await findRefusal()), ...(await findGateDifferences(gate))],
-    changes: async () => {
-      const { needsRegistration, voted } = await findOpenCalls(gate);
-      return { scheduled: needsRegistration ? [register] : [], voted };
-    },
+    findOpenCalls: () => findOpenCalls(gate),
   };
 }

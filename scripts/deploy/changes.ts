@@ -20,12 +20,6 @@ export interface Changes {
   readonly later: readonly string[];
 }
 
-export const SCORE_PROPOSALS = "Have the governor's proposals scored";
-
-const GATE_WAITS =
-  `The proposal that switches the gate on is written once "${SCORE_PROPOSALS}" is executed. ` +
-  "Before that, every proposal would be Strict.";
-
 /** For the plan's table. What is sent is estimated by the chain. */
 const CALL_GAS = 150_000;
 const POLICY_GAS = 2_500_000;
@@ -40,13 +34,12 @@ const differs = async (compare: () => Promise<readonly string[]>): Promise<boole
 export async function readChanges(input: CheckInput): Promise<Changes> {
   const { batches, later } = await committeeChanges(input);
   const { scheduled = [], voted = [] } = (await input.breakwater.governance?.changes()) ?? {};
-  const registration = (await input.breakwater.canceller?.changes())?.scheduled ?? [];
-  const scoring = batchOf(SCORE_PROPOSALS, [...scheduled, ...registration]);
+  const scoring = batchOf("Have the governor's proposals scored", scheduled);
   const rest = [await marketChanges(input), await policyChanges(input), scoring, await settingChanges(input)];
   return {
     batches: [...batches, ...rest.flat()],
     voted: batchOf("Change the governor's settings", voted),
-    later: registration.length === 0 ? later : [...later, GATE_WAITS],
+    later,
   };
 }
 

@@ -22,13 +22,14 @@ type Holders = Readonly<Record<string, readonly string[]>>;
 
 /** Who should hold which role of which contract; nobody holds any other. */
 export const reviewedRoles = ({
-  breakwater: { timelock, court, ledger, governance },
+  breakwater: { timelock, court, ledger, governance, canceller },
   proposers: listed,
   brake = ZeroAddress,
 }: CheckInput): Readonly<Record<string, Holders>> => {
   const proposers = governance === null ? listed : [...listed, governance.governor];
   const dao = [addressOf(timelock)];
   const daoAndBrake = brake === ZeroAddress ? dao : [...dao, brake];
+  const registrar = canceller === null ? dao : [canceller.timelock];
   const courts = [addressOf(court)];
   const governed = { DEFAULT_ADMIN_ROLE: dao, CONFIGURATOR_ROLE: dao };
   return {
@@ -46,7 +47,11 @@ export const reviewedRoles = ({
     PauseGuardian: { ...governed, DISABLER_ROLE: daoAndBrake },
     TrailingCaps: { ...governed, DISABLER_ROLE: daoAndBrake },
     Deleverager: { ...governed, DISABLER_ROLE: daoAndBrake },
-    ProposalOracle: { ...governed, REVOKER_ROLE: daoAndBrake },
+    ProposalOracle: {
+      DEFAULT_ADMIN_ROLE: registrar,
+      CONFIGURATOR_ROLE: registrar,
+      REVOKER_ROLE: brake === ZeroAddress ? registrar : [...registrar, brake],
+    },
     RiskParameterFeed: { ...governed, REVOKER_ROLE: daoAndBrake },
   };
 };

@@ -83,7 +83,7 @@ export interface Governed {
 }
 
 /** A canceller in the timelock of a DAO that keeps its own governor. */
-export interface Cancelling extends Omit<Governed, "changes"> {
+export interface Cancelling extends Omit<Governed, "changes" | "setup"> {
   readonly address: string;
   /** The DAO's own. */
   readonly timelock: string;
@@ -93,8 +93,8 @@ export interface Cancelling extends Omit<Governed, "changes"> {
   readonly activation: readonly Step[];
   /** What those calls mean, for the voters. */
   readonly explanation: string;
-  /** What is open now: calls to schedule in Breakwater's timelock, and calls of the DAO's timelock. */
-  readonly changes: () => Promise<{ readonly scheduled: readonly Call[]; readonly voted: readonly Step[] }>;
+  /** What the DAO's timelock has to do now. */
+  readonly findOpenCalls: () => Promise<readonly Step[]>;
 }
 
 /** The core, and the optional hooks that a governor can disable. */

@@ -39,7 +39,7 @@ export async function askParties(
   if (!isDaoNext) await askOthers(deployment, left, account, live);
   if (canceller === null) return;
 
-  const { voted } = await canceller.changes();
+  const voted = await canceller.findOpenCalls();
   const open = isDaoNext ? [...voted, ...left] : voted;
   if (open.length > 0) await askDao(deployment, canceller, open);
 }

@@ -46,14 +46,18 @@ type GovernorInput = Pick<GovernanceInput, "breakwater" | "token" | "parameters"
   readonly maxAge: number | bigint;
 };
 
-/** Plans the oracle that scores proposals, and lists the contracts that a gate exempts. */
+/**
+ * Plans the oracle that scores proposals, and lists the contracts that a gate exempts.
+ * @param admin registers governors
+ */
 export const createProposalOracle = (
   plan: Plan,
   input: Pick<GovernorInput, "breakwater" | "brake" | "roundLength" | "maxAge">,
+  admin: string = addressOf(input.breakwater.timelock),
 ) => {
   const { roundLength, maxAge, brake = ZeroAddress } = input;
-  const { timelock, committee, registry, guardian, steward, caps, deleverager } = input.breakwater;
-  const proposalOracle = plan.create("ProposalOracle", [committee, roundLength, maxAge, timelock, brake]);
+  const { committee, registry, guardian, steward, caps, deleverager } = input.breakwater;
+  const proposalOracle = plan.create("ProposalOracle", [committee, roundLength, maxAge, admin, brake]);
   // Whose calls are exempt, as far as they can be (`ExemptCalls`).
   const hooks = [caps?.contract, deleverager?.contract];
   const exemptTargets = [committee, registry, guardian, steward, proposalOracle, ...hooks].flatMap((one) =>

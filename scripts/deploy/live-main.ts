@@ -42,7 +42,7 @@ export async function change(
   for (;;) {
     const live = await planLive(inputOf(deployment), [signer, admin]);
     const { steps, waiting } = live;
-    const { voted = [] } = (await deployment.breakwater.canceller?.changes()) ?? {};
+    const voted = (await deployment.breakwater.canceller?.findOpenCalls()) ?? [];
     await deployment.input.protocol.checkMarkets(await withoutPolicy(deployment));
     await rehearseChanges(deployment, live);
     if (sent === 0) await showPlan(deployment, steps, voted);

@@ -1,6 +1,6 @@
 import { concat, id as hashOfText, toBeHex } from "ethers";
 import { Abi } from "../../committee/lib/calls.ts";
-import { LIST_MARKETS, SCORE_PROPOSALS, readChanges } from "./changes.ts";
+import { LIST_MARKETS, readChanges } from "./changes.ts";
 import { eventsOf } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { addressFrom } from "./listings.ts";
@@ -171,17 +171,9 @@ export async function planLive(
   const kept = needed.filter(({ replaces }) => replaces !== true || executes.length === timed.length);
   // An outdated policy has to go before the adapters get the roles that it waits for.
   const granting = kept.findIndex(({ reason, operation }) => (reason ?? operation) !== undefined);
-  // Scoring proposals needs no role on the market, so it does not wait for the market's admin.
-  const scoring = executes.filter(({ title }) => title === SCORE_PROPOSALS);
-  const asked = kept.toSpliced(
-    granting === -1 ? kept.length : granting,
-    0,
-    ...scoring,
-    ...cancels,
-    ...schedules,
-  );
+  const asked = kept.toSpliced(granting === -1 ? kept.length : granting, 0, ...cancels, ...schedules);
   return {
-    steps: [...asked, ...executes.filter((step) => !scoring.includes(step)), ...votes],
+    steps: [...asked, ...executes, ...votes],
     batches,
     waiting: [...waits, ...changes.later],
     proposer,

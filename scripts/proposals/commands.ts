@@ -56,8 +56,8 @@ export const WATCH_PORT = 7_320;
 export const reviewCommand = defineCommand({
   call: "npx breakwater review",
   about: `Says what a proposal changes and how risky it is, by the rules that a committee applies. It needs no committee, no
-deployment and no key. Without an ID it reviews every proposal that is under way. A FILE is a draft: calls.json, or a file of
-Safe or Tally. With --watch it keeps running, and alerts about every proposal. docs/governance.md explains the verdict.`,
+deployment and no key. Without an ID it reviews every proposal that is under way. A FILE is a draft: calls.json, a file or a page of
+transactions from Safe, or an export from Tally. With --watch it keeps running, and alerts about every proposal. docs/governance.md explains the verdict.`,
   words: "[ID | FILE]",
   options: {
     rpc: {

@@ -10,11 +10,12 @@ import { CANCELLER_ROLE, PERIODS } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
 
 const connection = await network.create();
-const { ethers, networkHelpers } = connection;
+const { ethers } = connection;
 
 const DAY = 86_400;
 const PENDING = 0;
 const ACTIVATION = ["Grant the canceller CANCELLER_ROLE", "Activate the canceller"];
+const INSTALLATION = ["Register the governor in the ProposalOracle", ...ACTIVATION];
 const SENTINEL = "Make the adapter a sentinel of the vault";
 
 describe("npx breakwater deploy for a DAO that keeps its governor", function () {
@@ -41,7 +42,7 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
       expect(await world.deploy("deployer")).to.contain(
         `ScoreCondition has the address ${world.addressOf("ScoreCondition")}`,
       );
-      expect(world.listTitles()).to.deep.equal(ACTIVATION);
+      expect(world.listTitles()).to.deep.equal(INSTALLATION);
 
       await world.voteThrough();
       expect(await (await world.getCanceller()).isActive()).to.equal(true);
@@ -129,7 +130,7 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
       expect(await world.deploy("deployer"))
         .to.contain("every call goes through")
         .and.contain("a test chain has no steady pace");
-      expect(world.listTitles()).to.include.members([...ACTIVATION, "Set the policies of WETH"]);
+      expect(world.listTitles()).to.include.members([...INSTALLATION, "Set the policies of WETH"]);
       expect(existsSync(join(world.folder, "deployments/trial/proposal"))).to.equal(false);
 
       const proposal = await world.propose();
@@ -177,16 +178,13 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
         .and.contain("ok    code of ScoreCondition");
     });
 
-    it("writes the DAO's proposal only once the governor is registered", async () => {
+    it("adds a canceller with one proposal", async () => {
       world.setSection({ fromBlock: 1 });
-      expect(await world.deploy("dao"))
+      expect(await world.deploy("deployer"))
         .to.contain("Create RiskCanceller")
-        .and.contain("is written once")
         .and.not.contain("Create ScoreCondition");
-      expect(existsSync(join(world.folder, DAO_PROPOSAL))).to.equal(false);
+      expect(world.listTitles()).to.deep.equal(INSTALLATION);
 
-      await networkHelpers.time.increase(3 * DAY);
-      await world.deploy("deployer");
       await world.voteThrough();
 
       expect(await world.check()).to.match(GREEN);
@@ -208,7 +206,7 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
   describe("version 5, blocks, where the DAO's timelock decides on a live deployment", () => {
     useWorld({ version: "5", clock: "blocks" });
 
-    it("takes one vote to register the governor, and a second to switch the gate on", async () => {
+    it("takes one vote to switch the gate on", async () => {
       const timelock = await world.dao.timelock.getAddress();
       world.edit((file) => (file.timelock.proposers = [timelock]));
       world.edit((file) => (file["scoreCondition"] = true));
@@ -219,12 +217,7 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
 
       world.setSection();
       await world.deploy("deployer");
-      expect(world.listTitles()).to.deep.equal(["Schedule: Have the governor's proposals scored"]);
-      await world.voteThrough();
-
-      await networkHelpers.time.increase(3 * DAY);
-      await world.deploy("deployer");
-      expect(world.listTitles()).to.deep.equal(ACTIVATION);
+      expect(world.listTitles()).to.deep.equal(INSTALLATION);
       await world.voteThrough();
       expect(await world.check()).to.match(GREEN);
     });
@@ -235,9 +228,9 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
       await enact([callOn(timelock, timelock.interface.encodeFunctionData("revokeRole", role))]);
 
       const oracle = await ethers.getContractAt("ProposalOracle", world.addressOf("ProposalOracle"));
-      const admin = await ethers.getImpersonatedSigner(world.addressOf("TimelockController"));
-      await networkHelpers.setBalance(admin.address, 10n ** 18n);
-      await oracle.connect(admin).retire(governor);
+      await enact([
+        callOn(oracle, oracle.interface.encodeFunctionData("retire", [await governor.getAddress()])),
+      ]);
 
       expect(await world.deploy("deployer").catch(String))
         .to.contain("was retired from the ProposalOracle")

@@ -51,10 +51,12 @@ export async function diagnoseWatch(
 }
 
 async function assertFit({ chain }: Config, proposals: ProposalsConfig, at: PinnedReader): Promise<string> {
-  const { registered } = await readTerms(chain, proposals, at);
+  const { registered, awaited } = await readTerms(chain, proposals, at);
   const named = proposals.governors.map(({ governor }) => governor);
-  const missing = named.filter((governor) => !registered.has(governor));
-  if (missing.length === 0) return `${named.length} governors are registered`;
+  const missing = named.filter((governor) => !registered.has(governor) && !awaited.has(governor));
+  const waiting =
+    awaited.size === 0 ? "" : `, and ${awaited.size} will be once the DAO has activated the canceller`;
+  if (missing.length === 0) return `${registered.size} governors are registered${waiting}`;
   throw new Error(
     `${proposals.oracle} takes no reports about ${missing.join(", ")}: have each registered, or take it off "proposals.governors"`,
   );

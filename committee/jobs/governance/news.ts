@@ -57,7 +57,10 @@ const EARLY_RULES: readonly string[] = ["concentration", "unknown-deciders"];
 function findSettledClass(vote: Review): RiskClass {
   const { state, tally, review, risk, contributions } = vote;
   const isEarly = state === "active" && countVotes(vote) < BigInt(tally.neededWithoutGate ?? 0);
-  const earlyBps = contributions.reduce((sum, { rule, bps }) => sum + (EARLY_RULES.includes(rule) ? bps : 0), 0);
+  const earlyBps = contributions.reduce(
+    (sum, { rule, bps }) => sum + (EARLY_RULES.includes(rule) ? bps : 0),
+    0,
+  );
   if (!isEarly || earlyBps === 0) return findClass(vote);
 
   // A rule's share of the score is its share of the exponent in the score's formula.
@@ -170,7 +173,10 @@ function describeStage({ state, opensAt, closesAt, executableAt, delaySeconds }:
 
 function describeQuorum(vote: Review): string | false {
   const { tally, risk, cancel, state } = vote;
-  if (!hasRaisedQuorum(vote)) return false;
+  if (!hasRaisedQuorum(vote)) {
+    const isTooLate = risk?.reason === "scored" && risk.class === "Low" && vote.review.class !== "Low";
+    return isTooLate && "The gate has already fixed its class as Low, so the normal quorum is enough for it.";
+  }
 
   const unit = 10n ** BigInt(tally.decimals);
   const roundDown = (votes: bigint): string => (votes / unit).toLocaleString("en-US");

@@ -107,7 +107,7 @@ export class ProposalKeeper {
     { config, log }: GovernanceDeps["governors"][number],
     round: bigint,
     moment: Pick<DaoInput, "block" | "at" | "freshBlocks">,
-    { roster, registered }: ProposalTerms,
+    { roster, registered, awaited }: ProposalTerms,
   ): Promise<void> {
     const { domain, exchange, proposals } = this.#deps;
     const { governor } = config;
@@ -137,7 +137,7 @@ export class ProposalKeeper {
       ...this.#proposals.filter((note) => note.governor !== governor),
       ...turns.map(({ note }) => note),
     ]);
-    if (!isRegistered)
+    if (!isRegistered && !awaited.has(governor))
       throw new GovernanceError(
         "ORACLE_UNFIT",
         `The governor ${governor} is not registered in the ProposalOracle: have it registered, or take it off "proposals.governors".`,

@@ -99,7 +99,17 @@ export async function readTerms(
     refuse(
       `has rounds of ${String(roundLength)} s and the RiskOracle of ${roster.roundLength} s: a node scores proposals in the rounds of its markets`,
     );
-  const isRegistered = (i: number) => (registrations[i] as { readonly registered: boolean }).registered;
-  /** `registered`: the governors in the configuration that the oracle takes reports for. */
-  return { roster, registered: new Set(named.filter((_, i) => isRegistered(i))) };
+  const registrationOf = (i: number) =>
+    registrations[i] as { readonly registered: boolean; readonly version: bigint };
+  const awaited = governors.filter(
+    ({ canceller }, i) => canceller !== undefined && registrationOf(i).version === 0n,
+  );
+
+  return {
+    roster,
+    /** The governors in the configuration that the oracle takes reports for. */
+    registered: new Set(named.filter((_, i) => registrationOf(i).registered)),
+    /** Those whose DAO has yet to vote on its canceller, and with it on the registration. */
+    awaited: new Set(awaited.map(({ governor }) => governor)),
+  };
 }

@@ -169,6 +169,7 @@ export const INTERFACES = {
     setPolicy(bytes32 market, (address adapter,address,address,uint8,uint32,uint32,(uint8,uint8,uint8,uint8,uint32),(uint16,uint16,uint8,uint8)[4])) | sets when the guardian stops {market}, through {adapter}
     setPolicy(bytes32 market, (address adapter,address,address,uint16,uint16,uint8,uint8,uint32,(uint32,uint32,uint32),(uint8,uint256,uint256),(uint128,uint16,uint16,uint16,uint16,uint32,uint32,uint32)[4],(uint16,uint16,uint128[4])[])) | sets how the steward changes the terms of {market}, through {adapter}
     configureMarkets((uint8,address,bytes32,uint16,uint32,address)[]) | replaces the markets that {target} keeps scores of
+    activate() | activates {target}
     activate(bytes32 model) | lets members score with the model {model}
     reinstate(uint8 member) | lets member {member} of the committee sign again
     approveVault(address who) | lets {target} move the treasury into the vault {who}

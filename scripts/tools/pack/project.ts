@@ -24,7 +24,7 @@ export class Project {
   }
 
   /** The project sees neither this repository's tools nor its settings. */
-  #place() {
+  place() {
     const path = (process.env["PATH"] ?? "")
       .split(":")
       .filter((one) => !one.startsWith(join(ROOT, "node_modules")));
@@ -41,14 +41,14 @@ export class Project {
 
   /** Starts a program with whatever it starts itself; resolves with what ends them. */
   start(program: string, ...args: readonly string[]): () => void {
-    const { pid = 0 } = spawn(program, args, { ...this.#place(), detached: true, stdio: "ignore" });
+    const { pid = 0 } = spawn(program, args, { ...this.place(), detached: true, stdio: "ignore" });
     return () => process.kill(-pid);
   }
 
   run(what: string, program: string, ...args: readonly string[]): string {
     const start = performance.now();
     const stdout = execFileSync(program, args, {
-      ...this.#place(),
+      ...this.place(),
       encoding: "utf8",
       maxBuffer: 2 ** 28,
       stdio: ["ignore", "pipe", "inherit"],
