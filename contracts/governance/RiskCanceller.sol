@@ -31,11 +31,13 @@ import {PackedScore} from "../types/PackedScore.sol";
 /// Guarantees
 /// - X1 It never cancels a proposal that is Low, or that reached the quorum of its class. That quorum stays within limits
 ///   that are fixed at deployment.
-/// - X2 It never cancels an exempt proposal. One that only revokes its role is exempt, whatever the oracle does.
-/// - X3 It never cancels a proposal from before its activation.
-/// - X4 It cancels only the operation that the governor queued for a proposal, and each proposal once at most.
+/// - X2 It never cancels a proposal while that is exempt. One that only revokes its role is always exempt.
+/// - X3 It never cancels a proposal from before its last activation, unless that was made under a longer voting delay
+///   than the governor had both at the deployment and at the activation.
+/// - X4 It cancels only the operation that the governor counts as the proposal's, and each proposal once at most.
 /// - X5 A class is fixed once, under the settings that stood when the vote began. Without a score in time it is Strict.
-/// - X6 Anybody can cancel every other queued proposal until it is executed, and `cancel` never asks the oracle.
+/// - X6 Anybody can cancel every other gated proposal that the governor queued, from when its class is final until it is
+///   executed. `cancel` never asks the oracle.
 ///
 /// It adds no delay, and does nothing unless somebody calls `cancel` within the timelock's delay.
 ///
@@ -55,6 +57,8 @@ contract RiskCanceller is IRiskCanceller {
     }
 
     bytes32 private constant CANCELLER_ROLE = keccak256("CANCELLER_ROLE");
+    /// @dev The ERC-165 id of `IGovernorTimelock`, which version 4.9 has and version 5 dropped.
+    bytes4 private constant VERSION_4_INTERFACE = 0x6e665ced;
 
     ITimelockGovernor private immutable GOVERNOR;
     TimelockController private immutable TIMELOCK;
@@ -335,6 +339,7 @@ contract RiskCanceller is IRiskCanceller {
     }
 
     /// @dev Version 5 mixes the governor's address into the operation's salt. Version 4.9 takes the description's hash.
+    /// Another proposer can schedule the same calls for the same time with the other salt. Then the version decides (X6).
     function _findOperation(
         uint256 proposalId,
         address[] calldata targets,
@@ -343,10 +348,11 @@ contract RiskCanceller is IRiskCanceller {
         bytes32 descriptionHash
     ) private view returns (bytes32) {
         bytes32 salt = bytes20(address(GOVERNOR)) ^ descriptionHash;
-        bytes memory operation = abi.encode(targets, values, calldatas, bytes32(0), salt);
-        if (_isDueWith(proposalId, keccak256(operation))) return keccak256(operation);
+        bytes32 newer = keccak256(abi.encode(targets, values, calldatas, bytes32(0), salt));
+        bytes32 older = keccak256(abi.encode(targets, values, calldatas, bytes32(0), descriptionHash));
+        if (!_isDueWith(proposalId, newer)) return older;
 
-        return keccak256(abi.encode(targets, values, calldatas, bytes32(0), descriptionHash));
+        return _isDueWith(proposalId, older) && GOVERNOR.supportsInterface(VERSION_4_INTERFACE) ? older : newer;
     }
 
     /// @dev Whether the timelock holds the operation for the same time that the governor gives the proposal.
@@ -377,12 +383,13 @@ contract RiskCanceller is IRiskCanceller {
         return RiskClasses.unpack(_settings.upperLookupRecent(snapshot));
     }
 
+    /// @dev X5. A late quorum moves the deadline, and must not open the window again. So the voting period caps the vote.
     function _closesAt(
         uint256 proposalId,
         uint48 snapshot,
         IGovernorRiskGate.RiskSettings memory settings
     ) private view returns (uint48) {
-        uint256 halfOfVote = (GOVERNOR.proposalDeadline(proposalId) - snapshot) / 2;
+        uint256 halfOfVote = Math.min(GOVERNOR.proposalDeadline(proposalId) - snapshot, GOVERNOR.votingPeriod()) / 2;
         return snapshot + uint48(Math.min(settings.scoreWindow, halfOfVote));
     }
 }

@@ -31,8 +31,9 @@ interface IRiskCanceller {
     /// @notice A proposal missed the quorum of its class, and its operation was removed from the timelock.
     event ProposalCancelled(uint256 indexed proposalId, bytes32 operationId, uint256 votes, uint256 quorumRequired);
 
-    /// @notice Gates the proposals that are made from now on, and no earlier one. Only the timelock may call it, in the
-    /// proposal that grants `CANCELLER_ROLE`. Call it again whenever the role is granted again.
+    /// @notice Gates the proposals whose snapshot is more than one voting delay away: the present delay or that at the
+    /// deployment, whichever is longer. Only the timelock may call it, in the proposal that grants `CANCELLER_ROLE`. Call
+    /// it again whenever the role is granted again.
     function activate() external;
 
     /// @notice Fixes a proposal's class by the oracle's present score. Anybody may call it once the vote has begun, until
@@ -74,10 +75,10 @@ interface IRiskCanceller {
     /// @notice Whether it is activated and holds its role, and the governor still uses the timelock.
     function isActive() external view returns (bool);
 
-    /// @notice Whether it is active, and the proposal was made after its activation.
+    /// @notice Whether it is active, and the proposal's snapshot is later than `gatedAfter`.
     function isGated(uint256 proposalId) external view returns (bool);
 
-    /// @notice Whether a proposal with these calls can never be cancelled. That is so if it sends no ether, and each
+    /// @notice Whether a proposal with these calls is safe from `cancel`. That is so if it sends no ether, and each
     /// call revokes this contract's role or switches off an exempt target.
     function isExempt(
         address[] calldata targets,

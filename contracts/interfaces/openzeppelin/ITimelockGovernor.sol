@@ -16,6 +16,12 @@ interface ITimelockGovernor {
     /// @notice Time from a proposal's creation to its snapshot, in the governor's clock.
     function votingDelay() external view returns (uint256);
 
+    /// @notice The length of a new proposal's vote, before any extension, in the governor's clock.
+    function votingPeriod() external view returns (uint256);
+
+    /// @notice Whether the governor has an interface (ERC-165).
+    function supportsInterface(bytes4 interfaceId) external view returns (bool);
+
     /// @notice The normal quorum at a past time.
     function quorum(uint256 timepoint) external view returns (uint256);
 
