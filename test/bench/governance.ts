@@ -8,6 +8,8 @@ import { aProposalReport } from "../fixtures/aProposalReport.ts";
 import { mineNextRound } from "../fixtures/aReport.ts";
 import { deployGovernanceCommittee } from "../fixtures/governanceCommittee.ts";
 import { EXEMPT_CALL, MIN_DELAY, RISK_SETTINGS, VOTE, VOTE_TERMS } from "../fixtures/deployGovernance.ts";
+import { measureCancellerGas } from "./canceller.ts";
+import type { CancellerGas } from "./canceller.ts";
 import { gasOf } from "./gas-of.ts";
 
 /** Gas of each step. Where the class is fixed, it is in the transaction of the first vote. */
@@ -33,6 +35,9 @@ interface GovernanceGas {
   readonly fixAlone: number;
   /** What the gate adds over a proposal's whole life. */
   readonly added: Readonly<Record<"low" | "elevated" | "unscored", number>>;
+  /** The canceller, on OpenZeppelin's governors of version 4.9 and 5. */
+  readonly canceller49: CancellerGas;
+  readonly canceller5: CancellerGas;
 }
 
 type Call = [string[], bigint[], string[], string];
@@ -154,6 +159,8 @@ export async function measureGovernanceGas(): Promise<GovernanceGas> {
     fixAlone: await fixAlone(connection, suite),
     exempt: await plain(governor, [[EXEMPT_CALL.target], [0n], [EXEMPT_CALL.data], "exempt"]),
     added: { low: added(low), elevated: added(elevated), unscored: added(unscored) },
+    canceller49: await measureCancellerGas("4.9"),
+    canceller5: await measureCancellerGas("5"),
   };
 }
 
