@@ -276,6 +276,30 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "The gate only raises quorum and delay, up to limits that are fixed at deployment.",
     "`RiskClasses`, `GovernorRiskTerms.riskLimits`",
   ],
+  X1: [
+    "The canceller never cancels a proposal that is Low, or that reached the quorum of its class. That quorum stays within limits that are fixed at deployment.",
+    "`RiskCanceller.cancel`: `QuorumReached`; `RiskClasses`",
+  ],
+  X2: [
+    "The canceller never cancels a proposal while that is exempt. A proposal that only revokes the canceller's role is always exempt.",
+    "`RiskCanceller.isExempt`, `ExemptCalls`: `ProposalIsExempt`, `TargetCarriesCalls`",
+  ],
+  X3: [
+    "The canceller never cancels a proposal from before its last activation, unless that was made under a longer voting delay than the governor had both at the canceller's deployment and at the activation.",
+    "`RiskCanceller.activate`, `RiskCanceller.cancel`: `ProposalNotGated`",
+  ],
+  X4: [
+    "The canceller cancels only the operation that the governor counts as the proposal's, and each proposal once at most.",
+    "`RiskCanceller.cancel`: `NotTheProposalsOperation`, `ProposalNotQueued`",
+  ],
+  X5: [
+    "The canceller fixes a class once, under the settings that stood when the vote began. Without a score in time, the proposal is Strict.",
+    "`RiskCanceller.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`, `ScoreNotFresh`, `ScoreBeforeVote`",
+  ],
+  X6: [
+    "Anybody can cancel a gated proposal that the governor queued and that X1 to X4 do not protect, from when its class is final until it is executed. Cancelling never asks the oracle.",
+    "`RiskCanceller.cancel`: `ClassNotFinal`; `fixRisk` alone reads the oracle",
+  ],
   C1: [
     "What adds trust (a member, a model, a looser bound) waits in the timelock. What removes it (suspend, retire, disable) takes effect at once.",
     "`CONFIGURATOR_ROLE` against `REVOKER_ROLE`, `DISABLER_ROLE`, `CANCELLER_ROLE`",

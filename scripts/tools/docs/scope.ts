@@ -22,8 +22,14 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   [
     "governance",
     "scores of proposals, the gated governor",
-    "{ProposalOracle,governance/*,simulation/*}",
+    "{ProposalOracle,governance/!(RiskCanceller),simulation/*}",
     "with `governance`",
+  ],
+  [
+    "canceller",
+    "the gate for a DAO that keeps its own governor",
+    "governance/RiskCanceller",
+    "with `canceller`",
   ],
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],
   [

@@ -62,6 +62,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   "incorrect-equality": {
     "StewardMoves._put, StewardMoves._waiting, StewardMoves.loosening, StewardMoves.lowering":
       "Compares the reason why something stays, an enumeration: no balance enters.",
+    "RiskCanceller._readScore":
+      "Asks whether the governor's clock counts seconds, in which case it equals the block's time.",
     "IncentiveGate._hear": "Compares an enumeration that a library returns.",
     "ModelRegistry.isActive, ModelRegistry.isShadow":
       "Compares the stage that the registry itself sets; no balance or time enters.",
@@ -95,7 +97,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   "naming-convention": {
     "IAaveDebt.ADDRESSES_PROVIDER, IMetaMorpho.MORPHO, IMetaMorphoQueue.MORPHO": "The protocol's own name.",
-    "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH":
+    "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH, RiskCanceller.FIRST_VOTING_DELAY, RiskCanceller.GOVERNOR, RiskCanceller.MAX_QUORUM_BPS, RiskCanceller.MAX_QUORUM_SHARE, RiskCanceller.TIMELOCK":
       "An immutable, written as the constant that it is to readers.",
   },
 
@@ -120,6 +122,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   "missing-inheritance": {
     MockRiskOracle: "It answers `committee` for the hooks, and implements only part of a committee.",
+    RiskGatedGovernor:
+      "`ITimelockGovernor` lists what the canceller reads of any OpenZeppelin governor, so ours has it too.",
   },
   "dead-code": {
     "MorphoVaultV2LossFeed._ownShares": "An override, which `MetaMorphoLossFeed._lossOf` calls.",
@@ -197,8 +201,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Drops what is queued, whether or not anything is.",
     "AaveV3CollateralAdapter.adjustable, AaveV3CollateralAdapter.namedEModes, AaveV3PauseAdapter.supportedRungs":
       "Called for its reverts: another pool, an asset that is not listed.",
-    "GovernorRiskTerms._setSettings":
+    "GovernorRiskTerms._setSettings, RiskCanceller._setSettings":
       "What stood before a setting is in the checkpoints, and the event tells of the new one.",
+    "RiskCanceller.proposalRisk": "The canceller adds no delay: its limits keep every class's delay at zero.",
+    "RiskCanceller.quorumVotes": "Votes against count towards no quorum that the canceller supports.",
     "GovernorRiskTerms._settingsAt": "Whether there is a checkpoint: the constructor wrote the first.",
     "AaveV3PauseAdapter._openEModes, StewardMoves.tightening":
       "Of the open and the closed categories one side is asked for.",
