@@ -38,8 +38,8 @@ abstract contract CancellerWorld {
     ScriptedOracle internal immutable SCRIPT;
     FaultyOracle internal immutable ORACLE;
 
-    /// @dev Each voter's votes. Their sums meet the first settings' quorums exactly, and miss them by one.
-    uint256[5] internal _weights = [4_00, 1_99, 1, 2_00, 3_00];
+    /// @dev Each voter's votes. Their sums often meet a quorum exactly, or miss it by one.
+    uint256[5] internal _weights = [4_00, 2_00, 2_00, 2_00, 1_99];
 
     /// @dev The ether that comes with it is the timelock's, for proposals to send.
     constructor(bool isOlder) payable {

@@ -45,7 +45,7 @@ for (const kind of DAO_KINDS)
       const proposal = await dao.proposeAndQueue();
 
       expect(await canceller.isActive()).to.equal(false);
-      expect((await canceller.proposalRisk(proposal.id)).toObject()).to.include({
+      expect(await dao.readRisk(proposal)).to.include({
         class: CLASS.low,
         reason: RISK_REASON.exempt,
         isFinal: true,

@@ -28,7 +28,7 @@ async function deployWithProposal(kind: DaoKind) {
     proposal,
     snapshot,
     closesAt: snapshot + BigInt(listCancellerSettings(kind).scoreWindow),
-    readRisk: async () => (await dao.canceller.proposalRisk(proposal.id)).toObject(),
+    readRisk: () => dao.readRisk(proposal),
     /** A Low score that was observed at this time of the governor's clock. The other clock's field says 1. */
     sayLowAt: (timepoint: bigint) =>
       dao.say(proposal, {
