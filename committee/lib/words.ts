@@ -1,5 +1,3 @@
-import type { Review } from "../page/review.ts";
-
 /** `12.3 %` of basis points. */
 export const percent = (bps: number): string => `${(bps / 100).toFixed(1)} %`;
 
@@ -74,6 +72,15 @@ export const actInWords = ({ what, why }: Readonly<Record<"what" | "why", string
 /** Somebody's text without what would steer a terminal, turn the line round or hide in it. */
 export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, "\uFFFD");
 
+/** What the verdict needs of a proposal's review. */
+interface Judged {
+  readonly review: { readonly class: string; readonly scoreBps: number };
+  readonly unchecked?: readonly string[];
+  readonly warnings?: readonly string[];
+  readonly conditions?: readonly { readonly fault?: string }[];
+  readonly notKnownYet?: readonly string[];
+}
+
 /** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
 export function verdictOf({
   review,
@@ -81,7 +88,7 @@ export function verdictOf({
   warnings = [],
   conditions = [],
   notKnownYet,
-}: Review): string {
+}: Judged): string {
   const score = `The rules give it ${percent(review.scoreBps)}`;
   if (review.class !== "Low") return `${review.class}. ${score}.`;
   if (warnings.length > 0 || conditions.some(({ fault }) => fault))

@@ -17,6 +17,7 @@ const PAST = 60n;
 
 const VOTES = new Abi([
   "function proposalSnapshot(uint256 proposalId) view returns (uint256)",
+  "function superQuorum(uint256 timepoint) view returns (uint256)",
   "function getPastTotalSupply(uint256 timepoint) view returns (uint256)",
 ]);
 
@@ -168,6 +169,8 @@ async function readVoting(
   await ask(its.proposalDeadline(0));
   await ask(its.proposalEta(0));
   await ask(its.quorum(past));
+  if ((await answerOf(reader, VOTES.at(governor).superQuorum(past))) !== null)
+    throw refusal(governor, "has a super quorum, which can end a vote before the raised quorum is reached");
 
   const token = getAddress(await ask(its.token()));
   if ((await answerOf(reader, VOTES.at(token).getPastTotalSupply(past))) === null) {

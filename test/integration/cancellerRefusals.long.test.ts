@@ -112,6 +112,16 @@ describe("the section canceller of the parameters", function () {
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });
 
+  it("refuses OpenZeppelin's governor with a super quorum", async () => {
+    const timelock = await deployTimelock();
+    const governor = await ethers.deployContract("EarlyGovernor", [world.dao.token, timelock]);
+    await timelock.grantRole(PROPOSER_ROLE, governor);
+
+    expect(await findRefusal({ governor: governor.target }))
+      .to.contain("has a super quorum")
+      .and.match(WAY_OUT);
+  });
+
   it("gives a notice for a delay under a day, and none for a longer one", async () => {
     const { governor } = await deployExistingDao(connection, KIND, 3_600);
 

@@ -22,13 +22,13 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   [
     "governance",
     "scores of proposals, the gated governor",
-    "{ProposalOracle,governance/!(RiskCanceller),simulation/*}",
+    "{ProposalOracle,governance/!(RiskCanceller|CancellerClasses),simulation/*}",
     "with `governance`",
   ],
   [
     "canceller",
     "the gate for a DAO that keeps its own governor",
-    "governance/RiskCanceller",
+    "governance/{RiskCanceller,CancellerClasses}",
     "with `canceller`",
   ],
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],

@@ -62,7 +62,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   "incorrect-equality": {
     "StewardMoves._put, StewardMoves._waiting, StewardMoves.loosening, StewardMoves.lowering":
       "Compares the reason why something stays, an enumeration: no balance enters.",
-    "RiskCanceller._readScore":
+    "CancellerClasses._readScore":
       "Asks whether the governor's clock counts seconds, in which case it equals the block's time.",
     "IncentiveGate._hear": "Compares an enumeration that a library returns.",
     "ModelRegistry.isActive, ModelRegistry.isShadow":
@@ -97,7 +97,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   "naming-convention": {
     "IAaveDebt.ADDRESSES_PROVIDER, IMetaMorpho.MORPHO, IMetaMorphoQueue.MORPHO": "The protocol's own name.",
-    "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH, RiskCanceller.FIRST_VOTING_DELAY, RiskCanceller.GOVERNOR, RiskCanceller.MAX_QUORUM_BPS, RiskCanceller.MAX_QUORUM_SHARE, RiskCanceller.TIMELOCK":
+    "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH, CancellerClasses.FIRST_VOTING_DELAY, CancellerClasses.GOVERNOR, CancellerClasses.MAX_QUORUM_BPS, CancellerClasses.MAX_QUORUM_SHARE, CancellerClasses.TIMELOCK":
       "An immutable, written as the constant that it is to readers.",
   },
 
@@ -201,9 +201,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Drops what is queued, whether or not anything is.",
     "AaveV3CollateralAdapter.adjustable, AaveV3CollateralAdapter.namedEModes, AaveV3PauseAdapter.supportedRungs":
       "Called for its reverts: another pool, an asset that is not listed.",
-    "GovernorRiskTerms._setSettings, RiskCanceller._setSettings":
+    "GovernorRiskTerms._setSettings, CancellerClasses._setSettings":
       "What stood before a setting is in the checkpoints, and the event tells of the new one.",
-    "RiskCanceller.proposalRisk": "The canceller adds no delay: its limits keep every class's delay at zero.",
+    "CancellerClasses.proposalRisk":
+      "The canceller adds no delay: its limits keep every class's delay at zero.",
     "RiskCanceller.quorumVotes": "Votes against count towards no quorum that the canceller supports.",
     "GovernorRiskTerms._settingsAt": "Whether there is a checkpoint: the constructor wrote the first.",
     "AaveV3PauseAdapter._openEModes, StewardMoves.tightening":
