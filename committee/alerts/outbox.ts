@@ -33,6 +33,16 @@ interface Waiting {
   strikes: number;
 }
 
+/** These hold no secret, and are left whole although one of their words may stand in the webhook's path. */
+const OWN_FIELDS: ReadonlySet<string> = new Set([
+  "event",
+  "link",
+  "class",
+  "governor",
+  "proposal",
+  "proposalId",
+]);
+
 export const MOST_WAITING = 1_000;
 const [DOUBTS_IN_A_ROW, MOST_STRIKES] = [4, 3];
 const SECOND_MS = 1_000;
@@ -87,9 +97,8 @@ export class Outbox {
   add(event: string, about: object, text: string): void {
     const { name: node, chain } = this.#deps.config;
     const fields: Fields = { event, text, node, chainId: chain.chainId, ...about };
-    // The event is left whole: it says what is resolved, and a word of it may stand in the webhook's path.
     const json = JSON.stringify({ fields, raisedAt: new Date().toISOString() }, (key, value: unknown) =>
-      typeof value === "string" && key !== "event" ? redact(value) : value,
+      typeof value === "string" && !OWN_FIELDS.has(key) ? redact(value) : value,
     );
     const note = { turn: ++this.#turn, json };
     if (fields.proposal === undefined) this.#keep(this.#open, subjectOf(fields), isEnd(fields) ? null : note);

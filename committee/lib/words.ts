@@ -75,6 +75,7 @@ export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}
 /** What the verdict needs of a proposal's review. */
 interface Judged {
   readonly review: { readonly class: string; readonly scoreBps: number };
+  readonly calls?: readonly unknown[];
   readonly unchecked?: readonly string[];
   readonly warnings?: readonly string[];
   readonly conditions?: readonly { readonly fault?: string }[];
@@ -84,12 +85,14 @@ interface Judged {
 /** The verdict in a line. A Low proposal of which something is unknown is not called harmless. */
 export function verdictOf({
   review,
+  calls,
   unchecked = [],
   warnings = [],
   conditions = [],
   notKnownYet,
 }: Judged): string {
   const score = `The rules give it ${percent(review.scoreBps)}`;
+  if (review.class === "Strict" && calls?.length === 0) return "Strict, because its calls were not read.";
   if (review.class !== "Low") return `${review.class}. ${score}.`;
   if (warnings.length > 0 || conditions.some(({ fault }) => fault))
     return `Low, but read the warnings. ${score}.`;

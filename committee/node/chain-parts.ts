@@ -13,7 +13,8 @@ import type { Logger } from "../lib/logger.ts";
 import { createMetrics } from "../lib/metrics.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import type { Block } from "../chain/chain-reader.ts";
-import type { ProposalSources } from "./proposal-watch.ts";
+import type { GovernorLog } from "../proposals/chain/governor-log.ts";
+import type { Tools } from "../proposals/chain/payload.ts";
 import type { Store } from "../store/sqlite.ts";
 import { openStoreOrMemory, tolerateFailedWrites } from "../store/tolerant.ts";
 import type { TolerantStore } from "../store/tolerant.ts";
@@ -29,7 +30,8 @@ export interface ChainParts {
   readonly store: Store;
   /** Of `deleverager.keeper`. */
   readonly keeperKey?: Key | undefined;
-  readonly proposalSources?: ProposalSources;
+  /** What `review --watch` has opened for its one governor, in place of what a node opens by itself. */
+  readonly proposalSources?: Tools & { readonly events: GovernorLog; readonly fromBlockSetting: string };
 }
 
 /** What all jobs of a node share. */

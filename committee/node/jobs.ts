@@ -1,5 +1,5 @@
 import type { Outbox } from "../alerts/outbox.ts";
-import type { ProposalWatch } from "./proposal-watch.ts";
+import type { WatchedVotes } from "../page/types.ts";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
@@ -38,7 +38,7 @@ export interface NodeView {
   readonly running: {
     tripwires?: TripwireKeeper;
     keeper?: ProtectionKeeper;
-    watch?: ProposalWatch;
+    watch?: { readonly watched: WatchedVotes };
     outbox?: Outbox;
   };
   /** Of the public page; null where there is none. */

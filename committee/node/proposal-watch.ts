@@ -3,7 +3,6 @@ import type { CancelKeeper } from "../jobs/governance/cancel.ts";
 import { findClass } from "../jobs/governance/news.ts";
 import type { News } from "../jobs/governance/news.ts";
 import { GovernorWatch } from "../jobs/governance/watch.ts";
-import type { WatchDeps } from "../jobs/governance/watch.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Review } from "../page/review.ts";
 import type { WatchedVotes } from "../page/types.ts";
@@ -15,9 +14,6 @@ import type { BookReader } from "../proposals/simulation/loans.ts";
 import { toChecks } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
-
-/** What `review --watch` has opened for its one governor, in place of what a node opens by itself. */
-export type ProposalSources = Tools & Pick<WatchDeps, "events" | "fromBlockSetting">;
 
 /** What only a member has. */
 interface MemberParts {

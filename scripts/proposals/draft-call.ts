@@ -47,6 +47,7 @@ export function readCall({ json, path }: Entry, faults: Faults, warn: Warnings):
   for (const key of Object.keys(json).filter((one) => !isKnownKey(one))) faults.addUnknownKey(path, key);
   for (const keys of [TARGET_KEYS, DATA_KEYS]) refuseDisagreement(json, keys, refuse);
   if (!TARGET_KEYS.some((key) => key in json)) refuse('has no "to": add the address that it calls');
+  refuseHiddenCall(json, refuse);
   if (call === undefined) return undefined;
 
   const payload = withSignature(readPayload(call, refuse, warn.ofBuilder), call, refuse, warn.ofSignature);
@@ -63,6 +64,21 @@ export function readCall({ json, path }: Entry, faults: Faults, warn: Warnings):
     chainId: call.chainId ?? undefined,
     safe: call.safe,
   };
+}
+
+/** A plain payment must not show a function elsewhere: whoever sends the file may call it. */
+function refuseHiddenCall(json: Readonly<Record<string, unknown>>, refuse: Refuse): void {
+  const isEmpty = (value: unknown): boolean => value == null || value === "" || value === "0x";
+  if (![...DATA_KEYS, "contractMethod", "signature"].every((key) => isEmpty(json[key]))) return;
+
+  const shows = (key: string, value: unknown): boolean =>
+    ["dataDecoded", "decodedCalldata", "contractInputsValues"].includes(key)
+      ? isObject(value) && Object.keys(value).length > 0
+      : /meta/.test(key) && typeof value === "string" && /^0x[0-9a-f]{8}([0-9a-f]{64})*$/i.test(value);
+
+  for (const [key, value] of Object.entries(json))
+    if (shows(key, value))
+      refuse(`has no calldata, but "${key}" describes a call: add its calldata as "data"`);
 }
 
 function refuseDisagreement(

@@ -15,6 +15,10 @@ const isExecuted = (entry: Entry): boolean =>
 
 const nonceOf = (entry: Entry): number => Number(fieldOf(entry, "nonce")) || 0;
 
+/** A Safe executes only one of the transactions that share this. */
+const identify = (entry: Entry): string =>
+  `${String(fieldOf(entry, "safe")).toLowerCase()} ${nonceOf(entry)}`;
+
 /**
  * Chooses what to review on a page of Safe's transaction service: the transactions that wait, or else the executed ones. The
  * warnings say what was left out.
@@ -24,8 +28,13 @@ export function chooseTransactions(
   results: readonly Entry[],
 ): { readonly entries: readonly Entry[]; readonly warnings: readonly string[] } {
   const own = results.filter((entry) => !isIncoming(entry));
-  const waiting = own.filter((entry) => !isExecuted(entry));
-  const entries = (waiting.length > 0 ? waiting : own).toSorted((a, b) => nonceOf(a) - nonceOf(b));
+  const executed = own.filter(isExecuted);
+  const usedNonces = new Set(
+    executed.flatMap((entry) => (fieldOf(entry, "isExecuted") === true ? identify(entry) : [])),
+  );
+  const waiting = own.filter((entry) => !isExecuted(entry) && !usedNonces.has(identify(entry)));
+  const replacedCount = own.length - executed.length - waiting.length;
+  const entries = (waiting.length > 0 ? waiting : executed).toSorted((a, b) => nonceOf(a) - nonceOf(b));
 
   const hasMorePages =
     Boolean(page["next"]) || Boolean(page["previous"]) || Number(page["count"]) > results.length;
@@ -35,8 +44,11 @@ export function chooseTransactions(
     hasMorePages && "The Safe has further transactions on other pages, which were not reviewed.",
     own.length < results.length &&
       `The review leaves out what others sent to the Safe (${results.length - own.length} on this page).`,
-    entries.length < own.length &&
-      `The review leaves out the transactions that were executed already (${own.length - entries.length} on this page).`,
+    replacedCount > 0 &&
+      `The review leaves out the transactions whose nonce another has used (${replacedCount} on this page).`,
+    waiting.length > 0 &&
+      executed.length > 0 &&
+      `The review leaves out the transactions that were executed already (${executed.length} on this page).`,
     waiting.length === 0 &&
       "Everything on this page was executed already, so a simulation runs it a second time.",
     entries.length > 1 &&

@@ -14,6 +14,7 @@ import { hideKeysOf, redact } from "../../committee/lib/secrets.ts";
 import { openChainParts } from "../../committee/node/chain-parts.ts";
 import { startSeatlessNode } from "../../committee/node/seatless.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
+import type { GovernorLog } from "../../committee/proposals/chain/governor-log.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { printable, say } from "../command-line/terminal.ts";
 import { WATCH_PORT } from "./commands.ts";
@@ -24,7 +25,7 @@ import { ReviewError, openReviewer } from "./reviewer.ts";
 const terminalLog: Logger = {
   ...silentLogger,
   info: ({ link }, text) => {
-    if (typeof link === "string") process.stdout.write(redact(`${text}\n${link}\n\n`));
+    if (typeof link === "string") process.stdout.write(`${redact(text)}\n${link}\n\n`);
   },
   warn: sayProblem,
   error: sayProblem,
@@ -56,6 +57,15 @@ function configure(dao: Dao, options: ReviewOptions): SeatlessConfig {
   return parseConfig(json, "review --watch");
 }
 
+/** The next start must not inherit a gap in the events that the cache holds. */
+const forgetOnReopening = (events: GovernorLog & { forget(): void }): GovernorLog => ({
+  ...events,
+  reopen: () => {
+    events.forget();
+    return events.reopen();
+  },
+});
+
 function checkWebhook(webhook: string): void {
   if (!URL.canParse(webhook) || new URL(webhook).username !== "")
     throw new ReviewError("--webhook must be an http:// or https:// URL without a user name: correct it.");
@@ -82,7 +92,9 @@ export async function watch(chain: Chain, governor: Hex, options: ReviewOptions)
   const node = await startSeatlessNode(config, {
     ...(await openChainParts(config)),
     ...(!json && { log: terminalLog }),
-    ...(events !== null && { proposalSources: { ...tools, events, fromBlockSetting: "--from-block" } }),
+    ...(events !== null && {
+      proposalSources: { ...tools, events: forgetOnReopening(events), fromBlockSetting: "--from-block" },
+    }),
   }).catch(explainPortInUse);
 
   const receiver =

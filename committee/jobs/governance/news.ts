@@ -53,23 +53,28 @@ const lacksRaisedQuorum = (vote: Review): boolean =>
 /** These rules find fault with the first few votes of every proposal. */
 const EARLY_RULES: readonly string[] = ["concentration", "unknown-deciders"];
 
-/** The class that is worth another alert. Who has voted so far counts only once the votes could pass the proposal. */
-function findSettledClass(vote: Review): RiskClass {
-  const { state, tally, review, risk, contributions } = vote;
-  const isEarly = state === "active" && countVotes(vote) < BigInt(tally.neededWithoutGate ?? 0);
-  const earlyBps = contributions.reduce(
-    (sum, { rule, bps }) => sum + (EARLY_RULES.includes(rule) ? bps : 0),
-    0,
-  );
-  if (!isEarly || earlyBps === 0) return findClass(vote);
+/** The review as alerts go by it. Who has voted counts only if the votes are enough to pass the proposal. */
+function discountEarlyVotes(vote: Review): Review {
+  const { tally, review, risk, contributions, why } = vote;
+  const early = contributions.filter(({ rule, bps }) => EARLY_RULES.includes(rule) && bps > 0);
+  const hasEnough = tally.isUnknown === true || countVotes(vote) >= BigInt(tally.neededWithoutGate ?? 0);
+  // Calls that were not read are Strict whatever the score is.
+  if (hasEnough || early.length === 0 || vote.calls.length === 0) return vote;
 
   // A rule's share of the score is its share of the exponent in the score's formula.
-  const scoreBps = 10_000 * (1 - (1 - review.scoreBps / 10_000) ** (1 - earlyBps / review.scoreBps));
+  const share = early.reduce((sum, { bps }) => sum + bps, 0) / review.scoreBps;
+  const scoreBps = Math.round(10_000 * (1 - (1 - review.scoreBps / 10_000) ** (1 - share)));
   const bands = {
     elevatedFromBps: risk?.elevatedFromBps ?? EXAMPLE_BANDS.elevatedFromBps,
     strictFromBps: risk?.strictFromBps ?? EXAMPLE_BANDS.strictFromBps,
   };
-  return findClass({ ...vote, review: { scoreBps, class: classOf(scoreBps, bands) } });
+
+  return {
+    ...vote,
+    review: { scoreBps, class: classOf(scoreBps, bands) },
+    why: why.filter((reason) => !early.some(({ sentence: own }) => own === reason)),
+    unchecked: [...(vote.unchecked ?? []), "Who has voted, because the votes are below the quorum."],
+  };
 }
 
 /** A timelock with a shorter delay leaves no time to react, so the warning comes before the vote closes. */
@@ -90,11 +95,12 @@ function isSoonExecutable({ state, opensAt, closesAt, delaySeconds }: Review, no
  * @param now the block's time
  */
 export function findNews(
-  vote: Review,
+  reviewed: Review,
   told: Told | undefined,
   now: number,
 ): { readonly news: News | null; readonly told: Told } {
-  const riskClass = told === undefined ? findClass(vote) : findWorst(findSettledClass(vote), told.class);
+  const vote = discountEarlyVotes(reviewed);
+  const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
   const isRisky = riskClass !== "Low" || isShort || (vote.warnings ?? []).length > 0;
 
@@ -110,7 +116,7 @@ export function findNews(
 
   const isStopped = after.end && vote.state !== "executed";
   const isUrgent = (isRisky || event === "proposal.quorum") && !isStopped;
-  const text = describe(vote, describeEvent(event, vote, told));
+  const text = describe(vote, describeEvent(event, vote, told), riskClass);
 
   return { news: { event, text, class: riskClass, isUrgent }, told: after };
 }
@@ -146,7 +152,7 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.quorum":
       return `The quorum of a ${subject} is raised.`;
     case "proposal.executable":
-      return `A risky ${subject} can soon be executed.`;
+      return `A ${subject} can soon be executed.`;
     case "proposal.resumed":
       return `A ${subject} is under way again, because the chain has undone its end.`;
     case "proposal.ended":
@@ -209,7 +215,7 @@ function shorten(text: string, longest: number): string {
 }
 
 /** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
-function describe(vote: Review, lead: string): string {
+function describe(vote: Review, lead: string, worst: RiskClass): string {
   const { does, why, names, conditions, warnings = [], unchecked = [], title } = vote;
   const withNames = (text: string): string =>
     withRiskNames(text, conditions).replaceAll(
@@ -223,6 +229,7 @@ function describe(vote: Review, lead: string): string {
 
   return trueOf([
     `${printable(lead)} ${verdict}`,
+    worst !== fixed && `An earlier alert called it ${worst}.`,
     ...warnings,
     describeQuorum(vote),
     describeStage(vote),

@@ -17,6 +17,8 @@ export interface ReviewsDeps {
 
 /** The least time between two examinations of a proposal, in units of `pollMs`. */
 const LEAST_GAP_POLLS = 10;
+/** A slow examination is repeated only after so many times its own duration, because others need the endpoints too. */
+const REST_FACTOR = 10;
 /** A proposal that nobody votes on is still examined this often, because the state that its calls act on changes. */
 const LONGEST_GAP_MS = 600_000;
 /** Anybody may be able to make many proposals. After so many examinations, the chain is read again. */
@@ -28,6 +30,7 @@ interface Entry {
   vote: Review | null;
   /** When an examination was last tried. */
   triedAt: number;
+  tookMs: number;
   /** The state and the count at the last examination. Once they change, the class may change too. */
   basis: string | null;
   failure: string | null;
@@ -101,7 +104,8 @@ export class Reviews {
       const { readReview } = entry;
       const vote = readReview && (await this.#attempt(entry, dao, readReview));
       // A new count beside the old verdict would mislead, so it waits for the examination, unless that keeps failing.
-      if (vote !== null && (describeBasis(vote) === entry.basis || entry.failure !== null)) onReview(proposal, vote);
+      if (vote !== null && (describeBasis(vote) === entry.basis || entry.failure !== null))
+        onReview(proposal, vote);
     }
 
     // The one that has waited longest comes first, so proposals that keep failing cannot starve a new one.
@@ -122,6 +126,7 @@ export class Reviews {
       readReview: null,
       vote: null,
       triedAt: Number.MIN_SAFE_INTEGER,
+      tookMs: 0,
       basis: null,
       failure: null,
     };
@@ -130,7 +135,9 @@ export class Reviews {
 
   #isDue(entry: Entry): boolean {
     const { clock, pollMs } = this.#deps;
-    return clock.now() - entry.triedAt >= (isOutdated(entry) ? LEAST_GAP_POLLS * pollMs : LONGEST_GAP_MS);
+    const leastMs = Math.min(Math.max(LEAST_GAP_POLLS * pollMs, REST_FACTOR * entry.tookMs), LONGEST_GAP_MS);
+
+    return clock.now() - entry.triedAt >= (isOutdated(entry) ? leastMs : LONGEST_GAP_MS);
   }
 
   async #examine(proposal: CreatedProposal, entry: Entry, dao: Dao): Promise<Review | null> {
@@ -141,6 +148,7 @@ export class Reviews {
       entry.readReview = await this.#deps.examine(proposal, limited);
       return entry.readReview(limited);
     });
+    entry.tookMs = this.#deps.clock.now() - entry.triedAt;
     if (vote !== null) entry.basis = describeBasis(vote);
 
     return vote;

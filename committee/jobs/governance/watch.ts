@@ -10,7 +10,7 @@ import { openNotes } from "../../pool/store.ts";
 import type { Notes } from "../../pool/store.ts";
 import { readDao } from "../../proposals/chain/dao.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
-import type { CreatedProposal, createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import type { CreatedProposal, GovernorLog } from "../../proposals/chain/governor-log.ts";
 import { findUnderWay } from "../../proposals/chain/under-way.ts";
 import { findNews } from "./news.ts";
 import type { News, Told } from "./news.ts";
@@ -20,7 +20,7 @@ import type { ReviewsDeps } from "./reviews.ts";
 export interface WatchDeps extends ReviewsDeps, Pick<ChainDeps, "config" | "rpc" | "log" | "store"> {
   readonly governor: GovernorConfig;
   readonly freshBlocks: number;
-  readonly events: ReturnType<typeof createGovernorLog>;
+  readonly events: GovernorLog;
   /** The option, or the key of node.json, that names the first block to search. */
   readonly fromBlockSetting: string;
   readonly tell: (news: News, vote: Review) => void;
@@ -36,6 +36,8 @@ const SHOWN_ENDED = 10;
 const MOST_FAILURES = 3;
 const LONGEST_LOOK_MS = 600_000;
 const SHOWN_PROBLEMS = 3;
+/** The pause after a new search for the governor's events doubles, up to this. */
+const LONGEST_SEARCH_PAUSE_MS = 3_600_000;
 
 /** Follows one governor, and tells each piece of news about its proposals once. It needs no key and no contract. */
 export class GovernorWatch {
@@ -44,6 +46,9 @@ export class GovernorWatch {
   readonly #told: Notes<Told>;
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
+  #events: GovernorLog;
+  /** New searches since reading last worked, and when the next may begin. */
+  #search = { count: 0, nextAt: -Infinity, done: Promise.resolve() };
   #dao: Dao | null = null;
   #hasAllUnderWay = false;
   #failure: { readonly reason: string; readonly count: number } | null = null;
@@ -56,6 +61,7 @@ export class GovernorWatch {
     const audience = findWebhook(config).webhook === undefined ? "the log" : "the webhook";
 
     this.#deps = deps;
+    this.#events = deps.events;
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
@@ -93,7 +99,7 @@ export class GovernorWatch {
 
     do {
       const problems = await this.#look(signal).catch((error: unknown) => [messageOf(error)]);
-      if (signal.aborted) return;
+      if (signal.aborted) break;
 
       const reason = problems.slice(0, SHOWN_PROBLEMS).join(" ");
       if (reason !== "" && reason !== this.#failure?.reason)
@@ -102,6 +108,8 @@ export class GovernorWatch {
       this.#failure = reason === "" ? null : { reason, count: (this.#failure?.count ?? 0) + 1 };
       this.#lookedAt = clock.now();
     } while (await sleepUnlessAborted(clock, PAUSE_POLLS * pollMs, signal));
+
+    await this.#search.done;
   }
 
   /** Resolves with what could not be read, a sentence each. */
@@ -130,14 +138,42 @@ export class GovernorWatch {
       const failure = this.#reviews.findFailure(proposal);
       return failure === null ? [] : `Proposal ${proposal.id} was not read: ${failure}`;
     });
-    return missing === undefined ? unread : [missing, ...unread];
+    const problems = missing === undefined ? unread : [missing, ...unread];
+
+    if (problems.length === 0) this.#search.count = 0;
+    else if (this.#failure !== null) this.#searchAgain(block, signal);
+    return problems;
+  }
+
+  /**
+   * An endpoint may have left out a proposal or a vote that it would give now. The new search can take long, so the watch
+   * goes on with the old events meanwhile.
+   */
+  #searchAgain(block: Block, signal: AbortSignal): void {
+    const { clock, pollMs } = this.#deps;
+    const search = this.#search;
+    if (clock.now() < search.nextAt) return;
+
+    const events = this.#events.reopen();
+    const read = async (): Promise<void> => {
+      // A search that fails changes nothing, and the failure that caused it stays in the check.
+      const history = await events.read(block, signal).catch(() => null);
+      if (history !== null && history.proposals.length >= (this.#dao?.history.proposals.length ?? 0))
+        this.#events = events;
+
+      search.nextAt =
+        clock.now() + Math.min(2 ** ++search.count * PAUSE_POLLS * pollMs, LONGEST_SEARCH_PAUSE_MS);
+    };
+
+    search.nextAt = Infinity;
+    search.done = read();
   }
 
   async #readDao(block: Block, signal: AbortSignal): Promise<Dao> {
-    const { rpc, config, governor, events, freshBlocks } = this.#deps;
+    const { rpc, config, governor, freshBlocks } = this.#deps;
     const { chainId, multicall } = config.chain;
 
-    const history = await events.read(block, signal);
+    const history = await this.#events.read(block, signal);
     if (!this.#began.all.has(governor.governor))
       this.#began.put(new Map([[governor.governor, Number(block.number)]]));
 

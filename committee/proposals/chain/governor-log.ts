@@ -56,13 +56,19 @@ export interface KnownLogs {
   readonly upTo: Pick<Block, "number" | "hash">;
 }
 
+export interface GovernorLog {
+  read(block: Block, signal: AbortSignal): Promise<GovernorHistory>;
+  /** A log that has kept nothing, for when an endpoint has left events out. */
+  reopen(): GovernorLog;
+}
+
 /** Reads what a governor's events say up to a block, and keeps the settled ones for the next one. */
 export function createGovernorLog(
   rpc: Pick<Rpc, "send" | "block">,
   governor: Hex,
   fromBlock: bigint,
   known?: KnownLogs,
-) {
+): GovernorLog {
   // All topics: an event that is not understood may announce a proposal.
   const query = { address: governor, topics: [] };
   /** What lies before it is not read again for as long as the anchor stands: a block that is not below any of those. */
@@ -74,7 +80,8 @@ export function createGovernorLog(
     anchor.number <= block.number &&
     (await rpc.block(anchor.number, signal))?.hash === anchor.hash;
   return {
-    async read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
+    reopen: () => createGovernorLog(rpc, governor, fromBlock),
+    async read(block, signal) {
       if (!(await holdsAt(block, signal))) [cursor, kept] = [new LogCursor(fromBlock), []];
       const settledBlock = await pastBlock(rpc, settledBefore(block.number), signal);
       const newest: GovernorEvent[] = [];

@@ -35,10 +35,21 @@ export function unreadIn(
       severity: HIDING[code],
       sentence: `c${sentence.slice(1, -1)}`,
     }));
+  if (handsBytesToNewCode(call)) {
+    const sentence = `call ${call.path} hands the new code bytes that were not read`;
+    return [...faults, { ...base, sentence, severity: SERIOUS }];
+  }
   if (!isUnknown(call) || guessed.has(call)) return faults;
 
   const sentence = `${callByName(call, snapshot.published)}${call.isRemote ? ", on another chain" : ""}`;
   return [...faults, { ...base, sentence, severity: weighUnknown(call, snapshot) }];
+}
+
+/** Whether an upgrade has bytes that are no decoded call, such as those for Compound's `_becomeImplementation`. */
+function handsBytesToNewCode({ known, args, inner }: DecodedCall): boolean {
+  if (known?.kind !== "code" || args === null || inner.length > 0) return false;
+
+  return known.fragment.inputs.some(({ type }, i) => type === "bytes" && args[i] !== "0x");
 }
 
 /** Whether a call runs a function whose meaning is not known. */

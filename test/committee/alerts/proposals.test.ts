@@ -61,6 +61,12 @@ describe("An alert about a proposal", () => {
     expect(bodies[0]?.["dedup_key"]).not.to.equal(bodies[1]?.["dedup_key"]);
   });
 
+  it("keeps its link whole, although a word of it is a part of the webhook's secret path", async () => {
+    const [body] = await post(`/hook/0x${"ab".repeat(32)}`, ["Strict"]);
+
+    expect(body).to.include(ABOUT);
+  });
+
   it("ends by itself in Alertmanager", async () => {
     const [[alert]] = (await post("/api/v2/alerts", ["Strict"])) as unknown as [[Body]];
 

@@ -156,6 +156,14 @@ describe("An upgrade to code that the proxy has had before", () => {
     expect(judged.riskClass).not.to.equal("Low");
   });
 
+  it("does not cover the bytes that Compound's proxies hand to their code", () => {
+    const upgrade = (data: Hex) =>
+      anAction(call("_setImplementation(address,bool,bytes)", CODE, false, data));
+
+    expect(judge(upgrade("0x"), [upgrade("0x")]).riskClass).to.equal("Low");
+    expect(judge(upgrade(UNREAD_PAYMENT), [upgrade(UNREAD_PAYMENT)]).riskClass).not.to.equal("Low");
+  });
+
   it("does not cover a diamond's new facet", () => {
     const cut = (facet: Hex): ProposalAction =>
       anAction(

@@ -75,6 +75,14 @@ describe("readDraftFile", () => {
       );
     });
 
+    it("is no plain payment if a note beside it describes a function", () => {
+      const payment = { to: TARGET, value: "1" };
+
+      expect(calldataOf({ ...payment, dataDecoded: null, meta: "Pay" })).to.deep.equal(["0x"]);
+      for (const note of [{ metaData: HANDOVER }, { dataDecoded: { method: "transferOwnership" } }])
+        expect(() => read({ ...payment, ...note })).to.throw("describes a call");
+    });
+
     it("is refused with an unknown key, which is named once", () => {
       const hidden = { to: TARGET, value: "1", payload: HANDOVER };
 
@@ -239,6 +247,13 @@ describe("readDraftFile", () => {
       expect(read(page).warnings?.join()).to.match(/other pages.*others sent.*executed already.*2 separate/);
       expect(read(page).warnings?.join()).not.to.contain("share a nonce");
       expect(read(aPage(later, later)).warnings?.join()).to.contain("share a nonce");
+    });
+
+    it("takes no transaction for waiting whose nonce another has used", () => {
+      const page = aPage(aSafeTransaction({ nonce: 6 }), executed);
+
+      expect(calldataOf(page)).to.deep.equal([HANDOVER]);
+      expect(read(page).warnings?.join()).to.contain("whose nonce another has used");
     });
 
     it("gives the executed transactions if none waits", () => {

@@ -2,7 +2,6 @@ import { Interface, getAddress, id, parseEther } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { Fields } from "../../../../committee/alerts/receivers.ts";
 import { parseConfig } from "../../../../committee/config.ts";
-import type { SeatlessConfig } from "../../../../committee/config/seatless.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
 import type { Clock } from "../../../../committee/lib/clock.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
@@ -95,7 +94,7 @@ export function startWatcher({ provider }: NetworkConnection, options: WatchOpti
     proposals: { governors: [{ governor, name: "Harbour" }], freshBlocks: FRESH_BLOCKS },
   };
 
-  return startSeatlessNode(parseConfig(json, "node.json") as SeatlessConfig, {
+  return startSeatlessNode(parseConfig(json, "node.json"), {
     clock: hurriedClock,
     log: silentLogger,
     metrics: createMetrics("watcher"),

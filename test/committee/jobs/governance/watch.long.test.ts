@@ -103,7 +103,10 @@ describe("A node without a seat that watches a governor", () => {
     // The first voter has cast all votes so far, which is no reason for an alert.
     await dao.untilVote(grant);
     await dao.vote(grant, dao.stranger);
-    await eventually("the rules have seen the first vote", async () => (await readPage(node!)).votes[0]?.review?.class === "Elevated");
+    await eventually(
+      "the rules have seen the first vote",
+      async () => (await readPage(node!)).votes[0]?.review?.class === "Elevated",
+    );
 
     await dao.vote(grant, dao.minnow);
     await dao.untilDecided(grant);
@@ -207,6 +210,36 @@ describe("A node without a seat that watches a governor", () => {
     isBroken = false;
     await listener.hear("proposal.appeared", drain.id);
     await listener.hear("check.recovered");
+  });
+
+  it("finds a drain whose event the endpoint left out for a long time", async () => {
+    let isBlind = true;
+    await start({ tamper: (method) => (isBlind && method === "eth_getLogs" ? [] : undefined) });
+    const drain = await dao.proposeDrain();
+    await connection.networkHelpers.mine(300);
+    await listener.hear("check.failed");
+
+    isBlind = false;
+    await dao.voteAndQueue(drain, dao.proposer);
+    expect(await listener.hear("proposal.appeared", drain.id)).to.include({ class: "Strict" });
+  });
+
+  it("calls nobody for a harmless proposal with one small voter, neither when it first sees it nor at its defeat", async () => {
+    await dao.token.connect(dao.minnow).transfer(dao.whale, percentOfVotes(2));
+    await connection.networkHelpers.mine(2 * FRESH_BLOCKS);
+    const grant = await dao.proposeGrant();
+    await dao.untilVote(grant);
+    await dao.vote(grant, dao.minnow);
+
+    await start();
+    const alert = await listener.hear("proposal.appeared", grant.id);
+    expect(alert).to.include({ class: "Low", isUrgent: false });
+    expect(alert.text).to.contain("Not checked: Who has voted");
+
+    await dao.untilDecided(grant);
+    await shows(grant, "defeated");
+    await drainQueue();
+    expect(listener.listEvents(grant.id)).to.deep.equal(["proposal.appeared"]);
   });
 
   it("finds a drain behind forty other proposals", async () => {
