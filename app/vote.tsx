@@ -183,7 +183,7 @@ function Score(vote: VoteState) {
         </p>
       )}
       {risk === null && (
-        <p class="soft">No risk gate applies to this proposal: the warning changes nothing in the vote.</p>
+        <p class="soft">No risk gate was found for this proposal: the warning changes nothing in the vote.</p>
       )}
     </>
   );

@@ -68,6 +68,8 @@ export class ProposalWatch implements NodeJob {
     return {
       votes: this.#watches.flatMap(({ votes }) => votes),
       cancellers: this.#watches.flatMap(({ canceller }) => canceller ?? []),
+      findCalls: (governor, id) =>
+        this.#watches.map((watch) => watch.findProposal(governor, id)).find(Boolean),
       isComplete: this.#watches.every(({ isComplete }) => isComplete),
     };
   }

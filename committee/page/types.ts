@@ -3,6 +3,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { PoolReport } from "../scoring/scores/pool/report.ts";
 import type { TripwiresState } from "../jobs/tripwires/types.ts";
+import type { ProposalCalls } from "../proposals/chain/canceller.ts";
 import type { ShadowState } from "./shadow-types.ts";
 
 /**
@@ -249,6 +250,8 @@ export interface VoteState {
 export interface WatchedVotes<Vote extends VoteState = VoteState> {
   readonly votes: readonly Vote[];
   readonly cancellers: readonly Hex[];
+  /** A proposal as its governor's event has it. */
+  readonly findCalls: (governor: Hex, id: bigint) => ProposalCalls | undefined;
   /** Whether `votes` has every proposal that is under way. */
   readonly isComplete: boolean;
 }

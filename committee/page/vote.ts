@@ -136,7 +136,13 @@ export async function readVote(
       decimals: typeof decimals === "bigint" ? Number(decimals) : TOKEN_DECIMALS,
     },
     risk: gate && riskOf(gate, bands),
-    steps: stepsOf(snapshot, governor, timelock !== null || bravoEta !== null, bravoEta !== null),
+    steps: stepsOf(
+      snapshot,
+      calls.descriptionHash,
+      governor,
+      timelock !== null || bravoEta !== null,
+      bravoEta !== null,
+    ),
     executableAt: Number(eta ?? bravoEta) || null,
   };
 }
@@ -227,6 +233,7 @@ export async function readConditions(
 
 function stepsOf(
   snapshot: ProposalSnapshot,
+  descriptionHash: Hex,
   governor: Hex,
   hasTimelock: boolean,
   isBravo: boolean,
@@ -238,7 +245,7 @@ function stepsOf(
     actions.map(({ target }) => target),
     values,
     actions.map(calldataOf),
-    hashOfText(description),
+    descriptionHash,
   ] as const;
   const encode = (step: "queue" | "execute") =>
     (isBravo ? bravoAbi.at(governor)[step](BigInt(id)) : governorAbi.at(governor)[step](...calls)).data;

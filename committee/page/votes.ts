@@ -65,8 +65,9 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
     const read = async ({ vote, snapshot }: Scored): Promise<VoteState | null> => {
       const governor = governors.get(vote.governor) ?? readGovernor(vote.governor, block, at, cancellers);
       governors.set(vote.governor, governor);
+      const calls = watched?.findCalls(vote.governor, BigInt(vote.id));
       const [live, [score]] = await Promise.all([
-        governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle)),
+        governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle, calls)),
         readOptionalViews([proposalOracleAbi.at(proposals.oracle).score(vote.marketId)], at),
       ]);
       return live && { ...live, score: toScore(score), names: { ...marketNames, ...vote.names } };

@@ -79,6 +79,9 @@ abstract contract CancellerClasses is IRiskCanceller {
     /// @dev X3. A governor does not store when a proposal was made, only its snapshot, which lies one voting delay later.
     /// The DAO may have shortened that delay since the deployment, so the longer of the two counts.
     function activate() external override onlyTimelock {
+        // X6. A later `gatedAfter` would free the proposals that are under way.
+        if (isActive()) revert AlreadyActive();
+
         uint48 latestSnapshot = SafeCast.toUint48(
             GOVERNOR.clock() + Math.max(GOVERNOR.votingDelay(), FIRST_VOTING_DELAY)
         );

@@ -11,6 +11,8 @@ import {IProposalOracle} from "./IProposalOracle.sol";
 interface IRiskCanceller {
     /// @notice Only the DAO's timelock may call this, so it takes a proposal.
     error OnlyTimelock(address caller);
+    /// @notice The gate is on, and a new activation would free the proposals that it holds.
+    error AlreadyActive();
     /// @notice The governor has no such proposal.
     error ProposalUnknown(uint256 proposalId);
     /// @notice The canceller is not active, or the proposal is from before its activation.
@@ -32,8 +34,8 @@ interface IRiskCanceller {
     event ProposalCancelled(uint256 indexed proposalId, bytes32 operationId, uint256 votes, uint256 quorumRequired);
 
     /// @notice Gates the proposals whose snapshot is more than one voting delay away: the present delay or that at the
-    /// deployment, whichever is longer. Only the timelock may call it, in the proposal that grants `CANCELLER_ROLE`. Call
-    /// it again whenever the role is granted again.
+    /// deployment, whichever is longer. Only the timelock may call it, in the proposal that grants `CANCELLER_ROLE`. To
+    /// switch the gate on again after a revocation, call it before the role is granted.
     function activate() external;
 
     /// @notice Fixes a proposal's class by the oracle's present score. Anybody may call it once the vote has begun, until

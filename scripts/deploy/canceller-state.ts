@@ -1,13 +1,11 @@
 // How a canceller on the chain differs from its parameters, and which calls mend that.
-import { dataSlice, getAddress } from "ethers";
 import type {
   ProposalOracle,
   RiskCanceller,
   TimelockController,
 } from "../../types/ethers-contracts/index.ts";
 import type { CancellerTerms } from "./canceller-parameters.ts";
-import { eventsOf, hashOf } from "./check-roles.ts";
-import type { CheckInput } from "./check-roles.ts";
+import { hashOf } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
 import { CANCELLER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
@@ -24,8 +22,6 @@ export interface Gate {
   /** The DAO's own. */
   readonly timelock: TimelockController;
   readonly exemptTargets: readonly string[];
-  /** Where the events since the deployment are read. */
-  readonly logs: Pick<CheckInput, "rpc" | "fromBlock">;
 }
 
 /** Those of a `TimelockController` of version 4.9 or 5. */
@@ -38,8 +34,8 @@ const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): 
   reason,
 });
 
-/** The calls that switch the gate on. */
-export function listActivation(gate: Gate): readonly [register: Step, grant: Step, activate: Step] {
+/** The calls that switch the gate on. A canceller that is switched on again refuses `activate` once it has the role. */
+export function listActivation(gate: Gate): readonly [register: Step, activate: Step, grant: Step] {
   const { dao, timelock, canceller, proposalOracle } = gate;
   const { threshold, horizon, referenceFeed } = gate.terms.event;
 
@@ -52,15 +48,15 @@ export function listActivation(gate: Gate): readonly [register: Step, grant: Ste
     ),
     toVotedStep(
       gate,
-      "Grant the canceller CANCELLER_ROLE",
-      "it can then cancel a queued proposal that missed the quorum of its risk class",
-      callOf(timelock, "grantRole", [CANCELLER_ROLE, addressOf(canceller)]),
-    ),
-    toVotedStep(
-      gate,
       "Activate the canceller",
       "the gate holds for the proposals that are made afterwards",
       callOf(canceller, "activate", []),
+    ),
+    toVotedStep(
+      gate,
+      "Grant the canceller CANCELLER_ROLE",
+      "it can then cancel a queued proposal that missed the quorum of its risk class",
+      callOf(timelock, "grantRole", [CANCELLER_ROLE, addressOf(canceller)]),
     ),
   ];
 }
@@ -72,31 +68,17 @@ interface Difference {
   readonly steps: readonly Step[];
 }
 
-/** A role that is granted again needs a new activation, or the gate would reach back to the time without it. */
-async function isActivatedSinceGrant({ timelock, canceller, logs }: Gate): Promise<boolean> {
-  if ((await canceller.gatedAfter()) === 0n) return false;
-
-  const activations = await eventsOf(logs, addressOf(canceller), "Activated(uint48)");
-  const grants = await eventsOf(logs, addressOf(timelock), "RoleGranted(bytes32,address,address)");
-  const grant = grants.findLast(
-    ({ topics: [, role, account = ""] }) =>
-      role === CANCELLER_ROLE && getAddress(dataSlice(account, 12)) === addressOf(canceller),
-  );
-
-  return Number(activations.at(-1)?.blockNumber ?? -1) >= Number(grant?.blockNumber ?? 0);
-}
-
 async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
-  const [, grant, activate] = listActivation(gate);
+  const [, activate, grant] = listActivation(gate);
 
   if (!(await gate.timelock.hasRole(CANCELLER_ROLE, gate.canceller))) {
     const sentence =
       "the gate is off, since the canceller does not hold CANCELLER_ROLE in the DAO's timelock";
-    return [{ sentence, steps: [grant, activate] }];
+    return [{ sentence, steps: [activate, grant] }];
   }
-  if (await isActivatedSinceGrant(gate)) return [];
+  if ((await gate.canceller.gatedAfter()) > 0n) return [];
 
-  const sentence = "the canceller was granted CANCELLER_ROLE, but the DAO has not called activate() since";
+  const sentence = "the canceller was granted CANCELLER_ROLE, but the DAO has not called activate()";
   return [{ sentence, steps: [activate] }];
 }
 

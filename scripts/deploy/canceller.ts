@@ -33,7 +33,7 @@ interface CancellerInput {
 
 /** Checks the section against the chain. Resolves with what plans the canceller; with undefined without the section. */
 export async function openCanceller(input: CancellerInput) {
-  const { chain, reader, reviewed, record } = input;
+  const { reader, reviewed } = input;
   const { canceller: parameters, brake } = reviewed;
   if (parameters === undefined) {
     await refuseToForgetGate(input);
@@ -58,8 +58,7 @@ export async function openCanceller(input: CancellerInput) {
     ]);
 
     const timelock = plan.at("TimelockController", dao.timelock);
-    const logs = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 };
-    const gate = { dao, terms, canceller, proposalOracle, timelock, exemptTargets, logs };
+    const gate = { dao, terms, canceller, proposalOracle, timelock, exemptTargets };
     return toCancelling(gate, fromBlock, () => checkSection(input, parameters));
   };
 

@@ -106,7 +106,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     const config: GovernorConfig = {
       governor,
       name: typeof name === "string" && name !== "" ? name.slice(0, 60) : governor,
-      fromBlock: 0,
+      fromBlock: options["from-block"] ?? 0,
       canceller: options.canceller && lowerHex(options.canceller),
       treasury: options.treasury.map(lowerHex),
       tokens: options.token.map(({ address, feed }) => ({

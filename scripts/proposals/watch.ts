@@ -52,7 +52,7 @@ function configure(dao: Dao, options: ReviewOptions): SeatlessConfig {
     store,
     timing: { rpcTimeoutMs: 60_000 },
     ...(webhook !== undefined && { alerts: { webhook } }),
-    proposals: { governors: [{ ...governor, fromBlock: options["from-block"] }], appUrl: options["app-url"] },
+    proposals: { governors: [governor], appUrl: options["app-url"] },
   };
   return parseConfig(json, "review --watch");
 }

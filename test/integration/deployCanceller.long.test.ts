@@ -14,7 +14,7 @@ const { ethers } = connection;
 
 const DAY = 86_400;
 const PENDING = 0;
-const ACTIVATION = ["Grant the canceller CANCELLER_ROLE", "Activate the canceller"];
+const ACTIVATION = ["Activate the canceller", "Grant the canceller CANCELLER_ROLE"];
 const INSTALLATION = ["Register the governor in the ProposalOracle", ...ACTIVATION];
 const SENTINEL = "Make the adapter a sentinel of the vault";
 
@@ -103,17 +103,13 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
       expect(await world.dao.stateOf(await world.propose())).to.equal(PENDING);
     });
 
-    it("reports a role that was granted again without activate, and any other role, and mends both", async () => {
+    it("reports any other role of the canceller, and switches the gate on again without it", async () => {
       const { timelock, enact } = world.dao;
-      const grants = [CANCELLER_ROLE, id("PROPOSER_ROLE")].map((role) =>
-        timelock.interface.encodeFunctionData("grantRole", [role, world.addressOf("RiskCanceller")]),
-      );
-      await enact(grants.map((data) => callOn(timelock, data)));
+      const role: [string, string] = [id("PROPOSER_ROLE"), world.addressOf("RiskCanceller")];
+      await enact([callOn(timelock, timelock.interface.encodeFunctionData("grantRole", role))]);
 
-      expect(await world.deploy("deployer"))
-        .to.contain("has not called activate() since")
-        .and.contain("the canceller holds PROPOSER_ROLE");
-      expect(world.listTitles()).to.deep.equal(["Revoke PROPOSER_ROLE", ACTIVATION[1]]);
+      expect(await world.deploy("deployer")).to.contain("the canceller holds PROPOSER_ROLE");
+      expect(world.listTitles()).to.deep.equal(["Revoke PROPOSER_ROLE", ...ACTIVATION]);
 
       await world.voteThrough();
       expect(await world.check()).to.match(GREEN);
@@ -178,13 +174,17 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
         .and.contain("ok    code of ScoreCondition");
     });
 
-    it("adds a canceller with one proposal", async () => {
+    it("adds a canceller with one proposal, and reports a role that was granted without the activation", async () => {
       world.setSection({ fromBlock: 1 });
       expect(await world.deploy("deployer"))
         .to.contain("Create RiskCanceller")
         .and.not.contain("Create ScoreCondition");
       expect(world.listTitles()).to.deep.equal(INSTALLATION);
 
+      const { timelock, enact } = world.dao;
+      const role: [string, string] = [CANCELLER_ROLE, world.addressOf("RiskCanceller")];
+      await enact([callOn(timelock, timelock.interface.encodeFunctionData("grantRole", role))]);
+      expect(await world.deploy("deployer")).to.contain("has not called activate()");
       await world.voteThrough();
 
       expect(await world.check()).to.match(GREEN);

@@ -107,14 +107,17 @@ abstract contract CancellerHandler is CancellerBook {
 
     /// @notice Grants the role. Now and then the DAO forgets to activate the canceller with it.
     function reactivate(uint256 seed) public {
+        if (seed % 4 != 3) {
+            // The book keeps the earlier time while the gate is on, so an activation that moved it would break X6.
+            if (!_hasRole) _activatedAt = _now();
+
+            vm.prank(address(TIMELOCK));
+            try CANCELLER.activate() {} catch {}
+        }
+
         vm.prank(address(TIMELOCK));
         TIMELOCK.grantRole(CANCELLER_ROLE, address(CANCELLER));
         _hasRole = true;
-        if (seed % 4 == 3) return;
-
-        vm.prank(address(TIMELOCK));
-        CANCELLER.activate();
-        _activatedAt = _now();
     }
 
     function _propose(uint256 seed) private returns (Entry storage entry) {

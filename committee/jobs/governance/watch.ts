@@ -76,6 +76,11 @@ export class GovernorWatch {
     return this.#dao?.canceller ?? null;
   }
 
+  findProposal(governor: Hex, id: bigint): CreatedProposal | undefined {
+    if (governor !== this.#deps.governor.governor) return undefined;
+    return this.#dao?.history.proposals.findLast((proposal) => proposal.id === id);
+  }
+
   /** Why reading keeps failing; null while it does not. */
   get failure(): string | null {
     const { governor, clock, fromBlockSetting } = this.#deps;

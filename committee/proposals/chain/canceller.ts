@@ -1,8 +1,13 @@
 // Reads the risk gate of a DAO that keeps its own governor: a RiskCanceller in its timelock.
 import { id as hashOfText } from "ethers";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { ChainError } from "../../chain/errors.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import { quantity } from "../../chain/rpc.ts";
+import type { PinnedRpc } from "../../chain/rpc.ts";
 import { readOptionalViews, readView, readViews } from "../../chain/views.ts";
 import { cancellerAbi, governorAbi, timelockAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
 
@@ -30,6 +35,30 @@ export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
     .flatMap(({ targets, calldatas }) => targets.filter((target, i) => isActivation(target, calldatas[i])));
 }
 
+const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
+
+/** Who was granted the role up to a block. It takes one request, and lists nobody where the endpoint refuses that. */
+export async function listEarlierHolders(
+  timelock: Hex,
+  toBlock: number,
+  { reader, signal }: PinnedRpc,
+): Promise<readonly Hex[]> {
+  const filter = {
+    address: timelock,
+    topics: [ROLE_GRANTED, CANCELLER_ROLE],
+    fromBlock: "0x0",
+    toBlock: quantity(toBlock),
+  };
+
+  try {
+    const logs = (await reader.send("eth_getLogs", [filter], signal, undefined, true)) as readonly RawLog[];
+    return logs.map(({ topics }) => lowerHex(`0x${topics[2]?.slice(-40) ?? ""}`)).toReversed();
+  } catch (error) {
+    if (error instanceof ChainError) return [];
+    throw error;
+  }
+}
+
 /** The first candidate that gates the governor now. A candidate is believed only if the timelock has given it the role. */
 export async function findCanceller(
   governor: Hex,
@@ -51,14 +80,36 @@ export async function findCanceller(
   return null;
 }
 
-/** An exempt call is short, so longer proposals are not sent to the endpoint with every reading. */
-const LONGEST_EXEMPT_HEX = 32_768;
+/** The canceller tells an exempt call by its selector, or by all 68 bytes of a revocation. So 69 bytes decide. */
+const DECIDING_HEX = 2 + 2 * 69;
+const CALLS_AT_ONCE = 32;
 
-async function isExempt(canceller: Hex, calls: ProposalCalls, at: PinnedReader): Promise<boolean> {
-  const { targets, values, calldatas } = calls;
-  const view = cancellerAbi.at(canceller).isExempt(targets, values, calldatas);
+/** Asks about each distinct call, a few at a time, so that the answer is the contract's for a proposal of any size. */
+async function isExempt(
+  canceller: Hex,
+  { targets, values, calldatas }: ProposalCalls,
+  at: PinnedReader,
+): Promise<boolean> {
+  if (targets.length === 0 || values.some((value) => value !== 0n)) return false;
 
-  return targets.length > 0 && view.data.length <= LONGEST_EXEMPT_HEX && readView(view, at);
+  const distinct = new Map(
+    targets.map((target, i) => {
+      const data = (calldatas[i] ?? "0x").slice(0, DECIDING_HEX) as Hex;
+      return [`${target}${data}`, { target, data }];
+    }),
+  );
+  const calls = [...distinct.values()];
+
+  for (let start = 0; start < calls.length; start += CALLS_AT_ONCE) {
+    const some = calls.slice(start, start + CALLS_AT_ONCE);
+    const view = cancellerAbi.at(canceller).isExempt(
+      some.map(({ target }) => target),
+      some.map(() => 0n),
+      some.map(({ data }) => data),
+    );
+    if (!(await readView(view, at))) return false;
+  }
+  return true;
 }
 
 /** `IGovernorRiskGate.RiskClass.Low` and `RiskReason.Exempt`. */

@@ -8,7 +8,7 @@ import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
-import { findCanceller, listActivated } from "./canceller.ts";
+import { findCanceller, listActivated, listEarlierHolders } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
@@ -74,7 +74,7 @@ export async function readDao(input: DaoInput) {
     token: staked ?? votesAt,
     timelock,
     /** The RiskCanceller that gates the governor now, if one does. */
-    canceller: await findCanceller(governor, timelock, [config.canceller, ...listActivated(history)], at),
+    canceller: await findCanceller(governor, timelock, await listCandidates(input, timelock), at),
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
     minDelay: timelock && (await readDelay(timelock, at)),
     counting,
@@ -82,6 +82,22 @@ export async function readDao(input: DaoInput) {
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
     treasury: await readTreasury({ ...config, treasury }, input.chainId, at),
   };
+}
+
+/** What lies before the first block that is read cannot change, so it is asked for once. */
+const earlierHolders = new WeakMap<GovernorConfig, readonly Hex[]>();
+
+/** The contracts that may be the governor's canceller. */
+async function listCandidates(
+  { config, history, at }: DaoInput,
+  timelock: Hex | null,
+): Promise<(Hex | undefined)[]> {
+  const mayBeEarlier =
+    timelock !== null && config.canceller === undefined && config.fromBlock > 0 && !history.isWhole;
+  if (mayBeEarlier && !earlierHolders.has(config))
+    earlierHolders.set(config, await listEarlierHolders(timelock, config.fromBlock, at));
+
+  return [config.canceller, ...listActivated(history), ...(earlierHolders.get(config) ?? [])];
 }
 
 /** Null for what does not answer, and for the zero address. */

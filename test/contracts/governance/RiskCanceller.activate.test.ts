@@ -129,14 +129,21 @@ for (const kind of DAO_KINDS)
       await timelock.connect(asTimelock).revokeRole(CANCELLER_ROLE, canceller);
       await dao.expectNotGated(earlier);
 
-      await timelock.connect(asTimelock).grantRole(CANCELLER_ROLE, canceller);
-      expect(await canceller.isGated(earlier.id)).to.equal(true);
-
       await dao.activate();
+      await timelock.connect(asTimelock).grantRole(CANCELLER_ROLE, canceller);
       await dao.expectNotGated(earlier);
 
       const later = await dao.proposeAndQueue([GATED_CALL, GATED_CALL]);
       await expect(dao.cancel(later)).to.emit(canceller, "ProposalCancelled");
+    });
+
+    it("X6 reverts with AlreadyActive while the gate is on, so that it frees no proposal", async () => {
+      const { canceller, ...dao } = await load();
+      await dao.activate();
+      const gated = await dao.proposeAndQueue();
+
+      await expect(dao.activate()).to.be.revertedWithCustomError(canceller, "AlreadyActive");
+      await expect(dao.cancel(gated)).to.emit(canceller, "ProposalCancelled");
     });
 
     it("X4 gates nothing once the governor has moved to another timelock", async () => {

@@ -73,7 +73,8 @@ export async function aListener() {
   };
 }
 
-interface WatchOptions {
+export interface WatchOptions {
+  readonly fromBlock?: number;
   readonly governor: string;
   readonly webhook: string;
   readonly store?: string;
@@ -82,7 +83,7 @@ interface WatchOptions {
 
 /** A node without a seat that watches one governor, and serves its page. */
 export function startWatcher({ provider }: NetworkConnection, options: WatchOptions): Promise<RunningNode> {
-  const { governor, webhook, store = ":memory:", tamper } = options;
+  const { governor, fromBlock, webhook, store = ":memory:", tamper } = options;
   const json = {
     name: "watcher",
     chain: { chainId: 31_337, rpcUrls: ["http://hardhat"] },
@@ -91,7 +92,7 @@ export function startWatcher({ provider }: NetworkConnection, options: WatchOpti
     store,
     timing: { pollMs: 200, rpcTimeoutMs: 120_000, stallMs: 86_400_000 },
     alerts: { webhook },
-    proposals: { governors: [{ governor, name: "Harbour" }], freshBlocks: FRESH_BLOCKS },
+    proposals: { governors: [{ governor, fromBlock, name: "Harbour" }], freshBlocks: FRESH_BLOCKS },
   };
 
   return startSeatlessNode(parseConfig(json, "node.json"), {

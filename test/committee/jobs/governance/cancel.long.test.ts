@@ -114,8 +114,8 @@ describe("Members of a committee that scores a governor with a canceller", () =>
       expect(await dao.stateOf(grant)).to.equal(STATE.executed);
     });
 
-  it("cancel without a quorum of members, also where the description is no valid text", async () => {
-    const { dao, canceller, start, isCancelled } = await setUp(DAO_KINDS[3]!);
+  it("cancel without a quorum of members, and show the right call, where the description is no valid text", async () => {
+    const { connection, chain, dao, canceller, start, isCancelled } = await setUp(DAO_KINDS[3]!);
     const [{ target, data }] = dao.pay(90_000) as [{ target: string; data: string }];
     const calls: [string[], bigint[], string[]] = [[target], [0n], [data]];
     const description = "0xff41fe";
@@ -128,12 +128,22 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     await dao.proposer.sendTransaction({ to: dao.governor, data: concat([selector, words]) });
     const drain = { id: await dao.governor.hashProposal(...calls, keccak256(description)) } as DaoProposal;
 
+    await start([0]);
     await dao.untilVote(drain);
+    await beginNextHour(chain);
+    const findVote = async () => (await readPage(nodes[0]!)).votes.find(({ id }) => id === String(drain.id));
+    // A proposal that the member has scored has no review.
+    await eventually("the page has the member's own reading", async () => {
+      await connection.networkHelpers.mine();
+      const vote = await findVote();
+      return vote !== undefined && vote.review === undefined;
+    });
+    expect((await findVote())?.cancel?.data).to.contain(keccak256(description).slice(2));
+
     await dao.vote(drain, dao.proposer);
     await dao.untilDecided(drain);
     await dao.governor.queue(...calls, keccak256(description));
 
-    await start([3]);
     await isCancelled(drain);
     expect(await canceller.queryFilter(canceller.filters.ProposalCancelled(drain.id))).to.have.length(1);
   });

@@ -14,7 +14,7 @@ import { deployCanceller, listGateCalls } from "../../../fixtures/deployCancelle
 import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
 import { FRESH_BLOCKS, THIEF, aFundedDao, aListener, readPage, startWatcher } from "./aWatchedDao.ts";
-import type { FundedDao } from "./aWatchedDao.ts";
+import type { FundedDao, WatchOptions } from "./aWatchedDao.ts";
 
 const KIND = { version: "5", clock: "seconds" } as const;
 
@@ -38,7 +38,7 @@ describe("A node without a seat that watches a governor", () => {
     rmSync(folder, { recursive: true });
   });
 
-  async function start(given: { readonly governor?: string; readonly tamper?: Tamper } = {}): Promise<void> {
+  async function start(given: Partial<WatchOptions> = {}): Promise<void> {
     await node?.close();
 
     const governor = await dao.governor.getAddress();
@@ -308,10 +308,37 @@ describe("A node without a seat that watches a governor", () => {
       ]);
     });
 
+    it("calls a removal exempt however often it repeats its call, and not if one call is longer", async () => {
+      const { remove } = await install();
+      await start();
+      const padded = Array.from({ length: 80 }, () => remove[0]!);
+      const removal = await dao.propose(padded, "Revoke a role");
+      const other = await dao.propose(
+        [...padded, { ...remove[0]!, data: `${remove[0]!.data}00` }],
+        "Revoke a role",
+      );
+
+      await shows(other, "pending");
+      const { votes } = await readPage(node!);
+      const reasons = [removal, other].map(
+        ({ id }) => votes.find((vote) => vote.id === String(id))?.risk?.reason,
+      );
+      expect(reasons).to.deep.equal(["exempt", "awaiting-score"]);
+    });
+
+    it("finds it although it was activated before the first block that is read", async () => {
+      await install();
+      await start({ fromBlock: 1 + (await connection.ethers.provider.getBlockNumber()) });
+      const drain = await dao.proposeDrain();
+
+      await shows(drain, "pending");
+      expect((await readPage(node!)).votes[0]?.risk?.reason).to.equal("awaiting-score");
+    });
+
     it("believes no contract that a proposal activates without the timelock's role", async () => {
       const oracle = await connection.ethers.deployContract("ScriptedOracle");
       const canceller = await deployCanceller(connection, dao, KIND, oracle);
-      await dao.enact((await listGateCalls(dao, canceller)).install.slice(1));
+      await dao.enact((await listGateCalls(dao, canceller)).install.slice(0, 1));
       await start();
 
       const drain = await dao.proposeDrain();
