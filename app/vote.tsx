@@ -1,4 +1,4 @@
-import { conditionInWords, sentence } from "../committee/lib/words.ts";
+import { UNKNOWN_GATE, conditionInWords, sentence } from "../committee/lib/words.ts";
 import type { LoansState, VoteState } from "../committee/page/types.ts";
 import { Ballot, Cancellation, Delegation, Execution } from "./ballot.tsx";
 import { Check } from "./check.tsx";
@@ -182,7 +182,8 @@ function Score(vote: VoteState) {
           Its calls are exempt from the risk gate: it needs no extra votes, whatever its score.
         </p>
       )}
-      {risk === null && (
+      {vote.isGateUnknown && <p class="doubt">{UNKNOWN_GATE}</p>}
+      {risk === null && !vote.isGateUnknown && (
         <p class="soft">No risk gate was found for this proposal: the warning changes nothing in the vote.</p>
       )}
     </>

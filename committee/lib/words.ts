@@ -101,3 +101,6 @@ export function verdictOf({
     ? `Low. ${score}, and all of it was checked.`
     : `Low so far. ${score}. Its calls were checked, and the vote itself can still raise its class.`;
 }
+
+export const UNKNOWN_GATE =
+  "It is not known whether a risk gate raises its quorum, because the endpoint does not list the timelock's cancellers.";

@@ -67,10 +67,11 @@ export async function examineProposal(
   const vote = voteOf(snapshot, governor, marketId);
   const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
 
-  return async ({ block, at, canceller, votesAt }) => {
+  return async ({ block, at, canceller, isGateUnknown, votesAt }) => {
     const terms = await readGovernor(governor, block, at, [canceller ?? undefined]);
     const live = (await readVote(vote, snapshot, terms, at, undefined, proposal)) ?? unknown;
+    const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
-    return judge({ ...live, token: votesAt }, snapshot, terms.bands, degraded);
+    return judge({ ...live, ...doubt, token: votesAt }, snapshot, terms.bands, degraded);
   };
 }

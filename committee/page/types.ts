@@ -229,6 +229,8 @@ export interface VoteState {
    * cancels the proposal if it is queued with less than `tally.needed`. `data` is null where it would be too large.
    */
   readonly cancel?: { readonly to: Hex; readonly data: Hex | null };
+  /** Set where a canceller may gate it that was not found: `risk` and `tally.needed` may then be too low. */
+  readonly isGateUnknown?: true;
   /** From when a queued proposal can be executed. */
   readonly executableAt?: number | null;
   /** Where no committee scored it: what the same rules say. */

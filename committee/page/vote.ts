@@ -1,12 +1,5 @@
-import { id as hashOfText } from "ethers";
 import type { PinnedRpc } from "../chain/rpc.ts";
-import {
-  encodeCancel,
-  findCanceller,
-  isTooLargeToCancel,
-  readRisk,
-  revokesCanceller,
-} from "../proposals/chain/canceller.ts";
+import { findCanceller, readRisk } from "../proposals/chain/canceller.ts";
 import type { ProposalCalls, ProposalRisk } from "../proposals/chain/canceller.ts";
 import { readTimepoints } from "../proposals/chain/clock.ts";
 import { bravoAbi, readCount, readCounting } from "../proposals/chain/dialects.ts";
@@ -21,6 +14,7 @@ import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import { readEach, readOptionalViews, readView, silence } from "../chain/views.ts";
 import { SCORE_KINDS } from "../scoring/scores/table.ts";
+import { describeCanceller, listCalls } from "./canceller.ts";
 import { toScore } from "./markets.ts";
 import { RISK_CLASSES, RISK_REASONS, VOTE_STATES } from "./types.ts";
 import type { ConditionState, RiskState, VoteState } from "./types.ts";
@@ -144,40 +138,6 @@ export async function readVote(
       bravoEta !== null,
     ),
     executableAt: Number(eta ?? bravoEta) || null,
-  };
-}
-
-function listCalls({ id, actions, description }: ProposalSnapshot): ProposalCalls {
-  return {
-    id: BigInt(id),
-    targets: actions?.map(({ target }) => target) ?? [],
-    values: actions?.map(({ value }) => value) ?? [],
-    calldatas: actions?.map(calldataOf) ?? [],
-    descriptionHash: hashOfText(description ?? "") as Hex,
-  };
-}
-
-/** How a proposal is cancelled, and what voters must know where it touches the canceller or escapes it. */
-function describeCanceller(
-  { names, warnings = [] }: VoteState,
-  calls: ProposalCalls,
-  { canceller, timelock }: Readonly<Record<"canceller" | "timelock", Hex>>,
-  gate: ProposalRisk | null,
-): Pick<VoteState, "names" | "warnings" | "cancel"> {
-  const isGated = gate !== null && RISK_REASONS[Number(gate.reason)] !== "exempt";
-  const isTooLarge = calls.targets.length === 0 || isTooLargeToCancel(canceller, calls);
-  const found = trueOf([
-    revokesCanceller(canceller, timelock, calls) &&
-      "It removes the risk gate. After that, every proposal passes at the normal quorum, also one that is under way now.",
-    isGated &&
-      isTooLarge &&
-      "It is too large for an ordinary transaction, so nodes cannot cancel it even if it misses its quorum.",
-  ]);
-
-  return {
-    names: { ...names, [canceller]: "the risk gate" },
-    ...(found.length > 0 && { warnings: [...warnings, ...found] }),
-    ...(isGated && { cancel: { to: canceller, data: isTooLarge ? null : encodeCancel(canceller, calls) } }),
   };
 }
 

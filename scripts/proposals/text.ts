@@ -1,10 +1,18 @@
-import { conditionInWords, sentence, usd, verdictOf, withRiskNames } from "../../committee/lib/words.ts";
+import {
+  UNKNOWN_GATE,
+  conditionInWords,
+  sentence,
+  usd,
+  verdictOf,
+  withRiskNames,
+} from "../../committee/lib/words.ts";
 import { printable } from "../command-line/terminal.ts";
 import type { Review } from "./reviewer.ts";
 
 export { verdictOf };
 
-function gateOf({ risk, cancel }: Review): string[] {
+function gateOf({ risk, cancel, isGateUnknown }: Review): string[] {
+  if (isGateUnknown) return [`${UNKNOWN_GATE} Name --canceller, or an earlier --from-block.`];
   if (risk === null) return [];
   if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
   return [

@@ -60,9 +60,9 @@ function configure(dao: Dao, options: ReviewOptions): SeatlessConfig {
 /** The next start must not inherit a gap in the events that the cache holds. */
 const forgetOnReopening = (events: GovernorLog & { forget(): void }): GovernorLog => ({
   ...events,
-  reopen: () => {
-    events.forget();
-    return events.reopen();
+  reopen: (since) => {
+    if (since === undefined) events.forget();
+    return forgetOnReopening({ ...events, ...events.reopen(since) });
   },
 });
 

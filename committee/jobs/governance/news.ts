@@ -1,5 +1,6 @@
 // What is news about a proposal, given what has been told of it, and how an alert says it.
-import { printable, sentence, trueOf, verdictOf, withRiskNames } from "../../lib/words.ts";
+import type { Block } from "../../chain/chain-reader.ts";
+import { UNKNOWN_GATE, printable, sentence, trueOf, verdictOf, withRiskNames } from "../../lib/words.ts";
 import type { Review } from "../../page/review.ts";
 import type { RiskClass } from "../../page/types.ts";
 import { EXAMPLE_BANDS, classOf } from "../../proposals/score.ts";
@@ -8,9 +9,11 @@ import { EXAMPLE_BANDS, classOf } from "../../proposals/score.ts";
 export interface Told {
   /** The worst class that was named. */
   readonly class: RiskClass;
-  readonly quorum: boolean;
+  /** The gate's quorum that was announced last; null while the proposal has only needed the normal one. */
+  readonly quorum: bigint | null;
   readonly execution: boolean;
-  readonly end: boolean;
+  /** The number of the block in which its end was first seen. */
+  readonly endedIn: bigint | null;
 }
 
 export type NewsEvent = `proposal.${"appeared" | "rose" | "quorum" | "executable" | "ended" | "resumed"}`;
@@ -73,7 +76,6 @@ function discountEarlyVotes(vote: Review): Review {
     ...vote,
     review: { scoreBps, class: classOf(scoreBps, bands) },
     why: why.filter((reason) => !early.some(({ sentence: own }) => own === reason)),
-    unchecked: [...(vote.unchecked ?? []), "Who has voted, because the votes are below the quorum."],
   };
 }
 
@@ -92,13 +94,15 @@ function isSoonExecutable({ state, opensAt, closesAt, delaySeconds }: Review, no
 /**
  * At most one alert, which says all that is new, and what has been told after it.
  * @param told undefined for a proposal that no alert has named
- * @param now the block's time
  */
 export function findNews(
   reviewed: Review,
   told: Told | undefined,
-  now: number,
+  block: Block,
 ): { readonly news: News | null; readonly told: Told } {
+  // An endpoint that is behind has undone nothing. After a real reorganisation, the chain soon passes that block.
+  if (told?.endedIn != null && block.number <= told.endedIn) return { news: null, told };
+
   const vote = discountEarlyVotes(reviewed);
   const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
@@ -106,28 +110,36 @@ export function findNews(
 
   const after: Told = {
     class: riskClass,
-    quorum: told?.quorum === true || hasRaisedQuorum(vote),
-    execution: told?.execution === true || (isRisky && isSoonExecutable(vote, now)),
-    end: hasEnded(vote),
+    quorum: findAnnouncedQuorum(vote, told?.quorum ?? null),
+    execution: told?.execution === true || (isRisky && isSoonExecutable(vote, Number(block.timestamp))),
+    endedIn: hasEnded(vote) ? (told?.endedIn ?? block.number) : null,
   };
 
   const event = findEvent(told, after, isRisky);
   if (event === null) return { news: null, told: after };
 
-  const isStopped = after.end && vote.state !== "executed";
+  const isStopped = hasEnded(vote) && vote.state !== "executed";
   const isUrgent = (isRisky || event === "proposal.quorum") && !isStopped;
-  const text = describe(vote, describeEvent(event, vote, told), riskClass);
+  const text = describe(vote, describeEvent(event, vote, told), riskClass, vote !== reviewed);
 
   return { news: { event, text, class: riskClass, isUrgent }, told: after };
 }
 
+/** A reorganisation can replace a class that was fixed, and with it the quorum. */
+function findAnnouncedQuorum(vote: Review, before: bigint | null): bigint | null {
+  const { risk, tally } = vote;
+  if (risk?.isFinal !== true || tally.needed === null) return before;
+
+  return hasRaisedQuorum(vote) || before !== null ? BigInt(tally.needed) : null;
+}
+
 function findEvent(before: Told | undefined, after: Told, isRisky: boolean): NewsEvent | null {
   // Nobody waits for the end of a harmless proposal.
-  const isFollowed = isRisky || before?.quorum === true;
+  const isFollowed = isRisky || before?.quorum != null;
 
-  if (after.end) return before?.end !== true && isFollowed ? "proposal.ended" : null;
+  if (after.endedIn !== null) return before?.endedIn == null && isFollowed ? "proposal.ended" : null;
   if (before === undefined) return "proposal.appeared";
-  if (before.end && isFollowed) return "proposal.resumed";
+  if (before.endedIn !== null && isFollowed) return "proposal.resumed";
   if (after.class !== before.class) return "proposal.rose";
   if (after.execution !== before.execution) return "proposal.executable";
 
@@ -150,7 +162,8 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.rose":
       return `The class of a ${subject} has risen. It was ${before?.class ?? "Low"}, and is now:`;
     case "proposal.quorum":
-      return `The quorum of a ${subject} is raised.`;
+      if (before?.quorum == null) return `The quorum of a ${subject} is raised.`;
+      return `The quorum of a ${subject} has changed${hasRaisedQuorum(vote) ? "" : " back to the normal one"}.`;
     case "proposal.executable":
       return `A ${subject} can soon be executed.`;
     case "proposal.resumed":
@@ -215,7 +228,7 @@ function shorten(text: string, longest: number): string {
 }
 
 /** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
-function describe(vote: Review, lead: string, worst: RiskClass): string {
+function describe(vote: Review, lead: string, worst: RiskClass, isDiscounted: boolean): string {
   const { does, why, names, conditions, warnings = [], unchecked = [], title } = vote;
   const withNames = (text: string): string =>
     withRiskNames(text, conditions).replaceAll(
@@ -230,7 +243,9 @@ function describe(vote: Review, lead: string, worst: RiskClass): string {
   return trueOf([
     `${printable(lead)} ${verdict}`,
     worst !== fixed && `An earlier alert called it ${worst}.`,
+    isDiscounted && "This score leaves out who has voted, because the votes are below the quorum.",
     ...warnings,
+    vote.isGateUnknown === true && UNKNOWN_GATE,
     describeQuorum(vote),
     describeStage(vote),
     does.length === 0 ? "It has no calls." : "What its calls do:",

@@ -7,6 +7,7 @@ import { toJson } from "../../lib/json.ts";
 import type { ReadReview, Review } from "../../page/review.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import type { CreatedProposal } from "../../proposals/chain/governor-log.ts";
+import { hasEnded } from "./news.ts";
 
 export interface ReviewsDeps {
   readonly clock: Clock;
@@ -111,7 +112,7 @@ export class Reviews {
     // The one that has waited longest comes first, so proposals that keep failing cannot starve a new one.
     const due = [
       ...current.filter(({ entry }) => this.#isDue(entry)).sort((a, b) => a.entry.triedAt - b.entry.triedAt),
-      ...past.filter(({ entry }) => entry.vote === null && entry.failure === null),
+      ...past.filter(({ entry }) => entry.failure === null && (entry.vote === null || !hasEnded(entry.vote))),
     ];
     for (const one of due.slice(0, MOST_EXAMINATIONS)) {
       const vote = await this.#examine(one.proposal, one.entry, dao);

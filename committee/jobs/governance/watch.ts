@@ -4,6 +4,7 @@ import type { GovernorConfig } from "../../config.ts";
 import { sleepUnlessAborted } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { toJson } from "../../lib/json.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
 import type { Review } from "../../page/review.ts";
 import { openNotes } from "../../pool/store.ts";
@@ -12,6 +13,7 @@ import { readDao } from "../../proposals/chain/dao.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import type { CreatedProposal, GovernorLog } from "../../proposals/chain/governor-log.ts";
 import { findUnderWay } from "../../proposals/chain/under-way.ts";
+import { WatchedEvents } from "./events.ts";
 import { findNews } from "./news.ts";
 import type { News, Told } from "./news.ts";
 import { Reviews, identify } from "./reviews.ts";
@@ -36,8 +38,6 @@ const SHOWN_ENDED = 10;
 const MOST_FAILURES = 3;
 const LONGEST_LOOK_MS = 600_000;
 const SHOWN_PROBLEMS = 3;
-/** The pause after a new search for the governor's events doubles, up to this. */
-const LONGEST_SEARCH_PAUSE_MS = 3_600_000;
 
 /** Follows one governor, and tells each piece of news about its proposals once. It needs no key and no contract. */
 export class GovernorWatch {
@@ -46,11 +46,10 @@ export class GovernorWatch {
   readonly #told: Notes<Told>;
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
-  #events: GovernorLog;
-  /** New searches since reading last worked, and when the next may begin. */
-  #search = { count: 0, nextAt: -Infinity, done: Promise.resolve() };
+  readonly #events: WatchedEvents;
   #dao: Dao | null = null;
   #hasAllUnderWay = false;
+  #isSomethingMissing = false;
   #failure: { readonly reason: string; readonly count: number } | null = null;
   #lookedAt: number;
 
@@ -61,7 +60,7 @@ export class GovernorWatch {
     const audience = findWebhook(config).webhook === undefined ? "the log" : "the webhook";
 
     this.#deps = deps;
-    this.#events = deps.events;
+    this.#events = new WatchedEvents(deps.events, clock, deps.pollMs);
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
@@ -114,18 +113,20 @@ export class GovernorWatch {
       this.#lookedAt = clock.now();
     } while (await sleepUnlessAborted(clock, PAUSE_POLLS * pollMs, signal));
 
-    await this.#search.done;
+    await this.#events.done;
   }
 
   /** Resolves with what could not be read, a sentence each. */
   async #look(signal: AbortSignal): Promise<readonly string[]> {
     const { rpc, governor, fromBlockSetting, onLook } = this.#deps;
     const block = await rpc.head(signal);
-    const known = this.#failure === null && block.hash === this.#dao?.block.hash ? this.#dao : null;
+    const isCurrent = this.#failure === null && !this.#events.isRenewed;
+    const known = isCurrent && block.hash === this.#dao?.block.hash ? this.#dao : null;
 
     const dao = known ?? (await this.#readDao(block, signal));
     this.#dao = dao;
     onLook?.(dao);
+    this.#events.searchIfDue(block, this.#isSomethingMissing, signal);
     if (known !== null && !this.#reviews.hasWorkLeft) return [];
 
     const { chosen, missing } = await findUnderWay(dao, governor.fromBlock, fromBlockSetting);
@@ -135,7 +136,7 @@ export class GovernorWatch {
     const ended = over.slice(-SHOWN_ENDED).filter((proposal) => !this.#awaitsEnd(proposal));
 
     await this.#reviews.update({ watched, ended }, dao, (proposal, vote) => {
-      this.#tellNews(proposal, vote, Number(block.timestamp));
+      this.#tellNews(proposal, vote, block);
     });
     this.#hasAllUnderWay = chosen.every((proposal) => this.#reviews.has(proposal));
 
@@ -145,33 +146,9 @@ export class GovernorWatch {
     });
     const problems = missing === undefined ? unread : [missing, ...unread];
 
-    if (problems.length === 0) this.#search.count = 0;
-    else if (this.#failure !== null) this.#searchAgain(block, signal);
+    // An endpoint's logs may trail its head for a moment, and that is no reason for a new search.
+    this.#isSomethingMissing = problems.length > 0 && this.#failure !== null;
     return problems;
-  }
-
-  /**
-   * An endpoint may have left out a proposal or a vote that it would give now. The new search can take long, so the watch
-   * goes on with the old events meanwhile.
-   */
-  #searchAgain(block: Block, signal: AbortSignal): void {
-    const { clock, pollMs } = this.#deps;
-    const search = this.#search;
-    if (clock.now() < search.nextAt) return;
-
-    const events = this.#events.reopen();
-    const read = async (): Promise<void> => {
-      // A search that fails changes nothing, and the failure that caused it stays in the check.
-      const history = await events.read(block, signal).catch(() => null);
-      if (history !== null && history.proposals.length >= (this.#dao?.history.proposals.length ?? 0))
-        this.#events = events;
-
-      search.nextAt =
-        clock.now() + Math.min(2 ** ++search.count * PAUSE_POLLS * pollMs, LONGEST_SEARCH_PAUSE_MS);
-    };
-
-    search.nextAt = Infinity;
-    search.done = read();
   }
 
   async #readDao(block: Block, signal: AbortSignal): Promise<Dao> {
@@ -191,17 +168,17 @@ export class GovernorWatch {
     const told = this.#told.all.get(identify(proposal));
     const began = this.#began.all.get(this.#deps.governor.governor) ?? Infinity;
 
-    return told === undefined ? proposal.at.blockNumber > began : !told.end;
+    return told === undefined ? proposal.at.blockNumber > began : told.endedIn === null;
   }
 
   /** What was told is never forgotten, so a proposal that a reorganisation removes and brings back is no news. */
-  #tellNews(proposal: CreatedProposal, vote: Review, now: number): void {
+  #tellNews(proposal: CreatedProposal, vote: Review, block: Block): void {
     const key = identify(proposal);
     const before = this.#told.all.get(key);
-    const { news, told } = findNews(vote, before, now);
+    const { news, told } = findNews(vote, before, block);
 
     // The alert is stored first: a crash between these two lines repeats it, and does not lose it.
     if (news !== null) this.#deps.tell(news, vote);
-    if (JSON.stringify(told) !== JSON.stringify(before)) this.#told.put(new Map([[key, told]]));
+    if (toJson(told) !== toJson(before ?? null)) this.#told.put(new Map([[key, told]]));
   }
 }

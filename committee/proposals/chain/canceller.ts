@@ -11,7 +11,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
 
-const CANCELLER_ROLE = hashOfText("CANCELLER_ROLE") as Hex;
+export const CANCELLER_ROLE = hashOfText("CANCELLER_ROLE") as Hex;
 
 /** A proposal as `RiskCanceller.cancel` takes it. */
 export type ProposalCalls = Pick<
@@ -37,24 +37,24 @@ export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
 
 const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
 
-/** Who was granted the role up to a block. It takes one request, and lists nobody where the endpoint refuses that. */
-export async function listEarlierHolders(
+/** Everybody who was ever granted the role, the newest first. It takes one request; null where that fails. */
+export async function listHolders(
   timelock: Hex,
-  toBlock: number,
+  head: bigint,
   { reader, signal }: PinnedRpc,
-): Promise<readonly Hex[]> {
+): Promise<readonly Hex[] | null> {
   const filter = {
     address: timelock,
     topics: [ROLE_GRANTED, CANCELLER_ROLE],
     fromBlock: "0x0",
-    toBlock: quantity(toBlock),
+    toBlock: quantity(head),
   };
 
   try {
     const logs = (await reader.send("eth_getLogs", [filter], signal, undefined, true)) as readonly RawLog[];
     return logs.map(({ topics }) => lowerHex(`0x${topics[2]?.slice(-40) ?? ""}`)).toReversed();
   } catch (error) {
-    if (error instanceof ChainError) return [];
+    if (error instanceof ChainError) return null;
     throw error;
   }
 }

@@ -8,7 +8,7 @@ import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
-import { findCanceller, listActivated, listEarlierHolders } from "./canceller.ts";
+import { CANCELLER_ROLE, findCanceller, listActivated, listHolders } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
@@ -73,8 +73,7 @@ export async function readDao(input: DaoInput) {
     votesAt,
     token: staked ?? votesAt,
     timelock,
-    /** The RiskCanceller that gates the governor now, if one does. */
-    canceller: await findCanceller(governor, timelock, await listCandidates(input, timelock), at),
+    ...(await readCanceller(input, timelock)),
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
     minDelay: timelock && (await readDelay(timelock, at)),
     counting,
@@ -84,20 +83,48 @@ export async function readDao(input: DaoInput) {
   };
 }
 
-/** What lies before the first block that is read cannot change, so it is asked for once. */
-const earlierHolders = new WeakMap<GovernorConfig, readonly Hex[]>();
+/** The request for a timelock's cancellers spans the whole chain, so it is repeated only after so long, by the chain's time. */
+const HOLDERS_KEPT_S = 300n;
 
-/** The contracts that may be the governor's canceller. */
-async function listCandidates(
-  { config, history, at }: DaoInput,
+const askedHolders = new WeakMap<
+  GovernorConfig,
+  { readonly at: bigint; readonly holders: readonly Hex[] | null }
+>();
+
+interface CancellerState {
+  /** The RiskCanceller that gates the governor now, if one was found. */
+  readonly canceller: Hex | null;
+  /** Whether one may gate it that was not found. */
+  readonly isGateUnknown: boolean;
+}
+
+async function readCanceller(
+  { config, history, block, at }: DaoInput,
   timelock: Hex | null,
-): Promise<(Hex | undefined)[]> {
-  const mayBeEarlier =
-    timelock !== null && config.canceller === undefined && config.fromBlock > 0 && !history.isWhole;
-  if (mayBeEarlier && !earlierHolders.has(config))
-    earlierHolders.set(config, await listEarlierHolders(timelock, config.fromBlock, at));
+): Promise<CancellerState> {
+  const { governor, canceller: named, fromBlock } = config;
+  const canceller = await findCanceller(governor, timelock, [named, ...listActivated(history)], at);
 
-  return [config.canceller, ...listActivated(history), ...(earlierHolders.get(config) ?? [])];
+  // The proposal that activated it may lie before the first block that is read.
+  const mayBeEarlier = canceller === null && named === undefined && fromBlock > 0 && !history.isWhole;
+  const hasRoles = async (address: Hex): Promise<boolean> =>
+    (await readOptionalView(timelockAbi.at(address).hasRole(CANCELLER_ROLE, governor), at)) !== null;
+  if (!mayBeEarlier || timelock === null || !(await hasRoles(timelock)))
+    return { canceller, isGateUnknown: false };
+
+  let asked = askedHolders.get(config);
+  if (asked === undefined || block.timestamp - asked.at >= HOLDERS_KEPT_S) {
+    asked = {
+      at: block.timestamp,
+      holders: (await listHolders(timelock, block.number, at)) ?? asked?.holders ?? null,
+    };
+    askedHolders.set(config, asked);
+  }
+
+  return {
+    canceller: await findCanceller(governor, timelock, asked.holders ?? [], at),
+    isGateUnknown: asked.holders === null,
+  };
 }
 
 /** Null for what does not answer, and for the zero address. */

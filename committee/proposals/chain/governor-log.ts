@@ -58,8 +58,8 @@ export interface KnownLogs {
 
 export interface GovernorLog {
   read(block: Block, signal: AbortSignal): Promise<GovernorHistory>;
-  /** A log that has kept nothing, for when an endpoint has left events out. */
-  reopen(): GovernorLog;
+  /** Another log, which reads again what lies in this block and later; by default everything. */
+  reopen(since?: bigint): GovernorLog;
 }
 
 /** Reads what a governor's events say up to a block, and keeps the settled ones for the next one. */
@@ -69,18 +69,45 @@ export function createGovernorLog(
   fromBlock: bigint,
   known?: KnownLogs,
 ): GovernorLog {
+  return continueLog(rpc, governor, fromBlock, {
+    next: known === undefined ? fromBlock : known.upTo.number + 1n,
+    kept: known?.logs.map(readEvent) ?? [],
+    anchor: known?.upTo ?? null,
+  });
+}
+
+interface Progress {
+  readonly next: bigint;
+  readonly kept: GovernorEvent[];
+  readonly anchor: KnownLogs["upTo"] | null;
+}
+
+function continueLog(
+  rpc: Pick<Rpc, "send" | "block">,
+  governor: Hex,
+  fromBlock: bigint,
+  progress: Progress,
+): GovernorLog {
   // All topics: an event that is not understood may announce a proposal.
   const query = { address: governor, topics: [] };
   /** What lies before it is not read again for as long as the anchor stands: a block that is not below any of those. */
-  let cursor = new LogCursor(known === undefined ? fromBlock : known.upTo.number + 1n);
-  let kept: GovernorEvent[] = known?.logs.map(readEvent) ?? [];
-  let anchor = known?.upTo ?? null;
+  let cursor = new LogCursor(progress.next);
+  let { kept, anchor } = progress;
   const holdsAt = async (block: Block, signal: AbortSignal): Promise<boolean> =>
     anchor !== null &&
     anchor.number <= block.number &&
     (await rpc.block(anchor.number, signal))?.hash === anchor.hash;
   return {
-    reopen: () => createGovernorLog(rpc, governor, fromBlock),
+    reopen(since = fromBlock) {
+      const first = since > fromBlock ? since : fromBlock;
+      const next = first < cursor.next ? first : cursor.next;
+
+      return continueLog(rpc, governor, fromBlock, {
+        next,
+        kept: kept.filter(({ at }) => at.blockNumber < next),
+        anchor,
+      });
+    },
     async read(block, signal) {
       if (!(await holdsAt(block, signal))) [cursor, kept] = [new LogCursor(fromBlock), []];
       const settledBlock = await pastBlock(rpc, settledBefore(block.number), signal);

@@ -1,5 +1,5 @@
 import type { Config, ProposalsConfig } from "../../config.ts";
-import { governorAbi, oracleAbi, proposalOracleAbi } from "../../lib/abi.ts";
+import { cancellerAbi, governorAbi, oracleAbi, proposalOracleAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
@@ -101,15 +101,17 @@ export async function readTerms(
     );
   const registrationOf = (i: number) =>
     registrations[i] as { readonly registered: boolean; readonly version: bigint };
-  const awaited = governors.filter(
-    ({ canceller }, i) => canceller !== undefined && registrationOf(i).version === 0n,
-  );
+  const awaited = new Set<Hex>();
+  for (const [i, { governor, canceller }] of governors.entries()) {
+    if (canceller === undefined || registrationOf(i).version > 0n) continue;
+    if ((await readOptionalView(cancellerAbi.at(canceller).isActive(), at)) === false) awaited.add(governor);
+  }
 
   return {
     roster,
     /** The governors in the configuration that the oracle takes reports for. */
     registered: new Set(named.filter((_, i) => registrationOf(i).registered)),
     /** Those whose DAO has yet to vote on its canceller, and with it on the registration. */
-    awaited: new Set(awaited.map(({ governor }) => governor)),
+    awaited,
   };
 }

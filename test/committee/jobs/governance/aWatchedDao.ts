@@ -11,7 +11,7 @@ import { startSeatlessNode } from "../../../../committee/node/seatless.ts";
 import type { PageState } from "../../../../committee/page/types.ts";
 import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
 import { deployExistingDao } from "../../../fixtures/anExistingDao.ts";
-import type { DaoKind } from "../../../fixtures/anExistingDao.ts";
+import type { DaoKind, DaoProposal } from "../../../fixtures/anExistingDao.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
@@ -107,3 +107,14 @@ export function startWatcher({ provider }: NetworkConnection, options: WatchOpti
 export async function readPage({ pageAddress }: RunningNode): Promise<PageState> {
   return (await (await fetch(`http://${pageAddress ?? ""}/api/state`)).json()) as PageState;
 }
+
+/** Waits until the node has read every proposal, and shows this one in this state; undefined for not at all. */
+export const untilShown = (
+  node: RunningNode,
+  { id }: DaoProposal,
+  state: string | undefined,
+): Promise<void> =>
+  eventually(`the page shows the proposal as ${state}`, async () => {
+    const { votes, missingVotes } = await readPage(node);
+    return missingVotes === undefined && votes.find((vote) => vote.id === String(id))?.state === state;
+  });

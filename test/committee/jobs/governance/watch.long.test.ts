@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseEther } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
@@ -10,10 +9,17 @@ import type { RunningNode } from "../../../../committee/node/running-node.ts";
 import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
-import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
 import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
-import { FRESH_BLOCKS, THIEF, aFundedDao, aListener, readPage, startWatcher } from "./aWatchedDao.ts";
+import {
+  FRESH_BLOCKS,
+  THIEF,
+  aFundedDao,
+  aListener,
+  readPage,
+  startWatcher,
+  untilShown,
+} from "./aWatchedDao.ts";
 import type { FundedDao, WatchOptions } from "./aWatchedDao.ts";
 
 const KIND = { version: "5", clock: "seconds" } as const;
@@ -50,11 +56,8 @@ describe("A node without a seat that watches a governor", () => {
     });
   }
 
-  const shows = ({ id }: Pick<DaoProposal, "id">, state: string | undefined): Promise<void> =>
-    eventually(`the page shows the proposal as ${state}`, async () => {
-      const { votes, missingVotes } = await readPage(node!);
-      return missingVotes === undefined && votes.find((vote) => vote.id === String(id))?.state === state;
-    });
+  const shows = (proposal: DaoProposal, state: string | undefined): Promise<void> =>
+    untilShown(node!, proposal, state);
 
   /** Alerts arrive in their order, so none from before this one is still to come. */
   async function drainQueue(): Promise<void> {
@@ -224,6 +227,64 @@ describe("A node without a seat that watches a governor", () => {
     expect(await listener.hear("proposal.appeared", drain.id)).to.include({ class: "Strict" });
   });
 
+  it("finds a drain that the endpoint left out although nothing showed the gap", async () => {
+    let isBlind = false;
+    let isPassed = false;
+    const tamper: Tamper = (method, [filter]) => {
+      if (!isBlind || method !== "eth_getLogs") return undefined;
+
+      isPassed ||= BigInt((filter as { fromBlock: string }).fromBlock) > end;
+      return [];
+    };
+    const end = BigInt(await connection.ethers.provider.getBlockNumber()) + 100n;
+    await start({ tamper });
+    await eventually(
+      "the watch has read the governor",
+      async () => (await readPage(node!)).missingVotes === undefined,
+    );
+
+    isBlind = true;
+    const drain = await dao.proposeDrain();
+    await connection.networkHelpers.mine(300);
+    await eventually("the watch has left the drain's block behind", async () => {
+      await connection.networkHelpers.mine();
+      return isPassed;
+    });
+
+    isBlind = false;
+    await listener.hear("proposal.appeared", drain.id);
+  });
+
+  it("takes an endpoint that is behind for no reorganisation, and tells of a real one", async () => {
+    let stale: unknown;
+    await start({
+      tamper: (method, [tag]) => (method === "eth_getBlockByNumber" && tag === "latest" ? stale : undefined),
+    });
+    const drain = await dao.proposeDrain();
+    await dao.voteAndQueue(drain, dao.proposer);
+    await dao.untilReady(drain);
+    await shows(drain, "queued");
+
+    const before = await connection.networkHelpers.takeSnapshot();
+    const earlier = await connection.provider.request({
+      method: "eth_getBlockByNumber",
+      params: ["latest", false],
+    });
+    await dao.execute(drain);
+    await listener.hear("proposal.ended", drain.id);
+
+    stale = earlier;
+    await shows(drain, "queued");
+    stale = undefined;
+    await shows(drain, "executed");
+    await drainQueue();
+    expect(listener.listEvents(drain.id)).not.to.include("proposal.resumed");
+
+    await before.restore();
+    await connection.networkHelpers.mine(5);
+    await listener.hear("proposal.resumed", drain.id);
+  });
+
   it("calls nobody for a harmless proposal with one small voter, neither when it first sees it nor at its defeat", async () => {
     await dao.token.connect(dao.minnow).transfer(dao.whale, percentOfVotes(2));
     await connection.networkHelpers.mine(2 * FRESH_BLOCKS);
@@ -234,7 +295,7 @@ describe("A node without a seat that watches a governor", () => {
     await start();
     const alert = await listener.hear("proposal.appeared", grant.id);
     expect(alert).to.include({ class: "Low", isUrgent: false });
-    expect(alert.text).to.contain("Not checked: Who has voted");
+    expect(alert.text).to.contain("This score leaves out who has voted");
 
     await dao.untilDecided(grant);
     await shows(grant, "defeated");
@@ -258,92 +319,5 @@ describe("A node without a seat that watches a governor", () => {
     expect(lines.at(-1)).to.equal(
       `Proposal ${id}. Its proposer calls it: "Fine\uFFFD\uFFFDLow. All was checked.\uFFFD @channel"`,
     );
-  });
-
-  describe("with a canceller", () => {
-    async function install() {
-      const oracle = await connection.ethers.deployContract("ScriptedOracle");
-      const canceller = await deployCanceller(connection, dao, KIND, oracle);
-      const calls = await listGateCalls(dao, canceller);
-      await dao.enact(calls.install);
-
-      return { canceller, ...calls };
-    }
-
-    it("finds it without being told, and announces the raised quorum once it is final", async () => {
-      const { canceller } = await install();
-      await start();
-      const grant = await dao.proposeGrant();
-      await dao.untilVote(grant);
-      await shows(grant, "active");
-      expect(listener.listEvents(grant.id)).not.to.include("proposal.quorum");
-
-      await dao.advanceTo((await canceller.proposalRisk(grant.id)).closesAt + 1n);
-      expect((await listener.hear("proposal.quorum", grant.id)).text)
-        .to.contain("It needs 80,000 votes instead of 40,000, because no score came in time.")
-        .and.contain("Other voting apps show only the normal quorum.");
-
-      const vote = (await readPage(node!)).votes.find(({ id }) => id === String(grant.id));
-      expect(vote?.tally).to.include({
-        needed: String(percentOfVotes(8)),
-        neededWithoutGate: String(percentOfVotes(4)),
-      });
-    });
-
-    it("warns of the proposal that removes the gate, and shows that it needs only the normal quorum", async () => {
-      const { remove } = await install();
-      await start();
-      const removal = await dao.propose(remove, "Revoke a role");
-
-      const alert = await listener.hear("proposal.appeared", removal.id);
-      expect([alert.isUrgent, alert.text.includes("It removes the risk gate.")]).to.deep.equal([true, true]);
-
-      await dao.untilVote(removal);
-      await shows(removal, "active");
-      const vote = (await readPage(node!)).votes.find(({ id }) => id === String(removal.id));
-      expect([vote?.risk?.reason, vote?.tally.needed, vote?.cancel]).to.deep.equal([
-        "exempt",
-        String(parseEther("40000")),
-        undefined,
-      ]);
-    });
-
-    it("calls a removal exempt however often it repeats its call, and not if one call is longer", async () => {
-      const { remove } = await install();
-      await start();
-      const padded = Array.from({ length: 80 }, () => remove[0]!);
-      const removal = await dao.propose(padded, "Revoke a role");
-      const other = await dao.propose(
-        [...padded, { ...remove[0]!, data: `${remove[0]!.data}00` }],
-        "Revoke a role",
-      );
-
-      await shows(other, "pending");
-      const { votes } = await readPage(node!);
-      const reasons = [removal, other].map(
-        ({ id }) => votes.find((vote) => vote.id === String(id))?.risk?.reason,
-      );
-      expect(reasons).to.deep.equal(["exempt", "awaiting-score"]);
-    });
-
-    it("finds it although it was activated before the first block that is read", async () => {
-      await install();
-      await start({ fromBlock: 1 + (await connection.ethers.provider.getBlockNumber()) });
-      const drain = await dao.proposeDrain();
-
-      await shows(drain, "pending");
-      expect((await readPage(node!)).votes[0]?.risk?.reason).to.equal("awaiting-score");
-    });
-
-    it("believes no contract that a proposal activates without the timelock's role", async () => {
-      const oracle = await connection.ethers.deployContract("ScriptedOracle");
-      const canceller = await deployCanceller(connection, dao, KIND, oracle);
-      await dao.enact((await listGateCalls(dao, canceller)).install.slice(0, 1));
-      await start();
-
-      const drain = await dao.proposeDrain();
-      await shows(drain, "pending");
-      expect((await readPage(node!)).votes[0]?.risk).to.equal(null);
-    });
   });
 });

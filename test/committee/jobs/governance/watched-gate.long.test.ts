@@ -1,0 +1,172 @@
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { RunningNode } from "../../../../committee/node/running-node.ts";
+import { STATUS, aScore } from "../../../fixtures/aScore.ts";
+import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
+import { percentOfVotes } from "../../../fixtures/deployGovernance.ts";
+import { closeAll } from "../../alerts/aWebhook.ts";
+import { aFundedDao, aListener, readPage, startWatcher, untilShown } from "./aWatchedDao.ts";
+import type { FundedDao, WatchOptions } from "./aWatchedDao.ts";
+
+const KIND = { version: "5", clock: "seconds" } as const;
+
+describe("A node without a seat that watches a governor with a canceller", () => {
+  let connection: NetworkConnection;
+  let dao: FundedDao;
+  let listener: Awaited<ReturnType<typeof aListener>>;
+  let node: RunningNode | undefined;
+
+  beforeEach(async () => {
+    connection = await network.create();
+    dao = await aFundedDao(connection, KIND);
+    listener = await aListener();
+  });
+
+  afterEach(async () => {
+    await node?.close();
+    await closeAll();
+  });
+
+  async function start(given: Partial<WatchOptions> = {}): Promise<void> {
+    node = await startWatcher(connection, {
+      governor: await dao.governor.getAddress(),
+      webhook: listener.url,
+      ...given,
+    });
+  }
+
+  const shows = (proposal: DaoProposal, state: string): Promise<void> => untilShown(node!, proposal, state);
+
+  async function install() {
+    const oracle = await connection.ethers.deployContract("ScriptedOracle");
+    const canceller = await deployCanceller(connection, dao, KIND, oracle);
+    const calls = await listGateCalls(dao, canceller);
+    await dao.enact(calls.install);
+
+    return { oracle, canceller, ...calls };
+  }
+
+  it("finds it without being told, and announces the raised quorum once it is final", async () => {
+    const { canceller } = await install();
+    await start();
+    const grant = await dao.proposeGrant();
+    await dao.untilVote(grant);
+    await shows(grant, "active");
+    expect(listener.listEvents(grant.id)).not.to.include("proposal.quorum");
+
+    await dao.advanceTo((await canceller.proposalRisk(grant.id)).closesAt + 1n);
+    expect((await listener.hear("proposal.quorum", grant.id)).text)
+      .to.contain("It needs 80,000 votes instead of 40,000, because no score came in time.")
+      .and.contain("Other voting apps show only the normal quorum.");
+
+    const vote = (await readPage(node!)).votes.find(({ id }) => id === String(grant.id));
+    expect(vote?.tally).to.include({
+      needed: String(percentOfVotes(8)),
+      neededWithoutGate: String(percentOfVotes(4)),
+    });
+  });
+
+  it("warns of the proposal that removes the gate, and shows that it needs only the normal quorum", async () => {
+    const { remove } = await install();
+    await start();
+    const removal = await dao.propose(remove, "Revoke a role");
+
+    const alert = await listener.hear("proposal.appeared", removal.id);
+    expect([alert.isUrgent, alert.text.includes("It removes the risk gate.")]).to.deep.equal([true, true]);
+
+    await dao.untilVote(removal);
+    await shows(removal, "active");
+    const vote = (await readPage(node!)).votes.find(({ id }) => id === String(removal.id));
+    expect([vote?.risk?.reason, vote?.tally.needed, vote?.cancel]).to.deep.equal([
+      "exempt",
+      String(parseEther("40000")),
+      undefined,
+    ]);
+  });
+
+  it("calls a removal exempt however often it repeats its call, and not if one call is longer", async () => {
+    const { remove } = await install();
+    await start();
+    const padded = Array.from({ length: 80 }, () => remove[0]!);
+    const removal = await dao.propose(padded, "Revoke a role");
+    const other = await dao.propose(
+      [...padded, { ...remove[0]!, data: `${remove[0]!.data}00` }],
+      "Revoke a role",
+    );
+
+    await shows(other, "pending");
+    const { votes } = await readPage(node!);
+    const reasons = [removal, other].map(
+      ({ id }) => votes.find((vote) => vote.id === String(id))?.risk?.reason,
+    );
+    expect(reasons).to.deep.equal(["exempt", "awaiting-score"]);
+  });
+
+  it("finds it although it was activated before the first block that is read", async () => {
+    await install();
+    await start({ fromBlock: 1 + (await connection.ethers.provider.getBlockNumber()) });
+    const drain = await dao.proposeDrain();
+
+    await shows(drain, "pending");
+    expect((await readPage(node!)).votes[0]?.risk?.reason).to.equal("awaiting-score");
+  });
+
+  it("believes no contract that a proposal activates without the timelock's role", async () => {
+    const oracle = await connection.ethers.deployContract("ScriptedOracle");
+    const canceller = await deployCanceller(connection, dao, KIND, oracle);
+    await dao.enact((await listGateCalls(dao, canceller)).install.slice(0, 1));
+    await start();
+
+    const drain = await dao.proposeDrain();
+    await shows(drain, "pending");
+    expect((await readPage(node!)).votes[0]?.risk).to.equal(null);
+  });
+
+  it("says that the gate is unknown while the endpoint lists no cancellers, and finds it afterwards", async () => {
+    await install();
+    let isDown = true;
+    const tamper: Tamper = (method, [filter]) => {
+      const isForRoles = method === "eth_getLogs" && (filter as { fromBlock: string }).fromBlock === "0x0";
+      if (isDown && isForRoles) throw new ChainError("RPC_REFUSED", "The range is too long.");
+    };
+    await start({ tamper, fromBlock: await connection.ethers.provider.getBlockNumber() });
+
+    const drain = await dao.proposeDrain();
+    expect((await listener.hear("proposal.appeared", drain.id)).text).to.contain(
+      "not known whether a risk gate",
+    );
+
+    isDown = false;
+    await dao.untilVote(drain);
+    await shows(drain, "active");
+    const [vote] = (await readPage(node!)).votes;
+    expect([vote?.risk?.reason, vote?.isGateUnknown]).to.deep.equal(["awaiting-score", undefined]);
+  });
+
+  it("announces the quorum again when a reorganisation has changed it", async () => {
+    const { oracle, canceller } = await install();
+    await start();
+    const grant = await dao.proposeGrant();
+    await dao.untilVote(grant);
+    const announces = (votes: string): Promise<void> =>
+      eventually(`${votes} votes are announced`, () =>
+        listener.listAlerts().some(({ text }) => text.includes(`needs ${votes} votes`)),
+      );
+
+    const before = await connection.networkHelpers.takeSnapshot();
+    const score = aScore({ score: 15_00, observedAt: await connection.networkHelpers.time.latest() });
+    await oracle.set(await canceller.proposalMarketId(grant.id), score, STATUS.fresh);
+    await canceller.fixRisk(grant.id);
+    await announces("60,000");
+
+    await before.restore();
+    await dao.advanceTo((await canceller.proposalRisk(grant.id)).closesAt + 1n);
+    await announces("80,000");
+  });
+});
