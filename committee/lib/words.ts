@@ -76,6 +76,7 @@ export const printable = (text: string): string => text.replaceAll(/[\p{C}\p{Zl}
 interface Judged {
   readonly review: { readonly class: string; readonly scoreBps: number };
   readonly calls?: readonly unknown[];
+  readonly isGateUnknown?: true;
   readonly unchecked?: readonly string[];
   readonly warnings?: readonly string[];
   readonly conditions?: readonly { readonly fault?: string }[];
@@ -86,6 +87,7 @@ interface Judged {
 export function verdictOf({
   review,
   calls,
+  isGateUnknown,
   unchecked = [],
   warnings = [],
   conditions = [],
@@ -96,7 +98,7 @@ export function verdictOf({
   if (review.class !== "Low") return `${review.class}. ${score}.`;
   if (warnings.length > 0 || conditions.some(({ fault }) => fault))
     return `Low, but read the warnings. ${score}.`;
-  if (unchecked.length > 0) return `Low, but not all of it was checked. ${score}.`;
+  if (unchecked.length > 0 || isGateUnknown) return `Low, but not all of it was checked. ${score}.`;
   return notKnownYet === undefined
     ? `Low. ${score}, and all of it was checked.`
     : `Low so far. ${score}. Its calls were checked, and the vote itself can still raise its class.`;

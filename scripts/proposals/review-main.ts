@@ -52,6 +52,10 @@ const EXIT_RISKY = 3;
 
 function failFrom(least: RiskClass, proposals: readonly Review[]): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
+  if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
+    throw new ReviewError(
+      "A risk gate may have given a proposal a worse class, and the endpoint does not list the timelock's cancellers: name --canceller, or leave out --from-block.",
+    );
   if (count === 0) return;
 
   say(

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { ZeroAddress } from "ethers";
+import { governorAbi } from "../../committee/lib/abi.ts";
 import { isHex, lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { calldataOf, decodeActions } from "../../committee/proposals/decode/calls.ts";
@@ -32,8 +33,25 @@ const toSent = (action: ProposalAction) => [
   action.delegatecall,
 ];
 
+/** Whether calldata queues or executes exactly these calls on an OpenZeppelin Governor. */
+function advancesOnly(calldata: Hex, actions: readonly ProposalAction[]): boolean {
+  const governor = governorAbi.at(ZeroAddress);
+  // The description's hash is the fourth word.
+  const descriptionHash = `0x${calldata.slice(10 + 3 * 64, 10 + 4 * 64).padEnd(64, "0")}`;
+  const calls = [
+    actions.map(({ target }) => target),
+    actions.map(({ value }) => value),
+    actions.map(calldataOf),
+    descriptionHash,
+  ] as const;
+
+  return calldata === governor.queue(...calls).data || calldata === governor.execute(...calls).data;
+}
+
 /** Whether calldata carries exactly these calls, as `governor.propose` does in our own calls.json. */
 function carriesOnly(calldata: Hex, actions: readonly ProposalAction[]): boolean {
+  if (advancesOnly(calldata, actions)) return true;
+
   const target = ZeroAddress as Hex;
   const [call] = decodeActions([
     { target, calldata, value: 0n, signature: null, encoding: "selector", delegatecall: false },

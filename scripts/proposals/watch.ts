@@ -14,7 +14,6 @@ import { hideKeysOf, redact } from "../../committee/lib/secrets.ts";
 import { openChainParts } from "../../committee/node/chain-parts.ts";
 import { startSeatlessNode } from "../../committee/node/seatless.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
-import type { GovernorLog } from "../../committee/proposals/chain/governor-log.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { printable, say } from "../command-line/terminal.ts";
 import { WATCH_PORT } from "./commands.ts";
@@ -57,15 +56,6 @@ function configure(dao: Dao, options: ReviewOptions): SeatlessConfig {
   return parseConfig(json, "review --watch");
 }
 
-/** The next start must not inherit a gap in the events that the cache holds. */
-const forgetOnReopening = (events: GovernorLog & { forget(): void }): GovernorLog => ({
-  ...events,
-  reopen: (since) => {
-    if (since === undefined) events.forget();
-    return forgetOnReopening({ ...events, ...events.reopen(since) });
-  },
-});
-
 function checkWebhook(webhook: string): void {
   if (!URL.canParse(webhook) || new URL(webhook).username !== "")
     throw new ReviewError("--webhook must be an http:// or https:// URL without a user name: correct it.");
@@ -93,7 +83,7 @@ export async function watch(chain: Chain, governor: Hex, options: ReviewOptions)
     ...(await openChainParts(config)),
     ...(!json && { log: terminalLog }),
     ...(events !== null && {
-      proposalSources: { ...tools, events: forgetOnReopening(events), fromBlockSetting: "--from-block" },
+      proposalSources: { ...tools, events, fromBlockSetting: "--from-block" },
     }),
   }).catch(explainPortInUse);
 

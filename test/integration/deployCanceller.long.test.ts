@@ -44,6 +44,9 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
       );
       expect(world.listTitles()).to.deep.equal(INSTALLATION);
 
+      for (const folder of [DAO_PROPOSAL, "deployments/trial/proposal"])
+        expect(await world.run("review", `${folder}/calls.json`)).to.contain("What it changes");
+
       await world.voteThrough();
       expect(await (await world.getCanceller()).isActive()).to.equal(true);
 

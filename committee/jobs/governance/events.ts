@@ -1,38 +1,55 @@
 import type { Block } from "../../chain/chain-reader.ts";
 import { settledBefore } from "../../chain/log-cursor.ts";
-import type { Clock } from "../../lib/clock.ts";
+import { findSnapshotBlock } from "../../chain/rounds.ts";
+import type { ChainDeps } from "../../node/chain-parts.ts";
 import type { GovernorHistory, GovernorLog } from "../../proposals/chain/governor-log.ts";
 
 /** In units of `pollMs`: the pause between two routine searches, and the first pause while something is missing. */
 const ROUTINE_POLLS = 300;
 const FIRST_RETRY_POLLS = 10;
 const LONGEST_RETRY_MS = 3_600_000;
-/** A routine search covers the blocks that the watch has seen in this time. */
-const COVERED_MS = 86_400_000;
+/** Few proposals take longer from their creation to their execution. */
+const DEEP_SECONDS = 14n * 86_400n;
+/** The first routine search is a deep one, and then one after this time. The others reach back to the last deep one. */
+const DEEP_EVERY_MS = 6 * 3_600_000;
+
+const countEvents = ({ proposals, votes, executed, unknown }: GovernorHistory): readonly number[] => [
+  proposals.length,
+  votes.length,
+  executed.size,
+  unknown.length,
+];
+
+/** A state of the chain, with the events that are known of it. */
+interface Reading {
+  readonly block: Block;
+  readonly history: GovernorHistory;
+}
 
 /**
- * A governor's events, of which the endpoint may have left some out. Nothing need show such a gap, so the newest blocks are
+ * A governor's events, of which the endpoint may have left some out. Nothing need show such a gap, so recent blocks are
  * searched again every few minutes, and all blocks while something is known to be missing. A search can take long, so the
  * events that are known stay in use meanwhile.
  */
 export class WatchedEvents {
-  readonly #clock: Clock;
-  readonly #pollMs: number;
+  readonly #deps: Pick<ChainDeps, "rpc" | "clock" | "pollMs">;
+  /** It may rest on a cache, which must not outlive a gap that is found. */
+  readonly #first: GovernorLog;
   #log: GovernorLog;
-  #proposalCount = 0;
-  /** The heads at the first reading and at each routine search since, the oldest first. */
-  #heads: readonly { readonly number: bigint; readonly at: number }[] = [];
+  #routineAt: number;
+  #deep: { readonly at: number; readonly head: bigint } | null = null;
   #retries = { count: 0, nextAt: -Infinity };
   #searching: Promise<void> | null = null;
   #isRenewed = false;
 
-  constructor(log: GovernorLog, clock: Clock, pollMs: number) {
+  constructor(log: GovernorLog, deps: Pick<ChainDeps, "rpc" | "clock" | "pollMs">) {
+    this.#deps = deps;
+    this.#first = log;
     this.#log = log;
-    this.#clock = clock;
-    this.#pollMs = pollMs;
+    this.#routineAt = deps.clock.now();
   }
 
-  /** Whether a search has ended since the last reading, so that the same block may now have more events. */
+  /** Whether a search has found more since the last reading, so that the same block now has more events. */
   get isRenewed(): boolean {
     return this.#isRenewed;
   }
@@ -42,46 +59,67 @@ export class WatchedEvents {
     return this.#searching ?? Promise.resolve();
   }
 
-  async read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
+  read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
     this.#isRenewed = false;
-    const history = await this.#log.read(block, signal);
-
-    this.#proposalCount = history.proposals.length;
-    if (this.#heads.length === 0) this.#heads = [{ number: block.number, at: this.#clock.now() }];
-    return history;
+    return this.#log.read(block, signal);
   }
 
   /** Begins a search if one is due, and returns at once. */
-  searchIfDue(block: Block, isSomethingMissing: boolean, signal: AbortSignal): void {
-    const now = this.#clock.now();
-    const [oldest] = this.#heads;
+  searchIfDue(known: Reading, isSomethingMissing: boolean, signal: AbortSignal): void {
+    const { clock, pollMs } = this.#deps;
     if (!isSomethingMissing) this.#retries.count = 0;
-    if (this.#searching !== null || oldest === undefined) return;
+    if (this.#searching !== null) return;
 
-    if (isSomethingMissing && now >= this.#retries.nextAt) {
-      const pauseMs = 2 ** this.#retries.count * FIRST_RETRY_POLLS * this.#pollMs;
+    const isRetryDue = isSomethingMissing && clock.now() >= this.#retries.nextAt;
+    if (!isRetryDue && clock.now() - this.#routineAt < ROUTINE_POLLS * pollMs) return;
 
-      this.#searching = this.#search(this.#log.reopen(), block, signal).then(() => {
-        const nextAt = this.#clock.now() + Math.min(pauseMs, LONGEST_RETRY_MS);
-        this.#retries = { count: this.#retries.count + 1, nextAt };
+    // A search that fails changes nothing. If the endpoint is down, the watch's own reading says so.
+    this.#searching = (isRetryDue ? this.#searchAll(known, signal) : this.#searchRecent(known, signal))
+      .catch(() => undefined)
+      .finally(() => {
+        this.#searching = null;
       });
-    } else if (now - (this.#heads.at(-1)?.at ?? now) >= ROUTINE_POLLS * this.#pollMs) {
-      this.#heads = [
-        ...this.#heads.filter(({ at }) => now - at < COVERED_MS),
-        { number: block.number, at: now },
-      ];
-      this.#searching = this.#search(this.#log.reopen(settledBefore(oldest.number)), block, signal);
+  }
+
+  async #searchAll(known: Reading, signal: AbortSignal): Promise<void> {
+    const { clock, pollMs } = this.#deps;
+    const { count } = this.#retries;
+
+    try {
+      await this.#search(0n, known, signal);
+    } finally {
+      const pauseMs = Math.min(2 ** count * FIRST_RETRY_POLLS * pollMs, LONGEST_RETRY_MS);
+      this.#retries = { count: count + 1, nextAt: clock.now() + pauseMs };
     }
   }
 
-  /** A search that fails, or that finds less, changes nothing. */
-  async #search(log: GovernorLog, block: Block, signal: AbortSignal): Promise<void> {
-    const history = await log.read(block, signal).catch(() => null);
+  async #searchRecent(known: Reading, signal: AbortSignal): Promise<void> {
+    const { rpc, clock } = this.#deps;
+    const { block } = known;
 
-    if (history !== null && history.proposals.length >= this.#proposalCount) {
-      this.#log = log;
-      this.#isRenewed = true;
+    try {
+      if (this.#deep !== null && clock.now() - this.#deep.at < DEEP_EVERY_MS) {
+        await this.#search(settledBefore(this.#deep.head), known, signal);
+        return;
+      }
+
+      const first = await findSnapshotBlock(rpc, block, block.timestamp - DEEP_SECONDS, signal);
+      await this.#search(first.number, known, signal);
+      this.#deep = { at: clock.now(), head: block.number };
+    } finally {
+      this.#routineAt = clock.now();
     }
-    this.#searching = null;
+  }
+
+  /** Takes the result only if it has more events of some kind, and fewer of none. */
+  async #search(since: bigint, { block, history }: Reading, signal: AbortSignal): Promise<void> {
+    const log = this.#log.reopen(since);
+    const before = countEvents(history);
+    const gains = countEvents(await log.read(block, signal)).map((count, i) => count - (before[i] ?? 0));
+    if (Math.min(...gains) < 0 || Math.max(...gains) === 0) return;
+
+    this.#log = log;
+    this.#isRenewed = true;
+    this.#first.forget?.();
   }
 }

@@ -12,8 +12,8 @@ export interface Told {
   /** The gate's quorum that was announced last; null while the proposal has only needed the normal one. */
   readonly quorum: bigint | null;
   readonly execution: boolean;
-  /** The number of the block in which its end was first seen. */
-  readonly endedIn: bigint | null;
+  /** How it ended, and the number of the block in which that was first seen. */
+  readonly end: { readonly state: Review["state"]; readonly block: bigint } | null;
 }
 
 export type NewsEvent = `proposal.${"appeared" | "rose" | "quorum" | "executable" | "ended" | "resumed"}`;
@@ -101,7 +101,7 @@ export function findNews(
   block: Block,
 ): { readonly news: News | null; readonly told: Told } {
   // An endpoint that is behind has undone nothing. After a real reorganisation, the chain soon passes that block.
-  if (told?.endedIn != null && block.number <= told.endedIn) return { news: null, told };
+  if (told?.end != null && block.number <= told.end.block && !hasEnded(reviewed)) return { news: null, told };
 
   const vote = discountEarlyVotes(reviewed);
   const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
@@ -112,7 +112,12 @@ export function findNews(
     class: riskClass,
     quorum: findAnnouncedQuorum(vote, told?.quorum ?? null),
     execution: told?.execution === true || (isRisky && isSoonExecutable(vote, Number(block.timestamp))),
-    endedIn: hasEnded(vote) ? (told?.endedIn ?? block.number) : null,
+    end:
+      told?.end?.state === vote.state
+        ? told.end
+        : hasEnded(vote)
+          ? { state: vote.state, block: block.number }
+          : null,
   };
 
   const event = findEvent(told, after, isRisky);
@@ -137,9 +142,10 @@ function findEvent(before: Told | undefined, after: Told, isRisky: boolean): New
   // Nobody waits for the end of a harmless proposal.
   const isFollowed = isRisky || before?.quorum != null;
 
-  if (after.endedIn !== null) return before?.endedIn == null && isFollowed ? "proposal.ended" : null;
+  if (after.end !== null)
+    return before?.end?.state !== after.end.state && isFollowed ? "proposal.ended" : null;
   if (before === undefined) return "proposal.appeared";
-  if (before.endedIn !== null && isFollowed) return "proposal.resumed";
+  if (before.end !== null && isFollowed) return "proposal.resumed";
   if (after.class !== before.class) return "proposal.rose";
   if (after.execution !== before.execution) return "proposal.executable";
 
@@ -169,7 +175,7 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.resumed":
       return `A ${subject} is under way again, because the chain has undone its end.`;
     case "proposal.ended":
-      return `A ${subject} ${ENDS[vote.state] ?? "has ended"}.`;
+      return `A ${subject} ${ENDS[vote.state] ?? "has ended"}${before?.end == null ? "" : " after all, because the chain has undone its earlier end"}.`;
   }
 }
 

@@ -1,5 +1,6 @@
 import { findWebhook } from "../../alerts/settings.ts";
 import type { Block } from "../../chain/chain-reader.ts";
+import { UNSETTLED_BLOCKS } from "../../chain/log-cursor.ts";
 import type { GovernorConfig } from "../../config.ts";
 import { sleepUnlessAborted } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
@@ -60,7 +61,7 @@ export class GovernorWatch {
     const audience = findWebhook(config).webhook === undefined ? "the log" : "the webhook";
 
     this.#deps = deps;
-    this.#events = new WatchedEvents(deps.events, clock, deps.pollMs);
+    this.#events = new WatchedEvents(deps.events, deps);
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
@@ -126,14 +127,14 @@ export class GovernorWatch {
     const dao = known ?? (await this.#readDao(block, signal));
     this.#dao = dao;
     onLook?.(dao);
-    this.#events.searchIfDue(block, this.#isSomethingMissing, signal);
+    this.#events.searchIfDue(dao, this.#isSomethingMissing, signal);
     if (known !== null && !this.#reviews.hasWorkLeft) return [];
 
     const { chosen, missing } = await findUnderWay(dao, governor.fromBlock, fromBlockSetting);
     const underWay = new Set(chosen);
     const over = dao.history.proposals.filter((proposal) => !underWay.has(proposal));
-    const watched = [...chosen, ...over.filter((proposal) => this.#awaitsEnd(proposal))];
-    const ended = over.slice(-SHOWN_ENDED).filter((proposal) => !this.#awaitsEnd(proposal));
+    const watched = [...chosen, ...over.filter((proposal) => this.#awaitsEnd(proposal, dao))];
+    const ended = over.slice(-SHOWN_ENDED).filter((proposal) => !this.#awaitsEnd(proposal, dao));
 
     await this.#reviews.update({ watched, ended }, dao, (proposal, vote) => {
       this.#tellNews(proposal, vote, block);
@@ -163,12 +164,16 @@ export class GovernorWatch {
     return readDao({ config: governor, chainId, freshBlocks: BigInt(freshBlocks), history, block, at });
   }
 
-  /** Whether the watch has not seen the end of a proposal that it told of, or of one that was made while it was off. */
-  #awaitsEnd(proposal: CreatedProposal): boolean {
+  /** Whether the watch has yet to see the final end of a proposal that it told of, or of one that was made while it was off. */
+  #awaitsEnd(proposal: CreatedProposal, { block, history }: Dao): boolean {
     const told = this.#told.all.get(identify(proposal));
-    const began = this.#began.all.get(this.#deps.governor.governor) ?? Infinity;
+    if (told === undefined)
+      return proposal.at.blockNumber > (this.#began.all.get(this.#deps.governor.governor) ?? Infinity);
+    if (told.end === null) return true;
 
-    return told === undefined ? proposal.at.blockNumber > began : told.endedIn === null;
+    // A reorganisation can replace a cancellation by the execution.
+    const isUnsettled = block.number - told.end.block <= UNSETTLED_BLOCKS;
+    return isUnsettled || (history.executed.has(proposal.id) && told.end.state !== "executed");
   }
 
   /** What was told is never forgotten, so a proposal that a reorganisation removes and brings back is no news. */

@@ -58,8 +58,10 @@ export interface KnownLogs {
 
 export interface GovernorLog {
   read(block: Block, signal: AbortSignal): Promise<GovernorHistory>;
-  /** Another log, which reads again what lies in this block and later; by default everything. */
-  reopen(since?: bigint): GovernorLog;
+  /** Another log, which reads again what lies in this block and later. */
+  reopen(since: bigint): GovernorLog;
+  /** Deletes the cache from which it began, if there is one. */
+  forget?(): void;
 }
 
 /** Reads what a governor's events say up to a block, and keeps the settled ones for the next one. */
@@ -98,7 +100,7 @@ function continueLog(
     anchor.number <= block.number &&
     (await rpc.block(anchor.number, signal))?.hash === anchor.hash;
   return {
-    reopen(since = fromBlock) {
+    reopen(since) {
       const first = since > fromBlock ? since : fromBlock;
       const next = first < cursor.next ? first : cursor.next;
 

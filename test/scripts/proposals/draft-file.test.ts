@@ -152,6 +152,7 @@ describe("readDraftFile", () => {
     });
 
     const STRAY = {
+      queue: call("queue(address[],uint256[],bytes[],bytes32)", [TARGET], [0], [HANDOVER], ZeroHash),
       governor: { propose: propose(HANDOVER) },
       transactions: [{ to: TARGET, value: "1" }],
       later: { steps: [{ target: TARGET, value: "1" }] },

@@ -22,6 +22,7 @@ describe("The command review, as a DAO's watchdog", () => {
   const children: ChildProcess[] = [];
   let dao: FundedDao;
   let server: Awaited<ReturnType<typeof serveRpc>>;
+  let refusesOldLogs = false;
   let reading: readonly string[];
 
   before(async () => {
@@ -29,7 +30,18 @@ describe("The command review, as a DAO's watchdog", () => {
     dao = await aFundedDao(connection, { version: "4.9", clock: "seconds" });
     await connection.networkHelpers.mine(7_201);
 
-    server = await serveRpc(connection.provider, 0);
+    server = await serveRpc(
+      {
+        request: (call) =>
+          refusesOldLogs &&
+          call.method === "eth_getLogs" &&
+          JSON.stringify(call.params).includes('"fromBlock":"0x0"')
+            ? Promise.reject(Object.assign(new Error("The range is too long."), { code: -32_005 }))
+            : connection.provider.request(call),
+        on: () => undefined,
+      },
+      0,
+    );
     reading = ["--rpc", `http://127.0.0.1:${server.port}`, "--governor", await dao.governor.getAddress()];
   });
 
@@ -85,6 +97,17 @@ describe("The command review, as a DAO's watchdog", () => {
     expect((await review()).code).to.equal(0);
   });
 
+  it("does not exit with 0 for --fail-from while it cannot tell whether a gate has fixed a class", async () => {
+    const { id } = await dao.propose(dao.pay(3), "Transfer 3 VOTE");
+    const words = [String(id), "--from-block", "7000", "--fail-from", "Elevated"];
+    expect((await review(...words)).code).to.equal(0);
+
+    refusesOldLogs = true;
+    const { code, stderr } = await review(...words);
+    refusesOldLogs = false;
+    expect([code, stderr.includes("name --canceller")], stderr).to.deep.equal([1, true]);
+  });
+
   it("posts each proposal to Slack once across a restart, links to the public app, and prints no key", async () => {
     const { url, heard } = await aReceiver();
     const [port] = await freePorts(1);
@@ -99,7 +122,7 @@ describe("The command review, as a DAO's watchdog", () => {
     const listTexts = (): string[] => heard.map(({ body }) => String(body["text"]));
 
     let stop = await startWatch(...words);
-    await eventually("both proposals are posted", () => heard.length === 2);
+    await eventually("all three proposals are posted", () => heard.length === 3);
     const second = await review("--watch", "--port", String(port));
     expect([second.code, second.stderr.includes("--port")], second.stderr).to.deep.equal([1, true]);
     const printed = await stop();
@@ -116,7 +139,7 @@ describe("The command review, as a DAO's watchdog", () => {
       listTexts().some((text) => text.includes("Transfer 5 VOTE")),
     );
     await stop();
-    expect(heard).to.have.length(3);
+    expect(heard).to.have.length(4);
   });
 
   const refusals: readonly (readonly [words: readonly string[], code: number, sentence: string])[] = [

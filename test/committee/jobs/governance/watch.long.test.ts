@@ -227,31 +227,20 @@ describe("A node without a seat that watches a governor", () => {
     expect(await listener.hear("proposal.appeared", drain.id)).to.include({ class: "Strict" });
   });
 
-  it("finds a drain that the endpoint left out although nothing showed the gap", async () => {
-    let isBlind = false;
-    let isPassed = false;
-    const tamper: Tamper = (method, [filter]) => {
-      if (!isBlind || method !== "eth_getLogs") return undefined;
-
-      isPassed ||= BigInt((filter as { fromBlock: string }).fromBlock) > end;
-      return [];
-    };
-    const end = BigInt(await connection.ethers.provider.getBlockNumber()) + 100n;
-    await start({ tamper });
-    await eventually(
-      "the watch has read the governor",
-      async () => (await readPage(node!)).missingVotes === undefined,
-    );
-
-    isBlind = true;
+  it("finds a drain that the endpoint left out of the first reading, although nothing shows the gap", async () => {
     const drain = await dao.proposeDrain();
+    const drainBlock = await connection.ethers.provider.getBlockNumber();
     await connection.networkHelpers.mine(300);
-    await eventually("the watch has left the drain's block behind", async () => {
-      await connection.networkHelpers.mine();
-      return isPassed;
-    });
 
-    isBlind = false;
+    const logs = (await connection.provider.request({
+      method: "eth_getLogs",
+      params: [{ address: dao.governor.target, fromBlock: "0x0" }],
+    })) as { blockNumber: string }[];
+    let answer: unknown = logs.filter(({ blockNumber }) => Number(blockNumber) < drainBlock);
+    await start({ tamper: (method) => (method === "eth_getLogs" ? answer : undefined) });
+    await shows(drain, undefined);
+
+    answer = undefined;
     await listener.hear("proposal.appeared", drain.id);
   });
 

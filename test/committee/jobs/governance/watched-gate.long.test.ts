@@ -9,7 +9,7 @@ import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
-import { percentOfVotes } from "../../../fixtures/deployGovernance.ts";
+import { percentOfVotes, withHash } from "../../../fixtures/deployGovernance.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
 import { aFundedDao, aListener, readPage, startWatcher, untilShown } from "./aWatchedDao.ts";
 import type { FundedDao, WatchOptions } from "./aWatchedDao.ts";
@@ -147,6 +147,27 @@ describe("A node without a seat that watches a governor with a canceller", () =>
     await shows(drain, "active");
     const [vote] = (await readPage(node!)).votes;
     expect([vote?.risk?.reason, vote?.isGateUnknown]).to.deep.equal(["awaiting-score", undefined]);
+  });
+
+  it("alerts when a reorganisation replaces a cancellation by the execution", async () => {
+    const { canceller } = await install();
+    await start();
+    const drain = await dao.proposeDrain();
+    await dao.voteAndQueue(drain, dao.proposer);
+    await dao.untilReady(drain);
+
+    const before = await connection.networkHelpers.takeSnapshot();
+    await canceller.cancel(drain.id, ...withHash(drain.call));
+    await listener.hear("proposal.ended", drain.id);
+
+    await before.restore();
+    await dao.execute(drain);
+    await shows(drain, "executed");
+    await eventually("the execution is told", () =>
+      listener
+        .listAlerts()
+        .some(({ text, isUrgent }) => isUrgent === true && text.includes("was executed after all")),
+    );
   });
 
   it("announces the quorum again when a reorganisation has changed it", async () => {
