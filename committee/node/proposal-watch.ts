@@ -4,6 +4,7 @@ import { findClass } from "../jobs/governance/news.ts";
 import type { News } from "../jobs/governance/news.ts";
 import { GovernorWatch } from "../jobs/governance/watch.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
+import { examineProposal } from "../page/review.ts";
 import type { Review } from "../page/review.ts";
 import type { WatchedVotes } from "../page/types.ts";
 import { createGovernorLog } from "../proposals/chain/governor-log.ts";
@@ -52,9 +53,7 @@ export class ProposalWatch implements NodeJob {
         events:
           proposalSources?.events ?? createGovernorLog(rpc, governor.governor, BigInt(governor.fromBlock)),
         fromBlockSetting: proposalSources?.fromBlockSetting ?? '"fromBlock"',
-        // A node that watches nothing does not load the scores.
-        examine: async (proposal, dao) =>
-          (await import("../page/review.ts")).examineProposal(proposal, dao, tools),
+        examine: (proposal, dao) => examineProposal(proposal, dao, tools),
         tell: this.#tell.bind(this),
         onLook: keeper?.onLook.bind(keeper),
       });

@@ -8,7 +8,6 @@ import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.t
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
 import { RemoteKey } from "../lib/keys/keys.ts";
 import { openSeatlessPage } from "../page/seatless.ts";
-import { ProposalWatch } from "./proposal-watch.ts";
 import { RunningNode } from "./running-node.ts";
 
 export type SeatlessDeps = ChainDeps<SeatlessConfig>;
@@ -19,8 +18,6 @@ const SEATLESS_JOBS = {
   signer: checkSigner,
   tripwires: (deps, node) => openTripwires(deps, node),
   deleverager: openKeeper,
-  watch: (deps, node) =>
-    deps.config.proposals ? new ProposalWatch(deps, node, deps.config.proposals.governors) : null,
   alerts: (deps, node) => new CheckAlerts(deps, node),
   page: (deps, node) =>
     servePage(() =>
@@ -38,8 +35,12 @@ const SEATLESS_JOBS = {
 export async function startSeatlessNode(config: SeatlessConfig, parts: ChainParts): Promise<RunningNode> {
   const endpoints = await withMulticall(config, parts);
   const deps = assembleChain(config, { ...parts, endpoints });
-  const openJobs = (node: NodeView) =>
-    Object.values<OpenJob<SeatlessDeps>>(SEATLESS_JOBS).map((open) => open(deps, node));
+  // Only a node that watches governors loads the rules that score proposals.
+  const watching = config.proposals && { ...config.proposals, ...(await import("./proposal-watch.ts")) };
+  const openJobs = (node: NodeView) => [
+    ...Object.values<OpenJob<SeatlessDeps>>(SEATLESS_JOBS).map((open) => open(deps, node)),
+    watching ? new watching.ProposalWatch(deps, node, watching.governors) : null,
+  ];
 
   return RunningNode.start({ deps, openJobs });
 }

@@ -1,4 +1,4 @@
-import { ZeroAddress } from "ethers";
+import { MaxUint256, ZeroAddress } from "ethers";
 import { z } from "zod";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -14,7 +14,8 @@ const bytes = z
 const WHOLE = "must be a whole number, in quotes if it is large";
 const whole = z
   .union([z.string().regex(/^(\d{1,78}|0x[0-9a-fA-F]{1,64})$/, WHOLE), z.int().min(0)], WHOLE)
-  .transform(BigInt);
+  .transform(BigInt)
+  .refine((value) => value <= MaxUint256, "must fit 256 bits");
 const wholeOrZero = whole.nullish().transform((value) => value ?? 0n);
 const addressOrZero = address.nullish().transform((value) => value ?? (ZeroAddress as Hex));
 

@@ -54,7 +54,7 @@ function failFrom(least: RiskClass, proposals: readonly Review[]): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
     throw new ReviewError(
-      "A risk gate may have given a proposal a worse class, and the endpoint does not list the timelock's cancellers: name --canceller, or leave out --from-block.",
+      "A risk gate may have given a proposal a worse class, and the endpoint does not list the timelock's cancellers: name --canceller, or read all of the governor's events from an endpoint that keeps them.",
     );
   if (count === 0) return;
 

@@ -12,7 +12,7 @@ import type { Review } from "./reviewer.ts";
 export { verdictOf };
 
 function gateOf({ risk, cancel, isGateUnknown }: Review): string[] {
-  if (isGateUnknown) return [`${UNKNOWN_GATE} Name --canceller, or an earlier --from-block.`];
+  if (isGateUnknown) return [`${UNKNOWN_GATE} Name --canceller, or read all of the governor's events.`];
   if (risk === null) return [];
   if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
   return [

@@ -142,8 +142,12 @@ function findEvent(before: Told | undefined, after: Told, isRisky: boolean): New
   // Nobody waits for the end of a harmless proposal.
   const isFollowed = isRisky || before?.quorum != null;
 
-  if (after.end !== null)
-    return before?.end?.state !== after.end.state && isFollowed ? "proposal.ended" : null;
+  if (after.end !== null) {
+    // Bravo can cancel what was defeated. Only a change from or to an execution is news.
+    const isSame =
+      before?.end != null && (before.end.state === "executed") === (after.end.state === "executed");
+    return isFollowed && !isSame ? "proposal.ended" : null;
+  }
   if (before === undefined) return "proposal.appeared";
   if (before.end !== null && isFollowed) return "proposal.resumed";
   if (after.class !== before.class) return "proposal.rose";

@@ -14,7 +14,7 @@ import { readDao } from "../../proposals/chain/dao.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import type { CreatedProposal, GovernorLog } from "../../proposals/chain/governor-log.ts";
 import { findUnderWay } from "../../proposals/chain/under-way.ts";
-import { WatchedEvents } from "./events.ts";
+import { GapSearch } from "./gap-search.ts";
 import { findNews } from "./news.ts";
 import type { News, Told } from "./news.ts";
 import { Reviews, identify } from "./reviews.ts";
@@ -47,7 +47,7 @@ export class GovernorWatch {
   readonly #told: Notes<Told>;
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
-  readonly #events: WatchedEvents;
+  readonly #gaps: GapSearch;
   #dao: Dao | null = null;
   #hasAllUnderWay = false;
   #isSomethingMissing = false;
@@ -61,7 +61,7 @@ export class GovernorWatch {
     const audience = findWebhook(config).webhook === undefined ? "the log" : "the webhook";
 
     this.#deps = deps;
-    this.#events = new WatchedEvents(deps.events, deps);
+    this.#gaps = new GapSearch(deps.events, deps);
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
@@ -114,20 +114,20 @@ export class GovernorWatch {
       this.#lookedAt = clock.now();
     } while (await sleepUnlessAborted(clock, PAUSE_POLLS * pollMs, signal));
 
-    await this.#events.done;
+    await this.#gaps.done;
   }
 
   /** Resolves with what could not be read, a sentence each. */
   async #look(signal: AbortSignal): Promise<readonly string[]> {
     const { rpc, governor, fromBlockSetting, onLook } = this.#deps;
     const block = await rpc.head(signal);
-    const isCurrent = this.#failure === null && !this.#events.isRenewed;
+    const isCurrent = !this.#gaps.takeFinding() && this.#failure === null;
     const known = isCurrent && block.hash === this.#dao?.block.hash ? this.#dao : null;
 
     const dao = known ?? (await this.#readDao(block, signal));
     this.#dao = dao;
     onLook?.(dao);
-    this.#events.searchIfDue(dao, this.#isSomethingMissing, signal);
+    this.#gaps.beginIfDue(block, this.#isSomethingMissing, signal);
     if (known !== null && !this.#reviews.hasWorkLeft) return [];
 
     const { chosen, missing } = await findUnderWay(dao, governor.fromBlock, fromBlockSetting);
@@ -156,7 +156,7 @@ export class GovernorWatch {
     const { rpc, config, governor, freshBlocks } = this.#deps;
     const { chainId, multicall } = config.chain;
 
-    const history = await this.#events.read(block, signal);
+    const history = await this.#deps.events.read(block, signal);
     if (!this.#began.all.has(governor.governor))
       this.#began.put(new Map([[governor.governor, Number(block.number)]]));
 

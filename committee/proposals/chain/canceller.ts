@@ -37,7 +37,10 @@ export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
 
 const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
 
-/** Everybody who was ever granted the role, the newest first. It takes one request; null where that fails. */
+/**
+ * Everybody who was ever granted the role, the newest first. It takes one request.
+ * Null where that fails, or lacks the role that a timelock grants itself at its creation.
+ */
 export async function listHolders(
   timelock: Hex,
   head: bigint,
@@ -45,14 +48,20 @@ export async function listHolders(
 ): Promise<readonly Hex[] | null> {
   const filter = {
     address: timelock,
-    topics: [ROLE_GRANTED, CANCELLER_ROLE],
+    topics: [ROLE_GRANTED],
     fromBlock: "0x0",
     toBlock: quantity(head),
   };
 
   try {
     const logs = (await reader.send("eth_getLogs", [filter], signal, undefined, true)) as readonly RawLog[];
-    return logs.map(({ topics }) => lowerHex(`0x${topics[2]?.slice(-40) ?? ""}`)).toReversed();
+    const grants = logs.map(({ topics: [, role = "", account = ""] }) => ({
+      role,
+      account: lowerHex(`0x${account.slice(-40)}`),
+    }));
+    if (!grants.some(({ account }) => account === timelock)) return null;
+
+    return grants.flatMap(({ role, account }) => (role === CANCELLER_ROLE ? account : [])).toReversed();
   } catch (error) {
     if (error instanceof ChainError) return null;
     throw error;

@@ -102,11 +102,11 @@ async function readCanceller(
   { config, history, block, at }: DaoInput,
   timelock: Hex | null,
 ): Promise<CancellerState> {
-  const { governor, canceller: named, fromBlock } = config;
+  const { governor, canceller: named } = config;
   const canceller = await findCanceller(governor, timelock, [named, ...listActivated(history)], at);
 
-  // The proposal that activated it may lie before the first block that is read.
-  const mayBeEarlier = canceller === null && named === undefined && fromBlock > 0 && !history.isWhole;
+  // The proposal that activated it may be among the events that were not read.
+  const mayBeEarlier = canceller === null && named === undefined && !history.isWhole;
   const hasRoles = async (address: Hex): Promise<boolean> =>
     (await readOptionalView(timelockAbi.at(address).hasRole(CANCELLER_ROLE, governor), at)) !== null;
   if (!mayBeEarlier || timelock === null || !(await hasRoles(timelock)))

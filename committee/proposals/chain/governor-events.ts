@@ -1,4 +1,4 @@
-import { AbiCoder, ParamType, id as topicOf, keccak256 } from "ethers";
+import { AbiCoder, ParamType, ZeroAddress, id as topicOf, keccak256 } from "ethers";
 import type { RawLog } from "../../chain/logs.ts";
 import { fromHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -110,6 +110,7 @@ const READERS: readonly (readonly [name: string, fields: string, Reader])[] = [
   ["ProposalExecuted", "uint256 id", ({ id }) => ({ executed: id as bigint })],
   ["ProposalCanceled", "uint256 id", () => ({})],
   ["VotingPeriodSet", "uint256 old, uint256 now", ({ old }) => (old === 0n ? { isFirst: true } : {})],
+  ["TimelockChange", "address old, address now", ({ old }) => (old === ZeroAddress ? { isFirst: true } : {})],
   ["ProposalTransactionsUpdated", `${WHO}, ${CALLS}, string note`, () => ({ isEdit: true })],
   ["ProposalUpdated", `${WHO}, ${CALLS}, string description, string note`, () => ({ isEdit: true })],
 ];

@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { LogCursor, settledBefore } from "../../chain/log-cursor.ts";
+import { readStretchesBack } from "../../chain/logs.ts";
 import type { RawLog } from "../../chain/logs.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -58,11 +59,13 @@ export interface KnownLogs {
 
 export interface GovernorLog {
   read(block: Block, signal: AbortSignal): Promise<GovernorHistory>;
-  /** Another log, which reads again what lies in this block and later. */
-  reopen(since: bigint): GovernorLog;
-  /** Deletes the cache from which it began, if there is one. */
+  /** Reads the settled blocks from `since` on again, the newest first, and adds the events that were left out. It removes none. */
+  searchAgain(since: bigint, onFound: () => void, signal: AbortSignal): Promise<void>;
+  /** Deletes the cache from which the log began, if there is one. */
   forget?(): void;
 }
+
+const placeOf = ({ at }: GovernorEvent): string => `${at.blockNumber} ${at.index}`;
 
 /** Reads what a governor's events say up to a block, and keeps the settled ones for the next one. */
 export function createGovernorLog(
@@ -71,44 +74,31 @@ export function createGovernorLog(
   fromBlock: bigint,
   known?: KnownLogs,
 ): GovernorLog {
-  return continueLog(rpc, governor, fromBlock, {
-    next: known === undefined ? fromBlock : known.upTo.number + 1n,
-    kept: known?.logs.map(readEvent) ?? [],
-    anchor: known?.upTo ?? null,
-  });
-}
-
-interface Progress {
-  readonly next: bigint;
-  readonly kept: GovernorEvent[];
-  readonly anchor: KnownLogs["upTo"] | null;
-}
-
-function continueLog(
-  rpc: Pick<Rpc, "send" | "block">,
-  governor: Hex,
-  fromBlock: bigint,
-  progress: Progress,
-): GovernorLog {
   // All topics: an event that is not understood may announce a proposal.
   const query = { address: governor, topics: [] };
   /** What lies before it is not read again for as long as the anchor stands: a block that is not below any of those. */
-  let cursor = new LogCursor(progress.next);
-  let { kept, anchor } = progress;
+  let cursor = new LogCursor(known === undefined ? fromBlock : known.upTo.number + 1n);
+  let kept: GovernorEvent[] = known?.logs.map(readEvent) ?? [];
+  let anchor = known?.upTo ?? null;
   const holdsAt = async (block: Block, signal: AbortSignal): Promise<boolean> =>
     anchor !== null &&
     anchor.number <= block.number &&
     (await rpc.block(anchor.number, signal))?.hash === anchor.hash;
   return {
-    reopen(since) {
+    async searchAgain(since, onFound, signal) {
+      const events = kept;
+      const places = new Set(events.map(placeOf));
       const first = since > fromBlock ? since : fromBlock;
-      const next = first < cursor.next ? first : cursor.next;
 
-      return continueLog(rpc, governor, fromBlock, {
-        next,
-        kept: kept.filter(({ at }) => at.blockNumber < next),
-        anchor,
-      });
+      for await (const { logs } of readStretchesBack(rpc, query, first, cursor.next - 1n, signal)) {
+        const found = (await readEvents(logs, signal)).filter((event) => !places.has(placeOf(event)));
+        // After a deep reorganisation the log has begun anew, and `events` is no longer in use.
+        if (found.length === 0 || events !== kept) continue;
+
+        for (const event of found) events.push(event);
+        events.sort((a, b) => (isBefore(a.at, b.at) ? -1 : 1));
+        onFound();
+      }
     },
     async read(block, signal) {
       if (!(await holdsAt(block, signal))) [cursor, kept] = [new LogCursor(fromBlock), []];

@@ -53,6 +53,8 @@ const FAULTS: readonly (readonly [alert: string, Series])[] = [
   ["CannotAct", { 'breakwater_check_ok{check="head"}': "1x178 0x1" }],
   ["CannotAct", { 'breakwater_check_ok{check="sending"}': always(0) }],
   ["CannotAct", { 'breakwater_check_ok{check="store"}': always(0) }],
+  ["ProposalsUnguarded", { 'breakwater_check_ok{check="watch"}': always(0) }],
+  ["ProposalsUnguarded", { 'breakwater_check_ok{check="canceller"}': always(0) }],
   ["RoundsStalled", { breakwater_round: always(0) }],
   ["ReportsMissed", { breakwater_rounds_missed: "0x59 1x59 2x60" }],
   ["TooFewPeers", { breakwater_peers_connected: always(3) }],

@@ -227,7 +227,8 @@ describe("A node without a seat that watches a governor", () => {
     expect(await listener.hear("proposal.appeared", drain.id)).to.include({ class: "Strict" });
   });
 
-  it("finds a drain that the endpoint left out of the first reading, although nothing shows the gap", async () => {
+  it("finds a drain that the endpoint left out of the first reading, although it has lost older events by then", async () => {
+    await dao.proposeGrant();
     const drain = await dao.proposeDrain();
     const drainBlock = await connection.ethers.provider.getBlockNumber();
     await connection.networkHelpers.mine(300);
@@ -236,12 +237,19 @@ describe("A node without a seat that watches a governor", () => {
       method: "eth_getLogs",
       params: [{ address: dao.governor.target, fromBlock: "0x0" }],
     })) as { blockNumber: string }[];
-    let answer: unknown = logs.filter(({ blockNumber }) => Number(blockNumber) < drainBlock);
-    await start({ tamper: (method) => (method === "eth_getLogs" ? answer : undefined) });
+    let answer = logs.filter(({ blockNumber }) => Number(blockNumber) < drainBlock);
+    const tamper: Tamper = (method, [filter]) => {
+      if (method !== "eth_getLogs") return undefined;
+
+      const { fromBlock } = filter as { fromBlock: string };
+      return answer.filter(({ blockNumber }) => Number(blockNumber) >= Number(fromBlock));
+    };
+    await start({ tamper });
     await shows(drain, undefined);
 
-    answer = undefined;
+    answer = logs.filter(({ blockNumber }) => Number(blockNumber) === drainBlock);
     await listener.hear("proposal.appeared", drain.id);
+    expect((await readPage(node!)).votes).to.have.length(2);
   });
 
   it("takes an endpoint that is behind for no reorganisation, and tells of a real one", async () => {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { parseEther } from "ethers";
+import { parseEther, toQuantity } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
@@ -147,6 +147,21 @@ describe("A node without a seat that watches a governor with a canceller", () =>
     await shows(drain, "active");
     const [vote] = (await readPage(node!)).votes;
     expect([vote?.risk?.reason, vote?.isGateUnknown]).to.deep.equal(["awaiting-score", undefined]);
+  });
+
+  it("says that the gate is unknown where the endpoint leaves out all old logs without an error", async () => {
+    await install();
+    const fromBlock = toQuantity(1 + (await connection.ethers.provider.getBlockNumber()));
+    const drain = await dao.proposeDrain();
+    const tamper: Tamper = (method, [filter]) =>
+      method === "eth_getLogs"
+        ? connection.provider.request({ method, params: [{ ...(filter as object), fromBlock }] })
+        : undefined;
+    await start({ tamper });
+
+    expect((await listener.hear("proposal.appeared", drain.id)).text).to.contain(
+      "not known whether a risk gate",
+    );
   });
 
   it("alerts when a reorganisation replaces a cancellation by the execution", async () => {
