@@ -1,5 +1,6 @@
 import type { Block } from "../../chain/chain-reader.ts";
 import { settledBefore } from "../../chain/log-cursor.ts";
+import { isRefused } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
@@ -82,9 +83,9 @@ export class GapSearch {
   async #searchRecent(since: bigint, head: Block, signal: AbortSignal): Promise<void> {
     const { clock } = this.#deps;
     const isCovered = await this.#search(() => since, signal);
+    const isDeepDue = isCovered && clock.now() - this.#deepAt >= DEEP_EVERY_MS;
 
-    if (isCovered && clock.now() - this.#deepAt >= DEEP_EVERY_MS) {
-      await this.#search(() => this.#findDeepStart(head, signal), signal);
+    if (isDeepDue && (await this.#search(() => this.#findDeepStart(head, signal), signal))) {
       this.#deepAt = clock.now();
       this.#since = settledBefore(head.number);
     }
@@ -99,7 +100,7 @@ export class GapSearch {
     return head.number - (blocks > LEAST_DEEP_BLOCKS ? blocks : LEAST_DEEP_BLOCKS);
   }
 
-  /** Resolves with whether the search came to its end. Never rejects. */
+  /** Resolves with whether the search has reached its first block, or the oldest that the endpoint gives. Never rejects. */
   async #search(findStart: () => bigint | Promise<bigint>, signal: AbortSignal): Promise<boolean> {
     const onFound = (): void => {
       this.#hasFound = true;
@@ -111,6 +112,8 @@ export class GapSearch {
       await this.#events.searchAgain(await findStart(), onFound, signal);
       return true;
     } catch (error) {
+      if (isRefused(error)) return true;
+
       const fields = { event: "proposals.unsearched", reason: messageOf(error) };
       if (!signal.aborted)
         this.#deps.log.warn(fields, "A search for events that the endpoint left out has failed.");

@@ -1,5 +1,5 @@
 // Reads the risk gate of a DAO that keeps its own governor: a RiskCanceller in its timelock.
-import { id as hashOfText } from "ethers";
+import { ZeroHash, id as hashOfText } from "ethers";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { ChainError } from "../../chain/errors.ts";
 import type { RawLog } from "../../chain/logs.ts";
@@ -35,11 +35,19 @@ export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
     .flatMap(({ targets, calldatas }) => targets.filter((target, i) => isActivation(target, calldatas[i])));
 }
 
+/** Whether the events show that they lack a proposal, which may be the one that activated a canceller. */
+export function mayLackProposal({ isWhole, proposals, votes, executed }: GovernorHistory): boolean {
+  const known = new Set(proposals.map(({ id }) => id));
+  return !isWhole || votes.some(({ proposalId }) => !known.has(proposalId)) || !executed.isSubsetOf(known);
+}
+
+/** A timelock grants itself one of these when it is created: the first in version 5, the second in 4.9. */
+const ADMIN_ROLES: readonly string[] = [ZeroHash, hashOfText("TIMELOCK_ADMIN_ROLE")];
 const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
 
 /**
  * Everybody who was ever granted the role, the newest first. It takes one request.
- * Null where that fails, or lacks the role that a timelock grants itself at its creation.
+ * Null where that fails, or does not reach back to the timelock's creation.
  */
 export async function listHolders(
   timelock: Hex,
@@ -59,7 +67,7 @@ export async function listHolders(
       role,
       account: lowerHex(`0x${account.slice(-40)}`),
     }));
-    if (!grants.some(({ account }) => account === timelock)) return null;
+    if (!grants.some(({ role, account }) => account === timelock && ADMIN_ROLES.includes(role))) return null;
 
     return grants.flatMap(({ role, account }) => (role === CANCELLER_ROLE ? account : [])).toReversed();
   } catch (error) {

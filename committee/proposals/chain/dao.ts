@@ -8,7 +8,7 @@ import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
-import { CANCELLER_ROLE, findCanceller, listActivated, listHolders } from "./canceller.ts";
+import { CANCELLER_ROLE, findCanceller, listActivated, listHolders, mayLackProposal } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
@@ -105,11 +105,10 @@ async function readCanceller(
   const { governor, canceller: named } = config;
   const canceller = await findCanceller(governor, timelock, [named, ...listActivated(history)], at);
 
-  // The proposal that activated it may be among the events that were not read.
-  const mayBeEarlier = canceller === null && named === undefined && !history.isWhole;
+  const mayBeUnread = canceller === null && named === undefined && mayLackProposal(history);
   const hasRoles = async (address: Hex): Promise<boolean> =>
     (await readOptionalView(timelockAbi.at(address).hasRole(CANCELLER_ROLE, governor), at)) !== null;
-  if (!mayBeEarlier || timelock === null || !(await hasRoles(timelock)))
+  if (!mayBeUnread || timelock === null || !(await hasRoles(timelock)))
     return { canceller, isGateUnknown: false };
 
   let asked = askedHolders.get(config);

@@ -164,6 +164,22 @@ describe("A node without a seat that watches a governor with a canceller", () =>
     );
   });
 
+  it("finds it although the endpoint leaves out the proposal that activated it", async () => {
+    await install();
+    const [installation] = await dao.governor.queryFilter(dao.governor.filters.ProposalCreated());
+    const listLogs = async (params: readonly unknown[]): Promise<unknown> => {
+      const logs = (await connection.provider.request({ method: "eth_getLogs", params })) as {
+        blockNumber: string;
+      }[];
+      return logs.filter(({ blockNumber }) => Number(blockNumber) !== installation?.blockNumber);
+    };
+    await start({ tamper: (method, params) => (method === "eth_getLogs" ? listLogs(params) : undefined) });
+
+    const drain = await dao.proposeDrain();
+    await shows(drain, "pending");
+    expect((await readPage(node!)).votes[0]?.risk?.reason).to.equal("awaiting-score");
+  });
+
   it("alerts when a reorganisation replaces a cancellation by the execution", async () => {
     const { canceller } = await install();
     await start();
