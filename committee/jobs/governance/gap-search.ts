@@ -1,6 +1,5 @@
 import type { Block } from "../../chain/chain-reader.ts";
 import { settledBefore } from "../../chain/log-cursor.ts";
-import { isRefused } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
@@ -28,7 +27,7 @@ export class GapSearch {
   readonly #events: GovernorLog;
   readonly #deps: SearchDeps;
   #routineAt: number;
-  #deepAt = -Infinity;
+  #deep = { failures: 0, nextAt: -Infinity };
   /** The first block of the next routine search. */
   #since: bigint | null = null;
   #retries = { count: 0, nextAt: -Infinity };
@@ -81,13 +80,19 @@ export class GapSearch {
 
   /** The newest blocks come first and by themselves, because the endpoint may refuse older ones. */
   async #searchRecent(since: bigint, head: Block, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#deps;
-    const isCovered = await this.#search(() => since, signal);
-    const isDeepDue = isCovered && clock.now() - this.#deepAt >= DEEP_EVERY_MS;
+    const { clock, pollMs } = this.#deps;
+    await this.#search(() => since, signal);
 
-    if (isDeepDue && (await this.#search(() => this.#findDeepStart(head, signal), signal))) {
-      this.#deepAt = clock.now();
-      this.#since = settledBefore(head.number);
+    if (clock.now() >= this.#deep.nextAt) {
+      // No answer tells a passing failure from logs that are gone for good, so each failure doubles the pause.
+      const isDone = await this.#search(() => this.#findDeepStart(head, signal), signal);
+      const failures = isDone ? 0 : this.#deep.failures + 1;
+      const pauseMs = isDone
+        ? DEEP_EVERY_MS
+        : Math.min(2 ** (failures - 1) * ROUTINE_POLLS * pollMs, DEEP_EVERY_MS);
+
+      this.#deep = { failures, nextAt: clock.now() + pauseMs };
+      if (pauseMs === DEEP_EVERY_MS) this.#since = settledBefore(head.number);
     }
     this.#routineAt = clock.now();
   }
@@ -100,7 +105,7 @@ export class GapSearch {
     return head.number - (blocks > LEAST_DEEP_BLOCKS ? blocks : LEAST_DEEP_BLOCKS);
   }
 
-  /** Resolves with whether the search has reached its first block, or the oldest that the endpoint gives. Never rejects. */
+  /** Resolves with whether the search has reached its first block. Never rejects. */
   async #search(findStart: () => bigint | Promise<bigint>, signal: AbortSignal): Promise<boolean> {
     const onFound = (): void => {
       this.#hasFound = true;
@@ -112,8 +117,6 @@ export class GapSearch {
       await this.#events.searchAgain(await findStart(), onFound, signal);
       return true;
     } catch (error) {
-      if (isRefused(error)) return true;
-
       const fields = { event: "proposals.unsearched", reason: messageOf(error) };
       if (!signal.aborted)
         this.#deps.log.warn(fields, "A search for events that the endpoint left out has failed.");

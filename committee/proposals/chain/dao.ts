@@ -88,7 +88,7 @@ const HOLDERS_KEPT_S = 300n;
 
 const askedHolders = new WeakMap<
   GovernorConfig,
-  { readonly at: bigint; readonly holders: readonly Hex[] | null }
+  { readonly at: bigint; readonly holders: readonly Hex[]; readonly hasFailed: boolean }
 >();
 
 interface CancellerState {
@@ -113,17 +113,13 @@ async function readCanceller(
 
   let asked = askedHolders.get(config);
   if (asked === undefined || block.timestamp - asked.at >= HOLDERS_KEPT_S) {
-    asked = {
-      at: block.timestamp,
-      holders: (await listHolders(timelock, block.number, at)) ?? asked?.holders ?? null,
-    };
+    const holders = await listHolders(timelock, block.number, at);
+    asked = { at: block.timestamp, holders: holders ?? asked?.holders ?? [], hasFailed: holders === null };
     askedHolders.set(config, asked);
   }
 
-  return {
-    canceller: await findCanceller(governor, timelock, asked.holders ?? [], at),
-    isGateUnknown: asked.holders === null,
-  };
+  const holder = await findCanceller(governor, timelock, asked.holders, at);
+  return { canceller: holder, isGateUnknown: holder === null && asked.hasFailed };
 }
 
 /** Null for what does not answer, and for the zero address. */

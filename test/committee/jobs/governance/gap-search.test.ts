@@ -85,7 +85,7 @@ describe("GapSearch", () => {
   it("repeats a deep search that has failed with the next routine one", async () => {
     const { chain, passFiveMinutes } = await aLogWithGap([199_000n]);
 
-    chain.fail = (from) => (from < 199_900n ? new ChainError("NO_ENDPOINT", "No endpoint answers.") : null);
+    chain.fail = (from) => (from < 199_900n ? new ChainError("RPC_REFUSED", "Internal error.") : null);
     expect(await passFiveMinutes()).to.deep.equal([]);
     expect(chain.warnings).to.equal(1);
 
@@ -93,11 +93,13 @@ describe("GapSearch", () => {
     expect(await passFiveMinutes()).to.deep.equal([199_000n]);
   });
 
-  it("searches as far back as the endpoint keeps logs, and takes its refusal there for no failure", async () => {
+  it("searches as far back as the endpoint keeps logs, and goes deep ever less often", async () => {
     const { chain, passFiveMinutes } = await aLogWithGap([150_000n, 199_500n]);
     chain.fail = (from) => (from < chain.head - 1_000n ? new ChainError("RPC_REFUSED", "Pruned.") : null);
 
     expect(await passFiveMinutes()).to.deep.equal([199_500n]);
-    expect(chain.warnings).to.equal(0);
+
+    for (let i = 0; i < 11; i++) await passFiveMinutes();
+    expect(chain.warnings, "after 5, 10, 20 and 40 minutes").to.equal(4);
   });
 });
