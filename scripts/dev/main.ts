@@ -27,7 +27,7 @@ const QUIET_S = 10 * 86_400;
 const TICK_MS = 1_000;
 
 const PROPOSAL_FILE = "proposal.txt";
-const PROPOSAL = "# Lower the LTV of LINK\nLINK's LTV to 62 % if its score is below 30 %\n";
+const PROPOSAL = "# Raise the LTV of LINK\nLINK's LTV to 67 % if its score is below 30 %\n";
 
 /** Runs the local system until a signal ends it, or a node does. */
 export async function main(ports: Ports): Promise<void> {

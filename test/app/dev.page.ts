@@ -108,10 +108,10 @@ describe("A visitor of breakwater dev", function () {
       .and.to.contain("Not known yet:")
       .and.to.match(/Proposed as \d+/);
     await open("Votes");
-    await see("Lower the LTV of LINK");
+    await see("Raise the LTV of LINK");
     await press("Skip to the vote's next stage");
     await see("has opened.");
-    await page.getByRole("link", { name: /^Low risk “Lower the LTV of LINK/ }).waitFor();
+    await page.getByRole("link", { name: /^Low risk “Raise the LTV of LINK/ }).waitFor();
     await page.getByText("Ended votes (2)").click();
     await drain.scrollIntoViewIfNeeded();
     expect(await drain.textContent()).to.contain("Defeated: 20,000 votes short");
