@@ -263,7 +263,7 @@ describe("A node without a seat that watches a governor", () => {
     await shows(drain, "queued");
 
     const before = await connection.networkHelpers.takeSnapshot();
-    const earlier = await connection.provider.request({
+    const earlier: unknown = await connection.provider.request({
       method: "eth_getBlockByNumber",
       params: ["latest", false],
     });
