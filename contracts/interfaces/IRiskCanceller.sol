@@ -33,9 +33,10 @@ interface IRiskCanceller {
     /// @notice A proposal missed the quorum of its class, and its operation was removed from the timelock.
     event ProposalCancelled(uint256 indexed proposalId, bytes32 operationId, uint256 votes, uint256 quorumRequired);
 
-    /// @notice Gates the proposals whose snapshot is more than one voting delay away: the present delay or that at the
-    /// deployment, whichever is longer. Only the timelock may call it, in the proposal that grants `CANCELLER_ROLE`. To
-    /// switch the gate on again after a revocation, call it before the role is granted.
+    /// @notice Switches the gate on for future proposals: those whose voting snapshot is later than now plus the voting
+    /// delay. If the governor's delay was longer when this contract was deployed, that longer delay is used. Only the
+    /// timelock may call it, in the proposal that grants `CANCELLER_ROLE`. To switch the gate on again after a
+    /// revocation, call it before the role is granted.
     function activate() external;
 
     /// @notice Fixes a proposal's class by the oracle's present score. Anybody may call it once the vote has begun, until

@@ -109,7 +109,7 @@ const CANCELLER: Keys = {
 
 export const CANCELLER_SECTION: Section = {
   heading: "An existing governor",
-  introduction: `These optional keys serve [a DAO that keeps its own governor](../../deployments/README.md#keep-your-own-governor). A file cannot
+  introduction: `These optional keys are for [a DAO that keeps its own governor](../../deployments/README.md#keep-your-own-governor). A parameter file cannot
 have both \`canceller\` and \`governance\`. Only \`risk\` and \`fromBlock\` can be changed after the deployment.`,
   keys: CANCELLER,
 };
