@@ -92,9 +92,7 @@ function Page(feed: Feed) {
       </header>
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
-        {player === null && <Account />}
         <Trouble {...feed} />
-        {shownPage === "" && <p class="about">{about}</p>}
         {player?.run.head != null && (
           <p class="small soft">
             {player.run.isOver
@@ -107,7 +105,10 @@ function Page(feed: Feed) {
         <Content {...feed} page={shownPage} id={shownPage === page ? id : ""} isCrisis={isCrisis} />
         {shownPage === "markets" && id === "" && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>
-      {shownPage !== "" && <footer class="soft">{about}</footer>}
+      <footer class="soft">
+        {player === null && <Account />}
+        <p>{about}</p>
+      </footer>
     </>
   );
 }
