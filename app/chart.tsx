@@ -87,7 +87,7 @@ function Canvas(plot: Plot) {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     let erase: (() => void) | null | undefined;
-    import("./plot.js").then(
+    import("./plot.ts").then(
       ({ draw }) => {
         if (erase !== null && element.current !== null) erase = draw(element.current, plot);
       },

@@ -36,7 +36,9 @@ export interface Player {
 export type Past = Omit<HistoryState, "marketId">;
 
 const ANSWER_MS = 8_000;
-const SILENT = "The node has not answered.";
+export const SILENT = "The node has not answered.";
+/** From here on a chain has stopped, whatever its pace. */
+export const OLD_BLOCK_S = 600;
 
 /** By how many seconds the node's clock is ahead of this one, by its last answer. */
 let ahead = 0;

@@ -80,6 +80,11 @@ const WITH_YEAR = new Intl.DateTimeFormat("en-GB", { ...PART, year: "numeric", t
 /** `9 Mar 2020, 23:30 UTC` of unix seconds. */
 export const moment = (seconds: number): string => `${WITH_YEAR.format(new Date(seconds * 1000))} UTC`;
 
+const DATE = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeZone: "UTC" });
+
+/** `9 Mar 2020` of unix seconds. */
+export const day = (seconds: number): string => DATE.format(seconds * 1000);
+
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;

@@ -2,13 +2,12 @@ import { render } from "preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Account } from "./account.tsx";
-import { useNode, useRun } from "./feeds.ts";
-import type { Feed } from "./feeds.ts";
+import { OLD_BLOCK_S, useNode, useRun } from "./feeds.ts";
+import type { Feed, Shown } from "./feeds.ts";
 import { span, utc } from "./format.ts";
-import { Loans } from "./loan.tsx";
+import type { LoanScreen } from "./loan/screen.tsx";
 import { Markets } from "./markets.tsx";
 import { TrackRecord } from "./record.tsx";
-import { RunLoans } from "./replay-loans.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
 import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
@@ -72,6 +71,11 @@ function Page(feed: Feed) {
   const home = isSeatless ? (pages[0]?.[0] ?? "alerts") : "";
   const shownPage = (page === "vote" && hasVotes) || pages.some(([path]) => path === page) ? page : home;
   const place = shownPage === "vote" ? "" : shownPage;
+  // A loan's view tells what concerns the loan itself, so general alerts leave the first screen to it.
+  const isLoanFirst = shownPage === "loan" && player === null && feed.state !== null;
+  const content = (
+    <Content {...feed} page={shownPage} id={shownPage === page ? id : ""} isCrisis={isCrisis} />
+  );
   return (
     <>
       <a class="skip" href="#main" onClick={skip}>
@@ -92,6 +96,7 @@ function Page(feed: Feed) {
       </header>
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
+        {isLoanFirst && content}
         <Trouble {...feed} />
         {player?.run.head != null && (
           <p class="small soft">
@@ -102,7 +107,7 @@ function Page(feed: Feed) {
           </p>
         )}
         <TripwireAlerts tripwires={feed.state?.tripwires} />
-        <Content {...feed} page={shownPage} id={shownPage === page ? id : ""} isCrisis={isCrisis} />
+        {!isLoanFirst && content}
         {shownPage === "markets" && id === "" && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>
       <footer class="soft">
@@ -134,8 +139,7 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "markets":
       return <Markets {...shown} id={id} />;
     case "loan":
-      if (feed.player !== null) return <RunLoans state={state} player={feed.player} id={id} />;
-      return <Loans {...shown} address={id} />;
+      return <MyLoan {...shown} id={id} />;
     case "alerts":
       return <AlertsPage tripwires={state.tripwires} />;
     case "record":
@@ -144,6 +148,22 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
       if (feed.player?.run.hours[0]?.incident !== undefined) return <Incident {...feed.player} />;
       return isCrisis ? <Story {...shown} /> : <Votes {...shown} />;
   }
+}
+
+/** Its code is loaded on the first visit, so that a voter on a slow phone does not wait for it. */
+function MyLoan(props: Shown & { readonly id: string }) {
+  const [loaded, setLoaded] = useState<{ readonly LoanScreen: typeof LoanScreen } | "failed" | null>(null);
+
+  useEffect(() => {
+    import("./loan/screen.tsx").then(setLoaded, () => {
+      setLoaded("failed");
+    });
+  }, []);
+
+  if (loaded === "failed")
+    return <Alert>"My loan" could not be loaded from the node. Reload the page.</Alert>;
+
+  return loaded && <loaded.LoanScreen {...props} />;
 }
 
 function Waiting({ trouble, player }: Pick<Feed, "trouble" | "player">) {
@@ -161,9 +181,6 @@ function Waiting({ trouble, player }: Pick<Feed, "trouble" | "player">) {
     </section>
   );
 }
-
-/** From here on a chain has stopped, whatever its pace. */
-const OLD_BLOCK_S = 600;
 
 const Alert = ({ children }: { readonly children: ComponentChildren }) => (
   <p class="trouble" role="alert">

@@ -1,7 +1,8 @@
 import { RISK_NAMES, sentence } from "../committee/lib/words.ts";
 import type { MarketState, PageState } from "../committee/page/types.ts";
+import { AssetMark } from "./asset-mark.tsx";
 import { currentScoreOf, isAtRisk, levelInWords, stopOf } from "./at-risk.ts";
-import { chanceOf, exactly, price, span, titleOf, withNames } from "./format.ts";
+import { chanceOf, exactly, isAddress, price, span, titleOf, withNames } from "./format.ts";
 
 type Props = Pick<PageState, "markets" | "committee"> & { readonly now: number };
 
@@ -61,7 +62,10 @@ function Row({
   return (
     <tr>
       <th scope="row">
-        <a href={`#/markets/${encodeURIComponent(id)}`}>{withNames(name, {})}</a>
+        <a href={`#/markets/${encodeURIComponent(id)}`}>
+          {!isAddress(name) && <AssetMark name={name} />}
+          {withNames(name, {})}
+        </a>
         {priceUsd != null && <span class="small soft">{price(priceUsd)}</span>}
         {stop != null && <span class="badge Strict">{stop}</span>}
       </th>

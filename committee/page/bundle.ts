@@ -16,18 +16,18 @@ export type Shows = "node" | "run";
 export async function bundlePage(shows: Shows): Promise<Files> {
   // Only a node's page checks scores, and `npm start` does not install the runtime for that.
   const runtime = shows === "node" ? [["/onnxruntime.wasm", readRuntime] as const] : [];
-  const checker = shows === "node" && { checker: "check/worker.ts" };
 
   const packed = readPacked(shows);
   if (packed !== null) return new Map([...packed, ...runtime]);
 
-  const entryPoints = { main: "main.tsx", plot: "plot.ts", style: "style.css", ...checker };
   const index = (await readFile(join(APP, "index.html"), "utf8")).replace("SHOWS", shows);
   return new Map([
     ["/", () => Promise.resolve(Buffer.from(index))] as const,
     ["/icon.svg", () => readFile(join(APP, "icon.svg"))] as const,
     ...runtime,
-    ...(await bundleSources(entryPoints)),
+    ...(await bundleSources({ main: "main.tsx", style: "style.css" })),
+    // Apart, so that the first view does not wait for parts that it shares with the worker.
+    ...(shows === "node" ? await bundleSources({ checker: "check/worker.ts" }) : []),
   ]);
 }
 
@@ -37,14 +37,16 @@ export const BUNDLE_OPTIONS = {
   outdir: APP,
   bundle: true,
   format: "esm",
+  // Charts, "My loan" and the file for a Safe are loaded when they are first needed.
+  splitting: true,
   minify: true,
   write: false,
   target: "es2022",
   legalComments: "none",
   logLevel: "silent",
   alias: { "node:crypto": "./check/crypto.ts" },
-  // ONNX Runtime asks for the first two only where it runs on Node. The third is loaded with the first chart.
-  external: ["module", "worker_threads", "./plot.js"],
+  // ONNX Runtime asks for these only where it runs on Node.
+  external: ["module", "worker_threads"],
 } satisfies BuildOptions;
 
 /** @param entryPoints sources in app/, by the names of their bundles */

@@ -13,7 +13,6 @@ export interface SeatlessPageDeps extends LoanRouteDeps {
   };
   /** As the public may see them. */
   readonly checks: () => readonly HealthCheck[];
-  readonly tripwires?: () => PageState["tripwires"];
   readonly watched?: () => WatchedVotes | undefined;
 }
 

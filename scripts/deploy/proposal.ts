@@ -13,10 +13,10 @@ import { addressOf, callOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
 import { explainWith } from "./record.ts";
-import { forSafe } from "./safe-file.ts";
+import { forSafe } from "../../committee/lib/safe-file.ts";
 import { argumentsOf } from "./timelock.ts";
 
-export { checksumOf } from "./safe-file.ts";
+export { checksumOf } from "../../committee/lib/safe-file.ts";
 
 /** Leaves room for what governors and Safes do around the calls (EIP-7825: 16.8M gas). */
 const GAS_OF_A_PROPOSAL = 15_500_000;

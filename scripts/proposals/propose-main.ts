@@ -13,7 +13,7 @@ import { RISK_CLASSES } from "../../committee/page/types.ts";
 import { openChain } from "../command-line/chain.ts";
 import { claimFile } from "../command-line/claim.ts";
 import * as sending from "../deploy/chain.ts";
-import { forSafe } from "../deploy/safe-file.ts";
+import { forSafe } from "../../committee/lib/safe-file.ts";
 import { callsFor } from "./calls.ts";
 import type { ProposeOptions } from "./commands.ts";
 import { assertOutcome } from "./reserve.ts";

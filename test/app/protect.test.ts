@@ -2,11 +2,12 @@ import { expect } from "chai";
 import { MaxUint256, toBeHex } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { encodeClearing, encodeRevocation } from "../../app/protect-calls.ts";
-import { clear, protect } from "../../app/protect.ts";
+import { YEAR, encodeClearing, encodeRevocation } from "../../app/loan/protect-calls.ts";
+import { clear, protect } from "../../app/loan/protect.ts";
 import { isRefusal, mayBeRefusal } from "../../app/refusal.ts";
-import { planOne, planProtection, writeSafeFile } from "../../app/safe-batch.ts";
-import type { Batch } from "../../app/safe-batch.ts";
+import { planOne, planProtection } from "../../app/loan/safe-batch.ts";
+import type { Batch } from "../../app/loan/safe-batch.ts";
+import { writeSafeFile } from "../../app/loan/safe-file.ts";
 import { sentenceOf } from "../../app/wallet.ts";
 import type { Sending, Transaction } from "../../app/wallet.ts";
 import { readPoolView } from "../committee/page/aLoanView.ts";
@@ -51,6 +52,10 @@ describe("Changing a protection, on the real Aave", function () {
   });
 
   const read = async (who?: string) => (await readPoolView(kept, {}, who)).protection!;
+  const chooseOffered = async (who?: string) => ({
+    ...(await read(who)).offer!,
+    expiry: (await kept.time.latest()) + YEAR,
+  });
   const locate = (owner: string) => ({
     owner: owner.toLowerCase(),
     pool: kept.pool,
@@ -69,7 +74,7 @@ describe("Changing a protection, on the real Aave", function () {
     return { chainId: 31_337, wallet: { request }, onSent: () => undefined };
   }
   const tryProtecting = async (sending: Sending): Promise<string> =>
-    protect(locate(kept.borrower.address), (await read()).offer!, sending).then(() => "done", sentenceOf);
+    protect(locate(kept.borrower.address), await chooseOffered(), sending).then(() => "done", sentenceOf);
 
   it("asks for no transaction after a permit was declined", async () => {
     const asked: string[] = [];
@@ -151,7 +156,7 @@ describe("Changing a protection, on the real Aave", function () {
       aave.pool.interface.encodeFunctionData("borrow", [tokens.USDC, 10n ** 9n, 2, 0, owner]),
     );
 
-    await execute(planProtection(place, (await read(owner)).offer!, time));
+    await execute(planProtection(place, await chooseOffered(owner)));
     expect((await read(owner)).isProtected).to.equal(true);
 
     await kept.deleverager.disable(tokens.LINK);

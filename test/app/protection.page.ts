@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { MaxUint256, id, zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import type { Page } from "playwright-core";
-import { SELECTORS } from "../../app/protect.ts";
+import { SELECTORS } from "../../app/loan/protect-calls.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { RunningNode } from "../../committee/node/node.ts";
 import type { KeeperState } from "../../committee/jobs/deleverager/state.ts";

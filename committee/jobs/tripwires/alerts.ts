@@ -4,7 +4,8 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
-import { GAP_RULES } from "./rules.ts";
+import { GAP_RULES, marketOf as marketPriceOf } from "./rules.ts";
+import type { Watched } from "./survey.ts";
 import type { AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
@@ -16,6 +17,8 @@ interface AlertDeps extends Pick<ChainDeps, "config" | "log" | "metrics" | "cloc
 /** One rule on one asset, from its first trip until it has been quiet for a while. */
 interface Episode {
   alert: AlertState;
+  /** Its last trip. */
+  finding: Finding;
   /** Unix seconds of its last trip. */
   lastAt: number;
   readonly told: Set<Outcome["kind"]>;
@@ -57,7 +60,7 @@ export class Alerts {
   }
 
   get all(): readonly AlertState[] {
-    return [...this.#ended, ...[...this.#active.values()].map(({ alert }) => alert)];
+    return [...this.#ended, ...[...this.#active.values()].map(describeActive)];
   }
 
   /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */
@@ -73,6 +76,7 @@ export class Alerts {
       // A trip that was in doubt, and is no longer, is news.
       const isNews = running === undefined || (running.alert.mode === "alert" && finding.mode === "act");
       const episode = isNews ? this.#begin(finding, now, marketOf(finding.asset)) : running;
+      episode.finding = finding;
       episode.lastAt = now;
       this.#active.set(key, episode);
     }
@@ -148,7 +152,7 @@ export class Alerts {
     metrics.count("breakwater_tripwire_alerts_total", { rule, mode });
     metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
     this.#tell("tripwire.tripped", alert, `${alert.sentence} ${alert.outcome} ${liftOf(alert)}`);
-    return { alert, lastAt: now, told: new Set(finding.answer ? [finding.answer.kind] : []) };
+    return { alert, finding, lastAt: now, told: new Set(finding.answer ? [finding.answer.kind] : []) };
   }
 
   /** Says that a pool or one of its assets cannot be judged, once: silence must not pass for calm. */
@@ -180,16 +184,36 @@ const describeDoubt = ({ name, rivals }: Finding): string =>
     : `The sources cannot tell whether the price of ${name} is wrong, or that of ${rivals.join(" and ")}. `;
 
 /** If the gap comes from a feed, the blind assets on that feed are mispriced too, and no rule will say so. */
-function describeBlindNeighbours({ watcher, asset, rule, rivals }: Finding): string {
-  if (!GAP_RULES.includes(rule) || rivals.length > 0) return "";
+function listBlindNeighbours({ watcher, asset, rule, rivals }: Finding): readonly Watched[] {
+  if (!GAP_RULES.includes(rule) || rivals.length > 0) return [];
 
   const feeds = watcher.feedsOf(asset);
-  const names = watcher.survey.assets
+
+  return watcher.survey.assets
     .filter((one) => one.asset !== asset && watcher.isBlind(one.asset))
-    .filter((one) => feeds.size > 0 && watcher.feedsOf(one.asset).isSupersetOf(feeds))
-    .map(({ name }) => name);
+    .filter((one) => feeds.size > 0 && watcher.feedsOf(one.asset).isSupersetOf(feeds));
+}
+
+function describeBlindNeighbours(finding: Finding): string {
+  const names = listBlindNeighbours(finding).map(({ name }) => name);
 
   return names.length === 0 ? "" : ` Check the blind assets that the same feed prices: ${names.join(", ")}.`;
+}
+
+/** An alert's sentence keeps the prices of its first trip. Borrowers need those of now. */
+function describeActive({ alert, finding }: Episode): AlertState {
+  const { watcher, asset, rule, trip } = finding;
+  const reading = watcher.seriesOf(asset, rule).at(-1);
+  const blindAssets = listBlindNeighbours(finding).map((one) => one.asset);
+  const active = { ...alert, ...(blindAssets.length > 0 && { blindAssets }) };
+  if (reading?.price === undefined || !(rule === "price-jump" || GAP_RULES.includes(rule))) return active;
+
+  const referenceUsd =
+    rule === "price-jump" ? trip.expected : marketPriceOf(reading, watcher.plan.limitsOf(asset));
+
+  return Number.isFinite(referenceUsd)
+    ? { ...active, prices: { poolUsd: reading.price, referenceUsd, at: reading.at } }
+    : active;
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;

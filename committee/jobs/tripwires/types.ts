@@ -40,4 +40,16 @@ export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"
   readonly isFrozen: boolean;
   /** The calls with which the DAO lifts a freeze. */
   readonly lift: readonly string[];
+  /** Of an active alert by a rule on prices, at the newest reading. Absent where no source gives a reference price. */
+  readonly prices?: AlertPrices;
+  /** Of an active alert: the assets that the same feed prices, and that no rule can judge. */
+  readonly blindAssets?: readonly Hex[];
+}
+
+export interface AlertPrices {
+  readonly poolUsd: number;
+  /** The market's price. After a `price-jump` it is the price before the jump, because a pump moves exchanges too. */
+  readonly referenceUsd: number;
+  /** Unix seconds. */
+  readonly at: number;
 }

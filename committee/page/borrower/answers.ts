@@ -1,3 +1,4 @@
+import type { Block } from "../../chain/chain-reader.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { PoolConfig } from "../../config.ts";
 import { deleveragerAbi } from "../../lib/abi.ts";
@@ -10,15 +11,20 @@ import { readView } from "../../chain/views.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { describeStoppage } from "../../jobs/deleverager/service.ts";
 import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
+import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import { refuse } from "../report.ts";
 import { createPoolReader, describeAavePool } from "./loans.ts";
 import type { AtBlock, Judge } from "./loans.ts";
 import type { BorrowerState } from "./types.ts";
 
-/** All answers within this time are read at one block, and each address once. */
-const SPELL_MS = 15_000;
-/** Addresses that are read in a spell. More would take the endpoints from the rounds. */
-const MOST_ADDRESSES = 10;
+/** However many ask, the newest block is looked up once in this time. */
+const HEAD_MS = 500;
+/** An address is read anew after this time at the latest, and is forgotten if nobody has asked about it for so long. */
+const KEPT_MS = 15_000;
+/** Addresses that are followed at once. More would take the endpoints from the rounds. */
+const MOST_ADDRESSES = 20;
+/** The followed addresses share one reading in this time, so each of them waits longer when there are many. */
+const READING_MS = KEPT_MS / MOST_ADDRESSES;
 const LONGEST_MS = 45_000;
 
 /** All that "My loan" needs. None of it takes a seat on a committee. */
@@ -34,6 +40,7 @@ export interface LoanRouteDeps {
   /** The node's own. */
   readonly keeper?: LoanKeeper | undefined;
   readonly checks?: () => readonly HealthCheck[];
+  readonly tripwires?: () => TripwiresState | undefined;
 }
 
 /** While this check fails, the keeper and the page may both be looking at the past. One endpoint of two may be down without that. */
@@ -52,41 +59,96 @@ function gateKeeper({ keeper, checks }: LoanRouteDeps): LoanKeeper | undefined {
 
 /** What a node knows of loans besides the chain. */
 interface Knowledge<More> {
-  /** Once for each spell; null while the node has nothing to say. */
+  /** Once for each reading; null while the node has nothing to say. */
   readonly read: () => Promise<More | null>;
   readonly createJudge: (entry: PoolConfig) => Judge<AtBlock & More>;
 }
 
-/** Answers GET /api/loan. */
+/** The last reading of an address. */
+interface Followed {
+  /** Tells the block and the alerts that it was read with. */
+  readonly basis: string;
+  readonly answer: Promise<BorrowerState | null>;
+  /** Milliseconds, like the next. */
+  readonly readAt: number;
+  askedAt: number;
+  isPending: boolean;
+}
+
+/** Answers GET /api/loan. An address is read once a block, however many ask about it. */
 export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowledge: Knowledge<More>) {
-  const { config, rpc, clock } = deps;
+  const { clock } = deps;
+  const readHead = createHeadReader(deps);
+  const readAnswer = createAnswerReader(deps, knowledge);
+  const followed = new Map<Hex, Followed>();
+
+  const isDue = ({ basis, readAt, isPending }: Followed, newest: string): boolean =>
+    !isPending && clock.now() - readAt >= (basis === newest ? KEPT_MS : READING_MS * followed.size);
+
+  return async (query: URLSearchParams): Promise<BorrowerState | null> => {
+    const asked = query.get("address");
+    if (!isHex(asked, 20))
+      return refuse("Name an address, 0x and 40 hexadecimal digits: /api/loan?address=ADDRESS.");
+
+    const address = lowerHex(asked);
+    const head = await readHead();
+    const alerts = deps.tripwires?.()?.alerts.filter(({ isActive }) => isActive) ?? [];
+    const basis = JSON.stringify([head.hash, alerts]);
+    const now = clock.now();
+
+    for (const [other, { askedAt, isPending }] of followed)
+      if (!isPending && now - askedAt >= KEPT_MS) followed.delete(other);
+
+    const last = followed.get(address);
+    if (last === undefined && followed.size >= MOST_ADDRESSES)
+      return refuse("This node is asked about many loans. Try again in a few seconds.");
+
+    if (last !== undefined && !isDue(last, basis)) {
+      last.askedAt = now;
+      return last.answer;
+    }
+
+    const answer = readAnswer(address, head, alerts).finally(() => (next.isPending = false));
+    const next: Followed = { basis, answer, readAt: now, askedAt: now, isPending: true };
+    followed.set(address, next);
+
+    return answer;
+  };
+}
+
+function createHeadReader({ rpc, clock }: LoanRouteDeps): () => Promise<Block> {
+  let last: { readonly head: Promise<Block>; until: number } | null = null;
+
+  return () => {
+    if (last !== null && clock.now() < last.until) return last.head;
+
+    const head = rpc.head(AbortSignal.timeout(KEPT_MS)).finally(() => (next.until = clock.now() + HEAD_MS));
+    const next = { head, until: Infinity };
+    last = next;
+
+    return head;
+  };
+}
+
+function createAnswerReader<More extends object>(deps: LoanRouteDeps, knowledge: Knowledge<More>) {
+  const { config, rpc } = deps;
   const source = { ...deps, keeper: gateKeeper(deps), deleverager: config.deleverager?.address };
   const listReaders = createReaderList(config, (entry) =>
     createPoolReader(entry, source, knowledge.createJudge(entry)),
   );
 
-  const readMoment = async () => {
+  return async (
+    address: Hex,
+    head: Block,
+    alerts: TripwiresState["alerts"],
+  ): Promise<BorrowerState | null> => {
     const signal = AbortSignal.timeout(LONGEST_MS);
-    const [more, head] = await Promise.all([knowledge.read(), rpc.head(signal)]);
+    const more = await knowledge.read();
     if (more === null) return null;
 
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
-    const moment = { ...more, time: Number(head.timestamp), block: Number(head.number), at };
-
-    return { moment, readers: await listReaders(moment) };
-  };
-  const begin = () => ({
-    endsAt: clock.now() + SPELL_MS,
-    reading: readMoment(),
-    answers: new Map<Hex, Promise<BorrowerState | null>>(),
-  });
-  let spell: ReturnType<typeof begin> | null = null;
-
-  const readAnswer = async (address: Hex, reading: ReturnType<typeof readMoment>) => {
-    const found = await reading;
-    if (found === null) return null;
-
-    const { moment, readers } = found;
+    const moment = { ...more, time: Number(head.timestamp), block: Number(head.number), at, alerts };
+    const readers = await listReaders(moment);
     const pools = await Promise.all(readers.map((read) => read(address, moment)));
 
     return {
@@ -95,23 +157,6 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
       block: moment.block,
       pools: pools.map((pool) => ({ ...pool, words: PROTOCOLS[pool.protocol].words })),
     };
-  };
-
-  return async (query: URLSearchParams): Promise<BorrowerState | null> => {
-    const asked = query.get("address");
-    if (!isHex(asked, 20))
-      return refuse("Name an address, 0x and 40 hexadecimal digits: /api/loan?address=ADDRESS.");
-    const address = lowerHex(asked);
-
-    if (spell === null || clock.now() >= spell.endsAt) spell = begin();
-    const { reading, answers } = spell;
-    if (!answers.has(address) && answers.size >= MOST_ADDRESSES)
-      return refuse("This node is asked about many loans. Try again in a few seconds.");
-
-    const answer = answers.get(address) ?? readAnswer(address, reading);
-    answers.set(address, answer);
-
-    return answer;
   };
 }
 

@@ -8,7 +8,10 @@ export const sumUsd = (stakes: readonly Stake[]): number => stakes.reduce((sum, 
 
 /** What holdings may be worth together and still be dust. Without a trigger it is the most that any terms allow. */
 export const computeDustUsd = (debts: readonly Stake[], lowTriggerBps = Infinity): number =>
-  sumUsd(debts) * Math.min(MOST_OF_DEBT, MOST_OF_MARGIN * (lowTriggerBps / 100_00 - 1));
+  computeDustLimitUsd(sumUsd(debts), lowTriggerBps);
+
+export const computeDustLimitUsd = (debtUsd: number, healthBps: number): number =>
+  debtUsd * Math.min(MOST_OF_DEBT, MOST_OF_MARGIN * (healthBps / 100_00 - 1));
 
 /** The smallest holdings, as many as stay within the limit together. */
 export function pickDust<Held extends Stake>(stakes: readonly Held[], limitUsd: number): Held[] {

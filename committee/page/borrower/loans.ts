@@ -7,6 +7,8 @@ import type { Logger } from "../../lib/logger.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
 import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
+import type { AlertState } from "../../jobs/tripwires/types.ts";
+import { findAlarm } from "./alarm.ts";
 import { createLoanHistoryReader } from "./history.ts";
 import { openJournal } from "./journal.ts";
 import { positionOf } from "./position.ts";
@@ -19,6 +21,8 @@ export interface AtBlock {
   readonly block: number;
   readonly time: number;
   readonly at: PinnedRpc;
+  /** Of the node's tripwires. */
+  readonly alerts?: readonly AlertState[];
 }
 
 /** Says of an address's loans what the pool does not. */
@@ -64,7 +68,15 @@ export function createPoolReader<Moment extends AtBlock>(
         ...one,
         stopped: await PROTOCOLS[protocol].stopOf(pool, one.asset, moment.at),
       }));
-      return { loan, priced, state: { ...position, ...tell(position), assets: await Promise.all(assets) } };
+      const state: LoanState = { ...position, ...tell(position), assets: await Promise.all(assets) };
+      const alarm = findAlarm(loan, priced, {
+        ...moment,
+        pool,
+        countsInUsd: PROTOCOLS[protocol].countsInUsd,
+      });
+
+      // The models forecast a fall from the price that the tripwire doubts.
+      return { loan, priced, state: alarm === null ? state : { ...state, chance: null, alarm } };
     });
     return Promise.all(loans);
   };

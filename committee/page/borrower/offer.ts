@@ -3,7 +3,7 @@ import type { Loan } from "../../pool/loan.ts";
 import type { Priced } from "../../pool/reader.ts";
 import { suggestBounds } from "../../jobs/deleverager/terms.ts";
 import { computeDustUsd, pickDust } from "./dust.ts";
-import { outlookOf } from "./outlook.ts";
+import { computeOutlook, extractBasis } from "./outlook.ts";
 import type { Stakes } from "./stakes.ts";
 import type { Offer } from "./types.ts";
 
@@ -42,7 +42,8 @@ export function suggestOffer(
       debts.every(({ token }) => looksLikeDollar(token)) &&
       !weighty.every(({ token }) => looksLikeDollar(token)),
   });
-  const outlook = bounds && outlookOf(loan, priced, weighty, bounds);
+  const basis = extractBasis(loan, priced, weighty);
+  const outlook = bounds && computeOutlook(basis, bounds);
   if (bounds === null || outlook === null) return null;
 
   return {
@@ -50,5 +51,6 @@ export function suggestOffer(
     collaterals: taken.map(({ asset, aToken, name }) => ({ asset, aToken, name })),
     debts: repaid.map(({ asset }) => asset),
     outlook,
+    basis,
   };
 }

@@ -57,7 +57,8 @@ export async function readProtection(
   const keepers = await readKeepers({ terms, ...cover }, found, stakes, question, deps);
   const state = { deleverager, terms, ...cover, ...keepers };
 
-  return { ...state, isProtected: isProtected(state) };
+  // Keepers go by the pool's prices, so they do not see a fall that the pool misses.
+  return { ...state, isProtected: found.state.alarm === undefined && isProtected(state) };
 }
 
 type Cover = Pick<ProtectionState, "obstacles" | "outlook" | "offer" | "clearings">;

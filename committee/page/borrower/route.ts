@@ -14,13 +14,16 @@ import type { AtBlock, Judge } from "./loans.ts";
 import type { Position } from "./position.ts";
 import { votesOnLoan } from "./votes.ts";
 
-/** The block that answers are read at for a while. */
+/** The block that an answer is read at. */
 interface Moment extends AtBlock {
   readonly votes: readonly VoteState[];
 }
 
-export type BorrowerDeps = Pick<LoanRouteDeps, "keeper" | "checks"> &
+export type BorrowerDeps = Pick<LoanRouteDeps, "keeper" | "checks" | "tripwires"> &
   Pick<NodeDeps, "config" | "rpc" | "store" | "log" | "clock" | "model" | "contexts">;
+
+/** Loans are read at every block. The list of votes costs more to read, and is kept for this long. */
+const VOTES_MS = 10_000;
 
 /** Answers GET /api/loan on a member's node, which knows forecasts and votes. */
 export function createBorrowerReader(
@@ -28,9 +31,15 @@ export function createBorrowerReader(
   readState: () => Promise<Pick<PageState, "votes"> | null>,
 ) {
   const readForecasts = createForecastReader(deps);
+  let known: { readonly votes: readonly VoteState[]; readonly until: number } | null = null;
+
   const read = async () => {
-    const state = await readState();
-    return state && { votes: state.votes };
+    if (known === null || deps.clock.now() >= known.until) {
+      const state = await readState();
+      known = state && { votes: state.votes, until: deps.clock.now() + VOTES_MS };
+    }
+
+    return known && { votes: known.votes };
   };
 
   return createLoanRoute(deps, { read, createJudge: (entry) => judgeOf(entry, deps, readForecasts) });

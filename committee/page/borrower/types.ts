@@ -1,11 +1,12 @@
 import type { PoolConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Health, ProtocolWords, Stop } from "../../pool/protocol.ts";
+import type { RuleName } from "../../jobs/tripwires/rules.ts";
 import type { Reason } from "../../jobs/deleverager/reasons.ts";
 import type { KeeperService } from "../../jobs/deleverager/service.ts";
 import type { Bounds, ScoreRange, Terms } from "../../jobs/deleverager/terms.ts";
 
-/** What GET /api/loan?address=ADDRESS answers: the loans of one address, read at a block of the last seconds. */
+/** What GET /api/loan?address=ADDRESS answers: the loans of one address, read at the newest block or one just before it. */
 export interface BorrowerState {
   readonly address: Hex;
   readonly time: number;
@@ -32,12 +33,26 @@ export interface LoanState {
   readonly assets: readonly LoanAsset[];
   /** By how much all collateral but dollars must fall together for health 1; null where no such fall reaches it. */
   readonly fallBps: number | null;
-  /** The chance of that fall; null where it is not known. */
+  /** The chance of that fall; null where it is not known, and while there is an `alarm`. */
   readonly chance: FallChance | null;
   /** What the figures leave out, or why one is missing, a sentence each. */
   readonly doubts: readonly string[];
   /** Proposals that may still be executed. */
   readonly votes: readonly VoteOnLoan[];
+  /** Set while a tripwire is active on one of its assets. The figures above go by the pool's prices all the same. */
+  readonly alarm?: LoanAlarm;
+}
+
+export interface LoanAlarm {
+  readonly assets: readonly AlarmedAsset[];
+  /** The loan at the reference prices; null where one of `assets` has none. */
+  readonly atReference: { readonly health: number; readonly debtUsd: number } | null;
+}
+
+export interface AlarmedAsset extends Pick<LoanAsset, "asset" | "name"> {
+  readonly rule: RuleName;
+  /** What the tripwire takes the asset to be worth; null where it cannot tell, or has not looked lately. */
+  readonly referenceUsd: number | null;
 }
 
 export interface LoanAsset {
@@ -85,7 +100,7 @@ export interface ProtectionState {
   readonly outlook: Outlook | null;
   /** Null where no terms would leave the loan alone at today's prices. */
   readonly offer: Offer | null;
-  /** Terms stand, nothing blocks them, and this node's keeper would repay. Absent only in older recordings. */
+  /** Terms stand, nothing blocks them, the loan has no `alarm`, and this node's keeper would repay. Absent only in older recordings. */
   readonly isProtected?: boolean;
   /**
    * What this node's keeper says of the standing terms, or of the offered ones where none stand. Absent where the node runs
@@ -175,6 +190,27 @@ export interface Offer extends Bounds {
   readonly outlook: Outlook;
   /** What would be left under these terms. Absent in older recordings. */
   readonly obstacles?: readonly Obstacle[];
+  /** For the outlook under other terms. Absent in older recordings. */
+  readonly basis?: OutlookBasis;
+}
+
+/** All of a loan that its outlook depends on. */
+export interface OutlookBasis {
+  readonly assets: readonly {
+    readonly name: string;
+    readonly priceUsd: number;
+    readonly isDollar: boolean;
+    /** The collateral's value times its liquidation threshold. */
+    readonly backingUsd: number;
+    readonly debtUsd: number;
+  }[];
+  /** The collaterals that a keeper may take. `threshold` and `bonus` are ratios such as 0.83 and 1.05. */
+  readonly takeable: readonly {
+    readonly usd: number;
+    readonly threshold: number;
+    readonly bonus: number;
+    readonly score: Outlook["score"];
+  }[];
 }
 
 /** One figure at today's trigger, and at the lowest and the highest that a score can give. */

@@ -97,7 +97,7 @@ async function writeBundles(write: Write): Promise<readonly ThirdPartyUse[]> {
     }
   }
 
-  const entryPoints = findFiles("app/{.,check,dev}/*.{ts,tsx,css}").map((file) => join(ROOT, file));
+  const entryPoints = findFiles("app/{.,check,dev,loan}/*.{ts,tsx,css}").map((file) => join(ROOT, file));
   const { metafile } = await build({ ...BUNDLE_OPTIONS, entryPoints, metafile: true });
   await stop();
 

@@ -1,6 +1,7 @@
-import type { Offer } from "../committee/page/borrower/types.ts";
-import { word } from "./wallet.ts";
-import type { Transaction } from "./wallet.ts";
+import type { Bounds } from "../../committee/jobs/deleverager/terms.ts";
+import type { Offer } from "../../committee/page/borrower/types.ts";
+import { word } from "../wallet.ts";
+import type { Transaction } from "../wallet.ts";
 
 /** What is asked of the deleverager, the pool and its aTokens. */
 export const SELECTORS = {
@@ -27,6 +28,19 @@ export interface Place {
   readonly deleverager: string;
 }
 
+/** The terms that the owner signs. */
+export interface ChosenTerms extends Bounds, Pick<Offer, "collaterals" | "debts"> {
+  /** Their last second. */
+  readonly expiry: number;
+}
+
+/** A loan has to keep this multiple of the room between 1 and its highest trigger; a preset has 1.25 or more. */
+const LEAST_ROOM = 1.1;
+
+/** In bps. Under a higher trigger, a small move of a price would let keepers sell collateral. */
+export const computeHighestTrigger = (health: number): number =>
+  Math.floor(1e4 * (1 + (health - 1) / LEAST_ROOM));
+
 export const YEAR = 365 * 86_400;
 /** Interest and top-ups add to a collateral. The terms alone say what may be taken. */
 export const UNLIMITED = 2n ** 256n - 1n;
@@ -44,10 +58,8 @@ const encodeCall = (to: string, name: Name, words: readonly Word[]): Transaction
 });
 
 /** `IDeleverager.Terms` in words, as `termsOf` answers them behind its first. */
-export function listTermWords(
-  { collaterals, debts, lowTriggerBps, highTriggerBps, maxFeeBps }: Offer,
-  expiry: number,
-): Word[] {
+export function listTermWords(terms: ChosenTerms): Word[] {
+  const { collaterals, debts, lowTriggerBps, highTriggerBps, maxFeeBps, expiry } = terms;
   const held = [collaterals.length, ...collaterals.map(({ asset }) => asset)];
   const head = [6 * 32, (6 + held.length) * 32, lowTriggerBps, highTriggerBps, maxFeeBps, expiry];
 

@@ -1,6 +1,7 @@
-import type { Obstacle } from "../committee/page/borrower/types.ts";
-import { blocks } from "../committee/page/borrower/verdict.ts";
-import { listNames, withNames } from "./format.ts";
+import type { Clearing, Obstacle } from "../../committee/page/borrower/types.ts";
+import { blocks } from "../../committee/page/borrower/verdict.ts";
+import { healthInWords, listNames, usd, withNames } from "../format.ts";
+import type { ClearingView, Statement } from "./types.ts";
 
 type Sentences = Readonly<Record<Obstacle["reason"], (names: string, is: string) => string>>;
 
@@ -44,7 +45,7 @@ function describeObstacle(obstacle: Obstacle): string {
 }
 
 /** A note on an asset that blocks anyway would only confuse. */
-export function Obstacles({ obstacles }: { readonly obstacles: readonly Obstacle[] }) {
+export function describeObstacles(obstacles: readonly Obstacle[]): Record<"problems" | "notes", Statement[]> {
   const blocking = obstacles.filter(blocks);
   const blockers = blocking.flatMap(({ names }) => names);
   const notes = obstacles
@@ -52,16 +53,52 @@ export function Obstacles({ obstacles }: { readonly obstacles: readonly Obstacle
     .map((note) => ({ ...note, names: note.names.filter((name) => !blockers.includes(name)) }))
     .filter(({ names }) => names.length > 0);
 
-  return (
-    <>
-      {[...blocking, ...notes].map((obstacle) => (
-        <p
-          key={`${obstacle.reason} ${String(obstacle.isBlocking)}`}
-          class={blocks(obstacle) ? "problem" : "note"}
-        >
-          {withNames(describeObstacle(obstacle), {})}
-        </p>
-      ))}
-    </>
-  );
+  const say = (obstacle: Obstacle): string => withNames(describeObstacle(obstacle), {});
+
+  return {
+    problems: blocking.map((obstacle) => ({ text: say(obstacle), kind: "problem" })),
+    notes: notes.map((obstacle) => ({ text: say(obstacle), kind: "note" })),
+  };
+}
+
+const REFUSALS: Readonly<Record<NonNullable<Clearing["refusal"]>, (after: string) => string>> = {
+  Paused: () => "Aave refuses that while the asset is paused.",
+  LtvZeroFirst: () => "Aave refuses that until the collateral with an LTV of 0 is gone.",
+  Liquidatable: () => "The loan could be liquidated without it. Repay or add other collateral first.",
+  Due: (after) =>
+    `The health would fall to ${after}, which is too near a sale or a liquidation. Repay or add other collateral first.`,
+};
+
+/** For each collateral in a keeper's way, what it does to switch it off, or why that is not offered. */
+export const describeClearings = (clearings: readonly Clearing[]): ClearingView[] =>
+  clearings
+    .filter(({ refusal, isNeeded }) => refusal === null || isNeeded)
+    .map((clearing) => ({
+      clearing,
+      name: withNames(clearing.name, {}),
+      effect: describeClearing(clearing),
+    }));
+
+function describeClearing({
+  name,
+  collateralUsd,
+  isNeeded,
+  health,
+  healthAfter,
+  refusal,
+}: Clearing): Statement {
+  const asset = withNames(name, {});
+  const after = healthInWords(healthAfter);
+  if (refusal !== null)
+    return { text: `${asset} cannot be switched off as collateral here. ${REFUSALS[refusal](after)}` };
+
+  const worth = collateralUsd < 0.01 ? "less than USD 0.01" : usd(collateralUsd);
+  const step = [0.001, 0.01].find((bound) => health - healthAfter < bound);
+  const loss =
+    step === undefined ? `falls from ${healthInWords(health)} to ${after}` : `falls by less than ${step}`;
+
+  return {
+    lead: isNeeded ? `To get ${asset} out of the way,` : `If you want ${asset} out of the way,`,
+    text: `switch it off as collateral. It is worth ${worth} and stays yours, but no longer backs the loan: the health ${loss}.`,
+  };
 }

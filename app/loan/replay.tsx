@@ -1,8 +1,9 @@
-import type { Twins } from "../scripts/demo/recording.ts";
-import { Borrower } from "./borrower.tsx";
-import type { Player, Shown } from "./feeds.ts";
-import { usd, utc } from "./format.ts";
-import type { Run } from "./run.ts";
+import type { Twins } from "../../scripts/demo/recording.ts";
+import type { Player, Shown } from "../feeds.ts";
+import { usd, utc } from "../format.ts";
+import type { Run } from "../run.ts";
+import { LoanList } from "./loans.tsx";
+import { describeLoans } from "./view.ts";
 
 type Recorded = Run["loans"][number]["loans"][number];
 
@@ -56,7 +57,17 @@ export function RunLoans({
       {loan === undefined ? (
         <p>The run has not read this loan at this hour.</p>
       ) : (
-        <Borrower {...loan.view} state={state} changing={null} isBehind={false} />
+        <LoanList
+          {...describeLoans({
+            answer: loan.view,
+            state,
+            now: hour,
+            trouble: null,
+            isBehind: false,
+            isRun: true,
+          })}
+          owner={null}
+        />
       )}
     </>
   );

@@ -1,7 +1,7 @@
-import type { Clearing, Offer } from "../committee/page/borrower/types.ts";
+import type { Clearing, Offer } from "../../committee/page/borrower/types.ts";
 import {
   UNLIMITED,
-  YEAR,
+  computeHighestTrigger,
   encode,
   encodeApproval,
   encodeClearing,
@@ -9,16 +9,12 @@ import {
   encodeRevocation,
   listTermWords,
 } from "./protect-calls.ts";
-import type { Name, Place, Word } from "./protect-calls.ts";
-import { mayBeRefusal } from "./refusal.ts";
-import { BallotError, Replaced, connect, read, send, sentenceOf, word } from "./wallet.ts";
-import type { Provider, Sending, Transaction } from "./wallet.ts";
-
-export { SELECTORS } from "./protect-calls.ts";
+import type { ChosenTerms, Name, Place, Word } from "./protect-calls.ts";
+import { mayBeRefusal } from "../refusal.ts";
+import { BallotError, Replaced, connect, read, send, sentenceOf, word } from "../wallet.ts";
+import type { Provider, Sending, Transaction } from "../wallet.ts";
 
 const HOUR = 3_600;
-/** A loan has to keep this multiple of the room between 1 and its highest trigger; an offer has 1.25 or more. */
-const LEAST_ROOM = 1.1;
 
 /** The words of an answer through the wallet's own endpoint; none where it does not answer. */
 async function ask(wallet: Provider, to: string, name: Name, ...args: readonly Word[]): Promise<bigint[]> {
@@ -34,15 +30,15 @@ async function connectOwner({ owner }: Place, sending: Sending): Promise<void> {
 /** The node's figures are some seconds old, and a person may take minutes to sign. */
 async function assertRoom(
   { owner, pool }: Place,
-  { highTriggerBps }: Offer,
+  { highTriggerBps }: ChosenTerms,
   wallet: Provider,
 ): Promise<void> {
   const [, , , , , health] = await ask(wallet, pool, "getUserAccountData(address)", owner);
   if (health === undefined)
     throw new BallotError("Your wallet could not read the loan's health, so this was not sent.");
-  if (Number(health) / 1e18 - 1 < LEAST_ROOM * (highTriggerBps / 1e4 - 1))
+  if (highTriggerBps > computeHighestTrigger(Number(health) / 1e18))
     throw new BallotError(
-      "The loan has lost health since it was read, and these terms could sell collateral at once. They were not sent: look again for new ones.",
+      "The loan has lost health since it was read, and these terms could sell collateral at once. They were not sent: choose lower triggers.",
     );
 }
 
@@ -145,27 +141,27 @@ export async function headOf(wallet: Provider): Promise<{ readonly block: number
 }
 
 /**
- * Sets the offer's terms for a year: in one transaction where the wallet signs permits, else with an approval for each
+ * Sets the terms: in one transaction where the wallet signs permits, else with an approval for each
  * collateral. The terms go first, since an approval would wake earlier ones.
  */
-export async function protect(place: Place, offer: Offer, sending: Sending): Promise<void> {
+export async function protect(place: Place, chosen: ChosenTerms, sending: Sending): Promise<void> {
   const { owner, deleverager } = place;
   const { wallet } = sending;
   await connectOwner(place, sending);
-  await assertRoom(place, offer, wallet);
+  await assertRoom(place, chosen, wallet);
 
   const { time } = await headOf(wallet);
-  const terms = listTermWords(offer, time + YEAR);
+  const terms = listTermWords(chosen);
   const allowances = await Promise.all(
-    offer.collaterals.map(({ aToken }) => readAllowance(aToken, place, wallet)),
+    chosen.collaterals.map(({ aToken }) => readAllowance(aToken, place, wallet)),
   );
-  const lacking = offer.collaterals.filter((_, i) => allowances[i] !== UNLIMITED);
+  const lacking = chosen.collaterals.filter((_, i) => allowances[i] !== UNLIMITED);
 
   const signed = await signPermits(lacking, time + HOUR, place, sending);
   const tried = { from: owner, ...encodeProtection(place, terms, signed) };
   // A token that was renamed takes no permit under its present name.
   const permits = (await read(wallet, tried)) === null ? [] : signed;
-  await assertRoom(place, offer, wallet);
+  await assertRoom(place, chosen, wallet);
 
   const isDone = async () => {
     const standing = await ask(wallet, deleverager, "termsOf(address)", owner);
@@ -179,7 +175,7 @@ export async function protect(place: Place, offer: Offer, sending: Sending): Pro
 
   try {
     for (const { aToken } of permits.length > 0 ? [] : lacking) {
-      await assertRoom(place, offer, wallet);
+      await assertRoom(place, chosen, wallet);
       await approve(aToken, place, sending);
     }
   } catch (error) {
@@ -232,7 +228,7 @@ export async function clear(place: Place, clearing: Clearing, sending: Sending):
   if (health === undefined)
     throw new BallotError("Your wallet could not read the loan's health, so this was not sent.");
   if (Number(health) / 1e18 - (clearing.health - clearing.healthAfter) < clearing.leastHealth)
-    throw new BallotError("The loan has lost health since it was read. Nothing was sent: look again.");
+    throw new BallotError("The loan has lost health since it was read. Nothing was sent.");
 
   const transaction = encodeClearing(place, clearing.asset);
   const tried = { from: owner, ...transaction };

@@ -1,0 +1,90 @@
+import { Status, WalletChoice } from "../sending.tsx";
+import { CopyBatch } from "./copy-batch.tsx";
+import type { Acting } from "./owner-actions.tsx";
+import { Explanation, Statements } from "./parts.tsx";
+import { encodeClearing, encodeRevocation } from "./protect-calls.ts";
+import { clear, revoke } from "./protect.ts";
+import { planOne } from "./safe-batch.ts";
+import type { ClearingView } from "./types.ts";
+
+export interface Editing {
+  /** Opens or closes the form for terms. */
+  readonly onEdit: (isOpen: boolean) => void;
+}
+
+export function ProtectionButtons(props: Acting & Editing & { readonly isEditing: boolean }) {
+  const { place, offer, canEnd, button, news, isOwner, isEditing, onEdit } = props;
+  const isFormOpen = isEditing && offer !== null;
+
+  return (
+    <>
+      <div class="buttons">
+        {offer !== null && (
+          <button
+            type="button"
+            class={offer.isNeeded && !isFormOpen ? "" : "quiet"}
+            aria-expanded={isFormOpen}
+            onClick={() => {
+              onEdit(!isFormOpen);
+            }}
+          >
+            {offer.button}
+          </button>
+        )}
+        {canEnd &&
+          button(
+            "End the protection",
+            "The protection has ended.",
+            (sending) => revoke(place, sending),
+            "quiet",
+          )}
+      </div>
+      {isOwner && canEnd && !isFormOpen && <WalletChoice />}
+      {!isFormOpen && <Status news={news} />}
+    </>
+  );
+}
+
+export const EndBatch = ({ canEnd, place }: Acting) =>
+  canEnd ? <CopyBatch {...place} batch={planOne("End the protection", encodeRevocation(place))} /> : null;
+
+/** The collaterals that block the protection stay in sight. Those that only could be switched off are folded away. */
+export function Clearings({ isNeeded, ...acting }: Acting & { readonly isNeeded: boolean }) {
+  const shown = acting.clearings
+    .filter(({ clearing }) => clearing.isNeeded === isNeeded)
+    .map((view) => <OneClearing key={view.clearing.asset} {...acting} view={view} />);
+  if (shown.length === 0) return null;
+
+  return isNeeded ? (
+    <section class="panel">{shown}</section>
+  ) : (
+    <Explanation title="Switch a collateral off" statements={[]}>
+      {shown}
+    </Explanation>
+  );
+}
+
+function OneClearing({
+  view: { clearing, name, effect },
+  place,
+  button,
+}: Acting & { readonly view: ClearingView }) {
+  const what = `Switch ${name} off as collateral`;
+
+  return (
+    <div class="clearing">
+      <Statements of={[effect]} />
+      {clearing.refusal === null && (
+        <>
+          {button(
+            what,
+            `${name} is no collateral now.`,
+            (sending) => clear(place, clearing, sending),
+            "quiet",
+          )}
+          <CopyBatch {...place} batch={planOne(what, encodeClearing(place, clearing.asset))} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+import { useSending } from "../sending.tsx";
+import type { Sending } from "../wallet.ts";
+import { useWallet } from "../wallets.ts";
+import { headOf } from "./protect.ts";
+import type { ProtectionActions } from "./types.ts";
+
+/** Whose loan the page shows, and what it needs to change the protection. */
+export interface Owner {
+  readonly owner: string;
+  readonly chainId: number;
+  /** Of the block at which the loan was read. */
+  readonly time: number;
+  /** The node has not read the last change yet. */
+  readonly isBehind: boolean;
+  /** The chain has changed up to this block, which the node may not have read yet. */
+  readonly onChanged: (block: number) => void;
+}
+
+export type Acting = NonNullable<ReturnType<typeof useOwnerActions>>;
+
+type Action = (sending: Sending) => Promise<void>;
+
+/** Buttons that only the wallet of the loan's owner gets, and what became of the last click. Null where nothing can be changed. */
+export function useOwnerActions(owner: Owner | null, actions: ProtectionActions | null) {
+  const { news, isBusy, start } = useSending(owner?.chainId ?? 0);
+  const { account } = useWallet();
+  if (owner === null || actions === null) return null;
+
+  const isOwner = account?.toLowerCase() === owner.owner;
+  const button = (name: string, done: string, action: Action, tone = "") =>
+    start !== null &&
+    isOwner && (
+      <button
+        type="button"
+        class={tone}
+        disabled={isBusy || owner.isBehind}
+        onClick={() => {
+          start((sending) => change(action, sending, owner.onChanged).then(() => done));
+        }}
+      >
+        {name}
+      </button>
+    );
+
+  const place = { ...owner, pool: actions.pool, deleverager: actions.deleverager };
+
+  return { ...actions, place, news, isOwner, button };
+}
+
+/** Whatever was sent, and however it ended, the page waits for the node to read it. */
+async function change(action: Action, sending: Sending, onChanged: Owner["onChanged"]): Promise<void> {
+  const sent = { any: false };
+  const onSent = () => {
+    sent.any = true;
+    sending.onSent();
+  };
+
+  try {
+    await action({ ...sending, onSent });
+  } finally {
+    if (sent.any) onChanged((await headOf(sending.wallet).catch(() => ({ block: 0 }))).block);
+  }
+}

@@ -1,0 +1,165 @@
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { triggerInWords } from "../format.ts";
+import { Status, WalletChoice } from "../sending.tsx";
+import type { Sending } from "../wallet.ts";
+import type { Editing } from "./actions.tsx";
+import { CopyBatch } from "./copy-batch.tsx";
+import type { Acting } from "./owner-actions.tsx";
+import { Costs, Explanation, Gauge, Statements } from "./parts.tsx";
+import { protect } from "./protect.ts";
+import { HOW_IT_WORKS } from "./protection.ts";
+import { planProtection } from "./safe-batch.ts";
+import { describeTerms, listPresets, suggestTerms } from "./terms.ts";
+import type { Preview, TypedTerms } from "./terms.ts";
+import type { OfferView } from "./types.ts";
+
+const FIELDS = [
+  ["low", "Trigger, calm market"],
+  ["high", "Trigger, high risk"],
+  ["fee", "Highest fee, %"],
+  ["until", "Valid until"],
+] as const;
+
+const FOR_WHOM =
+  "Protection is for borrowers who are away when prices fall: in a study of past prices they mostly gained by it. Borrowers who watch their loan and have cash to repay it lost by it, because it sells collateral that may rebound.";
+
+/** It keeps what is typed while no terms can be offered, for example while the node is silent. */
+export function TermsForm(props: Acting & Editing) {
+  const { offer, place } = props;
+  const [opened] = useState(
+    () =>
+      offer && { presets: listPresets(offer.suggested), typed: suggestTerms(offer.suggested, place.time) },
+  );
+  const [typed, setTyped] = useState(opened?.typed);
+
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.parentElement?.scrollIntoView();
+  }, []);
+
+  if (offer === null || opened === null || typed === undefined) return null;
+
+  const { faults, warnings, preview } = describeTerms(typed, offer, place.time);
+
+  return (
+    <section class="panel terms-form">
+      <h2 ref={heading} tabIndex={-1}>
+        Choose the terms
+      </h2>
+      <div class="presets" role="group" aria-label="Presets">
+        {opened.presets.map(({ name, fields }) => (
+          <button
+            key={name}
+            type="button"
+            class="quiet"
+            aria-pressed={fields.low === typed.low && fields.high === typed.high && fields.fee === typed.fee}
+            onClick={() => {
+              setTyped({ ...typed, ...fields });
+            }}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+      <div class="fields">
+        {FIELDS.map(([field, label]) => (
+          <TermField
+            key={field}
+            field={field}
+            label={label}
+            value={typed[field]}
+            fault={faults[field]}
+            onType={(value) => {
+              setTyped({ ...typed, [field]: value });
+            }}
+          />
+        ))}
+      </div>
+      {preview !== null && (
+        <>
+          <p aria-live="polite">{preview.start}</p>
+          {preview.gauge !== null && <Gauge {...preview.gauge} />}
+          <Costs of={preview.costs} />
+        </>
+      )}
+      <Statements of={warnings} />
+      <Statements of={HOW_IT_WORKS.map((statement) => ({ ...statement, kind: "soft" }))} />
+      <Signing {...props} offer={offer} preview={preview} />
+    </section>
+  );
+}
+
+interface FieldProps {
+  readonly field: keyof TypedTerms;
+  readonly label: string;
+  readonly value: string;
+  readonly fault: string | undefined;
+  readonly onType: (value: string) => void;
+}
+
+function TermField({ field, label, value, fault, onType }: FieldProps) {
+  const id = useId();
+
+  return (
+    <>
+      <label>
+        {label}
+        <input
+          {...(field === "until" ? { type: "date" } : { inputMode: "decimal" })}
+          value={value}
+          aria-invalid={fault !== undefined}
+          aria-describedby={fault === undefined ? undefined : id}
+          onInput={(event) => {
+            onType(event.currentTarget.value);
+          }}
+        />
+      </label>
+      {fault !== undefined && (
+        <p id={id} class="problem" role="alert">
+          <b>{label}:</b> {fault}
+        </p>
+      )}
+    </>
+  );
+}
+
+type SigningProps = Acting & Editing & { readonly offer: OfferView; readonly preview: Preview | null };
+
+function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps) {
+  if (preview === null) return <Status news={news} otherwise="Correct the marked values before you sign." />;
+
+  const { terms, statements } = preview;
+  const sign = async (sending: Sending): Promise<void> => {
+    await protect(place, terms, sending);
+    onEdit(false);
+  };
+
+  return (
+    <>
+      <p class="soft">
+        You grant an unlimited allowance on the collateral. It can be used only under these terms, and you can
+        end them at any time.
+      </p>
+      {isOwner ? (
+        <WalletChoice />
+      ) : (
+        <p class="note">
+          Only the loan's owner can sign. Connect its wallet, or take the transactions from here.
+        </p>
+      )}
+      {button("Sign and protect", "The terms are set.", sign)}
+      <Status news={news} />
+      <div>
+        <Explanation title="When repaying begins" statements={statements} />
+        <Explanation title="Is it for you?" statements={[{ text: FOR_WHOM }]} />
+        <CopyBatch {...place} batch={planProtection(place, terms)}>
+          <p class="doubt">
+            Nothing checks the loan again when these are executed. Look here first: at a health below{" "}
+            {triggerInWords(terms.highTriggerBps)} these terms could sell collateral at once.
+          </p>
+        </CopyBatch>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,142 @@
+import type { Clearing, Offer } from "../../committee/page/borrower/types.ts";
+
+/** All that "My loan" states. `describeLoans` makes it, and the components only draw it. */
+export interface LoansView {
+  /** What stands above the loans: pools that could not be read. */
+  readonly warnings: readonly Statement[];
+  /** The least healthy first. */
+  readonly loans: readonly LoanView[];
+  readonly emptyPools: readonly EmptyPoolView[];
+  readonly asOf: string;
+}
+
+export interface LoanView {
+  readonly key: string;
+  readonly verdict: Verdict;
+  /** What the borrower should do. */
+  readonly advice: string;
+  /** The figures are of a reading that may no longer hold. */
+  readonly isOutdated: boolean;
+  /** At the pool's prices. */
+  readonly health: Figure;
+  /** Only while a tripwire doubts one of the loan's prices. */
+  readonly referenceHealth: Figure | null;
+  readonly liquidationPrice: Figure;
+  readonly gauge: GaugeView | null;
+  readonly protection: ProtectionView;
+  /** What applies now, and is therefore never folded away. */
+  readonly warnings: readonly Statement[];
+  readonly holdings: readonly Holding[];
+  readonly chance: ChanceView | null;
+  readonly topics: readonly Topic[];
+}
+
+/** A pool in which the address owes nothing. Its terms may still stand. */
+export interface EmptyPoolView {
+  readonly key: string;
+  readonly sentence: string;
+  readonly protection: ProtectionView | null;
+  readonly topics: readonly Topic[];
+}
+
+/** As the style sheet names them: green, amber, red and unknown. */
+export type Tone = "Low" | "Elevated" | "Strict" | "none";
+
+export interface Verdict {
+  readonly tone: Tone;
+  readonly sentence: string;
+}
+
+export interface Figure {
+  readonly label: string;
+  readonly value: string;
+  readonly caption: string;
+  /** The asset whose mark stands beside the value. */
+  readonly asset?: string;
+}
+
+export interface Statement {
+  /** Stands first, in bold. */
+  readonly lead?: string;
+  /** Where the lead links to. */
+  readonly href?: string;
+  readonly text: string;
+  readonly kind?: "problem" | "doubt" | "note" | "soft";
+}
+
+/** An explanation that opens on demand. */
+export interface Topic {
+  readonly title: string;
+  /** Its result in a few words, which stays in sight. */
+  readonly gist?: string;
+  readonly statements: readonly Statement[];
+  readonly costs?: readonly Cost[];
+}
+
+export interface Cost {
+  readonly who: string;
+  readonly repaid: string;
+  readonly cost: string;
+}
+
+export interface Holding {
+  readonly side: "Collateral" | "Debt";
+  readonly name: string;
+  readonly value: string;
+}
+
+export interface ChanceView {
+  readonly title: string;
+  readonly day: string;
+  readonly threeDays: string;
+}
+
+export interface GaugeView {
+  /** Places on the scale, from 0 to 1. */
+  readonly needle: number;
+  /** The narrowest first. */
+  readonly zones: readonly {
+    readonly kind: "lost" | "repaid" | "rising";
+    readonly end: number;
+    readonly label: string;
+  }[];
+}
+
+export interface ProtectionView extends Verdict {
+  readonly isProtected: boolean;
+  /** When repaying begins, or the first thing that prevents it. */
+  readonly detail: string | null;
+  /** Null where the page can change nothing. */
+  readonly actions: ProtectionActions | null;
+}
+
+export interface ProtectionActions {
+  readonly pool: string;
+  readonly deleverager: string;
+  readonly canEnd: boolean;
+  readonly offer: OfferView | null;
+  readonly clearings: readonly ClearingView[];
+}
+
+/** What the form for terms starts from. */
+export interface OfferView {
+  readonly button: string;
+  /** The loan has no terms, or needs new ones. */
+  readonly isNeeded: boolean;
+  readonly suggested: Offer;
+  readonly health: number;
+  /** What would keep keepers from the loan under new terms too. */
+  readonly warnings: readonly Statement[];
+}
+
+export interface ClearingView {
+  readonly clearing: Clearing;
+  readonly name: string;
+  readonly effect: Statement;
+}
+
+/** What one subject adds to a loan's view. */
+export interface Part {
+  readonly warnings: readonly Statement[];
+  readonly topics: readonly Topic[];
+}

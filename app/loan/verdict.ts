@@ -1,0 +1,128 @@
+import type { LoanAlarm, LoanState } from "../../committee/page/borrower/types.ts";
+import { listNames, usd, withNames } from "../format.ts";
+import type { ProtectionPart } from "./protection.ts";
+import { isHarmless } from "./topics.ts";
+import type { Verdict } from "./types.ts";
+import type { Context } from "./view.ts";
+
+/** Chances within three days from which the page warns. */
+const ELEVATED_BPS = 1_00;
+const HIGH_BPS = 10_00;
+/** Below this health the advice names the repayment that would reach it. */
+const ADVISED_HEALTH = 1.1;
+
+/** Answers "Is my loan safe?". Green needs everything to be known. */
+export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdict {
+  const { health, chance, votes, alarm } = loan;
+
+  if (outdated !== null) return { tone: "none", sentence: "Whether it is safe is not known now." };
+  if (health === null) return { tone: "none", sentence: "Its health is unknown." };
+  if (health < 1) return { tone: "Strict", sentence: "It can be liquidated now." };
+  if (alarm !== undefined) return judgeAlarm(alarm);
+  if (votes.some(({ after }) => after?.isDue))
+    return { tone: "Strict", sentence: "A proposal would let it be liquidated." };
+
+  const standing = "It cannot be liquidated now.";
+  if (state.seatless !== undefined)
+    return { tone: "none", sentence: `${standing} This node makes no forecasts.` };
+  if (chance === null) return { tone: "none", sentence: `${standing} Its chance of liquidation is unknown.` };
+
+  const worst = chance.threeDaysBps ?? chance.dayBps;
+  if (worst >= HIGH_BPS || chance.bound === "at least")
+    return { tone: "Strict", sentence: "It is in danger." };
+  if (worst >= ELEVATED_BPS) return { tone: "Elevated", sentence: "It is at some risk." };
+
+  const isKnown =
+    loan.doubts.length === 0 &&
+    chance.threeDaysBps !== null &&
+    chance.models === chance.members &&
+    votes.every((effect) => isHarmless(effect, health, state.votes)) &&
+    loan.assets.every(({ stopped }) => stopped !== null && stopped !== "paused");
+
+  return isKnown
+    ? { tone: "Low", sentence: "A liquidation is unlikely in the next three days." }
+    : { tone: "none", sentence: `${standing} Some risks are unknown.` };
+}
+
+const nameAssets = ({ assets }: LoanAlarm): string =>
+  withNames(listNames(assets.map(({ name }) => name)), {});
+
+function judgeAlarm(alarm: LoanAlarm): Verdict {
+  const isOfSupply = alarm.assets.every(({ rule }) => rule === "supply-jump" || rule === "backing-short");
+  const cause = isOfSupply
+    ? `${nameAssets(alarm)} may not be backed`
+    : `the pool's price of ${nameAssets(alarm)} is in doubt`;
+  const health = alarm.atReference?.health;
+
+  if (health === undefined) return { tone: "Strict", sentence: `It may be in danger: ${cause}.` };
+
+  return health < ADVISED_HEALTH
+    ? { tone: "Strict", sentence: `It is in danger: ${cause}.` }
+    : { tone: "Elevated", sentence: `It needs watching: ${cause}.` };
+}
+
+interface Findings {
+  readonly verdict: Verdict;
+  readonly protection: ProtectionPart;
+  readonly hasWarnings: boolean;
+}
+
+/** Answers "What should I do?". */
+export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Context): string {
+  const { health, alarm, votes, assets } = loan;
+  const { verdict, protection } = findings;
+  const { isProtected, actions } = protection.view;
+
+  if (outdated !== null) return `${outdated} Check the loan in the pool's own app.`;
+  if (health === null) return "Check the loan in the pool's own app.";
+  if (alarm !== undefined && health >= 1) return adviseOnAlarm(loan, alarm);
+
+  const debtUsd = assets.reduce((sum, asset) => sum + asset.debtUsd, 0);
+  const remedy = describeRemedy(loan, { health, debtUsd });
+  if (health < 1) return `Act at once: ${remedy}.`;
+  if (votes.some(({ after }) => after?.isDue))
+    return `Before that proposal is executed, ${describeRemedy(loan, null)}.`;
+
+  const isRisky = verdict.tone === "Strict" || verdict.tone === "Elevated";
+  if (isProtected && protection.isDue) return `To avoid a sale by a keeper, ${describeRemedy(loan, null)}.`;
+  if (isProtected && isRisky) return `A sudden fall can outrun the keeper. To be safer, ${remedy}.`;
+  if (isProtected && actions?.offer?.isNeeded === true) return "Renew the terms, because they end soon.";
+  if (isProtected) return findings.hasWarnings ? "Read the warnings below." : "Nothing, for now.";
+
+  const distrust = protection.hasTerms ? "Do not count on a keeper. " : "";
+  const offer = actions?.offer?.isNeeded === true && actions.offer.warnings.length === 0;
+  const alternative = offer ? (protection.hasTerms ? " Or set new terms." : " Or protect the loan.") : "";
+
+  return isRisky
+    ? `${distrust}To be safer, ${remedy}.${alternative}`
+    : `${distrust}Watch the loan, and ${describeRemedy(loan, null)} if its health falls.${alternative}`;
+}
+
+function adviseOnAlarm(loan: LoanState, { atReference }: LoanAlarm): string {
+  const remedy = describeRemedy(loan, atReference);
+
+  if (atReference !== null && atReference.health < 1)
+    return `It can be liquidated once the pool's price catches up. Only you can act: ${remedy}.`;
+  if (atReference !== null && atReference.health >= ADVISED_HEALTH)
+    return `Only you can act while this lasts: if the health falls, ${remedy}.`;
+
+  return `Only you can act while this lasts: ${remedy}.`;
+}
+
+/** What the pool still lets the borrower do. With the loan's figures, it names an amount where the health is low. */
+function describeRemedy({ assets, alarm }: LoanState, figures: LoanAlarm["atReference"]): string {
+  const isClosed = assets.some(
+    ({ asset, collateralUsd, stopped }) =>
+      collateralUsd > 0 &&
+      (stopped === "frozen" || stopped === "paused" || alarm?.assets.some((one) => one.asset === asset)),
+  );
+  const add = isClosed ? "add other collateral" : "add collateral";
+
+  const debts = assets.filter(({ debtUsd }) => debtUsd > 0);
+  if (debts.every(({ stopped }) => stopped === "paused")) return `${add}, since repaying is paused`;
+  if (figures === null || figures.health >= ADVISED_HEALTH) return `repay or ${add}`;
+
+  const share = 1 - figures.health / ADVISED_HEALTH;
+
+  return `repay ${usd(Math.ceil(share * figures.debtUsd))} for a health of ${ADVISED_HEALTH.toFixed(2)}, or ${add}`;
+}
