@@ -31,13 +31,7 @@ export function ProtectionButtons(props: Acting & Editing & { readonly isEditing
             {offer.button}
           </button>
         )}
-        {canEnd &&
-          button(
-            "End the protection",
-            "The protection has ended.",
-            (sending) => revoke(place, sending),
-            "quiet",
-          )}
+        {canEnd && button("End the protection", (sending) => revoke(place, sending), "quiet")}
       </div>
       {isOwner && canEnd && !isFormOpen && <WalletChoice />}
       {!isFormOpen && <Status news={news} />}
@@ -48,14 +42,14 @@ export function ProtectionButtons(props: Acting & Editing & { readonly isEditing
 export const EndBatch = ({ canEnd, place }: Acting) =>
   canEnd ? <CopyBatch {...place} batch={planOne("End the protection", encodeRevocation(place))} /> : null;
 
-/** The collaterals that block the protection stay in sight. Those that only could be switched off are folded away. */
-export function Clearings({ isNeeded, ...acting }: Acting & { readonly isNeeded: boolean }) {
+/** The urgent ones stay in sight, and the others are folded away. */
+export function Clearings({ isUrgent, ...acting }: Acting & { readonly isUrgent: boolean }) {
   const shown = acting.clearings
-    .filter(({ clearing }) => clearing.isNeeded === isNeeded)
+    .filter((view) => view.isUrgent === isUrgent)
     .map((view) => <OneClearing key={view.clearing.asset} {...acting} view={view} />);
   if (shown.length === 0) return null;
 
-  return isNeeded ? (
+  return isUrgent ? (
     <section class="panel">{shown}</section>
   ) : (
     <Explanation title="Switch a collateral off" statements={[]}>
@@ -76,12 +70,7 @@ function OneClearing({
       <Statements of={[effect]} />
       {clearing.refusal === null && (
         <>
-          {button(
-            what,
-            `${name} is no collateral now.`,
-            (sending) => clear(place, clearing, sending),
-            "quiet",
-          )}
+          {button(what, (sending) => clear(place, clearing, sending), "quiet")}
           <CopyBatch {...place} batch={planOne(what, encodeClearing(place, clearing.asset))} />
         </>
       )}

@@ -91,6 +91,9 @@ export function describeReference({ alarm }: LoanState): Figure | null {
   };
 }
 
+export const sumDebtUsd = ({ assets }: LoanState): number =>
+  assets.reduce((sum, { debtUsd }) => sum + debtUsd, 0);
+
 export function listHoldings({ assets }: LoanState): Holding[] {
   const listSide = (side: Holding["side"], figure: "collateralUsd" | "debtUsd"): Holding[] =>
     assets
@@ -172,7 +175,7 @@ export function drawGauge(health: number | null, triggers: ByScore<number> | nul
   const now = triggerInWords(triggers.now);
   const high = triggerInWords(triggers.high);
   const repaid = { kind: "repaid", end: place(triggers.now / 1e4), label: `Trigger ${now}` } as const;
-  const rising = { kind: "rising", end: place(highest), label: `${high} at high risk` } as const;
+  const rising = { kind: "rising", end: place(highest), label: `Up to ${high}` } as const;
 
   return { needle: place(health), zones: high === now ? [lost, repaid] : [lost, repaid, rising] };
 }

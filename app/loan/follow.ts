@@ -3,8 +3,8 @@ import type { BorrowerState } from "../../committee/page/borrower/types.ts";
 import { SILENT, ask, wordsOf } from "../feeds.ts";
 
 const POLL_MS = 1_000;
-/** A first reading searches the pool's history, which can take long. */
-const LONGEST_MS = 60_000;
+/** The node goes on with a long reading, and gives it to the next request. */
+const LONGEST_MS = 15_000;
 /** After so long without an answer, the last one no longer counts as current. */
 const CURRENT_MS = 10_000;
 

@@ -1,6 +1,7 @@
 import type { DelayCause, ServiceGap, Stoppage } from "../../committee/jobs/deleverager/service.ts";
 import type { KeeperActivity, LoanState, ProtectionState } from "../../committee/page/borrower/types.ts";
 import { count, listNames, moment, usd, withNames } from "../format.ts";
+import { sumDebtUsd } from "./figures.ts";
 import type { Statement, Topic } from "./types.ts";
 
 type Cause = DelayCause | Exclude<ServiceGap["reason"], "Blocked" | "Overdue">;
@@ -57,8 +58,6 @@ function describeGap({ reason, cause = "Unmined", names }: ServiceGap): string {
     return `This loan has been due for over a minute, and this node's keeper has not repaid it: ${explain(cause)}.`;
   return `This node's keeper would not repay this loan: ${explain(reason)}.`;
 }
-
-const sumDebtUsd = ({ assets }: LoanState): number => assets.reduce((sum, { debtUsd }) => sum + debtUsd, 0);
 
 /** Why this node's keeper would not come, or any keeper where the node runs none. */
 export function listKeeperProblems({ keeper, leastDebtUsd }: ProtectionState, loan: LoanState): Statement[] {

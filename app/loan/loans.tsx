@@ -35,8 +35,7 @@ export const LoanList = ({ warnings, loans, emptyPools, asOf, owner }: LoansView
 
 function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
   const { verdict, protection, referenceHealth, gauge } = loan;
-  const { actions } = protection;
-  const acting = useOwnerActions(owner, actions);
+  const acting = useOwnerActions(owner, protection);
   const [isEditing, setEditing] = useState(false);
 
   return (
@@ -58,7 +57,7 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
         </section>
         {acting !== null && isEditing && <TermsForm {...acting} onEdit={setEditing} />}
         <Statements of={loan.warnings} />
-        {acting !== null && <Clearings {...acting} isNeeded />}
+        {acting !== null && <Clearings {...acting} isUrgent />}
       </div>
       <div>
         <Position holdings={loan.holdings} chance={loan.chance} />
@@ -66,7 +65,7 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
           {loan.topics.map((topic) => (
             <Explanation key={topic.title} {...topic} />
           ))}
-          {acting !== null && <Clearings {...acting} isNeeded={false} />}
+          {acting !== null && <Clearings {...acting} isUrgent={false} />}
           {acting !== null && <EndBatch {...acting} />}
         </div>
       </div>
@@ -75,7 +74,7 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
 }
 
 function EmptyPool({ sentence, protection, topics, owner }: Omit<EmptyPoolView, "key"> & Owned) {
-  const acting = useOwnerActions(owner, protection?.actions ?? null);
+  const acting = useOwnerActions(owner, protection);
 
   return (
     <section class="panel narrow">

@@ -77,6 +77,7 @@ export const describeClearings = (clearings: readonly Clearing[]): ClearingView[
       clearing,
       name: withNames(clearing.name, {}),
       effect: describeClearing(clearing),
+      isUrgent: clearing.isNeeded && clearing.refusal === null,
     }));
 
 function describeClearing({

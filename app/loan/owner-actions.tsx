@@ -1,8 +1,9 @@
+import { useRef } from "preact/hooks";
 import { useSending } from "../sending.tsx";
 import type { Sending } from "../wallet.ts";
 import { useWallet } from "../wallets.ts";
 import { headOf } from "./protect.ts";
-import type { ProtectionActions } from "./types.ts";
+import type { ProtectionView } from "./types.ts";
 
 /** Whose loan the page shows, and what it needs to change the protection. */
 export interface Owner {
@@ -21,13 +22,18 @@ export type Acting = NonNullable<ReturnType<typeof useOwnerActions>>;
 type Action = (sending: Sending) => Promise<void>;
 
 /** Buttons that only the wallet of the loan's owner gets, and what became of the last click. Null where nothing can be changed. */
-export function useOwnerActions(owner: Owner | null, actions: ProtectionActions | null) {
+export function useOwnerActions(owner: Owner | null, protection: ProtectionView | null) {
   const { news, isBusy, start } = useSending(owner?.chainId ?? 0);
   const { account } = useWallet();
+  const isStale = useIsStale(
+    news,
+    isBusy || owner?.isBehind === true ? null : (protection?.sentence ?? null),
+  );
+  const actions = protection?.actions ?? null;
   if (owner === null || actions === null) return null;
 
   const isOwner = account?.toLowerCase() === owner.owner;
-  const button = (name: string, done: string, action: Action, tone = "") =>
+  const button = (name: string, action: Action, tone = "") =>
     start !== null &&
     isOwner && (
       <button
@@ -35,7 +41,8 @@ export function useOwnerActions(owner: Owner | null, actions: ProtectionActions 
         class={tone}
         disabled={isBusy || owner.isBehind}
         onClick={() => {
-          start((sending) => change(action, sending, owner.onChanged).then(() => done));
+          // The view itself tells of a success.
+          start((sending) => change(action, sending, owner.onChanged).then(() => ""));
         }}
       >
         {name}
@@ -44,7 +51,21 @@ export function useOwnerActions(owner: Owner | null, actions: ProtectionActions 
 
   const place = { ...owner, pool: actions.pool, deleverager: actions.deleverager };
 
-  return { ...actions, place, news, isOwner, button };
+  return { ...actions, place, news: isStale ? null : news, isOwner, button };
+}
+
+/**
+ * Whether the protection has changed since a click ended, so that the news of that click might contradict it.
+ * @param sentence what the view says of the protection; null until the node has read the click's transactions
+ */
+function useIsStale(news: object | null, sentence: string | null): boolean {
+  const noted = useRef({ news, sentence, isStale: false });
+
+  if (noted.current.news !== news) noted.current = { news, sentence, isStale: false };
+  noted.current.sentence ??= sentence;
+  noted.current.isStale ||= sentence !== null && sentence !== noted.current.sentence;
+
+  return noted.current.isStale;
 }
 
 /** Whatever was sent, and however it ended, the page waits for the node to read it. */

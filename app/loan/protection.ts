@@ -128,9 +128,14 @@ function judgeProtection(
 
 /** What keeps keepers from the loan under its standing terms, the most basic first. */
 function listHindrances(protection: ProtectionState, loan: LoanState): Statement[] {
+  const { obstacles } = protection;
+  // While no keeper may act, this node's keeper would only repeat why. Its reasons stand under "Keepers".
+  const isShut = obstacles.some(
+    (one) => blocks(one) && !PARTIAL.includes(one.reason) && !MENDED.includes(one.reason),
+  );
   const known = [
-    ...describeObstacles(protection.obstacles).problems,
-    ...listKeeperProblems(protection, loan),
+    ...describeObstacles(obstacles).problems,
+    ...(isShut ? [] : listKeeperProblems(protection, loan)),
   ];
   if (loan.alarm === undefined || known.length > 0) return known;
 
@@ -174,10 +179,10 @@ function describeTerms(protection: ProtectionState, loan: LoanState | undefined,
 
   return {
     title: "Terms",
-    gist: `trigger ${describeRange(terms)}`,
+    gist: `trigger ${describeRange(terms, triggerInWords)}`,
     statements: [
       {
-        text: `The terms have a trigger at a health of ${describeRange(terms)}, and a fee of at most ${feeInWords(terms.maxFeeBps)}. ${describeExpiry(terms, answer.time)}`,
+        text: `The terms have a trigger at a health of ${describeRange(terms, (bps) => String(bps / 1e4))}, and a fee of at most ${feeInWords(terms.maxFeeBps)}. ${describeExpiry(terms, answer.time)}`,
       },
       ...describeObstacles(obstacles).notes,
       ...HOW_IT_WORKS,
@@ -187,8 +192,10 @@ function describeTerms(protection: ProtectionState, loan: LoanState | undefined,
   };
 }
 
-const describeRange = ({ lowTriggerBps: low, highTriggerBps: high }: Bounds): string =>
-  high > low ? `${triggerInWords(low)} to ${triggerInWords(high)}` : triggerInWords(low);
+const describeRange = (
+  { lowTriggerBps: low, highTriggerBps: high }: Bounds,
+  say: (bps: number) => string,
+): string => (high > low ? `${say(low)} to ${say(high)}` : say(low));
 
 function describeExpiry({ expiry }: Terms, time: number): string {
   if (expiry > time + CENTURY_S) return "They hold until they are revoked.";

@@ -127,9 +127,15 @@ function TermField({ field, label, value, fault, onType }: FieldProps) {
 type SigningProps = Acting & Editing & { readonly offer: OfferView; readonly preview: Preview | null };
 
 function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps) {
-  if (preview === null) return <Status news={news} otherwise="Correct the marked values before you sign." />;
+  if (preview === null)
+    return (
+      <>
+        <p>Correct the marked values before you sign.</p>
+        <Status news={news} />
+      </>
+    );
 
-  const { terms, statements } = preview;
+  const { terms, statements, allowance } = preview;
   const sign = async (sending: Sending): Promise<void> => {
     await protect(place, terms, sending);
     onEdit(false);
@@ -137,10 +143,7 @@ function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps
 
   return (
     <>
-      <p class="soft">
-        You grant an unlimited allowance on the collateral. It can be used only under these terms, and you can
-        end them at any time.
-      </p>
+      <p class="soft">{allowance}</p>
       {isOwner ? (
         <WalletChoice />
       ) : (
@@ -148,7 +151,7 @@ function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps
           Only the loan's owner can sign. Connect its wallet, or take the transactions from here.
         </p>
       )}
-      {button("Sign and protect", "The terms are set.", sign)}
+      {button("Sign and protect", sign)}
       <Status news={news} />
       <div>
         <Explanation title="When repaying begins" statements={statements} />

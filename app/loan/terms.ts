@@ -1,7 +1,7 @@
 import type { Bounds } from "../../committee/jobs/deleverager/terms.ts";
 import { computeOutlook } from "../../committee/page/borrower/outlook.ts";
 import type { Offer } from "../../committee/page/borrower/types.ts";
-import { feeInWords } from "../format.ts";
+import { feeInWords, listNames, withNames } from "../format.ts";
 import { drawGauge } from "./figures.ts";
 import { describeOutlook, describeStart } from "./outlook.ts";
 import { YEAR, computeHighestTrigger } from "./protect-calls.ts";
@@ -36,6 +36,7 @@ export interface TermsView {
 export interface Preview {
   readonly terms: ChosenTerms;
   readonly start: string;
+  readonly allowance: string;
   readonly gauge: GaugeView | null;
   readonly costs: readonly Cost[];
   readonly statements: readonly Statement[];
@@ -107,6 +108,7 @@ export function describeTerms(typed: TypedTerms, offer: OfferView, time: number)
     preview: {
       terms,
       start: describeStart(outlook, false),
+      allowance: `You grant an unlimited allowance on ${withNames(listNames(terms.collaterals.map(({ asset, name = asset }) => name)), {})}. It can be used only under these terms, and you can end them at any time.`,
       gauge: drawGauge(health, outlook.triggerBps),
       ...describeOutlook(outlook, health),
     },

@@ -133,6 +133,8 @@ export interface ClearingView {
   readonly clearing: Clearing;
   readonly name: string;
   readonly effect: Statement;
+  /** The asset blocks the protection, and can be switched off. */
+  readonly isUrgent: boolean;
 }
 
 /** What one subject adds to a loan's view. */

@@ -1,5 +1,7 @@
-import type { LoanAlarm, LoanState } from "../../committee/page/borrower/types.ts";
+import type { FallChance, LoanAlarm, LoanState } from "../../committee/page/borrower/types.ts";
+import type { VoteState } from "../../committee/page/types.ts";
 import { listNames, usd, withNames } from "../format.ts";
+import { sumDebtUsd } from "./figures.ts";
 import type { ProtectionPart } from "./protection.ts";
 import { isHarmless } from "./topics.ts";
 import type { Verdict } from "./types.ts";
@@ -18,7 +20,7 @@ export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdic
   if (outdated !== null) return { tone: "none", sentence: "Whether it is safe is not known now." };
   if (health === null) return { tone: "none", sentence: "Its health is unknown." };
   if (health < 1) return { tone: "Strict", sentence: "It can be liquidated now." };
-  if (alarm !== undefined) return judgeAlarm(alarm);
+  if (alarm !== undefined) return judgeAlarm(loan, alarm);
   if (votes.some(({ after }) => after?.isDue))
     return { tone: "Strict", sentence: "A proposal would let it be liquidated." };
 
@@ -32,27 +34,44 @@ export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdic
     return { tone: "Strict", sentence: "It is in danger." };
   if (worst >= ELEVATED_BPS) return { tone: "Elevated", sentence: "It is at some risk." };
 
-  const isKnown =
-    loan.doubts.length === 0 &&
-    chance.threeDaysBps !== null &&
-    chance.models === chance.members &&
-    votes.every((effect) => isHarmless(effect, health, state.votes)) &&
-    loan.assets.every(({ stopped }) => stopped !== null && stopped !== "paused");
+  const caveat = findCaveat(loan, chance, state.votes);
 
-  return isKnown
+  return caveat === null
     ? { tone: "Low", sentence: "A liquidation is unlikely in the next three days." }
-    : { tone: "none", sentence: `${standing} Some risks are unknown.` };
+    : { tone: "none", sentence: caveat };
+}
+
+/** What keeps a loan with a small chance of liquidation from being called safe. */
+function findCaveat(loan: LoanState, chance: FallChance, known: readonly VoteState[]): string | null {
+  const { health, doubts, votes, assets } = loan;
+
+  if (doubts.length > 0 || chance.threeDaysBps === null || chance.models < chance.members)
+    return "It cannot be liquidated now, but its forecast is incomplete.";
+  if (assets.some(({ stopped }) => stopped === null || stopped === "paused"))
+    return "Prices are unlikely to liquidate it, but an asset may be paused.";
+  if (!votes.every((effect) => isHarmless(effect, health, known)))
+    return "Prices are unlikely to liquidate it, but a proposal may affect it.";
+
+  return null;
+}
+
+/** A feed that is too low can liquidate a loan as well. Null where the reference prices are unknown. */
+function pickWorseFigures(loan: LoanState, { atReference }: LoanAlarm): LoanAlarm["atReference"] {
+  const { health } = loan;
+  if (atReference === null || health === null) return null;
+
+  return atReference.health < health ? atReference : { health, debtUsd: sumDebtUsd(loan) };
 }
 
 const nameAssets = ({ assets }: LoanAlarm): string =>
   withNames(listNames(assets.map(({ name }) => name)), {});
 
-function judgeAlarm(alarm: LoanAlarm): Verdict {
+function judgeAlarm(loan: LoanState, alarm: LoanAlarm): Verdict {
   const isOfSupply = alarm.assets.every(({ rule }) => rule === "supply-jump" || rule === "backing-short");
   const cause = isOfSupply
     ? `${nameAssets(alarm)} may not be backed`
     : `the pool's price of ${nameAssets(alarm)} is in doubt`;
-  const health = alarm.atReference?.health;
+  const health = pickWorseFigures(loan, alarm)?.health;
 
   if (health === undefined) return { tone: "Strict", sentence: `It may be in danger: ${cause}.` };
 
@@ -69,7 +88,7 @@ interface Findings {
 
 /** Answers "What should I do?". */
 export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Context): string {
-  const { health, alarm, votes, assets } = loan;
+  const { health, alarm, votes } = loan;
   const { verdict, protection } = findings;
   const { isProtected, actions } = protection.view;
 
@@ -77,8 +96,7 @@ export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Cont
   if (health === null) return "Check the loan in the pool's own app.";
   if (alarm !== undefined && health >= 1) return adviseOnAlarm(loan, alarm);
 
-  const debtUsd = assets.reduce((sum, asset) => sum + asset.debtUsd, 0);
-  const remedy = describeRemedy(loan, { health, debtUsd });
+  const remedy = describeRemedy(loan, { health, debtUsd: sumDebtUsd(loan) });
   if (health < 1) return `Act at once: ${remedy}.`;
   if (votes.some(({ after }) => after?.isDue))
     return `Before that proposal is executed, ${describeRemedy(loan, null)}.`;
@@ -87,7 +105,8 @@ export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Cont
   if (isProtected && protection.isDue) return `To avoid a sale by a keeper, ${describeRemedy(loan, null)}.`;
   if (isProtected && isRisky) return `A sudden fall can outrun the keeper. To be safer, ${remedy}.`;
   if (isProtected && actions?.offer?.isNeeded === true) return "Renew the terms, because they end soon.";
-  if (isProtected) return findings.hasWarnings ? "Read the warnings below." : "Nothing, for now.";
+  if (isProtected)
+    return findings.hasWarnings ? "Nothing urgent. Read the notes below." : "Nothing, for now.";
 
   const distrust = protection.hasTerms ? "Do not count on a keeper. " : "";
   const offer = actions?.offer?.isNeeded === true && actions.offer.warnings.length === 0;
@@ -98,12 +117,13 @@ export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Cont
     : `${distrust}Watch the loan, and ${describeRemedy(loan, null)} if its health falls.${alternative}`;
 }
 
-function adviseOnAlarm(loan: LoanState, { atReference }: LoanAlarm): string {
-  const remedy = describeRemedy(loan, atReference);
+function adviseOnAlarm(loan: LoanState, alarm: LoanAlarm): string {
+  const figures = pickWorseFigures(loan, alarm);
+  const remedy = describeRemedy(loan, figures);
 
-  if (atReference !== null && atReference.health < 1)
+  if (figures !== null && figures.health < 1)
     return `It can be liquidated once the pool's price catches up. Only you can act: ${remedy}.`;
-  if (atReference !== null && atReference.health >= ADVISED_HEALTH)
+  if (figures !== null && figures.health >= ADVISED_HEALTH)
     return `Only you can act while this lasts: if the health falls, ${remedy}.`;
 
   return `Only you can act while this lasts: ${remedy}.`;

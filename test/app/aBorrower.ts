@@ -1,5 +1,11 @@
-import type { BorrowerState, LoanState, ProtectionState } from "../../committee/page/borrower/types.ts";
-import { aVote } from "./aState.ts";
+import { computeOutlook } from "../../committee/page/borrower/outlook.ts";
+import type {
+  BorrowerState,
+  LoanState,
+  Offer,
+  ProtectionState,
+} from "../../committee/page/borrower/types.ts";
+import { aState, aVote } from "./aState.ts";
 import { BEGUN, WETH } from "./sixProposals.ts";
 
 export const BORROWER = `0x${"b0".repeat(20)}` as const;
@@ -38,7 +44,7 @@ export const aBorrower = (
   protection?: ProtectionState | null,
 ): BorrowerState => ({
   address: BORROWER,
-  time: BEGUN,
+  time: aState().block.time,
   pools: [
     {
       pool: `0x${"0a".repeat(20)}`,
@@ -77,3 +83,57 @@ export const aProtection = (more: Partial<ProtectionState> = {}): ProtectionStat
   clearings: [],
   ...more,
 });
+
+/** A loan of USD 10,000 against USD 20,000 of ether at USD 200, with nothing unknown and nothing stopped. */
+export const aSafeLoan = (more: Partial<LoanState> = {}): LoanState => {
+  const { assets, chance } = aLoan();
+
+  return {
+    health: 1.66,
+    fallBps: 39_75,
+    assets: [
+      { ...assets[0]!, liquidationPriceUsd: 120.48, stopped: "none" },
+      { ...assets[1]!, debtUsd: 10_000, liquidationPriceUsd: 1.66, isDollar: true },
+    ],
+    chance: { ...chance!, dayBps: 1, threeDaysBps: 5 },
+    doubts: [],
+    votes: [],
+    ...more,
+  };
+};
+
+/** The same loan while ether trades at USD 110, and the pool's feed stands still. */
+export const aStuckLoan = (more: Partial<LoanState> = {}): LoanState =>
+  aSafeLoan({
+    chance: null,
+    alarm: {
+      assets: [{ asset: WETH, name: "WETH", rule: "price-gap", referenceUsd: 110 }],
+      atReference: { health: 0.913, debtUsd: 10_000 },
+    },
+    ...more,
+  });
+
+/** What a node suggests for that loan. */
+export function anOffer(): Offer {
+  const bounds = { lowTriggerBps: 115_00, highTriggerBps: 130_00, maxFeeBps: 2_50 };
+  const score = { name: "WETH", scoreBps: 5_00, calmBps: 20_00, alarmBps: 60_00 };
+  const basis = {
+    assets: [
+      { name: "WETH", priceUsd: 200, isDollar: false, backingUsd: 16_600, debtUsd: 0 },
+      { name: "USDC", priceUsd: 1, isDollar: true, backingUsd: 0, debtUsd: 10_000 },
+    ],
+    takeable: [{ usd: 20_000, threshold: 0.83, bonus: 1.05, score }],
+  };
+
+  return {
+    ...bounds,
+    collaterals: [{ asset: WETH, aToken: `0x${"0e".repeat(20)}`, name: "WETH" }],
+    debts: ["0x02"],
+    outlook: computeOutlook(basis, bounds)!,
+    obstacles: [],
+    basis,
+  };
+}
+
+export const noTerms = (): ProtectionState =>
+  aProtection({ terms: null, outlook: null, offer: anOffer(), isProtected: false });

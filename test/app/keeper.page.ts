@@ -15,7 +15,6 @@ import { says } from "./browser.ts";
 const ROOT = join(import.meta.dirname, "../..");
 const BREAKWATER = join(ROOT, "scripts/breakwater.ts");
 const PATIENCE_MS = 180_000;
-const ANSWER_KEPT_MS = 15_000;
 
 const [port, pagePort, statusPort] = (await freePorts(3)).map(String) as [string, string, string];
 
@@ -89,9 +88,9 @@ describe("A reader of the tutorial on protecting a loan", function () {
 
     await page.goto(`http://127.0.0.1:${pagePort}/`);
     await page.getByRole("link", { name: "My loan" }).first().click();
-    await press("Use my wallet's address");
     await press("End the protection");
     await press("Protect this loan");
+    await press("Sign and protect");
     await says(page, "This loan is protected", PATIENCE_MS);
 
     const printed = await startUntil("\nDone.", "bash", "-ec", `${readCommands()}printf '\\nDone.'; wait`);
@@ -102,9 +101,7 @@ describe("A reader of the tutorial on protecting a loan", function () {
     expect(printed).to.include('"ready":true');
     expect(status.deleverager).to.include({ borrowers: 1 });
 
-    // On a fast machine, the steps above take less time than the node keeps its last answer.
-    await delay(ANSWER_KEPT_MS);
-    await press("Look");
+    await page.getByText(/^History/).click();
     await says(page, /A keeper repaid/, PATIENCE_MS);
   });
 });

@@ -1,112 +1,129 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import type { BorrowerState, History, Obstacle, PastEvent } from "../../committee/page/borrower/types.ts";
-import type { KeeperService } from "../../committee/jobs/deleverager/service.ts";
-import { BORROWER, aBorrower, aLoan, aProtection } from "./aBorrower.ts";
-import { aState, aVote } from "./aState.ts";
-import { expectUsable, says, stateOf, visit } from "./browser.ts";
+import { Interface } from "ethers";
+import type { Page } from "playwright-core";
+import { SELECTORS } from "../../app/loan/protect-calls.ts";
+import { checksumOf } from "../../committee/lib/safe-file.ts";
+import type { BorrowerState, History, PastEvent } from "../../committee/page/borrower/types.ts";
+import {
+  BORROWER,
+  aBorrower,
+  aLoan,
+  aProtection,
+  aSafeLoan,
+  aStuckLoan,
+  anOffer,
+  noTerms,
+} from "./aBorrower.ts";
+import { aState } from "./aState.ts";
+import { LOOKS, expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
 import { BEGUN } from "./sixProposals.ts";
 
-const routesOf = (answer: () => BorrowerState) => ({
+const routesOf = (answer: () => BorrowerState | Promise<BorrowerState>) => ({
   ...stateOf(aState()),
   "/api/loan": () => Promise.resolve(answer()),
 });
 
+/** For `prepare`: a wallet that is connected, and shows the borrower's account. */
+async function connectBorrower(page: Page): Promise<void> {
+  await page.addInitScript(`window.ethereum = { request: async () => ["${BORROWER}"] }`);
+}
+
+/** The panel of `dev` takes so much of a phone's screen. */
+const PANEL_PX = 40;
+
+const STOPPED_KEEPER = { isWorking: false, stoppage: "NoGasMoney", leastDebtUsd: null, gaps: [] } as const;
+const FROZEN = [{ reason: "AssetStopped", names: ["WETH"], isBlocking: true }] as const;
+
+const STATES = [
+  {
+    name: "a protected loan",
+    answer: aBorrower([aSafeLoan()], aProtection({ offer: anOffer() })),
+    texts: ["A liquidation is unlikely", "This loan is protected.", "Nothing, for now.", "Change the terms"],
+  },
+  {
+    name: "a loan without terms",
+    answer: aBorrower([aSafeLoan()], noTerms()),
+    texts: ["This loan is not protected.", "Watch the loan", "Protect this loan"],
+  },
+  {
+    name: "a stuck feed",
+    answer: aBorrower([aStuckLoan()], aProtection({ obstacles: FROZEN, isProtected: false })),
+    texts: [
+      "It is in danger",
+      "Health at the reference price 0.91",
+      "Only you can act",
+      "End the protection",
+    ],
+  },
+  {
+    name: "a stopped keeper",
+    answer: aBorrower(
+      [aSafeLoan()],
+      aProtection({ keeper: STOPPED_KEEPER, offer: anOffer(), isProtected: false }),
+    ),
+    texts: ["It cannot pay for gas.", "Do not count on a keeper.", "End the protection"],
+  },
+];
+
 describe("Is my loan safe?", () => {
-  it("gives health, liquidation price, chances, open votes and what a freeze leaves, under a link of its own", () =>
+  for (const { name, answer, texts } of STATES)
+    for (const look of LOOKS)
+      it(`answers on the first screen for ${name}, without a click, at ${look.viewport.width} px`, () =>
+        visit(
+          { ...look, path: "loan", routes: routesOf(() => answer), prepare: connectBorrower },
+          async (page) => {
+            for (const text of ["Health 1.66", "Liquidation price USD 120.48", ...texts]) {
+              await says(page, text);
+              const { y, height } = (await page.getByText(text).first().boundingBox())!;
+              expect(y + height, text).to.be.at.most(look.viewport.height - PANEL_PX);
+            }
+
+            await expectUsable(page);
+          },
+        ));
+
+  it("shows any address under a link of its own, keeps warnings in sight, and folds explanations away", () =>
     visit({ path: "loan", routes: routesOf(aBorrower) }, async (page) => {
       await page.getByLabel("Borrower's address").fill("alice.eth");
       await page.keyboard.press("Enter");
       await says(page, "That is no address.");
       await page.getByLabel("Borrower's address").fill(` ${BORROWER} `);
       await page.keyboard.press("Enter");
-      for (const text of [
-        "It is in danger.",
-        "Health 1.07",
-        "WETH falls by 6.6 %, from USD 200.00 to USD 186.75",
-        "is 12.4 % within one day, and 26.5 % within three days.",
-        "Its health would be 1.08.",
-        "WETH is frozen now. You can repay",
-      ])
+
+      for (const text of ["It is in danger.", "12.4 % within one day", "WETH is frozen now. You can repay"])
         await says(page, text);
       expect(page.url()).to.match(new RegExp(`#/loan/${BORROWER}$`));
+      expect(await textOf(page)).to.not.contain("If an asset is paused");
+
+      for (const topic of await page.locator(".topic > summary").all()) await topic.press("Enter");
+      for (const text of ["from USD 200.00 to USD 186.75", "health would be 1.08.", "If an asset is paused"])
+        await says(page, text);
       await expectUsable(page);
     }));
 
-  it("calls a loan safe only where nothing about it is unknown", () => {
-    const chance = { ...aLoan().chance!, dayBps: 1, threeDaysBps: 5 };
-    const voteThat = (after: { isDue: boolean; health: number } | null) => [
-      { marketId: aVote("harmless").marketId, after },
-    ];
-    const cases = [
-      [[aLoan({ chance })], "A liquidation is unlikely", 1],
-      [[aLoan({ chance: null })], "Its chance of liquidation is unknown.", 0],
-      [[aLoan({ chance, votes: voteThat(null) })], "This node could not try it on this loan.", 0],
-      [[aLoan({ chance: { ...chance, models: 2 } })], "only 2 of 7 members", 0],
-      [
-        [aLoan({ chance, votes: voteThat({ isDue: true, health: 0.1 }) })],
-        "A proposal would let it be liquidated.",
-        0,
-      ],
-      [[aLoan({ chance, votes: voteThat({ isDue: false, health: 1.01 }) })], "Its health would be 1.01.", 0],
-      [null, "could not be read. A loan there may be in danger.", 0],
-    ] as const;
-    let answer = aBorrower([]);
-    return visit({ path: `loan/${BORROWER}`, routes: routesOf(() => answer) }, async (page) => {
-      await says(page, "This address owes nothing in the Aave v3 pool");
-      for (const [loans, text, green] of cases) {
-        answer = aBorrower(loans);
-        await page.getByRole("button", { name: "Look" }).click();
-        await says(page, text);
-        expect(await page.locator(".Low").count(), text).to.equal(green);
-      }
-    });
-  });
+  for (const [silence, fail] of [
+    ["refuses", () => Promise.reject(new Error("No endpoint answers."))],
+    ["hangs", () => new Promise<never>(() => undefined)],
+  ] as const)
+    it(`follows the node without a click, and stops saying "protected" when it ${silence}`, () => {
+      let answer: () => BorrowerState | Promise<BorrowerState> = () => aBorrower([aSafeLoan()], noTerms());
 
-  it("calls a loan protected only where nothing keeps keepers out", () => {
-    const because = (reason: Obstacle["reason"], ...names: string[]) =>
-      aProtection({ obstacles: [{ reason, names, isBlocking: true }], isProtected: false });
-    const keptBy = (keeper: KeeperService | null) => aProtection({ keeper, isProtected: false });
-    const working = { isWorking: true, leastDebtUsd: 120, gaps: [] };
-    const { deleverager, terms, outlook } = aProtection();
-    const unkept = {
-      deleverager,
-      terms,
-      outlook,
-      obstacles: [],
-      offer: null,
-      isProtected: false,
-      activity: null,
-    };
-    const cases = [
-      [because("NoAllowance", "WETH"), "There is no allowance on WETH"],
-      [because("Expired"), "The terms have expired."],
-      [because("NotCovered", "WBTC", "DAI"), "The terms leave out WBTC and DAI"],
-      [because("AssetStopped", "WETH"), "WETH is frozen, paused or switched off."],
-      [because("Unread"), "so a keeper may not be able to act"],
-      [because("LtvZero", "DAI"), "DAI is closed to new loans"],
-      [keptBy({ ...working, isWorking: false }), "This node's keeper is not working now."],
-      [keptBy({ ...working, gaps: [{ reason: "NoRoute", names: ["WETH"] }] }), "knows no way to sell WETH"],
-      [keptBy({ ...working, isWorking: false, stoppage: "FeeCap" }), "exceeds its endpoint's cap on fees"],
-      [
-        keptBy({ ...working, gaps: [{ reason: "Overdue", cause: "Price", names: ["WETH"] }] }),
-        "has not repaid it: the exchange pays too little for WETH",
-      ],
-      [keptBy(null), "has not said whether it would repay"],
-      [unkept, "Which keepers have repaid loans lately could not be read."],
-      [null, "The protection could not be read."],
-    ] as const;
-    let answer = aBorrower([aLoan()], aProtection());
-    return visit({ path: `loan/${BORROWER}`, routes: routesOf(() => answer) }, async (page) => {
-      await says(page, "This loan is protected.");
-      for (const [protection, text] of cases) {
-        answer = aBorrower([aLoan()], protection);
-        await page.getByRole("button", { name: "Look" }).click();
-        await says(page, text);
-        expect(await page.getByText("is protected").count(), text).to.equal(0);
-      }
+      return visit({ path: `loan/${BORROWER}`, routes: routesOf(() => answer()) }, async (page) => {
+        await says(page, "This loan is not protected.");
+        answer = () => aBorrower([aSafeLoan({ health: 1.41 })], aProtection());
+        for (const text of ["Health 1.41", "This loan is protected."]) await says(page, text);
+
+        const working = answer;
+        answer = fail;
+        await says(page, "Its protection cannot be confirmed now.", 30_000);
+        expect(await textOf(page)).to.not.match(/is protected|unlikely|chance that/);
+        await expectUsable(page);
+
+        answer = working;
+        await says(page, "This loan is protected.", 30_000);
+      });
     });
-  });
 
   it("lists repayments with their fees, and never takes an unread history for an empty one", () => {
     const repayment: PastEvent = {
@@ -134,6 +151,7 @@ describe("Is my loan safe?", () => {
     });
 
     return visit({ path: `loan/${BORROWER}`, routes: routesOf(answer) }, async (page) => {
+      await page.getByText(/^History/).click();
       for (const text of [
         "1 repayment for USD 49 in fees, and no liquidation.",
         "A keeper repaid 3,500 USDC and took 27.3 <b>WETH</b>.",
@@ -143,8 +161,7 @@ describe("Is my loan safe?", () => {
       await expectUsable(page);
 
       history = null;
-      await page.getByRole("button", { name: "Look" }).click();
-      await says(page, "They could not be read. There may have been some.");
+      await says(page, "could not be read. There may have been some.");
       expect(await page.getByText("no repayment").count()).to.equal(0);
     });
   });
@@ -166,26 +183,45 @@ describe("Is my loan safe?", () => {
       expect(await findOrder()).to.deep.equal(["lost", "repaid", "needle"]);
 
       health = 1.02;
-      await page.getByRole("button", { name: "Look" }).click();
-      await says(page, "Now 1.02");
+      await says(page, "Health 1.02");
       expect(await findOrder()).to.deep.equal(["lost", "needle", "repaid"]);
     });
   });
 
-  it("gives a browser without a wallet the file for a Safe", () =>
+  it("explains bad terms, previews good ones, and gives a Safe their file with its checksum", () =>
     visit(
-      { path: `loan/${BORROWER}`, routes: routesOf(() => aBorrower([aLoan()], aProtection())) },
+      { path: `loan/${BORROWER}`, routes: routesOf(() => aBorrower([aSafeLoan()], noTerms())) },
       async (page) => {
-        await page.getByText("End the protection from a Safe").click();
+        await page.getByRole("button", { name: "Protect this loan" }).press("Enter");
+        await says(page, "below a health of 1.15 (WETH at USD 138.55)");
+        await page.keyboard.press("Tab");
+        await page.keyboard.press("Enter");
+        await says(page, "below a health of 1.075");
+
+        await page.getByLabel("Trigger, calm market").fill("0.9");
+        await says(page, "Enter more than 1.");
+        expect(await page.getByText("from a Safe").count()).to.equal(0);
+        await expectUsable(page);
+
+        await page.getByLabel("Trigger, calm market").fill("1.12");
+        await page.getByText("Protect the loan from a Safe").click();
         const [download] = await Promise.all([
           page.waitForEvent("download"),
           page.getByRole("link", { name: "Download the file" }).click(),
         ]);
+        const file = JSON.parse(readFileSync(await download.path(), "utf8")) as {
+          meta: { checksum: string };
+          transactions: { data: string }[];
+        };
 
-        expect(JSON.parse(readFileSync(await download.path(), "utf8"))).to.deep.include({
-          chainId: "31337",
-          transactions: [{ to: aProtection().deleverager, value: "0", data: "0xb6549f75" }],
-        });
+        const { checksum, ...meta } = file.meta;
+        expect(checksum).to.equal(checksumOf({ ...file, meta: { ...meta, name: null } }));
+
+        const deleverager = new Interface([`function ${Object.keys(SELECTORS)[0]!}`]);
+        const [terms] = deleverager
+          .decodeFunctionData("protect", file.transactions[0]!.data)
+          .toArray(true) as unknown[][];
+        expect(terms!.slice(2, 5)).to.deep.equal([112_00n, 115_00n, 2_50n]);
         await expectUsable(page);
       },
     ));

@@ -25,9 +25,6 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
   this.timeout(300_000);
   let kept: Selling;
   let running: RunningNode | undefined;
-  /** A node keeps a loan's answer for 15 seconds. */
-  let aheadMs = 0;
-  const age = () => (aheadMs += 15_000);
   before(async () => {
     compileFor("test/app/protection.page.ts");
     const connection = await network.create();
@@ -44,15 +41,14 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       chain: { ...chain.addresses, guardian: undefined },
       pools: [{ pool: kept.pool, assets: {} }],
       page: { listen: "127.0.0.1:0" },
-      // The node's clock leaps ahead of the chain's, which would count as endpoints that trail.
+      // The chain mines only when the test sends something.
       timing: { stallMs: 3_600_000 },
       // The fixture mints its tokens within a second.
       tripwires: { rules: { "supply-jump": "off" } },
       deleverager: { address: kept.address, router: kept.router, keeper: "file://keeper.key" },
     };
-    const clock = { ...systemClock, now: () => systemClock.now() + aheadMs };
-    const parts = { clock, keeperKey: KEEPER_KEY };
-    running = await startMember(chain, 0, { hub: createMemoryHub({ clock }), config, parts });
+    const hub = createMemoryHub({ clock: systemClock });
+    running = await startMember(chain, 0, { hub, config, parts: { keeperKey: KEEPER_KEY } });
   });
   after(() => running?.close());
 
@@ -77,18 +73,19 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
         if (/^eth_(requestA|a)ccounts$/.test(call.method)) return [wallet.account()];
         const answer: unknown = await kept.connection.provider.request(call);
         if (call.method === "eth_sendTransaction") sent.push(answer);
-        if (call.method === "eth_getTransactionReceipt") age();
         return answer;
       });
       await page.addInitScript("window.ethereum = { request: (call) => window.askWallet(call) }");
     };
-    age();
     return visit({ node: `http://${running!.pageAddress!}`, path: `loan/${loan}`, prepare }, (page) =>
       test(page, sent),
     );
   };
   const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-  const lookAgain = (page: Page) => (age(), click(page, "Look"));
+  const sign = async (page: Page) => {
+    await click(page, "Protect this loan");
+    await click(page, "Sign and protect");
+  };
 
   it("asks the contracts by their selectors", () => {
     for (const [name, selector] of Object.entries(SELECTORS))
@@ -100,14 +97,19 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
     let account = kept.stranger.address;
     await kept.setScore(40_00);
     await open(owner, { account: () => account }, async (page, sent) => {
-      await says(page, "Only the loan's owner can change this.");
-      expect(await page.getByRole("button", { name: "Protect this loan" }).count()).to.equal(0);
+      await click(page, "Protect this loan");
+      await says(page, "Only the loan's owner can sign.");
+      expect(await page.getByRole("button", { name: "Sign and protect" }).count()).to.equal(0);
+
       account = owner;
-      await click(page, "Use my wallet's address");
+      await page.goto(page.url().replace(/loan\/.*/, "loan"));
+      await page.reload();
+      await click(page, "Protect this loan");
+      await page.getByText("When repaying begins").click();
       await says(page, "WETH falls from USD 200.00 to USD 147.59");
       await says(page, /from 1\.15 \(WETH at USD.138\.55\) at a score of 20.% or less, to 1\.30/);
       await expectUsable(page);
-      await click(page, "Protect this loan");
+      await click(page, "Sign and protect");
       await says(page, STANDING);
       expect(sent, "one transaction").to.have.length(1);
 
@@ -117,9 +119,8 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       await kept.moveEther(140);
       await eventually("the keeper repays", async () => (await repayments()).length === 1);
       expect((await repayments())[0]!.args.keeper.toLowerCase()).to.equal(state().executor);
-      await lookAgain(page);
       await says(page, "Health 1.31");
-      await says(page, /It owes USD 6,\d{3} in USDC/);
+      await says(page, /USDC Debt USD 6,\d{3}/);
 
       await click(page, "End the protection");
       await says(page, "This loan is not protected.");
@@ -138,15 +139,25 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
     let whileSigning: () => unknown = () => kept.moveEther(170);
     const before = ({ method }: Call) => method === "eth_signTypedData_v4" && whileSigning();
     await open(owner.address, { account: () => owner.address, before }, async (page, sent) => {
-      await click(page, "Protect this loan");
+      await sign(page);
       await says(page, "these terms could sell collateral at once. They were not sent");
       expect(sent).to.have.length(0);
       whileSigning = () => Promise.reject(new Error("Not supported."));
-      await lookAgain(page);
-      await says(page, "WETH falls from USD 170.00");
-      await click(page, "Protect this loan");
+      await says(page, "So near the loan's health, a keeper could sell collateral at once.");
+      await page.getByLabel("Trigger, calm market").fill("1,0525");
+      await page.getByLabel("Trigger, high risk").fill("1.1");
+      await page.getByLabel("Highest fee").fill("3");
+      await page.getByLabel("Valid until").fill("2099-03-04");
+      await click(page, "Sign and protect");
       await says(page, STANDING);
       expect(sent, "the terms and two approvals").to.have.length(3);
+      const { lowTrigger, highTrigger, maxFee, expiry } = await kept.deleverager.termsOf(owner);
+      expect([lowTrigger, highTrigger, maxFee, expiry].map(Number)).to.deep.equal([
+        105_25,
+        110_00,
+        3_00,
+        Date.UTC(2099, 2, 5) / 1000 - 1,
+      ]);
       expect(await (await kept.aToken("WBTC")).allowance(owner, address)).to.equal(MaxUint256);
     });
   });
@@ -161,13 +172,14 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       if (method.startsWith("eth_s") && asked.push(method) === 2) throw new Error("Declined.");
     };
     await open(owner.address, { account: () => owner.address, before }, async (page) => {
-      await click(page, "Protect this loan");
+      await sign(page);
       await says(page, "The terms are set, but an allowance is missing");
       await says(page, "There is no allowance on WETH");
       expect(asked).to.deep.equal(["eth_sendTransaction", "eth_sendTransaction"]);
       expect(await page.getByText("is protected").count()).to.equal(0);
-      await click(page, "Set these new terms");
+      await click(page, "Sign and protect");
       await says(page, STANDING);
+      expect(await page.getByText("an allowance is missing").count()).to.equal(0);
     });
   });
 });

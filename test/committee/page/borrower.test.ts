@@ -27,6 +27,7 @@ for (const protocol of PROTOCOLS) {
     let market: Awaited<ReturnType<typeof aMarketOf>>;
     let borrower: Hex;
     let now = 0;
+    let alerts: readonly object[] = [];
     let ask: (address: string) => ReturnType<ReturnType<typeof createBorrowerReader>>;
     before(async () => {
       market = await aMarketOf(protocol);
@@ -39,6 +40,7 @@ for (const protocol of PROTOCOLS) {
         log: silentLogger,
         clock: { now: () => now },
         contexts: { current: null },
+        tripwires: () => ({ alerts }),
       };
       const read = createBorrowerReader(deps as unknown as BorrowerDeps, () =>
         Promise.resolve({ votes: [] }),
@@ -66,14 +68,57 @@ for (const protocol of PROTOCOLS) {
       expectNearly((await loansNow())![0]!.health, 0.9995, 0.0005);
     });
 
-    it("finds no loan of a stranger, and reads only ten new addresses at a time", async () => {
+    it("finds no loan of a stranger, and follows only twenty addresses at a time", async () => {
       expect(await loansNow(addressOf("stranger"))).to.deep.equal([]);
       const asked = await Promise.allSettled(
-        Array.from({ length: 12 }, (_, i) => ask(addressOf(`stranger ${i}`))),
+        Array.from({ length: 22 }, (_, i) => ask(addressOf(`stranger ${i}`))),
       );
       expect(asked.filter(({ status }) => status === "rejected")).to.have.length(3);
       expect(await ask(addressOf("stranger"))).to.not.equal(null);
       expect(await ask("alice.eth").catch(String)).to.include("Name an address");
+    });
+
+    it("reads an address once a block, and less often the more addresses it follows", async () => {
+      await market.setPrice(200);
+      await loansNow();
+      const first = await ask(borrower);
+
+      now += 1_000;
+      expect(await ask(borrower), "the same block").to.equal(first);
+
+      await market.setPrice(190);
+      now += 1_000;
+      const second = await ask(borrower);
+      expect(second!.block).to.be.above(first!.block!);
+      expectNearly(second!.pools[0]!.loans![0]!.health, 0.95 * first!.pools[0]!.loans![0]!.health!, 0.001);
+
+      await Promise.all([1, 2, 3].map((i) => ask(addressOf(`neighbour ${i}`))));
+      await market.setPrice(200);
+      now += 1_000;
+      expect(await ask(borrower), "four addresses share the readings").to.equal(second);
+      now += 2_000;
+      expect((await ask(borrower))!.block).to.be.above(second!.block!);
+    });
+
+    it("gives the health at the reference price while a tripwire is active, in the same block", async () => {
+      const [calm] = (await loansNow())!;
+      const { time } = (await ask(borrower))!;
+      const prices = { poolUsd: 200, referenceUsd: 140, at: time };
+      const alert = {
+        pool: lowerHex(market.pool),
+        asset: lowerHex(market.held.token),
+        rule: "price-gap",
+        prices,
+      };
+
+      alerts = [{ ...alert, isActive: true }];
+      now += 1_000;
+      const [alarmed] = (await ask(borrower))!.pools[0]!.loans!;
+      expect(alarmed!.health).to.equal(calm!.health);
+      expectNearly(alarmed!.alarm!.atReference!.health, 0.7 * calm!.health!, 0.001);
+
+      alerts = [{ ...alert, isActive: false }];
+      expect((await loansNow())![0]).to.not.have.property("alarm");
     });
 
     it("gives no health where a price is missing, and does not call an unread pool empty", async () => {
