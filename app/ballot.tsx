@@ -1,12 +1,9 @@
 import { useState } from "preact/hooks";
-import { nameCurrency } from "../committee/lib/currency.ts";
 import type { VoteState } from "../committee/page/types.ts";
 import { Fold } from "./chart.tsx";
-import { isFailing } from "./count.ts";
-import { isAddress, span, utc, votes, withNames } from "./format.ts";
-import { castInWords, useOwnVote } from "./own-vote.ts";
-import type { OwnVote } from "./own-vote.ts";
+import { isAddress, votes } from "./format.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
+import type { ActionView, BallotView } from "./vote-view/action.ts";
 import { advance, ballotOf, castVote, delegate, delegationOf } from "./wallet.ts";
 import type { Sending, Support, Transaction } from "./wallet.ts";
 
@@ -24,26 +21,21 @@ interface ActionProps {
 }
 
 /** Voting, from the click to the count. Without a wallet the transaction can be copied. */
-export function Ballot(props: ActionProps) {
-  const { vote, chainId } = props;
-  const own = useOwnVote(vote, vote.state === "pending" ? null : chainId);
-  if (own?.cast == null) return vote.state === "active" ? <OpenBallot {...props} own={own} /> : null;
+export function Ballot(props: ActionProps & BallotView) {
+  if (props.cast === null) return <OpenBallot {...props} />;
 
-  const { power, cast } = own;
-  const weight = power === null ? "" : `, with ${votes(power, vote.tally.decimals)} votes`;
   return (
     <section class="panel">
       <h2>Your vote</h2>
       <p role="status">
-        <b>{castInWords(cast)}</b>
-        {weight}.
+        <b>{props.status}</b>
       </p>
       <WalletChoice />
     </section>
   );
 }
 
-function OpenBallot({ vote, chainId, onDone, own }: ActionProps & { readonly own: OwnVote | null }) {
+function OpenBallot({ vote, chainId, onDone, status, warning }: ActionProps & BallotView) {
   const { news, isBusy, start } = useSending(chainId, "You can vote.");
   const count = (amount: bigint) => `${votes(amount, vote.tally.decimals)} votes`;
   const cast = (support: Support) => async (sending: Sending) => {
@@ -56,7 +48,7 @@ function OpenBallot({ vote, chainId, onDone, own }: ActionProps & { readonly own
     <section class="panel">
       <h2>Your vote</h2>
       <div class="cast">
-        <Status news={news} otherwise={own?.power == null ? "" : `You have ${count(own.power)}.`} />
+        <Status news={news} otherwise={status} />
         {start === null ? (
           <button type="button" onClick={() => document.getElementById("transaction")?.scrollIntoView()}>
             How to vote
@@ -66,6 +58,7 @@ function OpenBallot({ vote, chainId, onDone, own }: ActionProps & { readonly own
             <button
               key={support}
               type="button"
+              class={`quiet vote-side ${support}`}
               disabled={isBusy}
               onClick={() => {
                 start(cast(support));
@@ -76,9 +69,7 @@ function OpenBallot({ vote, chainId, onDone, own }: ActionProps & { readonly own
           ))
         )}
       </div>
-      {own?.isUnread === true && (
-        <p class="problem">The governor does not tell whether you have voted. A second vote would fail.</p>
-      )}
+      {warning !== null && <p class="problem">{warning}</p>}
       <WalletChoice />
       {start === null && (
         <p>
@@ -115,7 +106,11 @@ function BallotToCopy({ vote, chainId }: Pick<ActionProps, "vote" | "chainId">) 
 }
 
 /** Tokens give no votes until their holder has delegated them, if only to the own address. */
-export function Delegation({ vote: { token, state }, chainId }: ActionProps) {
+export function Delegation({
+  vote: { token, state },
+  chainId,
+  note,
+}: ActionProps & { readonly note: string }) {
   const { news, isBusy, start } = useSending(chainId);
   const [named, setNamed] = useState("");
   if (token == null) return null;
@@ -128,9 +123,7 @@ export function Delegation({ vote: { token, state }, chainId }: ActionProps) {
         <section>
           <p>
             Tokens count only once they are delegated, to yourself or to somebody else. They stay yours.{" "}
-            {state === "pending"
-              ? "Delegate before this vote opens."
-              : "It counts for later votes, not for this one."}
+            {note}
           </p>
           <div class="field">
             <label>
@@ -167,89 +160,30 @@ export function Delegation({ vote: { token, state }, chainId }: ActionProps) {
   );
 }
 
-/** Why a proposal cannot be executed now; null where nothing is known against it. */
-function hindranceOf({ executableAt, conditions = [], names }: VoteState, now: number): string | null {
-  if (executableAt != null && executableAt > now)
-    return `It can be executed in ${span(executableAt - now)} (${utc(executableAt)}).`;
-  const failing = conditions.find((condition) => isFailing(condition) && condition.fault === undefined);
-  return failing
-    ? withNames(`It cannot be executed while its condition on ${failing.marketId} fails.`, names)
-    : null;
-}
-
-/** What is left to do once a vote has passed. Anybody may do it. */
-export function Execution({ vote, chainId, now, onDone }: ActionProps & { readonly now: number }) {
+/** Queues, executes or cancels a proposal. Anybody may do it. */
+export function Action({ vote, chainId, onDone, ...action }: ActionProps & ActionView) {
+  const { heading, text, button, goal, transaction, isPossible } = action;
   const { news, isBusy, start } = useSending(chainId);
-  const { steps, state, governor: to } = vote;
-  if (steps == null || (state !== "succeeded" && state !== "queued")) return null;
-  const queue = state === "succeeded" ? steps.queue : null;
-  const wei = queue === null ? BigInt(steps.value) : 0n;
-  const transaction = { to, data: queue ?? steps.execute, value: `0x${wei.toString(16)}` };
-  const hindrance = queue === null ? hindranceOf(vote, now) : null;
-  const go = async (sending: Sending) => {
-    const goal = queue === null ? "executed" : "queued";
-    await advance(vote, goal, transaction, sending);
-    onDone();
-    return `It is ${goal}.`;
-  };
-  return (
-    <section class="panel execution">
-      <h2>Carry it out</h2>
-      <p>
-        {hindrance ??
-          (queue === null
-            ? "Anybody may execute it now."
-            : "Anybody may queue it now. That begins the wait before its execution.")}
-        {wei > 0n && ` Whoever executes it sends ${Number(wei) / 1e18} ${nameCurrency(chainId)} with it.`}
-      </p>
-      {start !== null && (
-        <button
-          type="button"
-          disabled={isBusy || hindrance !== null}
-          onClick={() => {
-            start(go);
-          }}
-        >
-          {queue === null ? "Execute" : "Queue"}
-        </button>
-      )}
-      <Status news={news} />
-      <WalletChoice />
-      <Copy transaction={transaction} chainId={chainId} />
-    </section>
-  );
-}
 
-/** Stands in the place of the execution where a proposal has missed its raised quorum. */
-export function Cancellation({ vote, chainId, onDone }: ActionProps) {
-  const { news, isBusy, start } = useSending(chainId);
-  const { cancel, state, executableAt } = vote;
-  const transaction =
-    state === "queued" && cancel?.data != null ? { to: cancel.to, data: cancel.data, value: "0x0" } : null;
-  const deadline = executableAt == null ? "" : ` From ${utc(executableAt)}, anybody can execute it instead.`;
-
-  const cancelIt = (call: Transaction) => async (sending: Sending) => {
-    await advance(vote, "canceled", call, sending);
+  const send = (call: Transaction) => async (sending: Sending) => {
+    await advance(vote, goal, call, sending);
     onDone();
-    return "It is cancelled.";
+    return `It is ${goal === "canceled" ? "cancelled" : goal}.`;
   };
 
   return (
     <section class="panel execution">
-      <h2>Cancel it</h2>
-      <p>
-        It missed its raised quorum, so anybody may cancel it{" "}
-        {state === "queued" ? "now" : "once it is queued"}.{deadline}
-      </p>
+      <h2>{heading}</h2>
+      <p>{text}</p>
       {transaction !== null && start !== null && (
         <button
           type="button"
-          disabled={isBusy}
+          disabled={isBusy || !isPossible}
           onClick={() => {
-            start(cancelIt(transaction));
+            start(send(transaction));
           }}
         >
-          Cancel the proposal
+          {button}
         </button>
       )}
       <Status news={news} />

@@ -72,21 +72,23 @@ export function tallyInWords(vote: VoteState, now: number): string {
   }
 }
 
-/** The count is the chain's of now, and the list of voters is that of the nodes' last round. */
-export function votersInWords({ voters, tally, state }: VoteState): string {
-  if (voters == null) return "The single votes could not be read.";
+/** Of a proposal that has failed under a gate: what the same votes would have done without it. */
+export function compareWithoutGate(vote: VoteState, now: number): string | null {
+  const { state, risk, tally, closesAt } = vote;
+  const { cast, needed, missing, isAhead } = countOf(vote);
+  const passed = "Without the gate, this would have passed.";
+  const failed = "It would have failed without the gate too.";
+  const unknown = "Whether it would have passed without the gate is not known.";
 
-  const { count, largest, asOf } = voters;
-  const listed = largest.reduce((sum, { weight }) => sum + BigInt(weight), 0n);
-  const later = BigInt(tally.for) + BigInt(tally.against) + BigInt(tally.abstain) - listed;
-  const isWhole = largest.length >= count;
-  const who = count === 1 ? "1 address" : `${count.toLocaleString("en-US")} addresses`;
-  if (!isWhole) return `${who} had voted by ${utc(asOf)}. Later votes are counted, but not listed.`;
-  if (later <= 0n)
-    return count === 0 ? `Nobody had voted by ${utc(asOf)}.` : `${who} had voted by ${utc(asOf)}.`;
+  const wasStopped = state === "canceled" && closesAt <= now && passesOnlyGovernor(vote);
+  if (risk === null || (state !== "defeated" && !wasStopped)) return null;
+  if (wasStopped) return passed;
 
-  const amount = `${votes(later, tally.decimals)}${count === 0 ? "" : " more"} votes`;
-  const listing =
-    state === "active" ? "They are listed after the nodes' next round." : "They are counted, but not listed.";
-  return `${amount} came after ${utc(asOf)}. ${listing}`;
+  // A canceller acts only after the vote, so a defeat is the governor's own.
+  if (vote.cancel !== undefined || risk.class === "Low") return failed;
+  if (needed === null || tally.neededWithoutGate === null) return unknown;
+  if (missing === 0n || cast < BigInt(tally.neededWithoutGate)) return failed;
+  if (tally.hasOwnMajority) return unknown;
+
+  return isAhead ? passed : failed;
 }

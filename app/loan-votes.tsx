@@ -2,7 +2,7 @@ import type { LoanState, VoteOnLoan } from "../committee/page/borrower/types.ts"
 import type { VoteState } from "../committee/page/types.ts";
 import { healthInWords } from "./format.ts";
 import { gapsOf } from "./standing.ts";
-import { plainly } from "./votes.tsx";
+import { plainly } from "./vote-view/names.ts";
 
 /** Interest moves a health by less than this share between two blocks. */
 const SAME = 1e-4;

@@ -6,6 +6,8 @@ import { useWallet } from "./wallets.ts";
 
 /** What the connected account can do, or has done, in a vote. */
 export interface OwnVote {
+  /** In lower case. */
+  readonly account: string;
   /** Its votes when voting began; null where the governor does not tell. */
   readonly power: bigint | null;
   /** Null if it has not voted; "unknown" if it has, and no source says how. */
@@ -59,7 +61,7 @@ async function readOwnVote(vote: VoteState, chainId: number, account: string, wa
   ]);
   const cast = isCast === true ? ((await readSide(vote, account, wallet)) ?? "unknown") : null;
 
-  return { power, cast, isUnread: isCast === null } satisfies OwnVote;
+  return { account: account.toLowerCase(), power, cast, isUnread: isCast === null } satisfies OwnVote;
 }
 
 /**
@@ -89,12 +91,3 @@ export function useOwnVote(vote: VoteState, chainId: number | null): OwnVote | n
 
   return known?.key === key ? known.own : null;
 }
-
-const CAST = {
-  for: "You voted for",
-  against: "You voted against",
-  abstain: "You abstained",
-  unknown: "You have voted",
-};
-
-export const castInWords = (cast: NonNullable<OwnVote["cast"]>): string => CAST[cast];

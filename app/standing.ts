@@ -3,10 +3,10 @@ import { RISK_CLASSES } from "../committee/page/types.ts";
 import type { RiskClass, VoteState } from "../committee/page/types.ts";
 
 /** The contracts' classes in a voter's words. */
-export const CLASSES: Readonly<Record<RiskClass, Readonly<Record<"shape" | "words" | "advice", string>>>> = {
-  Low: { shape: "○", words: "Low risk", advice: "No danger was found." },
-  Elevated: { shape: "▲", words: "Elevated risk", advice: "Read what it does before you vote." },
-  Strict: { shape: "■", words: "High risk", advice: "Look closely before you vote." },
+export const CLASSES: Readonly<Record<RiskClass, Readonly<Record<"shape" | "words", string>>>> = {
+  Low: { shape: "○", words: "Low risk" },
+  Elevated: { shape: "▲", words: "Elevated risk" },
+  Strict: { shape: "■", words: "High risk" },
 };
 
 export interface Bands {
@@ -31,15 +31,16 @@ export const newestRiskOf = ({ score, review, risk }: VoteState): number | null 
 
 export const isOpen = ({ state }: VoteState): boolean => ["pending", "active", "unknown"].includes(state);
 
+/** Whether a gate applies, and no score has fixed the class. */
+export const isUnscored = ({ risk }: VoteState): boolean =>
+  risk?.reason === "awaiting-score" || risk?.reason === "no-score-in-time";
+
+export const isFlagged = ({ score }: VoteState): boolean =>
+  score?.status === "degraded" || score?.isFlagged === true;
+
 /** What was not read or not tried, a sentence each. */
-export function gapsOf({
-  unchecked,
-  warnings = [],
-  conditions = [],
-  calls,
-  why,
-  score,
-}: VoteState): readonly string[] {
+export function gapsOf(vote: VoteState): readonly string[] {
+  const { unchecked, warnings = [], conditions = [], calls, why } = vote;
   const isDoubted = calls.some(({ problems }) => problems.length > 0);
   // Earlier releases tell of a failed simulation among the reasons.
   const said = unchecked ?? why.filter((reason) => reason.startsWith("simulation:"));
@@ -49,7 +50,7 @@ export function gapsOf({
     ...trueOf([
       said.length === 0 && isDoubted && "A call could not be read, or is not what it says.",
       conditions.some(({ fault }) => fault !== undefined) && "One of its conditions is not what it seems.",
-      score?.status === "degraded" && "The committee lacked some of what it needs for a score.",
+      isFlagged(vote) && "Its score is flagged: the committee could not read all of its inputs.",
     ]),
   ];
 }
@@ -59,10 +60,9 @@ export interface Standing {
   /** Null where the page vouches for no class: it is never green then. */
   readonly riskClass: RiskClass | null;
   readonly words: string;
-  readonly advice: string;
 }
 
-const withoutClass = (words: string, advice: string): Standing => ({ riskClass: null, words, advice });
+const withoutClass = (words: string): Standing => ({ riskClass: null, words });
 
 /** The worst of the class that the governor fixed, that of the newest score, and that of a review. */
 function worstClassOf(vote: VoteState): RiskClass | undefined {
@@ -75,26 +75,20 @@ function worstClassOf(vote: VoteState): RiskClass | undefined {
   return RISK_CLASSES.findLast((one) => known.includes(one));
 }
 
+/** A score that is missing is never called risk, although the gate then asks for as much as of a high one. */
 export function standingOf(vote: VoteState): Standing {
   const { risk, loans } = vote;
   const riskClass = worstClassOf(vote);
-  if (risk?.reason === "no-score-in-time" && riskClass !== "Strict")
-    return { riskClass: "Strict", words: "Not checked in time", advice: "It counts as high risk." };
-  if (risk?.reason === "exempt" && (riskClass ?? "Low") === "Low")
-    return withoutClass("Exempt from the risk gate", "Read its calls yourself.");
-  if (riskClass === undefined)
-    return withoutClass(
-      "Not checked yet",
-      risk === null ? "Read its calls yourself." : "Until it is, it counts as high risk.",
-    );
-  if (riskClass === "Low" && loans?.some(({ dueLoans }) => dueLoans > 0))
-    return { riskClass: "Elevated", words: "Loans at risk", advice: "Some could be liquidated at once." };
-  if (riskClass === "Low" && (loans === null || gapsOf(vote).length > 0))
-    return withoutClass("Not fully checked", "Part of it was not read or not tried.");
-  const { words, advice } = CLASSES[riskClass];
-  return {
-    riskClass,
-    words: risk?.reason === "awaiting-score" ? `${words} so far` : words,
-    advice: isOpen(vote) || riskClass === "Low" ? advice : "",
-  };
+
+  if (riskClass === undefined || riskClass === "Low") {
+    if (loans?.some(({ dueLoans }) => dueLoans > 0)) return { riskClass: "Elevated", words: "Loans at risk" };
+    if (isUnscored(vote) && isFlagged(vote)) return withoutClass("Score flagged");
+    if (risk?.reason === "no-score-in-time") return withoutClass("Not scored in time");
+    if (risk?.reason === "exempt") return withoutClass("Exempt from the risk gate");
+    if (riskClass === undefined) return withoutClass("Not checked yet");
+    if (loans === null || gapsOf(vote).length > 0) return withoutClass("Not fully checked");
+  }
+
+  const { words } = CLASSES[riskClass];
+  return { riskClass, words: risk?.reason === "awaiting-score" ? `${words} so far` : words };
 }

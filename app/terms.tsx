@@ -33,3 +33,15 @@ export function Terms({
     </ul>
   );
 }
+
+/** The same, opened on demand. */
+export function FoldedTerms({ of }: { readonly of: readonly string[] }) {
+  if (!TERMS.some(([found]) => found.test(of.join(" ")))) return null;
+
+  return (
+    <details class="small soft">
+      <summary>What the terms mean</summary>
+      <Terms of={of} />
+    </details>
+  );
+}

@@ -44,11 +44,13 @@ export function conditionInWords(condition: {
   readonly belowBps: number;
   readonly nowBps: number | null;
   readonly holds: boolean;
+  readonly isFlagged?: true;
   readonly fault?: string;
 }): string {
-  const { marketId, belowBps, nowBps, holds, fault } = condition;
+  const { marketId, belowBps, nowBps, holds, isFlagged, fault } = condition;
   const asks = `The risk score of ${marketId}, with its spread, must be below ${toLastDigit(belowBps)} at the execution.`;
   if (fault !== undefined) return `${asks} But ${fault}: do not rely on this condition.`;
+  if (isFlagged) return `${asks} That score is flagged now for unusual inputs, so the condition fails.`;
   if (nowBps === null) return `${asks} There is no fresh score now, so the condition fails.`;
   const now = `${asks} It is ${toLastDigit(nowBps)} now`;
   if (nowBps >= belowBps) return `${now}, so the condition fails.`;

@@ -6,11 +6,11 @@ import type { Hex } from "../lib/hex.ts";
 import { sentence } from "../lib/words.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { toPrice } from "../chain/feeds/closes.ts";
-import { feedOf } from "../chain/roster.ts";
+import { MARKET_KIND, feedOf } from "../chain/roster.ts";
 import type { Market, Roster } from "../chain/roster.ts";
 import { readOptionalView, readOptionalViews, readViews } from "../chain/views.ts";
 import { decodeMessage } from "../consensus/network/messages.ts";
-import { hasReserve, poolAbi } from "../pool/aave/abi.ts";
+import { configuratorAbi, decodeConfiguration, hasReserve, poolAbi, providerAbi } from "../pool/aave/abi.ts";
 import { readSymbol } from "../pool/symbols.ts";
 import { unpackScores } from "../consensus/report/scores.ts";
 import type { PoolReport } from "../scoring/scores/pool/report.ts";
@@ -36,6 +36,7 @@ export function toScore(
     contributors: Number(record.contributors),
     observedAt: Number(record.observedAt),
     status,
+    ...((record.degraded || record.outOfDistribution) && { isFlagged: true }),
   };
 }
 
@@ -45,7 +46,7 @@ interface MarketsDeps {
 }
 
 /** Every market of the roster at one block, with what the newest round says of them. */
-export function readMarkets(
+export async function readMarkets(
   { markets }: Pick<Roster, "markets">,
   round: Pick<RoundRecord, "round" | "scores"> | null,
   { config: { chain, feeds, hooks }, store }: MarketsDeps,
@@ -93,7 +94,47 @@ export function readMarkets(
       ...(stopsLending && { stopsLoansOf: await readLentAssets(guard, at) }),
     };
   };
-  return Promise.all(markets.map(read));
+  return addPoolLtvs(await Promise.all(markets.map(read)), markets, at);
+}
+
+/** Gives the pool's own LTV to each collateral whose LTV no steward tells, under any of its markets. */
+function addPoolLtvs(
+  states: readonly MarketState[],
+  markets: readonly Market[],
+  at: PinnedReader,
+): Promise<readonly MarketState[]> {
+  const nameReserve = ({ target, subject }: Market): string => `${target} ${subject}`;
+  const stewarded = new Set(markets.filter((_, i) => states[i]?.ltv != null).map(nameReserve));
+
+  const add = async (state: MarketState, i: number): Promise<MarketState> => {
+    const market = markets[i];
+    if (market?.kind !== MARKET_KIND.Collateral || stewarded.has(nameReserve(market))) return state;
+
+    return { ...state, ltv: await readPoolLtv(market, at) };
+  };
+  return Promise.all(states.map(add));
+}
+
+/** Null where the target is no Aave pool, or does not list the asset. */
+export async function readPoolLtv(
+  { target, subject }: Pick<Market, "target" | "subject">,
+  at: PinnedReader,
+): Promise<MarketState["ltv"]> {
+  const pool = poolAbi.at(target);
+  const views = [pool.getConfiguration(subject), pool.ADDRESSES_PROVIDER()] as const;
+  const [packed, provider] = await readOptionalViews(views, at);
+  if (packed === null || packed === 0n || provider === null) return null;
+
+  const nowBps = Number(decodeConfiguration(packed).ltv);
+  if (nowBps > 0) return { nowBps, calmBps: nowBps };
+
+  // While a reserve is frozen, Aave keeps its usual LTV aside.
+  const configurator = await readOptionalView(providerAbi.at(provider).getPoolConfigurator(), at);
+  const parked = await readOptionalView(
+    configuratorAbi.at(configurator ?? NOBODY).getPendingLtv(subject),
+    at,
+  );
+  return { nowBps, calmBps: Number(parked ?? 0n) };
 }
 
 /** Symbols of the assets whose borrowing a pause adapter stops together with a collateral's. Only Aave's lending adapter has any. */

@@ -75,7 +75,13 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     if (round !== null && round.scores.length > 0) scored = round;
     const past = readPast();
     const watched = deps.watched?.();
-    const news = watched?.votes.map(({ marketId, state, tally }) => [marketId, state, tally]);
+    const news = watched?.votes.map((vote) => [
+      vote.marketId,
+      vote.state,
+      vote.tally,
+      vote.risk,
+      vote.checkedAt,
+    ]);
     const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null, news]);
     const tripwires = deps.tripwires?.();
     if (last?.key === key)

@@ -124,6 +124,8 @@ export interface ScoreState {
   readonly observedAt: number;
   /** A degraded score rests on missing or unusual prices. */
   readonly status: "stale" | "degraded" | "fresh";
+  /** Set where the score is degraded, or was until it became stale. Recordings and earlier releases lack it. */
+  readonly isFlagged?: true;
 }
 
 export const RUNGS = ["none", "borrowing-off", "ltv-zero", "frozen", "paused"] as const;
@@ -148,7 +150,7 @@ export interface MarketState {
   /** What moved this node's own score of a price away from that of a calm day, the most first. */
   readonly movedBy?: readonly { readonly group: string; readonly bps: number }[];
   readonly priceUsd: number | null;
-  /** Most that a new loan may be, of its collateral's value, now and in calm; null where this node knows no steward. */
+  /** Most that a new loan may be, of its collateral's value, now and in calm; null where neither a steward nor an Aave pool tells. */
   readonly ltv: { readonly nowBps: number; readonly calmBps: number } | null;
   /** Score and spread from which the steward lowers it; null where this node knows no steward. */
   readonly tightensFromBps: number | null;
@@ -216,6 +218,8 @@ export interface VoteState {
   readonly names: Readonly<Record<string, string>>;
   /** The fields from here on are not in recordings and answers of earlier releases. */
   readonly proposer?: Hex;
+  /** When `does`, `why` and `loans` were read. Their figures are of that time, not of the state's block. */
+  readonly checkedAt?: number;
   /** The token whose holders vote, once they have delegated. */
   readonly token?: Hex | null;
   /** What was not read or not computed, a sentence each. Nothing is green beside them. */
@@ -240,7 +244,7 @@ export interface VoteState {
   readonly createdAt?: number;
   /** The timelock's wait before an execution, without what the gate adds; null where no timelock says. */
   readonly delaySeconds?: number | null;
-  /** The largest votes and the number of all voters, as of the newest score; null where the votes were not read. */
+  /** The largest votes and the number of all voters, as of the newest score or review; null where the votes were not read. */
   readonly voters?: {
     readonly count: number;
     readonly asOf: number;
@@ -272,6 +276,8 @@ export interface ConditionState {
   /** Score and spread now; null where there is no fresh score. */
   readonly nowBps: number | null;
   readonly holds: boolean;
+  /** Set where the market has a recent score that does not count, because the committee has flagged its inputs. */
+  readonly isFlagged?: true;
   /** What the market's score is called, such as "fall risk"; absent where the oracle does not list the market. */
   readonly riskName?: string;
   /** Set where the contract is not the check that it seems to be: the call may pass at any score. */

@@ -12,7 +12,7 @@ import { conditionAbi, governorAbi, oracleAbi, votesAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
-import { readEach, readOptionalViews, readView, silence } from "../chain/views.ts";
+import { readEach, readOptionalView, readOptionalViews, readView, silence } from "../chain/views.ts";
 import { SCORE_KINDS } from "../scoring/scores/table.ts";
 import { describeCanceller, listCalls } from "./canceller.ts";
 import { toScore } from "./markets.ts";
@@ -35,6 +35,7 @@ export function voteOf(snapshot: ProposalSnapshot, governor: Hex, marketId: Hex)
     title: title ?? "",
     text: description ?? "",
     proposer: proposer.address,
+    checkedAt: snapshot.observedAt,
     token: power.token,
     opensAt: timing.voteStart,
     closesAt: timing.voteEnd,
@@ -127,6 +128,7 @@ export async function readVote(
       // Zero stands for "not known yet".
       needed:
         gate === null ? tally.needed : gate.quorumRequired === 0n ? null : gate.quorumRequired.toString(),
+      neededWithoutGate: tally.neededWithoutGate ?? (await readNormalQuorum(governor, gate, at)),
       decimals: typeof decimals === "bigint" ? Number(decimals) : TOKEN_DECIMALS,
     },
     risk: gate && riskOf(gate, bands),
@@ -139,6 +141,18 @@ export async function readVote(
     ),
     executableAt: Number(eta ?? bravoEta) || null,
   };
+}
+
+/** A snapshot from before the vote has no quorum, and a proposal that nobody scores gets no newer one. */
+async function readNormalQuorum(
+  governor: Hex,
+  gate: ProposalRisk | null,
+  at: PinnedReader,
+): Promise<string | null> {
+  if (gate === null || gate.quorumRequired === 0n) return null;
+
+  const quorum = await readOptionalView(governorAbi.at(governor).quorum(gate.opensAt - 1n), at);
+  return quorum?.toString() ?? null;
 }
 
 /** Each condition beside the score that it asks for. */
@@ -184,6 +198,7 @@ export async function readConditions(
       belowBps,
       nowBps,
       holds: passes && fault === undefined,
+      ...(score?.status === "degraded" && { isFlagged: true as const }),
       ...(kind && { riskName: RISK_NAMES[kind] }),
       ...(fault && { fault }),
     };

@@ -70,13 +70,22 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
         governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle, calls)),
         readOptionalViews([proposalOracleAbi.at(proposals.oracle).score(vote.marketId)], at),
       ]);
-      return live && { ...live, score: toScore(score), names: { ...marketNames, ...vote.names } };
+      return live && withNewestVoters({ ...live, score: toScore(score) }, watched);
     };
     const found = store.scoredProposals(MOST_VOTES).flatMap((id) => newestOf(id) ?? []);
     const votes = await Promise.all(found.map(read));
     const unscored = watched?.votes.filter(
       ({ marketId }) => !found.some(({ vote }) => vote.marketId === marketId),
     );
-    return [...votes.filter((vote) => vote !== null), ...(unscored ?? [])].sort(openFirst);
+    return [...votes.filter((vote) => vote !== null), ...(unscored ?? [])]
+      .map((vote) => ({ ...vote, names: { ...marketNames, ...vote.names } }))
+      .sort(openFirst);
   };
+}
+
+/** Nodes stop scoring a proposal when its vote closes, but a watch also reads the votes that came after the last score. */
+export function withNewestVoters(vote: VoteState, watched?: Pick<WatchedVotes, "votes">): VoteState {
+  const voters = watched?.votes.find(({ marketId }) => marketId === vote.marketId)?.voters;
+
+  return voters != null && voters.asOf > (vote.voters?.asOf ?? 0) ? { ...vote, voters } : vote;
 }

@@ -1,0 +1,121 @@
+import { nameCurrency } from "../../committee/lib/currency.ts";
+import type { VoteState } from "../../committee/page/types.ts";
+import { hasPassed, isCancellable, isFailing } from "../count.ts";
+import { span, utc, votes } from "../format.ts";
+import type { OwnVote } from "../own-vote.ts";
+import type { Transaction } from "../wallet.ts";
+import { told } from "./names.ts";
+
+/** What the connected account has done in a vote, or can do. */
+export interface BallotView {
+  /** "You voted for"; null as long as it can vote. */
+  readonly cast: string | null;
+  readonly status: string;
+  readonly warning: string | null;
+}
+
+/** What anybody may do once the governor has let a proposal pass. */
+export interface ActionView {
+  readonly heading: string;
+  readonly text: string;
+  readonly button: "Queue" | "Execute" | "Cancel the proposal";
+  /** The proposal's state afterwards. */
+  readonly goal: "queued" | "executed" | "canceled";
+  /** Null where there is nothing to send yet. */
+  readonly transaction: Transaction | null;
+  /** Whether nothing is known that would make the transaction fail now. */
+  readonly isPossible: boolean;
+}
+
+const CAST = {
+  for: "You voted for",
+  against: "You voted against",
+  abstain: "You abstained",
+  unknown: "You have voted",
+};
+
+/** Null where the account has not voted, and nobody can now. */
+export function describeBallot({ state, tally }: VoteState, own: OwnVote | null): BallotView | null {
+  const power = own?.power == null ? null : `${votes(own.power, tally.decimals)} votes`;
+
+  if (own?.cast != null) {
+    const cast = CAST[own.cast];
+    return { cast, status: power === null ? `${cast}.` : `${cast}, with ${power}.`, warning: null };
+  }
+  if (state !== "active") return null;
+
+  return {
+    cast: null,
+    status: power === null ? "" : `You have ${power}.`,
+    warning: own?.isUnread
+      ? "The governor does not tell whether you have voted. A second vote would fail."
+      : null,
+  };
+}
+
+/** Tokens give no votes until their holder has delegated them. Null where the token is not known. */
+export function describeDelegation({ token, state }: VoteState): string | null {
+  if (token == null) return null;
+
+  return state === "pending"
+    ? "Delegate before this vote opens."
+    : "It counts for later votes, not for this one.";
+}
+
+export function describeAction(vote: VoteState, now: number, chainId: number): ActionView | null {
+  const { steps, state, governor: to } = vote;
+  if (isCancellable(vote)) return describeCancellation(vote);
+  if (steps == null || !hasPassed(vote)) return null;
+
+  const heading = "Carry it out";
+  if (state === "succeeded" && steps.queue !== null)
+    return {
+      heading,
+      text: "Anybody may queue it now. That begins the wait before its execution.",
+      button: "Queue",
+      goal: "queued",
+      transaction: { to, data: steps.queue, value: "0x0" },
+      isPossible: true,
+    };
+
+  const wei = BigInt(steps.value);
+  const hindrance = findHindrance(vote, now);
+  const cost =
+    wei > 0n ? ` Whoever executes it sends ${Number(wei) / 1e18} ${nameCurrency(chainId)} with it.` : "";
+  return {
+    heading,
+    text: `${hindrance ?? "Anybody may execute it now."}${cost}`,
+    button: "Execute",
+    goal: "executed",
+    transaction: { to, data: steps.execute, value: `0x${wei.toString(16)}` },
+    isPossible: hindrance === null,
+  };
+}
+
+/** Why a proposal cannot be executed now; null where nothing is known against it. */
+function findHindrance(vote: VoteState, now: number): string | null {
+  const { executableAt, conditions = [] } = vote;
+  if (executableAt != null && executableAt > now)
+    return `It can be executed in ${span(executableAt - now)} (${utc(executableAt)}).`;
+
+  const failing = conditions.find((condition) => isFailing(condition) && condition.fault === undefined);
+  return failing
+    ? told(`It cannot be executed while its condition on ${failing.marketId} fails.`, vote)
+    : null;
+}
+
+function describeCancellation({ cancel, state, executableAt }: VoteState): ActionView {
+  const isQueued = state === "queued";
+  const transaction =
+    isQueued && cancel?.data != null ? { to: cancel.to, data: cancel.data, value: "0x0" } : null;
+  const deadline = executableAt == null ? "" : ` From ${utc(executableAt)}, anybody can execute it instead.`;
+
+  return {
+    heading: "Cancel it",
+    text: `It missed its raised quorum, so anybody may cancel it ${isQueued ? "now" : "once it is queued"}.${deadline}`,
+    button: "Cancel the proposal",
+    goal: "canceled",
+    transaction,
+    isPossible: transaction !== null,
+  };
+}

@@ -1,0 +1,82 @@
+import { UNKNOWN_GATE } from "../../committee/lib/words.ts";
+import type { RiskState, VoteState } from "../../committee/page/types.ts";
+import { hasPassed, isDraft } from "../count.ts";
+import { span, votes } from "../format.ts";
+import { CLASSES, isFlagged, isOpen, isUnscored } from "../standing.ts";
+import { findMainFinding } from "./findings.ts";
+
+/** How many votes a proposal needs, and why. */
+export interface NeedView {
+  /** "Needs 80,000 votes instead of 40,000". */
+  readonly headline: string;
+  /** Completes the headline's sentence. */
+  readonly reason: string;
+  /** What raised the quorum; null where nothing is known to have. */
+  readonly raisedBy: "Elevated" | "Strict" | "none" | null;
+}
+
+/** Null for a proposal that ended before it had a quorum. */
+export function describeNeed(vote: VoteState): NeedView | null {
+  const { tally, risk } = vote;
+  const { needed, neededWithoutGate: normal } = tally;
+  if (needed === null || isDraft(vote)) return describeUnknownNeed(vote);
+
+  const count = (amount: string): string => votes(BigInt(amount), tally.decimals, "up");
+  const headline = `${isOpen(vote) ? "Needs" : "Needed"} ${count(needed)} votes`;
+  if (risk === null || risk.class === "Low" || needed === normal)
+    return { headline, reason: explainNormalQuorum(vote), raisedBy: null };
+
+  return {
+    headline: normal === null ? headline : `${headline} instead of ${count(normal)}`,
+    reason: `because ${explainRaise(vote, risk)}.`,
+    raisedBy: isUnscored(vote) ? "none" : risk.class,
+  };
+}
+
+function describeUnknownNeed(vote: VoteState): NeedView | null {
+  if (vote.state === "pending") {
+    const reason = isUnscored(vote)
+      ? "and is raised if the committee then finds it risky, or gives no score in time."
+      : vote.isGateUnknown
+        ? UNKNOWN_GATE
+        : "";
+    return { headline: "Its quorum is set when voting opens", reason, raisedBy: null };
+  }
+
+  return isOpen(vote) ? { headline: "Its quorum is not known", reason: "", raisedBy: null } : null;
+}
+
+function explainNormalQuorum(vote: VoteState): string {
+  const { risk, isGateUnknown } = vote;
+  if (isGateUnknown) return `or more. ${UNKNOWN_GATE}`;
+  if (risk === null) return "as usual: no risk gate was found for it.";
+  if (risk.reason === "exempt") return "as usual: its calls are exempt from the risk gate.";
+
+  return risk.class === "Low" ? "as usual: the gate fixed its class at low risk." : "as usual.";
+}
+
+function explainRaise(vote: VoteState, risk: RiskState): string {
+  if (isUnscored(vote)) {
+    const outlook = risk.isFinal ? "" : ". It may need fewer once a score counts";
+    if (isFlagged(vote)) return `the committee's score of it is flagged, and does not count${outlook}`;
+
+    return risk.isFinal
+      ? "the committee did not score it in time"
+      : `the committee's score is not in yet${outlook}`;
+  }
+
+  const words = `of its ${CLASSES[risk.class].words.toLowerCase()}`;
+  const finding = findMainFinding(vote);
+  return finding === null ? `${words} when its class was fixed` : `${words}: ${finding}`;
+}
+
+/** The wait that the gate adds. Until the class is final, the chain tells only the longest that it can be. */
+export function describeDelay(vote: VoteState): string | null {
+  const { risk } = vote;
+  if (risk === null || risk.extraDelaySeconds === 0 || !(isOpen(vote) || hasPassed(vote))) return null;
+
+  const longer = `${span(risk.extraDelaySeconds).replaceAll("\u00a0", " ")} longer`;
+  if (!risk.isFinal) return `Depending on that score, its execution may wait up to ${longer}.`;
+
+  return `${isOpen(vote) ? "If it passes, it" : "Its execution"} waits ${longer}.`;
+}

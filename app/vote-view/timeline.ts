@@ -1,0 +1,77 @@
+import type { VoteState } from "../../committee/page/types.ts";
+import { isDraft } from "../count.ts";
+import { span, utc } from "../format.ts";
+
+export interface StepView {
+  readonly name: string;
+  /** Empty where the time is not known. */
+  readonly when: string;
+  readonly isDone: boolean;
+}
+
+/** Where a proposal stands, in a word. */
+export const STAGES: Readonly<Record<VoteState["state"], string>> = {
+  pending: "Pending",
+  active: "Active",
+  canceled: "Cancelled",
+  defeated: "Defeated",
+  succeeded: "Passed",
+  queued: "Queued",
+  expired: "Expired",
+  executed: "Executed",
+  unknown: "State unknown",
+};
+
+const describeTime = (time: number, now: number): string =>
+  time > now ? `${utc(time)}, in ${span(time - now)}` : utc(time);
+
+/** Empty for a draft. */
+export function describeTimeline(vote: VoteState, now: number): readonly StepView[] {
+  const { state, createdAt, opensAt, closesAt } = vote;
+  if (isDraft(vote)) return [];
+
+  // A proposal can be cancelled at any time, so its vote may never have taken place.
+  const isTold = state !== "canceled" && state !== "unknown";
+  const hasOpened = isTold && state !== "pending";
+  const hasClosed = hasOpened && state !== "active";
+  const toStep = (name: string, time: number, isDone: boolean): StepView => ({
+    name,
+    when: isTold && !isDone ? describeTime(time, now) : utc(time),
+    isDone,
+  });
+
+  return [
+    { name: "Proposed", when: createdAt === undefined ? "" : utc(createdAt), isDone: true },
+    toStep(
+      hasOpened ? "Voting opened" : isTold ? "Voting opens" : "Planned start of voting",
+      opensAt,
+      hasOpened,
+    ),
+    toStep(
+      hasClosed ? "Voting closed" : isTold ? "Voting closes" : "Planned end of voting",
+      closesAt,
+      hasClosed,
+    ),
+    describeLastStep(vote, now),
+  ];
+}
+
+function describeLastStep(vote: VoteState, now: number): StepView {
+  const { state, closesAt, executableAt, delaySeconds, risk } = vote;
+  if (["defeated", "canceled", "expired", "executed"].includes(state))
+    return { name: STAGES[state], when: "", isDone: true };
+  if (executableAt != null)
+    return { name: "Can be executed from", when: describeTime(executableAt, now), isDone: false };
+
+  const name = state === "succeeded" ? "Execution" : "Execution, if it passes";
+  if (delaySeconds == null) return { name, when: "", isDone: false };
+
+  // The wait begins when somebody queues the proposal.
+  const usual = Math.max(closesAt, now) + delaySeconds;
+  const extra = risk?.extraDelaySeconds ?? 0;
+  const when = risk?.isFinal
+    ? `${describeTime(usual + extra, now)}${extra > 0 ? `, with the gate's ${span(extra)}` : ""}`
+    : `${describeTime(usual, now)}${extra > 0 ? `, or up to ${span(extra)} later by its score` : ""}`;
+
+  return { name: `${name}, at the earliest`, when, isDone: false };
+}
