@@ -37,7 +37,7 @@ export function Quorum({ need, delay, withoutGate, alerts, bars, outcome }: Vote
       )}
       <Notices of={alerts} />
       {bars !== null && <Bars {...bars} />}
-      <p class="outcome">{outcome}</p>
+      <p>{outcome}</p>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import type { Hex } from "../committee/lib/hex.ts";
 import { outcomesOf } from "../committee/page/outcomes.ts";
 import type { Past } from "../committee/page/outcomes.ts";
 import { RUNGS, attendanceOf } from "../committee/page/types.ts";
-import type { MarketState, PageState, SeatState } from "../committee/page/types.ts";
+import type { MarketState, PageState, SeatState, VoteState } from "../committee/page/types.ts";
 import type { CrisisHour, CrisisSum } from "../scripts/demo/crisis/result.ts";
 import type { ProposalResult } from "../scripts/demo/governance/result.ts";
 import type { IncidentBlock } from "../scripts/demo/incident/result.ts";
@@ -134,7 +134,7 @@ export function stateAt({ head, hours: all, result }: Run, at: number): PageStat
       ...Object.entries(markets).map(([name, market]) => marketOf(name, market, now, head)),
       ...lossesOf(now),
     ],
-    votes: told?.votes ?? [],
+    votes: told?.votes.map((vote) => markFlaggedConditions(vote, told)) ?? [],
     tripwires: now.tripwires,
     acts: hours.flatMap(({ hour: then, actions = [] }) =>
       actions.map((act) => ({
@@ -148,6 +148,17 @@ export function stateAt({ head, hours: all, result }: Run, at: number): PageStat
     ),
     outcomes: outcomesOf(Object.keys(markets).map((name) => pastOf(name, { head, hours }, at))),
   };
+}
+
+/** Recordings of earlier releases say only of the market that its score is flagged, and not of the condition. */
+function markFlaggedConditions(vote: VoteState, { markets }: PageState): VoteState {
+  const conditions = (vote.conditions ?? []).map((condition) =>
+    markets.some(({ id, score }) => id === condition.marketId && score?.status === "degraded")
+      ? { ...condition, isFlagged: true as const }
+      : condition,
+  );
+
+  return { ...vote, conditions };
 }
 
 /** A market's hours so far as a node tells them. */

@@ -45,10 +45,17 @@ function Proposal({ vote, state, now, retry, player }: Shown & { readonly vote: 
         <h1 class="quote">{view.title}</h1>
         <Badge {...view.standing} />
         <span class="stage">{view.stage}</span>
+        <p class="origin">{view.origin}</p>
       </div>
       <div class="columns">
         <div>
           <Verdict {...view} />
+          {view.conditions.length > 0 && (
+            <section class="panel">
+              <h2>Its condition</h2>
+              {drawLines(view.conditions)}
+            </section>
+          )}
         </div>
         <div>
           {view.ballot !== null && <Ballot {...acting} {...view.ballot} />}
@@ -97,9 +104,7 @@ function Proposal({ vote, state, now, retry, player }: Shown & { readonly vote: 
             <p class="text">{vote.text}</p>
           </Folded>
           <FoldedTerms of={["quorum", ...view.effects, ...view.conditions, ...view.findings.reasons]} />
-          <p class="origin">
-            {view.origin}. The count is as of {utc(state.block.time)}.
-          </p>
+          <p class="label">As of {utc(state.block.time)}.</p>
         </div>
       </div>
     </article>
@@ -142,15 +147,15 @@ const Verdict = (view: VoteView) => (
     </div>
     <Quorum {...view} />
     <Notices of={view.doubts} />
-    {view.conditions.length > 0 && <div class="soft">{drawLines(view.conditions)}</div>}
   </section>
 );
 
-const Findings = ({ label, reasons, score, children }: FindingsView & Parent) => (
+const Findings = ({ reasons, score, children }: FindingsView & Parent) => (
   <section class="panel">
     <h2>Risk findings</h2>
-    <p class="label">{label}</p>
-    <Lines of={reasons} shown={3} />
+    <div class="findings">
+      <Lines of={reasons} shown={3} />
+    </div>
     <p class="small soft">{score.join(" ")}</p>
     {children}
   </section>

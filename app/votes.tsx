@@ -1,4 +1,5 @@
 import type { VoteState } from "../committee/page/types.ts";
+import { isAtRisk } from "./at-risk.ts";
 import { hasPassed, isDraft } from "./count.ts";
 import { Badge, Quorum } from "./decision.tsx";
 import type { Shown } from "./feeds.ts";
@@ -30,6 +31,10 @@ export function Votes({ state, now, player }: Shown) {
     </>
   );
 
+  // A market at risk matters more than the votes that have ended, and a calm one less.
+  const isAnyAtRisk = state.markets.some((market) => isAtRisk(market, { ...state, now }));
+  const markets = <AtRisk {...state} now={now} />;
+
   const none = missingVotes === undefined ? "No vote is open" : "No open vote was found";
   return (
     <>
@@ -47,6 +52,7 @@ export function Votes({ state, now, player }: Shown) {
           {drawCards(passed)}
         </section>
       )}
+      {isAnyAtRisk && markets}
       {over.length > 0 && (
         <details open={open.length === 0}>
           <summary>
@@ -55,7 +61,7 @@ export function Votes({ state, now, player }: Shown) {
           <section>{drawCards(over)}</section>
         </details>
       )}
-      <AtRisk {...state} now={now} />
+      {!isAnyAtRisk && markets}
     </>
   );
 }

@@ -1,14 +1,13 @@
 import { sentence, trueOf } from "../../committee/lib/words.ts";
-import type { VoteState } from "../../committee/page/types.ts";
+import type { RiskClass, VoteState } from "../../committee/page/types.ts";
 import { utc } from "../format.ts";
 import { CLASSES, bandsOf, classOf, gapsOf, isFlagged, newestRiskOf } from "../standing.ts";
 import { told } from "./names.ts";
+import { isUnderWay } from "./notices.ts";
 
 /** What the rules found, and what the committee made of it. */
 export interface FindingsView {
-  /** Says of when they are. */
-  readonly label: string;
-  /** The strongest first. */
+  /** The strongest first, and never none. Once the proposal has ended, also what was not checked. */
   readonly reasons: readonly string[];
   /** The newest score, and how it relates to the class that the gate goes by. */
   readonly score: readonly string[];
@@ -20,55 +19,59 @@ export function dateCheck({ checkedAt, voters }: VoteState): string {
   return time === undefined ? "" : `, as of ${utc(time)}`;
 }
 
+/** Every later vote outdates a finding about the votes, so such a finding carries its date. */
 function listFindings(vote: VoteState): readonly string[] {
   const gaps = gapsOf(vote);
-  return vote.why.filter((reason) => !gaps.includes(reason)).map((reason) => told(reason, vote));
+
+  return vote.why
+    .filter((reason) => !gaps.includes(reason))
+    .map((reason) => `${told(reason, vote)}${/\bvot/.test(reason) ? dateCheck(vote) : ""}`);
 }
 
-/** Null where the newest findings give another class than the one that the gate fixed: they do not explain it then. */
-export function findMainFinding(vote: VoteState): string | null {
-  const [finding] = listFindings(vote);
+/** Whether the newest score, and so the newest findings, give the class that the gate has fixed. */
+function isClassCurrent(vote: VoteState): boolean {
   const newest = newestRiskOf(vote);
-  if (finding === undefined || newest === null || classOf(newest, bandsOf(vote)) !== vote.risk?.class)
-    return null;
+  return newest !== null && classOf(newest, bandsOf(vote)) === vote.risk?.class;
+}
 
-  // Every later vote outdates a finding about the votes.
-  return `${finding.replace(/\.$/, "")}${/\bvote/.test(finding) ? dateCheck(vote) : ""}`;
+/** Completes "because ...". Findings of another class than the fixed one do not explain it, and are left out. */
+export function explainClass(vote: VoteState, riskClass: RiskClass): string {
+  const words = `of its ${CLASSES[riskClass].words.toLowerCase()}`;
+  if (!isClassCurrent(vote)) return `${words} when its class was fixed`;
+
+  const [finding] = listFindings(vote);
+  return finding === undefined || riskClass === "Low" ? words : `${words}: ${finding}`;
 }
 
 export function describeFindings(vote: VoteState): FindingsView {
-  const reasons = listFindings(vote).map(sentence);
+  const found = listFindings(vote);
+  const reasons = found.length === 0 ? [`No rule speaks against it${dateCheck(vote)}`] : found;
+  const gaps = isUnderWay(vote) ? [] : gapsOf(vote).map((gap) => told(gap, vote));
 
-  return {
-    label: `${reasons.length === 0 ? "No rule speaks against it" : "What the rules found"}${dateCheck(vote)}`,
-    reasons,
-    score: describeScore(vote),
-  };
+  return { reasons: [...reasons, ...gaps].map(sentence), score: describeScore(vote) };
 }
+
+const WHICH_SCORE_COUNTS = "Only a score from soon after voting opens sets the quorum.";
 
 const toPoints = (bps: number): number => Math.floor(bps / 100);
 
 function describeScore(vote: VoteState): readonly string[] {
   const { risk, score, review } = vote;
-  if (risk?.reason === "no-score-in-time")
-    return [
-      "The gate takes only an unflagged score from the start of the vote. No other changes the quorum.",
-    ];
+  if (risk?.reason === "no-score-in-time") return [WHICH_SCORE_COUNTS];
 
   const newest = newestRiskOf(vote);
   if (newest === null) return [];
 
-  const bands = bandsOf(vote);
   const isReview = score === null && review !== undefined;
   const name = isFlagged(vote) ? "Flagged risk score" : "Risk score";
-  const scale = isReview ? "" : `; high from ${toPoints(bands.strictFromBps)} on`;
+  const scale = isReview ? "" : `; high from ${toPoints(bandsOf(vote).strictFromBps)} on`;
 
   return trueOf([
     `${name}: ${toPoints(newest)} of 100${scale}. This is not a probability.`,
     isReview && "It is by the rules alone: no committee has signed it.",
-    risk?.reason === "awaiting-score" && "Only a score from after the start of the vote sets the quorum.",
+    risk?.reason === "awaiting-score" && WHICH_SCORE_COUNTS,
     risk?.reason === "scored" &&
-      risk.class !== classOf(newest, bands) &&
+      !isClassCurrent(vote) &&
       `Its risk score was ${toPoints(risk.riskBps ?? 0)} when its class was fixed. So it has the quorum of ${CLASSES[risk.class].words.toLowerCase()}, whatever its score is now.`,
   ]);
 }

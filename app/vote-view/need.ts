@@ -1,9 +1,10 @@
 import { UNKNOWN_GATE } from "../../committee/lib/words.ts";
 import type { RiskState, VoteState } from "../../committee/page/types.ts";
-import { hasPassed, isDraft } from "../count.ts";
+import { isDraft } from "../count.ts";
 import { span, votes } from "../format.ts";
-import { CLASSES, isFlagged, isOpen, isUnscored } from "../standing.ts";
-import { findMainFinding } from "./findings.ts";
+import { isFlagged, isOpen, isUnscored } from "../standing.ts";
+import { explainClass } from "./findings.ts";
+import { isUnderWay } from "./notices.ts";
 
 /** How many votes a proposal needs, and why. */
 export interface NeedView {
@@ -52,31 +53,27 @@ function explainNormalQuorum(vote: VoteState): string {
   if (risk === null) return "as usual: no risk gate was found for it.";
   if (risk.reason === "exempt") return "as usual: its calls are exempt from the risk gate.";
 
-  return risk.class === "Low" ? "as usual: the gate fixed its class at low risk." : "as usual.";
+  return risk.class === "Low" ? `as usual, because ${explainClass(vote, "Low")}.` : "as usual.";
 }
 
 function explainRaise(vote: VoteState, risk: RiskState): string {
-  if (isUnscored(vote)) {
-    const outlook = risk.isFinal ? "" : ". It may need fewer once a score counts";
-    if (isFlagged(vote)) return `the committee's score of it is flagged, and does not count${outlook}`;
+  if (!isUnscored(vote)) return explainClass(vote, risk.class);
 
-    return risk.isFinal
-      ? "the committee did not score it in time"
-      : `the committee's score is not in yet${outlook}`;
-  }
+  const outlook = risk.isFinal ? "" : ". It may need fewer later";
+  if (isFlagged(vote)) return `the committee's score is flagged, and does not count${outlook}`;
 
-  const words = `of its ${CLASSES[risk.class].words.toLowerCase()}`;
-  const finding = findMainFinding(vote);
-  return finding === null ? `${words} when its class was fixed` : `${words}: ${finding}`;
+  return risk.isFinal
+    ? "the committee did not score it in time"
+    : `the committee's score is not in yet${outlook}`;
 }
 
 /** The wait that the gate adds. Until the class is final, the chain tells only the longest that it can be. */
 export function describeDelay(vote: VoteState): string | null {
   const { risk } = vote;
-  if (risk === null || risk.extraDelaySeconds === 0 || !(isOpen(vote) || hasPassed(vote))) return null;
+  if (risk === null || risk.extraDelaySeconds === 0 || !isUnderWay(vote)) return null;
 
   const longer = `${span(risk.extraDelaySeconds).replaceAll("\u00a0", " ")} longer`;
-  if (!risk.isFinal) return `Depending on that score, its execution may wait up to ${longer}.`;
+  if (!risk.isFinal) return `Its execution may wait up to ${longer}.`;
 
   return `${isOpen(vote) ? "If it passes, it" : "Its execution"} waits ${longer}.`;
 }

@@ -8,8 +8,8 @@ import { told } from "./names.ts";
 /** A sentence, and how much it should stand out. */
 export interface Notice {
   readonly text: string;
-  /** "problem" is a harm, "doubt" something that is unknown or in the way, and "plain" neither. */
-  readonly tone: "problem" | "doubt" | "plain";
+  /** "problem" is a harm, "doubt" something that is unknown or in the way, and the others neither. */
+  readonly tone: "problem" | "doubt" | "note" | "plain";
 }
 
 export const isUnderWay = (vote: VoteState): boolean => isOpen(vote) || hasPassed(vote);
@@ -35,7 +35,7 @@ function judgeConditions(vote: VoteState): readonly Notice[] {
     return [{ text: "Its condition is not what it seems: do not rely on it.", tone: "doubt" }];
 
   const failing = conditions.find(isFailing);
-  if (failing === undefined) return [{ text: "Its condition holds now.", tone: "plain" }];
+  if (failing === undefined) return [{ text: "Its condition holds now.", tone: "note" }];
 
   const why = failing.isFlagged
     ? `because the risk score of ${failing.marketId} is flagged`
@@ -45,6 +45,8 @@ function judgeConditions(vote: VoteState): readonly Notice[] {
 
 /** What was not read or not tried, and what other voting apps leave out. */
 export function listDoubts(vote: VoteState): readonly Notice[] {
+  if (!isUnderWay(vote)) return [];
+
   const { tally, cancel } = vote;
   const { needed } = countOf(vote);
   const doubts = gapsOf(vote).map((gap) => sentence(told(gap, vote)));

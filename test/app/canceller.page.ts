@@ -59,6 +59,7 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
       const sees = (text: string | RegExp): Promise<void> => says(page, text, PATIENCE_MS);
       const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
 
+      await sees("Needs 80,000 votes instead of 40,000 because the committee did not score it in time.");
       await sees("Other voting apps show only the normal quorum. If it passes with fewer than 80,000 votes");
       await press("Vote for");
       await sees("Counted: 50,000 votes for.");
@@ -77,6 +78,7 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
 
       await page.reload();
       await sees("Cancelled: 30,000 votes short");
+      await sees("Without the gate, this would have passed.");
       await page.getByRole("link", { name: "Votes", exact: true }).click();
       await sees("Install the risk gate");
     });

@@ -39,7 +39,7 @@ describe("The pages", () => {
   for (const key of KEYS) {
     it(`show without scrolling what the calls do, whatever the title says: ${key}`, () =>
       visit({ path: `vote/${aVote(key).marketId}` }, async (page) => {
-        const does = page.locator(".verdict dd p", { hasText: shown[key]! });
+        const does = page.locator(".verdict .does p", { hasText: shown[key]! });
         const box = await does.boundingBox();
         const bar = await page.locator(".cast").boundingBox();
         expect(box!.y + box!.height).to.be.at.most(bar!.y);

@@ -1,12 +1,13 @@
 import { expect } from "chai";
 import { isAtRisk, levelInWords, nameStoppedLoans } from "../../app/at-risk.ts";
-import { tallyInWords, votersInWords } from "../../app/count.ts";
+import { tallyInWords } from "../../app/count.ts";
 import { NO_RUN, stateAt, withLines } from "../../app/run.ts";
 import type { Line } from "../../app/run.ts";
 import { standingOf } from "../../app/standing.ts";
 import { conditionInWords } from "../../committee/lib/words.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { readRecording } from "../../scripts/demo/page.ts";
+import { viewOf } from "./voteCases.ts";
 
 const runOf = (name: string) =>
   withLines(NO_RUN, readRecording(`docs/recordings/${name}.jsonl.gz`) as readonly Line[]);
@@ -38,6 +39,20 @@ describe("Every state of the shipped recordings", () => {
       weth.status === "fresh" && weth.scoreBps + weth.spreadBps < condition.belowBps;
     expectAgreement(conditions, ({ condition }) => condition.holds, truth);
     expectAgreement(conditions, ({ condition }) => conditionInWords(condition).endsWith("holds."), truth);
+  });
+
+  it("calls a condition's score flagged in exactly the hours in which it is", () => {
+    const hours = statesOf(governance).flatMap((state, at) =>
+      state.votes
+        .filter((vote) => vote.state === "queued" && vote.conditions?.length === 1)
+        .map((vote) => ({ vote, status: governance.hours[at]!.markets["WETH"]!.status })),
+    );
+
+    expectAgreement(
+      hours,
+      ({ vote }) => viewOf(vote).alerts.some(({ text }) => text.includes("flagged")),
+      ({ status }) => status === "degraded",
+    );
   });
 
   it("says that a vote would pass, and that it has passed, only with its quorum and a majority", () => {
@@ -102,8 +117,8 @@ describe("Every state of the shipped recordings", () => {
 
   it("says that nobody had voted only beside a count of nothing", () => {
     expectAgreement(
-      votes,
-      ({ vote }) => votersInWords(vote).startsWith("Nobody"),
+      votes.filter(({ vote }) => vote.state !== "pending"),
+      ({ vote }) => viewOf(vote).voters!.note.startsWith("Nobody"),
       ({ vote: { tally } }) => tally.for === "0" && tally.against === "0" && tally.abstain === "0",
     );
   });

@@ -1,9 +1,11 @@
 import { expect } from "chai";
+import type { Locator, Page } from "playwright-core";
 import { missingIn } from "../../committee/page/state.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { aMarket, aState, aVote } from "./aState.ts";
-import { says, stateOf, textOf, visit } from "./browser.ts";
+import { LOOKS, expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
 import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
+import { DEFEATED, DRAIN, HARMLESS, PENDING, UNSCORED, toWei, withTally } from "./voteCases.ts";
 
 const routesOf = (...votes: VoteState[]) => stateOf(aState({ votes }));
 
@@ -46,6 +48,7 @@ describe("What a voter is told", () => {
     const more = { title: "More against WETH", createdAt: BEGUN - 90_000, delaySeconds: 172_800 };
     const vote = aVote("ratio", { ...more, voters: { count: 1, asOf: BEGUN, largest } });
     return visit({ path: `vote/${vote.marketId}`, routes: routesOf(vote) }, async (page) => {
+      await page.getByText("What the terms mean").click();
       await says(page, "LTV: loan-to-value");
       expect(await page.locator("h1").innerText()).to.equal("“More against WETH”");
       expect(await page.locator(".timeline li").count()).to.equal(4);
@@ -92,5 +95,82 @@ describe("What a voter is told", () => {
         expect(await textOf(page)).to.not.match(/Markets|Record|Check this score|Voting opens|Delegate/);
       },
     );
+  });
+});
+
+/** What the header and the folded panel of `dev` may take of a phone's screen. */
+const SHELL_PX = 125;
+/** The height of the voting buttons, with the line that names the account's votes. */
+const BALLOT_PX = 80;
+
+/** How far down an element ends, if the content begins below the tallest shell. */
+async function measureBottom(page: Page, element: Locator): Promise<number> {
+  const content = (await page.locator("main > :is(section, article)").first().boundingBox())!;
+  const { y, height } = (await element.boundingBox())!;
+
+  return SHELL_PX + y + height - content.y;
+}
+
+describe("The first screen of a phone", () => {
+  const cases: Readonly<Record<string, readonly [VoteState, effect: string, need: string]>> = {
+    risky: [
+      DRAIN,
+      "go from the treasury to the proposer",
+      "Needs 80,000 votes instead of 40,000 because of its high risk: it lets 60.4 % of the treasury's value leave.",
+    ],
+    unscored: [
+      UNSCORED,
+      "20,000 USDC worth",
+      "Needs 80,000 votes instead of 40,000 because the committee did not score it in time.",
+    ],
+    defeated: [DEFEATED, "go from the treasury to the proposer", "Without the gate, this would have passed."],
+  };
+
+  for (const [what, [vote, effect, need]] of Object.entries(cases)) {
+    it(`shows what the calls do and the votes needed, on the card and on the page: ${what}`, () =>
+      visit({ routes: routesOf(vote) }, async (page) => {
+        const expectInSight = async (within: string, bottom: number): Promise<void> => {
+          for (const [part, hasText] of Object.entries({ does: effect, need })) {
+            const element = page.locator(`${within} .${part}`, { hasText });
+            expect(await measureBottom(page, element), `${within} ${part}`).to.be.at.most(bottom);
+          }
+        };
+
+        await expectInSight("a.card", 640);
+        await page.locator("a.card").click();
+        await expectInSight(".verdict", vote.state === "active" ? 640 - BALLOT_PX : 640);
+      }));
+  }
+});
+
+describe("The cards of one DAO", () => {
+  it("draw more votes as a longer bar, and both quorums where they belong", () =>
+    visit({ routes: routesOf(DRAIN, HARMLESS), ...LOOKS[1] }, async (page) => {
+      const measure = async (part: string, nth = 0) => (await page.locator(part).nth(nth).boundingBox())!;
+      const drain = await measure(".bar.for");
+      const harmless = await measure(".bar.for", 1);
+      const findVotesAt = async (mark: string): Promise<number> =>
+        (60_000 * ((await measure(mark)).x - drain.x)) / drain.width;
+
+      expect(drain.width / harmless.width).to.be.closeTo(60 / 36, 0.02);
+      expect(await findVotesAt(".mark.normal")).to.be.closeTo(40_000, 1_000);
+      expect(await findVotesAt(".mark.needed")).to.be.closeTo(80_000, 1_000);
+    }));
+
+  it("can be read by everybody, also where one vote's turnout crowds the others' labels", () => {
+    const crowded = withTally(HARMLESS, { for: toWei(90_000_000), abstain: toWei(5_000_000) });
+    const votes = [DRAIN, UNSCORED, PENDING, crowded].map((vote, i) => ({
+      ...vote,
+      marketId: `0x0${i}` as const,
+    }));
+
+    return visit({ routes: routesOf(...votes) }, async (page) => {
+      await says(page, "Abstain 5,000,000");
+      for (const { viewport, colorScheme } of LOOKS) {
+        await page.setViewportSize(viewport);
+        await page.emulateMedia({ colorScheme });
+        await expectUsable(page);
+      }
+    });
   });
 });

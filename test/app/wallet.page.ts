@@ -123,6 +123,18 @@ describe("Voting with a wallet", () => {
       ));
   }
 
+  it("lists the account's vote under the voters before the node has, also after the vote", () => {
+    const voters = { count: 0, asOf: BEGUN, largest: [] };
+    const tally = { ...vote.tally, for: "0", against: parseEther("25000").toString() };
+    const routes = stateOf(aState({ votes: [{ ...vote, state: "defeated", tally, voters }] }));
+    const prepare = wallet({ isConnected: true, hasVoted: true, events: [eventOf(BigInt(vote.id), 0n)] });
+
+    return visit({ path, routes, prepare }, async (page) => {
+      await says(page, "1 address voted.");
+      expect(await page.locator(".voters tbody tr").allInnerTexts()).to.deep.equal(["You\tAgainst\t25,000"]);
+    });
+  });
+
   it("says so where the governor does not tell whether the account has voted", () =>
     visit({ path, prepare: wallet({ isConnected: true, hasVoted: null }) }, (page) =>
       says(page, "The governor does not tell whether you have voted."),

@@ -67,7 +67,8 @@ describe("A score condition on a chain", () => {
     [40_00, STATUS.fresh, 0, false, "It is 43.0 % now, so the condition fails."],
     [45_46, STATUS.fresh, 0, false, "It is 48.46 % now, so the condition fails."],
     [0, STATUS.fresh, 8_000, false, "It is 3.0 % now, but that score is too old, so the condition fails."],
-    [0, STATUS.degraded, 0, false, "There is no fresh score now, so the condition fails."],
+    [0, STATUS.degraded, 0, false, "That score is flagged now for unusual inputs, so the condition fails."],
+    [0, STATUS.stale, 0, false, "There is no fresh score now, so the condition fails."],
   ];
   for (const [score, status, age, ...said] of CASES) {
     it(said[1], async () => {
