@@ -50,7 +50,7 @@ export function gapsOf(vote: VoteState): readonly string[] {
     ...trueOf([
       said.length === 0 && isDoubted && "A call could not be read, or is not what it says.",
       conditions.some(({ fault }) => fault !== undefined) && "One of its conditions is not what it seems.",
-      isFlagged(vote) && "Its score is flagged: the committee could not read all of its inputs.",
+      isFlagged(vote) && "Its score is flagged: some inputs could not be read.",
     ]),
   ];
 }

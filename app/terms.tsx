@@ -1,3 +1,5 @@
+import { Fold } from "./chart.tsx";
+
 /** The field's words that a reader may not know. */
 const TERMS: readonly (readonly [found: RegExp, name: string, meaning: string])[] = [
   [/\bLTV\b/, "LTV", "loan-to-value, the most that can be borrowed as a share of the collateral's value"],
@@ -35,13 +37,6 @@ export function Terms({
 }
 
 /** The same, opened on demand. */
-export function FoldedTerms({ of }: { readonly of: readonly string[] }) {
-  if (!TERMS.some(([found]) => found.test(of.join(" ")))) return null;
-
-  return (
-    <details class="small soft">
-      <summary>What the terms mean</summary>
-      <Terms of={of} />
-    </details>
-  );
-}
+export const FoldedTerms = ({ of }: { readonly of: readonly string[] }) => (
+  <Fold title="What the terms mean">{() => <Terms of={["quorum", ...of]} />}</Fold>
+);

@@ -103,8 +103,8 @@ function Proposal({ vote, state, now, retry, player }: Shown & { readonly vote: 
           <Folded title="The whole text">
             <p class="text">{vote.text}</p>
           </Folded>
-          <FoldedTerms of={["quorum", ...view.effects, ...view.conditions, ...view.findings.reasons]} />
-          <p class="label">As of {utc(state.block.time)}.</p>
+          <FoldedTerms of={[...view.effects, ...view.conditions, ...view.findings.reasons]} />
+          <p class="small soft">As of {utc(state.block.time)}.</p>
         </div>
       </div>
     </article>
@@ -120,7 +120,7 @@ const Folded = ({ title, children }: Parent & { readonly title: string }) => (
     <summary>
       <h2>{title}</h2>
     </summary>
-    <section>{children}</section>
+    {children}
   </details>
 );
 

@@ -21,14 +21,11 @@ export function Votes({ state, now, player }: Shown) {
 
   const context = { now, scales: findScales(all), chainId: player === null ? state.chainId : null };
   const drawCards = (some: readonly VoteState[]) => (
-    <>
-      <ul class="cards">
-        {some.map((vote) => (
-          <Card key={vote.marketId} vote={vote} {...context} />
-        ))}
-      </ul>
-      <FoldedTerms of={some.flatMap(({ does }) => does.slice(0, SHOWN_EFFECTS))} />
-    </>
+    <ul class="cards">
+      {some.map((vote) => (
+        <Card key={vote.marketId} vote={vote} {...context} />
+      ))}
+    </ul>
   );
 
   // A market at risk matters more than the votes that have ended, and a calm one less.
@@ -58,10 +55,11 @@ export function Votes({ state, now, player }: Shown) {
           <summary>
             <h2>Ended votes ({over.length})</h2>
           </summary>
-          <section>{drawCards(over)}</section>
+          {drawCards(over)}
         </details>
       )}
       {!isAnyAtRisk && markets}
+      <FoldedTerms of={all.flatMap(({ does }) => does)} />
     </>
   );
 }

@@ -22,7 +22,7 @@ export interface BarsView {
   readonly sides: readonly BarPart[];
   /** The sides that count towards the quorum. They share the bar that has the marks. */
   readonly counted: readonly BarPart[];
-  /** The other sides that have votes, a bar each. */
+  /** The other sides, a bar each. */
   readonly others: readonly BarPart[];
   /** The quorums, the lower first. */
   readonly marks: readonly BarPart[];
@@ -51,7 +51,7 @@ export function describeBars(vote: VoteState, scales: Scales): BarsView | null {
   const { tally, state } = vote;
   if (state === "pending" || tally.isUnknown) return null;
 
-  const scale = pickLarger(scales.get(vote.governor) ?? findLargestAmount(vote), 1n);
+  const scale = pickLarger(scales.get(vote.governor) ?? 0n, 1n);
   const place = (kind: BarPart["kind"], name: string, amount: string, rounding?: "up"): BarPart => ({
     kind,
     label: `${name} ${votes(BigInt(amount), tally.decimals, rounding)}`,
@@ -64,15 +64,15 @@ export function describeBars(vote: VoteState, scales: Scales): BarsView | null {
     (side) => side !== "abstain" || tally.abstain !== "0",
   );
   const counted: readonly Support[] = quorumOf ?? ["for"];
-  const hasQuorum = needed !== null && quorumOf !== null;
+
+  const marks = needed === null || quorumOf === null ? [] : [place("needed", "Quorum", needed, "up")];
+  if (marks.length > 0 && normal !== null && normal !== needed)
+    marks.unshift(place("normal", "Normal", normal, "up"));
 
   return {
     sides: sides.map(placeSide),
     counted: sides.filter((side) => counted.includes(side)).map(placeSide),
-    others: sides.filter((side) => !counted.includes(side) && tally[side] !== "0").map(placeSide),
-    marks: [
-      ...(hasQuorum && normal !== null && normal !== needed ? [place("normal", "Normal", normal, "up")] : []),
-      ...(hasQuorum ? [place("needed", "Quorum", needed, "up")] : []),
-    ],
+    others: sides.filter((side) => !counted.includes(side)).map(placeSide),
+    marks,
   };
 }

@@ -1,7 +1,7 @@
 import { sentence, trueOf } from "../../committee/lib/words.ts";
 import type { RiskClass, VoteState } from "../../committee/page/types.ts";
 import { utc } from "../format.ts";
-import { CLASSES, bandsOf, classOf, gapsOf, isFlagged, newestRiskOf } from "../standing.ts";
+import { CLASSES, bandsOf, classOf, gapsOf, newestRiskOf } from "../standing.ts";
 import { told } from "./names.ts";
 import { isUnderWay } from "./notices.ts";
 
@@ -63,15 +63,14 @@ function describeScore(vote: VoteState): readonly string[] {
   if (newest === null) return [];
 
   const isReview = score === null && review !== undefined;
-  const name = isFlagged(vote) ? "Flagged risk score" : "Risk score";
   const scale = isReview ? "" : `; high from ${toPoints(bandsOf(vote).strictFromBps)} on`;
 
   return trueOf([
-    `${name}: ${toPoints(newest)} of 100${scale}. This is not a probability.`,
+    `Risk score: ${toPoints(newest)} of 100${scale}. This is not a probability.`,
     isReview && "It is by the rules alone: no committee has signed it.",
-    risk?.reason === "awaiting-score" && WHICH_SCORE_COUNTS,
     risk?.reason === "scored" &&
       !isClassCurrent(vote) &&
-      `Its risk score was ${toPoints(risk.riskBps ?? 0)} when its class was fixed. So it has the quorum of ${CLASSES[risk.class].words.toLowerCase()}, whatever its score is now.`,
+      `Its risk score was ${toPoints(risk.riskBps ?? 0)} when its class was fixed.`,
+    risk?.reason === "awaiting-score" && WHICH_SCORE_COUNTS,
   ]);
 }

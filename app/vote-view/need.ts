@@ -37,7 +37,7 @@ export function describeNeed(vote: VoteState): NeedView | null {
 function describeUnknownNeed(vote: VoteState): NeedView | null {
   if (vote.state === "pending") {
     const reason = isUnscored(vote)
-      ? "and is raised if the committee then finds it risky, or gives no score in time."
+      ? "and is raised if it is risky, or not scored in time."
       : vote.isGateUnknown
         ? UNKNOWN_GATE
         : "";
@@ -51,7 +51,7 @@ function explainNormalQuorum(vote: VoteState): string {
   const { risk, isGateUnknown } = vote;
   if (isGateUnknown) return `or more. ${UNKNOWN_GATE}`;
   if (risk === null) return "as usual: no risk gate was found for it.";
-  if (risk.reason === "exempt") return "as usual: its calls are exempt from the risk gate.";
+  if (risk.reason === "exempt") return "as usual: it is exempt from the risk gate.";
 
   return risk.class === "Low" ? `as usual, because ${explainClass(vote, "Low")}.` : "as usual.";
 }
@@ -60,7 +60,7 @@ function explainRaise(vote: VoteState, risk: RiskState): string {
   if (!isUnscored(vote)) return explainClass(vote, risk.class);
 
   const outlook = risk.isFinal ? "" : ". It may need fewer later";
-  if (isFlagged(vote)) return `the committee's score is flagged, and does not count${outlook}`;
+  if (isFlagged(vote)) return `the committee's score is flagged${outlook}`;
 
   return risk.isFinal
     ? "the committee did not score it in time"

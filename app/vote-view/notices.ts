@@ -1,7 +1,7 @@
-import { sentence } from "../../committee/lib/words.ts";
+import { sentence, trueOf } from "../../committee/lib/words.ts";
 import type { LoansState, VoteState } from "../../committee/page/types.ts";
 import { countOf, hasPassed, isFailing } from "../count.ts";
-import { usd, votes } from "../format.ts";
+import { count, usd, votes } from "../format.ts";
 import { gapsOf, isOpen } from "../standing.ts";
 import { told } from "./names.ts";
 
@@ -14,17 +14,20 @@ export interface Notice {
 
 export const isUnderWay = (vote: VoteState): boolean => isOpen(vote) || hasPassed(vote);
 
-const countLoans = (loans: number): string => (loans === 1 ? "1 loan" : `${loans} loans`);
-
 /** What must be seen together with the quorum, on the card too. */
 export function listAlerts(vote: VoteState): readonly Notice[] {
   if (!isUnderWay(vote)) return [];
 
   const due = vote.loans?.reduce((sum, { dueLoans }) => sum + dueLoans, 0) ?? 0;
-  const harm: readonly Notice[] =
-    due > 0 ? [{ text: `${countLoans(due)} could be liquidated at once.`, tone: "problem" }] : [];
+  const harms = trueOf([
+    due > 0 && `${count(due, "loan")} could be liquidated at once.`,
+    ...(vote.warnings ?? []),
+  ]);
 
-  return [...harm, ...judgeConditions(vote)];
+  return [
+    ...harms.map((text): Notice => ({ text: told(text, vote), tone: "problem" })),
+    ...judgeConditions(vote),
+  ];
 }
 
 /** One verdict on all conditions, because the execution needs all of them. */
@@ -49,7 +52,7 @@ export function listDoubts(vote: VoteState): readonly Notice[] {
 
   const { tally, cancel } = vote;
   const { needed } = countOf(vote);
-  const doubts = gapsOf(vote).map((gap) => sentence(told(gap, vote)));
+  const doubts = gapsOf({ ...vote, warnings: [] }).map((gap) => sentence(told(gap, vote)));
 
   if (cancel !== undefined && needed !== null && tally.needed !== tally.neededWithoutGate && isOpen(vote))
     doubts.unshift(
@@ -62,9 +65,7 @@ export function listDoubts(vote: VoteState): readonly Notice[] {
 /** What it does to the loans of each pool that the node knows. */
 export function describeLoans({ loans }: VoteState): readonly Notice[] {
   if (loans === null)
-    return [
-      { text: "This node is trying it out on every loan. That takes minutes the first time.", tone: "plain" },
-    ];
+    return [{ text: "This node is trying it out on every loan. That can take minutes.", tone: "plain" }];
 
   return loans.map((pool) => ({ text: describePool(pool), tone: pool.dueLoans > 0 ? "problem" : "plain" }));
 }
@@ -76,7 +77,7 @@ function describePool({ loans, dueLoans, dueUsd, borrowableUsd }: LoansState): s
   const room = ` Borrowers could take ${usd(Math.abs(borrowableUsd))} ${borrowableUsd > 0 ? "more" : "less"}.`;
   const liquidated =
     dueLoans > 0
-      ? `${countLoans(dueLoans)} (${usd(dueUsd)}) could be liquidated at once.`
+      ? `${count(dueLoans, "loan")} (${usd(dueUsd)}) could be liquidated at once.`
       : `None of ${loans} loans could be liquidated by it at once.`;
 
   return `${liquidated}${Math.abs(borrowableUsd) > LEAST_USD ? room : ""}`;

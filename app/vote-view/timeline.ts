@@ -19,7 +19,7 @@ export const STAGES: Readonly<Record<VoteState["state"], string>> = {
   queued: "Queued",
   expired: "Expired",
   executed: "Executed",
-  unknown: "State unknown",
+  unknown: "Unknown",
 };
 
 const describeTime = (time: number, now: number): string =>
@@ -71,7 +71,7 @@ function describeLastStep(vote: VoteState, now: number): StepView {
   const extra = risk?.extraDelaySeconds ?? 0;
   const when = risk?.isFinal
     ? `${describeTime(usual + extra, now)}${extra > 0 ? `, with the gate's ${span(extra)}` : ""}`
-    : `${describeTime(usual, now)}${extra > 0 ? `, or up to ${span(extra)} later by its score` : ""}`;
+    : `${describeTime(usual, now)}${extra > 0 ? `, or up to ${span(extra)} later` : ""}`;
 
   return { name: `${name}, at the earliest`, when, isDone: false };
 }

@@ -57,12 +57,12 @@ function findUnlistedVote({ tally }: VoteState, listed: readonly Listed[], own: 
 const countAddresses = (count: number): string =>
   count === 1 ? "1 address" : `${count.toLocaleString("en-US")} addresses`;
 
-function describeCompleteness({ voters, tally, state }: VoteState, added: readonly Listed[]): string {
+function describeCompleteness({ voters, tally }: VoteState, added: readonly Listed[]): string {
   if (voters == null) return "The single votes could not be read.";
 
   const { count, largest, asOf } = voters;
   if (largest.length < count || tally.isUnknown)
-    return `${countAddresses(count)} had voted by ${utc(asOf)}. Later votes are not listed.`;
+    return `${countAddresses(count)} had voted by ${utc(asOf)}. Later votes are counted, but not listed.`;
 
   const total = count + added.length;
   const later =
@@ -70,7 +70,5 @@ function describeCompleteness({ voters, tally, state }: VoteState, added: readon
   if (later <= 0n) return total === 0 ? "Nobody has voted." : `${countAddresses(total)} voted.`;
 
   const amount = `${votes(later, tally.decimals)}${total === 0 ? "" : " more"} votes`;
-  const listing =
-    state === "active" ? "They are listed after the nodes' next round." : "They are counted, but not listed.";
-  return `${amount} came after ${utc(asOf)}. ${listing}`;
+  return `${amount} came after ${utc(asOf)}. They are counted, but not listed.`;
 }

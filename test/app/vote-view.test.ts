@@ -30,20 +30,14 @@ describe("The votes that a proposal needs", () => {
     ],
     "no score in time": [UNSCORED, `${RAISED} the committee did not score it in time.`],
     "no score yet": [awaiting, `${RAISED} the committee's score is not in yet. It may need fewer later.`],
-    "a flagged score": [
-      { ...UNSCORED, score: flagged },
-      `${RAISED} the committee's score is flagged, and does not count.`,
-    ],
+    "a flagged score": [{ ...UNSCORED, score: flagged }, `${RAISED} the committee's score is flagged.`],
     "low risk": [HARMLESS, `${USUAL}, because of its low risk.`],
     "a low class beside a high score": [
       { ...HARMLESS, score: DRAIN.score },
       `${USUAL}, because of its low risk when its class was fixed.`,
     ],
     "a class that the DAO asks no more of": [withTally(DRAIN, { needed: toWei(40_000) }), `${USUAL}.`],
-    "exempt calls": [
-      withRisk(HARMLESS, { reason: "exempt" }),
-      `${USUAL}: its calls are exempt from the risk gate.`,
-    ],
+    "exempt calls": [withRisk(HARMLESS, { reason: "exempt" }), `${USUAL}: it is exempt from the risk gate.`],
     "no gate": [{ ...HARMLESS, risk: null }, `${USUAL}: no risk gate was found for it.`],
     "an unknown gate": [
       { ...HARMLESS, risk: null, isGateUnknown: true },
@@ -194,6 +188,14 @@ describe("A proposal's conditions", () => {
     expect([alerts, conditions, doubts]).to.deep.equal([[], [], []]);
     expect(findings.reasons).to.include("It was not simulated.");
     expect(viewOf({ ...DRAIN, ...doubted }).doubts).to.have.length(1);
+  });
+});
+
+describe("A warning that the score does not show", () => {
+  it("stands beside the quorum, and only there", () => {
+    const { alerts, doubts } = viewOf({ ...HARMLESS, warnings: ["It removes the risk gate."] });
+
+    expect([alerts, doubts]).to.deep.equal([[{ text: "It removes the risk gate.", tone: "problem" }], []]);
   });
 });
 
