@@ -1,7 +1,7 @@
 import type { CommitteeState, OutcomesState, SkillState } from "../committee/page/types.ts";
 import { Table } from "./chart.tsx";
 import type { Shown } from "./feeds.ts";
-import { exactly, percent } from "./format.ts";
+import { count, exactly, percent } from "./format.ts";
 import { Candidate } from "./shadow.tsx";
 
 export function TrackRecord({ state: { outcomes, committee, shadow }, player }: Shown) {
@@ -181,13 +181,16 @@ function Health({ round, checks, needed, members, seats, models }: HealthProps) 
       )}
       <Seats seats={seats} models={models} />
       {failed.length > 0 && (
-        <ul class="advice">
-          {failed.map(({ name, advice }) => (
-            <li key={name}>
-              <b>{name}</b>: {advice}
-            </li>
-          ))}
-        </ul>
+        <details>
+          <summary>This node has {count(failed.length, "problem")} for its operator</summary>
+          <ul>
+            {failed.map(({ name, advice }) => (
+              <li key={name}>
+                <b>{name}</b>: {advice}
+              </li>
+            ))}
+          </ul>
+        </details>
       )}
       {checks.length > 0 && failed.length === 0 && <p>This node finds nothing wrong with itself.</p>}
     </section>

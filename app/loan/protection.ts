@@ -88,7 +88,9 @@ export function describeProtection(loan: LoanState | undefined, context: Context
 
   return {
     view: {
-      ...judgeProtection(protection, loan, isProtected),
+      ...(loan === undefined
+        ? judgeIdleTerms(terms, context.answer.time)
+        : judgeProtection(protection, loan, isProtected)),
       isProtected,
       detail,
       actions: actions && { ...actions, offer, clearings: describeClearings(protection.clearings ?? []) },
@@ -101,18 +103,18 @@ export function describeProtection(loan: LoanState | undefined, context: Context
   };
 }
 
-function judgeProtection(
-  protection: ProtectionState,
-  loan: LoanState | undefined,
-  isProtected: boolean,
-): Verdict {
+/** Of an address that owes nothing. */
+const judgeIdleTerms = (terms: Terms | null, time: number): Verdict => ({
+  tone: "none",
+  sentence:
+    terms !== null && time <= terms.expiry
+      ? "Terms are set, and would hold for a new loan too."
+      : "Its terms have ended.",
+});
+
+function judgeProtection(protection: ProtectionState, loan: LoanState, isProtected: boolean): Verdict {
   const { terms, obstacles, keeper } = protection;
   if (terms === null) return { tone: "Elevated", sentence: "This loan is not protected." };
-  if (loan === undefined)
-    return {
-      tone: "none",
-      sentence: "Terms are set. Unless they have ended, they would hold for a new loan too.",
-    };
   if (isProtected) return { tone: "Low", sentence: "This loan is protected." };
 
   const blocking = obstacles.filter(blocks);

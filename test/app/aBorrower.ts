@@ -5,7 +5,7 @@ import type {
   Offer,
   ProtectionState,
 } from "../../committee/page/borrower/types.ts";
-import { aState, aVote } from "./aState.ts";
+import { aVote } from "./aState.ts";
 import { BEGUN, WETH } from "./sixProposals.ts";
 
 export const BORROWER = `0x${"b0".repeat(20)}` as const;
@@ -44,7 +44,7 @@ export const aBorrower = (
   protection?: ProtectionState | null,
 ): BorrowerState => ({
   address: BORROWER,
-  time: aState().block.time,
+  time: Math.floor(Date.now() / 1000),
   pools: [
     {
       pool: `0x${"0a".repeat(20)}`,

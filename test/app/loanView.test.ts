@@ -18,7 +18,8 @@ const viewOf = (
   loan: LoanState,
   protection?: ProtectionState | null,
   more: Partial<Knowledge> = {},
-): LoanView => describeLoans({ ...LIVE, answer: aBorrower([loan], protection), ...more }).loans[0]!;
+): LoanView =>
+  describeLoans({ ...LIVE, answer: { ...aBorrower([loan], protection), time: NOW }, ...more }).loans[0]!;
 
 /** All that a view says without a click. */
 const textOf = (view: LoanView): string => JSON.stringify({ ...view, topics: [] }).replaceAll("\u00a0", " ");
@@ -71,7 +72,7 @@ describe("The verdict on a loan", () => {
     expect(view.protection.isProtected).to.equal(false);
     expect(view.protection.actions?.offer).to.equal(null);
     expect(view.advice).to.contain(
-      "Only you can act: repay USD 1,700 for a health of 1.10, or add other collateral.",
+      "Only you can act: repay USD 1,701 for a health of 1.10, or add other collateral.",
     );
     expect(viewOf(aSafeLoan()).referenceHealth).to.equal(null);
   });

@@ -191,6 +191,7 @@ describe("The pages", () => {
     const checks = [{ name: "peers", ok: false, advice: "Open the port 7300." }];
     const state = aState({ committee: { ...committee, seats, checks } });
     return visit({ path: "record", routes: stateOf(state) }, async (page) => {
+      await page.getByText("This node has 1 problem for its operator").click();
       await says(page, "peers: Open the port 7300.");
       expect((await textOf(page)).match(/silent for 3 rounds/g)).to.have.length(1);
     });

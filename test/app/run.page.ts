@@ -100,6 +100,7 @@ describe("The page of a run", () => {
       await page.getByRole("link", { name: "My loan" }).click();
       await says(page, /^Health \d/);
       await page.getByRole("combobox").selectOption("A tight loan against ether");
+      await page.getByText(/^Terms trigger/).click();
       for (const words of [ended, "They hold until they are revoked."]) await says(page, words);
       await page.getByRole("slider").fill("0");
       await says(page, "Terms are set. Whether a keeper will come is not known.");
