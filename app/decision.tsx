@@ -65,7 +65,7 @@ function Bars({ sides, counted, others, marks }: BarsView) {
           <Bar {...side} />
         </div>
       ))}
-      <p class="scale">
+      <p class="mark-labels">
         {marks.map(({ kind, label, percent }, i) => (
           <span key={kind} class={kind} style={{ width: `${percent - (marks[i - 1]?.percent ?? 0)}%` }}>
             {label}{" "}

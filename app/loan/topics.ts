@@ -10,7 +10,7 @@ import { AAVE_WORDS } from "../../committee/pool/aave/words.ts";
 import type { Stop } from "../../committee/pool/protocol.ts";
 import { count, feeInWords, healthInWords, listNames, moment, usd, withNames } from "../format.ts";
 import { gapsOf } from "../standing.ts";
-import { plainly } from "../votes.tsx";
+import { plainly } from "../vote-view/names.ts";
 import type { Part, Statement } from "./types.ts";
 import type { Context } from "./view.ts";
 

@@ -105,8 +105,9 @@ const BALLOT_PX = 80;
 
 /** How far down an element ends, if the content begins below the tallest shell. */
 async function measureBottom(page: Page, element: Locator): Promise<number> {
-  const content = (await page.locator("main > :is(section, article)").first().boundingBox())!;
+  // This waits until the notice about loading has given way to the content.
   const { y, height } = (await element.boundingBox())!;
+  const content = (await page.locator("main > :is(section, article)").first().boundingBox())!;
 
   return SHELL_PX + y + height - content.y;
 }
