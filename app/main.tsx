@@ -205,7 +205,7 @@ function Trouble({ state, now, trouble, retry, player }: Feed) {
     return (
       <Alert>
         Only {round.members.length} of {needed} needed nodes answered. Until more do, limits on loans can only
-        tighten, and a proposal that is not checked counts as high risk.
+        tighten, and a proposal that is not scored needs more votes.
       </Alert>
     );
   const age = now - state.block.time;
