@@ -143,7 +143,7 @@ const Verdict = (view: VoteView) => (
   <section class="panel verdict">
     <div class="does">
       <p class="label">{view.effectsLabel}</p>
-      <Lines of={view.effects} shown={2} />
+      <Lines of={view.effects} shown={view.shownEffects} />
     </div>
     <Quorum {...view} />
     <Notices of={view.doubts} />

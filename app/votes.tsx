@@ -11,8 +11,6 @@ import { findScales } from "./vote-view/bars.ts";
 import { describeVote } from "./vote-view/describe.ts";
 import type { VoteContext } from "./vote-view/describe.ts";
 
-const SHOWN_EFFECTS = 2;
-
 export function Votes({ state, now, player }: Shown) {
   const { votes: all, missingVotes } = state;
   const open = all.filter(isOpen);
@@ -68,7 +66,7 @@ function Card({ vote, ...context }: Omit<VoteContext, "own"> & { readonly vote: 
   // A DAO has hundreds of ended votes, and each would take requests of the wallet.
   const own = useOwnVote(vote, vote.state === "active" || hasPassed(vote) ? context.chainId : null);
   const view = describeVote(vote, { ...context, own });
-  const { standing, effects, ballot } = view;
+  const { standing, effects, shownEffects, ballot } = view;
 
   return (
     <li>
@@ -80,10 +78,10 @@ function Card({ vote, ...context }: Omit<VoteContext, "own"> & { readonly vote: 
         </div>
         <div class="does">
           <p class="label">{view.effectsLabel}</p>
-          {effects.slice(0, SHOWN_EFFECTS).map((effect, i) => (
+          {effects.slice(0, shownEffects).map((effect, i) => (
             <p key={i}>{effect}</p>
           ))}
-          {effects.length > SHOWN_EFFECTS && <p class="soft">And {effects.length - SHOWN_EFFECTS} more.</p>}
+          {effects.length > shownEffects && <p class="soft">And {effects.length - shownEffects} more.</p>}
         </div>
         <Quorum {...view} />
         <p class="origin">

@@ -105,6 +105,8 @@ export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Cont
   if (isProtected && protection.isDue) return `To avoid a sale by a keeper, ${describeRemedy(loan, null)}.`;
   if (isProtected && isRisky) return `A sudden fall can outrun the keeper. To be safer, ${remedy}.`;
   if (isProtected && actions?.offer?.isNeeded === true) return "Renew the terms, because they end soon.";
+  if (isProtected && loan.chance === null)
+    return "Watch the loan, because a sudden move can outrun the keeper.";
   if (isProtected)
     return findings.hasWarnings ? "Nothing urgent. Read the notes below." : "Nothing, for now.";
 

@@ -44,6 +44,8 @@ export interface VoteView {
   readonly effectsLabel: string;
   /** What its calls do, the weightiest first. */
   readonly effects: readonly string[];
+  /** How many of them stand above the quorum. */
+  readonly shownEffects: number;
   readonly need: NeedView | null;
   readonly delay: string | null;
   readonly withoutGate: string | null;
@@ -66,11 +68,15 @@ export interface VoteView {
   readonly addresses: readonly NamedAddress[];
 }
 
+/** Two effects with more characters than this would push the quorum out of a phone's first screen. */
+const LONGEST_PAIR = 200;
+
 /** The one place where the web app's claims about a proposal are made. Components only draw the result. */
 export function describeVote(vote: VoteState, { now, scales, chainId, own, ending }: VoteContext): VoteView {
   const { does, tally, conditions = [] } = vote;
   const canAct = chainId !== null && !isDraft(vote);
   const tell = (text: string): string => told(text, vote);
+  const effects = does.length === 0 ? ["It has no calls."] : does.map((text) => plainly(text, vote));
 
   return {
     title: `“${vote.title || "No title"}”`,
@@ -78,7 +84,8 @@ export function describeVote(vote: VoteState, { now, scales, chainId, own, endin
     stage: isDraft(vote) ? "Draft" : STAGES[vote.state],
     standing: standingOf(vote),
     effectsLabel: `What its calls do${dateCheck(vote)}`,
-    effects: does.length === 0 ? ["It has no calls."] : does.map((text) => plainly(text, vote)),
+    effects,
+    shownEffects: effects.slice(0, 2).join("").length > LONGEST_PAIR ? 1 : 2,
     need: describeNeed(vote),
     delay: describeDelay(vote),
     withoutGate: compareWithoutGate(vote, now),

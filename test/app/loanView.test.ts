@@ -154,6 +154,10 @@ describe("The protection of a loan", () => {
     }
   });
 
+  it("does not let the borrower rest while the chance of a liquidation is unknown", () => {
+    expect(viewOf(aSafeLoan({ chance: null }), aProtection()).advice).to.contain("Watch the loan");
+  });
+
   it("is not claimed while the node has not read the owner's last transaction", () => {
     expect(viewOf(aSafeLoan(), aProtection(), { isBehind: true }).protection).to.include({
       isProtected: false,
