@@ -80,13 +80,17 @@ export async function callsFor(
   };
 }
 
+const SWITCHES: Partial<Readonly<Record<Wish["parameter"], string>>> = {
+  frozen: "freezes",
+  borrowing: "switches off borrowing of",
+};
+
 /** A failed condition reverts the whole execution, so it blocks the changes on all lines. */
 function describeBlocked({ place, asset, parameter, condition }: Wish): string {
-  const change =
-    parameter === "frozen" ? `freezes ${asset}` : `lowers ${String(PARAMETERS[parameter]?.name)} of ${asset}`;
+  const change = SWITCHES[parameter] ?? `lowers ${String(PARAMETERS[parameter]?.name)} of`;
   const blocker = condition === null ? "The condition on another line" : "Its condition";
 
-  return `${place} ${change}, which reduces risk. ${blocker} blocks the whole proposal while the score is high or missing, which is when this change matters most. Make the change in a proposal without a condition.`;
+  return `${place} ${change} ${asset}, which reduces risk. ${blocker} blocks the whole proposal while the score is high or missing, which is when this change matters most. Make the change in a proposal without a condition.`;
 }
 
 function find(written: string, place: string, reserves: readonly Reserve[]): Reserve {

@@ -43,7 +43,7 @@ const closedIn = (pool: Hex, eMode: number) => poolAbi.at(pool).getEModeCategory
 
 /**
  * A freeze sets a reserve's LTV to 0, parks the old one, and closes the reserve's eModes to new loans. From Aave v3.6 on an
- * unfreeze undoes neither. Pools before v3.1 park nothing.
+ * unfreeze undoes neither. Pools before v3.1 park nothing. The guardian's freeze also switches borrowing off.
  */
 async function readReserve(place: Place, at: PinnedReader) {
   const { pool, asset } = place;
@@ -93,14 +93,31 @@ function refuseImpossible(
     );
 }
 
+function refuseIdleBorrowing({ borrowing, frozen }: Wished, { now, isFrozen }: Reserve): void {
+  if (borrowing === undefined) return;
+
+  const { place, asset, value } = borrowing;
+  if (value === now.borrowing)
+    throw new ReviewError(
+      `${place} changes nothing: borrowing of ${asset} is ${value === 1n ? "on" : "off"} already. Delete the line.`,
+    );
+
+  const endsFrozen = frozen === undefined ? isFrozen : frozen.value === 1n;
+  if (value === 1n && endsFrozen)
+    throw new ReviewError(
+      `${place} switches on borrowing of a reserve that is frozen afterwards, which nobody can borrow: it needs "unfreeze ${asset}".`,
+    );
+}
+
 /** The configurator's calls that make the lines about one reserve true, and what must hold after them. */
 export async function planReserve(wishes: readonly Wish[], place: Place, at: PinnedReader) {
   const reserve = await readReserve(place, at);
   const wished: Wished = Object.fromEntries(wishes.map((wish) => [wish.parameter, wish]));
   refuseImpossible(wishes, wished, reserve);
+  refuseIdleBorrowing(wished, reserve);
   const { asset } = place;
   const { now, parked, isFrozen, closed } = reserve;
-  const { ltv, threshold, bonus, frozen, restored } = wished;
+  const { ltv, threshold, bonus, frozen, restored, borrowing } = wished;
   // Aave sets the three together: those that no line names keep their value, and a parked LTV stays parked.
   const terms = {
     ltv: ltv?.value ?? now.ltv + parked,
@@ -123,6 +140,7 @@ export async function planReserve(wishes: readonly Wish[], place: Place, at: Pin
     ...when(line && staysParked && !isFrozen, configurator.setReserveLtvzero(asset, true)),
     ...when(!line && restored && parked > 0n, configurator.setReserveLtvzero(asset, false)),
     ...closed.flatMap((eMode) => when(restored, configurator.setAssetLtvzeroInEMode(asset, eMode, false))),
+    ...when(borrowing, configurator.setReserveBorrowing(asset, borrowing?.value === 1n)),
     ...Object.entries(SETTERS).flatMap(([name, setter]) => {
       const wish = wished[name as keyof typeof SETTERS];
       return wish ? configurator[setter](asset, wish.value) : [];
@@ -141,6 +159,8 @@ function tightens({ parameter, value }: Wish, { now, parked, isFrozen }: Reserve
   switch (parameter) {
     case "frozen":
       return value === 1n;
+    case "borrowing":
+      return value === 0n;
     case "ltv":
       // While the reserve stays frozen, a new LTV replaces the parked one. Otherwise it replaces the one in force.
       return value < (isFrozen && freeze === undefined ? now.ltv + parked : now.ltv);

@@ -21,7 +21,7 @@ export interface Wish {
   readonly place: string;
   /** A symbol or an address, as it was written. */
   readonly asset: string;
-  readonly parameter: (typeof PARAMETERS)[keyof typeof PARAMETERS] | "frozen" | "restored";
+  readonly parameter: (typeof PARAMETERS)[keyof typeof PARAMETERS] | "frozen" | "restored" | "borrowing";
   /** Bps, whole tokens, or 0 and 1. */
   readonly value: bigint;
   readonly condition: { readonly asset: string; readonly belowBps: bigint } | null;
@@ -38,6 +38,7 @@ const ASSET = String.raw`(\S+?)`;
 const SETTING = new RegExp(String.raw`^(?:set )?${ASSET}(?:'s)? (${NAMES}) to (.+)$`, "i");
 const SWITCH = new RegExp(`^(freeze|unfreeze) ${ASSET}$`, "i");
 const RESTORE = new RegExp(`^(restore) ${ASSET}(?:'s)? LTV$`, "i");
+const BORROWING = new RegExp(`^switch (on|off) borrowing of ${ASSET}$`, "i");
 const CONDITION = new RegExp(String.raw`^(?:its|${ASSET}(?:'s)?) score is below (.+)$`, "i");
 const EXAMPLE = `write it like "WETH's LTV to 81 % if its score is below 30 %", or begin it with > to make it text`;
 const MOST_BYTES = 2 ** 20;
@@ -68,12 +69,15 @@ function readLine(line: string, place: string): Wish {
   const [change = "", when, ...more] = line.split(/,? if /i);
   const [, asset, name, amount = ""] = SETTING.exec(change) ?? [];
   const [, verb, switched] = SWITCH.exec(change) ?? RESTORE.exec(change) ?? [];
+  const [, position, lent] = BORROWING.exec(change) ?? [];
   const [matched, scored, bound = ""] = CONDITION.exec(when ?? "") ?? [];
-  const named = asset ?? switched;
+  const named = asset ?? switched ?? lent;
   if (named === undefined || more.length > 0 || (when !== undefined && matched === undefined))
     throw new ReviewError(`${place}, "${printable(line.slice(0, 80))}", is not understood: ${EXAMPLE}.`);
   const condition = matched === undefined ? null : { asset: scored ?? named, belowBps: bpsOf(bound, place) };
   const whole = { place, asset: named, condition };
+  if (position !== undefined)
+    return { ...whole, parameter: "borrowing", value: position.toLowerCase() === "on" ? 1n : 0n };
   if (verb?.toLowerCase() === "restore") return { ...whole, parameter: "restored", value: 1n };
   if (name === undefined)
     return { ...whole, parameter: "frozen", value: verb?.toLowerCase() === "freeze" ? 1n : 0n };

@@ -30,7 +30,7 @@ describe("A proposal, from its file to the market", function () {
 
   it("is proposed in the terminal; on the page it is delegated for, checked, voted on, queued and executed", async () => {
     const { governor } = world.dao;
-    const id = await world.propose("# Lower the LTV\nWETH's LTV to 78 % if its score is below 30 %\n");
+    const id = await world.propose("# Raise the LTV\nWETH's LTV to 81 % if its score is below 30 %\n");
     committee = await world.startNodes();
     const node = `http://${committee.nodes.get(0)!.pageAddress!}`;
     const until = (what: string, isSo: (vote: VoteState) => boolean | undefined) =>
@@ -45,7 +45,7 @@ describe("A proposal, from its file to the market", function () {
     await visit({ node, path: `vote/${id}`, prepare: connect }, async (page) => {
       const sees = (text: string | RegExp) => says(page, text, PATIENCE_MS);
       const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
-      await sees("Changes the LTV of WETH from 80.0 % to 78.0 %.");
+      await sees("Changes the LTV of WETH from 80.0 % to 81.0 %.");
       await sees(/must be below 30\.0.% at the execution\. It is \d\.\d+.% now, so the condition holds/);
       await page.getByText("Delegate your votes").click();
       await click("Delegate");
@@ -77,6 +77,6 @@ describe("A proposal, from its file to the market", function () {
       await click("Execute");
       await sees("Passed and executed");
     });
-    expect(await world.ltvNow()).to.equal(78_00n);
+    expect(await world.ltvNow()).to.equal(81_00n);
   });
 });

@@ -49,6 +49,7 @@ export const configuratorAbi = new Abi([
   "function getPendingLtv(address asset) view returns (uint256)",
   "function setAssetLtvzeroInEMode(address asset, uint8 eMode, bool isZero)",
   "function setBorrowCap(address asset, uint256 cap)",
+  "function setReserveBorrowing(address asset, bool isOn)",
   "function setReserveFactor(address asset, uint256 share)",
   "function setReserveFreeze(address asset, bool frozen)",
   "function setReserveLtvzero(address asset, bool isZero)",

@@ -195,7 +195,7 @@ export const INTERFACES = {
     setBorrowableInIsolation(address asset, bool isolatedBorrowing); setSiloedBorrowing(address asset, bool siloed)
     setReserveFlashLoaning(address asset, bool flashLoans); updateFlashloanPremium(uint128 flashLoanFee)
     freezeReserve(address asset) | stops new deposits and loans of {asset}
-    unfreezeReserve(address asset) | allows deposits and loans of {asset} again
+    unfreezeReserve(address asset) | allows deposits of {asset} again, and loans if its borrowing is switched on
     enableBorrowingOnReserve(address asset, bool stable) | lets {asset} be borrowed{stable?, also at a stable rate:}
     setReserveStableRateBorrowing(address asset, bool stable) | {stable?allows:stops new} loans of {asset} at a stable rate
     disableLiquidationGracePeriod(address asset) | lets loans with {asset} be liquidated again at once

@@ -42,6 +42,8 @@ export interface Effect {
   readonly isUndone?: true;
   /** Set if `target` runs the code of `to` for one call, and does not keep it. */
   readonly isDelegation?: true;
+  /** Of the lifting of a freeze: whether the asset's borrowing is switched on afterwards. Absent where nobody knows. */
+  readonly isBorrowingOn?: boolean;
   /** Of an unread call: what only its function's name suggests. */
   readonly guess?: Guess;
   /** Set if the simulation contradicts the call: the value that it read afterwards, or null if it could read none. */
@@ -68,6 +70,8 @@ export interface Weighed extends Effect {
 }
 
 export const ETHER = ZeroAddress as Hex;
+
+export const isUnfreeze = ({ what, after }: Effect): boolean => what === "frozen" && after === 0n;
 
 /** The effects of all calls, carried ones included, as far as their functions and arguments tell. */
 export function effectsOf(calls: readonly DecodedCall[]): Effect[] {

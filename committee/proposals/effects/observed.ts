@@ -1,6 +1,6 @@
 import type { Hex } from "../../lib/hex.ts";
 import type { Change, Simulation } from "../snapshot.ts";
-import { isRebuild } from "./called.ts";
+import { isRebuild, isUnfreeze } from "./called.ts";
 import type { Effect, EffectKind } from "./called.ts";
 import { PARAMETERS } from "./parameters.ts";
 
@@ -90,6 +90,8 @@ const isOfFreeze = ({ what }: Pick<Change, "what">): boolean => /^(ltv|parkedLtv
 const reserveOf = ({ target, subject }: Pick<Effect, "target" | "subject">): string =>
   `${target} ${subject?.slice(0, 42) ?? ""}`;
 
+const keyOfBorrowing = (effect: Effect): string => keyOf({ ...effect, what: "borrowing" });
+
 /** Which readings a simulation should keep even if they stay the same. */
 export function wantedBy(
   called: readonly Effect[],
@@ -98,7 +100,12 @@ export function wantedBy(
   const reserves = new Set(
     called.filter(({ what = "" }) => /^(ltv|ltvZero|frozen)$/.test(what)).map(reserveOf),
   );
-  return (reading) => keys.has(keyOf(reading)) || (isOfFreeze(reading) && reserves.has(reserveOf(reading)));
+  const lifted = new Set(called.filter(isUnfreeze).map(keyOfBorrowing));
+
+  return (reading) =>
+    keys.has(keyOf(reading)) ||
+    lifted.has(keyOf(reading)) ||
+    (isOfFreeze(reading) && reserves.has(reserveOf(reading)));
 }
 
 type Readings = ReadonlyMap<string, Change>;
@@ -108,6 +115,13 @@ function asParked(effect: Effect, readings: Readings): Effect {
   const parked = { ...effect, what: "parkedLtv" };
   const isParked = effect.after && readings.get(keyOf(parked))?.after === effect.after;
   return effect.what === "ltv" && isParked && readings.get(keyOf(effect))?.after === 0n ? parked : effect;
+}
+
+/** Borrowing has a switch of its own, so only a reading tells whether an unfreeze allows loans. */
+function addBorrowing(effect: Effect, readings: Readings): Effect {
+  const after = isUnfreeze(effect) ? readings.get(keyOfBorrowing(effect))?.after : null;
+
+  return after == null ? effect : { ...effect, isBorrowingOn: after === 1n };
 }
 
 /** The effect, with what the simulation read if that is something else. */
@@ -159,7 +173,7 @@ export function withChanges(called: readonly Effect[], simulation: Simulation | 
     const isUndone = wasMade(said) && said.after !== undefined && final?.after !== said.after;
     const effect: Effect =
       final === said
-        ? compared(asParked(said, readings), readings)
+        ? compared(addBorrowing(asParked(said, readings), readings), readings)
         : { ...said, ...(isUndone && { isUndone }) };
     const isSetting = effect.after !== undefined && effect.call?.isRemote === false;
     const old = (isSetting ? readings.get(keyOf(effect)) : seen.find((one) => isSaid(one, effect)))?.before;

@@ -187,7 +187,7 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     danger: (before, after) => (before ? logRamp(Math.abs(after / before - 1), 0.01, 0.2) : 0),
     risk: "every loan with this asset is valued anew",
   },
-  frozen: flag("stops new deposits and loans of {}", "allows deposits and loans of {} again"),
+  frozen: flag("stops new deposits and loans of {}", "allows deposits of {} again"),
   paused: flag("stops everything with {}, withdrawals too", "ends the stop of {}", NOTABLE),
   active: flag("switches {} on", "switches {} off, withdrawals too", 0, NOTABLE),
   borrowing: flag("lets {} be borrowed", "stops new loans of {}"),

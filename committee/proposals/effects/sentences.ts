@@ -11,7 +11,7 @@ import {
   roleOf,
 } from "../decode/show.ts";
 import type { ProposalSnapshot, Simulation } from "../snapshot.ts";
-import { ETHER } from "./called.ts";
+import { ETHER, isUnfreeze } from "./called.ts";
 import type { Effect, Money } from "./called.ts";
 import { toAddress } from "./observed.ts";
 import { PARAMETERS } from "./parameters.ts";
@@ -144,11 +144,21 @@ function describeSetting(effect: Effect, after: bigint, words: Vocabulary): stri
   if (call === null && simulated === null)
     return `leaves ${typeof name === "string" ? name : "a switch"} of ${of} unreadable`;
   const isKept = before === after && simulated === undefined;
+  if (isUnfreeze(effect) && !isKept) return describeUnfreeze(effect, of);
   if (typeof name !== "string")
     return `${name[after === 0n ? 1 : 0].replace("{}", of).replace(isKept ? / again$/ : /$/, "")}${isKept ? ", which is so already" : ""}`;
   if (before === undefined || simulated !== undefined) return `sets ${name} of ${of} to ${show(after)}`;
   if (before === after) return `keeps ${name} of ${of} at ${show(after)}`;
   return `changes ${name} of ${of} from ${show(before)} to ${show(after)}`;
+}
+
+function describeUnfreeze({ isBorrowingOn }: Effect, asset: string): string {
+  if (isBorrowingOn === undefined)
+    return `allows deposits of ${asset} again, and loans if its borrowing is switched on`;
+
+  return isBorrowingOn
+    ? `allows deposits and loans of ${asset} again`
+    : `allows deposits of ${asset} again, but no loans: its borrowing stays switched off`;
 }
 
 function describePower(effect: Effect, to: string, by: string): string {

@@ -175,15 +175,15 @@ describe("The commands about proposals", function () {
       const { governor, condition, key } = world;
       const words = ["--governor", governor, "--condition", condition, "--key", key, "--send"];
       const { stdout, stderr } = await propose(
-        "# Lower it\nWETH’s LTV to 78 % if its score is below 30 %\n",
+        "# Raise it\nWETH’s LTV to 81 % if its score is below 30 %\n",
         ...words,
       );
-      expect(stdout, stderr).to.contain("Changes the LTV of WETH from 80.0 % to 78.0 %.");
+      expect(stdout, stderr).to.contain("Changes the LTV of WETH from 80.0 % to 81.0 %.");
       expect(stdout).to.contain(
         "The fall risk of WETH, with its spread, must be below 30.0 % at the execution. There is no fresh score now",
       );
       const [vote] = await reviewed("--governor", governor, /Proposed as (\d+)\./.exec(stdout)![1]!);
-      expect([vote?.title, vote?.calls.length, vote?.review.class]).to.deep.equal(["Lower it", 2, "Low"]);
+      expect([vote?.title, vote?.calls.length, vote?.review.class]).to.deep.equal(["Raise it", 2, "Low"]);
     });
 
     it("warns in every output when a condition would block a tightening on another line", async () => {
@@ -224,6 +224,9 @@ describe("The commands about proposals", function () {
         ),
       );
       expect(await findWarned(lower)).to.deep.equal([]);
+      expect(await findWarned(`switch off borrowing of WETH${IF}`)).to.deep.equal([
+        "switches off borrowing of WETH",
+      ]);
       expect(
         await findWarned(`WETH's threshold to 84 %\nWETH's borrow cap to no limit\nWETH's LTV to 81 %${IF}`),
       ).to.deep.equal([]);
@@ -274,6 +277,7 @@ describe("The commands about proposals", function () {
         ["USD₮0's LTV to 5 %", /names USD₮0, which the pool does not list/],
         ["unfreeze WETH", /WETH is not frozen/],
         ["restore WETH's LTV", /finds no parked LTV/],
+        ["switch on borrowing of WETH", /borrowing of WETH is on already/],
       ] as const;
       for (const [text, sentence] of cases) {
         const { code, stderr } = await propose(text, ...words);
