@@ -11,7 +11,10 @@ import type { Contracts } from "./dao.ts";
 import { MOST_PERCENT } from "./panel-types.ts";
 import type { PanelAction, PanelNews, PanelState } from "./panel-types.ts";
 import { DevError } from "./ports.ts";
+import { listLinked } from "./prices.ts";
 import type { OutsideMarket } from "./prices.ts";
+import { chooseStage, describeArrival } from "./stages.ts";
+import { explainDefeatsByGate, findNextScoring, readVotes } from "./votes.ts";
 
 const symbol = z.enum(COLLATERALS, { error: `must be one of ${COLLATERALS.join(", ")}` });
 const error = `must be a number from -${MOST_PERCENT} to ${MOST_PERCENT}`;
@@ -50,6 +53,12 @@ interface System {
 const formatTime = (time: number): string =>
   `${new Date(time * 1_000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
+function mentionLinked(asset: Collateral): string {
+  const others = listLinked(asset).filter((linked) => linked !== asset);
+
+  return others.map((other) => ` ${other} is priced in ${asset}, and follows it.`).join("");
+}
+
 /** Moves the local chain's prices and its clock, one action at a time. */
 export class Controls {
   readonly #system: System;
@@ -76,11 +85,14 @@ export class Controls {
     const parsed = actionSchema.safeParse(json);
     if (!parsed.success) throw new DevError(`Nothing was done: ${faultsOf(parsed.error.issues).join("; ")}.`);
 
-    const { provider } = this.#system.contracts.deployment.chain;
-    return this.#inTurn(async () => ({
-      news: await this.#carryOut(parsed.data),
-      block: await provider.getBlockNumber(),
-    }));
+    const { governor, deployment } = this.#system.contracts;
+    return this.#inTurn(async () => {
+      const before = await readVotes(governor);
+      const news = await this.#carryOut(parsed.data);
+      const defeats = await explainDefeatsByGate(governor, before);
+
+      return { news: [news, ...defeats].join(" "), block: await deployment.chain.provider.getBlockNumber() };
+    });
   }
 
   /** Keeps blocks and prices coming. A new proposal lets the hour pass, so that the nodes score it at once. */
@@ -154,47 +166,52 @@ export class Controls {
       await this.#pass();
     }
 
-    const { price, isStuck } = market.quotes[asset];
-    const feed = isStuck ? " The pool's feed is still stuck." : "";
-    return `${MOVE_HOURS} hours have passed, and ${asset} trades at ${usd(price)}.${feed}`;
+    const feed = market.quotes[asset].isStuck ? " The pool's feed is still stuck." : "";
+    const price = usd(market.quotes[asset].price);
+    return `${MOVE_HOURS} hours have passed, and ${asset} trades at ${price}.${mentionLinked(asset)}${feed}`;
   }
 
   async #stick(asset: Collateral, by: number): Promise<string> {
     const { chain, market } = this.#system;
-    market.quotes[asset].isStuck = true;
+    market.setStuck(asset, true);
     market.move(asset, 1 + by / 100);
     await this.#pass();
 
-    const isFrozen = async (): Promise<boolean> =>
-      (await this.#readState()).markets.some(({ name, rung }) => name === asset && rung === "frozen");
-    for (let look = 0; look < STUCK_LOOKS.count && !(await isFrozen()); look++) {
+    const isFrozen = async (symbol: string): Promise<boolean> =>
+      (await this.#readState()).markets.some(({ name, rung }) => name === symbol && rung === "frozen");
+    const areAllFrozen = async (): Promise<boolean> =>
+      (await Promise.all(listLinked(asset).map(isFrozen))).every(Boolean);
+    for (let look = 0; look < STUCK_LOOKS.count && !(await areAllFrozen()); look++) {
       await chain.mineAt((await chain.now()) + STUCK_LOOKS.everyS);
       await delay(STUCK_LOOKS.pauseMs);
     }
     await this.awaitRound(this.#pricedAt);
 
-    const outcome = (await isFrozen()) ? "The market is frozen." : "The market is not frozen so far.";
-    return `The pool's feed of ${asset} is stuck, while it trades at ${usd(market.quotes[asset].price)}. ${outcome}`;
+    const outcome = (await isFrozen(asset)) ? "The market is frozen." : "The market is not frozen so far.";
+    const price = usd(market.quotes[asset].price);
+    return `The pool's feed of ${asset} is stuck, while it trades at ${price}. ${outcome}${mentionLinked(asset)}`;
   }
 
   async #release(asset: Collateral): Promise<string> {
-    this.#system.market.quotes[asset].isStuck = false;
+    this.#system.market.setStuck(asset, false);
     await this.#pass();
 
-    return `The pool's feed of ${asset} reports again. Only a vote lifts a freeze.`;
+    return `The pool's feed of ${asset} reports again.${mentionLinked(asset)} Only a vote lifts a freeze.`;
   }
 
   /** Without a vote that the page shows, it skips to the stage that comes first. */
   async #skip(named: string | undefined): Promise<string> {
-    const { votes, block } = await this.#readState();
-    const chosen = votes.find(({ id, marketId }) => id === named || marketId === named);
-    const [next] = (chosen === undefined ? votes : [chosen])
-      .flatMap((vote) => findNextStage(vote, block.time) ?? [])
-      .sort((a, b) => a.time - b.time);
-    if (next === undefined) throw new DevError(explainNoStage(chosen));
+    const { chain, contracts } = this.#system;
+    const stage = await chooseStage(contracts, named, await chain.now());
 
-    await this.#pass(next.time + 1);
-    return `It is ${formatTime(await this.reachHalfHour())}. ${next.news}`;
+    // A vote that gets no score in its window keeps the highest quorum, so the skip stops for a round in each.
+    for (let time = 0; time <= stage.time;) {
+      const scoringAt = findNextScoring(await readVotes(contracts.governor));
+      time = await this.#pass(Math.min(scoringAt, stage.time + 1));
+    }
+
+    const time = await this.reachHalfHour();
+    return `It is ${formatTime(time)}. ${await describeArrival(contracts, stage)}`;
   }
 
   /** The nodes learn of the new hour only when all its prices stand. */
@@ -219,21 +236,4 @@ export class Controls {
 
     return (await response.json()) as PageState;
   }
-}
-
-/** Null where a vote does not wait for the clock. */
-function findNextStage({ state, title, opensAt, closesAt, executableAt }: VoteState, now: number) {
-  if (state === "pending") return { time: opensAt, news: `Voting on “${title}” has opened.` };
-  if (state === "active") return { time: closesAt, news: `Voting on “${title}” has closed.` };
-
-  const isWaiting = state === "queued" && executableAt != null && executableAt > now;
-  return isWaiting ? { time: executableAt, news: `The timelock's wait for “${title}” is over.` } : null;
-}
-
-function explainNoStage(vote: VoteState | undefined): string {
-  if (vote === undefined)
-    return "No vote waits for the clock: queue one that has passed, or make a proposal.";
-  if (vote.state === "succeeded") return "This vote has passed: queue it first.";
-
-  return vote.state === "queued" ? "This vote can be executed now." : "This vote is over.";
 }

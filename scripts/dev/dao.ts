@@ -141,7 +141,8 @@ async function propose(
   return id;
 }
 
-function proposeLowerLtv(contracts: Contracts): Promise<bigint> {
+/** A condition belongs on a change that adds risk: this one is executed only while WBTC is calm. */
+function proposeHigherLtv(contracts: Contracts): Promise<bigint> {
   const { condition, configurator, deployment } = contracts;
   const { reserves, oracle } = deployment.input.parameters;
   const { marketId = "", asset = "" } =
@@ -151,10 +152,10 @@ function proposeLowerLtv(contracts: Contracts): Promise<bigint> {
   return propose(
     contracts,
     DELEGATE,
-    "# Lower the LTV of WBTC\nWBTC's LTV to 70 % if its score is below 30 %",
+    "# Raise the LTV of WBTC\nWBTC's LTV to 75 % if its score is below 30 %",
     [
       callOf(condition, "requireScoreBelow", [marketId, 30_00, 2 * oracle.roundLength]),
-      callOf(configurator, "configureReserveAsCollateral", [asset, 70_00, threshold, 105_00]),
+      callOf(configurator, "configureReserveAsCollateral", [asset, 75_00, threshold, 105_00]),
     ],
   );
 }
@@ -179,7 +180,7 @@ async function proposeDrain(contracts: Contracts): Promise<bigint> {
 /** Makes both proposals, lets their voting begin, and casts the other members' votes. Resolves with the chain's time. */
 export async function openVotes(contracts: Contracts, market: OutsideMarket): Promise<number> {
   const { governor, signerOf, deployment } = contracts;
-  const harmless = await proposeLowerLtv(contracts);
+  const harmless = await proposeHigherLtv(contracts);
   const drain = await proposeDrain(contracts);
 
   const opensAt = Number(await governor.proposalSnapshot(drain));

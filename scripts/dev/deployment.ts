@@ -19,6 +19,12 @@ export const PARAMETERS_FILE = "deployments/parameters/dev.json";
 export const RECORD_FILE = "deployments/dev/deployment.json";
 const LOG_FILE = "setup.log";
 
+/**
+ * The example policies have bands that begin below the calm scores of WBTC and LINK. In a band, the steward would take back
+ * the tour's raises of their LTVs within hours.
+ */
+const LOWEST_BAND_BPS = 5_00;
+
 const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
 
 export interface Site {
@@ -67,7 +73,7 @@ interface Additions {
   readonly secondFeeds: Readonly<Record<string, string>>;
 }
 
-/** Adds a governor and second prices to the parameters, as a user's editor would, and carries them out with `deploy`. */
+/** Edits the parameters as a user would, adding a governor and second prices, and carries them out with `deploy`. */
 export async function deploySuite(
   site: Site,
   market: TestMarket,
@@ -85,10 +91,13 @@ export async function deploySuite(
 async function editParameters({ feeds }: TestMarket, { token, secondFeeds }: Additions): Promise<void> {
   const file = JSON.parse(readFileSync(PARAMETERS_FILE, "utf8")) as {
     readonly reserves: Record<string, object>;
+    readonly steward: Record<string, { bands: readonly { readonly enterBps: number }[] }>;
     readonly timelock: object;
   };
   for (const [symbol, feed] of Object.entries(secondFeeds))
     file.reserves[symbol] = { ...file.reserves[symbol], secondPrices: { feeds: [feed] } };
+  for (const policy of Object.values(file.steward))
+    policy.bands = policy.bands.filter(({ enterBps }) => enterBps >= LOWEST_BAND_BPS);
 
   const governance = { ...(await readGovernanceParameters("demo")), token, treasuryFeed: feeds["WETH"] };
   // Only a vote decides: no key may propose to the timelock, or brake.

@@ -34,6 +34,10 @@ interface Quote {
 
 type Quotes = Readonly<Record<Asset, Quote>>;
 
+/** The asset, and those that are priced in it. As on Aave, the price of wstETH is that of ether times a rate. */
+export const listLinked = (asset: Asset): readonly Asset[] =>
+  asset === "WETH" ? [asset, "wstETH"] : [asset];
+
 const repeatPrice: PriceRule = (price) => price;
 
 const mapAssets = <T>(map: (asset: Asset) => T): Record<Asset, T> =>
@@ -94,11 +98,18 @@ export class OutsideMarket {
     return mapAssets((asset) => this.quotes[asset].secondFeed);
   }
 
-  /** The feeds and the exchange show the move once the next hour has passed. */
+  /** Moves the linked assets too. The feeds and the exchange show the move once the next hour has passed. */
   move(asset: Asset, factor: number): void {
-    const quote = this.quotes[asset];
-    quote.price *= factor;
-    quote.level = quote.price;
+    for (const linked of listLinked(asset)) {
+      const quote = this.quotes[linked];
+      quote.price *= factor;
+      quote.level = quote.price;
+    }
+  }
+
+  /** Sticks or releases the feed that the pool reads, and those of the linked assets. */
+  setStuck(asset: Asset, isStuck: boolean): void {
+    for (const linked of listLinked(asset)) this.quotes[linked].isStuck = isStuck;
   }
 
   /** Lets calm hours pass, as `passHours` does, and brings the exchange to the new prices. */

@@ -1,31 +1,22 @@
 // The visitor's tour on the real `breakwater dev`. It uses no fixture and no mock: only the command, what it prints, and Chromium.
-import { exec, execFileSync, spawn, spawnSync } from "node:child_process";
-import type { ChildProcessWithoutNullStreams } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
-import { promisify } from "node:util";
+import { existsSync, writeFileSync } from "node:fs";
 import { expect } from "chai";
 import { chromium } from "playwright-core";
 import type { Browser, Locator, Page } from "playwright-core";
-import { freePorts } from "../../scripts/demo/stage/members.ts";
+import { aDev } from "./aDev.ts";
+import type { Dev } from "./aDev.ts";
 import { expectUsable, says } from "./browser.ts";
 
-const BREAKWATER = join(import.meta.dirname, "../../scripts/breakwater.ts");
 const PATIENCE_MS = 180_000;
 
 describe("A visitor of breakwater dev", function () {
   this.timeout(900_000);
-  const folder = mkdtempSync(join(tmpdir(), "breakwater-dev-"));
-  let dev: ChildProcessWithoutNullStreams;
-  let options: readonly string[];
-  let printed = "";
+  let dev: Dev;
   let browser: Browser;
   let page: Page;
 
-  const findPrinted = (pattern: RegExp): string => pattern.exec(printed)![1]!;
   const see = (text: string | RegExp): Promise<void> => says(page, text, PATIENCE_MS);
   const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
   const open = (name: string | RegExp): Promise<void> => page.getByRole("link", { name }).first().click();
@@ -40,33 +31,23 @@ describe("A visitor of breakwater dev", function () {
   }
 
   before(async () => {
-    const [port, pagePort] = (await freePorts(2)).map(String);
-    options = ["dev", "--port", port!, "--page-port", pagePort!];
-    dev = spawn(process.execPath, [BREAKWATER, ...options], { cwd: folder, detached: true });
-    for (const stream of [dev.stdout, dev.stderr]) stream.on("data", (text) => (printed += String(text)));
-
-    while (!printed.includes("--send\n")) {
-      expect(dev.exitCode, printed).to.equal(null);
-      await delay(200);
-    }
-
+    dev = await aDev();
     browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
     page = await (await browser.newContext({ viewport: { width: 360, height: 740 } })).newPage();
     page.setDefaultTimeout(PATIENCE_MS);
   });
 
   after(async () => {
-    dev.kill();
+    await dev.stop();
     await browser.close();
-    rmSync(folder, { recursive: true });
   });
 
   it("votes, queues and executes, proposes, and sees a crash and a stuck feed answered", async () => {
     const errors: Error[] = [];
     page.on("pageerror", (error) => errors.push(error));
-    expect(existsSync(join(folder, findPrinted(/Record +(\S+)/)))).to.equal(true);
+    expect(existsSync(dev.recordFile)).to.equal(true);
 
-    await page.goto(findPrinted(/Page +(\S+)/));
+    await page.goto(dev.pageUrl);
     await see("Connected: 0x7099…79C8");
     const drain = page.getByRole("link", { name: /reserve factor/ });
     // A card's `innerText` is empty until the browser has laid it out, which it puts off (`content-visibility`).
@@ -74,7 +55,7 @@ describe("A visitor of breakwater dev", function () {
       /High risk[^]*2,000 WETH[^]*For 60,000[^]*Against 12,000[^]*20,000 votes short/,
     );
 
-    await open(/Low risk.*Lower the LTV of WBTC/);
+    await open(/Low risk.*Raise the LTV of WBTC/);
     await see("You have 45,000 votes.");
     await press("Vote for");
     await see("You voted for, with 45,000 votes.");
@@ -83,42 +64,44 @@ describe("A visitor of breakwater dev", function () {
     await see("45,000 more votes came after");
     expect(await page.getByRole("button", { name: "Vote against" }).count()).to.equal(0);
 
+    expect(
+      (await page.getByRole("complementary", { name: "Test chain" }).boundingBox())?.height,
+    ).to.be.at.most(40);
     await page.getByText("Test chain: move a price or skip time").click();
     await expectUsable(page);
     await press("Skip to the vote's next stage");
     await see("has closed.");
+    await see(
+      /USDC” failed only because of the gate: it had 60,000 votes, and needed 80,000 instead of 40,000/,
+    );
     await press("Queue");
     await see("It can be executed in");
     await press("Skip to the vote's next stage");
+    await see("This vote can be executed now.");
     await see("Anybody may execute it now.");
     await press("Execute");
     await see("Passed and executed");
 
     await open("Markets");
     await findRow("WBTC")
-      .filter({ hasText: /70\.0\s%$/ })
+      .filter({ hasText: /75\.0\s%$/ })
       .waitFor();
 
-    const propose = findPrinted(/npx breakwater (propose .*)/);
-    const { stdout } = await promisify(exec)(`"${process.execPath}" "${BREAKWATER}" ${propose}`, {
-      cwd: folder,
-    });
-    expect(stdout)
+    expect(await dev.propose())
       .to.contain("Low so far.")
       .and.to.contain("Not known yet:")
       .and.to.match(/Proposed as \d+/);
     await open("Votes");
     await see("Raise the LTV of LINK");
-    await press("Skip to the vote's next stage");
-    await see("has opened.");
-    await page.getByRole("link", { name: /^Low risk “Raise the LTV of LINK/ }).waitFor();
     await page.getByText("Ended votes (2)").click();
     await drain.scrollIntoViewIfNeeded();
     expect(await drain.textContent()).to.contain("Defeated: 20,000 votes short");
 
     await open("Markets");
-    await see(/Took 70\.0\s% as the normal loan limit/);
+    await see(/Took 75\.0\s% as the normal loan limit/);
     expect(await findRow("WBTC").innerText()).not.to.match(/normally\s73/);
+    expect((await readRow("WBTC")).ltv, "the steward keeps the raise").to.equal(75);
+    const calmStaked = await readRow("wstETH");
     const calm = await readRow("WETH");
     const calmRow = await findRow("WETH").innerText();
     await press("Move the price");
@@ -127,6 +110,7 @@ describe("A visitor of breakwater dev", function () {
     const crashed = await readRow("WETH");
     expect(crashed.score).to.be.above(calm.score);
     expect(crashed.ltv).to.be.below(calm.ltv);
+    expect((await readRow("wstETH")).ltv).to.be.below(calmStaked.ltv);
 
     await open("My loan");
     await press("Use my wallet's address");
@@ -142,22 +126,61 @@ describe("A visitor of breakwater dev", function () {
     expect(errors).to.deep.equal([]);
   });
 
+  it("skips to a later vote, and finds the own proposal scored on the way", async () => {
+    await press("Release the feed");
+    await see("reports again");
+    // With these three hours, the next vote opens after the score window of the first has closed.
+    await press("Move the price");
+    await see("3 hours have passed");
+    writeFileSync(
+      dev.proposalFile,
+      "# Reopen LINK\nunfreeze LINK\nrestore LINK's LTV\nswitch on borrowing of LINK\n",
+    );
+    expect(await dev.propose()).to.contain("Allows deposits and loans of LINK again.");
+
+    await open("Votes");
+    await open(/Reopen LINK/);
+    await press("Skip to the vote's next stage");
+    await see("Voting on “Reopen LINK” has opened.");
+
+    await open("Votes");
+    await open(/Low risk.*Raise the LTV of LINK/);
+    await see("Vote for");
+  });
+
+  it("is not told to execute a vote whose condition fails", async () => {
+    await press("Vote for");
+    await see("You voted for");
+    await press("Skip to the vote's next stage");
+    await press("Queue");
+    await see("It can be executed in");
+    await press("Skip to the vote's next stage");
+    await see("LINK” is over.");
+
+    await page.getByLabel("Asset").selectOption("WETH");
+    await press("Move the price");
+    await see("3 hours have passed");
+    await see(/condition fails/);
+    await press("Skip to the vote's next stage");
+    await see("“Raise the LTV of LINK” has waited another day.");
+  });
+
   it("is told which port is in use when starting a second one", () => {
-    const { status, stderr } = spawnSync(process.execPath, [BREAKWATER, ...options], {
-      cwd: folder,
+    const { status, stderr } = spawnSync(process.execPath, dev.command, {
+      cwd: dev.folder,
       encoding: "utf8",
     });
 
     expect(status).to.equal(1);
     expect(stderr).to.match(/^Port \d+ on 127\.0\.0\.1 is in use: .* another --port\.\n$/);
-    expect(existsSync(join(folder, findPrinted(/Record +(\S+)/)))).to.equal(true);
+    expect(existsSync(dev.recordFile)).to.equal(true);
   });
 
   it("ends it with Ctrl-C, which leaves no process", async () => {
-    expect(listProcesses().split(folder).length - 1, "nodes").to.equal(4);
+    expect(listProcesses().split(dev.folder).length - 1, "nodes").to.equal(4);
 
-    process.kill(-dev.pid!, "SIGINT");
-    expect(await once(dev, "exit")).to.deep.equal([0, null]);
-    expect(listProcesses()).not.to.contain(folder);
+    process.kill(-dev.process.pid!, "SIGINT");
+    expect(await once(dev.process, "exit")).to.deep.equal([0, null]);
+    expect(listProcesses()).not.to.contain(dev.folder);
   });
 });
