@@ -1,3 +1,5 @@
+import { Fold } from "./chart.tsx";
+
 /** The field's words that a reader may not know. */
 const TERMS: readonly (readonly [found: RegExp, name: string, meaning: string])[] = [
   [/\bLTV\b/, "LTV", "loan-to-value, the most that can be borrowed as a share of the collateral's value"],
@@ -33,3 +35,8 @@ export function Terms({
     </ul>
   );
 }
+
+/** The same, opened on demand. */
+export const FoldedTerms = ({ of }: { readonly of: readonly string[] }) => (
+  <Fold title="What the terms mean">{() => <Terms of={["quorum", ...of]} />}</Fold>
+);
