@@ -53,6 +53,12 @@ interface System {
 const formatTime = (time: number): string =>
   `${new Date(time * 1_000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
+const isFrozen = ({ markets }: PageState, asset: string): boolean =>
+  markets.some(({ name, rung }) => name === asset && rung === "frozen");
+
+const hasTripped = ({ tripwires }: PageState, asset: string): boolean =>
+  tripwires?.alerts.some(({ name, isActive }) => name === asset && isActive) ?? false;
+
 function mentionLinked(asset: Collateral): string {
   const others = listLinked(asset).filter((linked) => linked !== asset);
 
@@ -177,17 +183,19 @@ export class Controls {
     market.move(asset, 1 + by / 100);
     await this.#pass();
 
-    const isFrozen = async (symbol: string): Promise<boolean> =>
-      (await this.#readState()).markets.some(({ name, rung }) => name === symbol && rung === "frozen");
-    const areAllFrozen = async (): Promise<boolean> =>
-      (await Promise.all(listLinked(asset).map(isFrozen))).every(Boolean);
-    for (let look = 0; look < STUCK_LOOKS.count && !(await areAllFrozen()); look++) {
+    for (let look = 0; look < STUCK_LOOKS.count; look++) {
+      const state = await this.#readState();
+      // A market may be frozen from an earlier time, before any tripwire has seen this gap.
+      if (listLinked(asset).every((linked) => isFrozen(state, linked) && hasTripped(state, linked))) break;
+
       await chain.mineAt((await chain.now()) + STUCK_LOOKS.everyS);
       await delay(STUCK_LOOKS.pauseMs);
     }
     await this.awaitRound(this.#pricedAt);
 
-    const outcome = (await isFrozen(asset)) ? "The market is frozen." : "The market is not frozen so far.";
+    const outcome = isFrozen(await this.#readState(), asset)
+      ? "The market is frozen."
+      : "The market is not frozen so far.";
     const price = usd(market.quotes[asset].price);
     return `The pool's feed of ${asset} is stuck, while it trades at ${price}. ${outcome}${mentionLinked(asset)}`;
   }
