@@ -22,8 +22,8 @@ export interface Dev {
   readonly recordFile: string;
   /** The file that `propose` reads. */
   readonly proposalFile: string;
-  /** Runs the `propose` command that it has printed. Resolves with the output. */
-  propose(): Promise<string>;
+  /** Runs the `propose` command that it has printed, with further options. Resolves with the output. */
+  propose(options?: string): Promise<string>;
   stop(): Promise<void>;
 }
 
@@ -58,7 +58,8 @@ export async function aDev(checkout = ROOT): Promise<Dev> {
     rpcUrl: findPrinted(/Endpoint +(\S+)/),
     recordFile: join(folder, findPrinted(/Record +(\S+)/)),
     proposalFile: join(folder, findPrinted(/npx breakwater propose (\S+)/)),
-    propose: async () => (await promisify(exec)(proposeLine, { cwd: folder })).stdout,
+    propose: async (options = "") =>
+      (await promisify(exec)(`${proposeLine} ${options}`, { cwd: folder })).stdout,
     stop: async () => {
       if (!hasEnded() && child.kill()) await once(child, "exit");
       rmSync(folder, { recursive: true });

@@ -1,0 +1,79 @@
+// What a screen claims in its visible text. This is the only file of the walk that knows the screens' sentences.
+// It also understands those of release 0.6.0, so that the walk can be tried on a web app with known faults.
+
+/** Null where the text says nothing of it. */
+export type Claim = string | null;
+
+export type VoteClaims = Readonly<
+  Record<
+    | "quorum"
+    | "normalQuorum"
+    | "for"
+    | "against"
+    | "withoutGate"
+    | "extraDays"
+    | "possibleExtraDays"
+    | "executableAt"
+    | "condition"
+    | "ltvAsset"
+    | "ltvBefore"
+    | "ltvAsOf",
+    Claim
+  >
+>;
+export type MarketClaims = Readonly<Record<"ltv" | "frozen", Claim>>;
+export type LoanClaims = Readonly<Record<"health" | "healthAtReference" | "protection" | "chance", Claim>>;
+export type PanelClaims = Readonly<Record<"executable" | "defeatedByGate", Claim>>;
+
+/** Every different thing that the patterns capture, so that a text which contradicts itself agrees with no fact. */
+function find(text: string, ...patterns: readonly RegExp[]): Claim {
+  const plain = text.replaceAll(/\s+/g, " ");
+  const found = patterns.flatMap((pattern) => [...plain.matchAll(new RegExp(pattern, "g"))]);
+
+  return [...new Set(found.map((match) => match[1]))].sort().join(" and ") || null;
+}
+
+/** Of a vote's card or page. */
+export const readVoteClaims = (text: string): VoteClaims => ({
+  quorum: find(text, /Need(?:s|ed) ([\d,]+) votes/, /Quorum ([\d,]+)/, /count towards the ([\d,]+) that/),
+  normalQuorum: find(text, /votes instead of ([\d,]+)/, /Normal ([\d,]+)/, /without that, ([\d,]+) would do/),
+  // The tally stands before the list of voters, whose rows read alike.
+  for: find(text, /^.*?For ([\d,]*\d)/),
+  against: find(text, /^.*?Against ([\d,]*\d)/),
+  withoutGate: find(
+    text,
+    /Without the gate, this would have (passed)/,
+    /would have (failed) without the gate/,
+  ),
+  extraDays: find(text, /waits (\d+) days? longer/),
+  possibleExtraDays: find(text, /may wait up to (\d+) days? longer/),
+  executableAt: find(text, /(?:Can be executed from|at the earliest) (\d+ \w+, \d\d:\d\d) UTC/),
+  condition: find(text, /condition (?:on \w+ )?(holds|fails)/),
+  ltvAsset: find(text, /Changes the LTV of (\w+) from/),
+  ltvBefore: find(text, /Changes the LTV of \w+ from ([\d.]+) %/),
+  ltvAsOf: find(text, /What its calls d\w+, as of (\d+ \w+, \d\d:\d\d) UTC/),
+});
+
+/** Of a row of Markets: its first cell, and its last. */
+export const readMarketClaims = (assetText: string, ltvText: string): MarketClaims => ({
+  ltv: find(ltvText, /^ ?([\d.]+) %/, /(not known)/),
+  frozen: find(assetText, /(Frozen)/),
+});
+
+export function readLoanClaims(text: string): LoanClaims {
+  const hindered = find(text, /([Tt]erms do not protect|terms protect a part|Terms are set)/);
+  const verdicts = [find(text, /This loan is (protected|not protected)\./), hindered && "hindered"];
+
+  return {
+    health: find(text, /Health (\d+\.\d\d|above 100)/),
+    healthAtReference: find(text, /Health at the reference price (\d+\.\d\d|above 100)/),
+    protection: verdicts.filter((verdict) => verdict !== null).join(" and ") || null,
+    chance: find(text, /(chance) that its collateral falls/),
+  };
+}
+
+/** Of the panel's news. */
+export const readPanelClaims = (text: string): PanelClaims => ({
+  executable: find(text, /This vote (can) be executed now/),
+  defeatedByGate: find(text, /“([^”]*)” failed only because of the gate/),
+});
