@@ -32,9 +32,9 @@ const actionSchema = z.discriminatedUnion(
 
 /** The nodes, their hooks and the keeper are done when no block has come for `stillMs`. Their first round is the slowest. */
 const WAITING = { stillMs: 2_000, patienceMs: 180_000 };
-const POLL_MS = 250;
+const POLL_MS = 500;
 /** Proposals are scored after the markets, and get 20 s more. */
-const PROPOSAL_POLLS = 80;
+const PROPOSAL_POLLS = 40;
 /** A price moves over several rounds, so that scores, steward and keeper answer while it falls. */
 const MOVE_HOURS = 3;
 /** As on Ethereum. */
@@ -130,7 +130,10 @@ export class Controls {
 
     for (let tries = 0; tries < PROPOSAL_POLLS; tries++) {
       if (!(await this.#readState()).votes.some(isUnscored)) return;
+
       await delay(POLL_MS);
+      // The node reads its state once a block, and a score that has not changed makes no transaction.
+      await this.#mine();
     }
     process.stderr.write(
       "A proposal was not scored in this round. The nodes' logs say why, and they try again in the next.\n",
