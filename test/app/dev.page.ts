@@ -10,9 +10,13 @@ import type { Dev } from "./aDev.ts";
 import { expectUsable, says } from "./browser.ts";
 
 const PATIENCE_MS = 180_000;
+/** What one wstETH is worth in WETH. */
+const STAKED_RATE = 1.2;
 
 describe("A visitor of breakwater dev", function () {
   this.timeout(900_000);
+  // Each test goes on from where the one before has ended.
+  this.bail(true);
   let dev: Dev;
   let browser: Browser;
   let page: Page;
@@ -28,6 +32,13 @@ describe("A visitor of breakwater dev", function () {
   async function readRow(symbol: string): Promise<{ readonly score: number; readonly ltv: number }> {
     const cells = await findRow(symbol).locator("td b").allInnerTexts();
     return { score: Number.parseFloat(cells[0]!), ltv: Number.parseFloat(cells[1]!) };
+  }
+
+  async function readStakedRate(): Promise<number> {
+    const readPrice = async (symbol: string): Promise<number> =>
+      Number(/USD\s([\d,.]+)/.exec(await findRow(symbol).innerText())![1]!.replaceAll(",", ""));
+
+    return (await readPrice("wstETH")) / (await readPrice("WETH"));
   }
 
   before(async () => {
@@ -61,7 +72,7 @@ describe("A visitor of breakwater dev", function () {
     await see("You voted for, with 45,000 votes.");
     await page.reload();
     await see("You voted for, with 45,000 votes.");
-    await see("45,000 more votes came after");
+    await page.getByRole("row", { name: "You For 45,000" }).waitFor();
     expect(await page.getByRole("button", { name: "Vote against" }).count()).to.equal(0);
 
     expect(
@@ -101,7 +112,6 @@ describe("A visitor of breakwater dev", function () {
     await see(/Took 75\.0\s% as the normal loan limit/);
     expect(await findRow("WBTC").innerText()).not.to.match(/normally\s73/);
     expect((await readRow("WBTC")).ltv, "the steward keeps the raise").to.equal(75);
-    const calmStaked = await readRow("wstETH");
     const calm = await readRow("WETH");
     const calmRow = await findRow("WETH").innerText();
     await press("Move the price");
@@ -110,10 +120,10 @@ describe("A visitor of breakwater dev", function () {
     const crashed = await readRow("WETH");
     expect(crashed.score).to.be.above(calm.score);
     expect(crashed.ltv).to.be.below(calm.ltv);
-    expect((await readRow("wstETH")).ltv).to.be.below(calmStaked.ltv);
+    expect(await readStakedRate()).to.be.closeTo(STAKED_RATE, 1e-4);
 
     await open("My loan");
-    await press("Use my wallet's address");
+    await page.locator("summary", { hasText: "History" }).click();
     await see(/A keeper repaid/);
     await see("no liquidation");
 
@@ -163,6 +173,19 @@ describe("A visitor of breakwater dev", function () {
     await see(/condition fails/);
     await press("Skip to the vote's next stage");
     await see("“Raise the LTV of LINK” has waited another day.");
+  });
+
+  it("sticks and releases the feed of wstETH with that of ether", async () => {
+    await open("Markets");
+    await press("Stick the feed");
+    await page.getByRole("row", { name: /^wstETH.*Frozen/ }).waitFor();
+    expect(await readStakedRate()).to.be.closeTo(STAKED_RATE, 1e-4);
+
+    const stuckPrice = /USD\s[\d,.]+/.exec(await findRow("WETH").innerText())![0];
+    await press("Release the feed");
+    await see("reports again");
+    await findRow("WETH").filter({ hasNotText: stuckPrice }).waitFor();
+    expect(await readStakedRate()).to.be.closeTo(STAKED_RATE, 1e-4);
   });
 
   it("is told which port is in use when starting a second one", () => {
