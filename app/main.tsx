@@ -106,7 +106,7 @@ function Page(feed: Feed) {
             : it holds no signatures.
           </p>
         )}
-        <TripwireAlerts tripwires={feed.state?.tripwires} />
+        <TripwireAlerts tripwires={feed.state?.tripwires} isBrief={place === "" && player === null} />
         {!isLoanFirst && content}
         {shownPage === "markets" && id === "" && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>

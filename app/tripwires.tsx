@@ -1,7 +1,7 @@
 import type { AlertState, TripwiresState } from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
-import { usd, utc } from "./format.ts";
+import { listNames, usd, utc } from "./format.ts";
 
 interface Props {
   /** Undefined where the node has no tripwires. */
@@ -54,9 +54,21 @@ const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) =
   </>
 );
 
-/** On every page. */
-export const TripwireAlerts = ({ tripwires }: Props) =>
-  tripwires === undefined ? null : <Alerts alerts={bannersOf(tripwires.alerts)} assets={tripwires.assets} />;
+/** On every page. Above votes they take one line, so that the first screen stays with the decision. */
+export function TripwireAlerts({ tripwires, isBrief }: Props & { readonly isBrief: boolean }) {
+  const alerts = bannersOf(tripwires?.alerts ?? []);
+  if (tripwires === undefined || alerts.length === 0) return null;
+
+  const banners = <Alerts alerts={alerts} assets={tripwires.assets} />;
+  if (!isBrief) return banners;
+
+  return (
+    <details class="brief-alerts">
+      <summary>Market alert: {listNames(alerts.map((alert) => nameAmong(tripwires.assets, alert)))}</summary>
+      {banners}
+    </details>
+  );
+}
 
 /** What the tripwires watch, what they cannot see, and what they have said. */
 export function Tripwires({ tripwires }: Props) {

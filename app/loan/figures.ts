@@ -76,12 +76,12 @@ function describeNearestMove(loan: LoanState, isOutdated: boolean): Omit<Figure,
   return { ...figure, caption: joint === null ? alone : `${alone}, or if ${joint}` };
 }
 
-export function describeReference({ alarm }: LoanState): Figure | null {
+export function describeReference({ alarm }: LoanState, { outdated }: Context): Figure | null {
   if (alarm === undefined) return null;
 
   const prices = alarm.assets.map(({ name, rule, referenceUsd }) => {
     if (referenceUsd === null) return `no source tells what ${name} is worth`;
-    return `${name} ${rule === "price-jump" ? "was at" : "trades at"} ${price(referenceUsd)}`;
+    return `${name} ${rule === "price-jump" || outdated !== null ? "was at" : "trades at"} ${price(referenceUsd)}`;
   });
 
   return {

@@ -1,5 +1,5 @@
 import type { FallChance, LoanAlarm, LoanState } from "../../committee/page/borrower/types.ts";
-import type { VoteState } from "../../committee/page/types.ts";
+import type { PageState, VoteState } from "../../committee/page/types.ts";
 import { listNames, usd, withNames } from "../format.ts";
 import { sumDebtUsd } from "./figures.ts";
 import type { ProtectionPart } from "./protection.ts";
@@ -15,9 +15,18 @@ const ADVISED_HEALTH = 1.1;
 
 /** Answers "Is my loan safe?". Green needs everything to be known. */
 export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdict {
+  const verdict = judgeReading(loan, state);
+  if (outdated === null) return verdict;
+
+  // A danger does not end because the node falls silent.
+  return verdict.tone === "Strict"
+    ? { tone: "Strict", sentence: "It was in danger when it was last read." }
+    : { tone: "none", sentence: "Whether it is safe is not known now." };
+}
+
+function judgeReading(loan: LoanState, state: PageState): Verdict {
   const { health, chance, votes, alarm } = loan;
 
-  if (outdated !== null) return { tone: "none", sentence: "Whether it is safe is not known now." };
   if (health === null) return { tone: "none", sentence: "Its health is unknown." };
   if (health < 1) return { tone: "Strict", sentence: "It can be liquidated now." };
   if (alarm !== undefined) return judgeAlarm(loan, alarm);

@@ -120,7 +120,7 @@ function describeLoan(loan: LoanState, place: number, context: Context): LoanVie
     advice: adviseOn(loan, { verdict, protection, hasWarnings: warnings.length > 0 }, context),
     isOutdated: outdated !== null,
     ...describeFigures(loan, context),
-    referenceHealth: describeReference(loan),
+    referenceHealth: describeReference(loan, context),
     gauge: outdated === null && loan.alarm === undefined ? drawGauge(loan.health, protection.triggers) : null,
     protection: protection.view,
     warnings,

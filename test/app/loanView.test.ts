@@ -90,6 +90,12 @@ describe("The verdict on a loan", () => {
     expect(unknown.verdict.sentence).to.contain("It may be in danger");
   });
 
+  it("goes on warning of a danger when the node falls silent", () => {
+    const { verdict } = viewOf(aStuckLoan(), aProtection(), { trouble: "The node has not answered." });
+
+    expect(verdict).to.deep.equal({ tone: "Strict", sentence: "It was in danger when it was last read." });
+  });
+
   it("claims neither safety nor protection from an answer that may be outdated", () => {
     const checks = [{ name: "head", ok: false }];
     const cases: readonly (readonly [Partial<Knowledge>, string])[] = [

@@ -52,6 +52,19 @@ describe("Tripwires on the page", () => {
     });
   });
 
+  it("takes one line above the votes, and opens on demand", () => {
+    const routes = { "/api/state": () => Promise.resolve({ ...aState(), tripwires: TRIPWIRES }) };
+
+    return visit({ routes }, async (page) => {
+      await says(page, "Market alert: LINK");
+      expect((await page.locator(".brief-alerts").boundingBox())?.height).to.be.below(40);
+      await expectUsable(page);
+
+      await page.getByText("Market alert: LINK").click();
+      await says(page, SENTENCE);
+    });
+  });
+
   it("plays an incident block by block, and ends with what it came to", () => {
     const lost = (badDebtUsd: number) => ({ borrowedUsd: badDebtUsd, badDebtUsd });
     const blocks = aCrisis(3).map((line, i): Line => {
