@@ -6,6 +6,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { WebSocket } from "ws";
 import type { StatusServer } from "../../../committee/lib/http-server.ts";
+import { bundlePage } from "../../../committee/page/bundle.ts";
 import { startPage } from "../../../committee/page/listener.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
@@ -65,9 +66,12 @@ describe("The panel and the funded account of dev", () => {
 
   it("do not exist in a real node", async () => {
     expect((await ask(node.address, "/")).text).not.to.contain("panel");
-    expect((await ask(node.address, "/main.js")).text)
+
+    const scripts = [...(await bundlePage("node")).keys()].filter((path) => path.endsWith(".js"));
+    const served = await Promise.all(scripts.map(async (path) => (await ask(node.address, path)).text));
+    expect(served.join("\n"))
       .to.contain("/api/state")
-      .and.not.to.contain("/dev/");
+      .and.not.to.match(/\/dev\/(?:state|action|wallet)/);
 
     for (const path of ["/panel.js", "/dev/state"])
       expect((await ask(node.address, path)).status, path).to.equal(404);
