@@ -44,7 +44,7 @@ export function Quorum({ need, delay, withoutGate, alerts, bars, outcome }: Vote
 
 const Bar = ({ kind, percent }: BarPart) => <span class={`bar ${kind}`} style={{ width: `${percent}%` }} />;
 
-function Bars({ sides, counted, others, marks }: BarsView) {
+function Bars({ sides, counted, others, marks, haveLabelsRoom }: BarsView) {
   return (
     <div class="bars">
       <p>
@@ -65,9 +65,13 @@ function Bars({ sides, counted, others, marks }: BarsView) {
           <Bar {...side} />
         </div>
       ))}
-      <p class="mark-labels">
+      <p class={`mark-labels${haveLabelsRoom ? "" : " as-legend"}`}>
         {marks.map(({ kind, label, percent }, i) => (
-          <span key={kind} class={kind} style={{ width: `${percent - (marks[i - 1]?.percent ?? 0)}%` }}>
+          <span
+            key={kind}
+            class={kind}
+            style={haveLabelsRoom ? { width: `${percent - (marks[i - 1]?.percent ?? 0)}%` } : {}}
+          >
             {label}{" "}
           </span>
         ))}

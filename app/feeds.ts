@@ -21,6 +21,13 @@ export interface Feed {
 /** A feed from which something was read. */
 export type Shown = Feed & { readonly state: PageState };
 
+/** Whether what a node has told may no longer hold. A review and a run are of one moment, and say so. */
+export function isOutdated({ state, now, trouble, player }: Shown): boolean {
+  const isReview = state.committee.members === 0 && state.seatless === undefined;
+
+  return player === null && (trouble !== null || (!isReview && now - state.block.time >= OLD_BLOCK_S));
+}
+
 /** A run that is played: live as it grows, or as a recording. */
 export interface Player {
   readonly run: Run;

@@ -44,8 +44,9 @@ export const price = (value: number): string =>
 export const healthInWords = (health: number): string =>
   health >= 100 ? "above 100" : (Math.floor(health * 100) / 100).toFixed(2);
 
-/** A trigger near 1 needs a digit more. */
-export const triggerInWords = (bps: number): string => (bps / 1e4).toFixed(bps < 110_00 ? 3 : 2);
+/** A trigger near 1 needs more digits. */
+export const triggerInWords = (bps: number): string =>
+  (bps / 1e4).toFixed(bps < 101_00 ? 4 : bps < 110_00 ? 3 : 2);
 
 export const feeInWords = (bps: number): string => `${bps / 100}\u00a0%`;
 

@@ -2,7 +2,7 @@ import { render } from "preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Account } from "./account.tsx";
-import { OLD_BLOCK_S, useNode, useRun } from "./feeds.ts";
+import { isOutdated, useNode, useRun } from "./feeds.ts";
 import type { Feed, Shown } from "./feeds.ts";
 import { span, utc } from "./format.ts";
 import type { LoanScreen } from "./loan/screen.tsx";
@@ -189,7 +189,8 @@ const Alert = ({ children }: { readonly children: ComponentChildren }) => (
 );
 
 /** What keeps the page from being news. */
-function Trouble({ state, now, trouble, retry, player }: Feed) {
+function Trouble(feed: Feed) {
+  const { state, now, trouble, retry } = feed;
   if (trouble !== null)
     return (
       <Alert>
@@ -208,10 +209,12 @@ function Trouble({ state, now, trouble, retry, player }: Feed) {
         tighten, and a proposal that is not scored needs more votes.
       </Alert>
     );
-  const age = now - state.block.time;
-  const isReview = state.committee.members === 0 && state.seatless === undefined;
-  if (player !== null || isReview || age < OLD_BLOCK_S) return null;
-  return <Alert>This is {span(age)} old: the node has seen no newer block. It says nothing about now.</Alert>;
+  if (!isOutdated({ ...feed, state })) return null;
+  return (
+    <Alert>
+      This is {span(now - state.block.time)} old: the node has seen no newer block. It says nothing about now.
+    </Alert>
+  );
 }
 
 const NodePage = () => <Page {...useNode()} />;

@@ -3,6 +3,7 @@ import type { CallState, VoteState } from "../committee/page/types.ts";
 import { Action, Ballot, Delegation } from "./ballot.tsx";
 import { Check } from "./check.tsx";
 import { Badge, Notices, Quorum } from "./decision.tsx";
+import { isOutdated } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
 import { utc } from "./format.ts";
 import { useOwnVote } from "./own-vote.ts";
@@ -32,11 +33,19 @@ export function OneVote({ id, ...shown }: OneVoteProps) {
   );
 }
 
-function Proposal({ vote, state, now, retry, player }: Shown & { readonly vote: VoteState }) {
+function Proposal({ vote, ...shown }: Shown & { readonly vote: VoteState }) {
+  const { state, now, retry, player } = shown;
   const chainId = player === null ? state.chainId : null;
   const own = useOwnVote(vote, vote.state === "pending" ? null : chainId);
   const ending = player?.run.result.proposals?.find(({ gated }) => gated.proposalId === vote.id);
-  const view = describeVote(vote, { now, scales: findScales(state.votes), chainId, own, ending });
+  const view = describeVote(vote, {
+    now,
+    scales: findScales(state.votes),
+    chainId,
+    own,
+    ending,
+    isOutdated: isOutdated(shown),
+  });
   const acting = { vote, chainId: state.chainId, onDone: retry };
 
   return (

@@ -2,6 +2,7 @@ import type { VoteState } from "../committee/page/types.ts";
 import { isAtRisk } from "./at-risk.ts";
 import { hasPassed, isDraft } from "./count.ts";
 import { Badge, Quorum } from "./decision.tsx";
+import { isOutdated } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
 import { AtRisk } from "./market-table.tsx";
 import { useOwnVote } from "./own-vote.ts";
@@ -11,13 +12,19 @@ import { findScales } from "./vote-view/bars.ts";
 import { describeVote } from "./vote-view/describe.ts";
 import type { VoteContext } from "./vote-view/describe.ts";
 
-export function Votes({ state, now, player }: Shown) {
+export function Votes(shown: Shown) {
+  const { state, now, player } = shown;
   const { votes: all, missingVotes } = state;
   const open = all.filter(isOpen);
   const passed = all.filter(hasPassed);
   const over = all.filter((vote) => !isOpen(vote) && !hasPassed(vote));
 
-  const context = { now, scales: findScales(all), chainId: player === null ? state.chainId : null };
+  const context = {
+    now,
+    scales: findScales(all),
+    isOutdated: isOutdated(shown),
+    chainId: player === null ? state.chainId : null,
+  };
   const drawCards = (some: readonly VoteState[]) => (
     <ul class="cards">
       {some.map((vote) => (

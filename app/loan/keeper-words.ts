@@ -59,10 +59,11 @@ function describeGap({ reason, cause = "Unmined", names }: ServiceGap): string {
   return `This node's keeper would not repay this loan: ${explain(reason)}.`;
 }
 
+const SILENT_KEEPER = "This node's keeper has not said whether it would repay this loan.";
+
 /** Why this node's keeper would not come, or any keeper where the node runs none. */
 export function listKeeperProblems({ keeper, leastDebtUsd }: ProtectionState, loan: LoanState): Statement[] {
-  if (keeper === null)
-    return [{ text: "This node's keeper has not said whether it would repay this loan.", kind: "doubt" }];
+  if (keeper === null) return [{ text: SILENT_KEEPER, kind: "doubt" }];
 
   if (keeper === undefined)
     return leastDebtUsd != null && sumDebtUsd(loan) < leastDebtUsd
@@ -80,6 +81,20 @@ export function listKeeperProblems({ keeper, leastDebtUsd }: ProtectionState, lo
   ];
 
   return sentences.map((text) => ({ text: withNames(text, {}), kind: "problem" }));
+}
+
+/** What this node's keeper says that bears on new terms. It judges the standing terms, or else the suggested ones. */
+export function listOfferProblems({ keeper, terms }: ProtectionState, time: number): Statement[] {
+  if (keeper === undefined)
+    return [{ text: "This node runs no keeper. Whether one will come is not known.", kind: "doubt" }];
+  if (keeper === null) return [{ text: SILENT_KEEPER, kind: "doubt" }];
+
+  const lead = `Under the ${terms !== null && time <= terms.expiry ? "standing" : "suggested"} terms:`;
+
+  return [
+    ...(keeper.isWorking ? [] : [{ text: describeStoppage(keeper.stoppage), kind: "problem" } as const]),
+    ...keeper.gaps.map((gap) => ({ lead, text: withNames(describeGap(gap), {}), kind: "problem" as const })),
+  ];
 }
 
 /** Who would come, as far as that is known. An older recording knows nothing of keepers. */

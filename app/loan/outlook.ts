@@ -12,14 +12,20 @@ function listStarts({ starts }: Outlook) {
 }
 
 /** When repaying begins, in one line. */
-export function describeStart(outlook: Outlook, isDue: boolean): string {
-  const trigger = triggerInWords(outlook.triggerBps.now);
-  if (isDue) return `Its health is below today's trigger of ${trigger}: a keeper may repay now.`;
+export function describeStart(outlook: Outlook, health: number): string {
+  const { triggerBps, starts } = outlook;
+  const trigger = triggerInWords(triggerBps.now);
+  if (health * 1e4 < triggerBps.now)
+    return `Its health is below today's trigger of ${trigger}: a keeper may repay now.`;
 
-  const [nearest] = listStarts(outlook);
-  const place = nearest === undefined ? "" : ` (${nearest.name} at ${price(nearest.startUsd)})`;
+  // One price says it only if no other can move with it.
+  const [only] = starts.length === 1 ? listStarts(outlook) : [];
+  const place =
+    only === undefined
+      ? `${exactly(1e4 - triggerBps.now / health)} lower`
+      : `${only.name} at ${price(only.startUsd)}`;
 
-  return `A keeper sells collateral to repay a part, below a health of ${trigger}${place}.`;
+  return `A keeper sells collateral to repay a part, below a health of ${trigger} (${place}).`;
 }
 
 /** When repaying begins, and what its first step costs. */

@@ -2,7 +2,7 @@ import type { Bounds, Terms } from "../../committee/jobs/deleverager/terms.ts";
 import type { ByScore, LoanState, Obstacle, ProtectionState } from "../../committee/page/borrower/types.ts";
 import { blocks } from "../../committee/page/borrower/verdict.ts";
 import { day, feeInWords, triggerInWords } from "../format.ts";
-import { describeKeepers, listKeeperProblems } from "./keeper-words.ts";
+import { describeKeepers, listKeeperProblems, listOfferProblems } from "./keeper-words.ts";
 import { describeClearings, describeObstacles } from "./obstacles.ts";
 import { describeOutlook, describeStart } from "./outlook.ts";
 import type { OfferView, Part, ProtectionView, Statement, Topic, Verdict } from "./types.ts";
@@ -83,7 +83,7 @@ export function describeProtection(loan: LoanState | undefined, context: Context
   const offer = loan === undefined ? null : describeOffer(protection, loan, context.answer.time);
 
   const hindrances = hasTerms && loan !== undefined ? listHindrances(protection, loan) : [];
-  const start = isProtected && outlook !== null ? describeStart(outlook, isDue) : null;
+  const start = isProtected && outlook !== null && health !== null ? describeStart(outlook, health) : null;
   const detail = start ?? hindrances[0]?.text ?? (hasTerms || offer !== null ? null : explainNoOffer(loan));
 
   return {
@@ -168,7 +168,9 @@ function describeOffer(protection: ProtectionState, loan: LoanState, time: numbe
     isNeeded,
     suggested: offer,
     health: loan.health,
-    warnings: [...describeObstacles(remaining).problems, ...listKeeperProblems(protection, loan)],
+    standing: isNeeded ? null : terms,
+    gasUsd: protection.gasUsd ?? null,
+    warnings: [...describeObstacles(remaining).problems, ...listOfferProblems(protection, time)],
   };
 }
 

@@ -9,7 +9,7 @@ import { Costs, Explanation, Gauge, Statements } from "./parts.tsx";
 import { protect } from "./protect.ts";
 import { HOW_IT_WORKS } from "./protection.ts";
 import { planProtection } from "./safe-batch.ts";
-import { describeTerms, listPresets, suggestTerms } from "./terms.ts";
+import { describeTerms, listPresets, prefillTerms } from "./terms.ts";
 import type { Preview, TypedTerms } from "./terms.ts";
 import type { OfferView } from "./types.ts";
 
@@ -27,8 +27,7 @@ const FOR_WHOM =
 export function TermsForm(props: Acting & Editing) {
   const { offer, place } = props;
   const [opened] = useState(
-    () =>
-      offer && { presets: listPresets(offer.suggested), typed: suggestTerms(offer.suggested, place.time) },
+    () => offer && { presets: listPresets(offer.suggested), typed: prefillTerms(offer, place.time) },
   );
   const [typed, setTyped] = useState(opened?.typed);
 

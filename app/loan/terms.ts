@@ -1,7 +1,8 @@
 import type { Bounds } from "../../committee/jobs/deleverager/terms.ts";
+import { estimateGainUsd } from "../../committee/page/borrower/least-debt.ts";
 import { computeOutlook } from "../../committee/page/borrower/outlook.ts";
-import type { Offer } from "../../committee/page/borrower/types.ts";
-import { feeInWords, listNames, withNames } from "../format.ts";
+import type { Offer, Step } from "../../committee/page/borrower/types.ts";
+import { feeInWords, listNames, usd, withNames } from "../format.ts";
 import { drawGauge } from "./figures.ts";
 import { describeOutlook, describeStart } from "./outlook.ts";
 import { YEAR, computeHighestTrigger } from "./protect-calls.ts";
@@ -52,29 +53,46 @@ const MAX_FEE_BPS = 10_00;
 const LATE = 1 / 2;
 const EARLY = 4 / 3;
 
+const toFields = ({ lowTriggerBps, highTriggerBps, maxFeeBps }: Bounds): Preset["fields"] => ({
+  low: String(lowTriggerBps / ONE),
+  high: String(highTriggerBps / ONE),
+  fee: String(maxFeeBps / 100),
+});
+
 export function listPresets({ lowTriggerBps: low, highTriggerBps: high, maxFeeBps }: Bounds): Preset[] {
   const scale = (bps: number, factor: number): number => {
     const margin = (bps - ONE) * factor;
     const step = margin >= 10_00 ? 1_00 : margin >= 1_00 ? 10 : 1;
     return Math.min(ONE + Math.floor(margin / step + 1e-9) * step, MAX_TRIGGER_BPS);
   };
-  const toFields = (lowBps: number, highBps: number): Preset["fields"] => ({
-    low: String(lowBps / ONE),
-    high: String(Math.max(lowBps, highBps) / ONE),
-    fee: String(maxFeeBps / 100),
-  });
+  const scaleBoth = (lowFactor: number, highFactor: number): Preset["fields"] => {
+    const lowTriggerBps = scale(low, lowFactor);
+    return toFields({
+      lowTriggerBps,
+      highTriggerBps: Math.max(lowTriggerBps, scale(high, highFactor)),
+      maxFeeBps,
+    });
+  };
 
   return [
-    { name: "Sell late", fields: toFields(scale(low, LATE), scale(high, LATE)) },
-    { name: "Suggested", fields: toFields(scale(low, 1), scale(high, 1)) },
-    { name: "Sell early", fields: toFields(scale(low, EARLY), scale(high, 1)) },
+    { name: "Sell late", fields: scaleBoth(LATE, LATE) },
+    { name: "Suggested", fields: scaleBoth(1, 1) },
+    { name: "Sell early", fields: scaleBoth(EARLY, 1) },
   ];
 }
 
-export function suggestTerms(offer: Offer, time: number): TypedTerms {
-  const [, suggested] = listPresets(offer) as [Preset, Preset];
+/** The last day that a date field takes. */
+const LAST_S = Date.UTC(9999, 11, 31) / 1000;
 
-  return { ...suggested.fields, until: new Date((time + YEAR) * 1000).toISOString().slice(0, 10) };
+const toDay = (time: number): string => new Date(Math.min(time, LAST_S) * 1000).toISOString().slice(0, 10);
+
+/** What the form opens with. A borrower who changes one value keeps the others. */
+export function prefillTerms({ suggested, standing }: OfferView, time: number): TypedTerms {
+  if (standing !== null) return { ...toFields(standing), until: toDay(standing.expiry) };
+
+  const [, { fields }] = listPresets(suggested) as [Preset, Preset];
+
+  return { ...fields, until: toDay(time + YEAR) };
 }
 
 /** A decimal with a point or a comma, in units of its last allowed digit. NaN for anything else. */
@@ -104,10 +122,14 @@ export function describeTerms(typed: TypedTerms, offer: OfferView, time: number)
 
   return {
     faults,
-    warnings: [...offer.warnings, ...listWarnings(terms, suggested, time)],
+    warnings: [
+      ...offer.warnings,
+      ...weighGas(outlook.late, offer.gasUsd),
+      ...listWarnings(terms, suggested, time),
+    ],
     preview: {
       terms,
-      start: describeStart(outlook, false),
+      start: describeStart(outlook, health),
       allowance: `You grant an unlimited allowance on ${withNames(listNames(terms.collaterals.map(({ asset, name = asset }) => name)), {})}. It can be used only under these terms, and you can end them at any time.`,
       gauge: drawGauge(health, outlook.triggerBps),
       ...describeOutlook(outlook, health),
@@ -144,6 +166,18 @@ function findTriggerFault(bps: number, health: number): string | null {
     return `Enter at most ${highest / ONE}. So near the loan's health, a keeper could sell collateral at once.`;
 
   return bps > MAX_TRIGGER_BPS ? "Enter at most 2, which is the most that the contract takes." : null;
+}
+
+/** A keeper earns most at the last moment. If even that does not pay, the terms protect nothing. */
+function weighGas(late: Step, gasUsd: number | null): Statement[] {
+  const gainUsd = estimateGainUsd(late);
+  if (gainUsd > 0 && gasUsd === null)
+    return [{ text: "Whether the fee pays for a keeper's gas is not known.", kind: "doubt" }];
+  if (gainUsd > (gasUsd ?? 0)) return [];
+
+  const text = `Their largest fee of ${usd(late.costUsd)} does not pay for a keeper's gas and selling costs, by an estimate. Raise the fee or the triggers.`;
+
+  return [{ lead: "These terms would probably protect nothing.", text, kind: "problem" }];
 }
 
 /** What the contract would take, but the borrower may regret. */

@@ -1,3 +1,4 @@
+import type { Terms } from "../../committee/jobs/deleverager/terms.ts";
 import type { Clearing, Offer } from "../../committee/page/borrower/types.ts";
 
 /** All that "My loan" states. `describeLoans` makes it, and the components only draw it. */
@@ -124,7 +125,11 @@ export interface OfferView {
   /** The loan has no terms, or needs new ones. */
   readonly isNeeded: boolean;
   readonly suggested: Offer;
+  /** The terms that the borrower has chosen, where they need no renewal. */
+  readonly standing: Terms | null;
   readonly health: number;
+  /** Of one repayment; null where it is unknown. */
+  readonly gasUsd: number | null;
   /** What would keep keepers from the loan under new terms too. */
   readonly warnings: readonly Statement[];
 }

@@ -25,13 +25,12 @@ export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdic
 }
 
 function judgeReading(loan: LoanState, state: PageState): Verdict {
-  const { health, chance, votes, alarm } = loan;
+  const { health, chance, alarm } = loan;
 
   if (health === null) return { tone: "none", sentence: "Its health is unknown." };
   if (health < 1) return { tone: "Strict", sentence: "It can be liquidated now." };
-  if (alarm !== undefined) return judgeAlarm(loan, alarm);
-  if (votes.some(({ after }) => after?.isDue))
-    return { tone: "Strict", sentence: "A proposal would let it be liquidated." };
+  if (isDueByVote(loan)) return { tone: "Strict", sentence: "A proposal would let it be liquidated." };
+  if (alarm !== undefined) return { tone: "Strict", sentence: describeAlarm(loan, alarm) };
 
   const standing = "It cannot be liquidated now.";
   if (state.seatless !== undefined)
@@ -50,14 +49,20 @@ function judgeReading(loan: LoanState, state: PageState): Verdict {
     : { tone: "none", sentence: caveat };
 }
 
+/** Only a loan that is lost at the reference price already has a nearer danger. */
+const isDueByVote = ({ votes, alarm }: LoanState): boolean =>
+  votes.some(({ after }) => after?.isDue) && (alarm?.atReference?.health ?? 1) >= 1;
+
 /** What keeps a loan with a small chance of liquidation from being called safe. */
 function findCaveat(loan: LoanState, chance: FallChance, known: readonly VoteState[]): string | null {
   const { health, doubts, votes, assets } = loan;
 
   if (doubts.length > 0 || chance.threeDaysBps === null || chance.models < chance.members)
     return "It cannot be liquidated now, but its forecast is incomplete.";
-  if (assets.some(({ stopped }) => stopped === null || stopped === "paused"))
-    return "Prices are unlikely to liquidate it, but an asset may be paused.";
+  if (assets.some(({ stopped }) => stopped === null))
+    return "It cannot be liquidated now, but an asset may be frozen.";
+  if (assets.some(({ stopped }) => stopped === "frozen" || stopped === "paused"))
+    return "It cannot be liquidated now, but an asset is frozen or paused.";
   if (!votes.every((effect) => isHarmless(effect, health, known)))
     return "Prices are unlikely to liquidate it, but a proposal may affect it.";
 
@@ -75,18 +80,15 @@ function pickWorseFigures(loan: LoanState, { atReference }: LoanAlarm): LoanAlar
 const nameAssets = ({ assets }: LoanAlarm): string =>
   withNames(listNames(assets.map(({ name }) => name)), {});
 
-function judgeAlarm(loan: LoanState, alarm: LoanAlarm): Verdict {
+/** The chance of a fall is unknown now, so an alarm is red at any health. */
+function describeAlarm(loan: LoanState, alarm: LoanAlarm): string {
   const isOfSupply = alarm.assets.every(({ rule }) => rule === "supply-jump" || rule === "backing-short");
   const cause = isOfSupply
     ? `${nameAssets(alarm)} may not be backed`
     : `the pool's price of ${nameAssets(alarm)} is in doubt`;
   const health = pickWorseFigures(loan, alarm)?.health;
 
-  if (health === undefined) return { tone: "Strict", sentence: `It may be in danger: ${cause}.` };
-
-  return health < ADVISED_HEALTH
-    ? { tone: "Strict", sentence: `It is in danger: ${cause}.` }
-    : { tone: "Elevated", sentence: `It needs watching: ${cause}.` };
+  return `It ${health !== undefined && health < ADVISED_HEALTH ? "is" : "may be"} in danger: ${cause}.`;
 }
 
 interface Findings {
@@ -97,18 +99,17 @@ interface Findings {
 
 /** Answers "What should I do?". */
 export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Context): string {
-  const { health, alarm, votes } = loan;
+  const { health, alarm } = loan;
   const { verdict, protection } = findings;
   const { isProtected, actions } = protection.view;
 
   if (outdated !== null) return `${outdated} Check the loan in the pool's own app.`;
   if (health === null) return "Check the loan in the pool's own app.";
-  if (alarm !== undefined && health >= 1) return adviseOnAlarm(loan, alarm);
 
   const remedy = describeRemedy(loan, { health, debtUsd: sumDebtUsd(loan) });
   if (health < 1) return `Act at once: ${remedy}.`;
-  if (votes.some(({ after }) => after?.isDue))
-    return `Before that proposal is executed, ${describeRemedy(loan, null)}.`;
+  if (isDueByVote(loan)) return `Before that proposal is executed, ${describeRemedy(loan, null)}.`;
+  if (alarm !== undefined) return adviseOnAlarm(loan, alarm);
 
   const isRisky = verdict.tone === "Strict" || verdict.tone === "Elevated";
   if (isProtected && protection.isDue) return `To avoid a sale by a keeper, ${describeRemedy(loan, null)}.`;
@@ -120,7 +121,8 @@ export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Cont
     return findings.hasWarnings ? "Nothing urgent. Read the notes below." : "Nothing, for now.";
 
   const distrust = protection.hasTerms ? "Do not count on a keeper. " : "";
-  const offer = actions?.offer?.isNeeded === true && actions.offer.warnings.length === 0;
+  const offer =
+    actions?.offer?.isNeeded === true && actions.offer.warnings.every(({ kind }) => kind !== "problem");
   const alternative = offer ? (protection.hasTerms ? " Or set new terms." : " Or protect the loan.") : "";
 
   return isRisky

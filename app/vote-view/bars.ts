@@ -26,6 +26,8 @@ export interface BarsView {
   readonly others: readonly BarPart[];
   /** The quorums, the lower first. */
   readonly marks: readonly BarPart[];
+  /** Whether each label fits before its mark on a phone. Otherwise the labels are a legend. */
+  readonly haveLabelsRoom: boolean;
 }
 
 /** By governor, the votes that a whole bar stands for. Its proposals share the scale, so that their bars can be compared. */
@@ -45,6 +47,9 @@ function findLargestAmount(vote: VoteState): bigint {
   const { needed, for: inFavour, against, abstain } = vote.tally;
   return [needed ?? 0, inFavour, against, abstain].map(BigInt).reduce(pickLarger, countOf(vote).cast);
 }
+
+/** The share of a bar that a label such as "Quorum 400,000" takes on a phone. */
+const LABEL_PERCENT = 45;
 
 /** Null where there is no count to draw. */
 export function describeBars(vote: VoteState, scales: Scales): BarsView | null {
@@ -74,5 +79,6 @@ export function describeBars(vote: VoteState, scales: Scales): BarsView | null {
     counted: sides.filter((side) => counted.includes(side)).map(placeSide),
     others: sides.filter((side) => !counted.includes(side)).map(placeSide),
     marks,
+    haveLabelsRoom: marks.every(({ percent }, i) => percent - (marks[i - 1]?.percent ?? 0) >= LABEL_PERCENT),
   };
 }

@@ -26,6 +26,8 @@ import type { VotersView } from "./voters.ts";
 export interface VoteContext {
   readonly now: number;
   readonly scales: Scales;
+  /** The node has stopped answering, or sees no new blocks. */
+  readonly isOutdated?: boolean;
   /** Null in a recording, where nobody can act. */
   readonly chainId: number | null;
   /** What the wallet has read of the connected account. */
@@ -72,7 +74,8 @@ export interface VoteView {
 const LONGEST_PAIR = 200;
 
 /** The one place where the web app's claims about a proposal are made. Components only draw the result. */
-export function describeVote(vote: VoteState, { now, scales, chainId, own, ending }: VoteContext): VoteView {
+export function describeVote(vote: VoteState, context: VoteContext): VoteView {
+  const { now, scales, chainId, own, ending, isOutdated = false } = context;
   const { does, tally, conditions = [] } = vote;
   const canAct = chainId !== null && !isDraft(vote);
   const tell = (text: string): string => told(text, vote);
@@ -90,10 +93,10 @@ export function describeVote(vote: VoteState, { now, scales, chainId, own, endin
     delay: describeDelay(vote),
     withoutGate: compareWithoutGate(vote, now),
     bars: describeBars(vote, scales),
-    outcome: `${tallyInWords(vote, now)}.${tally.isUnknown ? " The governor does not tell its count." : ""}`,
-    alerts: listAlerts(vote),
+    outcome: `${isOutdated ? "When last read: " : ""}${tallyInWords(vote, now)}.${tally.isUnknown ? " The governor does not tell its count." : ""}`,
+    alerts: listAlerts(vote, isOutdated),
     doubts: listDoubts(vote),
-    conditions: isUnderWay(vote) ? conditions.map(conditionInWords).map(tell) : [],
+    conditions: isUnderWay(vote) && !isOutdated ? conditions.map(conditionInWords).map(tell) : [],
     loans: describeLoans(vote),
     findings: describeFindings(vote),
     timeline: describeTimeline(vote, now),

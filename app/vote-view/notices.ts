@@ -15,7 +15,7 @@ export interface Notice {
 export const isUnderWay = (vote: VoteState): boolean => isOpen(vote) || hasPassed(vote);
 
 /** What must be seen together with the quorum, on the card too. */
-export function listAlerts(vote: VoteState): readonly Notice[] {
+export function listAlerts(vote: VoteState, isOutdated: boolean): readonly Notice[] {
   if (!isUnderWay(vote)) return [];
 
   const due = vote.loans?.reduce((sum, { dueLoans }) => sum + dueLoans, 0) ?? 0;
@@ -26,16 +26,18 @@ export function listAlerts(vote: VoteState): readonly Notice[] {
 
   return [
     ...harms.map((text): Notice => ({ text: told(text, vote), tone: "problem" })),
-    ...judgeConditions(vote),
+    ...judgeConditions(vote, isOutdated),
   ];
 }
 
 /** One verdict on all conditions, because the execution needs all of them. */
-function judgeConditions(vote: VoteState): readonly Notice[] {
+function judgeConditions(vote: VoteState, isOutdated: boolean): readonly Notice[] {
   const { conditions = [] } = vote;
   if (conditions.length === 0) return [];
   if (conditions.some(({ fault }) => fault !== undefined))
     return [{ text: "Its condition is not what it seems: do not rely on it.", tone: "doubt" }];
+
+  if (isOutdated) return [{ text: "Whether its condition is met now is not known.", tone: "doubt" }];
 
   const failing = conditions.find(isFailing);
   if (failing === undefined) return [{ text: "Its condition holds now.", tone: "note" }];

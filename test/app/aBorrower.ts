@@ -18,6 +18,7 @@ export const aLoan = (more: Partial<LoanState> = {}): LoanState => ({
       asset: WETH,
       name: "WETH",
       priceUsd: 200,
+      isDollar: false,
       collateralUsd: 20_000,
       debtUsd: 0,
       liquidationPriceUsd: 186.75,
@@ -80,6 +81,7 @@ export const aProtection = (more: Partial<ProtectionState> = {}): ProtectionStat
   keeper: { isWorking: true, leastDebtUsd: 120, gaps: [] },
   activity: { since: BEGUN - 86_400, keepers: 0, repayments: 0, latest: [] },
   leastDebtUsd: 120,
+  gasUsd: 5,
   clearings: [],
   ...more,
 });

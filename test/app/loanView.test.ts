@@ -1,11 +1,12 @@
 import { expect } from "chai";
-import { describeTerms, listPresets, suggestTerms } from "../../app/loan/terms.ts";
+import { describeTerms, listPresets, prefillTerms } from "../../app/loan/terms.ts";
 import type { TypedTerms } from "../../app/loan/terms.ts";
 import type { LoanView } from "../../app/loan/types.ts";
 import { describeLoans } from "../../app/loan/view.ts";
 import type { Knowledge } from "../../app/loan/view.ts";
 import type { KeeperService } from "../../committee/jobs/deleverager/service.ts";
 import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
+import { positionOf } from "../../committee/page/borrower/position.ts";
 import type { LoanState, Obstacle, ProtectionState } from "../../committee/page/borrower/types.ts";
 import { aBorrower, aLoan, aProtection, aSafeLoan, aStuckLoan, anOffer, noTerms } from "./aBorrower.ts";
 import { aState, aVote } from "./aState.ts";
@@ -39,6 +40,7 @@ describe("The verdict on a loan", () => {
       [{ chance: { ...chance, models: 2 } }, "none", "only 2 of 7 members"],
       [{ doubts: ["Recent prices have gaps."] }, "none", "Recent prices have gaps."],
       [{ assets: paused }, "none", "since repaying is paused"],
+      [{ assets: aLoan().assets }, "none", "an asset is frozen or paused"],
       [voteThat(null), "none", "This node could not try it on this loan."],
       [voteThat({ isDue: false, health: 1.01 }), "none", "health would be 1.01."],
       [voteThat({ isDue: true, health: 0.1 }), "Strict", "Before that proposal is executed"],
@@ -90,6 +92,18 @@ describe("The verdict on a loan", () => {
     expect(unknown.verdict.sentence).to.contain("It may be in danger");
   });
 
+  it("is not milder for an alarm", () => {
+    const alarm = { ...aStuckLoan().alarm!, atReference: { health: 1.5, debtUsd: 10_000 } };
+    const view = viewOf(aStuckLoan({ alarm, ...voteThat({ isDue: true, health: 0.5 }) }));
+
+    expect(view.verdict).to.deep.equal({
+      tone: "Strict",
+      sentence: "A proposal would let it be liquidated.",
+    });
+    expect(view.advice).to.contain("Before that proposal is executed");
+    expect(viewOf(aStuckLoan({ alarm })).verdict.tone).to.equal("Strict");
+  });
+
   it("goes on warning of a danger when the node falls silent", () => {
     const { verdict } = viewOf(aStuckLoan(), aProtection(), { trouble: "The node has not answered." });
 
@@ -113,6 +127,54 @@ describe("The verdict on a loan", () => {
       ]);
       expect(textOf(view)).to.contain(reason).and.not.contain("is protected");
     }
+  });
+});
+
+describe("The liquidation price of a loan", () => {
+  const PRICES_USD = { USDC: 1, WETH: 2_000, wstETH: 2_400 };
+  type Amounts = Partial<Record<keyof typeof PRICES_USD, number>>;
+
+  /** Its collaterals have a liquidation threshold of 80 %. */
+  function findPrice(held: Amounts, owed: Amounts, more: Partial<LoanState> = {}): string {
+    const names = Object.keys(PRICES_USD);
+    const priced = Object.entries(PRICES_USD).map(([symbol, usd], i) => ({
+      asset: `0x${i}` as const,
+      symbol,
+      price: BigInt(usd * 1e8),
+      unit: 1n,
+    }));
+    const list = (amounts: Amounts) =>
+      Object.entries(amounts).map(([name, usd]) => ({ asset: names.indexOf(name), usd }));
+    const collateral = list(held).map((amount) => ({ ...amount, threshold: 0.8, bonus: 1.05, gain: 1.05 }));
+    const position = positionOf({ borrower: "0x", collateral, debt: list(owed) }, priced);
+    const assets = position.assets.map((asset) => ({ ...asset, stopped: "none" as const }));
+
+    const { value, caption } = viewOf(aSafeLoan({ ...position, assets, ...more })).liquidationPrice;
+    return `${value} ${caption}`.replaceAll("\u00a0", " ");
+  }
+
+  it("is that of the largest collateral when all fall together, also during an alarm", () => {
+    const held = { WETH: 6_000, wstETH: 4_000 };
+
+    expect(findPrice(held, { USDC: 6_000 })).to.equal(
+      "USD 1,500.00 if WETH and wstETH fall together by 25.0 %",
+    );
+    expect(findPrice(held, { USDC: 6_000 }, { alarm: aStuckLoan().alarm! })).to.equal(
+      "USD 1,500.00 if WETH and wstETH fall together by 25.0 % in the pool",
+    );
+  });
+
+  it("is a ratio for a loop, and a rising price for a short", () => {
+    expect(findPrice({ wstETH: 10_000 }, { WETH: 6_000 })).to.equal(
+      "0.9 WETH if wstETH falls by 25.0 % against WETH",
+    );
+    expect(findPrice({ USDC: 10_000 }, { WETH: 4_000 })).to.equal("USD 4,000.00 if WETH rises by 100.0 %");
+  });
+
+  it("says that it takes one price alone where others may move too", () => {
+    expect(findPrice({ wstETH: 10_000 }, { WETH: 3_000, USDC: 3_000 })).to.equal(
+      "USD 1,800.00 if wstETH alone falls by 25.0 %",
+    );
   });
 });
 
@@ -188,7 +250,7 @@ describe("The protection of a loan", () => {
 describe("The terms that a borrower types", () => {
   const offer = viewOf(aSafeLoan(), noTerms()).protection.actions!.offer!;
   const type = (typed: Partial<TypedTerms>) =>
-    describeTerms({ ...suggestTerms(anOffer(), NOW), ...typed }, offer, NOW);
+    describeTerms({ ...prefillTerms(offer, NOW), ...typed }, offer, NOW);
 
   it("are explained before signing where the contract would refuse them, or a keeper could sell at once", () => {
     const cases: readonly (readonly [keyof TypedTerms, readonly string[], string])[] = [
@@ -207,7 +269,7 @@ describe("The terms that a borrower types", () => {
         expect(preview, value).to.equal(null);
       }
 
-    const typed = { ...suggestTerms(anOffer(), NOW), high: "2.01" };
+    const typed = { ...prefillTerms(offer, NOW), high: "2.01" };
     expect(describeTerms(typed, { ...offer, health: 5 }, NOW).faults.high).to.contain("Enter at most 2,");
   });
 
@@ -236,6 +298,29 @@ describe("The terms that a borrower types", () => {
     expect(warningsOf({ until: new Date(NOW * 1000).toISOString().slice(0, 10) })).to.contain(
       "within a week",
     );
+  });
+
+  it("are said to protect nothing where their largest fee does not pay for the gas", () => {
+    const useless = "These terms would probably protect nothing.";
+
+    expect(type({ low: "1.0001", high: "1.0001" }).warnings[0]?.lead).to.equal(useless);
+    expect(type({ fee: "0.2" }).warnings[0]?.lead).to.equal(useless);
+    expect(type({ low: "1.02" }).warnings[0]?.lead).to.equal(undefined);
+    expect(
+      describeTerms(prefillTerms(offer, NOW), { ...offer, gasUsd: null }, NOW).warnings[0]?.text,
+    ).to.contain("not known");
+  });
+
+  it("begin with the standing ones, whose verdict by the keeper is named as theirs", () => {
+    const keeper = {
+      isWorking: true,
+      leastDebtUsd: null,
+      gaps: [{ reason: "TooSmall", names: [] }],
+    } as const;
+    const change = viewOf(aSafeLoan(), aProtection({ offer: anOffer(), keeper })).protection.actions!.offer!;
+
+    expect(prefillTerms(change, NOW)).to.include({ low: "1.0425", high: "1.0425", fee: "2.5" });
+    expect(change.warnings[0]?.lead).to.equal("Under the standing terms:");
   });
 
   it("have presets that are valid for every loan that is offered terms", () => {

@@ -174,6 +174,14 @@ describe("A proposal's conditions", () => {
     expect(judge()).to.deep.equal([]);
   });
 
+  it("do not hold by a state that is outdated", () => {
+    const { alerts, conditions } = viewOf({ ...HARMLESS, conditions: [HOLDING] }, { isOutdated: true });
+
+    expect(JSON.stringify([alerts, conditions]))
+      .to.contain("is not known")
+      .and.not.contain("holds");
+  });
+
   it("call a flagged score flagged, and a missing one not", () => {
     expect(judge({ ...FAILING, isFlagged: true })).to.deep.equal([
       "Its condition fails now, because the risk score of WETH is flagged.",

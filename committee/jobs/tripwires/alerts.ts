@@ -6,7 +6,8 @@ import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
 import { GAP_RULES, marketOf as marketPriceOf } from "./rules.ts";
 import type { Watched } from "./survey.ts";
-import type { AlertState } from "./types.ts";
+import { agree } from "./sources.ts";
+import type { AlertPrices, AlertState } from "./types.ts";
 import type { Finding } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
 
@@ -22,6 +23,12 @@ interface Episode {
   /** Unix seconds of its last trip. */
   lastAt: number;
   readonly told: Set<Outcome["kind"]>;
+}
+
+interface Ended {
+  readonly alert: AlertState;
+  /** Of a gap, its last trip, until a working source agrees with the pool's price again. */
+  finding: Finding | null;
 }
 
 /** `answer` says why the trip needs no order. */
@@ -49,7 +56,7 @@ export class Alerts {
   readonly #blind: Set<string>;
   /** By pool, the time of this run's first look. */
   readonly #firstLooks = new Map<Hex, number>();
-  #ended: readonly AlertState[] = [];
+  #ended: readonly Ended[] = [];
 
   constructor(deps: AlertDeps) {
     this.#deps = deps;
@@ -60,7 +67,11 @@ export class Alerts {
   }
 
   get all(): readonly AlertState[] {
-    return [...this.#ended, ...[...this.#active.values()].map(describeActive)];
+    const ended = this.#ended.map(({ alert, finding }) =>
+      finding === null ? alert : addPrices({ ...alert, isUnresolved: true }, finding),
+    );
+
+    return [...ended, ...[...this.#active.values()].map(({ alert, finding }) => addPrices(alert, finding))];
   }
 
   /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */
@@ -81,10 +92,14 @@ export class Alerts {
       this.#active.set(key, episode);
     }
     this.#endInherited(pool, findings, now);
-    for (const [key, { alert, lastAt }] of this.#active) {
+    for (const [key, { alert, finding, lastAt }] of this.#active) {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
+      const ended = {
+        alert: { ...alert, isActive: false },
+        finding: GAP_RULES.includes(alert.rule) ? finding : null,
+      };
       this.#active.delete(key);
-      this.#ended = [...this.#ended, { ...alert, isActive: false }].slice(-KEPT_ALERTS);
+      this.#ended = [...this.#ended, ended].slice(-KEPT_ALERTS);
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell(
         "tripwire.cleared",
@@ -92,6 +107,9 @@ export class Alerts {
         `The rule ${alert.rule} no longer trips on ${alert.name}.`,
       );
     }
+
+    for (const ended of this.#ended)
+      if (ended.finding !== null && isClosed(ended.finding)) ended.finding = null;
   }
 
   /** A trip that goes on has its own episode now. One that stays quiet is told to be over, so that pagers resolve it. */
@@ -201,19 +219,32 @@ function describeBlindNeighbours(finding: Finding): string {
 }
 
 /** An alert's sentence keeps the prices of its first trip. Borrowers need those of now. */
-function describeActive({ alert, finding }: Episode): AlertState {
-  const { watcher, asset, rule, trip } = finding;
+function addPrices(alert: AlertState, finding: Finding): AlertState {
+  const blindAssets = listBlindNeighbours(finding).map(({ asset }) => asset);
+  const prices = readPrices(finding);
+
+  return { ...alert, ...(blindAssets.length > 0 && { blindAssets }), ...(prices && { prices }) };
+}
+
+/** Null for a rule that is not about prices, and where no working source gives one. */
+function readPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | null {
   const reading = watcher.seriesOf(asset, rule).at(-1);
-  const blindAssets = listBlindNeighbours(finding).map((one) => one.asset);
-  const active = { ...alert, ...(blindAssets.length > 0 && { blindAssets }) };
-  if (reading?.price === undefined || !(rule === "price-jump" || GAP_RULES.includes(rule))) return active;
+  if (reading?.price === undefined) return null;
 
-  const referenceUsd =
-    rule === "price-jump" ? trip.expected : marketPriceOf(reading, watcher.plan.limitsOf(asset));
+  const { price: poolUsd, at, isLost } = reading;
+  if (rule === "price-jump") return { poolUsd, referenceUsd: trip.expected, at };
 
-  return Number.isFinite(referenceUsd)
-    ? { ...active, prices: { poolUsd: reading.price, referenceUsd, at: reading.at } }
-    : active;
+  const referenceUsd = GAP_RULES.includes(rule) ? marketPriceOf(reading, watcher.plan.limitsOf(asset)) : NaN;
+  // Where the named sources are lost, the feed that stands in may be the pool's own. It can show a gap, but not close one.
+  const isUnknown = Number.isNaN(referenceUsd) || (isLost === true && agree(referenceUsd, poolUsd));
+
+  return isUnknown ? null : { poolUsd, referenceUsd, at };
+}
+
+function isClosed(gap: Finding): boolean {
+  const prices = readPrices(gap);
+
+  return prices !== null && agree(prices.poolUsd, prices.referenceUsd);
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;

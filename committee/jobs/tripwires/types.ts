@@ -21,6 +21,8 @@ export interface WatchedState {
   readonly hasBacking: boolean;
   /** Whether no rule can tell now that the pool's price is wrong. Earlier recordings lack it. */
   readonly isBlind?: boolean;
+  /** Set where it has named sources, and they judge less now than they do when they work. */
+  readonly hasLostSources?: true;
   /** What cannot be read or does not count, a sentence each. */
   readonly faults: readonly string[];
 }
@@ -40,9 +42,11 @@ export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"
   readonly isFrozen: boolean;
   /** The calls with which the DAO lifts a freeze. */
   readonly lift: readonly string[];
-  /** Of an active alert by a rule on prices, at the newest reading. Absent where no source gives a reference price. */
+  /** Set where a gap has stopped tripping, but no working source has agreed with the pool's price since. */
+  readonly isUnresolved?: true;
+  /** Of an active or unresolved alert on a price, at the newest reading. Absent where no working source gives one. */
   readonly prices?: AlertPrices;
-  /** Of an active alert: the assets that the same feed prices, and that no rule can judge. */
+  /** Of an active or unresolved alert: the assets that the same feed prices, and that no rule can judge. */
   readonly blindAssets?: readonly Hex[];
 }
 

@@ -234,6 +234,7 @@ export class Watcher {
         secondPrices: flaws.filter(([, flaw]) => flaw === null || flaw === "shallow").length,
         hasBacking: (seen?.backing ?? seen?.escrow) !== undefined,
         isBlind: this.isBlind(asset),
+        ...(this.hasLostSources(asset) && { hasLostSources: true as const }),
         faults,
       };
     });

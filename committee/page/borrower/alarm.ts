@@ -1,5 +1,5 @@
 import type { Hex } from "../../lib/hex.ts";
-import type { AlertState } from "../../jobs/tripwires/types.ts";
+import type { AlertState, TripwiresState, WatchedState } from "../../jobs/tripwires/types.ts";
 import { usdOf } from "../../pool/dollar.ts";
 import { healthOf, usdIn } from "../../pool/loan.ts";
 import type { Balance, Loan } from "../../pool/loan.ts";
@@ -10,17 +10,39 @@ import type { AlarmedAsset, LoanAlarm } from "./types.ts";
 /** A reference price that is older than this at the loan's block says nothing about now. */
 const FRESH_SECONDS = 120;
 
+/** What a node's tripwires hold against the prices of its pools. */
+export interface Suspicions {
+  /** Those that are active, and those that ended without a source that agreed with the pool again. */
+  readonly alerts: readonly AlertState[];
+  /** The assets whose named sources have failed. */
+  readonly unwatched: readonly Pick<WatchedState, "pool" | "asset">[];
+}
+
+export function listSuspicions(tripwires: TripwiresState | undefined): Suspicions {
+  const { alerts = [], assets = [] } = tripwires ?? {};
+
+  return {
+    alerts: alerts.filter(({ isActive, isUnresolved }) => isActive || isUnresolved),
+    unwatched: assets
+      .filter(({ hasLostSources }) => hasLostSources)
+      .map(({ pool, asset }) => ({ pool, asset })),
+  };
+}
+
 interface Surroundings {
   readonly pool: Hex;
   readonly countsInUsd: boolean;
   /** Of the block at which the loan was read. */
   readonly time: number;
-  readonly alerts?: readonly AlertState[];
+  readonly suspicions?: Suspicions;
+  /** The loan's assets that the pool has frozen or paused. */
+  readonly frozen: readonly Hex[];
 }
 
-/** What the active tripwires mean for a loan; null where none concerns it. */
+/** What the tripwires mean for a loan; null where none concerns it. */
 export function findAlarm(loan: Loan, priced: readonly Priced[], around: Surroundings): LoanAlarm | null {
-  const active = (around.alerts ?? []).filter(({ isActive, pool }) => isActive && pool === around.pool);
+  const { alerts: all = [], unwatched = [] } = around.suspicions ?? {};
+  const active = all.filter(({ pool }) => pool === around.pool);
   const alarmed = new Map<number, AlarmedAsset>();
 
   for (const [place, token] of priced.entries()) {
@@ -28,7 +50,17 @@ export function findAlarm(loan: Loan, priced: readonly Priced[], around: Surroun
       [asset, ...blindAssets].includes(token.asset),
     );
     const worst = pickWorst(alerts, token, isNetCollateral(loan, place), around);
+    const isUnwatched = unwatched.some(({ pool, asset }) => pool === around.pool && asset === token.asset);
+
     if (worst !== undefined) alarmed.set(place, worst);
+    // A node that has started since the freeze knows no alert, and no source can clear the price.
+    else if (isUnwatched && around.frozen.includes(token.asset))
+      alarmed.set(place, {
+        asset: token.asset,
+        name: token.symbol ?? token.asset,
+        rule: null,
+        referenceUsd: null,
+      });
   }
 
   const isAlarmed = ({ asset }: Balance): boolean => alarmed.has(asset);

@@ -13,18 +13,17 @@ import { describeStoppage } from "../../jobs/deleverager/service.ts";
 import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import { refuse } from "../report.ts";
+import { listSuspicions } from "./alarm.ts";
+import type { Suspicions } from "./alarm.ts";
 import { createPoolReader, describeAavePool } from "./loans.ts";
 import type { AtBlock, Judge } from "./loans.ts";
+import { ReadingTurns } from "./turns.ts";
 import type { BorrowerState } from "./types.ts";
 
 /** However many ask, the newest block is looked up once in this time. */
 const HEAD_MS = 500;
-/** An address is read anew after this time at the latest, and is forgotten if nobody has asked about it for so long. */
+/** An answer is given for so long at most. */
 const KEPT_MS = 15_000;
-/** Addresses that are followed at once. More would take the endpoints from the rounds. */
-const MOST_ADDRESSES = 20;
-/** The followed addresses share one reading in this time, so each of them waits longer when there are many. */
-const READING_MS = KEPT_MS / MOST_ADDRESSES;
 const LONGEST_MS = 45_000;
 
 /** All that "My loan" needs. None of it takes a seat on a committee. */
@@ -65,13 +64,12 @@ interface Knowledge<More> {
 }
 
 /** The last reading of an address. */
-interface Followed {
+interface Reading {
   /** Tells the block and the alerts that it was read with. */
   readonly basis: string;
   readonly answer: Promise<BorrowerState | null>;
-  /** Milliseconds, like the next. */
+  /** Milliseconds. */
   readonly readAt: number;
-  askedAt: number;
   isPending: boolean;
 }
 
@@ -80,10 +78,8 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
   const { clock } = deps;
   const readHead = createHeadReader(deps);
   const readAnswer = createAnswerReader(deps, knowledge);
-  const followed = new Map<Hex, Followed>();
-
-  const isDue = ({ basis, readAt, isPending }: Followed, newest: string): boolean =>
-    !isPending && clock.now() - readAt >= (basis === newest ? KEPT_MS : READING_MS * followed.size);
+  const readings = new Map<Hex, Reading>();
+  const turns = new ReadingTurns();
 
   return async (query: URLSearchParams): Promise<BorrowerState | null> => {
     const asked = query.get("address");
@@ -92,25 +88,21 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
 
     const address = lowerHex(asked);
     const head = await readHead();
-    const alerts = deps.tripwires?.()?.alerts.filter(({ isActive }) => isActive) ?? [];
-    const basis = JSON.stringify([head.hash, alerts]);
+    const suspicions = listSuspicions(deps.tripwires?.());
+    const basis = JSON.stringify([head.hash, suspicions]);
     const now = clock.now();
 
-    for (const [other, { askedAt, isPending }] of followed)
-      if (!isPending && now - askedAt >= KEPT_MS) followed.delete(other);
+    for (const [other, { readAt, isPending }] of readings)
+      if (!isPending && now - readAt >= KEPT_MS) readings.delete(other);
 
-    const last = followed.get(address);
-    if (last === undefined && followed.size >= MOST_ADDRESSES)
-      return refuse("This node is asked about many loans. Try again in a few seconds.");
+    const last = readings.get(address);
+    if (last !== undefined && (last.isPending || last.basis === basis)) return last.answer;
+    if (!turns.take(address, now))
+      return last?.answer ?? refuse("This node is asked about many loans, so this one waits for its turn.");
 
-    if (last !== undefined && !isDue(last, basis)) {
-      last.askedAt = now;
-      return last.answer;
-    }
-
-    const answer = readAnswer(address, head, alerts).finally(() => (next.isPending = false));
-    const next: Followed = { basis, answer, readAt: now, askedAt: now, isPending: true };
-    followed.set(address, next);
+    const answer = readAnswer(address, head, suspicions).finally(() => (next.isPending = false));
+    const next: Reading = { basis, answer, readAt: now, isPending: true };
+    readings.set(address, next);
 
     return answer;
   };
@@ -137,17 +129,13 @@ function createAnswerReader<More extends object>(deps: LoanRouteDeps, knowledge:
     createPoolReader(entry, source, knowledge.createJudge(entry)),
   );
 
-  return async (
-    address: Hex,
-    head: Block,
-    alerts: TripwiresState["alerts"],
-  ): Promise<BorrowerState | null> => {
+  return async (address: Hex, head: Block, suspicions: Suspicions): Promise<BorrowerState | null> => {
     const signal = AbortSignal.timeout(LONGEST_MS);
     const more = await knowledge.read();
     if (more === null) return null;
 
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: head.hash, signal };
-    const moment = { ...more, time: Number(head.timestamp), block: Number(head.number), at, alerts };
+    const moment = { ...more, time: Number(head.timestamp), block: Number(head.number), at, suspicions };
     const readers = await listReaders(moment);
     const pools = await Promise.all(readers.map((read) => read(address, moment)));
 

@@ -32,12 +32,15 @@ export async function readGasUsd(
   return gasUsd > 0 ? gasUsd : null;
 }
 
+/** What a keeper earns from a repayment, before gas. */
+export const estimateGainUsd = ({ costUsd, repaidUsd }: Step): number => costUsd - SELLING_COST * repaidUsd;
+
 /**
  * The smallest loan of this make whose largest fee pays for gas and selling; null where the fee does not even pay for selling.
  * @param late the repayment of a loan of `debtUsd` at a health of 1
  */
 export function estimateLeastDebtUsd(debtUsd: number, late: Step, gasUsd: number): number | null {
-  const gainUsd = late.costUsd - SELLING_COST * late.repaidUsd;
+  const gainUsd = estimateGainUsd(late);
 
   return gainUsd > 0 ? (debtUsd * gasUsd) / gainUsd : null;
 }

@@ -7,8 +7,8 @@ import type { Logger } from "../../lib/logger.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
 import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
-import type { AlertState } from "../../jobs/tripwires/types.ts";
 import { findAlarm } from "./alarm.ts";
+import type { Suspicions } from "./alarm.ts";
 import { createLoanHistoryReader } from "./history.ts";
 import { openJournal } from "./journal.ts";
 import { positionOf } from "./position.ts";
@@ -21,8 +21,7 @@ export interface AtBlock {
   readonly block: number;
   readonly time: number;
   readonly at: PinnedRpc;
-  /** Of the node's tripwires. */
-  readonly alerts?: readonly AlertState[];
+  readonly suspicions?: Suspicions;
 }
 
 /** Says of an address's loans what the pool does not. */
@@ -69,10 +68,13 @@ export function createPoolReader<Moment extends AtBlock>(
         stopped: await PROTOCOLS[protocol].stopOf(pool, one.asset, moment.at),
       }));
       const state: LoanState = { ...position, ...tell(position), assets: await Promise.all(assets) };
+      const frozen = state.assets.filter(({ stopped }) => stopped === "frozen" || stopped === "paused");
+      const { countsInUsd } = PROTOCOLS[protocol];
       const alarm = findAlarm(loan, priced, {
         ...moment,
         pool,
-        countsInUsd: PROTOCOLS[protocol].countsInUsd,
+        countsInUsd,
+        frozen: frozen.map(({ asset }) => asset),
       });
 
       // The models forecast a fall from the price that the tripwire doubts.

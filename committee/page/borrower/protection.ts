@@ -126,21 +126,25 @@ async function readKeepers(
   { debts }: Stakes,
   question: Question & Moment,
   { keeper, journal, unread }: ProtectionDeps,
-): Promise<Pick<ProtectionState, "keeper" | "activity" | "leastDebtUsd">> {
+): Promise<Pick<ProtectionState, "keeper" | "activity" | "leastDebtUsd" | "gasUsd">> {
   const { user, time, at } = question;
   const isStanding = terms !== null && time <= terms.expiry;
   const asked = isStanding ? terms : (offer && toTerms(offer)) || terms;
   const late = (isStanding ? outlook : offer?.outlook)?.late;
 
-  const [service, activity] = await Promise.all([
+  const [service, activity, gasUsd] = await Promise.all([
     keeper && asked ? keeper.readService(user, asked, at).catch(unread) : keeper && null,
     readActivity(journal, question).catch(unread),
+    readGasUsd(priced, at).catch(unread),
   ]);
   if (service !== undefined)
-    return { keeper: service, activity, leastDebtUsd: service?.leastDebtUsd ?? null };
+    return { keeper: service, activity, gasUsd, leastDebtUsd: service?.leastDebtUsd ?? null };
 
-  const gasUsd = await readGasUsd(priced, at).catch(unread);
   const isKnown = late !== undefined && gasUsd !== null;
 
-  return { activity, leastDebtUsd: isKnown ? estimateLeastDebtUsd(sumUsd(debts), late, gasUsd) : null };
+  return {
+    activity,
+    gasUsd,
+    leastDebtUsd: isKnown ? estimateLeastDebtUsd(sumUsd(debts), late, gasUsd) : null,
+  };
 }

@@ -39,7 +39,7 @@ export interface LoanState {
   readonly doubts: readonly string[];
   /** Proposals that may still be executed. */
   readonly votes: readonly VoteOnLoan[];
-  /** Set while a tripwire is active on one of its assets. The figures above go by the pool's prices all the same. */
+  /** Set while a tripwire doubts one of its assets. The figures above go by the pool's prices all the same. */
   readonly alarm?: LoanAlarm;
 }
 
@@ -50,7 +50,8 @@ export interface LoanAlarm {
 }
 
 export interface AlarmedAsset extends Pick<LoanAsset, "asset" | "name"> {
-  readonly rule: RuleName;
+  /** Null where no alert is known, but the asset is frozen and its sources have failed. */
+  readonly rule: RuleName | null;
   /** What the tripwire takes the asset to be worth; null where it cannot tell, or has not looked lately. */
   readonly referenceUsd: number | null;
 }
@@ -111,6 +112,8 @@ export interface ProtectionState {
   readonly activity?: KeeperActivity | null;
   /** The smallest debt whose fee pays for gas today: by the keeper, or without one an estimate. Null where it is unknown. */
   readonly leastDebtUsd?: number | null;
+  /** What the gas of one repayment costs now, by an estimate. Null where it is unknown. */
+  readonly gasUsd?: number | null;
   /** The collaterals that obstacles name, and what it would do to switch each off. */
   readonly clearings?: readonly Clearing[];
 }

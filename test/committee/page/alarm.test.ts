@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import type { AlertState } from "../../../committee/jobs/tripwires/types.ts";
+import type { AlertState, TripwiresState, WatchedState } from "../../../committee/jobs/tripwires/types.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { findAlarm } from "../../../committee/page/borrower/alarm.ts";
+import { findAlarm, listSuspicions } from "../../../committee/page/borrower/alarm.ts";
 
 const POOL: Hex = "0x0a";
 const NOW = 1_000_000;
@@ -34,11 +34,19 @@ function anAlert(name: Name, referenceUsd: number | null, more: Partial<AlertSta
 }
 
 /** Of a loan whose collaterals have a liquidation threshold of 80 %. */
-function alarmOf(held: Amounts, owed: Amounts, ...alerts: AlertState[]) {
+const alarmOf = (held: Amounts, owed: Amounts, ...alerts: AlertState[]) => alarmAmong(held, owed, { alerts });
+
+function alarmAmong(
+  held: Amounts,
+  owed: Amounts,
+  tripwires: Partial<TripwiresState>,
+  frozen: readonly Hex[] = [],
+) {
   const list = (amounts: Amounts) =>
     Object.entries(amounts).map(([name, usd]) => ({ asset: NAMES.indexOf(name as Name), usd }));
   const collateral = list(held).map((amount) => ({ ...amount, threshold: 0.8, bonus: 1.05, gain: 1.05 }));
-  const around = { pool: POOL, countsInUsd: true, time: NOW, alerts };
+  const suspicions = listSuspicions({ block: 1, problems: [], assets: [], alerts: [], ...tripwires });
+  const around = { pool: POOL, countsInUsd: true, time: NOW, suspicions, frozen };
 
   return findAlarm({ borrower: "0x", collateral, debt: list(owed) }, PRICED, around);
 }
@@ -68,10 +76,21 @@ describe("What an active tripwire means for a loan", () => {
     const cases = [
       anAlert("WETH", null, { rule: "supply-jump" }),
       anAlert("WETH", 100, old),
+      anAlert("WETH", null, { isActive: false, isUnresolved: true }),
       anAlert("LINK", 2, { blindAssets: [addressOf("WETH")] }),
     ];
 
     for (const alert of cases) expect(ofEtherLoan(alert)).to.include({ atReference: null });
+  });
+
+  it("is an unknown health for a frozen asset whose sources have failed, also without an alert", () => {
+    const watched = { pool: POOL, asset: addressOf("WETH") } as WatchedState;
+    const find = (asset: WatchedState, frozen: readonly Hex[]) =>
+      alarmAmong({ WETH: 2_000 }, { USDC: 1_000 }, { assets: [asset] }, frozen);
+
+    expect(find({ ...watched, hasLostSources: true }, [watched.asset])).to.include({ atReference: null });
+    expect(find({ ...watched, hasLostSources: true }, [])).to.equal(null);
+    expect(find(watched, [watched.asset])).to.equal(null);
   });
 
   it("goes by the rule that is worst for the loan", () => {

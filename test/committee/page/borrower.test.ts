@@ -68,7 +68,7 @@ for (const protocol of PROTOCOLS) {
       expectNearly((await loansNow())![0]!.health, 0.9995, 0.0005);
     });
 
-    it("finds no loan of a stranger, and follows only twenty addresses at a time", async () => {
+    it("finds no loan of a stranger, and reads only twenty addresses at a time", async () => {
       expect(await loansNow(addressOf("stranger"))).to.deep.equal([]);
       const asked = await Promise.allSettled(
         Array.from({ length: 22 }, (_, i) => ask(addressOf(`stranger ${i}`))),
@@ -78,7 +78,7 @@ for (const protocol of PROTOCOLS) {
       expect(await ask("alice.eth").catch(String)).to.include("Name an address");
     });
 
-    it("reads an address once a block, and less often the more addresses it follows", async () => {
+    it("reads an address once a block, and gives its last answer while it waits for its turn", async () => {
       await market.setPrice(200);
       await loansNow();
       const first = await ask(borrower);
@@ -92,11 +92,11 @@ for (const protocol of PROTOCOLS) {
       expect(second!.block).to.be.above(first!.block!);
       expectNearly(second!.pools[0]!.loans![0]!.health, 0.95 * first!.pools[0]!.loans![0]!.health!, 0.001);
 
-      await Promise.all([1, 2, 3].map((i) => ask(addressOf(`neighbour ${i}`))));
       await market.setPrice(200);
       now += 1_000;
-      expect(await ask(borrower), "four addresses share the readings").to.equal(second);
-      now += 2_000;
+      await Promise.all(Array.from({ length: 20 }, (_, i) => ask(addressOf(`neighbour ${i}`))));
+      expect(await ask(borrower), "the readings are used up").to.equal(second);
+      now += 1_000;
       expect((await ask(borrower))!.block).to.be.above(second!.block!);
     });
 

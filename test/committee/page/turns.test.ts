@@ -1,0 +1,44 @@
+import { expect } from "chai";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { ReadingTurns } from "../../../committee/page/borrower/turns.ts";
+
+const BORROWER: Hex = "0xb0";
+
+/** A borrower asks every second, after all the others of that second. Counts the readings. */
+function play(seconds: number, listOthers: (second: number) => readonly Hex[]) {
+  const turns = new ReadingTurns();
+  const read = { borrower: 0, all: 0 };
+
+  for (let second = 0; second < seconds; second++)
+    for (const address of [...listOthers(second), BORROWER]) {
+      if (!turns.take(address, 1_000 * second)) continue;
+
+      read.all++;
+      if (address === BORROWER) read.borrower++;
+    }
+
+  return read;
+}
+
+const listAddresses = (count: number, from = 0): Hex[] =>
+  Array.from({ length: count }, (_, i) => `0x${from + i}` as const);
+
+describe("The turns in which loans are read", () => {
+  it("let a single borrower read every second", () => {
+    expect(play(100, () => []).borrower).to.equal(100);
+  });
+
+  it("give a late borrower an equal share beside addresses that keep asking, within the limit", () => {
+    const { borrower, all } = play(150, () => listAddresses(39));
+
+    expect(all).to.be.within(200, 220);
+    expect(borrower).to.be.within(4, 6);
+  });
+
+  it("serve a borrower who keeps asking beside a flood of addresses that are asked about once", () => {
+    const { borrower, all } = play(60, (second) => listAddresses(100, 100 * second));
+
+    expect(all).to.be.at.most(100);
+    expect(borrower).to.be.at.least(7);
+  });
+});
