@@ -5,7 +5,7 @@ import { compileFor } from "../../scripts/command-line/compile-for.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import type { GovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
 import { aLendingDao } from "./aLendingDao.ts";
-import { says, visit } from "./browser.ts";
+import { says, textOf, visit } from "./browser.ts";
 
 const PATIENCE_MS = 30_000;
 
@@ -55,8 +55,11 @@ describe("A proposal, from its file to the market", function () {
       await world.passTo(await governor.proposalSnapshot(id));
       await until("its class is fixed", ({ risk }) => risk?.reason === "scored");
       await page.goto(`${node}/#/loan/${world.borrower}`);
-      await sees("Its health would stay 1.06.");
-      await sees(/The chance that its collateral falls by 6\.\d.% is \d\.\d.% within one day/);
+      await page.locator("summary", { hasText: "Open votes" }).click();
+      await sees("The loan's health would stay 1.06.");
+      expect(await textOf(page)).to.match(
+        /The chance that its collateral falls by 6\.\d.%\s+\d\.\d.%\s+within one day/,
+      );
       await page.getByRole("link", { name: "Changes the LTV of WETH" }).click();
       await page.reload();
       await click("Check this score");
