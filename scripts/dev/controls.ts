@@ -95,6 +95,7 @@ export class Controls {
     return this.#inTurn(async () => {
       const before = await readVotes(governor);
       const news = await this.#carryOut(parsed.data);
+      await this.#scoreOpenedVotes();
       const defeats = await explainDefeatsByGate(governor, before);
 
       return { news: [news, ...defeats].join(" "), block: await deployment.chain.provider.getBlockNumber() };
@@ -111,7 +112,10 @@ export class Controls {
       const arePricesDue = (await chain.now()) > this.#pricedAt + HOUR_S - 600;
 
       if (proposed.length > 0 || arePricesDue) await this.#pass();
-      else if (Date.now() > this.#minedAt + BLOCK_S * 1_000) await this.#mine();
+      else if (Date.now() > this.#minedAt + BLOCK_S * 1_000) {
+        await this.#mine();
+        await this.#scoreOpenedVotes();
+      }
     });
   }
 
@@ -221,8 +225,18 @@ export class Controls {
       time = await this.#pass(Math.min(scoringAt, stage.time + 1));
     }
 
-    const time = await this.reachHalfHour();
-    return `It is ${formatTime(time)}. ${await describeArrival(contracts, stage)}`;
+    // A further vote may open in that half hour.
+    await this.reachHalfHour();
+    await this.#scoreOpenedVotes();
+
+    return `It is ${formatTime(await chain.now())}. ${await describeArrival(contracts, stage)}`;
+  }
+
+  /** A visitor who voted before the score would be the only voter, which the nodes take for a risk. */
+  async #scoreOpenedVotes(): Promise<void> {
+    const votes = await readVotes(this.#system.contracts.governor);
+
+    if (votes.some(({ state, awaitsScore }) => state === "active" && awaitsScore)) await this.#pass();
   }
 
   /** The nodes learn of the new hour only when all its prices stand. */

@@ -153,9 +153,9 @@ describe("The cards of one DAO", () => {
       const findVotesAt = async (mark: string): Promise<number> =>
         (60_000 * ((await measure(mark)).x - drain.x)) / drain.width;
 
-      expect(drain.width / harmless.width).to.be.closeTo(60 / 36, 0.02);
-      expect(await findVotesAt(".mark.normal")).to.be.closeTo(40_000, 1_000);
-      expect(await findVotesAt(".mark.needed")).to.be.closeTo(80_000, 1_000);
+      expect(drain.width / harmless.width).to.be.within(1.65, 1.69);
+      expect(await findVotesAt(".mark.normal")).to.be.within(39_000, 41_000);
+      expect(await findVotesAt(".mark.needed")).to.be.within(79_000, 81_000);
     }));
 
   it("can be read by everybody, also where one vote's turnout crowds the others' labels", () => {

@@ -163,11 +163,13 @@ export function comparePanel(
   const closed = after.votes.filter((vote) => wasOpen(vote) && vote.state === "defeated");
   const byGate = closed.filter(passesWithoutGate).map(({ title }) => title);
   const isExecutable = after.votes.some(({ id, isExecutable }) => id === named && isExecutable);
+  const waiting = after.votes.filter(({ state, isClassFinal }) => state === "active" && !isClassFinal);
   const unscored = after.votes.filter(({ hasMissedScore }) => hasMissedScore);
 
   return [
     ...check("can be executed", claims.executable, [isExecutable ? "can" : null]),
     ...check("defeated only by the gate", claims.defeatedByGate, [byGate.sort().join(" and ") || null]),
+    ...waiting.map(({ title }) => `the vote on “${title}” is open, and still awaits its score`),
     ...unscored.map(({ title }) => `time has passed over the score window of “${title}” without a score`),
   ];
 }
