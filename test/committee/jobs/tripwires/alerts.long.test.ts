@@ -16,7 +16,7 @@ describe("The prices of a tripwire's alert", () => {
   it("follow the reference feed, are unknown while it fails, and stay in doubt until it agrees again", async () => {
     const world = await aWatchedPool();
     const { connection, link, oracle, committee, multicall } = world;
-    const { time, setCode } = connection.networkHelpers;
+    const { time } = connection.networkHelpers;
 
     // With the oracle's markets, the pool's own feed stands in when the named one fails.
     await pushPrice(connection, world.aave.feeds["LINK"]!, 4);
@@ -60,13 +60,13 @@ describe("The prices of a tripwire's alert", () => {
     expect(await lookAfter(12)).to.deep.equal([true, undefined, 1]);
     expect(coverageOf("LINK")).to.not.have.property("hasLostSources");
 
-    await setCode(feed, "0x60006000fd");
+    await connection.networkHelpers.setCode(feed, "0x60006000fd");
     expect(await lookAfter(12), "the reference fails").to.deep.equal([true, undefined, undefined]);
     expect(watcher.seriesOf(link, "price-gap").at(-1)?.others?.[0]?.price, "what stands in").to.equal(4);
     expect(await lookAfter(700), "the alert has ended").to.deep.equal([false, true, undefined]);
     expect(coverageOf("LINK").hasLostSources).to.equal(true);
 
-    await setCode(feed, code);
+    await connection.networkHelpers.setCode(feed, code);
     await pushPrice(connection, feed, 4);
     expect(await lookAfter(12), "the reference agrees").to.deep.equal([false, undefined, undefined]);
   });
