@@ -1,3 +1,4 @@
+import { isInDoubt } from "../committee/jobs/tripwires/types.ts";
 import type { AlertState, TripwiresState } from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
@@ -10,28 +11,32 @@ interface Props {
 
 type Named = Pick<AlertState, "name" | "pool">;
 
-const Alert = ({ name, rule, sentence, outcome, time, isActive, isFrozen, lift }: AlertState) => (
-  <div
-    class={isActive ? "trouble" : undefined}
-    role={isActive ? "alert" : undefined}
-    style="overflow-wrap: anywhere"
-  >
-    <p>
-      <strong>
-        {isFrozen ? `${name} was frozen` : `Alert for ${name}`} ({rule}, {utc(time)}).
-      </strong>{" "}
-      {sentence} {outcome}
-    </p>
-    <details>
-      <summary>How the DAO lifts a freeze</summary>
-      <ol>
-        {lift.map((call) => (
-          <li key={call}>{call}</li>
-        ))}
-      </ol>
-    </details>
-  </div>
-);
+function Alert(alert: AlertState) {
+  const { name, rule, sentence, outcome, time, isUnresolved, isFrozen, lift } = alert;
+
+  return (
+    <div
+      class={isInDoubt(alert) ? "trouble" : undefined}
+      role={isInDoubt(alert) ? "alert" : undefined}
+      style="overflow-wrap: anywhere"
+    >
+      <p>
+        <strong>
+          {isFrozen ? `${name} was frozen` : `Alert for ${name}`} ({rule}, {utc(time)}).
+        </strong>{" "}
+        {sentence} {outcome} {isUnresolved && "No working source has agreed with the pool's price since."}
+      </p>
+      <details>
+        <summary>How the DAO lifts a freeze</summary>
+        <ol>
+          {lift.map((call) => (
+            <li key={call}>{call}</li>
+          ))}
+        </ol>
+      </details>
+    </div>
+  );
+}
 
 const keyOf = ({ pool, asset, rule, block }: AlertState): string => `${pool} ${asset} ${rule} ${block}`;
 
@@ -39,11 +44,11 @@ const keyOf = ({ pool, asset, rule, block }: AlertState): string => `${pool} ${a
 const nameAmong = (all: readonly Named[], { name, pool }: Named): string =>
   all.some((one) => one.name === name && one.pool !== pool) ? `${name} in ${pool.slice(0, 6)}…` : name;
 
-/** The first rule that trips now on each asset. */
+/** The first alert that holds now against each asset. */
 const bannersOf = (alerts: readonly AlertState[]) =>
   alerts.filter(
     (alert) =>
-      alert === alerts.find((one) => one.isActive && one.pool === alert.pool && one.asset === alert.asset),
+      alert === alerts.find((one) => isInDoubt(one) && one.pool === alert.pool && one.asset === alert.asset),
   );
 
 const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) => (

@@ -1,10 +1,11 @@
-import type { ByScore, FallChance, LoanAsset, LoanState } from "../../committee/page/borrower/types.ts";
-import { exactly, healthInWords, listNames, price, triggerInWords, usd, utc, withNames } from "../format.ts";
+import type { ByScore, FallChance, LoanState } from "../../committee/page/borrower/types.ts";
+import { exactly, healthInWords, price, triggerInWords, usd, utc, withNames } from "../format.ts";
+import { describeLiquidationPrice, describeWay, listWays } from "./liquidation-price.ts";
 import type { ChanceView, Figure, GaugeView, Holding, LoanView, Part, Statement } from "./types.ts";
 import type { Context } from "./view.ts";
 
 /** One price that alone would take the loan to a health of 1. */
-interface Move extends Pick<LoanAsset, "asset" | "isDollar"> {
+interface Move {
   readonly name: string;
   readonly nowUsd: number;
   readonly dueUsd: number;
@@ -18,7 +19,6 @@ function listMoves({ assets }: LoanState): Move[] {
       nowUsd === null || dueUsd === null
         ? []
         : {
-            ...asset,
             name: withNames(asset.name, {}),
             nowUsd,
             dueUsd,
@@ -26,24 +26,6 @@ function listMoves({ assets }: LoanState): Move[] {
           },
     )
     .toSorted((a, b) => a.shareBps - b.shareBps);
-}
-
-/** Collaterals tend to fall together. Null unless that liquidates the loan sooner than any alone; beside dust it does not. */
-function findJointFall(
-  loan: LoanState,
-): { readonly assets: readonly LoanAsset[]; readonly words: string } | null {
-  const { fallBps } = loan;
-  const assets = loan.assets
-    .filter(({ collateralUsd, isDollar }) => collateralUsd > 0 && isDollar !== true)
-    .toSorted((a, b) => b.collateralUsd - a.collateralUsd);
-
-  if (fallBps === null || assets.length < 2) return null;
-  if (listMoves(loan).some(({ nowUsd, dueUsd, shareBps }) => dueUsd <= nowUsd && shareBps <= fallBps + 10))
-    return null;
-
-  const names = withNames(listNames(assets.map(({ name }) => name)), {});
-
-  return { assets, words: `${names} fall together by ${exactly(fallBps)}` };
 }
 
 export function describeFigures(
@@ -60,54 +42,6 @@ export function describeFigures(
     },
     liquidationPrice: { label: "Liquidation price", ...describeLiquidationPrice(loan) },
   };
-}
-
-/** Of a loan whose debt is nearly all in one asset that is no dollar. Only prices against that asset matter then. */
-function findUnit(loan: LoanState): LoanAsset | undefined {
-  const hasDollars = loan.assets.some(
-    ({ isDollar, collateralUsd }) => isDollar && collateralUsd > 0.01 * sumDebtUsd(loan),
-  );
-
-  return hasDollars
-    ? undefined
-    : loan.assets.find(({ isDollar, debtUsd }) => isDollar === false && debtUsd >= 0.99 * sumDebtUsd(loan));
-}
-
-/** The nearest way to a liquidation, as one price and the move that it stands for. */
-function describeLiquidationPrice(loan: LoanState): Omit<Figure, "label"> {
-  const { health, fallBps, alarm } = loan;
-  if (health === null) return { value: "unknown", caption: "a price is missing" };
-
-  const unit = findUnit(loan);
-  const unitName = withNames(unit?.name ?? "", {});
-  const quote = (valueUsd: number): string =>
-    unit === undefined
-      ? price(valueUsd)
-      : `${(valueUsd / (unit.priceUsd ?? NaN)).toLocaleString("en-US", { maximumSignificantDigits: 5 })}\u00a0${unitName}`;
-  const basis = `${unit === undefined ? "" : ` against ${unitName}`}${alarm === undefined ? "" : " in the pool"}`;
-
-  const joint = findJointFall(loan);
-  const [largest] = joint?.assets ?? [];
-  if (joint !== null && largest?.priceUsd != null && !joint.assets.some((one) => one === unit)) {
-    const dueUsd = largest.priceUsd * (1 - (fallBps ?? 0) / 1e4);
-    return { value: quote(dueUsd), asset: largest.name, caption: `if ${joint.words}${basis}` };
-  }
-
-  const moves = listMoves(loan).filter(({ asset }) => asset !== unit?.asset);
-  const move = moves.find(({ isDollar }) => isDollar !== true) ?? moves[0];
-  if (move === undefined) return { value: "no single one", caption: "it depends on several prices" };
-
-  const { name, nowUsd, dueUsd, shareBps } = move;
-  const others = loan.assets.filter(
-    (one) => one.isDollar === false && one !== unit && one.asset !== move.asset,
-  );
-  const subject = others.length > 0 ? `${name} alone` : name;
-  const caption =
-    health < 1
-      ? `the pool has ${name} at ${quote(nowUsd)}`
-      : `if ${subject} ${dueUsd < nowUsd ? "falls" : "rises"} by ${exactly(shareBps)}${basis}`;
-
-  return { value: quote(dueUsd), asset: name, caption };
 }
 
 export function describeReference({ alarm }: LoanState, { outdated }: Context): Figure | null {
@@ -144,7 +78,7 @@ export function describeLiquidation(
 ): Part & { readonly chance: ChanceView | null } {
   const { health, fallBps, alarm, doubts } = loan;
   const chance = outdated === null && alarm === undefined && fallBps !== null ? loan.chance : null;
-  const joint = findJointFall(loan);
+  const joint = listWays(loan).filter(({ assets }) => assets.length > 1);
 
   const moves = listMoves(loan).map(({ name, nowUsd, dueUsd, shareBps }) => ({
     text: `${name} ${dueUsd < nowUsd ? "falls" : "rises"} by ${exactly(shareBps)}, from ${price(nowUsd)} to ${price(dueUsd)}`,
@@ -154,7 +88,7 @@ export function describeLiquidation(
     {
       text: "Below a health of 1, anybody may repay the debt and take collateral with a bonus. That happens if, with the pool's other prices as they are:",
     },
-    ...(joint === null ? [] : [{ text: joint.words, kind: "note" } as const]),
+    ...joint.map((way) => ({ text: describeWay(way), kind: "note" as const })),
     ...moves,
     ...(chance === null ? [] : [{ text: explainChance(chance), kind: "soft" } as const]),
   ];

@@ -42,7 +42,9 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
     <article class="loan">
       <div>
         <section class={`summary ${verdict.tone}${loan.isOutdated ? " outdated" : ""}`}>
-          <h2 aria-live="polite">{verdict.sentence}</h2>
+          <h2 aria-live="polite" tabIndex={-1}>
+            {verdict.sentence}
+          </h2>
           <div class="figures">
             {referenceHealth !== null && <KeyFigure {...referenceHealth} kind="reference" />}
             <KeyFigure {...loan.health} kind={referenceHealth === null ? "health" : ""} />

@@ -168,7 +168,7 @@ function describeOffer(protection: ProtectionState, loan: LoanState, time: numbe
     isNeeded,
     suggested: offer,
     health: loan.health,
-    standing: isNeeded ? null : terms,
+    standing: terms,
     gasUsd: protection.gasUsd ?? null,
     warnings: [...describeObstacles(remaining).problems, ...listOfferProblems(protection, time)],
   };

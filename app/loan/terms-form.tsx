@@ -26,18 +26,25 @@ const FOR_WHOM =
 /** It keeps what is typed while no terms can be offered, for example while the node is silent. */
 export function TermsForm(props: Acting & Editing) {
   const { offer, place } = props;
-  const [opened] = useState(
-    () => offer && { presets: listPresets(offer.suggested), typed: prefillTerms(offer, place.time) },
-  );
-  const [typed, setTyped] = useState(opened?.typed);
+  const [typed, setTyped] = useState(() => offer && prefillTerms(offer, place.time));
 
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
     heading.current?.parentElement?.scrollIntoView();
+
+    // The button that opened the form may be gone when it closes.
+    const verdict = heading.current?.closest(".loan")?.querySelector<HTMLElement>(".summary h2");
+    return () => {
+      if (
+        document.activeElement === document.body ||
+        heading.current?.parentElement?.contains(document.activeElement)
+      )
+        verdict?.focus();
+    };
   }, []);
 
-  if (offer === null || opened === null || typed === undefined) return null;
+  if (offer === null || typed === null) return null;
 
   const { faults, warnings, preview } = describeTerms(typed, offer, place.time);
 
@@ -47,7 +54,7 @@ export function TermsForm(props: Acting & Editing) {
         Choose the terms
       </h2>
       <div class="presets" role="group" aria-label="Presets">
-        {opened.presets.map(({ name, fields }) => (
+        {listPresets(offer.suggested).map(({ name, fields }) => (
           <button
             key={name}
             type="button"

@@ -87,8 +87,12 @@ const LAST_S = Date.UTC(9999, 11, 31) / 1000;
 const toDay = (time: number): string => new Date(Math.min(time, LAST_S) * 1000).toISOString().slice(0, 10);
 
 /** What the form opens with. A borrower who changes one value keeps the others. */
-export function prefillTerms({ suggested, standing }: OfferView, time: number): TypedTerms {
-  if (standing !== null) return { ...toFields(standing), until: toDay(standing.expiry) };
+export function prefillTerms({ suggested, standing, isNeeded }: OfferView, time: number): TypedTerms {
+  if (standing !== null)
+    return {
+      ...toFields(standing),
+      until: toDay(isNeeded ? Math.max(standing.expiry, time + YEAR) : standing.expiry),
+    };
 
   const [, { fields }] = listPresets(suggested) as [Preset, Preset];
 

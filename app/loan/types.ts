@@ -125,7 +125,6 @@ export interface OfferView {
   /** The loan has no terms, or needs new ones. */
   readonly isNeeded: boolean;
   readonly suggested: Offer;
-  /** The terms that the borrower has chosen, where they need no renewal. */
   readonly standing: Terms | null;
   readonly health: number;
   /** Of one repayment; null where it is unknown. */

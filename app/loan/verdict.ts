@@ -20,7 +20,7 @@ export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdic
 
   // A danger does not end because the node falls silent.
   return verdict.tone === "Strict"
-    ? { tone: "Strict", sentence: "It was in danger when it was last read." }
+    ? { tone: "Strict", sentence: `When last read: ${verdict.sentence}` }
     : { tone: "none", sentence: "Whether it is safe is not known now." };
 }
 

@@ -1,3 +1,4 @@
+import { isInDoubt } from "../../committee/jobs/tripwires/types.ts";
 import type { BorrowerState, LoanState, PoolOfBorrower } from "../../committee/page/borrower/types.ts";
 import type { PageState } from "../../committee/page/types.ts";
 import { AAVE_WORDS } from "../../committee/pool/aave/words.ts";
@@ -71,6 +72,7 @@ function explainOutdated({ answer, state, now, trouble, isRun }: Knowledge): str
 
   const since = `What you see is from ${utc(answer.time)}.`;
   if (trouble !== null) return `${trouble} ${since}`;
+  if (answer.isSuperseded) return `The node is busy, and the chain has moved on. ${since}`;
   if (now - answer.time >= OLD_BLOCK_S)
     return `The node has read no block for ${span(now - answer.time)}. ${since}`;
 
@@ -93,7 +95,7 @@ function listUnreadPools({ pools }: BorrowerState): Statement[] {
 
 /** A run's loans are read without its tripwires. A node tells the alarm with the loan, from the same moment. */
 function addKnownAlerts(loan: LoanState, { state, inPool, isRun }: Context): LoanState {
-  const active = isRun ? (state.tripwires?.alerts ?? []).filter(({ isActive }) => isActive) : [];
+  const active = isRun ? (state.tripwires?.alerts ?? []).filter(isInDoubt) : [];
   const assets = loan.assets.flatMap(({ asset, name }) => {
     const alert = active.find((one) => one.pool === inPool.pool && one.asset === asset);
     return alert === undefined ? [] : { asset, name, rule: alert.rule, referenceUsd: null };

@@ -9,6 +9,7 @@ import type { ProtectionKeeper } from "../jobs/deleverager/keeper.ts";
 import type { RoundRecord } from "../jobs/rounds/round.ts";
 import { assembleTripwires } from "../jobs/tripwires/keeper.ts";
 import type { OpenActor, TripwireKeeper } from "../jobs/tripwires/keeper.ts";
+import { isInDoubt } from "../jobs/tripwires/types.ts";
 
 /** One thing that a node does. The node calls each method on all its jobs, in the order of their table. */
 export interface NodeJob {
@@ -67,7 +68,15 @@ export function openTripwires(deps: ChainDeps, node: NodeView, openActor?: OpenA
 }
 
 export function openKeeper(deps: ChainDeps, node: NodeView): NodeJob | null {
-  const keeper = assembleKeeper(deps, () => node.running.tripwires?.state.alerts ?? []);
+  // The keeper must not sell at a price that the node doubts, whether or not a rule trips on it now.
+  const listDoubted = () =>
+    (node.running.tripwires?.state.alerts ?? [])
+      .filter(isInDoubt)
+      .flatMap(({ pool, asset, blindAssets = [] }) =>
+        [asset, ...blindAssets].map((one) => ({ pool, asset: one, isActive: true })),
+      );
+
+  const keeper = assembleKeeper(deps, listDoubted);
   if (keeper === null) return null;
 
   node.running.keeper = keeper;

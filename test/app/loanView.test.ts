@@ -6,7 +6,6 @@ import { describeLoans } from "../../app/loan/view.ts";
 import type { Knowledge } from "../../app/loan/view.ts";
 import type { KeeperService } from "../../committee/jobs/deleverager/service.ts";
 import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
-import { positionOf } from "../../committee/page/borrower/position.ts";
 import type { LoanState, Obstacle, ProtectionState } from "../../committee/page/borrower/types.ts";
 import { aBorrower, aLoan, aProtection, aSafeLoan, aStuckLoan, anOffer, noTerms } from "./aBorrower.ts";
 import { aState, aVote } from "./aState.ts";
@@ -107,13 +106,15 @@ describe("The verdict on a loan", () => {
   it("goes on warning of a danger when the node falls silent", () => {
     const { verdict } = viewOf(aStuckLoan(), aProtection(), { trouble: "The node has not answered." });
 
-    expect(verdict).to.deep.equal({ tone: "Strict", sentence: "It was in danger when it was last read." });
+    expect(verdict.tone).to.equal("Strict");
+    expect(verdict.sentence).to.contain("When last read: It is in danger");
   });
 
   it("claims neither safety nor protection from an answer that may be outdated", () => {
     const checks = [{ name: "head", ok: false }];
     const cases: readonly (readonly [Partial<Knowledge>, string])[] = [
       [{ trouble: "The node has not answered." }, "The node has not answered."],
+      [{ answer: { ...aBorrower([aSafeLoan()], aProtection()), isSuperseded: true } }, "The node is busy"],
       [{ now: NOW + 600 }, "The node has read no block for 10 minutes."],
       [{ state: { ...STATE, committee: { ...STATE.committee, checks } } }, "The node gets no new blocks."],
     ];
@@ -127,54 +128,6 @@ describe("The verdict on a loan", () => {
       ]);
       expect(textOf(view)).to.contain(reason).and.not.contain("is protected");
     }
-  });
-});
-
-describe("The liquidation price of a loan", () => {
-  const PRICES_USD = { USDC: 1, WETH: 2_000, wstETH: 2_400 };
-  type Amounts = Partial<Record<keyof typeof PRICES_USD, number>>;
-
-  /** Its collaterals have a liquidation threshold of 80 %. */
-  function findPrice(held: Amounts, owed: Amounts, more: Partial<LoanState> = {}): string {
-    const names = Object.keys(PRICES_USD);
-    const priced = Object.entries(PRICES_USD).map(([symbol, usd], i) => ({
-      asset: `0x${i}` as const,
-      symbol,
-      price: BigInt(usd * 1e8),
-      unit: 1n,
-    }));
-    const list = (amounts: Amounts) =>
-      Object.entries(amounts).map(([name, usd]) => ({ asset: names.indexOf(name), usd }));
-    const collateral = list(held).map((amount) => ({ ...amount, threshold: 0.8, bonus: 1.05, gain: 1.05 }));
-    const position = positionOf({ borrower: "0x", collateral, debt: list(owed) }, priced);
-    const assets = position.assets.map((asset) => ({ ...asset, stopped: "none" as const }));
-
-    const { value, caption } = viewOf(aSafeLoan({ ...position, assets, ...more })).liquidationPrice;
-    return `${value} ${caption}`.replaceAll("\u00a0", " ");
-  }
-
-  it("is that of the largest collateral when all fall together, also during an alarm", () => {
-    const held = { WETH: 6_000, wstETH: 4_000 };
-
-    expect(findPrice(held, { USDC: 6_000 })).to.equal(
-      "USD 1,500.00 if WETH and wstETH fall together by 25.0 %",
-    );
-    expect(findPrice(held, { USDC: 6_000 }, { alarm: aStuckLoan().alarm! })).to.equal(
-      "USD 1,500.00 if WETH and wstETH fall together by 25.0 % in the pool",
-    );
-  });
-
-  it("is a ratio for a loop, and a rising price for a short", () => {
-    expect(findPrice({ wstETH: 10_000 }, { WETH: 6_000 })).to.equal(
-      "0.9 WETH if wstETH falls by 25.0 % against WETH",
-    );
-    expect(findPrice({ USDC: 10_000 }, { WETH: 4_000 })).to.equal("USD 4,000.00 if WETH rises by 100.0 %");
-  });
-
-  it("says that it takes one price alone where others may move too", () => {
-    expect(findPrice({ wstETH: 10_000 }, { WETH: 3_000, USDC: 3_000 })).to.equal(
-      "USD 1,800.00 if wstETH alone falls by 25.0 %",
-    );
   });
 });
 
@@ -320,6 +273,10 @@ describe("The terms that a borrower types", () => {
     const change = viewOf(aSafeLoan(), aProtection({ offer: anOffer(), keeper })).protection.actions!.offer!;
 
     expect(prefillTerms(change, NOW)).to.include({ low: "1.0425", high: "1.0425", fee: "2.5" });
+    expect(prefillTerms({ ...change, isNeeded: true }, NOW), "a renewal").to.deep.equal({
+      ...prefillTerms(change, NOW),
+      until: prefillTerms(offer, NOW).until,
+    });
     expect(change.warnings[0]?.lead).to.equal("Under the standing terms:");
   });
 

@@ -112,6 +112,7 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       await click(page, "Sign and protect");
       await says(page, STANDING);
       expect(sent, "one transaction").to.have.length(1);
+      await page.locator(".summary h2:focus").waitFor();
 
       await kept.moveEther(148);
       await keeperHasLooked();

@@ -4,11 +4,11 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
-import { GAP_RULES, marketOf as marketPriceOf } from "./rules.ts";
+import { OpenGaps, readGapPrices } from "./open-gaps.ts";
+import { GAP_RULES } from "./rules.ts";
 import type { Watched } from "./survey.ts";
-import { agree } from "./sources.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
-import type { Finding } from "./watcher.ts";
+import type { Finding, Watcher } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
 
 interface AlertDeps extends Pick<ChainDeps, "config" | "log" | "metrics" | "clock" | "store"> {
@@ -23,12 +23,6 @@ interface Episode {
   /** Unix seconds of its last trip. */
   lastAt: number;
   readonly told: Set<Outcome["kind"]>;
-}
-
-interface Ended {
-  readonly alert: AlertState;
-  /** Of a gap, its last trip, until a working source agrees with the pool's price again. */
-  finding: Finding | null;
 }
 
 /** `answer` says why the trip needs no order. */
@@ -56,22 +50,41 @@ export class Alerts {
   readonly #blind: Set<string>;
   /** By pool, the time of this run's first look. */
   readonly #firstLooks = new Map<Hex, number>();
-  #ended: readonly Ended[] = [];
+  readonly #gaps: OpenGaps;
+  #ended: readonly AlertState[] = [];
 
   constructor(deps: AlertDeps) {
     this.#deps = deps;
     this.outbox = new Outbox(deps);
+    this.#gaps = new OpenGaps(deps.store);
     const open = this.outbox.open.map(({ fields }) => fields).filter(({ check }) => check === undefined);
     this.#inherited = new Set(open.filter(({ rule }) => rule !== undefined));
     this.#blind = new Set(open.filter(({ rule }) => rule === undefined).map(subjectKeyOf));
   }
 
   get all(): readonly AlertState[] {
-    const ended = this.#ended.map(({ alert, finding }) =>
-      finding === null ? alert : addPrices({ ...alert, isUnresolved: true }, finding),
-    );
+    const active = [...this.#active.values()].map(({ alert, finding }) => {
+      const prices = readPrices(finding);
+      return { ...addBlindAssets(alert, finding), ...(prices && { prices }) };
+    });
+    const unresolved = this.#gaps.listUnresolved(active);
+    const isUnresolved = (alert: AlertState): boolean =>
+      unresolved.some(
+        (one) =>
+          subjectKeyOf(one) === subjectKeyOf(alert) && one.rule === alert.rule && one.block === alert.block,
+      );
 
-    return [...ended, ...[...this.#active.values()].map(({ alert, finding }) => addPrices(alert, finding))];
+    return [...this.#ended.filter((alert) => !isUnresolved(alert)), ...unresolved, ...active];
+  }
+
+  /** After `see`: keeps a price in doubt until a working source agrees with the pool again. */
+  followGaps(watcher: Watcher): void {
+    const own = [...this.#active.values()].filter(({ alert }) => alert.pool === watcher.plan.pool);
+
+    this.#gaps.follow(
+      watcher,
+      own.map(({ alert, finding }) => addBlindAssets(alert, finding)),
+    );
   }
 
   /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */
@@ -92,14 +105,10 @@ export class Alerts {
       this.#active.set(key, episode);
     }
     this.#endInherited(pool, findings, now);
-    for (const [key, { alert, finding, lastAt }] of this.#active) {
+    for (const [key, { alert, lastAt }] of this.#active) {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
-      const ended = {
-        alert: { ...alert, isActive: false },
-        finding: GAP_RULES.includes(alert.rule) ? finding : null,
-      };
       this.#active.delete(key);
-      this.#ended = [...this.#ended, ended].slice(-KEPT_ALERTS);
+      this.#ended = [...this.#ended, { ...alert, isActive: false }].slice(-KEPT_ALERTS);
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell(
         "tripwire.cleared",
@@ -107,9 +116,6 @@ export class Alerts {
         `The rule ${alert.rule} no longer trips on ${alert.name}.`,
       );
     }
-
-    for (const ended of this.#ended)
-      if (ended.finding !== null && isClosed(ended.finding)) ended.finding = null;
   }
 
   /** A trip that goes on has its own episode now. One that stays quiet is told to be over, so that pagers resolve it. */
@@ -218,33 +224,20 @@ function describeBlindNeighbours(finding: Finding): string {
   return names.length === 0 ? "" : ` Check the blind assets that the same feed prices: ${names.join(", ")}.`;
 }
 
-/** An alert's sentence keeps the prices of its first trip. Borrowers need those of now. */
-function addPrices(alert: AlertState, finding: Finding): AlertState {
+function addBlindAssets(alert: AlertState, finding: Finding): AlertState {
   const blindAssets = listBlindNeighbours(finding).map(({ asset }) => asset);
-  const prices = readPrices(finding);
 
-  return { ...alert, ...(blindAssets.length > 0 && { blindAssets }), ...(prices && { prices }) };
+  return blindAssets.length === 0 ? alert : { ...alert, blindAssets };
 }
 
-/** Null for a rule that is not about prices, and where no working source gives one. */
+/** An alert's sentence keeps the prices of its first trip. Borrowers need those of now. */
 function readPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | null {
-  const reading = watcher.seriesOf(asset, rule).at(-1);
-  if (reading?.price === undefined) return null;
+  if (GAP_RULES.includes(rule)) return readGapPrices(watcher, asset);
 
-  const { price: poolUsd, at, isLost } = reading;
-  if (rule === "price-jump") return { poolUsd, referenceUsd: trip.expected, at };
+  const { price, at } = watcher.seriesOf(asset, rule).at(-1) ?? {};
+  if (rule !== "price-jump" || price === undefined || at === undefined) return null;
 
-  const referenceUsd = GAP_RULES.includes(rule) ? marketPriceOf(reading, watcher.plan.limitsOf(asset)) : NaN;
-  // Where the named sources are lost, the feed that stands in may be the pool's own. It can show a gap, but not close one.
-  const isUnknown = Number.isNaN(referenceUsd) || (isLost === true && agree(referenceUsd, poolUsd));
-
-  return isUnknown ? null : { poolUsd, referenceUsd, at };
-}
-
-function isClosed(gap: Finding): boolean {
-  const prices = readPrices(gap);
-
-  return prices !== null && agree(prices.poolUsd, prices.referenceUsd);
+  return { poolUsd: price, referenceUsd: trip.expected, at };
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;

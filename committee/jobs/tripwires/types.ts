@@ -57,3 +57,7 @@ export interface AlertPrices {
   /** Unix seconds. */
   readonly at: number;
 }
+
+/** Whether an alert holds against its asset now. The keeper, the loans and the banners all go by this. */
+export const isInDoubt = ({ isActive, isUnresolved }: AlertState): boolean =>
+  isActive || isUnresolved === true;

@@ -1,4 +1,5 @@
 import type { Hex } from "../../lib/hex.ts";
+import { isInDoubt } from "../../jobs/tripwires/types.ts";
 import type { AlertState, TripwiresState, WatchedState } from "../../jobs/tripwires/types.ts";
 import { usdOf } from "../../pool/dollar.ts";
 import { healthOf, usdIn } from "../../pool/loan.ts";
@@ -22,7 +23,7 @@ export function listSuspicions(tripwires: TripwiresState | undefined): Suspicion
   const { alerts = [], assets = [] } = tripwires ?? {};
 
   return {
-    alerts: alerts.filter(({ isActive, isUnresolved }) => isActive || isUnresolved),
+    alerts: alerts.filter(isInDoubt),
     unwatched: assets
       .filter(({ hasLostSources }) => hasLostSources)
       .map(({ pool, asset }) => ({ pool, asset })),

@@ -24,6 +24,8 @@ import type { BorrowerState } from "./types.ts";
 const HEAD_MS = 500;
 /** An answer is given for so long at most. */
 const KEPT_MS = 15_000;
+/** An answer that trails by more than both is marked. The seconds are for chains with several blocks a second. */
+const MOST_BEHIND = { blocks: 2n, seconds: 4n };
 const LONGEST_MS = 45_000;
 
 /** All that "My loan" needs. None of it takes a seat on a committee. */
@@ -65,12 +67,30 @@ interface Knowledge<More> {
 
 /** The last reading of an address. */
 interface Reading {
-  /** Tells the block and the alerts that it was read with. */
-  readonly basis: string;
+  readonly head: Block;
+  readonly suspicions: Suspicions;
   readonly answer: Promise<BorrowerState | null>;
   /** Milliseconds. */
   readonly readAt: number;
   isPending: boolean;
+}
+
+/** Tells which assets are in doubt, and with `hasPrices` at which reference prices. */
+const summarize = ({ alerts, unwatched }: Suspicions, hasPrices: boolean): string =>
+  JSON.stringify([
+    unwatched,
+    alerts.map(({ pool, asset, rule, prices }) => [pool, asset, rule, hasPrices && prices?.referenceUsd]),
+  ]);
+
+const isCurrent = (last: Reading, head: Block, suspicions: Suspicions): boolean =>
+  last.head.hash === head.hash && summarize(last.suspicions, true) === summarize(suspicions, true);
+
+function isSuperseded(last: Reading, head: Block, suspicions: Suspicions): boolean {
+  const isBehind =
+    head.number - last.head.number > MOST_BEHIND.blocks &&
+    head.timestamp - last.head.timestamp > MOST_BEHIND.seconds;
+
+  return isBehind || summarize(last.suspicions, false) !== summarize(suspicions, false);
 }
 
 /** Answers GET /api/loan. An address is read once a block, however many ask about it. */
@@ -89,19 +109,24 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
     const address = lowerHex(asked);
     const head = await readHead();
     const suspicions = listSuspicions(deps.tripwires?.());
-    const basis = JSON.stringify([head.hash, suspicions]);
     const now = clock.now();
 
     for (const [other, { readAt, isPending }] of readings)
       if (!isPending && now - readAt >= KEPT_MS) readings.delete(other);
 
     const last = readings.get(address);
-    if (last !== undefined && (last.isPending || last.basis === basis)) return last.answer;
-    if (!turns.take(address, now))
-      return last?.answer ?? refuse("This node is asked about many loans, so this one waits for its turn.");
+    if (last !== undefined && (last.isPending || isCurrent(last, head, suspicions))) return last.answer;
+
+    if (!turns.take(address, now)) {
+      if (last === undefined)
+        return refuse("This node is asked about many loans, so this one waits for its turn.");
+
+      const kept = await last.answer;
+      return kept !== null && isSuperseded(last, head, suspicions) ? { ...kept, isSuperseded: true } : kept;
+    }
 
     const answer = readAnswer(address, head, suspicions).finally(() => (next.isPending = false));
-    const next: Reading = { basis, answer, readAt: now, isPending: true };
+    const next: Reading = { head, suspicions, answer, readAt: now, isPending: true };
     readings.set(address, next);
 
     return answer;

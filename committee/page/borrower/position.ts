@@ -21,9 +21,10 @@ export function positionOf(loan: Loan, priced: readonly Priced[]): Position {
     const [held, owed] = [own(loan.collateral), own(loan.debt)];
     if (held.length + owed.length === 0) return [];
     const debtUsd = usdIn(owed);
+    const backingUsd = held.reduce((sum, { usd, threshold }) => sum + usd * threshold, 0);
     /** What it adds to the room between the debt and the most that may be owed. */
-    const netUsd = held.reduce((sum, { usd, threshold }) => sum + usd * threshold, 0) - debtUsd;
-    return { one, collateralUsd: usdIn(held), debtUsd, netUsd, isDollar: looksLikeDollar(one) };
+    const netUsd = backingUsd - debtUsd;
+    return { one, collateralUsd: usdIn(held), backingUsd, debtUsd, netUsd, isDollar: looksLikeDollar(one) };
   });
   const isPriced = used.every(({ one }) => one.price > 0n);
   const roomUsd = used.reduce((sum, { netUsd }) => sum + netUsd, 0);

@@ -12,6 +12,8 @@ export interface BorrowerState {
   readonly time: number;
   /** The number of that block. */
   readonly block?: number;
+  /** Set where a busy node gives an answer that is more than two blocks old, or older than a change of its alerts. */
+  readonly isSuperseded?: true;
   /** Every lending pool that this node knows. */
   readonly pools: readonly PoolOfBorrower[];
 }
@@ -64,6 +66,8 @@ export interface LoanAsset {
   /** It is taken for a dollar stablecoin, and left out of `fallBps`. */
   readonly isDollar?: boolean;
   readonly collateralUsd: number;
+  /** `collateralUsd` times the liquidation threshold. Absent in older recordings. */
+  readonly backingUsd?: number;
   readonly debtUsd: number;
   /** The price at which the loan has health 1 while all other prices stay; null where there is none. */
   readonly liquidationPriceUsd: number | null;

@@ -96,6 +96,17 @@ for (const protocol of PROTOCOLS) {
       now += 1_000;
       await Promise.all(Array.from({ length: 20 }, (_, i) => ask(addressOf(`neighbour ${i}`))));
       expect(await ask(borrower), "the readings are used up").to.equal(second);
+
+      alerts = [{ isActive: true }];
+      expect(await ask(borrower), "a new alert").to.include({ block: second!.block, isSuperseded: true });
+      alerts = [];
+
+      await market.connection.networkHelpers.mine(3, { interval: 12 });
+      now += 600;
+      expect(await ask(borrower), "three more blocks").to.include({
+        block: second!.block,
+        isSuperseded: true,
+      });
       now += 1_000;
       expect((await ask(borrower))!.block).to.be.above(second!.block!);
     });

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { readRoster } from "../../../../committee/chain/roster.ts";
 import { Alerts } from "../../../../committee/jobs/tripwires/alerts.ts";
+import { isInDoubt } from "../../../../committee/jobs/tripwires/types.ts";
 import { pin } from "../../../../committee/jobs/tripwires/watcher.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
@@ -34,19 +35,21 @@ describe("The prices of a tripwire's alert", () => {
 
     const sections = { tripwires: { assets: { [link]: { feeds: [feed] } } } };
     const { watcher, trips, coverageOf } = await aWatcher({ ...world, listed: markets }, sections);
-    const alerts = new Alerts({
+    const store = openSqliteStore(":memory:");
+    const deps = {
       config: aConfig(sections),
       log: silentLogger,
       metrics: createMetrics("test"),
       clock: systemClock,
-      store: openSqliteStore(":memory:"),
-      signal: NEVER,
-    });
+    };
+    const start = (): Alerts => new Alerts({ ...deps, store, signal: NEVER });
+    let alerts = start();
 
     const lookAfter = async (seconds: number) => {
       await time.increase(seconds);
       await trips();
       alerts.see(watcher.plan.pool, watcher.findings(), await time.latest(), () => undefined);
+      alerts.followGaps(watcher);
 
       const { isActive, isUnresolved, prices } = alerts.all.find(({ rule }) => rule === "price-gap") ?? {};
       return [isActive, isUnresolved, prices?.referenceUsd];
@@ -65,9 +68,22 @@ describe("The prices of a tripwire's alert", () => {
     expect(watcher.seriesOf(link, "price-gap").at(-1)?.others?.[0]?.price, "what stands in").to.equal(4);
     expect(await lookAfter(700), "the alert has ended").to.deep.equal([false, true, undefined]);
     expect(coverageOf("LINK").hasLostSources).to.equal(true);
+    expect(alerts.all).to.have.length(1);
+
+    alerts = start();
+    expect(alerts.all.map(isInDoubt), "after a restart").to.deep.equal([true]);
+    expect(await lookAfter(12)).to.deep.equal([false, true, undefined]);
 
     await connection.networkHelpers.setCode(feed, code);
-    await pushPrice(connection, feed, 4);
-    expect(await lookAfter(12), "the reference agrees").to.deep.equal([false, undefined, undefined]);
+    await pushPrice(connection, feed, 3.6);
+    expect(await lookAfter(12), "a gap of 10 % is left").to.deep.equal([false, true, 3.6]);
+
+    await pushPrice(connection, feed, 3.8);
+    expect(await lookAfter(12), "a gap of 5 % trips no rule").to.deep.equal([
+      undefined,
+      undefined,
+      undefined,
+    ]);
+    expect(start().all).to.deep.equal([]);
   });
 });

@@ -1,0 +1,119 @@
+import type { LoanAsset, LoanState } from "../../committee/page/borrower/types.ts";
+import { exactly, listNames, price, withNames } from "../format.ts";
+import type { Figure } from "./types.ts";
+
+/** A holding below this share of its group is not named. Anybody can give a loan such dust. */
+const DUST = 0.01;
+const MOST_NAMES = 3;
+
+interface Exposure extends LoanAsset {
+  /** What it adds to the room between the debt and the most that may be owed. Negative for what is owed on balance. */
+  readonly netUsd: number;
+}
+
+/** A move of some prices together that takes a loan to a health of 1, while all others stay. */
+export interface Way {
+  /** The largest first, without dust. */
+  readonly assets: readonly [Exposure, ...Exposure[]];
+  readonly isFall: boolean;
+  /** How far the prices move. Negative where they are past that point. */
+  readonly share: number;
+}
+
+const sumOf = (assets: readonly Exposure[]): number => assets.reduce((sum, { netUsd }) => sum + netUsd, 0);
+
+/** Recordings do not tell each collateral's threshold, so there the loan's mean stands for it. */
+function listExposures({ assets, health }: LoanState): Exposure[] {
+  const total = (figure: "debtUsd" | "collateralUsd"): number =>
+    assets.reduce((sum, one) => sum + one[figure], 0);
+  const meanThreshold = ((health ?? 0) * total("debtUsd")) / total("collateralUsd") || 0;
+
+  return assets.map((asset) => ({
+    ...asset,
+    name: withNames(asset.name, {}),
+    netUsd: (asset.backingUsd ?? asset.collateralUsd * meanThreshold) - asset.debtUsd,
+  }));
+}
+
+/** Null where no such move is enough. */
+function findWay(group: readonly Exposure[], roomUsd: number): Way | null {
+  const exposedUsd = sumOf(group);
+  const share = roomUsd / Math.abs(exposedUsd);
+  const [largest, ...others] = group.toSorted((a, b) => Math.abs(b.netUsd) - Math.abs(a.netUsd));
+  if (largest === undefined || (exposedUsd > 0 ? share >= 1 : share <= -1)) return null;
+
+  const named = others.filter(({ netUsd }) => netUsd / exposedUsd >= DUST);
+
+  return { assets: [largest, ...named], isFall: exposedUsd > 0, share };
+}
+
+/**
+ * The nearest first. Crypto assets tend to move together, so all that the loan holds fall at once, or all that it owes rise.
+ * Dollars move only where nothing else can liquidate the loan.
+ */
+export function listWays(loan: LoanState): Way[] {
+  const exposures = listExposures(loan).filter(({ netUsd }) => netUsd !== 0);
+  const roomUsd = sumOf(exposures);
+  const moving = exposures.filter(({ isDollar }) => isDollar !== true);
+  const findWays = (groups: readonly (readonly Exposure[])[]): Way[] =>
+    groups
+      .flatMap((group) => findWay(group, roomUsd) ?? [])
+      .toSorted((a, b) => Math.abs(a.share) - Math.abs(b.share));
+
+  const ways = findWays([
+    moving.filter(({ netUsd }) => netUsd > 0),
+    moving.filter(({ netUsd }) => netUsd < 0),
+  ]);
+
+  return ways.length > 0 ? ways : findWays(exposures.filter(({ isDollar }) => isDollar).map((one) => [one]));
+}
+
+/** "WETH falls by 20 %", or "WETH and WBTC fall together by 20 %". */
+export function describeWay({ assets, isFall, share }: Way): string {
+  const verb = isFall ? "fall" : "rise";
+  const names = assets.map(({ name }) => name);
+  const shown = names.length > MOST_NAMES ? [names[0] ?? "", `${names.length - 1} other assets`] : names;
+
+  return `${listNames(shown)} ${names.length > 1 ? `${verb} together` : `${verb}s`} by ${exactly(1e4 * share)}`;
+}
+
+/** The nearest way to a liquidation, as the price of its largest asset and the move that this stands for. */
+export function describeLiquidationPrice(loan: LoanState): Omit<Figure, "label"> {
+  const { health, alarm } = loan;
+  if (health === null) return { value: "unknown", caption: "a price is missing" };
+
+  const [way] = listWays(loan);
+  if (way === undefined) return { value: "no single one", caption: "it depends on several prices" };
+
+  const [{ name, priceUsd }] = way.assets;
+  const nowUsd = priceUsd ?? NaN;
+  const { unit, staying } = findCounterparts(loan, way);
+  const quote = (usd: number): string =>
+    unit === undefined
+      ? price(usd)
+      : `${(usd / (unit.priceUsd ?? NaN)).toLocaleString("en-US", { maximumSignificantDigits: 5 })}\u00a0${unit.name}`;
+
+  const against =
+    staying.length === 0
+      ? ""
+      : ` against ${staying.length > 1 ? "its other assets" : (staying[0]?.name ?? "")}`;
+  const move = `if ${describeWay(way)}${against}${alarm === undefined ? "" : " in the pool"}`;
+
+  return {
+    value: quote(nowUsd * (way.isFall ? 1 - way.share : 1 + way.share)),
+    asset: name,
+    caption: health < 1 ? `the pool has ${name} at ${quote(nowUsd)}` : move,
+  };
+}
+
+/** The assets on the loan's other side, dollars aside. Where one of them is all that counts, prices are given in it. */
+function findCounterparts(loan: LoanState, way: Way): { unit: Exposure | undefined; staying: Exposure[] } {
+  const exposures = listExposures(loan);
+  const dustUsd = DUST * Math.abs(sumOf(way.assets));
+  const weighty = exposures.filter(({ netUsd }) => Math.abs(netUsd) >= dustUsd);
+
+  const staying = weighty.filter(({ isDollar, netUsd }) => isDollar !== true && netUsd < 0 === way.isFall);
+  const isPure = staying.length === 1 && weighty.every(({ isDollar }) => isDollar !== true);
+
+  return { unit: isPure ? staying[0] : undefined, staying };
+}
