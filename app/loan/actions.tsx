@@ -5,16 +5,15 @@ import { Explanation, Statements } from "./parts.tsx";
 import { encodeClearing, encodeRevocation } from "./protect-calls.ts";
 import { clear, revoke } from "./protect.ts";
 import { planOne } from "./safe-batch.ts";
-import type { ClearingView } from "./types.ts";
+import type { ClearingView, OfferView } from "./types.ts";
 
 export interface Editing {
-  /** Opens or closes the form for terms. */
-  readonly onEdit: (isOpen: boolean) => void;
+  /** Opens the form for terms on an offer, or closes it. */
+  readonly onEdit: (offer: OfferView | null) => void;
 }
 
 export function ProtectionButtons(props: Acting & Editing & { readonly isEditing: boolean }) {
   const { place, offer, canEnd, button, news, isOwner, isEditing, onEdit } = props;
-  const isFormOpen = isEditing && offer !== null;
 
   return (
     <>
@@ -22,10 +21,10 @@ export function ProtectionButtons(props: Acting & Editing & { readonly isEditing
         {offer !== null && (
           <button
             type="button"
-            class={offer.isNeeded && !isFormOpen ? "" : "quiet"}
-            aria-expanded={isFormOpen}
+            class={offer.isNeeded && !isEditing ? "" : "quiet"}
+            aria-expanded={isEditing}
             onClick={() => {
-              onEdit(!isFormOpen);
+              onEdit(isEditing ? null : offer);
             }}
           >
             {offer.button}
@@ -33,8 +32,8 @@ export function ProtectionButtons(props: Acting & Editing & { readonly isEditing
         )}
         {canEnd && button("End the protection", (sending) => revoke(place, sending), "quiet")}
       </div>
-      {isOwner && canEnd && !isFormOpen && <WalletChoice />}
-      {!isFormOpen && <Status news={news} />}
+      {isOwner && canEnd && !isEditing && <WalletChoice />}
+      {!isEditing && <Status news={news} />}
     </>
   );
 }

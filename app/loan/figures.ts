@@ -1,8 +1,13 @@
 import type { ByScore, FallChance, LoanState } from "../../committee/page/borrower/types.ts";
 import { exactly, healthInWords, price, triggerInWords, usd, utc, withNames } from "../format.ts";
-import { describeLiquidationPrice, describeWay, listWays } from "./liquidation-price.ts";
-import type { ChanceView, Figure, GaugeView, Holding, LoanView, Part, Statement } from "./types.ts";
-import type { Context } from "./view.ts";
+import {
+  describeLiquidationPrice,
+  describeMarketWay,
+  describeWay,
+  findMarketWay,
+  listWays,
+} from "./liquidation-price.ts";
+import type { ChanceView, Context, Figure, GaugeView, Holding, LoanView, Part, Statement } from "./types.ts";
 
 /** One price that alone would take the loan to a health of 1. */
 interface Move {
@@ -11,6 +16,9 @@ interface Move {
   readonly dueUsd: number;
   readonly shareBps: number;
 }
+
+/** A price that would have to rise by more than this is no danger worth a line. */
+const FURTHEST_BPS = 1_000_00;
 
 /** The smallest move first. */
 function listMoves({ assets }: LoanState): Move[] {
@@ -25,6 +33,7 @@ function listMoves({ assets }: LoanState): Move[] {
             shareBps: 1e4 * Math.abs(dueUsd / nowUsd - 1),
           },
     )
+    .filter(({ shareBps }) => shareBps <= FURTHEST_BPS)
     .toSorted((a, b) => a.shareBps - b.shareBps);
 }
 
@@ -78,6 +87,7 @@ export function describeLiquidation(
 ): Part & { readonly chance: ChanceView | null } {
   const { health, fallBps, alarm, doubts } = loan;
   const chance = outdated === null && alarm === undefined && fallBps !== null ? loan.chance : null;
+  const market = findMarketWay(loan);
   const joint = listWays(loan).filter(({ assets }) => assets.length > 1);
 
   const moves = listMoves(loan).map(({ name, nowUsd, dueUsd, shareBps }) => ({
@@ -86,9 +96,16 @@ export function describeLiquidation(
   }));
   const statements: Statement[] = [
     {
-      text: "Below a health of 1, anybody may repay the debt and take collateral with a bonus. That happens if, with the pool's other prices as they are:",
+      text: "Below a health of 1, anybody may repay the debt and take collateral with a bonus.",
+    },
+    {
+      text:
+        joint.length + moves.length > 0
+          ? "That happens if, with the pool's other prices as they are:"
+          : "No single price can take it there, but interest can.",
     },
     ...joint.map((way) => ({ text: describeWay(way), kind: "note" as const })),
+    ...(market === null ? [] : [{ text: describeMarketWay(market), kind: "note" } as const]),
     ...moves,
     ...(chance === null ? [] : [{ text: explainChance(chance), kind: "soft" } as const]),
   ];
@@ -123,19 +140,19 @@ function describeChance({ dayBps, threeDaysBps, bound }: FallChance, fallBps: nu
 const explainChance = ({ models, hour }: FallChance): string =>
   `The chance is the median of ${models} members' models, which this node ran on the prices up to ${utc(hour)}. It is not signed.`;
 
-/** Above this margin over 1 a loan stands at the end of the scale. */
-const WIDEST_MARGIN = 1.5;
+/** Where a health of 1 stands on the gauge. */
+const LIQUIDATION_PLACE = 0.15;
+
+/** One scale for all loans, from 0.8 to 2. It is widest just above 1, because a loop lives between 1 and 1.05. */
+function place(health: number): number {
+  if (health < 1) return LIQUIDATION_PLACE * Math.max(0.1, (health - 0.8) / 0.2);
+
+  return Math.min(0.99, LIQUIDATION_PLACE + (1 - LIQUIDATION_PLACE) * Math.sqrt(health - 1));
+}
 
 /** A loan's health on a scale with its liquidation and its triggers. Null where the health is not known. */
 export function drawGauge(health: number | null, triggers: ByScore<number> | null): GaugeView | null {
   if (health === null) return null;
-
-  // A loop lives between 1 and 1.05, so the scale follows the loan.
-  const highest = (triggers?.high ?? 100_00) / 1e4;
-  const margin = Math.max(Math.min(Math.abs(health - 1), WIDEST_MARGIN), highest - 1, 0.01);
-  const from = Math.min(1 - 0.2 * margin, health - 0.1 * margin);
-  const to = 1 + 1.15 * margin;
-  const place = (value: number): number => Math.min(0.99, (value - from) / (to - from));
 
   const lost = { kind: "lost", end: place(1), label: "Liquidation" } as const;
   if (triggers === null) return { needle: place(health), zones: [lost] };
@@ -143,7 +160,7 @@ export function drawGauge(health: number | null, triggers: ByScore<number> | nul
   const now = triggerInWords(triggers.now);
   const high = triggerInWords(triggers.high);
   const repaid = { kind: "repaid", end: place(triggers.now / 1e4), label: `Trigger ${now}` } as const;
-  const rising = { kind: "rising", end: place(highest), label: `Up to ${high}` } as const;
+  const rising = { kind: "rising", end: place(triggers.high / 1e4), label: `Up to ${high}` } as const;
 
   return { needle: place(health), zones: high === now ? [lost, repaid] : [lost, repaid, rising] };
 }

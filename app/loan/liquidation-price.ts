@@ -60,13 +60,27 @@ export function listWays(loan: LoanState): Way[] {
       .flatMap((group) => findWay(group, roomUsd) ?? [])
       .toSorted((a, b) => Math.abs(a.share) - Math.abs(b.share));
 
-  const ways = findWays([
-    moving.filter(({ netUsd }) => netUsd > 0),
-    moving.filter(({ netUsd }) => netUsd < 0),
-  ]);
+  const held = moving.filter(({ netUsd }) => netUsd > 0);
+  const owed = moving.filter(({ netUsd }) => netUsd < 0);
+  const dustUsd = DUST * exposures.reduce((sum, { debtUsd }) => sum + debtUsd, 0);
+  // A debt of a few dollars would have to rise beyond belief.
+  const ways = findWays([held, owed]).filter(({ assets, share }) => share < 1 || -sumOf(assets) >= dustUsd);
 
   return ways.length > 0 ? ways : findWays(exposures.filter(({ isDollar }) => isDollar).map((one) => [one]));
 }
+
+/** Of a loan with crypto assets on both sides: the move of all of them at once. Null where that does not liquidate it. */
+export function findMarketWay(loan: LoanState): Way | null {
+  const exposures = listExposures(loan).filter(({ netUsd }) => netUsd !== 0);
+  const moving = exposures.filter(({ isDollar }) => isDollar !== true);
+  const hasBothSides = moving.some(({ netUsd }) => netUsd > 0) && moving.some(({ netUsd }) => netUsd < 0);
+  const way = hasBothSides ? findWay(moving, sumOf(exposures)) : null;
+
+  return way !== null && way.share > 0 && way.share < 1 ? way : null;
+}
+
+export const describeMarketWay = ({ isFall, share }: Way): string =>
+  `all its crypto assets ${isFall ? "fall" : "rise"} by ${exactly(1e4 * share)}`;
 
 /** "WETH falls by 20 %", or "WETH and WBTC fall together by 20 %". */
 export function describeWay({ assets, isFall, share }: Way): string {
@@ -83,7 +97,7 @@ export function describeLiquidationPrice(loan: LoanState): Omit<Figure, "label">
   if (health === null) return { value: "unknown", caption: "a price is missing" };
 
   const [way] = listWays(loan);
-  if (way === undefined) return { value: "no single one", caption: "it depends on several prices" };
+  if (way === undefined) return { value: "none", caption: "no single price can liquidate it" };
 
   const [{ name, priceUsd }] = way.assets;
   const nowUsd = priceUsd ?? NaN;
@@ -93,17 +107,28 @@ export function describeLiquidationPrice(loan: LoanState): Omit<Figure, "label">
       ? price(usd)
       : `${(usd / (unit.priceUsd ?? NaN)).toLocaleString("en-US", { maximumSignificantDigits: 5 })}\u00a0${unit.name}`;
 
-  const against =
-    staying.length === 0
-      ? ""
-      : ` against ${staying.length > 1 ? "its other assets" : (staying[0]?.name ?? "")}`;
-  const move = `if ${describeWay(way)}${against}${alarm === undefined ? "" : " in the pool"}`;
+  const move = `if ${describeWay(way)}${alarm === undefined ? "" : " in the pool"}${describeOtherSide(loan, staying, unit)}`;
 
   return {
     value: quote(nowUsd * (way.isFall ? 1 - way.share : 1 + way.share)),
     asset: name,
     caption: health < 1 ? `the pool has ${name} at ${quote(nowUsd)}` : move,
   };
+}
+
+function describeOtherSide(
+  loan: LoanState,
+  staying: readonly Exposure[],
+  unit: Exposure | undefined,
+): string {
+  const [first] = staying;
+  if (first === undefined) return "";
+  if (unit !== undefined) return ` against ${unit.name}`;
+
+  const market = findMarketWay(loan);
+  const others = staying.length > 1 ? "the others stay" : `${first.name} stays`;
+
+  return ` while ${others}${market === null ? "" : `, or ${describeMarketWay(market)}`}`;
 }
 
 /** The assets on the loan's other side, dollars aside. Where one of them is all that counts, prices are given in it. */

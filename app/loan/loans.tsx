@@ -12,6 +12,7 @@ import type {
   Holding,
   LoanView,
   LoansView,
+  OfferView,
   ProtectionView,
 } from "./types.ts";
 
@@ -36,7 +37,7 @@ export const LoanList = ({ warnings, loans, emptyPools, asOf, owner }: LoansView
 function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
   const { verdict, protection, referenceHealth, gauge } = loan;
   const acting = useOwnerActions(owner, protection);
-  const [isEditing, setEditing] = useState(false);
+  const [opened, setOpened] = useState<OfferView | null>(null);
 
   return (
     <article class="loan">
@@ -55,9 +56,11 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
           <p class="advice">
             <b>What to do:</b> {loan.advice}
           </p>
-          {acting !== null && <ProtectionButtons {...acting} isEditing={isEditing} onEdit={setEditing} />}
+          {acting !== null && (
+            <ProtectionButtons {...acting} isEditing={opened !== null} onEdit={setOpened} />
+          )}
         </section>
-        {acting !== null && isEditing && <TermsForm {...acting} onEdit={setEditing} />}
+        {acting !== null && opened !== null && <TermsForm {...acting} opened={opened} onEdit={setOpened} />}
         <Statements of={loan.warnings} />
         {acting !== null && <Clearings {...acting} isUrgent />}
       </div>

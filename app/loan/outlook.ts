@@ -2,12 +2,16 @@ import type { Outlook, Step } from "../../committee/page/borrower/types.ts";
 import { exactly, percent, price, triggerInWords, usd, withNames } from "../format.ts";
 import type { Cost, Statement } from "./types.ts";
 
+/** A debt of a few dollars would have to rise beyond this multiple of its price. */
+const FURTHEST_RISE = 10;
+
 /** The prices at which repaying begins today, the nearest first. */
 function listStarts({ starts }: Outlook) {
   return starts
     .flatMap(({ name, priceUsd, startUsd: { now } }) =>
       now === null ? [] : { name: withNames(name, {}), priceUsd, startUsd: now },
     )
+    .filter(({ priceUsd, startUsd }) => startUsd < FURTHEST_RISE * priceUsd)
     .toSorted((a, b) => Math.abs(a.startUsd / a.priceUsd - 1) - Math.abs(b.startUsd / b.priceUsd - 1));
 }
 

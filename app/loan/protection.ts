@@ -5,8 +5,7 @@ import { day, feeInWords, triggerInWords } from "../format.ts";
 import { describeKeepers, listKeeperProblems, listOfferProblems } from "./keeper-words.ts";
 import { describeClearings, describeObstacles } from "./obstacles.ts";
 import { describeOutlook, describeStart } from "./outlook.ts";
-import type { OfferView, Part, ProtectionView, Statement, Topic, Verdict } from "./types.ts";
-import type { Context } from "./view.ts";
+import type { Context, OfferView, Part, ProtectionView, Statement, Topic, Verdict } from "./types.ts";
 
 /** New terms mend these, unless the offer has them too. */
 const MENDED: readonly Obstacle["reason"][] = [
@@ -65,7 +64,9 @@ export function describeProtection(loan: LoanState | undefined, context: Context
 
   const { terms, deleverager, outlook } = protection;
   const hasTerms = terms !== null;
-  const actions = context.isRun ? null : { pool, deleverager, canEnd: hasTerms, offer: null, clearings: [] };
+  const actions = context.isRun
+    ? null
+    : { pool, deleverager, canEnd: hasTerms, offer: null, hold: null, clearings: [] };
 
   if (context.outdated !== null || context.isBehind) {
     const sentence =
@@ -73,7 +74,8 @@ export function describeProtection(loan: LoanState | undefined, context: Context
         ? "Waiting for this node to read the change…"
         : "Its protection cannot be confirmed now.";
     const unknown = describeUnknown({ tone: "none", sentence }, hasTerms);
-    return { ...unknown, view: { ...unknown.view, actions } };
+    const hold = `Signing has to wait. ${context.outdated ?? sentence}`;
+    return { ...unknown, view: { ...unknown.view, actions: actions && { ...actions, hold } } };
   }
 
   // Only the node's verdict makes a loan protected here. An older recording has none.
@@ -81,6 +83,7 @@ export function describeProtection(loan: LoanState | undefined, context: Context
   const health = loan?.health ?? null;
   const isDue = outlook !== null && health !== null && health * 1e4 < outlook.triggerBps.now;
   const offer = loan === undefined ? null : describeOffer(protection, loan, context.answer.time);
+  const hold = offer === null ? (explainNoOffer(loan) ?? "No terms can be set for this loan now.") : null;
 
   const hindrances = hasTerms && loan !== undefined ? listHindrances(protection, loan) : [];
   const start = isProtected && outlook !== null && health !== null ? describeStart(outlook, health) : null;
@@ -93,7 +96,12 @@ export function describeProtection(loan: LoanState | undefined, context: Context
         : judgeProtection(protection, loan, isProtected)),
       isProtected,
       detail,
-      actions: actions && { ...actions, offer, clearings: describeClearings(protection.clearings ?? []) },
+      actions: actions && {
+        ...actions,
+        offer,
+        hold,
+        clearings: describeClearings(protection.clearings ?? []),
+      },
     },
     hasTerms,
     isDue,

@@ -23,10 +23,12 @@ const FIELDS = [
 const FOR_WHOM =
   "Protection is for borrowers who are away when prices fall: in a study of past prices they mostly gained by it. Borrowers who watch their loan and have cash to repay it lost by it, because it sells collateral that may rebound.";
 
-/** It keeps what is typed while no terms can be offered, for example while the node is silent. */
-export function TermsForm(props: Acting & Editing) {
-  const { offer, place } = props;
-  const [typed, setTyped] = useState(() => offer && prefillTerms(offer, place.time));
+/** While the node offers no terms, for example because it is busy, the fields stay and only the signing waits. */
+export function TermsForm(props: Acting & Editing & { readonly opened: OfferView }) {
+  const { place, onEdit } = props;
+  const last = useRef(props.opened);
+  const offer = (last.current = props.offer ?? last.current);
+  const [typed, setTyped] = useState(() => prefillTerms(offer, place.time));
 
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -43,8 +45,6 @@ export function TermsForm(props: Acting & Editing) {
         verdict?.focus();
     };
   }, []);
-
-  if (offer === null || typed === null) return null;
 
   const { faults, warnings, preview } = describeTerms(typed, offer, place.time);
 
@@ -91,7 +91,16 @@ export function TermsForm(props: Acting & Editing) {
       )}
       <Statements of={warnings} />
       <Statements of={HOW_IT_WORKS.map((statement) => ({ ...statement, kind: "soft" }))} />
-      <Signing {...props} offer={offer} preview={preview} />
+      <Signing {...props} preview={preview} />
+      <button
+        type="button"
+        class="quiet"
+        onClick={() => {
+          onEdit(null);
+        }}
+      >
+        Close
+      </button>
     </section>
   );
 }
@@ -130,9 +139,9 @@ function TermField({ field, label, value, fault, onType }: FieldProps) {
   );
 }
 
-type SigningProps = Acting & Editing & { readonly offer: OfferView; readonly preview: Preview | null };
+type SigningProps = Acting & Editing & { readonly preview: Preview | null };
 
-function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps) {
+function Signing({ preview, hold, place, button, isOwner, news, onEdit }: SigningProps) {
   if (preview === null)
     return (
       <>
@@ -144,7 +153,7 @@ function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps
   const { terms, statements, allowance } = preview;
   const sign = async (sending: Sending): Promise<void> => {
     await protect(place, terms, sending);
-    onEdit(false);
+    onEdit(null);
   };
 
   return (
@@ -157,17 +166,19 @@ function Signing({ preview, place, button, isOwner, news, onEdit }: SigningProps
           Only the loan's owner can sign. Connect its wallet, or take the transactions from here.
         </p>
       )}
-      {button("Sign and protect", sign)}
+      {hold === null ? button("Sign and protect", sign) : <p class="doubt">{hold}</p>}
       <Status news={news} />
       <div>
         <Explanation title="When repaying begins" statements={statements} />
         <Explanation title="Is it for you?" statements={[{ text: FOR_WHOM }]} />
-        <CopyBatch {...place} batch={planProtection(place, terms)}>
-          <p class="doubt">
-            Nothing checks the loan again when these are executed. Look here first: at a health below{" "}
-            {triggerInWords(terms.highTriggerBps)} these terms could sell collateral at once.
-          </p>
-        </CopyBatch>
+        {hold === null && (
+          <CopyBatch {...place} batch={planProtection(place, terms)}>
+            <p class="doubt">
+              Nothing checks the loan again when these are executed. Look here first: at a health below{" "}
+              {triggerInWords(terms.highTriggerBps)} these terms could sell collateral at once.
+            </p>
+          </CopyBatch>
+        )}
       </div>
     </>
   );

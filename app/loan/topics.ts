@@ -11,8 +11,7 @@ import type { Stop } from "../../committee/pool/protocol.ts";
 import { count, feeInWords, healthInWords, listNames, moment, usd, withNames } from "../format.ts";
 import { gapsOf } from "../standing.ts";
 import { plainly } from "../vote-view/names.ts";
-import type { Part, Statement } from "./types.ts";
-import type { Context } from "./view.ts";
+import type { Context, Part, Statement } from "./types.ts";
 
 const NOTHING: Part = { warnings: [], topics: [] };
 

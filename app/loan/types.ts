@@ -1,5 +1,27 @@
 import type { Terms } from "../../committee/jobs/deleverager/terms.ts";
-import type { Clearing, Offer } from "../../committee/page/borrower/types.ts";
+import type { BorrowerState, Clearing, Offer, PoolOfBorrower } from "../../committee/page/borrower/types.ts";
+import type { PageState } from "../../committee/page/types.ts";
+
+/** All that the page knows when it draws "My loan". */
+export interface Knowledge {
+  readonly answer: BorrowerState;
+  readonly state: PageState;
+  /** Unix seconds by the node's clock. */
+  readonly now: number;
+  /** Why the node's last answers did not come; null where they did. */
+  readonly trouble: string | null;
+  /** The node has not yet read a transaction that this page has sent. */
+  readonly isBehind: boolean;
+  /** A simulation or its recording, which has no chain to change and has tried no proposal on its loans. */
+  readonly isRun: boolean;
+}
+
+/** What the parts of a loan's view go by. */
+export interface Context extends Knowledge {
+  readonly inPool: PoolOfBorrower;
+  /** Why the answer may no longer hold; null where it is current. */
+  readonly outdated: string | null;
+}
 
 /** All that "My loan" states. `describeLoans` makes it, and the components only draw it. */
 export interface LoansView {
@@ -116,6 +138,8 @@ export interface ProtectionActions {
   readonly deleverager: string;
   readonly canEnd: boolean;
   readonly offer: OfferView | null;
+  /** Why terms cannot be signed now; null where there is an offer. */
+  readonly hold: string | null;
   readonly clearings: readonly ClearingView[];
 }
 

@@ -4,8 +4,7 @@ import { listNames, usd, withNames } from "../format.ts";
 import { sumDebtUsd } from "./figures.ts";
 import type { ProtectionPart } from "./protection.ts";
 import { isHarmless } from "./topics.ts";
-import type { Verdict } from "./types.ts";
-import type { Context } from "./view.ts";
+import type { Context, Verdict } from "./types.ts";
 
 /** Chances within three days from which the page warns. */
 const ELEVATED_BPS = 1_00;

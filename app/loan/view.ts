@@ -1,6 +1,5 @@
 import { isInDoubt } from "../../committee/jobs/tripwires/types.ts";
 import type { BorrowerState, LoanState, PoolOfBorrower } from "../../committee/page/borrower/types.ts";
-import type { PageState } from "../../committee/page/types.ts";
 import { AAVE_WORDS } from "../../committee/pool/aave/words.ts";
 import { OLD_BLOCK_S } from "../feeds.ts";
 import { span, utc, withNames } from "../format.ts";
@@ -13,29 +12,8 @@ import {
 } from "./figures.ts";
 import { describeProtection } from "./protection.ts";
 import { describeHistory, describeStops, describeVotes } from "./topics.ts";
-import type { EmptyPoolView, LoanView, LoansView, Statement } from "./types.ts";
+import type { Context, EmptyPoolView, Knowledge, LoanView, LoansView, Statement } from "./types.ts";
 import { adviseOn, judgeLoan } from "./verdict.ts";
-
-/** All that the page knows when it draws "My loan". */
-export interface Knowledge {
-  readonly answer: BorrowerState;
-  readonly state: PageState;
-  /** Unix seconds by the node's clock. */
-  readonly now: number;
-  /** Why the node's last answers did not come; null where they did. */
-  readonly trouble: string | null;
-  /** The node has not yet read a transaction that this page has sent. */
-  readonly isBehind: boolean;
-  /** A simulation or its recording, which has no chain to change and has tried no proposal on its loans. */
-  readonly isRun: boolean;
-}
-
-/** What the parts of a loan's view go by. */
-export interface Context extends Knowledge {
-  readonly inPool: PoolOfBorrower;
-  /** Why the answer may no longer hold; null where it is current. */
-  readonly outdated: string | null;
-}
 
 /** Derives every statement of "My loan" from one answer of the node. */
 export function describeLoans(knowledge: Knowledge): LoansView {
@@ -72,7 +50,7 @@ function explainOutdated({ answer, state, now, trouble, isRun }: Knowledge): str
 
   const since = `What you see is from ${utc(answer.time)}.`;
   if (trouble !== null) return `${trouble} ${since}`;
-  if (answer.isSuperseded) return `The node is busy, and the chain has moved on. ${since}`;
+  if (answer.isSuperseded) return `The node is busy or slow, and the chain has moved on. ${since}`;
   if (now - answer.time >= OLD_BLOCK_S)
     return `The node has read no block for ${span(now - answer.time)}. ${since}`;
 

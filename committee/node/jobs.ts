@@ -67,6 +67,34 @@ export function openTripwires(deps: ChainDeps, node: NodeView, openActor?: OpenA
   };
 }
 
+/** Loans may be due, so a starting keeper waits no longer than this for the tripwires. */
+const LONGEST_HOLD_MS = 120_000;
+
+/** Gives the keeper its first block only when the tripwires have looked at the prices. Until then it reports `Starting`. */
+function holdForTripwires(
+  keeper: ProtectionKeeper,
+  { clock }: ChainDeps,
+  node: NodeView,
+): (head: Block) => void {
+  let until: number | null = null;
+  let held: Block | null = null;
+
+  const release = (): void => {
+    if (held !== null) keeper.onHead(held);
+    held = null;
+  };
+
+  return (head) => {
+    const { tripwires } = node.running;
+    held = head;
+
+    if (until === null) void tripwires?.started.then(release);
+    until ??= clock.now() + LONGEST_HOLD_MS;
+
+    if (tripwires?.isStarting !== true || clock.now() >= until) release();
+  };
+}
+
 export function openKeeper(deps: ChainDeps, node: NodeView): NodeJob | null {
   // The keeper must not sell at a price that the node doubts, whether or not a rule trips on it now.
   const listDoubted = () =>
@@ -81,9 +109,7 @@ export function openKeeper(deps: ChainDeps, node: NodeView): NodeJob | null {
 
   node.running.keeper = keeper;
   return {
-    onHead: (head) => {
-      keeper.onHead(head);
-    },
+    onHead: holdForTripwires(keeper, deps, node),
     checks: () => [keeper.check],
     status: () => ({ deleverager: keeper.state }),
     close: () => keeper.close(),

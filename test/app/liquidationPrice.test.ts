@@ -57,7 +57,11 @@ describe("The liquidation price of a loan", () => {
         { WETH: 4_000, wstETH: 2_400 },
         "USD 2,500.00 if WETH and wstETH rise together by 25.0 %",
       ],
-      [{ USDC: 8_000, WBTC: 2_000 }, { WETH: 7_273 }, "USD 2,199.92 if WETH rises by 10.0 % against WBTC"],
+      [
+        { USDC: 8_000, WBTC: 2_000 },
+        { WETH: 7_273 },
+        "USD 2,199.92 if WETH rises by 10.0 % while WBTC stays, or all its crypto assets rise by 12.8 %",
+      ],
       [{ wstETH: 10_000 }, { WETH: 6_000 }, "0.9 WETH if wstETH falls by 25.0 % against WETH"],
       [
         { WBTC: 6_000, LINK: 4_000, WETH: 0.001 },
@@ -67,9 +71,11 @@ describe("The liquidation price of a loan", () => {
       [
         { wstETH: 10_000 },
         { WETH: 3_000, USDC: 3_000 },
-        "USD 1,800.00 if wstETH falls by 25.0 % against WETH",
+        "USD 1,800.00 if wstETH falls by 25.0 % while WETH stays, or all its crypto assets fall by 40.0 %",
       ],
       [{ USDC: 10_000 }, { DAI: 6_000 }, "USD 0.75 if USDC falls by 25.0 %"],
+      [{ USDC: 10_000 }, { DAI: 6_000, WBTC: 0.01 }, "USD 0.75 if USDC falls by 25.0 %"],
+      [{ WETH: 10_000 }, { WETH: 6_000 }, "none no single price can liquidate it"],
       [{ WETH: 10_000 }, { USDC: 10_000 }, "USD 2,500.00 the pool has WETH at USD 2,000.00"],
     ];
 

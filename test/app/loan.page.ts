@@ -226,6 +226,25 @@ describe("Is my loan safe?", () => {
       },
     ));
 
+  it("keeps the fields of the form and their focus while the node trails, and holds the signing back", () => {
+    let answer = aBorrower([aSafeLoan()], noTerms());
+
+    return visit({ path: "loan", routes: routesOf(() => answer), prepare: connectBorrower }, async (page) => {
+      const signing = page.getByRole("button", { name: "Sign and protect" });
+      await page.getByRole("button", { name: "Protect this loan" }).click();
+      await page.getByLabel("Trigger, calm market").fill("1.1");
+
+      answer = { ...answer, isSuperseded: true };
+      await says(page, "Signing has to wait. The node is busy");
+      expect(await signing.count()).to.equal(0);
+      await page.keyboard.type("2");
+
+      answer = aBorrower([aSafeLoan()], noTerms());
+      await signing.waitFor();
+      expect(await page.locator(":focus").inputValue()).to.equal("1.12");
+    });
+  });
+
   it("is all that a node without a seat shows, beside its alerts", () => {
     const { committee, ...rest } = aState();
     const state = {

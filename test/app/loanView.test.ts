@@ -1,9 +1,8 @@
 import { expect } from "chai";
 import { describeTerms, listPresets, prefillTerms } from "../../app/loan/terms.ts";
 import type { TypedTerms } from "../../app/loan/terms.ts";
-import type { LoanView } from "../../app/loan/types.ts";
+import type { Knowledge, LoanView } from "../../app/loan/types.ts";
 import { describeLoans } from "../../app/loan/view.ts";
-import type { Knowledge } from "../../app/loan/view.ts";
 import type { KeeperService } from "../../committee/jobs/deleverager/service.ts";
 import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
 import type { LoanState, Obstacle, ProtectionState } from "../../committee/page/borrower/types.ts";
@@ -53,6 +52,15 @@ describe("The verdict on a loan", () => {
       expect(view.verdict.tone, text).to.equal(tone);
       expect(textOf(view)).to.contain(text);
     }
+  });
+
+  it("comes with a needle that nears the liquidation as the health falls", () => {
+    const gauges = [1.9, 1.3, 1.05, 1.011, 0.99].map((health) => viewOf(aSafeLoan({ health })).gauge!);
+    const distances = gauges.map(({ needle, zones }) => needle - zones[0]!.end);
+
+    for (const [i, distance] of distances.slice(1).entries())
+      expect(distance).to.be.below(distances[i]! - 0.05);
+    expect(distances.map(Math.sign)).to.deep.equal([1, 1, 1, 1, -1]);
   });
 
   it("puts an unread pool, and then the least healthy loan, first", () => {

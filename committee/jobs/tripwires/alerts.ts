@@ -4,7 +4,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
-import { OpenGaps, readGapPrices } from "./open-gaps.ts";
+import { OpenGaps } from "./open-gaps.ts";
 import { GAP_RULES } from "./rules.ts";
 import type { Watched } from "./survey.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
@@ -30,6 +30,7 @@ export type Answered = Finding & { readonly answer?: Outcome | null };
 
 const QUIET_SECONDS = 600;
 const KEPT_ALERTS = 32;
+const STILL_IN_DOUBT = "But no source can judge its price, so this node's keeper goes on leaving it alone.";
 
 /** A pool, or one of its assets. */
 type Subject = Pick<AlertState, "pool"> & Partial<Pick<AlertState, "asset" | "name">>;
@@ -64,7 +65,7 @@ export class Alerts {
 
   get all(): readonly AlertState[] {
     const active = [...this.#active.values()].map(({ alert, finding }) => {
-      const prices = readPrices(finding);
+      const prices = GAP_RULES.includes(alert.rule) ? this.#gaps.readPrices(alert) : readJumpPrices(finding);
       return { ...addBlindAssets(alert, finding), ...(prices && { prices }) };
     });
     const unresolved = this.#gaps.listUnresolved(active);
@@ -107,13 +108,14 @@ export class Alerts {
     this.#endInherited(pool, findings, now);
     for (const [key, { alert, lastAt }] of this.#active) {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
+      const isUnseen = GAP_RULES.includes(alert.rule) && this.#gaps.readPrices(alert) === null;
       this.#active.delete(key);
       this.#ended = [...this.#ended, { ...alert, isActive: false }].slice(-KEPT_ALERTS);
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell(
         "tripwire.cleared",
         { ...alert, isActive: false },
-        `The rule ${alert.rule} no longer trips on ${alert.name}.`,
+        `The rule ${alert.rule} no longer trips on ${alert.name}.${isUnseen ? ` ${STILL_IN_DOUBT}` : ""}`,
       );
     }
   }
@@ -231,9 +233,7 @@ function addBlindAssets(alert: AlertState, finding: Finding): AlertState {
 }
 
 /** An alert's sentence keeps the prices of its first trip. Borrowers need those of now. */
-function readPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | null {
-  if (GAP_RULES.includes(rule)) return readGapPrices(watcher, asset);
-
+function readJumpPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | null {
   const { price, at } = watcher.seriesOf(asset, rule).at(-1) ?? {};
   if (rule !== "price-jump" || price === undefined || at === undefined) return null;
 

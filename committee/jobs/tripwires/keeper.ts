@@ -51,6 +51,7 @@ export class TripwireKeeper {
   readonly #posts = new Map<Hex, Post>();
   readonly #alerts: Alerts;
   readonly #actor: Actor | null;
+  readonly #started = Promise.withResolvers<undefined>();
   #head: Block | null = null;
 
   constructor(deps: ChainDeps, config: TripwireConfig, openActor?: OpenActor) {
@@ -72,6 +73,18 @@ export class TripwireKeeper {
     return this.#alerts.outbox;
   }
 
+  /** Whether a pool still waits for its first look. One that cannot be read does not count. */
+  get isStarting(): boolean {
+    return [...this.#posts.values()].some(
+      ({ head, failures, isUnsupported }) => head === null && failures < BLIND_AFTER && !isUnsupported,
+    );
+  }
+
+  /** Resolves after the first look that ends `isStarting`. */
+  get started(): Promise<undefined> {
+    return this.#started.promise;
+  }
+
   get state(): TripwiresState {
     const posts = [...this.#posts.values()];
     const looked = posts.flatMap(({ head }) => (head === null ? [] : Number(head.number)));
@@ -82,6 +95,7 @@ export class TripwireKeeper {
         (watcher?.coverage() ?? []).map((one) => (failures < BLIND_AFTER ? one : { ...one, isBlind: true })),
       ),
       alerts: this.#alerts.all,
+      ...((this.#head === null || this.isStarting) && { isStarting: true as const }),
     };
   }
 
@@ -188,7 +202,10 @@ export class TripwireKeeper {
       if (!signal.aborted) log.warn(fields, "A pool is watched as it was surveyed before.");
     };
     const post: Post = {
-      looking: new Job(() => this.#look(pool, post).catch(onBlind)),
+      looking: new Job(async () => {
+        await this.#look(pool, post).catch(onBlind);
+        if (!this.isStarting && !signal.aborted) this.#started.resolve(undefined);
+      }),
       surveying: new Job(async () => post.watcher?.refresh(this.#head as Block).catch(onUnsurveyed)),
       watcher: null,
       surveyedAt: 0n,

@@ -10,6 +10,8 @@ export interface TripwiresState {
   readonly assets: readonly WatchedState[];
   /** The newest last. */
   readonly alerts: readonly AlertState[];
+  /** Set until every pool has had its first look. Until then, the lack of an alert says nothing. */
+  readonly isStarting?: true;
 }
 
 export interface WatchedState {

@@ -17,12 +17,15 @@ export interface Suspicions {
   readonly alerts: readonly AlertState[];
   /** The assets whose named sources have failed. */
   readonly unwatched: readonly Pick<WatchedState, "pool" | "asset">[];
+  /** The tripwires have not looked at every pool yet. */
+  readonly isStarting: boolean;
 }
 
 export function listSuspicions(tripwires: TripwiresState | undefined): Suspicions {
-  const { alerts = [], assets = [] } = tripwires ?? {};
+  const { alerts = [], assets = [], isStarting = false } = tripwires ?? {};
 
   return {
+    isStarting,
     alerts: alerts.filter(isInDoubt),
     unwatched: assets
       .filter(({ hasLostSources }) => hasLostSources)

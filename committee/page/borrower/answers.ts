@@ -76,8 +76,9 @@ interface Reading {
 }
 
 /** Tells which assets are in doubt, and with `hasPrices` at which reference prices. */
-const summarize = ({ alerts, unwatched }: Suspicions, hasPrices: boolean): string =>
+const summarize = ({ alerts, unwatched, isStarting }: Suspicions, hasPrices: boolean): string =>
   JSON.stringify([
+    isStarting,
     unwatched,
     alerts.map(({ pool, asset, rule, prices }) => [pool, asset, rule, hasPrices && prices?.referenceUsd]),
   ]);
@@ -101,35 +102,40 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
   const readings = new Map<Hex, Reading>();
   const turns = new ReadingTurns();
 
-  return async (query: URLSearchParams): Promise<BorrowerState | null> => {
-    const asked = query.get("address");
-    if (!isHex(asked, 20))
-      return refuse("Name an address, 0x and 40 hexadecimal digits: /api/loan?address=ADDRESS.");
+  const listNewest = (): Suspicions => listSuspicions(deps.tripwires?.());
 
-    const address = lowerHex(asked);
-    const head = await readHead();
-    const suspicions = listSuspicions(deps.tripwires?.());
+  /** The last reading of an address, or a new one if that is out of date and the address has its turn. */
+  const findReading = (address: Hex, head: Block): Reading => {
+    const suspicions = listNewest();
     const now = clock.now();
 
     for (const [other, { readAt, isPending }] of readings)
       if (!isPending && now - readAt >= KEPT_MS) readings.delete(other);
 
     const last = readings.get(address);
-    if (last !== undefined && (last.isPending || isCurrent(last, head, suspicions))) return last.answer;
-
-    if (!turns.take(address, now)) {
-      if (last === undefined)
-        return refuse("This node is asked about many loans, so this one waits for its turn.");
-
-      const kept = await last.answer;
-      return kept !== null && isSuperseded(last, head, suspicions) ? { ...kept, isSuperseded: true } : kept;
-    }
+    if (last !== undefined && (last.isPending || isCurrent(last, head, suspicions))) return last;
+    if (!turns.take(address, now))
+      return last ?? refuse("This node is asked about many loans, so this one waits for its turn.");
 
     const answer = readAnswer(address, head, suspicions).finally(() => (next.isPending = false));
     const next: Reading = { head, suspicions, answer, readAt: now, isPending: true };
     readings.set(address, next);
 
-    return answer;
+    return next;
+  };
+
+  return async (query: URLSearchParams): Promise<BorrowerState | null> => {
+    const asked = query.get("address");
+    if (!isHex(asked, 20))
+      return refuse("Name an address, 0x and 40 hexadecimal digits: /api/loan?address=ADDRESS.");
+
+    const reading = findReading(lowerHex(asked), await readHead());
+    const answer = await reading.answer;
+
+    // The chain also moves on while a slow reading runs.
+    return answer !== null && isSuperseded(reading, await readHead(), listNewest())
+      ? { ...answer, isSuperseded: true }
+      : answer;
   };
 }
 

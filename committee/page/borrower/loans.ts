@@ -37,6 +37,11 @@ interface ReaderDeps {
   readonly log?: Logger;
 }
 
+const UNCHECKED = {
+  chance: null,
+  doubts: ["This node has just started, and has not checked the pool's prices yet."],
+};
+
 /** Reading one borrower stores nothing. */
 const NO_STORE: BorrowerStore = {
   borrowersOf: () => null,
@@ -67,7 +72,8 @@ export function createPoolReader<Moment extends AtBlock>(
         ...one,
         stopped: await PROTOCOLS[protocol].stopOf(pool, one.asset, moment.at),
       }));
-      const state: LoanState = { ...position, ...tell(position), assets: await Promise.all(assets) };
+      const judged = { ...tell(position), ...(moment.suspicions?.isStarting === true && UNCHECKED) };
+      const state: LoanState = { ...position, ...judged, assets: await Promise.all(assets) };
       const frozen = state.assets.filter(({ stopped }) => stopped === "frozen" || stopped === "paused");
       const { countsInUsd } = PROTOCOLS[protocol];
       const alarm = findAlarm(loan, priced, {

@@ -12,7 +12,7 @@ export interface BorrowerState {
   readonly time: number;
   /** The number of that block. */
   readonly block?: number;
-  /** Set where a busy node gives an answer that is more than two blocks old, or older than a change of its alerts. */
+  /** Set where a busy or slow node gives an answer that is more than two blocks old, or older than a change of its alerts. */
   readonly isSuperseded?: true;
   /** Every lending pool that this node knows. */
   readonly pools: readonly PoolOfBorrower[];

@@ -34,7 +34,7 @@ export class Actor {
   }
 
   /** Resolves with the panel's news. */
-  async skip(vote: VoteFacts): Promise<string> {
+  async skipTo(vote: VoteFacts): Promise<string> {
     await this.#open(`vote/${vote.marketId}`);
 
     return this.#pressInPanel("Skip to the vote's next stage");

@@ -79,7 +79,7 @@ function weighSkip(vote: VoteFacts, now: number): number {
 
 const listSkips = ({ facts }: Situation): Choices<Step> =>
   facts.votes.map((vote) => [
-    { kind: "skip", title: `Skip for “${vote.title}”`, vote: vote.id, take: (actor) => actor.skip(vote) },
+    { kind: "skip", title: `Skip for “${vote.title}”`, vote: vote.id, take: (actor) => actor.skipTo(vote) },
     weighSkip(vote, facts.now),
   ]);
 
