@@ -88,7 +88,7 @@ export function describeLiquidation(
   const { health, fallBps, alarm, doubts } = loan;
   const chance = outdated === null && alarm === undefined && fallBps !== null ? loan.chance : null;
   const market = findMarketWay(loan);
-  const joint = listWays(loan).filter(({ assets }) => assets.length > 1);
+  const joint = listWays(loan).filter(({ assets, share }) => assets.length > 1 || 1e4 * share > FURTHEST_BPS);
 
   const moves = listMoves(loan).map(({ name, nowUsd, dueUsd, shareBps }) => ({
     text: `${name} ${dueUsd < nowUsd ? "falls" : "rises"} by ${exactly(shareBps)}, from ${price(nowUsd)} to ${price(dueUsd)}`,
@@ -145,7 +145,7 @@ const LIQUIDATION_PLACE = 0.15;
 
 /** One scale for all loans, from 0.8 to 2. It is widest just above 1, because a loop lives between 1 and 1.05. */
 function place(health: number): number {
-  if (health < 1) return LIQUIDATION_PLACE * Math.max(0.1, (health - 0.8) / 0.2);
+  if (health < 1) return LIQUIDATION_PLACE * Math.max(0.1, (health - 0.8) / 0.35);
 
   return Math.min(0.99, LIQUIDATION_PLACE + (1 - LIQUIDATION_PLACE) * Math.sqrt(health - 1));
 }

@@ -5,6 +5,8 @@ import type { Figure } from "./types.ts";
 /** A holding below this share of its group is not named. Anybody can give a loan such dust. */
 const DUST = 0.01;
 const MOST_NAMES = 3;
+/** A dollar that loses this share of its peg is likelier than a debt that doubles. */
+const NEAR_DEPEG = 0.25;
 
 interface Exposure extends LoanAsset {
   /** What it adds to the room between the debt and the most that may be owed. Negative for what is owed on balance. */
@@ -49,7 +51,7 @@ function findWay(group: readonly Exposure[], roomUsd: number): Way | null {
 
 /**
  * The nearest first. Crypto assets tend to move together, so all that the loan holds fall at once, or all that it owes rise.
- * Dollars move only where nothing else can liquidate the loan.
+ * Dollars move only where no other move is plausible.
  */
 export function listWays(loan: LoanState): Way[] {
   const exposures = listExposures(loan).filter(({ netUsd }) => netUsd !== 0);
@@ -66,7 +68,11 @@ export function listWays(loan: LoanState): Way[] {
   // A debt of a few dollars would have to rise beyond belief.
   const ways = findWays([held, owed]).filter(({ assets, share }) => share < 1 || -sumOf(assets) >= dustUsd);
 
-  return ways.length > 0 ? ways : findWays(exposures.filter(({ isDollar }) => isDollar).map((one) => [one]));
+  const depegs = findWays(exposures.filter(({ isDollar }) => isDollar).map((one) => [one]));
+  const isDepegNearer =
+    ways.every(({ share }) => share >= 1) && depegs.some(({ share }) => share < NEAR_DEPEG);
+
+  return ways.length === 0 || isDepegNearer ? depegs : ways;
 }
 
 /** Of a loan with crypto assets on both sides: the move of all of them at once. Null where that does not liquidate it. */
@@ -76,7 +82,7 @@ export function findMarketWay(loan: LoanState): Way | null {
   const hasBothSides = moving.some(({ netUsd }) => netUsd > 0) && moving.some(({ netUsd }) => netUsd < 0);
   const way = hasBothSides ? findWay(moving, sumOf(exposures)) : null;
 
-  return way !== null && way.share > 0 && way.share < 1 ? way : null;
+  return way !== null && way.share > 0 && way.share < 0.99 ? way : null;
 }
 
 export const describeMarketWay = ({ isFall, share }: Way): string =>

@@ -60,7 +60,9 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
             <ProtectionButtons {...acting} isEditing={opened !== null} onEdit={setOpened} />
           )}
         </section>
-        {acting !== null && opened !== null && <TermsForm {...acting} opened={opened} onEdit={setOpened} />}
+        {acting !== null && opened !== null && (
+          <TermsForm {...acting} opened={opened} verdict={verdict} onEdit={setOpened} />
+        )}
         <Statements of={loan.warnings} />
         {acting !== null && <Clearings {...acting} isUrgent />}
       </div>

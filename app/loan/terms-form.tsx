@@ -11,7 +11,7 @@ import { HOW_IT_WORKS } from "./protection.ts";
 import { planProtection } from "./safe-batch.ts";
 import { describeTerms, listPresets, prefillTerms } from "./terms.ts";
 import type { Preview, TypedTerms } from "./terms.ts";
-import type { OfferView } from "./types.ts";
+import type { OfferView, Verdict } from "./types.ts";
 
 const FIELDS = [
   ["low", "Trigger, calm market"],
@@ -23,9 +23,11 @@ const FIELDS = [
 const FOR_WHOM =
   "Protection is for borrowers who are away when prices fall: in a study of past prices they mostly gained by it. Borrowers who watch their loan and have cash to repay it lost by it, because it sells collateral that may rebound.";
 
-/** While the node offers no terms, for example because it is busy, the fields stay and only the signing waits. */
-export function TermsForm(props: Acting & Editing & { readonly opened: OfferView }) {
-  const { place, onEdit } = props;
+/** While the node offers no terms, for example because it is busy, only the fields stay: the preview and the signing wait. */
+export function TermsForm(
+  props: Acting & Editing & { readonly opened: OfferView; readonly verdict: Verdict },
+) {
+  const { place, hold, verdict, onEdit } = props;
   const last = useRef(props.opened);
   const offer = (last.current = props.offer ?? last.current);
   const [typed, setTyped] = useState(() => prefillTerms(offer, place.time));
@@ -82,14 +84,19 @@ export function TermsForm(props: Acting & Editing & { readonly opened: OfferView
           />
         ))}
       </div>
-      {preview !== null && (
+      {hold !== null && (
+        <p class={verdict.tone === "Strict" ? "problem" : "doubt"} role="alert">
+          <b>{verdict.sentence}</b> {hold}
+        </p>
+      )}
+      {preview !== null && hold === null && (
         <>
           <p aria-live="polite">{preview.start}</p>
           {preview.gauge !== null && <Gauge {...preview.gauge} />}
           <Costs of={preview.costs} />
         </>
       )}
-      <Statements of={warnings} />
+      {hold === null && <Statements of={warnings} />}
       <Statements of={HOW_IT_WORKS.map((statement) => ({ ...statement, kind: "soft" }))} />
       <Signing {...props} preview={preview} />
       <button
@@ -166,19 +173,20 @@ function Signing({ preview, hold, place, button, isOwner, news, onEdit }: Signin
           Only the loan's owner can sign. Connect its wallet, or take the transactions from here.
         </p>
       )}
-      {hold === null ? button("Sign and protect", sign) : <p class="doubt">{hold}</p>}
+      {hold === null && button("Sign and protect", sign)}
       <Status news={news} />
       <div>
-        <Explanation title="When repaying begins" statements={statements} />
+        <Explanation
+          title="When repaying begins"
+          statements={hold === null ? statements : [{ text: hold }]}
+        />
         <Explanation title="Is it for you?" statements={[{ text: FOR_WHOM }]} />
-        {hold === null && (
-          <CopyBatch {...place} batch={planProtection(place, terms)}>
-            <p class="doubt">
-              Nothing checks the loan again when these are executed. Look here first: at a health below{" "}
-              {triggerInWords(terms.highTriggerBps)} these terms could sell collateral at once.
-            </p>
-          </CopyBatch>
-        )}
+        <CopyBatch {...place} hold={hold} batch={planProtection(place, terms)}>
+          <p class="doubt">
+            Nothing checks the loan again when these are executed. Look here first: at a health below{" "}
+            {triggerInWords(terms.highTriggerBps)} these terms could sell collateral at once.
+          </p>
+        </CopyBatch>
       </div>
     </>
   );

@@ -9,7 +9,7 @@ import type { ProtectionKeeper } from "../jobs/deleverager/keeper.ts";
 import type { RoundRecord } from "../jobs/rounds/round.ts";
 import { assembleTripwires } from "../jobs/tripwires/keeper.ts";
 import type { OpenActor, TripwireKeeper } from "../jobs/tripwires/keeper.ts";
-import { isInDoubt } from "../jobs/tripwires/types.ts";
+import { listDoubts } from "../jobs/tripwires/types.ts";
 
 /** One thing that a node does. The node calls each method on all its jobs, in the order of their table. */
 export interface NodeJob {
@@ -91,18 +91,17 @@ function holdForTripwires(
     if (until === null) void tripwires?.started.then(release);
     until ??= clock.now() + LONGEST_HOLD_MS;
 
-    if (tripwires?.isStarting !== true || clock.now() >= until) release();
+    if ((tripwires?.uncheckedPools.length ?? 0) === 0 || clock.now() >= until) release();
   };
 }
 
 export function openKeeper(deps: ChainDeps, node: NodeView): NodeJob | null {
   // The keeper must not sell at a price that the node doubts, whether or not a rule trips on it now.
   const listDoubted = () =>
-    (node.running.tripwires?.state.alerts ?? [])
-      .filter(isInDoubt)
-      .flatMap(({ pool, asset, blindAssets = [] }) =>
+    listDoubts(node.running.tripwires?.state ?? { alerts: [], assets: [] }).flatMap(
+      ({ pool, asset, blindAssets = [] }) =>
         [asset, ...blindAssets].map((one) => ({ pool, asset: one, isActive: true })),
-      );
+    );
 
   const keeper = assembleKeeper(deps, listDoubted);
   if (keeper === null) return null;

@@ -237,6 +237,7 @@ describe("Is my loan safe?", () => {
       answer = { ...answer, isSuperseded: true };
       await says(page, "Signing has to wait. The node is busy");
       expect(await signing.count()).to.equal(0);
+      expect(await page.locator(".terms-form :is(.gauge, .costs)").count()).to.equal(0);
       await page.keyboard.type("2");
 
       answer = aBorrower([aSafeLoan()], noTerms());

@@ -73,19 +73,21 @@ export class TripwireKeeper {
     return this.#alerts.outbox;
   }
 
-  /** Whether a pool still waits for its first look. One that cannot be read does not count. */
-  get isStarting(): boolean {
-    return [...this.#posts.values()].some(
-      ({ head, failures, isUnsupported }) => head === null && failures < BLIND_AFTER && !isUnsupported,
-    );
+  /** The pools that have had no successful look yet. A failed look is no check. */
+  get uncheckedPools(): readonly Hex[] {
+    return poolsOf(this.#config, this.#markets()).filter((pool) => {
+      const { head = null, isUnsupported = false } = this.#posts.get(pool) ?? {};
+      return head === null && !isUnsupported;
+    });
   }
 
-  /** Resolves after the first look that ends `isStarting`. */
+  /** Resolves when no pool is unchecked any more. */
   get started(): Promise<undefined> {
     return this.#started.promise;
   }
 
   get state(): TripwiresState {
+    const { uncheckedPools } = this;
     const posts = [...this.#posts.values()];
     const looked = posts.flatMap(({ head }) => (head === null ? [] : Number(head.number)));
     return {
@@ -95,7 +97,7 @@ export class TripwireKeeper {
         (watcher?.coverage() ?? []).map((one) => (failures < BLIND_AFTER ? one : { ...one, isBlind: true })),
       ),
       alerts: this.#alerts.all,
-      ...((this.#head === null || this.isStarting) && { isStarting: true as const }),
+      ...(uncheckedPools.length > 0 && { uncheckedPools }),
     };
   }
 
@@ -204,7 +206,7 @@ export class TripwireKeeper {
     const post: Post = {
       looking: new Job(async () => {
         await this.#look(pool, post).catch(onBlind);
-        if (!this.isStarting && !signal.aborted) this.#started.resolve(undefined);
+        if (this.uncheckedPools.length === 0 && !signal.aborted) this.#started.resolve(undefined);
       }),
       surveying: new Job(async () => post.watcher?.refresh(this.#head as Block).catch(onUnsurveyed)),
       watcher: null,

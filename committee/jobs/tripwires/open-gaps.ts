@@ -4,6 +4,7 @@ import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
 import { GAP_RULES, gapOf, marketOf } from "./rules.ts";
 import { leastGapOf } from "./sources.ts";
+import type { Counted } from "./sources.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
 import type { Watcher } from "./watcher.ts";
 
@@ -14,11 +15,24 @@ interface OpenGap {
   readonly alert: AlertState;
   /** The best sources that have seen the gap. Lesser ones cannot say that it has closed. */
   readonly witness: number;
+  /** The sources that agreed with the pool when the gap was last seen. They cannot close it either. */
+  readonly dissenters: readonly Hex[];
 }
 
 const keyOf = ({ pool, asset }: Pick<AlertState, "pool" | "asset">): Hex => id(`${pool} ${asset}`) as Hex;
 
 const isOfGap = ({ rule }: AlertState): boolean => GAP_RULES.includes(rule);
+
+/** Null where the newest reading shows no gap. */
+function listDissenters(watcher: Watcher, asset: Hex): Hex[] | null {
+  const reading = watcher.seriesOf(asset, "price-gap").at(-1);
+  const limits = watcher.plan.limitsOf(asset);
+  const showsGap = (others: readonly Counted[]): boolean =>
+    Math.abs(gapOf({ ...reading, others }, limits)) >= leastGapOf(limits);
+  if (reading?.others === undefined || !showsGap(reading.others)) return null;
+
+  return reading.others.filter((one) => !showsGap([one])).map(({ source }) => source);
+}
 
 function rateWitness(watcher: Watcher, asset: Hex): number {
   if (!watcher.isBlind(asset)) return WITNESS.independent;
@@ -70,7 +84,11 @@ export class OpenGaps {
 
     for (const [key, alert] of tripping) {
       const known = this.#notes.all.get(key);
-      const gap = { alert, witness: Math.max(known?.witness ?? 0, rateWitness(watcher, alert.asset)) };
+      const gap = {
+        alert,
+        witness: Math.max(known?.witness ?? 0, rateWitness(watcher, alert.asset)),
+        dissenters: listDissenters(watcher, alert.asset) ?? known?.dissenters ?? [],
+      };
       if (JSON.stringify(gap) !== JSON.stringify(known)) changes.set(key, gap);
     }
 
@@ -94,14 +112,19 @@ export class OpenGaps {
     asset,
   }: Pick<AlertState, "pool" | "asset">): { prices: AlertPrices; isClosed: boolean } | null {
     const watcher = this.#watchers.get(pool);
-    const reading = watcher?.seriesOf(asset, "price-gap").at(-1);
-    if (watcher === undefined || reading?.price === undefined) return null;
+    const seen = watcher?.seriesOf(asset, "price-gap").at(-1);
+    if (watcher === undefined || seen?.price === undefined) return null;
 
+    const { witness = 0, dissenters = [] } = this.#notes.all.get(keyOf({ pool, asset })) ?? {};
+    const reading = {
+      ...seen,
+      others: (seen.others ?? []).filter(({ source }) => !dissenters.includes(source)),
+    };
     const limits = watcher.plan.limitsOf(asset);
-    const prices = { poolUsd: reading.price, referenceUsd: marketOf(reading, limits), at: reading.at };
+
+    const prices = { poolUsd: seen.price, referenceUsd: marketOf(reading, limits), at: seen.at };
     const isClosed = Math.abs(gapOf(reading, limits)) < leastGapOf(limits);
-    const isTrusted =
-      rateWitness(watcher, asset) >= (this.#notes.all.get(keyOf({ pool, asset }))?.witness ?? 0);
+    const isTrusted = rateWitness(watcher, asset) >= witness;
 
     return Number.isNaN(prices.referenceUsd) || (isClosed && !isTrusted) ? null : { prices, isClosed };
   }

@@ -10,8 +10,8 @@ export interface TripwiresState {
   readonly assets: readonly WatchedState[];
   /** The newest last. */
   readonly alerts: readonly AlertState[];
-  /** Set until every pool has had its first look. Until then, the lack of an alert says nothing. */
-  readonly isStarting?: true;
+  /** The pools that have had no successful look yet, if any. There, the lack of an alert says nothing. */
+  readonly uncheckedPools?: readonly Hex[];
 }
 
 export interface WatchedState {
@@ -25,6 +25,8 @@ export interface WatchedState {
   readonly isBlind?: boolean;
   /** Set where it has named sources, and they judge less now than they do when they work. */
   readonly hasLostSources?: true;
+  /** A gap that is wide enough for a rule, but that a node which has just started may not have watched for long enough. */
+  readonly earlyGap?: AlertPrices;
   /** What cannot be read or does not count, a sentence each. */
   readonly faults: readonly string[];
 }
@@ -60,6 +62,22 @@ export interface AlertPrices {
   readonly at: number;
 }
 
-/** Whether an alert holds against its asset now. The keeper, the loans and the banners all go by this. */
+/** Whether an alert holds against its asset now. */
 export const isInDoubt = ({ isActive, isUnresolved }: AlertState): boolean =>
   isActive || isUnresolved === true;
+
+/** A reason not to rely on a pool's price of an asset. `rule` is null where none has tripped yet. */
+export interface Doubt extends Pick<AlertState, "pool" | "asset" | "prices" | "blindAssets"> {
+  readonly rule: RuleName | null;
+}
+
+/** The keeper and the loans both go by this list. */
+export const listDoubts = ({
+  alerts,
+  assets,
+}: Pick<TripwiresState, "alerts" | "assets">): readonly Doubt[] => [
+  ...alerts.filter(isInDoubt),
+  ...assets.flatMap(({ pool, asset, earlyGap }) =>
+    earlyGap ? { pool, asset, rule: null, prices: earlyGap } : [],
+  ),
+];

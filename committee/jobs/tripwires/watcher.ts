@@ -10,7 +10,7 @@ import type { Kept } from "./history.ts";
 import { look } from "./look.ts";
 import type { Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
-import { readingsOf } from "./readings.ts";
+import { findEarlyGap, readingsOf } from "./readings.ts";
 import type { Seen } from "./readings.ts";
 import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
 import { GAP_RULES, RULE_NAMES, RULES } from "./rules.ts";
@@ -66,6 +66,8 @@ export class Watcher {
   /** Of the newest reading. */
   #judgements: ReadonlyMap<Hex, Judgement> = new Map();
   #hasNewFailure = false;
+  /** Unix seconds. */
+  #openedAt = 0;
 
   private constructor(plan: WatchPlan, survey: Survey, stride: bigint, deps: WatchDeps) {
     this.plan = plan;
@@ -84,6 +86,7 @@ export class Watcher {
       await measureStride(head, deps.rpc, deps.signal),
       deps,
     );
+    watcher.#openedAt = Number(head.timestamp);
     await watcher.#trust.refresh(watcher.survey, head, at);
     await watcher.#recall(head);
     await watcher.advance(head);
@@ -206,6 +209,11 @@ export class Watcher {
     return this.survey.assets.map((watched) => {
       const { asset, name, backing, escrow, supply } = watched;
       const seen = last?.readings.get(asset);
+      const earlyGap =
+        seen &&
+        !last?.isSettling &&
+        !this.#isOff(asset) &&
+        findEarlyGap(seen, this.#openedAt, this.plan.limitsOf(asset));
       const flaws = [...(this.#judgements.get(asset)?.flaws ?? [])];
       const isUnread = (gauge: unknown, figure: number | undefined) =>
         gauge !== undefined && figure === undefined;
@@ -234,6 +242,7 @@ export class Watcher {
         secondPrices: flaws.filter(([, flaw]) => flaw === null || flaw === "shallow").length,
         hasBacking: (seen?.backing ?? seen?.escrow) !== undefined,
         isBlind: this.isBlind(asset),
+        ...(earlyGap && { earlyGap }),
         ...(this.hasLostSources(asset) && { hasLostSources: true as const }),
         faults,
       };

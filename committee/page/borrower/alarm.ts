@@ -1,6 +1,6 @@
 import type { Hex } from "../../lib/hex.ts";
-import { isInDoubt } from "../../jobs/tripwires/types.ts";
-import type { AlertState, TripwiresState, WatchedState } from "../../jobs/tripwires/types.ts";
+import { listDoubts } from "../../jobs/tripwires/types.ts";
+import type { Doubt, TripwiresState, WatchedState } from "../../jobs/tripwires/types.ts";
 import { usdOf } from "../../pool/dollar.ts";
 import { healthOf, usdIn } from "../../pool/loan.ts";
 import type { Balance, Loan } from "../../pool/loan.ts";
@@ -13,20 +13,18 @@ const FRESH_SECONDS = 120;
 
 /** What a node's tripwires hold against the prices of its pools. */
 export interface Suspicions {
-  /** Those that are active, and those that ended without a source that agreed with the pool again. */
-  readonly alerts: readonly AlertState[];
+  readonly doubts: readonly Doubt[];
   /** The assets whose named sources have failed. */
   readonly unwatched: readonly Pick<WatchedState, "pool" | "asset">[];
-  /** The tripwires have not looked at every pool yet. */
-  readonly isStarting: boolean;
+  readonly uncheckedPools: readonly Hex[];
 }
 
 export function listSuspicions(tripwires: TripwiresState | undefined): Suspicions {
-  const { alerts = [], assets = [], isStarting = false } = tripwires ?? {};
+  const { alerts = [], assets = [], uncheckedPools = [] } = tripwires ?? {};
 
   return {
-    isStarting,
-    alerts: alerts.filter(isInDoubt),
+    uncheckedPools,
+    doubts: listDoubts({ alerts, assets }),
     unwatched: assets
       .filter(({ hasLostSources }) => hasLostSources)
       .map(({ pool, asset }) => ({ pool, asset })),
@@ -45,7 +43,7 @@ interface Surroundings {
 
 /** What the tripwires mean for a loan; null where none concerns it. */
 export function findAlarm(loan: Loan, priced: readonly Priced[], around: Surroundings): LoanAlarm | null {
-  const { alerts: all = [], unwatched = [] } = around.suspicions ?? {};
+  const { doubts: all = [], unwatched = [] } = around.suspicions ?? {};
   const active = all.filter(({ pool }) => pool === around.pool);
   const alarmed = new Map<number, AlarmedAsset>();
 
@@ -92,7 +90,7 @@ function isNetCollateral({ collateral, debt }: Loan, place: number): boolean {
 
 /** Of several rules, the one whose reference price is worst for the loan. One without a price is worst of all. */
 function pickWorst(
-  alerts: readonly AlertState[],
+  alerts: readonly Doubt[],
   token: Priced,
   isCollateral: boolean,
   around: Surroundings,
@@ -107,7 +105,7 @@ function pickWorst(
 }
 
 /** In the unit of the loan's prices: a pool that does not count in dollars gives only the ratio. */
-function findReference({ asset, prices }: AlertState, token: Priced, around: Surroundings): number | null {
+function findReference({ asset, prices }: Doubt, token: Priced, around: Surroundings): number | null {
   if (asset !== token.asset || prices === undefined || around.time - prices.at > FRESH_SECONDS) return null;
 
   return around.countsInUsd ? prices.referenceUsd : (usdOf(token) * prices.referenceUsd) / prices.poolUsd;

@@ -76,11 +76,11 @@ interface Reading {
 }
 
 /** Tells which assets are in doubt, and with `hasPrices` at which reference prices. */
-const summarize = ({ alerts, unwatched, isStarting }: Suspicions, hasPrices: boolean): string =>
+const summarize = ({ doubts, unwatched, uncheckedPools }: Suspicions, hasPrices: boolean): string =>
   JSON.stringify([
-    isStarting,
+    uncheckedPools,
     unwatched,
-    alerts.map(({ pool, asset, rule, prices }) => [pool, asset, rule, hasPrices && prices?.referenceUsd]),
+    doubts.map(({ pool, asset, rule, prices }) => [pool, asset, rule, hasPrices && prices?.referenceUsd]),
   ]);
 
 const isCurrent = (last: Reading, head: Block, suspicions: Suspicions): boolean =>

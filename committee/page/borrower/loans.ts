@@ -39,7 +39,7 @@ interface ReaderDeps {
 
 const UNCHECKED = {
   chance: null,
-  doubts: ["This node has just started, and has not checked the pool's prices yet."],
+  doubts: ["This node's tripwires have not checked the pool's prices yet."],
 };
 
 /** Reading one borrower stores nothing. */
@@ -72,7 +72,10 @@ export function createPoolReader<Moment extends AtBlock>(
         ...one,
         stopped: await PROTOCOLS[protocol].stopOf(pool, one.asset, moment.at),
       }));
-      const judged = { ...tell(position), ...(moment.suspicions?.isStarting === true && UNCHECKED) };
+      const judged = {
+        ...tell(position),
+        ...(moment.suspicions?.uncheckedPools.includes(pool) === true && UNCHECKED),
+      };
       const state: LoanState = { ...position, ...judged, assets: await Promise.all(assets) };
       const frozen = state.assets.filter(({ stopped }) => stopped === "frozen" || stopped === "paused");
       const { countsInUsd } = PROTOCOLS[protocol];

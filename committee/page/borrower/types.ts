@@ -52,7 +52,7 @@ export interface LoanAlarm {
 }
 
 export interface AlarmedAsset extends Pick<LoanAsset, "asset" | "name"> {
-  /** Null where no alert is known, but the asset is frozen and its sources have failed. */
+  /** Null where no rule has tripped: a starting node sees a gap, or the asset is frozen and its sources have failed. */
   readonly rule: RuleName | null;
   /** What the tripwire takes the asset to be worth; null where it cannot tell, or has not looked lately. */
   readonly referenceUsd: number | null;

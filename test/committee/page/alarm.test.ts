@@ -93,6 +93,13 @@ describe("What an active tripwire means for a loan", () => {
     expect(find(watched, [watched.asset])).to.equal(null);
   });
 
+  it("is its health at the reference price for a gap that a starting node has not judged yet", () => {
+    const earlyGap = { poolUsd: 200, referenceUsd: 100, at: NOW };
+    const assets = [{ pool: POOL, asset: addressOf("WETH"), earlyGap } as WatchedState];
+
+    expect(alarmAmong({ WETH: 2_000 }, { USDC: 1_000 }, { assets })?.atReference?.health).to.equal(0.8);
+  });
+
   it("goes by the rule that is worst for the loan", () => {
     const alerts = [anAlert("WETH", 150), anAlert("WETH", 100, { rule: "price-jump" })];
 

@@ -27,6 +27,7 @@ for (const protocol of PROTOCOLS) {
     let market: Awaited<ReturnType<typeof aMarketOf>>;
     let borrower: Hex;
     let now = 0;
+    let uncheckedPools: readonly Hex[] = [];
     let alerts: readonly object[] = [];
     let ask: (address: string) => ReturnType<ReturnType<typeof createBorrowerReader>>;
     before(async () => {
@@ -40,7 +41,7 @@ for (const protocol of PROTOCOLS) {
         log: silentLogger,
         clock: { now: () => now },
         contexts: { current: null },
-        tripwires: () => ({ alerts }),
+        tripwires: () => ({ alerts, uncheckedPools }),
       };
       const read = createBorrowerReader(deps as unknown as BorrowerDeps, () =>
         Promise.resolve({ votes: [] }),
@@ -130,6 +131,14 @@ for (const protocol of PROTOCOLS) {
 
       alerts = [{ ...alert, isActive: false }];
       expect((await loansNow())![0]).to.not.have.property("alarm");
+    });
+
+    it("says that the tripwires have not checked the pool yet", async () => {
+      uncheckedPools = [lowerHex(market.pool)];
+      expect((await loansNow())![0]!.doubts.join()).to.contain("have not checked the pool's prices");
+
+      uncheckedPools = [addressOf("another pool")];
+      expect((await loansNow())![0]!.doubts.join()).to.not.contain("have not checked");
     });
 
     it("gives no health where a price is missing, and does not call an unread pool empty", async () => {

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { readRoster } from "../../../../committee/chain/roster.ts";
 import { Alerts } from "../../../../committee/jobs/tripwires/alerts.ts";
+import { GAP_RULES } from "../../../../committee/jobs/tripwires/rules.ts";
 import { isInDoubt } from "../../../../committee/jobs/tripwires/types.ts";
 import { pin } from "../../../../committee/jobs/tripwires/watcher.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
@@ -12,15 +13,33 @@ import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { pushPrice } from "../../pool/aMarketOf.ts";
 import { NEVER, aWatchedPool, aWatcher } from "./aWatchedPool.ts";
+import type { WatchedPool } from "./aWatchedPool.ts";
 
-describe("The prices of a tripwire's alert", () => {
-  it("follow the reference feed, are unknown while it fails, and stay in doubt until it agrees again", async () => {
-    const world = await aWatchedPool();
+const REVERTING = "0x60006000fd";
+
+describe("The doubt about a price of LINK, which the pool has at 4 dollars", () => {
+  let world: WatchedPool;
+  before(async () => {
+    world = await aWatchedPool();
+  });
+  afterEach(() => world.reset());
+
+  const quote = (feed: string, usd: number) => pushPrice(world.connection, feed, usd);
+  const setCode = (feed: string, code: string) => world.connection.networkHelpers.setCode(feed, code);
+
+  async function aFeed(): Promise<string> {
+    const feed = await (await world.connection.ethers.deployContract("ScriptedAggregator")).getAddress();
+    await quote(feed, 4);
+
+    return feed;
+  }
+
+  /** With the oracle's markets, the pool's own feed stands in when the named ones fail. */
+  async function watch(...feeds: readonly string[]) {
     const { connection, link, oracle, committee, multicall } = world;
     const { time } = connection.networkHelpers;
+    await quote(world.aave.feeds["LINK"]!, 4);
 
-    // With the oracle's markets, the pool's own feed stands in when the named one fails.
-    await pushPrice(connection, world.aave.feeds["LINK"]!, 4);
     const rpc = hardhatRpc(connection.provider);
     const at = pin(await rpc.head(NEVER), { rpc, multicall: lowerHex(multicall), signal: NEVER });
     const { markets } = await readRoster(
@@ -28,62 +47,104 @@ describe("The prices of a tripwire's alert", () => {
       lowerHex(await committee.getAddress()),
       at,
     );
-
-    const feed = await (await connection.ethers.deployContract("ScriptedAggregator")).getAddress();
-    const code = await connection.ethers.provider.getCode(feed);
-    await pushPrice(connection, feed, 4);
-
-    const sections = { tripwires: { assets: { [link]: { feeds: [feed] } } } };
+    const sections = { tripwires: { assets: { [link]: { feeds } } } };
     const { watcher, trips, coverageOf } = await aWatcher({ ...world, listed: markets }, sections);
-    const store = openSqliteStore(":memory:");
+
     const deps = {
       config: aConfig(sections),
       log: silentLogger,
       metrics: createMetrics("test"),
       clock: systemClock,
+      store: openSqliteStore(":memory:"),
+      signal: NEVER,
     };
-    const start = (): Alerts => new Alerts({ ...deps, store, signal: NEVER });
-    let alerts = start();
+    let alerts = new Alerts(deps);
 
+    /** Whether the alert of a gap is active, whether it is unresolved, and its reference price. */
     const lookAfter = async (seconds: number) => {
       await time.increase(seconds);
       await trips();
       alerts.see(watcher.plan.pool, watcher.findings(), await time.latest(), () => undefined);
       alerts.followGaps(watcher);
 
-      const { isActive, isUnresolved, prices } = alerts.all.find(({ rule }) => rule === "price-gap") ?? {};
+      const { isActive, isUnresolved, prices } =
+        alerts.all.findLast(({ rule }) => GAP_RULES.includes(rule)) ?? {};
       return [isActive, isUnresolved, prices?.referenceUsd];
     };
 
-    await pushPrice(connection, feed, 1.2);
+    return {
+      watcher,
+      lookAfter,
+      readCoverage: () => coverageOf("LINK"),
+      reopenAlerts: () => (alerts = new Alerts(deps)),
+    };
+  }
+
+  it("follows the reference, has no price while that fails, and lasts until it agrees again", async () => {
+    const feed = await aFeed();
+    const code = await world.connection.ethers.provider.getCode(feed);
+    const { watcher, lookAfter, readCoverage, reopenAlerts } = await watch(feed);
+
+    await quote(feed, 1.2);
     await lookAfter(12);
     expect(await lookAfter(12)).to.deep.equal([true, undefined, 1.2]);
 
-    await pushPrice(connection, feed, 1);
+    await quote(feed, 1);
     expect(await lookAfter(12)).to.deep.equal([true, undefined, 1]);
-    expect(coverageOf("LINK")).to.not.have.property("hasLostSources");
+    expect(readCoverage()).to.not.have.property("hasLostSources");
 
-    await connection.networkHelpers.setCode(feed, "0x60006000fd");
+    await setCode(feed, REVERTING);
     expect(await lookAfter(12), "the reference fails").to.deep.equal([true, undefined, undefined]);
-    expect(watcher.seriesOf(link, "price-gap").at(-1)?.others?.[0]?.price, "what stands in").to.equal(4);
+    expect(watcher.seriesOf(world.link, "price-gap").at(-1)?.others?.[0]?.price, "what stands in").to.equal(
+      4,
+    );
     expect(await lookAfter(700), "the alert has ended").to.deep.equal([false, true, undefined]);
-    expect(coverageOf("LINK").hasLostSources).to.equal(true);
-    expect(alerts.all).to.have.length(1);
+    expect(readCoverage().hasLostSources).to.equal(true);
+    expect(reopenAlerts().all.map(isInDoubt), "from the store").to.deep.equal([true]);
 
-    alerts = start();
-    expect(alerts.all.map(isInDoubt), "after a restart").to.deep.equal([true]);
-    expect(await lookAfter(12)).to.deep.equal([false, true, undefined]);
-
-    await connection.networkHelpers.setCode(feed, code);
-    await pushPrice(connection, feed, 3.6);
+    await setCode(feed, code);
+    await quote(feed, 3.6);
     expect(await lookAfter(12), "a gap of 10 % is left").to.deep.equal([false, true, 3.6]);
 
-    await pushPrice(connection, feed, 3.8);
+    await quote(feed, 3.8);
     expect(await lookAfter(12), "a gap of 5 % trips no rule").to.deep.equal([
       undefined,
       undefined,
       undefined,
     ]);
-    expect(start().all).to.deep.equal([]);
+    expect(reopenAlerts().all).to.deep.equal([]);
+  });
+
+  it("is not ended by a source that agreed with the pool all along", async () => {
+    const failing = await aFeed();
+    const remaining = await aFeed();
+    const { lookAfter } = await watch(failing, remaining, await aFeed());
+
+    for (const feed of [failing, remaining]) await quote(feed, 1);
+    await lookAfter(12);
+    expect(await lookAfter(12)).to.deep.equal([true, undefined, 1]);
+
+    await setCode(failing, REVERTING);
+    await lookAfter(12);
+    expect(await lookAfter(700)).to.deep.equal([false, true, 1]);
+
+    await quote(remaining, 4);
+    expect(await lookAfter(12)).to.deep.equal([false, undefined, undefined]);
+  });
+
+  it("begins before a rule trips only while the node has not watched for long", async () => {
+    const feed = await aFeed();
+    const { lookAfter, readCoverage } = await watch(feed);
+    expect(readCoverage()).to.not.have.property("earlyGap");
+
+    await quote(feed, 3);
+    expect(await lookAfter(12), "no rule trips yet").to.deep.equal([undefined, undefined, undefined]);
+    expect(readCoverage().earlyGap).to.include({ poolUsd: 4, referenceUsd: 3 });
+
+    await quote(feed, 4);
+    await lookAfter(900);
+    await quote(feed, 3);
+    await lookAfter(12);
+    expect(readCoverage()).to.not.have.property("earlyGap");
   });
 });
