@@ -11,6 +11,7 @@ type Name = keyof typeof PRICES_USD;
 /** USD at the prices above. */
 type Amounts = Partial<Record<Name, number>>;
 
+const SAFE_LOAN = aSafeLoan();
 const NAMES = Object.keys(PRICES_USD) as Name[];
 
 /** Its collaterals have a liquidation threshold of 80 %. `factors` move the prices. */
@@ -29,7 +30,11 @@ function aLoanOf(held: Amounts, owed: Amounts, factors: Amounts = {}): LoanState
   const collateral = list(held).map((amount) => ({ ...amount, threshold: 0.8, bonus: 1.05, gain: 1.05 }));
   const position = positionOf({ borrower: "0x", collateral, debt: list(owed) }, priced);
 
-  return aSafeLoan({ ...position, assets: position.assets.map((asset) => ({ ...asset, stopped: "none" })) });
+  return {
+    ...SAFE_LOAN,
+    ...position,
+    assets: position.assets.map((asset) => ({ ...asset, stopped: "none" })),
+  };
 }
 
 function spell(loan: LoanState): string {
