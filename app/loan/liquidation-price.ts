@@ -5,8 +5,8 @@ import type { Figure } from "./types.ts";
 /** A holding below this share of its group is not named. Anybody can give a loan such dust. */
 const DUST = 0.01;
 const MOST_NAMES = 3;
-/** A dollar that loses this share of its peg is likelier than a debt that doubles. */
-const NEAR_DEPEG = 0.25;
+/** Dollars are steadier, so a depeg counts as the nearer way only if it is smaller by this factor. */
+const DEPEG_WEIGHT = 4;
 
 interface Exposure extends LoanAsset {
   /** What it adds to the room between the debt and the most that may be owed. Negative for what is owed on balance. */
@@ -51,7 +51,7 @@ function findWay(group: readonly Exposure[], roomUsd: number): Way | null {
 
 /**
  * The nearest first. Crypto assets tend to move together, so all that the loan holds fall at once, or all that it owes rise.
- * Dollars move only where no other move is plausible.
+ * Dollars move only where that is far nearer.
  */
 export function listWays(loan: LoanState): Way[] {
   const exposures = listExposures(loan).filter(({ netUsd }) => netUsd !== 0);
@@ -69,8 +69,9 @@ export function listWays(loan: LoanState): Way[] {
   const ways = findWays([held, owed]).filter(({ assets, share }) => share < 1 || -sumOf(assets) >= dustUsd);
 
   const depegs = findWays(exposures.filter(({ isDollar }) => isDollar).map((one) => [one]));
-  const isDepegNearer =
-    ways.every(({ share }) => share >= 1) && depegs.some(({ share }) => share < NEAR_DEPEG);
+  const isDepegNearer = ways.every((way) =>
+    depegs.some(({ share }) => DEPEG_WEIGHT * Math.abs(share) < way.share),
+  );
 
   return ways.length === 0 || isDepegNearer ? depegs : ways;
 }

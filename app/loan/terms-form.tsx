@@ -77,7 +77,7 @@ export function TermsForm(
             field={field}
             label={label}
             value={typed[field]}
-            fault={faults[field]}
+            fault={hold === null ? faults[field] : undefined}
             onType={(value) => {
               setTyped({ ...typed, [field]: value });
             }}
@@ -152,7 +152,7 @@ function Signing({ preview, hold, place, button, isOwner, news, onEdit }: Signin
   if (preview === null)
     return (
       <>
-        <p>Correct the marked values before you sign.</p>
+        {hold === null && <p>Correct the marked values before you sign.</p>}
         <Status news={news} />
       </>
     );

@@ -30,7 +30,8 @@ export type Answered = Finding & { readonly answer?: Outcome | null };
 
 const QUIET_SECONDS = 600;
 const KEPT_ALERTS = 32;
-const STILL_IN_DOUBT = "But no source can judge its price, so this node's keeper goes on leaving it alone.";
+const STILL_IN_DOUBT =
+  "But no source has seen the gap close, so this node's keeper goes on leaving it alone.";
 
 /** A pool, or one of its assets. */
 type Subject = Pick<AlertState, "pool"> & Partial<Pick<AlertState, "asset" | "name">>;
@@ -79,8 +80,10 @@ export class Alerts {
   }
 
   /** After `see`: keeps a price in doubt until a working source agrees with the pool again. */
-  followGaps(watcher: Watcher): void {
-    const own = [...this.#active.values()].filter(({ alert }) => alert.pool === watcher.plan.pool);
+  followGaps(watcher: Watcher, now: number): void {
+    const own = [...this.#active.values()].filter(
+      ({ alert, lastAt }) => alert.pool === watcher.plan.pool && lastAt === now,
+    );
 
     this.#gaps.follow(
       watcher,
@@ -108,7 +111,7 @@ export class Alerts {
     this.#endInherited(pool, findings, now);
     for (const [key, { alert, lastAt }] of this.#active) {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
-      const isUnseen = GAP_RULES.includes(alert.rule) && this.#gaps.readPrices(alert) === null;
+      const isUnseen = GAP_RULES.includes(alert.rule) && this.#gaps.isOpen(alert);
       this.#active.delete(key);
       this.#ended = [...this.#ended, { ...alert, isActive: false }].slice(-KEPT_ALERTS);
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));

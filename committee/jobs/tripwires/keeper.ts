@@ -88,13 +88,16 @@ export class TripwireKeeper {
 
   get state(): TripwiresState {
     const { uncheckedPools } = this;
+    const now = Number(this.#head?.timestamp ?? 0n);
     const posts = [...this.#posts.values()];
     const looked = posts.flatMap(({ head }) => (head === null ? [] : Number(head.number)));
     return {
       block: looked.length === 0 ? null : Math.min(...looked),
       problems: posts.flatMap(({ problem, watcher }) => problem ?? watcher?.survey.problems ?? []),
       assets: posts.flatMap(({ watcher, failures }) =>
-        (watcher?.coverage() ?? []).map((one) => (failures < BLIND_AFTER ? one : { ...one, isBlind: true })),
+        (watcher?.coverage(now) ?? []).map((one) =>
+          failures < BLIND_AFTER ? one : { ...one, isBlind: true },
+        ),
       ),
       alerts: this.#alerts.all,
       ...(uncheckedPools.length > 0 && { uncheckedPools }),
@@ -243,7 +246,7 @@ export class TripwireKeeper {
     await watcher.advance(head);
     const findings = (await this.#actor?.answer(watcher, head)) ?? watcher.findings();
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
-    this.#alerts.followGaps(watcher);
+    this.#alerts.followGaps(watcher, now);
     this.#alerts.sighted({ pool });
     this.#noteBlindness(watcher, post, now);
     [post.head, post.problem, post.failures] = [head, null, 0];

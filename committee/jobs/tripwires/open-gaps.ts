@@ -2,46 +2,85 @@ import { id } from "ethers";
 import type { Hex } from "../../lib/hex.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
-import { GAP_RULES, gapOf, marketOf } from "./rules.ts";
-import { leastGapOf } from "./sources.ts";
+import { GAP_RULES, gapOf, highOf, lowOf, marketOf } from "./rules.ts";
 import type { Counted } from "./sources.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
 import type { Watcher } from "./watcher.ts";
 
-/** How well the sources of an asset can judge the pool's price. The stand-in may be the very feed that the pool reads. */
-const WITNESS = { standIn: 0, named: 1, independent: 2 } as const;
+/** How well a source can judge the pool's price. The stand-in may be the very feed that the pool reads. */
+const RANK = { standIn: 0, dependent: 1, independent: 2 } as const;
 
-interface OpenGap {
+/** The last gap of an asset that has tripped a rule. */
+interface Gap {
   readonly alert: AlertState;
-  /** The best sources that have seen the gap. Lesser ones cannot say that it has closed. */
-  readonly witness: number;
-  /** The sources that agreed with the pool when the gap was last seen. They cannot close it either. */
+  readonly isOpen: boolean;
+  /** Of the best source that has seen the gap. A lesser one cannot say that it has closed. */
+  readonly rank: number;
+  /** The sources that agreed with the pool while the rule tripped. They cannot close the gap either. */
   readonly dissenters: readonly Hex[];
 }
 
-const keyOf = ({ pool, asset }: Pick<AlertState, "pool" | "asset">): Hex => id(`${pool} ${asset}`) as Hex;
+type Subject = Pick<AlertState, "pool" | "asset">;
+
+const keyOf = ({ pool, asset }: Subject): Hex => id(`${pool} ${asset}`) as Hex;
 
 const isOfGap = ({ rule }: AlertState): boolean => GAP_RULES.includes(rule);
 
-/** Null where the newest reading shows no gap. */
-function listDissenters(watcher: Watcher, asset: Hex): Hex[] | null {
-  const reading = watcher.seriesOf(asset, "price-gap").at(-1);
-  const limits = watcher.plan.limitsOf(asset);
-  const showsGap = (others: readonly Counted[]): boolean =>
-    Math.abs(gapOf({ ...reading, others }, limits)) >= leastGapOf(limits);
-  if (reading?.others === undefined || !showsGap(reading.others)) return null;
-
-  return reading.others.filter((one) => !showsGap([one])).map(({ source }) => source);
-}
-
-function rateWitness(watcher: Watcher, asset: Hex): number {
-  if (!watcher.isBlind(asset)) return WITNESS.independent;
+/** The newest reading of an asset, and the questions about its sources. Null where the pool gives no price. */
+function examine(watcher: Watcher, asset: Hex) {
+  const { price, at = 0, others = [] } = watcher.seriesOf(asset, "price-gap").at(-1) ?? {};
+  if (price === undefined) return null;
 
   const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
-  const { others = [], isLost } = watcher.seriesOf(asset, "price-gap").at(-1) ?? {};
-  const isHeard = others.some(({ source }) => [...feeds, ...exchanges].includes(source));
+  const limits = watcher.plan.limitsOf(asset);
+  const least = watcher.leastGapOf(asset);
 
-  return isHeard && isLost !== true ? WITNESS.named : WITNESS.standIn;
+  return {
+    sources: others,
+    showGap: (some: readonly Counted[]): boolean => Math.abs(gapOf({ price, others: some }, limits)) >= least,
+    quote: (some: readonly Counted[]): AlertPrices => ({
+      poolUsd: price,
+      referenceUsd: marketOf({ price, others: some }, limits),
+      at,
+    }),
+    /** A wide bound, as a pool gives that is sold out, may show a gap but rules none out. */
+    isPrecise: (one: Counted): boolean => lowOf(one) >= highOf(one) * (1 - least),
+    rank: ({ source }: Counted): number => {
+      if (![...feeds, ...exchanges].includes(source)) return RANK.standIn;
+      return watcher.sharesFeed(asset, source) ? RANK.dependent : RANK.independent;
+    },
+  };
+}
+
+/** Notes which sources show a gap that trips now, and which do not. */
+function recordTrip(watcher: Watcher, alert: AlertState, known: Gap | undefined): Gap {
+  const { rank = 0, dissenters = [] } = known?.isOpen === true ? known : {};
+  const now = examine(watcher, alert.asset);
+  if (now === null) return { alert, isOpen: true, rank, dissenters };
+
+  const witnesses = now.sources.filter((one) => now.showGap([one]));
+  const heard = new Set([...dissenters, ...now.sources.map(({ source }) => source)]);
+
+  return {
+    alert,
+    isOpen: true,
+    rank: Math.max(rank, ...witnesses.map(now.rank)),
+    dissenters: [...heard].filter((source) => witnesses.every((one) => one.source !== source)),
+  };
+}
+
+/** Any source can show a gap, but only an eligible one can close it. Null where no source can tell the market's price. */
+function measure(watcher: Watcher, gap: Gap): { prices: AlertPrices; isClosed: boolean } | null {
+  const now = examine(watcher, gap.alert.asset);
+  if (now === null) return null;
+
+  const eligible = now.sources.filter(({ source }) => !gap.isOpen || !gap.dissenters.includes(source));
+  const showing = [now.sources, eligible].find(now.showGap);
+  if (showing !== undefined) return { prices: now.quote(showing), isClosed: false };
+
+  const isConfirmed = eligible.some((one) => now.isPrecise(one) && now.rank(one) >= gap.rank);
+
+  return isConfirmed ? { prices: now.quote(eligible), isClosed: true } : null;
 }
 
 /**
@@ -49,83 +88,59 @@ function rateWitness(watcher: Watcher, asset: Hex): number {
  * only sources as good as those that saw the gap can end the doubt. The gaps are stored, because a restart proves nothing.
  */
 export class OpenGaps {
-  /** Null for a gap that has closed. */
-  readonly #notes: Notes<OpenGap | null>;
+  readonly #notes: Notes<Gap>;
   readonly #watchers = new Map<Hex, Watcher>();
 
   constructor(store: BorrowerStore) {
-    this.#notes = openNotes(store, "0x", "open gaps");
+    this.#notes = openNotes(store, "0x", "gaps");
   }
 
-  /** The pool's price of an asset and the market's, at the newest reading. Null where no source can tell the market's. */
-  readPrices(subject: Pick<AlertState, "pool" | "asset">): AlertPrices | null {
-    return this.#measure(subject)?.prices ?? null;
+  /** The pool's price of an asset that has tripped, and the market's. Null where no source can tell the market's. */
+  readPrices(subject: Subject): AlertPrices | null {
+    const watcher = this.#watchers.get(subject.pool);
+    const gap = this.#notes.all.get(keyOf(subject));
+
+    return (watcher && gap && measure(watcher, gap))?.prices ?? null;
+  }
+
+  isOpen(subject: Subject): boolean {
+    return this.#notes.all.get(keyOf(subject))?.isOpen === true;
   }
 
   /** Of the assets that have no active alert of a gap. */
   listUnresolved(active: readonly AlertState[]): AlertState[] {
-    const tripping = new Set(active.filter(isOfGap).map(keyOf));
+    const alerted = new Set(active.filter(isOfGap).map(keyOf));
 
-    return [...this.#notes.all].flatMap(([key, gap]) => {
-      if (gap === null || tripping.has(key)) return [];
+    return [...this.#notes.all].flatMap(([key, { alert, isOpen }]) => {
+      if (!isOpen || alerted.has(key)) return [];
 
-      const prices = this.readPrices(gap.alert);
+      const prices = this.readPrices(alert);
 
-      return { ...gap.alert, isActive: false, isUnresolved: true as const, ...(prices && { prices }) };
+      return { ...alert, isActive: false, isUnresolved: true as const, ...(prices && { prices }) };
     });
   }
 
-  /** After each look at a pool. `active` are its alerts, without their prices. */
-  follow(watcher: Watcher, active: readonly AlertState[]): void {
+  /** After each look at a pool. `tripping` are the alerts whose rules trip in it, without their prices. */
+  follow(watcher: Watcher, tripping: readonly AlertState[]): void {
     const { pool } = watcher.plan;
-    const tripping = new Map(active.filter(isOfGap).map((alert) => [keyOf(alert), alert]));
-    const changes = new Map<Hex, OpenGap | null>();
+    const { all } = this.#notes;
     this.#watchers.set(pool, watcher);
 
-    for (const [key, alert] of tripping) {
-      const known = this.#notes.all.get(key);
-      const gap = {
-        alert,
-        witness: Math.max(known?.witness ?? 0, rateWitness(watcher, alert.asset)),
-        dissenters: listDissenters(watcher, alert.asset) ?? known?.dissenters ?? [],
-      };
-      if (JSON.stringify(gap) !== JSON.stringify(known)) changes.set(key, gap);
+    const gaps = new Map(
+      tripping
+        .filter(isOfGap)
+        .map((alert) => [keyOf(alert), recordTrip(watcher, alert, all.get(keyOf(alert)))]),
+    );
+
+    for (const [key, gap] of all) {
+      if (gap.alert.pool !== pool || !gap.isOpen || gaps.has(key)) continue;
+
+      // An operator can also end a doubt by switching the asset's rules on gaps off.
+      const isOff = watcher.leastGapOf(gap.alert.asset) === Infinity;
+      if (isOff || measure(watcher, gap)?.isClosed === true) gaps.set(key, { ...gap, isOpen: false });
     }
 
-    for (const [key, gap] of this.#notes.all)
-      if (gap?.alert.pool === pool && !tripping.has(key) && this.#isOver(watcher, gap.alert))
-        changes.set(key, null);
-
-    if (changes.size > 0) this.#notes.put(changes);
-  }
-
-  /** An operator can also end a doubt by switching the asset's rules on gaps off. */
-  #isOver(watcher: Watcher, alert: AlertState): boolean {
-    const isOff = GAP_RULES.every((rule) => watcher.plan.modeOf(alert.asset, rule) === "off");
-
-    return isOff || this.#measure(alert)?.isClosed === true;
-  }
-
-  /** Any source can show a gap. One on which no rule would trip counts as closed, lest it stop the keeper for good. */
-  #measure({
-    pool,
-    asset,
-  }: Pick<AlertState, "pool" | "asset">): { prices: AlertPrices; isClosed: boolean } | null {
-    const watcher = this.#watchers.get(pool);
-    const seen = watcher?.seriesOf(asset, "price-gap").at(-1);
-    if (watcher === undefined || seen?.price === undefined) return null;
-
-    const { witness = 0, dissenters = [] } = this.#notes.all.get(keyOf({ pool, asset })) ?? {};
-    const reading = {
-      ...seen,
-      others: (seen.others ?? []).filter(({ source }) => !dissenters.includes(source)),
-    };
-    const limits = watcher.plan.limitsOf(asset);
-
-    const prices = { poolUsd: seen.price, referenceUsd: marketOf(reading, limits), at: seen.at };
-    const isClosed = Math.abs(gapOf(reading, limits)) < leastGapOf(limits);
-    const isTrusted = rateWitness(watcher, asset) >= witness;
-
-    return Number.isNaN(prices.referenceUsd) || (isClosed && !isTrusted) ? null : { prices, isClosed };
+    const changes = [...gaps].filter(([key, gap]) => JSON.stringify(gap) !== JSON.stringify(all.get(key)));
+    if (changes.length > 0) this.#notes.put(new Map(changes));
   }
 }

@@ -1,13 +1,11 @@
 import type { Hex } from "../../lib/hex.ts";
 import type { Figures, Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
-import { gapOf, marketOf } from "./rules.ts";
-import type { Reading, Thresholds } from "./rules.ts";
-import { judgeSources, leastGapOf, rounded } from "./sources.ts";
+import type { Reading } from "./rules.ts";
+import { judgeSources, rounded } from "./sources.ts";
 import type { Counted, Judgement } from "./sources.ts";
 import type { Watched } from "./survey.ts";
 import type { Trust } from "./trust.ts";
-import type { AlertPrices } from "./types.ts";
 
 /** A reading of a block. It holds only the second prices that count. */
 export interface Seen extends Reading {
@@ -53,18 +51,4 @@ export function readingsOf(
     };
   };
   return { judgements, readings: new Map(assets.map((one) => [one.asset, readingOf(one)])) };
-}
-
-/**
- * The rules wait for a gap to last, and what a starting node could read of the past may have holes. So until it has watched
- * for as long as the rules look back, a gap that is wide enough is not yet known to be harmless.
- */
-export function findEarlyGap(reading: Reading, openedAt: number, limits: Thresholds): AlertPrices | null {
-  const { at, price } = reading;
-  const isEarly = at - openedAt < Math.max(limits.lagSeconds, limits.stuckSeconds);
-  const isWide = Math.abs(gapOf(reading, limits)) >= leastGapOf(limits);
-
-  return isEarly && isWide && price !== undefined
-    ? { poolUsd: price, referenceUsd: marketOf(reading, limits), at }
-    : null;
 }

@@ -253,7 +253,7 @@ function widened(voice: Heard, error: number): Heard {
 }
 
 /** The smallest gap on which a rule trips, as a share. */
-export const leastGapOf = ({ gapBps, stuckBps, wideGapBps }: Thresholds): number =>
+const leastGapOf = ({ gapBps, stuckBps, wideGapBps }: Thresholds): number =>
   Math.min(gapBps, stuckBps, wideGapBps) / 1e4;
 
 /** Whether a source tells the price closely enough for the rules, or bounds show a gap already. */

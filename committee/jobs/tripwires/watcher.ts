@@ -5,12 +5,14 @@ import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { Past } from "../../pool/past.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
+import { findEarlyGap, listGapTerms } from "./early-gap.ts";
+import type { GapTerms } from "./early-gap.ts";
 import { History, PER_DOUBLING } from "./history.ts";
 import type { Kept } from "./history.ts";
 import { look } from "./look.ts";
 import type { Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
-import { findEarlyGap, readingsOf } from "./readings.ts";
+import { readingsOf } from "./readings.ts";
 import type { Seen } from "./readings.ts";
 import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
 import { GAP_RULES, RULE_NAMES, RULES } from "./rules.ts";
@@ -203,17 +205,17 @@ export class Watcher {
     ];
   }
 
-  /** What the rules can see of each asset at the newest block, and what they cannot. */
-  coverage(): readonly WatchedState[] {
+  /** What the rules can see of each asset at the newest block, and what they cannot. `now` is the chain's time, if that is later. */
+  coverage(now = 0): readonly WatchedState[] {
     const last = this.#history.kept.at(-1);
     return this.survey.assets.map((watched) => {
       const { asset, name, backing, escrow, supply } = watched;
       const seen = last?.readings.get(asset);
+      const watchedSeconds = Math.max(now, seen?.at ?? 0) - this.#openedAt;
       const earlyGap =
         seen &&
         !last?.isSettling &&
-        !this.#isOff(asset) &&
-        findEarlyGap(seen, this.#openedAt, this.plan.limitsOf(asset));
+        findEarlyGap(seen, watchedSeconds, this.#listGapTerms(asset), this.plan.limitsOf(asset));
       const flaws = [...(this.#judgements.get(asset)?.flaws ?? [])];
       const isUnread = (gauge: unknown, figure: number | undefined) =>
         gauge !== undefined && figure === undefined;
@@ -247,6 +249,15 @@ export class Watcher {
         faults,
       };
     });
+  }
+
+  /** The smallest gap on which a rule that is switched on trips, as a share. Infinity where both are off. */
+  leastGapOf(asset: Hex): number {
+    return Math.min(...this.#listGapTerms(asset).map(({ least }) => least));
+  }
+
+  #listGapTerms(asset: Hex): GapTerms[] {
+    return listGapTerms(this.plan.limitsOf(asset), (rule) => this.plan.modeOf(asset, rule) !== "off");
   }
 
   #isOff(asset: Hex): boolean {

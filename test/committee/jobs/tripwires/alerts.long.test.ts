@@ -65,7 +65,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
       await time.increase(seconds);
       await trips();
       alerts.see(watcher.plan.pool, watcher.findings(), await time.latest(), () => undefined);
-      alerts.followGaps(watcher);
+      alerts.followGaps(watcher, await time.latest());
 
       const { isActive, isUnresolved, prices } =
         alerts.all.findLast(({ rule }) => GAP_RULES.includes(rule)) ?? {};
@@ -132,14 +132,33 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
     expect(await lookAfter(12)).to.deep.equal([false, undefined, undefined]);
   });
 
+  it("is over once its sources have seen the gap close, even if they fail soon after", async () => {
+    const feed = await aFeed();
+    const { lookAfter } = await watch(feed);
+
+    await quote(feed, 1);
+    await lookAfter(12);
+    await lookAfter(12);
+    await quote(feed, 4);
+    expect(await lookAfter(12)).to.deep.equal([true, undefined, 4]);
+
+    await setCode(feed, REVERTING);
+    expect(await lookAfter(12)).to.deep.equal([true, undefined, undefined]);
+    expect(await lookAfter(700)).to.deep.equal([false, undefined, undefined]);
+  });
+
   it("begins before a rule trips only while the node has not watched for long", async () => {
     const feed = await aFeed();
-    const { lookAfter, readCoverage } = await watch(feed);
+    const { watcher, lookAfter, readCoverage } = await watch(feed);
     expect(readCoverage()).to.not.have.property("earlyGap");
 
     await quote(feed, 3);
     expect(await lookAfter(12), "no rule trips yet").to.deep.equal([undefined, undefined, undefined]);
     expect(readCoverage().earlyGap).to.include({ poolUsd: 4, referenceUsd: 3 });
+    expect(
+      JSON.stringify(watcher.coverage((await world.connection.networkHelpers.time.latest()) + 900)),
+      "also without a new look",
+    ).to.not.contain("earlyGap");
 
     await quote(feed, 4);
     await lookAfter(900);
