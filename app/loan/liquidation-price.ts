@@ -51,7 +51,7 @@ function findWay(group: readonly Exposure[], roomUsd: number): Way | null {
 
 /**
  * The nearest first. Crypto assets tend to move together, so all that the loan holds fall at once, or all that it owes rise.
- * Dollars move only where that is far nearer.
+ * A depeg of a dollar comes before them only where it is far nearer.
  */
 export function listWays(loan: LoanState): Way[] {
   const exposures = listExposures(loan).filter(({ netUsd }) => netUsd !== 0);
@@ -73,7 +73,7 @@ export function listWays(loan: LoanState): Way[] {
     depegs.some(({ share }) => DEPEG_WEIGHT * Math.abs(share) < way.share),
   );
 
-  return ways.length === 0 || isDepegNearer ? depegs : ways;
+  return isDepegNearer ? [...depegs, ...ways] : ways;
 }
 
 /** Of a loan with crypto assets on both sides: the move of all of them at once. Null where that does not liquidate it. */
@@ -128,6 +128,13 @@ function describeOtherSide(
   staying: readonly Exposure[],
   unit: Exposure | undefined,
 ): string {
+  const [nearest, ...further] = listWays(loan);
+  const crypto =
+    nearest?.assets[0].isDollar === true
+      ? further.find(({ assets }) => assets[0].isDollar !== true)
+      : undefined;
+  if (crypto !== undefined) return `, or ${describeWay(crypto)}`;
+
   const [first] = staying;
   if (first === undefined) return "";
   if (unit !== undefined) return ` against ${unit.name}`;

@@ -80,8 +80,21 @@ describe("The liquidation price of a loan", () => {
       ],
       [{ USDC: 10_000 }, { DAI: 6_000 }, "USD 0.75 if USDC falls by 25.0 %"],
       [{ USDC: 10_000 }, { DAI: 6_000, WBTC: 0.01 }, "USD 0.75 if USDC falls by 25.0 %"],
-      [{ USDC: 100_000 }, { DAI: 71_000, WETH: 1_000 }, "USD 0.9 if USDC falls by 10.0 % while WETH stays"],
-      [{ USDC: 100_000, WETH: 2_500 }, { DAI: 80_400 }, "USD 1.02 if DAI rises by 2.0 % while WETH stays"],
+      [
+        { USDC: 100_000 },
+        { DAI: 71_000, WETH: 1_000 },
+        "USD 0.9 if USDC falls by 10.0 %, or WETH rises by 800.0 %",
+      ],
+      [
+        { USDC: 100_000, WETH: 2_500 },
+        { DAI: 80_400 },
+        "USD 1.02 if DAI rises by 2.0 %, or WETH falls by 80.0 %",
+      ],
+      [
+        { USDC: 100_000, WETH: 10_000, WBTC: 10_000 },
+        { DAI: 95_200 },
+        "USD 1.01 if DAI rises by 0.8 %, or WETH and WBTC fall together by 5.0 %",
+      ],
       [{ WETH: 10_000 }, { WETH: 6_000 }, "none no single price can liquidate it"],
       [{ WETH: 10_000 }, { USDC: 10_000 }, "USD 2,500.00 the pool has WETH at USD 2,000.00"],
     ];

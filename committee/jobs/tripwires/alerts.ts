@@ -79,16 +79,14 @@ export class Alerts {
     return [...this.#ended.filter((alert) => !isUnresolved(alert)), ...unresolved, ...active];
   }
 
-  /** After `see`: keeps a price in doubt until a working source agrees with the pool again. */
-  followGaps(watcher: Watcher, now: number): void {
-    const own = [...this.#active.values()].filter(
-      ({ alert, lastAt }) => alert.pool === watcher.plan.pool && lastAt === now,
-    );
+  /** After `see`, with the same findings: keeps a price in doubt until a working source agrees with the pool again. */
+  followGaps(watcher: Watcher, findings: readonly Finding[]): void {
+    const tripping = findings.flatMap((finding) => {
+      const episode = this.#active.get(keyOf(finding));
+      return episode === undefined ? [] : addBlindAssets(episode.alert, finding);
+    });
 
-    this.#gaps.follow(
-      watcher,
-      own.map(({ alert, finding }) => addBlindAssets(alert, finding)),
-    );
+    this.#gaps.follow(watcher, tripping);
   }
 
   /** Notes all that trips in a pool at a block. `marketOf` names the market that people would stop. */

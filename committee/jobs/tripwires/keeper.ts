@@ -246,7 +246,7 @@ export class TripwireKeeper {
     await watcher.advance(head);
     const findings = (await this.#actor?.answer(watcher, head)) ?? watcher.findings();
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
-    this.#alerts.followGaps(watcher, now);
+    this.#alerts.followGaps(watcher, findings);
     this.#alerts.sighted({ pool });
     this.#noteBlindness(watcher, post, now);
     [post.head, post.problem, post.failures] = [head, null, 0];

@@ -44,7 +44,8 @@ function examine(watcher: Watcher, asset: Hex) {
       at,
     }),
     /** A wide bound, as a pool gives that is sold out, may show a gap but rules none out. */
-    isPrecise: (one: Counted): boolean => lowOf(one) >= highOf(one) * (1 - least),
+    rulesGapOut: (one: Counted): boolean =>
+      lowOf(one) > price * (1 - least) && highOf(one) * (1 - least) < price,
     rank: ({ source }: Counted): number => {
       if (![...feeds, ...exchanges].includes(source)) return RANK.standIn;
       return watcher.sharesFeed(asset, source) ? RANK.dependent : RANK.independent;
@@ -56,9 +57,9 @@ function examine(watcher: Watcher, asset: Hex) {
 function recordTrip(watcher: Watcher, alert: AlertState, known: Gap | undefined): Gap {
   const { rank = 0, dissenters = [] } = known?.isOpen === true ? known : {};
   const now = examine(watcher, alert.asset);
-  if (now === null) return { alert, isOpen: true, rank, dissenters };
+  const witnesses = now?.sources.filter((one) => now.showGap([one])) ?? [];
+  if (now === null || witnesses.length === 0) return { alert, isOpen: true, rank, dissenters };
 
-  const witnesses = now.sources.filter((one) => now.showGap([one]));
   const heard = new Set([...dissenters, ...now.sources.map(({ source }) => source)]);
 
   return {
@@ -78,7 +79,7 @@ function measure(watcher: Watcher, gap: Gap): { prices: AlertPrices; isClosed: b
   const showing = [now.sources, eligible].find(now.showGap);
   if (showing !== undefined) return { prices: now.quote(showing), isClosed: false };
 
-  const isConfirmed = eligible.some((one) => now.isPrecise(one) && now.rank(one) >= gap.rank);
+  const isConfirmed = eligible.some((one) => now.rulesGapOut(one) && now.rank(one) >= gap.rank);
 
   return isConfirmed ? { prices: now.quote(eligible), isClosed: true } : null;
 }

@@ -48,6 +48,9 @@ export interface Finding {
 
 const PRICE_RULES: readonly RuleName[] = ["price-jump", ...GAP_RULES];
 
+/** A look may trail the chain by so long. An early doubt waits for it, because that look may be the one that trips. */
+const LOOK_SECONDS = 120;
+
 const NO_STORE: BorrowerStore = {
   borrowersOf: () => null,
   saveBorrowers: () => undefined,
@@ -211,7 +214,7 @@ export class Watcher {
     return this.survey.assets.map((watched) => {
       const { asset, name, backing, escrow, supply } = watched;
       const seen = last?.readings.get(asset);
-      const watchedSeconds = Math.max(now, seen?.at ?? 0) - this.#openedAt;
+      const watchedSeconds = Math.max(now - LOOK_SECONDS, seen?.at ?? 0) - this.#openedAt;
       const earlyGap =
         seen &&
         !last?.isSettling &&

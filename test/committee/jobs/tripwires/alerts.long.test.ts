@@ -65,7 +65,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
       await time.increase(seconds);
       await trips();
       alerts.see(watcher.plan.pool, watcher.findings(), await time.latest(), () => undefined);
-      alerts.followGaps(watcher, await time.latest());
+      alerts.followGaps(watcher, watcher.findings());
 
       const { isActive, isUnresolved, prices } =
         alerts.all.findLast(({ rule }) => GAP_RULES.includes(rule)) ?? {};
@@ -156,9 +156,13 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
     expect(await lookAfter(12), "no rule trips yet").to.deep.equal([undefined, undefined, undefined]);
     expect(readCoverage().earlyGap).to.include({ poolUsd: 4, referenceUsd: 3 });
     expect(
-      JSON.stringify(watcher.coverage((await world.connection.networkHelpers.time.latest()) + 900)),
+      JSON.stringify(watcher.coverage((await world.connection.networkHelpers.time.latest()) + 1_100)),
       "also without a new look",
     ).to.not.contain("earlyGap");
+    expect(
+      JSON.stringify(watcher.coverage((await world.connection.networkHelpers.time.latest()) + 900)),
+      "while a look may be under way",
+    ).to.contain("earlyGap");
 
     await quote(feed, 4);
     await lookAfter(900);
