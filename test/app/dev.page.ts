@@ -120,7 +120,7 @@ describe("A visitor of breakwater dev", function () {
     const crashed = await readRow("WETH");
     expect(crashed.score).to.be.above(calm.score);
     expect(crashed.ltv).to.be.below(calm.ltv);
-    expect(await readStakedRate()).to.be.closeTo(STAKED_RATE, 1e-4);
+    expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
 
     await open("My loan");
     await page.locator("summary", { hasText: "History" }).click();
@@ -179,13 +179,13 @@ describe("A visitor of breakwater dev", function () {
     await open("Markets");
     await press("Stick the feed");
     await page.getByRole("row", { name: /^wstETH.*Frozen/ }).waitFor();
-    expect(await readStakedRate()).to.be.closeTo(STAKED_RATE, 1e-4);
+    expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
 
     const stuckPrice = /USD\s[\d,.]+/.exec(await findRow("WETH").innerText())![0];
     await press("Release the feed");
     await see("reports again");
     await findRow("WETH").filter({ hasNotText: stuckPrice }).waitFor();
-    expect(await readStakedRate()).to.be.closeTo(STAKED_RATE, 1e-4);
+    expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
   });
 
   it("is told which port is in use when starting a second one", () => {
