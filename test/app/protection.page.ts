@@ -43,8 +43,8 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       page: { listen: "127.0.0.1:0" },
       // The chain mines only when the test sends something.
       timing: { stallMs: 3_600_000 },
-      // The fixture mints its tokens within a second.
-      tripwires: { rules: { "supply-jump": "off" } },
+      // The fixture mints its tokens within a second, and the market's feed does not follow the pool's price.
+      tripwires: { rules: { "supply-jump": "off", "price-gap": "off", "stuck-price": "off" } },
       deleverager: { address: kept.address, router: kept.router, keeper: "file://keeper.key" },
     };
     const hub = createMemoryHub({ clock: systemClock });
