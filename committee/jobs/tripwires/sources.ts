@@ -1,4 +1,5 @@
 import type { Hex } from "../../lib/hex.ts";
+import { leastGapOf } from "./gap-limits.ts";
 import { findRivals } from "./rivals.ts";
 import type { Comparison } from "./rivals.ts";
 import { gapOf, highOf, lowOf, marketOf } from "./rules.ts";
@@ -251,10 +252,6 @@ function widened(voice: Heard, error: number): Heard {
   const range = rangeOf(lowOf(counted) * Math.min(1, error), highOf(counted) * Math.max(1, error));
   return { ...voice, flaw: "doubted", counted: { ...counted, range } };
 }
-
-/** The smallest gap on which a rule trips, as a share. */
-const leastGapOf = ({ gapBps, stuckBps, wideGapBps }: Thresholds): number =>
-  Math.min(gapBps, stuckBps, wideGapBps) / 1e4;
 
 /** Whether a source tells the price closely enough for the rules, or bounds show a gap already. */
 function canJudge(others: readonly Counted[], { price, limits }: Asset): boolean {

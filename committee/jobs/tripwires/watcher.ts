@@ -5,8 +5,7 @@ import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { Past } from "../../pool/past.ts";
 import type { BorrowerStore } from "../../pool/store.ts";
-import { findEarlyGap, listGapTerms } from "./early-gap.ts";
-import type { GapTerms } from "./early-gap.ts";
+import { findEarlyGap, leastGapOf } from "./gap-limits.ts";
 import { History, PER_DOUBLING } from "./history.ts";
 import type { Kept } from "./history.ts";
 import { look } from "./look.ts";
@@ -218,7 +217,7 @@ export class Watcher {
       const earlyGap =
         seen &&
         !last?.isSettling &&
-        findEarlyGap(seen, watchedSeconds, this.#listGapTerms(asset), this.plan.limitsOf(asset));
+        findEarlyGap(seen, watchedSeconds, this.plan.limitsOf(asset), this.#rulesOn(asset));
       const flaws = [...(this.#judgements.get(asset)?.flaws ?? [])];
       const isUnread = (gauge: unknown, figure: number | undefined) =>
         gauge !== undefined && figure === undefined;
@@ -256,15 +255,15 @@ export class Watcher {
 
   /** The smallest gap on which a rule that is switched on trips, as a share. Infinity where both are off. */
   leastGapOf(asset: Hex): number {
-    return Math.min(...this.#listGapTerms(asset).map(({ least }) => least));
+    return leastGapOf(this.plan.limitsOf(asset), this.#rulesOn(asset));
   }
 
-  #listGapTerms(asset: Hex): GapTerms[] {
-    return listGapTerms(this.plan.limitsOf(asset), (rule) => this.plan.modeOf(asset, rule) !== "off");
+  #rulesOn(asset: Hex): (rule: RuleName) => boolean {
+    return (rule) => this.plan.modeOf(asset, rule) !== "off";
   }
 
   #isOff(asset: Hex): boolean {
-    return GAP_RULES.every((rule) => this.plan.modeOf(asset, rule) === "off");
+    return !GAP_RULES.some(this.#rulesOn(asset));
   }
 
   /** A doubt in either of the last two readings counts, so that one block's prices cannot remove it. */
