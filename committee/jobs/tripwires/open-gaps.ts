@@ -16,7 +16,9 @@ interface Gap {
   readonly isOpen: boolean;
   /** Of the best source that has seen the gap. A lesser one cannot say that it has closed. */
   readonly rank: number;
-  /** The sources that agreed with the pool while the rule tripped. They cannot close the gap either. */
+  /** The sources that have seen the gap. They can always close it, so that no doubt outlasts their agreement. */
+  readonly witnesses: readonly Hex[];
+  /** The other sources that agreed with the pool while the rule tripped. They cannot close the gap. */
   readonly dissenters: readonly Hex[];
 }
 
@@ -55,18 +57,20 @@ function examine(watcher: Watcher, asset: Hex) {
 
 /** Notes which sources show a gap that trips now, and which do not. */
 function recordTrip(watcher: Watcher, alert: AlertState, known: Gap | undefined): Gap {
-  const { rank = 0, dissenters = [] } = known?.isOpen === true ? known : {};
+  const { rank = 0, witnesses = [], dissenters = [] } = known?.isOpen === true ? known : {};
   const now = examine(watcher, alert.asset);
-  const witnesses = now?.sources.filter((one) => now.showGap([one])) ?? [];
-  if (now === null || witnesses.length === 0) return { alert, isOpen: true, rank, dissenters };
+  const showing = now?.sources.filter((one) => now.showGap([one])) ?? [];
+  if (now === null || showing.length === 0) return { alert, isOpen: true, rank, witnesses, dissenters };
 
-  const heard = new Set([...dissenters, ...now.sources.map(({ source }) => source)]);
+  const seen = new Set([...witnesses, ...showing.map(({ source }) => source)]);
+  const agreed = new Set([...dissenters, ...now.sources.filter(now.rulesGapOut).map(({ source }) => source)]);
 
   return {
     alert,
     isOpen: true,
-    rank: Math.max(rank, ...witnesses.map(now.rank)),
-    dissenters: [...heard].filter((source) => witnesses.every((one) => one.source !== source)),
+    rank: Math.max(rank, ...showing.map(now.rank)),
+    witnesses: [...seen],
+    dissenters: [...agreed].filter((source) => !seen.has(source)),
   };
 }
 

@@ -58,6 +58,8 @@ export class ScriptedPool {
   readonly sources: Record<Hex, { feeds: Hex[]; exchanges: Hex[] }> = Object.fromEntries(
     ASSETS.map((asset) => [asset, { feeds: [], exchanges: [] }]),
   );
+  /** Whether the pool prices ether by the asset's own feed, as it does where the asset is wstETH. */
+  isStakedEther = false;
   isFrozen: (minute: number) => boolean = () => false;
   /** The minutes at which the DAO's timelock schedules and executes a call on the asset; null for a lifting that it has no share in. */
   lifting: { readonly scheduled: number; readonly executed: number } | null = null;
@@ -73,7 +75,10 @@ export class ScriptedPool {
       "getPriceOracle()": () => [POOL],
       "getReservesList()": () => [32, ASSETS.length, ...ASSETS],
       "getAssetPrice(address)": (minute, asset) => [answerOf(priceOf(asset, minute))],
-      "getSourceOfAsset(address)": (_, asset) => [asset === BigInt(ASSET) ? ADAPTER : 0],
+      "getSourceOfAsset(address)": (_, asset) => {
+        if (asset === BigInt(ASSET)) return [ADAPTER];
+        return [this.isStakedEther && asset === BigInt(ETHER) ? OWN_FEED : 0];
+      },
     });
     this.#deploy(ADAPTER, { "ASSET_TO_USD_AGGREGATOR()": () => [OWN_FEED] });
     this.#deploy(GUARDIAN, {

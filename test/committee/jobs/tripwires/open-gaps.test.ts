@@ -1,0 +1,66 @@
+import { expect } from "chai";
+import { OpenGaps } from "../../../../committee/jobs/tripwires/open-gaps.ts";
+import type { AlertState } from "../../../../committee/jobs/tripwires/types.ts";
+import { ASSET, aStore, DOLLAR, ETHER, POOL, ScriptedPool } from "./aScriptedPool.ts";
+import type { Position } from "./aScriptedPool.ts";
+
+const DEEP: readonly Position[] = [{ from: 0.5, to: 2, usd: 5e6 }];
+const FAR_FROM_PRICE: readonly Position[] = [
+  { from: 0.5, to: 0.7, usd: 5e6 },
+  { from: 1.05, to: 2, usd: 5e6 },
+];
+
+/** A depeg of 12 % at minute 0, which heals evenly from minute 30 to minute 54. */
+const market = (minute: number): number =>
+  minute < 0 ? 1 : Math.min(1, 0.88 + 0.005 * Math.max(0, minute - 30));
+
+function aStakedPool(): ScriptedPool {
+  const pool = new ScriptedPool();
+  pool.isStakedEther = true;
+
+  return pool;
+}
+
+/** Whether the gap is open at each minute of an hour and a half. */
+async function followGap(pool: ScriptedPool): Promise<boolean[]> {
+  const watcher = await pool.watch();
+  const gaps = new OpenGaps(aStore());
+  const subject = { pool: POOL, asset: ASSET };
+  const wasOpen: boolean[] = [];
+
+  for (pool.minute = 0; pool.minute <= 90; pool.minute++) {
+    await watcher.advance(pool.head);
+    const tripping = watcher.findings().map(({ asset, rule }) => ({ pool: POOL, asset, rule }) as AlertState);
+
+    gaps.follow(watcher, tripping);
+    wasOpen.push(gaps.isOpen(subject));
+  }
+
+  return wasOpen;
+}
+
+describe("OpenGaps, after a depeg of staked ether that heals", () => {
+  it("closes the gap where the only independent source recovers first", async () => {
+    const pool = aStakedPool();
+    const { feeds, exchanges } = pool.sources[ASSET]!;
+    feeds.push(pool.feed((minute) => Math.min(1, market(minute) + 0.006)));
+    exchanges.push(...[1, 2].map(() => pool.exchange([ASSET, ETHER], market, () => DEEP)));
+
+    const wasOpen = await followGap(pool);
+
+    expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
+  });
+
+  it("closes it only once the independent source, which gave wide bounds for a while, is back", async () => {
+    const pool = aStakedPool();
+    const positionsAt = (minute: number) => (minute >= 20 && minute < 60 ? FAR_FROM_PRICE : DEEP);
+    pool.sources[ASSET]!.exchanges.push(
+      pool.exchange([ASSET, DOLLAR], market, positionsAt),
+      pool.exchange([ASSET, ETHER], market, () => DEEP),
+    );
+
+    const wasOpen = await followGap(pool);
+
+    expect([wasOpen[25], wasOpen[58], wasOpen[90]]).to.deep.equal([true, true, false]);
+  });
+});
