@@ -16,9 +16,9 @@ interface Gap {
   readonly isOpen: boolean;
   /** Of the best source that has seen the gap. A lesser one cannot say that it has closed. */
   readonly rank: number;
-  /** The sources that have seen the gap. They can always close it, so that no doubt outlasts their agreement. */
+  /** The sources that have seen the gap. They never count as dissenters. */
   readonly witnesses: readonly Hex[];
-  /** The other sources that agreed with the pool while the rule tripped. They cannot close the gap. */
+  /** The other sources that were heard while the rule tripped. They missed the gap, so they cannot close it. */
   readonly dissenters: readonly Hex[];
 }
 
@@ -38,7 +38,8 @@ function examine(watcher: Watcher, asset: Hex) {
   const least = watcher.leastGapOf(asset);
 
   return {
-    sources: others,
+    voters: others,
+    working: [...others, ...watcher.outvotedOf(asset)],
     showGap: (some: readonly Counted[]): boolean => Math.abs(gapOf({ price, others: some }, limits)) >= least,
     quote: (some: readonly Counted[]): AlertPrices => ({
       poolUsd: price,
@@ -59,18 +60,18 @@ function examine(watcher: Watcher, asset: Hex) {
 function recordTrip(watcher: Watcher, alert: AlertState, known: Gap | undefined): Gap {
   const { rank = 0, witnesses = [], dissenters = [] } = known?.isOpen === true ? known : {};
   const now = examine(watcher, alert.asset);
-  const showing = now?.sources.filter((one) => now.showGap([one])) ?? [];
+  const showing = now?.working.filter((one) => now.showGap([one])) ?? [];
   if (now === null || showing.length === 0) return { alert, isOpen: true, rank, witnesses, dissenters };
 
   const seen = new Set([...witnesses, ...showing.map(({ source }) => source)]);
-  const agreed = new Set([...dissenters, ...now.sources.filter(now.rulesGapOut).map(({ source }) => source)]);
+  const heard = new Set([...dissenters, ...now.working.map(({ source }) => source)]);
 
   return {
     alert,
     isOpen: true,
     rank: Math.max(rank, ...showing.map(now.rank)),
     witnesses: [...seen],
-    dissenters: [...agreed].filter((source) => !seen.has(source)),
+    dissenters: [...heard].filter((source) => !seen.has(source)),
   };
 }
 
@@ -79,8 +80,10 @@ function measure(watcher: Watcher, gap: Gap): { prices: AlertPrices; isClosed: b
   const now = examine(watcher, gap.alert.asset);
   if (now === null) return null;
 
-  const eligible = now.sources.filter(({ source }) => !gap.isOpen || !gap.dissenters.includes(source));
-  const showing = [now.sources, eligible].find(now.showGap);
+  const eligible = gap.isOpen
+    ? now.working.filter(({ source }) => !gap.dissenters.includes(source))
+    : now.voters;
+  const showing = [now.voters, eligible].find(now.showGap);
   if (showing !== undefined) return { prices: now.quote(showing), isClosed: false };
 
   const isConfirmed = eligible.some((one) => now.rulesGapOut(one) && now.rank(one) >= gap.rank);

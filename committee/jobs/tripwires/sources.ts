@@ -53,6 +53,8 @@ export type Flaw =
 
 export interface Judgement {
   readonly counted: readonly Counted[];
+  /** The named sources that work, and have no vote because the independent ones find a wider gap. */
+  readonly outvoted: readonly Counted[];
   /** Of each named source; null where it gives a price. */
   readonly flaws: ReadonlyMap<Hex, Flaw | null>;
   /** The named sources that rest on a feed which the pool's price rests on too. */
@@ -141,6 +143,7 @@ export function judgeSources(assets: ReadonlyMap<Hex, Asset>): ReadonlyMap<Hex, 
 
     return {
       counted: [...named, ...standIns.map(roundedSource)],
+      outvoted: countedOf(voices).filter(({ source }) => named.every((one) => one.source !== source)),
       flaws: new Map(voices.map((voice) => [voice.said.source, flawOf(voice)])),
       dependent: new Set(voices.filter(({ isIndependent }) => !isIndependent).map(({ said }) => said.source)),
       isBlind,

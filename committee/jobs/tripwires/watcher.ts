@@ -150,6 +150,11 @@ export class Watcher {
     return this.#judgements.get(asset)?.dependent.has(source) ?? false;
   }
 
+  /** The sources that work at the newest block, and that its reading leaves out. */
+  outvotedOf(asset: Hex): Judgement["outvoted"] {
+    return this.#judgements.get(asset)?.outvoted ?? [];
+  }
+
   /** The readings of an asset that a rule goes by, oldest first. */
   seriesOf(asset: Hex, rule: RuleName): readonly Seen[] {
     const isOfPrices = PRICE_RULES.includes(rule);

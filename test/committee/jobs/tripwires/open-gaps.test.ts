@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { OpenGaps } from "../../../../committee/jobs/tripwires/open-gaps.ts";
 import type { AlertState } from "../../../../committee/jobs/tripwires/types.ts";
-import { ASSET, aStore, DOLLAR, ETHER, POOL, ScriptedPool } from "./aScriptedPool.ts";
+import { ASSET, aStore, DOLLAR, ETHER, POOL, ScriptedPool, step } from "./aScriptedPool.ts";
 import type { Position } from "./aScriptedPool.ts";
 
 const DEEP: readonly Position[] = [{ from: 0.5, to: 2, usd: 5e6 }];
@@ -21,14 +21,14 @@ function aStakedPool(): ScriptedPool {
   return pool;
 }
 
-/** Whether the gap is open at each minute of an hour and a half. */
+/** Whether the gap is open at each minute of three hours. */
 async function followGap(pool: ScriptedPool): Promise<boolean[]> {
   const watcher = await pool.watch();
   const gaps = new OpenGaps(aStore());
   const subject = { pool: POOL, asset: ASSET };
   const wasOpen: boolean[] = [];
 
-  for (pool.minute = 0; pool.minute <= 90; pool.minute++) {
+  for (pool.minute = 0; pool.minute <= 180; pool.minute++) {
     await watcher.advance(pool.head);
     const tripping = watcher.findings().map(({ asset, rule }) => ({ pool: POOL, asset, rule }) as AlertState);
 
@@ -39,7 +39,7 @@ async function followGap(pool: ScriptedPool): Promise<boolean[]> {
   return wasOpen;
 }
 
-describe("OpenGaps, after a depeg of staked ether that heals", () => {
+describe("OpenGaps", () => {
   it("closes the gap where the only independent source recovers first", async () => {
     const pool = aStakedPool();
     const { feeds, exchanges } = pool.sources[ASSET]!;
@@ -62,5 +62,36 @@ describe("OpenGaps, after a depeg of staked ether that heals", () => {
     const wasOpen = await followGap(pool);
 
     expect([wasOpen[25], wasOpen[58], wasOpen[90]]).to.deep.equal([true, true, false]);
+  });
+
+  it("closes it where its witnesses agree, although an independent source that missed it is 3 % off", async () => {
+    const pool = aStakedPool();
+    const { feeds, exchanges } = pool.sources[ASSET]!;
+    const settle = (worst: number, lasting: number) => (minute: number) =>
+      minute < 30 ? step(1, worst)(minute) : lasting;
+    feeds.push(pool.feed(settle(0.94, 0.97)));
+    exchanges.push(...[1, 2].map(() => pool.exchange([ASSET, ETHER], settle(0.88, 0.975), () => DEEP)));
+
+    const wasOpen = await followGap(pool);
+
+    expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
+  });
+
+  it("keeps it open where two coins depeg together, and the one that pays loses its source", async () => {
+    const pool = new ScriptedPool();
+    const depeg = step(1, 0.88);
+    pool.sources[ASSET]!.feeds.push(pool.feed(depeg));
+    pool.sources[ASSET]!.exchanges.push(
+      pool.exchange(
+        [ASSET, DOLLAR],
+        () => 1,
+        () => DEEP,
+      ),
+    );
+    pool.sources[DOLLAR]!.feeds.push(pool.feed(depeg, { heartbeat: 10, last: 20 }));
+
+    const wasOpen = await followGap(pool);
+
+    expect([wasOpen[15], wasOpen[180]]).to.deep.equal([true, true]);
   });
 });
