@@ -18,7 +18,7 @@ interface Gap {
   readonly rank: number;
   /** The sources that have seen the gap. They never count as dissenters. */
   readonly witnesses: readonly Hex[];
-  /** The other sources that were heard while the rule tripped. They missed the gap, so they cannot close it. */
+  /** The other sources that were heard while the rule tripped. They missed the gap, so they close it only where all agree. */
   readonly dissenters: readonly Hex[];
 }
 
@@ -31,27 +31,37 @@ const isOfGap = ({ rule }: AlertState): boolean => GAP_RULES.includes(rule);
 /** The newest reading of an asset, and the questions about its sources. Null where the pool gives no price. */
 function examine(watcher: Watcher, asset: Hex) {
   const { price, at = 0, others = [] } = watcher.seriesOf(asset, "price-gap").at(-1) ?? {};
-  if (price === undefined) return null;
+  const judgement = watcher.judgementOf(asset);
+  if (price === undefined || judgement === undefined) return null;
 
   const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
+  const named = [...feeds, ...exchanges];
   const limits = watcher.plan.limitsOf(asset);
   const least = watcher.leastGapOf(asset);
+  const working = [...others, ...judgement.outvoted];
+
+  /** A wide bound rules no gap out. Nor does an exchange whose paying asset has lost the sources that check its price. */
+  const rulesGapOut = (one: Counted): boolean => {
+    const paidIn = judgement.paidIn.get(one.source);
+    const isClose = lowOf(one) > price * (1 - least) && highOf(one) * (1 - least) < price;
+
+    return isClose && (paidIn === undefined || !watcher.hasLostSources(paidIn));
+  };
 
   return {
     voters: others,
-    working: [...others, ...watcher.outvotedOf(asset)],
+    working,
+    rulesGapOut,
+    doAllAgree: named.every((source) => working.some((one) => one.source === source && rulesGapOut(one))),
     showGap: (some: readonly Counted[]): boolean => Math.abs(gapOf({ price, others: some }, limits)) >= least,
     quote: (some: readonly Counted[]): AlertPrices => ({
       poolUsd: price,
       referenceUsd: marketOf({ price, others: some }, limits),
       at,
     }),
-    /** A wide bound, as a pool gives that is sold out, may show a gap but rules none out. */
-    rulesGapOut: (one: Counted): boolean =>
-      lowOf(one) > price * (1 - least) && highOf(one) * (1 - least) < price,
     rank: ({ source }: Counted): number => {
-      if (![...feeds, ...exchanges].includes(source)) return RANK.standIn;
-      return watcher.sharesFeed(asset, source) ? RANK.dependent : RANK.independent;
+      if (!named.includes(source)) return RANK.standIn;
+      return judgement.dependent.has(source) ? RANK.dependent : RANK.independent;
     },
   };
 }
@@ -80,9 +90,8 @@ function measure(watcher: Watcher, gap: Gap): { prices: AlertPrices; isClosed: b
   const now = examine(watcher, gap.alert.asset);
   if (now === null) return null;
 
-  const eligible = gap.isOpen
-    ? now.working.filter(({ source }) => !gap.dissenters.includes(source))
-    : now.voters;
+  const barred = now.doAllAgree ? [] : gap.dissenters;
+  const eligible = gap.isOpen ? now.working.filter(({ source }) => !barred.includes(source)) : now.voters;
   const showing = [now.voters, eligible].find(now.showGap);
   if (showing !== undefined) return { prices: now.quote(showing), isClosed: false };
 

@@ -55,6 +55,8 @@ export interface Judgement {
   readonly counted: readonly Counted[];
   /** The named sources that work, and have no vote because the independent ones find a wider gap. */
   readonly outvoted: readonly Counted[];
+  /** Of each exchange, the asset whose price turns its ratio into dollars. */
+  readonly paidIn: ReadonlyMap<Hex, Hex>;
   /** Of each named source; null where it gives a price. */
   readonly flaws: ReadonlyMap<Hex, Flaw | null>;
   /** The named sources that rest on a feed which the pool's price rests on too. */
@@ -144,6 +146,7 @@ export function judgeSources(assets: ReadonlyMap<Hex, Asset>): ReadonlyMap<Hex, 
     return {
       counted: [...named, ...standIns.map(roundedSource)],
       outvoted: countedOf(voices).filter(({ source }) => named.every((one) => one.source !== source)),
+      paidIn: new Map(voices.flatMap(({ said }) => (said.paidIn ? [[said.source, said.paidIn]] : []))),
       flaws: new Map(voices.map((voice) => [voice.said.source, flawOf(voice)])),
       dependent: new Set(voices.filter(({ isIndependent }) => !isIndependent).map(({ said }) => said.source)),
       isBlind,

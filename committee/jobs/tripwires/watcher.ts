@@ -145,14 +145,9 @@ export class Watcher {
     return this.#trust.feedsOf(asset);
   }
 
-  /** Whether a named source rests on one of those feeds too. */
-  sharesFeed(asset: Hex, source: Hex): boolean {
-    return this.#judgements.get(asset)?.dependent.has(source) ?? false;
-  }
-
-  /** The sources that work at the newest block, and that its reading leaves out. */
-  outvotedOf(asset: Hex): Judgement["outvoted"] {
-    return this.#judgements.get(asset)?.outvoted ?? [];
+  /** What became of an asset's sources at the newest block. */
+  judgementOf(asset: Hex): Judgement | undefined {
+    return this.#judgements.get(asset);
   }
 
   /** The readings of an asset that a rule goes by, oldest first. */

@@ -1,6 +1,8 @@
 import { expect } from "chai";
 import { OpenGaps } from "../../../../committee/jobs/tripwires/open-gaps.ts";
 import type { AlertState } from "../../../../committee/jobs/tripwires/types.ts";
+import { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
 import { ASSET, aStore, DOLLAR, ETHER, POOL, ScriptedPool, step } from "./aScriptedPool.ts";
 import type { Position } from "./aScriptedPool.ts";
 
@@ -22,8 +24,13 @@ function aStakedPool(): ScriptedPool {
 }
 
 /** Whether the gap is open at each minute of three hours. */
-async function followGap(pool: ScriptedPool): Promise<boolean[]> {
-  const watcher = await pool.watch();
+async function followGap(pool: ScriptedPool, standIn?: Hex): Promise<boolean[]> {
+  const { plan } = await pool.watch();
+  const sourcesOf = (asset: Hex) => ({
+    ...plan.sourcesOf(asset),
+    ...(asset === ASSET && standIn && { reference: standIn }),
+  });
+  const watcher = await Watcher.open({ ...plan, sourcesOf }, pool.head, pool.deps);
   const gaps = new OpenGaps(aStore());
   const subject = { pool: POOL, asset: ASSET };
   const wasOpen: boolean[] = [];
@@ -77,21 +84,31 @@ describe("OpenGaps", () => {
     expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
   });
 
-  it("keeps it open where two coins depeg together, and the one that pays loses its source", async () => {
+  it("closes a gap that only the stand-in saw, once every named source agrees", async () => {
     const pool = new ScriptedPool();
-    const depeg = step(1, 0.88);
-    pool.sources[ASSET]!.feeds.push(pool.feed(depeg));
-    pool.sources[ASSET]!.exchanges.push(
-      pool.exchange(
-        [ASSET, DOLLAR],
-        () => 1,
-        () => DEEP,
-      ),
-    );
-    pool.sources[DOLLAR]!.feeds.push(pool.feed(depeg, { heartbeat: 10, last: 20 }));
+    const depeg = (minute: number) => (minute >= 0 && minute < 40 ? 0.88 : 1);
+    const standIn = pool.feed((minute) => depeg(minute - 1));
+    const atPeg = () => [{ from: 0.97, to: 1.03, usd: 5e6 }];
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], depeg, atPeg));
 
-    const wasOpen = await followGap(pool);
+    const wasOpen = await followGap(pool, standIn);
 
-    expect([wasOpen[15], wasOpen[180]]).to.deep.equal([true, true]);
+    expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
   });
+
+  for (const lag of [0, 10]) {
+    it(`keeps it open where the paying coin depegs ${lag} minutes later, and then loses its source`, async () => {
+      const pool = new ScriptedPool();
+      const depeg = step(1, 0.88);
+      const later = (minute: number) => depeg(minute - lag);
+      const ratio = (minute: number) => depeg(minute) / later(minute);
+      pool.sources[ASSET]!.feeds.push(pool.feed(depeg));
+      pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], ratio, () => DEEP));
+      pool.sources[DOLLAR]!.feeds.push(pool.feed(later, { heartbeat: 10, last: 20 }));
+
+      const wasOpen = await followGap(pool);
+
+      expect([wasOpen[15], wasOpen[180]]).to.deep.equal([true, true]);
+    });
+  }
 });
