@@ -9,3 +9,6 @@ export const tokenAbi = new Abi([
   "function symbol() view returns (string)",
   "function totalSupply() view returns (uint256)",
 ]);
+
+/** The address that stands for a chain's own currency (ERC-7528). */
+export const NATIVE = "0xeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee";

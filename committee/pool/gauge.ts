@@ -1,7 +1,7 @@
 import { ChainError } from "../chain/errors.ts";
 import { NOBODY } from "../chain/logs.ts";
 import { feedAbi } from "../lib/abi.ts";
-import { tokenAbi } from "../lib/token.ts";
+import { NATIVE, tokenAbi } from "../lib/token.ts";
 import type { Call, View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
@@ -45,6 +45,7 @@ export async function addressAt(view: View<Hex>, at: PinnedReader): Promise<Hex 
 
 /** What a whole token, or a feed's dollar, is in its smallest unit; NaN where the contract does not say. */
 export async function unitOf(contract: Hex, at: PinnedReader): Promise<number> {
+  if (contract === NATIVE) return 1e18;
   const decimals = await answerAt(tokenAbi.at(contract).decimals(), at);
   return decimals === null || decimals > 36n ? NaN : Number(10n ** decimals);
 }

@@ -67,6 +67,8 @@ export interface Listings {
     | undefined;
   /** Why the pool may have assets that are not listed here, a sentence each. */
   readonly problems?: readonly string[];
+  /** Dangers in the pool's own settings, a sentence each. `assess` flags them. */
+  readonly warnings?: readonly string[];
   /** A contract that is older than every loan, if not the pool. */
   readonly root?: Hex;
   /** Before this moment the protocol was on no public chain, unix seconds. */
@@ -81,6 +83,17 @@ export interface Listing {
   readonly feed: Hex | null;
   /** The fall that makes a new loan at the highest LTV liquidatable. */
   readonly bufferBps?: number | undefined;
+  /** For an asset that cannot say what it is called. */
+  readonly symbol?: string | undefined;
+  /** Where collateral is held as shares of a market, which a plain transfer to that market inflates. */
+  readonly shares?: Shares | undefined;
+}
+
+export interface Shares {
+  /** The exchange rate: whole tokens for a share. */
+  readonly rate: Gauge;
+  /** The whole tokens that all shares stand for. */
+  readonly supplied: Gauge;
 }
 
 export const bufferOf = (ltv: bigint, threshold: bigint): number | undefined =>

@@ -2,12 +2,14 @@ import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { aave } from "./aave/protocol.ts";
 import { comet } from "./comet/protocol.ts";
+import { compoundV2 } from "./compound-v2/protocol.ts";
 import { morpho } from "./morpho/protocol.ts";
 import type { Listings, Protocol } from "./protocol.ts";
 
 const TABLE = {
   aave,
   comet,
+  compoundV2,
   morpho,
 };
 

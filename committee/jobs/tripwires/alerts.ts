@@ -238,7 +238,9 @@ function readJumpPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | 
   const { price, at } = watcher.seriesOf(asset, rule).at(-1) ?? {};
   if (rule !== "price-jump" || price === undefined || at === undefined) return null;
 
-  return { poolUsd: price, referenceUsd: trip.expected, at };
+  const referenceUsd = trip.isOfShares ? trip.evidence[0]?.price : trip.expected;
+
+  return referenceUsd === undefined ? null : { poolUsd: price, referenceUsd, at };
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;

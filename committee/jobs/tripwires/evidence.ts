@@ -29,6 +29,8 @@ const readingSchema = z.strictObject({
   supply: amount,
   backing: amount,
   escrow: amount,
+  rate: amount,
+  supplied: amount,
   others: z
     .array(z.strictObject({ source, price: z.number().min(0), range: range.exactOptional() }))
     .max(40)
@@ -54,13 +56,13 @@ const evidenceSchema = z.strictObject({
 export type Evidence = z.infer<typeof evidenceSchema>;
 type Cited = Evidence["readings"][number];
 
-const AMOUNTS = ["price", "floor", "supply", "backing", "escrow"] as const;
+const AMOUNTS = ["price", "floor", "supply", "backing", "escrow", "rate", "supplied"] as const;
 
 /** What each rule reads. The less is cited, the more members can confirm it from what they have read themselves. */
 const CITED: Readonly<Record<RuleName, readonly (keyof Cited)[]>> = {
   "price-gap": ["price", "others"],
   "stuck-price": ["price", "floor", "others"],
-  "price-jump": ["price"],
+  "price-jump": ["price", "rate", "supplied"],
   "supply-jump": ["price", "supply", "backing"],
   "backing-short": ["price", "supply", "backing", "escrow"],
 };

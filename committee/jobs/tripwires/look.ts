@@ -17,6 +17,8 @@ export interface Figures {
   readonly supply: number;
   readonly backing: { readonly value: number; readonly age: number };
   readonly escrow: number;
+  readonly rate: number;
+  readonly supplied: number;
 }
 
 export interface Look {
@@ -88,6 +90,8 @@ function readOwn(watched: Watched, answers: Answers, now: number): Figures {
     supply: valueOf(watched.supply),
     backing: { value: valueOf(backing), age: ageOf(backing) },
     escrow: valueOf(watched.escrow),
+    rate: valueOf(watched.shares?.rate),
+    supplied: valueOf(watched.shares?.supplied),
   };
 }
 

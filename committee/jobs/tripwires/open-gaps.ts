@@ -61,7 +61,7 @@ function examine(watcher: Watcher, asset: Hex) {
     }),
     rank: ({ source }: Counted): number => {
       if (!named.includes(source)) return RANK.standIn;
-      return judgement.dependent.has(source) ? RANK.dependent : RANK.independent;
+      return watcher.sharesFeed(asset, source) ? RANK.dependent : RANK.independent;
     },
   };
 }

@@ -36,9 +36,17 @@ export function readingsOf(
     new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)])),
   );
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
-    const { price, supply, escrow, backing } = figures.get(asset) as Figures;
+    const { price, supply, escrow, backing, rate, supplied } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);
-    const amounts = Object.entries({ price, floor, supply, escrow, backing: isFresh ? backing.value : NaN });
+    const amounts = Object.entries({
+      price,
+      floor,
+      supply,
+      escrow,
+      backing: isFresh ? backing.value : NaN,
+      rate,
+      supplied,
+    });
     const known = amounts.filter(([, value]) => Number.isFinite(value));
     const { counted, isLost, rivals } = judgements.get(asset) as Judgement;
 

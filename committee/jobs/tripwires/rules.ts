@@ -23,6 +23,9 @@ export interface Reading {
   readonly backing?: number;
   /** What a bridge holds of the token for its copies on other chains, in the same unit. */
   readonly escrow?: number;
+  /** Where the pool holds collateral as shares: the tokens for one share, and for all of them. */
+  readonly rate?: number;
+  readonly supplied?: number;
 }
 
 /** `npm run tripwires` chose gapBps, stuckBps, priceJumpBps and supplyJumpBps. No data shows what the others should be. */
@@ -63,6 +66,8 @@ export interface Trip<R extends Reading = Reading> {
   readonly expected: number;
   /** The few readings that show it, oldest first. The rule trips on these alone too. */
   readonly evidence: readonly R[];
+  /** Set where the two figures are the value of a share, and not the price of the token. */
+  readonly isOfShares?: true;
 }
 
 /** Judges the last reading of a series, which is ordered by time. A replay passes the last `reboundSeconds` or more. */
@@ -99,13 +104,39 @@ export const stuckPrice: Rule = (series, limits) => {
   return late && { ...late, evidence: [...new Set([first, ...late.evidence])] };
 };
 
-/** The pool's price has leapt above all its recent prices. Exchanges cannot clear it: a pump moves them too. */
-export const priceJump: Rule = (series, limits) => {
-  const trip = leap(series, ({ price }) => price, 1 + limits.priceJumpBps / 1e4, limits);
+/** The pool's price, or the value of its shares, has leapt above all recent ones. Exchanges cannot clear it: a pump moves them too. */
+export const priceJump: Rule = (series, limits) =>
+  leapToNewHigh(series, ({ price }) => price, limits) ?? shareJump(series, limits);
+
+/** Inflating a market to less would be a cheap way to have a whole pool frozen. */
+const LEAST_INFLATED_USD = 10_000;
+/** Interest raises an exchange rate by less within `jumpSeconds`. */
+const MOST_INTEREST = 1.01;
+
+/** A plain transfer to a market raises its exchange rate, and with it what its shares may borrow. */
+const shareJump: Rule = (series, limits) => {
+  const trip = leapToNewHigh(series, ({ price, rate }) => price && rate && price * rate, limits);
   if (trip === null) return null;
-  const before = readingsBefore(series, trip, limits.reboundSeconds);
-  return before.some(({ price = 0 }) => price >= trip.found) ? null : trip;
+
+  const { rate: before = NaN } = trip.evidence[0] ?? {};
+  const { rate = NaN, supplied = NaN, price = NaN } = trip.evidence.at(-1) ?? {};
+  const isInflated = rate > before * MOST_INTEREST && supplied * price >= LEAST_INFLATED_USD;
+
+  return isInflated ? { ...trip, isOfShares: true } : null;
 };
+
+function leapToNewHigh<R extends Reading>(
+  series: readonly R[],
+  figureOf: (reading: Reading) => number | undefined,
+  limits: Thresholds,
+): Trip<R> | null {
+  const trip = leap(series, figureOf, 1 + limits.priceJumpBps / 1e4, limits);
+  if (trip === null) return null;
+
+  const before = readingsBefore(series, trip, limits.reboundSeconds);
+
+  return before.some((one) => (figureOf(one) ?? 0) >= trip.found) ? null : trip;
+}
 
 /** The token's supply has leapt, and its backing, where one is named, does not cover it. Minting what was just redeemed is no leap. */
 export const supplyJump: Rule = (series, limits) => {

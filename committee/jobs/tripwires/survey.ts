@@ -36,7 +36,7 @@ const SALE_SHARE = 0.1;
 export const saleUsdOf = ({ minDepthOf }: Plan, asset: Hex): number => SALE_SHARE * minDepthOf(asset);
 
 /** How one asset is read. Prices are in USD, amounts in whole tokens. */
-export interface Watched {
+export interface Watched extends Pick<Listing, "shares"> {
   readonly asset: Hex;
   /** Its symbol where that is a plain word, else its address. */
   readonly name: string;
@@ -81,7 +81,7 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   );
   const assets = await Promise.all(
     priced.map(async ([listing], i): Promise<Watched> => {
-      const [token, symbol = ""] = [tokens[i] as Token, named[i]?.symbol];
+      const [token, symbol = ""] = [tokens[i] as Token, named[i]?.symbol ?? listing.symbol];
       return {
         ...listing,
         oracleCalls: listings.assets[i]?.price.calls ?? [],
@@ -124,7 +124,7 @@ export async function withSources(survey: Survey, plan: Plan, asset: Hex, at: Pi
   return { ...survey, plan, assets, sequencer: undefined, requests: [[...new Set(calls)]] };
 }
 
-const callsOf = ({ feeds, reference, quotes, supply, backing, escrow }: Watched): readonly Call[] =>
+const callsOf = ({ feeds, reference, quotes, supply, backing, escrow, shares }: Watched): readonly Call[] =>
   [
     ...feeds,
     reference,
@@ -132,6 +132,8 @@ const callsOf = ({ feeds, reference, quotes, supply, backing, escrow }: Watched)
     supply,
     backing,
     escrow,
+    shares?.rate,
+    shares?.supplied,
   ].flatMap((gauge) => gauge?.calls ?? []);
 
 /** The lent asset is the first one. */

@@ -145,6 +145,11 @@ export class Watcher {
     return this.#trust.feedsOf(asset);
   }
 
+  /** Whether a named source rests on one of those feeds too. */
+  sharesFeed(asset: Hex, source: Hex): boolean {
+    return this.#judgements.get(asset)?.dependent.has(source) ?? false;
+  }
+
   /** What became of an asset's sources at the newest block. */
   judgementOf(asset: Hex): Judgement | undefined {
     return this.#judgements.get(asset);
@@ -224,6 +229,7 @@ export class Watcher {
       const faults = trueOf([
         last?.isSettling === true && "The sequencer is down or has just come back, so prices are not judged.",
         seen?.price === undefined && "The pool has no price for it.",
+        isUnread(watched.shares, seen?.rate) && "Its market's exchange rate cannot be read.",
         isUnread(supply, seen?.supply) && "Its supply cannot be read.",
         (isUnread(backing, seen?.backing) || isUnread(escrow, seen?.escrow)) &&
           "Its backing is stale or cannot be read.",

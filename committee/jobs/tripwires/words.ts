@@ -15,7 +15,11 @@ const span = (seconds: number): string =>
   seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
 
 /** The evidence of a trip in a sentence. */
-export function sentenceOf(rule: RuleName, name: string, { found, expected, evidence }: Trip<Seen>): string {
+export function sentenceOf(
+  rule: RuleName,
+  name: string,
+  { found, expected, evidence, isOfShares }: Trip<Seen>,
+): string {
   const [first, last] = [evidence[0], evidence.at(-1)] as [Seen, Seen];
   const [now, due, time] = [figure(found), figure(expected), span(last.at - first.at)];
   const apart = percent((1e4 * Math.abs(found - expected)) / Math.max(found, expected));
@@ -27,7 +31,9 @@ export function sentenceOf(rule: RuleName, name: string, { found, expected, evid
     "stuck-price": isStill(first.price, last.price)
       ? `The pool's price of ${name} has stood at $${now} for ${time} while the market is at ${market}${floor}`
       : `The pool's price of ${name} has kept away from the market's for ${time}: $${now} against ${market}`,
-    "price-jump": `The pool's price of ${name} rose from $${due} to $${now} within ${time}`,
+    "price-jump": isOfShares
+      ? `A share of the pool's market of ${name} rose from $${due} to $${now} within ${time}, as its exchange rate went from ${figure(first.rate ?? NaN)} to ${figure(last.rate ?? NaN)}`
+      : `The pool's price of ${name} rose from $${due} to $${now} within ${time}`,
     "supply-jump": `The supply of ${name} rose from ${due} to ${now} within ${time}`,
     "backing-short":
       expected === last.supply && found === last.backing

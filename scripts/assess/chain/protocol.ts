@@ -47,7 +47,7 @@ export async function readListings(
   at: PinnedReader,
 ): Promise<Known[]> {
   const tokens = assets.map(({ asset }) => ({ asset, price: 0n, unit: 1n }));
-  const symbols = (await createNamer()(tokens, at)).map(({ symbol }) => symbol);
+  const symbols = (await createNamer()(tokens, at)).map(({ symbol }, i) => symbol ?? assets[i]?.symbol);
   const known = assets.map(async ({ asset: token, feed, bufferBps }, i) => {
     const symbol = symbols[i] ?? "";
     const isFirst = symbols.findIndex((one) => one?.toLowerCase() === symbol.toLowerCase()) === i;

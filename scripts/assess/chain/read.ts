@@ -80,7 +80,7 @@ export async function readChain(
     );
     const withPrices = async (reading: Reading) => {
       const loans = subjectOf(reading, survey, assumptions);
-      const subject = { ...loans, tripwires, flags: [...trips, ...loans.flags] };
+      const subject = { ...loans, tripwires, flags: [...trips, ...(found.warnings ?? []), ...loans.flags] };
       return { pool: subject, prices: await pricesOf(seriesIn(subject.assets), survey, reading.block) };
     };
     const input = { pool: { pool, assets }, found, chain, listed: borrowers, options, otherWays: OTHER_WAYS };

@@ -12,13 +12,15 @@ import { createPoolReaders, withPools } from "../../../committee/pool/pools.ts";
 import type { PoolBook } from "../../../committee/pool/reader.ts";
 import type { BorrowerStore } from "../../../committee/pool/store.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { deployCompoundV2, sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
+import type { CompoundV2Market } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER, aBorrowerStore, aLendingPool } from "./aLendingPool.ts";
 
-export const PROTOCOLS = ["aave", "comet", "morpho"] as const;
+export const PROTOCOLS = ["aave", "comet", "compoundV2", "morpho"] as const;
 export const [HOUR, DAY] = [3_600, 86_400];
 const [TOKEN, USDC] = [10n ** 18n, 10n ** 6n];
 const REVERTS = "0x60006000fd";
@@ -84,6 +86,39 @@ async function onComet(): Promise<Protocol> {
   };
 }
 
+async function onCompoundV2(): Promise<Protocol> {
+  const connection = await network.create();
+  const { address, admin, markets } = await deployCompoundV2(connection, {
+    markets: [
+      { symbol: "WETH", decimals: 18, usd: 200, factor: 0.83 },
+      { symbol: "WBTC", decimals: 8, usd: 8_000, factor: 0.7 },
+      { symbol: "USDC", decimals: 6, usd: 1, factor: 0.8 },
+    ],
+  });
+  const [weth, wbtc, usdc] = markets as [CompoundV2Market, CompoundV2Market, CompoundV2Market];
+  await usdc.supply(admin, 200_000);
+  const listed = ({ asset, feed }: CompoundV2Market): Listed => ({
+    token: asset,
+    feed: feed.target as string,
+  });
+
+  return {
+    connection,
+    pool: address,
+    held: listed(weth),
+    unused: listed(wbtc),
+    lent: listed(usdc),
+    setPrice: (usd) => pushPrice(connection, listed(weth).feed, usd),
+    supply: async (from, tokens, to) => {
+      if (from === to) return weth.supply(to, Number(tokens));
+
+      await weth.token!.connect(from).approve(weth.address, MaxUint256);
+      await sendChecked(weth.shares, from, "mintBehalf", to, tokens * TOKEN);
+    },
+    borrow: (who, usd) => usdc.borrow(who, Number(usd)),
+  };
+}
+
 async function onMorpho() {
   const connection = await network.create();
   const world = await deployMetaMorpho(connection);
@@ -120,7 +155,8 @@ export interface NodeOptions {
 /** The same few acts on each protocol, and nodes that read it. `reset` takes the chain back to before the first loan. */
 export async function aMarketOf(protocol: (typeof PROTOCOLS)[number]) {
   const vault = protocol === "morpho" ? await onMorpho() : undefined;
-  const market = vault ?? (await (protocol === "aave" ? onAave() : onComet()));
+  const market =
+    vault ?? (await { aave: onAave, comet: onComet, compoundV2: onCompoundV2, morpho: onMorpho }[protocol]());
   const { connection, pool, held, lent } = market;
   const { ethers, networkHelpers, provider } = connection;
   const [stranger, ...borrowers] = (await ethers.getSigners()).slice(4, 14) as [Signer, ...Signer[]];

@@ -62,7 +62,8 @@ for (const protocol of PROTOCOLS) {
       isSilent = true;
       const stale = await read();
       expectNearly(stale.totalDebtUsd, 5_000, 0.5);
-      expect(stale.disagreeing).to.have.length(2);
+      // On Compound v2 each reading asks for every debt, so the total is right and only the collateral is stale.
+      expect(stale.disagreeing).to.have.length(protocol === "compoundV2" ? 1 : 2);
       isSilent = false;
       const mended = await read();
       expectNearly(usdIn(mended.loans[0]!.debt), 5_000, 0.5);

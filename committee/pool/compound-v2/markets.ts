@@ -1,0 +1,132 @@
+import { MarketError } from "../../chain/chain-reader.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews } from "../../chain/views.ts";
+import type { View } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { NATIVE, tokenAbi } from "../../lib/token.ts";
+import { addressAt, answerAt } from "../gauge.ts";
+import { readSymbol } from "../symbols.ts";
+import { comptrollerAbi, marketAbi } from "./abi.ts";
+
+/** One market of a pool. Several may lend the same asset. */
+export interface Market {
+  readonly address: Hex;
+  /** `NATIVE` for the chain's own currency. */
+  readonly asset: Hex;
+  readonly symbol: string | undefined;
+  /** Null for a token that does not say. Its price cannot be read then. */
+  readonly decimals: bigint | null;
+  /** With 18 decimals. It is both the LTV and the liquidation threshold. */
+  readonly collateralFactor: bigint;
+}
+
+export interface Comptroller {
+  readonly oracle: Hex;
+  readonly markets: readonly Market[];
+}
+
+const NATIVE_DECIMALS = 18n;
+
+const readings = new WeakMap<PinnedReader, Map<Hex, Promise<Comptroller | null>>>();
+
+/** Null for a contract that is no comptroller. Rejects with CALL_FAILED for a fork that lacks a function, and names it. */
+export function readComptroller(pool: Hex, at: PinnedReader): Promise<Comptroller | null> {
+  const known = readings.get(at) ?? new Map<Hex, Promise<Comptroller | null>>();
+  const reading = known.get(pool) ?? readAnew(pool, at);
+  readings.set(at, known.set(pool, reading));
+
+  // The next caller may find the endpoint working again.
+  reading.catch(() => known.delete(pool));
+
+  return reading;
+}
+
+async function readAnew(pool: Hex, at: PinnedReader): Promise<Comptroller | null> {
+  const comptroller = comptrollerAbi.at(pool);
+  const addresses = await answerAt(comptroller.getAllMarkets(), at);
+  if (addresses === null) return null;
+
+  const [oracle] = await requireViews(
+    [comptroller.oracle(), comptroller.closeFactorMantissa(), comptroller.liquidationIncentiveMantissa()],
+    pool,
+    at,
+  );
+  const markets = await Promise.all(addresses.map((address) => readMarket(pool, address, at)));
+
+  return { oracle, markets };
+}
+
+/** What the views answer. Rejects with the names of those that do not. */
+export async function requireViews<Asked extends readonly View[] | []>(
+  views: Asked,
+  pool: Hex,
+  at: PinnedReader,
+) {
+  const answers = await readOptionalViews(views, at);
+  const missing = views.filter((_, place) => answers[place] === null);
+  if (missing.length > 0) throw refuseFork(pool, missing);
+
+  return answers as { [Place in keyof Asked]: NonNullable<(typeof answers)[Place]> };
+}
+
+/** A fork that lacks a function is refused, because its other figures may mean something else too. */
+export function refuseFork(pool: Hex, missing: readonly View[]): MarketError {
+  const target = missing[0]?.target ?? pool;
+  const name = missing.map((view) => `${view.name}()`).join(" or ");
+
+  return new MarketError(
+    "CALL_FAILED",
+    `${pool} looks like a fork of Compound v2, but ${target} does not answer ${name}, so this variant cannot be read. ` +
+      "Check the address, or guard the pool as a protocol of your own (docs/your-own-market.md).",
+    { target, name },
+  );
+}
+
+async function readMarket(pool: Hex, address: Hex, at: PinnedReader): Promise<Market> {
+  const [[{ collateralFactor }], underlying] = await Promise.all([
+    requireViews([comptrollerAbi.at(pool).markets(address)], pool, at),
+    readUnderlying(address, at),
+  ]);
+
+  if (underlying === null) {
+    // The shares of ether are called cETH, and those of AVAX qiAVAX.
+    const symbol = (await readSymbol(address, at))?.replace(/^[a-z]+(?=[A-Z])/, "");
+    return { address, asset: NATIVE, symbol, decimals: NATIVE_DECIMALS, collateralFactor };
+  }
+
+  const [decimals, symbol] = await Promise.all([
+    answerAt(tokenAbi.at(underlying).decimals(), at),
+    readSymbol(underlying, at),
+  ]);
+
+  return {
+    address,
+    asset: underlying,
+    symbol,
+    decimals: decimals !== null && decimals <= 36n ? decimals : null,
+    collateralFactor,
+  };
+}
+
+/**
+ * Null for the native market. That takes an unknown call for a deposit, which may use up the gas of the calls beside it. So
+ * these calls share a request with no others, and a market without an answer is asked again alone.
+ */
+async function readUnderlying(address: Hex, at: PinnedReader): Promise<Hex | null> {
+  const view = marketAbi.at(address).underlying();
+  const twin = twins.get(at) ?? { ...at };
+  twins.set(at, twin);
+
+  const underlying = (await addressAt(view, twin)) ?? (await addressAt(view, { ...at }));
+
+  return underlying === NATIVE ? null : underlying;
+}
+
+const twins = new WeakMap<PinnedReader, PinnedReader>();
+
+/** The markets of each asset, in the order in which the pool first listed the assets. */
+export const groupByAsset = <One extends Market>(markets: readonly One[]): (readonly [One, ...One[]])[] =>
+  [...Map.groupBy(markets, ({ asset }) => asset).values()] as [One, ...One[]][];
+
+/** What a whole token is in base units; NaN where that is unknown. */
+export const unitOf = ({ decimals }: Market): number => 10 ** Number(decimals ?? NaN);

@@ -1,0 +1,70 @@
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import { answersOf, bothAnswersOf, inBps, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
+import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
+import { somebody } from "../protocol.ts";
+import { comptrollerAbi, marketAbi, oracleAbi } from "./abi.ts";
+
+export const findCompoundV2Terms: FindTerms = async (contracts, sides) => {
+  const owners = await answersOf(
+    contracts.map((one) => marketAbi.at(one).comptroller()),
+    sides.before,
+  );
+  const candidates = [...new Set(contracts.map((one, i) => somebody(owners[i] ?? null) ?? one))];
+  const lists = await answersOf(candidates.map(listMarkets), sides.before);
+  const pools = candidates.filter((_, i) => lists[i] !== null).slice(0, MOST_POOLS);
+
+  return Promise.all(pools.map((pool) => readTerms(pool, sides)));
+};
+
+const listMarkets = (pool: Hex) => withMuchGas(comptrollerAbi.at(pool).getAllMarkets());
+
+async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
+  const comptroller = comptrollerAbi.at(pool);
+  const lists = await bothAnswersOf([listMarkets(pool)], sides);
+  const markets = [...new Set(lists.flatMap(([list]) => list ?? []))];
+  const [[oracle = null], [nextOracle = null]] = await bothAnswersOf([comptroller.oracle()], sides);
+
+  const ofMarket = (market: Hex): Probe[] => [
+    probe(comptroller.markets(market), pool, market, {
+      collateralFactor: ({ collateralFactor }) => inBps(collateralFactor),
+    }),
+    probe(comptroller.borrowCaps(market), pool, market, { borrowLimit: itself }),
+    probe(comptroller.supplyCaps(market), pool, market, { marketSupplyCap: itself }),
+    probe(comptroller.mintGuardianPaused(market), pool, market, { depositsStopped: itself }),
+    probe(comptroller.borrowGuardianPaused(market), pool, market, { loansStopped: itself }),
+    probe(marketAbi.at(market).reserveFactorMantissa(), market, null, { reserveFactor: inBps }),
+  ];
+
+  // An oracle that is replaced is an effect itself; a price is that of the one that stays.
+  const kept = oracle === nextOracle ? somebody(oracle) : null;
+  const probes = [
+    probe(comptroller.liquidationIncentiveMantissa(), pool, null, { bonus: inBps }),
+    probe(comptroller.closeFactorMantissa(), pool, null, { closeFactor: inBps }),
+    probe(comptroller.transferGuardianPaused(), pool, null, { transfersStopped: itself }),
+    probe(comptroller.seizeGuardianPaused(), pool, null, { liquidationsStopped: itself }),
+    ...markets.flatMap(ofMarket),
+    ...(kept === null ? [] : await probePrices(kept, markets, sides)),
+  ];
+
+  return { pool, probes, parts: [pool, ...markets, ...(kept === null ? [] : [kept])] };
+}
+
+/** In dollars with eight decimals. The native market has no token, and 18 decimals. */
+async function probePrices(oracle: Hex, markets: readonly Hex[], { before }: Sides): Promise<Probe[]> {
+  const tokens = await answersOf(
+    markets.map((market) => marketAbi.at(market).underlying()),
+    before,
+  );
+  const decimals = await answersOf(
+    markets.map((market, i) => tokenAbi.at(tokens[i] ?? market).decimals()),
+    before,
+  );
+
+  return markets.map((market, i) => {
+    const unit = 10n ** BigInt.asUintN(6, (tokens[i] && decimals[i]) ?? 18n);
+    const view = withMuchGas(oracleAbi.at(oracle).getUnderlyingPrice(market));
+
+    return probe(view, oracle, market, { price: (mantissa) => (mantissa * unit) / 10n ** 28n });
+  });
+}

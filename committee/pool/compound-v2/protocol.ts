@@ -1,0 +1,189 @@
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews } from "../../chain/views.ts";
+import type { View } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { NATIVE } from "../../lib/token.ts";
+import { addressAt, gaugeOf, numberOf } from "../gauge.ts";
+import type { Answers, Gauge } from "../gauge.ts";
+import { askOracle, readPrice } from "../oracle-views.ts";
+import type { Health, Listing, Listings, Protocol, Shares } from "../protocol.ts";
+import { readSymbol } from "../symbols.ts";
+import { comptrollerAbi, marketAbi, oracleAbi } from "./abi.ts";
+import { callsWith } from "./book.ts";
+import { openCompoundV2 } from "./loans.ts";
+import { groupByAsset, readComptroller, unitOf } from "./markets.ts";
+import type { Market } from "./markets.ts";
+import { findCompoundV2Terms } from "./probes.ts";
+
+/** A collateral market that holds less can be taken over with a small gift. */
+const NEARLY_EMPTY_USD = 10_000;
+/** With fewer shares in base units, the rounding of one of them is worth stealing, whatever the market holds. */
+const FEW_SHARES = 1_000_000n;
+
+export const compoundV2: Protocol = {
+  words: {
+    title: "Compound v2 pool",
+    stops: {
+      frozen:
+        "You can repay, and withdraw what the loan does not need. You cannot add or borrow that asset. Liquidations go on.",
+      paused:
+        "You can repay, and withdraw what the loan does not need. Nobody can be liquidated until the pause ends. Interest goes on.",
+    },
+  },
+  list,
+  openLoans: openCompoundV2,
+  calls: callsWith(0.5),
+  loans: "shared",
+  otherNames: /compound.?(?:v?2|ii(?!i))|venus|moonwell|benqi/i,
+  countsInUsd: true,
+  stopOf,
+  healthOf,
+  findTerms: findCompoundV2Terms,
+};
+
+async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
+  const comptroller = await readComptroller(pool, at);
+  if (comptroller === null) return null;
+
+  const { oracle, markets } = comptroller;
+  const groups = groupByAsset(markets);
+  const [assets, warnings] = await Promise.all([
+    Promise.all(groups.map((same) => listAsset(oracle, same, at))),
+    Promise.all(markets.map((market) => warnIfEmpty(oracle, market, at))),
+  ]);
+
+  return {
+    assets,
+    warnings: warnings.flat(),
+    notBefore: Date.UTC(2019, 3) / 1_000,
+    liftOf: (asset) => [
+      ...markets
+        .filter((market) => market.asset === asset)
+        .map(({ address }) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
+      "_setBorrowPaused(MARKET, false) for each market that could be borrowed from",
+    ],
+  };
+}
+
+async function listAsset(
+  oracle: Hex,
+  markets: readonly [Market, ...Market[]],
+  at: PinnedReader,
+): Promise<Listing> {
+  // A market that is being phased out may have a price of its own. The one that backs most loans counts.
+  const [main = markets[0]] = markets.toSorted((a, b) => Number(b.collateralFactor - a.collateralFactor));
+  const collateral = markets.filter(({ collateralFactor }) => collateralFactor > 0n);
+
+  return {
+    asset: main.asset,
+    symbol: main.symbol,
+    feed: await findFeed(oracle, main, at),
+    price: gaugeOf(oracleAbi.at(oracle).getUnderlyingPrice(main.address), 1e36 / unitOf(main)),
+    shares: collateral.length === 0 ? undefined : gaugeShares(collateral),
+  };
+}
+
+/** An oracle may also have a price that somebody has set, so a feed counts only while it gives the oracle's price. */
+async function findFeed(oracle: Hex, market: Market, at: PinnedReader): Promise<Hex | null> {
+  const name = market.asset === NATIVE ? await readSymbol(market.address, at) : market.symbol;
+  const feed = name === undefined ? null : await addressAt(oracleAbi.at(oracle).getFeed(name), at);
+  if (feed === null) return null;
+
+  const [said, price] = await Promise.all([readPrice(feed, at), readUsd(oracle, market, at)]);
+
+  return Number.isNaN(price) || Math.abs(Number(said) - price * 1e8) <= 1 + price ? feed : null;
+}
+
+/** NaN where the oracle gives no price. */
+async function readUsd(oracle: Hex, market: Market, at: PinnedReader): Promise<number> {
+  const price = await askOracle(oracleAbi.at(oracle).getUnderlyingPrice(market.address), at);
+
+  return (numberOf(price) * unitOf(market)) / 1e36 || NaN;
+}
+
+/** Of several markets of one asset, the one that holds most. A gift that matters makes its market that one. */
+function gaugeShares(markets: readonly Market[]): Shares {
+  const asked = markets.map((market) => ({
+    rate: marketAbi.at(market.address).exchangeRateStored(),
+    count: marketAbi.at(market.address).totalSupply(),
+    unit: unitOf(market),
+  }));
+
+  const readLargest = (answers: Answers) =>
+    asked
+      .map(({ rate, count, unit }) => {
+        const perUnit = numberOf(answers(rate)) / 1e18 / unit;
+        // Compound's shares have eight decimals. The rule compares rates with each other, so other ones do no harm.
+        return { rate: perUnit * 1e8, supplied: perUnit * numberOf(answers(count)) };
+      })
+      .reduce((largest, one) =>
+        one.supplied > largest.supplied || Number.isNaN(largest.supplied) ? one : largest,
+      );
+
+  const calls = asked.flatMap(({ rate, count }) => [rate, count]);
+  const gauge = (figure: keyof Shares): Gauge => ({ calls, read: (answers) => readLargest(answers)[figure] });
+
+  return { rate: gauge("rate"), supplied: gauge("supplied") };
+}
+
+async function warnIfEmpty(oracle: Hex, market: Market, at: PinnedReader): Promise<string[]> {
+  const { address, symbol = market.asset, collateralFactor } = market;
+  if (collateralFactor === 0n) return [];
+
+  const shares = marketAbi.at(address);
+  const [[count, rate], price] = await Promise.all([
+    readOptionalViews([shares.totalSupply(), shares.exchangeRateStored()], at),
+    readUsd(oracle, market, at),
+  ]);
+  const subject = `The market of ${symbol} (${address}) backs loans`;
+  const usd = (numberOf(count) * numberOf(rate) * price) / 1e18 / unitOf(market);
+
+  if (count === null || (count >= FEW_SHARES && Number.isNaN(usd)))
+    return [`${subject}, and what it holds cannot be valued: check that it is not nearly empty.`];
+  if (count >= FEW_SHARES && usd >= NEARLY_EMPTY_USD) return [];
+
+  const holding =
+    count < FEW_SHARES
+      ? `its shares add up to ${count} base units`
+      : `it holds USD ${Math.round(usd).toLocaleString("en-US")}`;
+  const state = count === 0n ? "is empty" : `is nearly empty: ${holding}`;
+
+  return [
+    `${subject} and ${state}. With a plain transfer, one holder can inflate its shares ` +
+      "and borrow against them. Set its collateral factor to 0, or lock a lasting deposit in it.",
+  ];
+}
+
+/** An asset is frozen when none of its markets takes deposits or lends. */
+async function stopOf(pool: Hex, asset: Hex, at: PinnedReader): ReturnType<Protocol["stopOf"]> {
+  const comptroller = comptrollerAbi.at(pool);
+  const markets = (await readComptroller(pool, at))?.markets.filter((market) => market.asset === asset);
+  if (markets === undefined) return null;
+
+  const switches = markets.flatMap(({ address }) => [
+    comptroller.mintGuardianPaused(address),
+    comptroller.borrowGuardianPaused(address),
+  ]);
+  const [isSeizingPaused, ...paused] = await readOptionalViews(
+    [comptroller.seizeGuardianPaused(), ...switches],
+    at,
+  );
+
+  if (isSeizingPaused === null || paused.includes(null)) return null;
+  if (isSeizingPaused) return "paused";
+
+  return paused.length > 0 && paused.every(Boolean) ? "frozen" : "none";
+}
+
+/** The pool answers with a code where it cannot value the account, and then with no shortfall. */
+function healthOf(pool: Hex, borrower: Hex): View<Health> {
+  const view = comptrollerAbi.at(pool).getAccountLiquidity(borrower);
+
+  return {
+    ...view,
+    decode: (data) => {
+      const answer = view.decode(data);
+      return answer?.code === 0n ? { isDue: answer.shortfall > 0n, health: null } : null;
+    },
+  };
+}
