@@ -6,6 +6,7 @@ import { savePrices } from "../../../scripts/assess/files.ts";
 import { examplePrices } from "../../../scripts/assess/prices.ts";
 import { pushPrice } from "../../committee/pool/aMarketOf.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { deployCompoundV2 } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { anEndpoint } from "./anEndpoint.ts";
@@ -65,6 +66,31 @@ describe("npx breakwater assess on a chain", () => {
     endpoint.provider = connection.provider;
     return address;
   };
+
+  it("reads a pool of Compound v2 with its native market, and flags an empty collateral market", async () => {
+    const connection = await network.create();
+    const { address, admin, markets } = await deployCompoundV2(connection);
+    const [weth, , usdc, native] = markets;
+    const borrower = await connection.ethers.provider.getSigner(2);
+    await usdc!.supply(admin, 200_000);
+    await weth!.supply(admin, 100);
+    await native!.supply(borrower, 100);
+    await usdc!.borrow(borrower, 15_000);
+    endpoint.provider = connection.provider;
+
+    const { assets, loans, flags, tripwires } = await read(...withData(address));
+
+    expect(assets.map(({ name, oracle }) => [name, oracle])).to.deep.equal([
+      ["BNB", "BNB/USD"],
+      ["USDC", "USDC/USD"],
+    ]);
+    expect(loans[0]!.collateral).to.deep.equal([
+      { asset: 0, usd: 30_000, threshold: 0.6, bonus: 1.08, gain: 1.08 },
+    ]);
+    expect([tripwires?.trips, tripwires?.faults]).to.deep.equal([[], []]);
+    expect(flags).to.have.length(1);
+    expect(flags[0]).to.match(/^The market of WBTC \(0x\w+\) backs loans and is empty\./);
+  });
 
   it("says what the tripwires say of a second price, and which assets have none", async () => {
     const { connection, address, borrow } = await aMarket([]);

@@ -83,6 +83,27 @@ describe("the tripwires' rules", () => {
     });
   });
 
+  describe("price-jump, where collateral is held as shares", () => {
+    const shares = (rate: number, supplied = 1e6, price = 1): Seen => ({ ...priced(price), rate, supplied });
+    const calm = times(400, shares(0.02));
+
+    it("trips on a tripled exchange rate, and on a price and a rate that leap only together", () => {
+      expect(firstTrip(times(5, shares(0.06)), calm)).to.deep.equal(["price-jump", 2]);
+      expect(firstTrip(times(5, shares(0.028, 1e6, 1.4)), calm)).to.deep.equal(["price-jump", 2]);
+      expect(firstTrip(times(5, shares(0.028)), calm)).to.equal(null);
+    });
+
+    it("does not trip on a gift to a market that stays too small to matter", () => {
+      expect(firstTrip(times(5, shares(20, 9_000)), times(400, shares(0.02, 9)))).to.equal(null);
+    });
+
+    it("does not trip on the rebound of a price, although interest has raised the rate", () => {
+      const crashed = [...calm, ...times(20, shares(0.02, 1e6, 0.5))];
+
+      expect(firstTrip(times(5, shares(0.02001)), crashed)).to.equal(null);
+    });
+  });
+
   describe("price-jump", () => {
     it("trips when feed and exchange triple together, on blocks and on hours", () => {
       expect(firstTrip(times(5, priced(3)))).to.deep.equal(["price-jump", 2]);
