@@ -1,5 +1,5 @@
 import { isInDoubt } from "../committee/jobs/tripwires/types.ts";
-import type { AlertState, TripwiresState } from "../committee/jobs/tripwires/types.ts";
+import type { AlertState, OutflowAlert, TripwiresState } from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
 import { listNames, usd, utc } from "./format.ts";
@@ -59,17 +59,49 @@ const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) =
   </>
 );
 
+const listOutflows = (tripwires: TripwiresState | undefined): OutflowAlert[] =>
+  (tripwires?.outflows ?? []).flatMap(({ alert }) => alert ?? []);
+
+const Outflow = ({ usd: amount, reserves, time, sentence, outcome }: OutflowAlert) => (
+  <div class="trouble" role="alert" style="overflow-wrap: anywhere">
+    <p>
+      <strong>
+        {usd(amount)} left the pool unusually fast, mostly {reserves[0]?.name} ({utc(time)}).
+      </strong>{" "}
+      It may be a large withdrawal or a theft.
+    </p>
+    <details>
+      <summary>The reserves and the transactions</summary>
+      <p>
+        {sentence} {outcome}
+      </p>
+    </details>
+  </div>
+);
+
 /** On every page. Above votes they take one line, so that the first screen stays with the decision. */
 export function TripwireAlerts({ tripwires, isBrief }: Props & { readonly isBrief: boolean }) {
   const alerts = bannersOf(tripwires?.alerts ?? []);
-  if (tripwires === undefined || alerts.length === 0) return null;
+  const outflows = listOutflows(tripwires);
+  if (tripwires === undefined || alerts.length + outflows.length === 0) return null;
 
-  const banners = <Alerts alerts={alerts} assets={tripwires.assets} />;
+  const names = [
+    ...alerts.map((alert) => nameAmong(tripwires.assets, alert)),
+    ...(outflows.length > 0 ? ["a large outflow"] : []),
+  ];
+  const banners = (
+    <>
+      <Alerts alerts={alerts} assets={tripwires.assets} />
+      {outflows.map((outflow) => (
+        <Outflow key={outflow.sentence} {...outflow} />
+      ))}
+    </>
+  );
   if (!isBrief) return banners;
 
   return (
     <details class="brief-alerts">
-      <summary>Market alert: {listNames(alerts.map((alert) => nameAmong(tripwires.assets, alert)))}</summary>
+      <summary>Market alert: {listNames(names)}</summary>
       {banners}
     </details>
   );
@@ -83,6 +115,9 @@ export function Tripwires({ tripwires }: Props) {
     .filter(({ isBlind, secondPrices }) => isBlind ?? secondPrices === 0)
     .map((asset) => nameAmong(assets, asset));
   const faults = assets.flatMap(({ name, faults: own }) => own.map((fault) => `${name}: ${fault}`));
+  const unweighed = (tripwires.outflows ?? [])
+    .filter(({ limitUsd }) => limitUsd === null)
+    .map(({ pool }) => `The cash of ${pool} cannot be read, so a drain of it would not be noticed.`);
   return (
     <section style="overflow-wrap: anywhere">
       <h2>Checks at every block</h2>
@@ -97,7 +132,7 @@ export function Tripwires({ tripwires }: Props) {
           a wrong feed would not be noticed.
         </p>
       )}
-      {[...problems, ...faults].map((sentence) => (
+      {[...problems, ...unweighed, ...faults].map((sentence) => (
         <p key={sentence} class="soft">
           {sentence}
         </p>
@@ -115,7 +150,9 @@ export const AlertsPage = ({ tripwires }: Props) => (
   <>
     <h1>Alerts</h1>
     {tripwires === undefined && <p>This node watches no pool.</p>}
-    {tripwires?.block != null && tripwires.alerts.length === 0 && <p>This node has raised no alert.</p>}
+    {tripwires?.block != null && tripwires.alerts.length + listOutflows(tripwires).length === 0 && (
+      <p>This node has raised no alert.</p>
+    )}
     <Tripwires tripwires={tripwires} />
   </>
 );

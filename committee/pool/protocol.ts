@@ -3,6 +3,7 @@ import type { Rpc } from "../chain/rpc.ts";
 import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
+import type { Cash } from "./cash.ts";
 import type { Gauge } from "./gauge.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { FindTerms } from "./probes.ts";
@@ -83,6 +84,8 @@ export interface Listing {
   readonly feed: Hex | null;
   /** The fall that makes a new loan at the highest LTV liquidatable. */
   readonly bufferBps?: number | undefined;
+  /** Without it, no drain of the asset is seen. */
+  readonly cash?: Cash | undefined;
   /** For an asset that cannot say what it is called. */
   readonly symbol?: string | undefined;
   /** Where collateral is held as shares of a market, which a plain transfer to that market inflates. */

@@ -60,7 +60,7 @@ export class Alerts {
     this.outbox = new Outbox(deps);
     this.#gaps = new OpenGaps(deps.store);
     const open = this.outbox.open.map(({ fields }) => fields).filter(({ check }) => check === undefined);
-    this.#inherited = new Set(open.filter(({ rule }) => rule !== undefined));
+    this.#inherited = new Set(open.filter(({ rule, asset }) => rule !== undefined && asset !== undefined));
     this.#blind = new Set(open.filter(({ rule }) => rule === undefined).map(subjectKeyOf));
   }
 

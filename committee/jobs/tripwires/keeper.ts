@@ -8,6 +8,7 @@ import { Alerts } from "./alerts.ts";
 import { Job } from "../../lib/job.ts";
 import { UnknownPoolError } from "./listings.ts";
 import type { Outbox } from "../../alerts/outbox.ts";
+import { OutflowAlerts } from "./outflow/alerts.ts";
 import { marketsOf, planOf, poolsOf } from "./plans.ts";
 import type { TripwireConfig } from "./plans.ts";
 import { GAP_RULES } from "./rules.ts";
@@ -29,6 +30,8 @@ const BLIND_SECONDS = 300;
 interface Post {
   readonly looking: Job;
   readonly surveying: Job;
+  /** Apart from the looks, because it may search for transactions. */
+  readonly weighingOutflow: Job;
   watcher: Watcher | null;
   surveyedAt: bigint;
   head: Block | null;
@@ -50,6 +53,7 @@ export class TripwireKeeper {
   readonly #stop = new AbortController();
   readonly #posts = new Map<Hex, Post>();
   readonly #alerts: Alerts;
+  readonly #outflows: OutflowAlerts | null;
   readonly #actor: Actor | null;
   readonly #started = Promise.withResolvers<undefined>();
   #head: Block | null = null;
@@ -59,6 +63,9 @@ export class TripwireKeeper {
     this.#deps = { ...deps, signal };
     this.#config = config;
     this.#alerts = new Alerts(this.#deps);
+    const { mode, ...limits } = config.tripwires.outflow ?? {};
+    this.#outflows =
+      mode === "off" ? null : new OutflowAlerts({ ...this.#deps, outbox: this.outbox }, limits);
     this.#actor =
       openActor?.({
         store: this.#deps.store,
@@ -101,6 +108,7 @@ export class TripwireKeeper {
       ),
       alerts: this.#alerts.all,
       ...(uncheckedPools.length > 0 && { uncheckedPools }),
+      ...(this.#outflows && { outflows: this.#outflows.state }),
     };
   }
 
@@ -132,8 +140,10 @@ export class TripwireKeeper {
 
   async close(): Promise<void> {
     this.#stop.abort();
-    for (const { looking, surveying } of this.#posts.values())
-      await Promise.all([looking.done, surveying.done]);
+    for (const post of this.#posts.values()) {
+      await Promise.all([post.looking.done, post.surveying.done]);
+      await post.weighingOutflow.done;
+    }
     await this.#actor?.close();
   }
 
@@ -212,6 +222,9 @@ export class TripwireKeeper {
         if (this.uncheckedPools.length === 0 && !signal.aborted) this.#started.resolve(undefined);
       }),
       surveying: new Job(async () => post.watcher?.refresh(this.#head as Block).catch(onUnsurveyed)),
+      weighingOutflow: new Job(async () =>
+        this.#outflows?.follow(post.watcher as Watcher, this.#markets()).catch(onBlind),
+      ),
       watcher: null,
       surveyedAt: 0n,
       head: null,
@@ -254,6 +267,7 @@ export class TripwireKeeper {
     metrics.count("breakwater_tripwire_looks_total", { outcome: "done" });
     metrics.set("breakwater_tripwire_block", Number(head.number), { pool });
     this.#actor?.act(pool, findings, head);
+    post.weighingOutflow.ask();
   }
 
   /** An asset that nobody named an independent source for is blind by choice: that is shown, and not sent. */

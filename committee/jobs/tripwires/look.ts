@@ -17,6 +17,7 @@ export interface Figures {
   readonly supply: number;
   readonly backing: { readonly value: number; readonly age: number };
   readonly escrow: number;
+  readonly cash: number;
   readonly rate: number;
   readonly supplied: number;
 }
@@ -90,6 +91,7 @@ function readOwn(watched: Watched, answers: Answers, now: number): Figures {
     supply: valueOf(watched.supply),
     backing: { value: valueOf(backing), age: ageOf(backing) },
     escrow: valueOf(watched.escrow),
+    cash: valueOf(watched.cash),
     rate: valueOf(watched.shares?.rate),
     supplied: valueOf(watched.shares?.supplied),
   };

@@ -36,7 +36,7 @@ export function readingsOf(
     new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)])),
   );
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
-    const { price, supply, escrow, backing, rate, supplied } = figures.get(asset) as Figures;
+    const { price, supply, escrow, backing, cash, rate, supplied } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);
     const amounts = Object.entries({
       price,
@@ -44,6 +44,7 @@ export function readingsOf(
       supply,
       escrow,
       backing: isFresh ? backing.value : NaN,
+      cash,
       rate,
       supplied,
     });

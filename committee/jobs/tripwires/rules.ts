@@ -23,6 +23,8 @@ export interface Reading {
   readonly backing?: number;
   /** What a bridge holds of the token for its copies on other chains, in the same unit. */
   readonly escrow?: number;
+  /** What the pool holds of the token and has not lent, in the same unit. */
+  readonly cash?: number;
   /** Where the pool holds collateral as shares: the tokens for one share, and for all of them. */
   readonly rate?: number;
   readonly supplied?: number;

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { alertsSchema } from "../../alerts/settings.ts";
 import { address, hex, integer } from "../../lib/schema.ts";
+import { OUTFLOW_LIMITS } from "./outflow/rule.ts";
 import { RULE_NAMES, THRESHOLDS } from "./rules.ts";
 import type { Thresholds } from "./rules.ts";
 
@@ -50,10 +51,26 @@ const tuning = {
   thresholds: thresholdsSchema.default({}),
 };
 
+/** It has no mode `act`, because a large withdrawal by its owner looks like a drain. */
+const outflowSchema = z
+  .strictObject({
+    mode: z.enum(["off", "alert"], { error: "must be off or alert: this rule never acts" }).default("alert"),
+    windowSeconds: integer(60, 21_600, "seconds").default(OUTFLOW_LIMITS.windowSeconds),
+    multiple: z.number().min(1).max(100).default(OUTFLOW_LIMITS.multiple),
+    leastBps: integer(1, 10_000, "bps").default(OUTFLOW_LIMITS.leastBps),
+    mostBps: integer(1, 10_000, "bps").default(OUTFLOW_LIMITS.mostBps),
+    minAmountUsd: integer(1, 1e12, "dollars").default(OUTFLOW_LIMITS.minAmountUsd),
+  })
+  .refine(({ leastBps, mostBps }) => leastBps <= mostBps, {
+    path: ["leastBps"],
+    error: "must not exceed mostBps",
+  });
+
 /** The section `tripwires` of node.json. */
 export const tripwiresSchema = z.strictObject({
   ...tuning,
   assets: z.record(address, sourcesSchema.extend(tuning)).default({}),
+  outflow: outflowSchema.optional(),
   ...alertsSchema.partial().shape,
   stageMs: integer(0, 600_000, "milliseconds").default(3_000),
 });

@@ -36,7 +36,7 @@ const SALE_SHARE = 0.1;
 export const saleUsdOf = ({ minDepthOf }: Plan, asset: Hex): number => SALE_SHARE * minDepthOf(asset);
 
 /** How one asset is read. Prices are in USD, amounts in whole tokens. */
-export interface Watched extends Pick<Listing, "shares"> {
+export interface Watched extends Pick<Listing, "shares" | "cash"> {
   readonly asset: Hex;
   /** Its symbol where that is a plain word, else its address. */
   readonly name: string;
@@ -124,7 +124,16 @@ export async function withSources(survey: Survey, plan: Plan, asset: Hex, at: Pi
   return { ...survey, plan, assets, sequencer: undefined, requests: [[...new Set(calls)]] };
 }
 
-const callsOf = ({ feeds, reference, quotes, supply, backing, escrow, shares }: Watched): readonly Call[] =>
+const callsOf = ({
+  feeds,
+  reference,
+  quotes,
+  supply,
+  backing,
+  escrow,
+  shares,
+  cash,
+}: Watched): readonly Call[] =>
   [
     ...feeds,
     reference,
@@ -132,6 +141,7 @@ const callsOf = ({ feeds, reference, quotes, supply, backing, escrow, shares }: 
     supply,
     backing,
     escrow,
+    cash,
     shares?.rate,
     shares?.supplied,
   ].flatMap((gauge) => gauge?.calls ?? []);

@@ -12,6 +12,29 @@ export interface TripwiresState {
   readonly alerts: readonly AlertState[];
   /** The pools that have had no successful look yet, if any. There, the lack of an alert says nothing. */
   readonly uncheckedPools?: readonly Hex[];
+  /** Of each pool that has had a look. Absent where the rule `outflow` is off. */
+  readonly outflows?: readonly OutflowState[];
+}
+
+export interface OutflowState {
+  readonly pool: Hex;
+  /** The net outflow at which the rule trips now. Null where the pool's cash cannot be read, so that no drain would be seen. */
+  readonly limitUsd: number | null;
+  readonly alert: OutflowAlert | null;
+}
+
+export interface OutflowAlert extends Pick<AlertState, "block" | "time" | "sentence" | "outcome"> {
+  /** What left all reserves, less what came in. */
+  readonly usd: number;
+  /** Those that lost cash, the largest loss first. */
+  readonly reserves: readonly {
+    readonly asset: Hex;
+    readonly name: string;
+    readonly tokens: number;
+    readonly usd: number;
+  }[];
+  /** Those that took most. Null where the endpoint did not list them. */
+  readonly transactions: readonly { readonly hash: string; readonly usd: number }[] | null;
 }
 
 export interface WatchedState {

@@ -163,6 +163,11 @@ export class Watcher {
     );
   }
 
+  /** All that it has kept, oldest first. */
+  get readings(): readonly Kept[] {
+    return this.#history.kept;
+  }
+
   /** What this node read of an asset at a block, if it has kept that. */
   recalled(asset: Hex, hash: Hex): Seen | undefined {
     return this.#history.kept.find(({ block }) => block.hash === hash)?.readings.get(asset);
@@ -230,6 +235,8 @@ export class Watcher {
         last?.isSettling === true && "The sequencer is down or has just come back, so prices are not judged.",
         seen?.price === undefined && "The pool has no price for it.",
         isUnread(watched.shares, seen?.rate) && "Its market's exchange rate cannot be read.",
+        isUnread(watched.cash, seen?.cash) &&
+          "The pool's cash in it cannot be read, so its outflow is not seen.",
         isUnread(supply, seen?.supply) && "Its supply cannot be read.",
         (isUnread(backing, seen?.backing) || isUnread(escrow, seen?.escrow)) &&
           "Its backing is stale or cannot be read.",

@@ -11,7 +11,7 @@ const figure = (value: number): string =>
     value >= 1_000 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 4 },
   );
 
-const span = (seconds: number): string =>
+export const span = (seconds: number): string =>
   seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
 
 /** The evidence of a trip in a sentence. */

@@ -2,7 +2,8 @@ import { mapView } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView } from "../../chain/views.ts";
-import { addressAt, answerAt, gaugeOf } from "../gauge.ts";
+import { cashAt } from "../cash.ts";
+import { addressAt, answerAt, gaugeOf, unitOf } from "../gauge.ts";
 import { AAVE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
@@ -51,9 +52,11 @@ async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {
   if (oracle === null) return null;
   const prices = priceOracleAbi.at(oracle);
   const assets = reserves.map(async (asset): Promise<Listing> => {
-    const [feed, packed] = await Promise.all([
+    const [feed, packed, reserve, unit] = await Promise.all([
       addressAt(prices.getSourceOfAsset(asset), at),
       answerAt(pool.getConfiguration(asset), at),
+      answerAt(pool.getReserveData(asset), at),
+      unitOf(asset, at),
     ]);
     const { ltv, threshold } = decodeConfiguration(packed ?? 0n);
     return {
@@ -61,6 +64,7 @@ async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {
       feed,
       price: gaugeOf(prices.getAssetPrice(asset), 1e8),
       bufferBps: bufferOf(ltv, threshold),
+      cash: reserve === null ? undefined : cashAt(asset, reserve.aToken, unit),
     };
   });
   return {

@@ -2,7 +2,8 @@ import { mapView } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalViews, readView } from "../../chain/views.ts";
-import { addressAt, answerAt, gaugeOf } from "../gauge.ts";
+import { cashAt } from "../cash.ts";
+import { addressAt, answerAt, gaugeOf, unitOf } from "../gauge.ts";
 import { FREE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
@@ -46,21 +47,22 @@ async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
     answerAt(market.numAssets(), at),
   ]);
   if (lent === null || lentFeed === null || count === null) return null;
-  const listing = (asset: Hex, feed: Hex): Listing => ({
+  const listing = async (asset: Hex, feed: Hex): Promise<Listing> => ({
     asset,
     feed,
     price: gaugeOf(market.getPrice(feed), 1e8),
+    cash: cashAt(asset, pool, await unitOf(asset, at)),
   });
   const collaterals = Array.from({ length: Number(count) }, async (_, place) => {
     const { asset, priceFeed, borrowFactor, liquidateFactor } = await readView(
       market.getAssetInfo(place),
       at,
     );
-    return { ...listing(asset, priceFeed), bufferBps: bufferOf(borrowFactor, liquidateFactor) };
+    return { ...(await listing(asset, priceFeed)), bufferBps: bufferOf(borrowFactor, liquidateFactor) };
   });
   return {
     lent,
-    assets: [listing(lent, lentFeed), ...(await Promise.all(collaterals))],
+    assets: await Promise.all([listing(lent, lentFeed), ...collaterals]),
     notBefore: Date.UTC(2022, 6) / 1_000,
     liftOf: () => [`pause(false, false, false, false, false) on the market ${pool}`],
   };

@@ -22,6 +22,8 @@ export const comptrollerAbi = new Abi([
 /** A market, which is also the token of its shares: a cToken. */
 export const marketAbi = new Abi([
   "event Borrow(address borrower, uint256 amount, uint256 accountBorrows, uint256 totalBorrows)",
+  "event Mint(address minter, uint256 amount, uint256 shares)",
+  "event Redeem(address redeemer, uint256 amount, uint256 shares)",
   "event RepayBorrow(address payer, address borrower, uint256 amount, uint256 accountBorrows, uint256 totalBorrows)",
   "event Transfer(address indexed from, address indexed to, uint256 shares)",
   "function accrueInterest()",

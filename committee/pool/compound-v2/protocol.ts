@@ -1,8 +1,11 @@
 import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { topicOf } from "../../chain/logs.ts";
 import { readOptionalViews } from "../../chain/views.ts";
 import type { View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { NATIVE } from "../../lib/token.ts";
+import { cashAt, numberIn, sumCash } from "../cash.ts";
+import type { Cash } from "../cash.ts";
 import { addressAt, gaugeOf, numberOf } from "../gauge.ts";
 import type { Answers, Gauge } from "../gauge.ts";
 import { askOracle, readPrice } from "../oracle-views.ts";
@@ -79,6 +82,7 @@ async function listAsset(
     symbol: main.symbol,
     feed: await findFeed(oracle, main, at),
     price: gaugeOf(oracleAbi.at(oracle).getUnderlyingPrice(main.address), 1e36 / unitOf(main)),
+    cash: sumCash(markets.map(gaugeCash)),
     shares: collateral.length === 0 ? undefined : gaugeShares(collateral),
   };
 }
@@ -99,6 +103,29 @@ async function readUsd(oracle: Hex, market: Market, at: PinnedReader): Promise<n
   const price = await askOracle(oracleAbi.at(oracle).getUnderlyingPrice(market.address), at);
 
   return (numberOf(price) * unitOf(market)) / 1e36 || NaN;
+}
+
+/** The events in which a native market moves its currency, with the amount's place and sign. Forks index the addresses before it. */
+const NATIVE_MOVES = [
+  ["Borrow", -3, 1],
+  ["Redeem", -2, 1],
+  ["Mint", -2, -1],
+  ["RepayBorrow", -3, -1],
+] as const;
+
+/** A chain's own currency has no event for a transfer, so the market's events stand in. */
+function gaugeCash(market: Market): Cash {
+  const { address, asset } = market;
+  const unit = unitOf(market);
+  if (asset !== NATIVE) return cashAt(asset, address, unit);
+
+  return {
+    ...gaugeOf(marketAbi.at(address).getCash(), unit),
+    moves: NATIVE_MOVES.map(([event, place, sign]) => ({
+      query: { address, topics: [topicOf(marketAbi, event)] },
+      outflowOf: (log) => (sign * numberIn(log, place)) / unit,
+    })),
+  };
 }
 
 /** Of several markets of one asset, the one that holds most. A gift that matters makes its market that one. */

@@ -2,6 +2,7 @@ import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/types"
 import { expect } from "chai";
 import { dataSlice, id, parseEther } from "ethers";
 import { network } from "hardhat";
+import { messageOf } from "../../../committee/lib/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { NATIVE } from "../../../committee/lib/token.ts";
@@ -237,7 +238,9 @@ describe("What a Compound v2 pool lists", () => {
     await usdc.borrow(await aBorrower(1), 100);
     await networkHelpers.setCode(await weth.shares.getFunction("implementation")(), REVERTS);
 
-    await expect(startNode()()).to.be.rejectedWith(
+    const refusal = await startNode()().then(() => "", messageOf);
+
+    expect(refusal).to.match(
       new RegExp(`${pool} looks like a fork of Compound v2, but 0x\\w+ does not answer balanceOf\\(\\)`),
     );
   });

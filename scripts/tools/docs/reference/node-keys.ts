@@ -96,6 +96,13 @@ export const NODE_KEYS: Keys = {
     meaning: "One of `json`, `slack`, `discord`, `telegram`, `pagerduty` and `alertmanager`.",
     fallback: "by the URL",
   },
+  "tripwires.outflow": "The rule that alerts when [money leaves a pool unusually fast](tripwires.md#drains).",
+  "tripwires.outflow.mode": "`off` or `alert`. The rule never acts.",
+  "tripwires.outflow.windowSeconds": "The longest time over which withdrawals add up.",
+  "tripwires.outflow.multiple": "The rule trips at this many times the pool's usual hourly flow.",
+  "tripwires.outflow.leastBps": "A smaller share of the pool's cash never trips the rule.",
+  "tripwires.outflow.mostBps": "A larger share of the pool's cash always trips the rule.",
+  "tripwires.outflow.minAmountUsd": "A smaller outflow never trips the rule.",
   "tripwires.webhook": "The same as `alerts.webhook`. Set only one of the two.",
   "tripwires.webhookForm": {
     meaning: "The form of `tripwires.webhook`, as in `alerts.webhookForm`.",
