@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.37;
+
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Rung} from "../interfaces/IPauseAdapter.sol";
+import {IComptroller} from "../interfaces/compound-v2/IComptroller.sol";
+import {CompoundV2Market} from "../libraries/adapters/CompoundV2Market.sol";
+import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
+
+/// @title CompoundV2PauseAdapter
+/// @notice Raises the ladder of one pool of Compound v2 or of a fork. Is the comptroller's pause guardian, obeys one guardian,
+/// keeps no state. The target is the comptroller. The asset is a market's token, or ERC-7528's address for the native market.
+///
+/// The rungs on Compound v2
+/// - BorrowOff stops borrowing in every market. Pausing the asset's own market would leave borrowing against it open.
+/// - LtvZero does not exist, because a lower collateral factor makes standing loans liquidatable.
+/// - Freeze also stops supplying the asset, in each market that has it. Repaying, withdrawing and liquidating go on.
+/// - Pause also stops transfers of shares and liquidations, in every market. Not always the safe side.
+/// No rung stops a borrower from withdrawing sound collateral while an overpriced one covers the debt.
+///
+/// The markets are read at every call. A market that is listed or reopened later therefore lowers `rungOf` to None, and the
+/// next raise closes it. A market that does not tell its asset blocks no raise, and is frozen with every asset.
+///
+/// The former pause guardian keeps its powers: it calls this contract as it called the comptroller.
+///
+/// Trusts: the comptroller to obey its own switches, and to lend nothing from a market that it has unlisted.
+contract CompoundV2PauseAdapter is GuardedPause {
+    /// @notice Only the former pause guardian may call the comptroller through this contract.
+    error OnlyFormerGuardian(address caller, address formerGuardian);
+    /// @notice The comptroller did not set a switch, whether it reverted or returned an error code. The whole raise fails.
+    /// @param market Zero for a switch of the whole pool.
+    /// @param answer What the setter returned or reverted with.
+    error PauseRefused(bytes4 setter, address market, bytes answer);
+
+    uint8 private constant SUPPORTED = uint8(
+        (1 << uint8(Rung.BorrowOff)) | (1 << uint8(Rung.Freeze)) | (1 << uint8(Rung.Pause))
+    );
+
+    /// @notice The pool's comptroller, at the address of its proxy.
+    IComptroller public immutable comptroller;
+    /// @notice Who was the pause guardian before; zero for nobody.
+    address public immutable formerGuardian;
+
+    constructor(IComptroller newComptroller, address newGuardian, address newFormerGuardian) GuardedPause(newGuardian) {
+        comptroller = newComptroller;
+        formerGuardian = newFormerGuardian;
+    }
+
+    /// @notice Passes any other call on to the comptroller. Only the former pause guardian.
+    fallback(bytes calldata data) external returns (bytes memory) {
+        if (msg.sender != formerGuardian) revert OnlyFormerGuardian(msg.sender, formerGuardian);
+
+        return Address.functionCall(address(comptroller), data);
+    }
+
+    function rungOf(address target, address asset) public view override returns (Rung) {
+        if (target != address(comptroller)) revert CompoundV2Market.AnotherComptroller(target, address(comptroller));
+        address[] memory markets = comptroller.getAllMarkets();
+        uint256 first = _findMarket(markets, asset, 0);
+        if (first == markets.length) revert CompoundV2Market.AssetNotListed(target, asset);
+
+        for (uint256 i = 0; i < markets.length; ++i) {
+            if (_isLending(markets[i])) return Rung.None;
+        }
+        for (uint256 i = first; i < markets.length; i = _findMarket(markets, asset, i + 1)) {
+            if (_isTakingDeposits(markets[i])) return Rung.BorrowOff;
+        }
+
+        return comptroller.transferGuardianPaused() && comptroller.seizeGuardianPaused() ? Rung.Pause : Rung.Freeze;
+    }
+
+    function _raise(address, address asset, Rung rung) internal override {
+        address[] memory markets = comptroller.getAllMarkets();
+
+        for (uint256 i = 0; i < markets.length; ++i) _stopLending(markets[i]);
+        if (rung == Rung.BorrowOff) return;
+
+        for (uint256 i = _findMarket(markets, asset, 0); i < markets.length; i = _findMarket(markets, asset, i + 1)) {
+            _stopDeposits(markets[i]);
+        }
+        if (rung == Rung.Freeze) return;
+
+        _stopEverywhere(IComptroller._setTransferPaused.selector, comptroller.transferGuardianPaused);
+        _stopEverywhere(IComptroller._setSeizePaused.selector, comptroller.seizeGuardianPaused);
+    }
+
+    function _supported() internal pure override returns (uint8) {
+        return SUPPORTED;
+    }
+
+    function _stopLending(address market) private {
+        if (!_isLending(market)) return;
+
+        bytes memory answer = _send(abi.encodeCall(IComptroller._setBorrowPaused, (market, true)));
+        if (_isLending(market)) revert PauseRefused(IComptroller._setBorrowPaused.selector, market, answer);
+    }
+
+    function _stopDeposits(address market) private {
+        if (!_isTakingDeposits(market)) return;
+
+        bytes memory answer = _send(abi.encodeCall(IComptroller._setMintPaused, (market, true)));
+        if (_isTakingDeposits(market)) revert PauseRefused(IComptroller._setMintPaused.selector, market, answer);
+    }
+
+    function _stopEverywhere(bytes4 setter, function() external view returns (bool) isPaused) private {
+        if (isPaused()) return;
+
+        bytes memory answer = _send(abi.encodeWithSelector(setter, true));
+        if (!isPaused()) revert PauseRefused(setter, address(0), answer);
+    }
+
+    /// @dev A refusal may revert or return a code, so only the state that is read afterwards tells.
+    function _send(bytes memory data) private returns (bytes memory answer) {
+        (, answer) = address(comptroller).call(data);
+    }
+
+    /// @dev An unlisted market is closed already, and the comptroller refuses to pause it.
+    function _isLending(address market) private view returns (bool) {
+        return !comptroller.borrowGuardianPaused(market) && comptroller.markets(market);
+    }
+
+    function _isTakingDeposits(address market) private view returns (bool) {
+        return !comptroller.mintGuardianPaused(market) && comptroller.markets(market);
+    }
+
+    /// @dev The first market from index `from` on that has the asset, or may have it; the list's length where none does.
+    function _findMarket(address[] memory markets, address asset, uint256 from) private view returns (uint256 index) {
+        for (index = from; index < markets.length; ++index) {
+            address own = CompoundV2Market.assetOf(markets[index]);
+            if (own == asset || own == CompoundV2Market.UNKNOWN) break;
+        }
+    }
+}
