@@ -20,13 +20,19 @@ import type { SeatlessSetup } from "./setup-arguments.ts";
 
 const TIMEOUT_MS = 10_000;
 
+/** The keys under which a file of parameters names a pool that is not Aave's. Each reads as the pool's address. */
+const POOL_KEYS = {
+  comet: z.object({ market: address }).transform(({ market }) => market),
+  compoundV2: z.object({ comptroller: address }).transform(({ comptroller }) => comptroller),
+  metaMorpho: z.object({ vault: address }).transform(({ vault }) => vault),
+  morphoVaultV2: z.object({ vault: address }).transform(({ vault }) => vault),
+};
+
 /** What `config` reads of a file of parameters. The rest is for a deployment, and may be unfinished. */
 const parametersSchema = z.object({
   chainId: chainIdSchema,
   addressesProvider: address.optional(),
-  comet: z.object({ market: address }).optional(),
-  metaMorpho: z.object({ vault: address }).optional(),
-  morphoVaultV2: z.object({ vault: address }).optional(),
+  ...z.object(POOL_KEYS).partial().shape,
   reserves: z
     .record(
       z.string(),
@@ -116,10 +122,7 @@ async function readSource({ deployment, parameters, pool, rpc }: SeatlessSetup):
 }
 
 function readParameters(file: string): Source {
-  const { chainId, addressesProvider, comet, metaMorpho, morphoVaultV2, reserves } = readForm(
-    file,
-    parametersSchema,
-  );
+  const { chainId, addressesProvider, reserves, ...named } = readForm(file, parametersSchema);
   const listed = Object.values(reserves);
   const assets = Object.fromEntries(
     listed.map(({ token, feed, depthUsd, pricedBy }) => [token, { feed, depthUsd, pricedBy }]),
@@ -132,10 +135,7 @@ function readParameters(file: string): Source {
   if (addressesProvider !== undefined)
     return { ...shared, pools: [], provider: { address: addressesProvider, assets } };
 
-  const pool =
-    comet?.market ??
-    (metaMorpho ?? morphoVaultV2)?.vault ??
-    refuse(`${file} names no market: give --pool in its place.`);
+  const pool = Object.values(named)[0] ?? refuse(`${file} names no market: give --pool in its place.`);
   return { ...shared, pools: [{ pool, assets }] };
 }
 

@@ -27,6 +27,9 @@ export const planOnMarket = async <A extends Adapters>(
   const core = createCore(plan, input, terms);
   // Each pool counts its losses on a feed of its own.
   const losses = (parameters.pool === undefined ? [] : (market.pools ?? [])).map((pool, i) => {
+    // The pool stands in for a feed, which no market of new bad debt is settled on.
+    if (market.writesNothingOff) return { pool, feed: pool };
+
     const { lossFeed = "PoolLossFeed" } = market;
     return { pool, feed: addressOf(plan.create(lossFeed, [pool], i === 0 ? lossFeed : `${lossFeed}${i}`)) };
   });
@@ -53,7 +56,7 @@ export const planOnMarket = async <A extends Adapters>(
   });
   const guarded = [...markets, ...forecasts.filter(({ guardian }) => guardian !== null)];
   const policies = [
-    ...policyBatches(core, guarded, pools),
+    ...policyBatches(core, guarded, pools, market.rehearsalGas),
     ...(caps?.batches ?? []),
     ...(deleverager?.batches ?? []),
   ];

@@ -87,6 +87,7 @@ export const policyBatches = (
   { steward, guardian }: CoreContracts,
   markets: readonly CollateralMarket[],
   pools: readonly PoolMarket[],
+  rehearsalGas = 0,
 ): readonly Batch[] =>
   markets.map((market) => {
     const losses = pools.filter(({ symbol }) => symbol === market.symbol);
@@ -95,6 +96,6 @@ export const policyBatches = (
       ...(ladder === null ? [] : [callOf(guardian, "setPolicy", [marketId, ladder])]),
     ]);
     const own = market.steward === null ? 1_550_000 : 3_900_000;
-    const gas = losses.length === 0 ? own : own + 1_850_000;
+    const gas = own + rehearsalGas + (losses.length === 0 ? 0 : 1_850_000 + rehearsalGas);
     return { title: `Set the policies of ${market.symbol}`, calls, gas };
   });

@@ -26,6 +26,7 @@ export interface ModelInput {
 
 /** What obeys the steward and the guardian; one contract may be both. */
 export interface Adapters {
+  /** At the zero address on a protocol that has no steward. */
   readonly collateralAdapter: BaseContract;
   readonly pauseAdapter: BaseContract;
   /** Gives them their roles in the protocol: policies are set behind it. */
@@ -44,6 +45,10 @@ export interface LendingMarket<A extends Adapters = Adapters> {
   readonly reader?: string;
   /** The contract that counts these losses, by its name: a `LossFeed`, made with the pool's address. Default Aave's. */
   readonly lossFeed?: string;
+  /** The protocol never writes bad debt off, so it gets no loss feed and no market of write-offs. */
+  readonly writesNothingOff?: true;
+  /** The gas that a guardian's policy takes beyond the usual, where that grows with the pool. */
+  readonly rehearsalGas?: number;
   /** Of a vault: the decimals of what it lends. Its caps count in that token, and no steward moves its ratios. */
   readonly capDecimals?: number;
   /** Plans to create the adapters. */

@@ -1,4 +1,4 @@
-import { computeAddress, formatUnits } from "ethers";
+import { computeAddress, formatUnits, ZeroAddress } from "ethers";
 import { DeployError, createSender, isLocal, readKey } from "./chain.ts";
 import type { hoursCommand, InputOf } from "./commands.ts";
 import { openDeployment } from "./open.ts";
@@ -45,14 +45,16 @@ export async function main(args: Arguments): Promise<void> {
 
 const show = async ({ plan, input, breakwater }: OpenDeployment): Promise<void> => {
   const adapter = plan.at("ICollateralAdapter", addressOf(breakwater.collateralAdapter));
+  const hasSteward = addressOf(adapter) !== ZeroAddress;
   for (const { symbol, marketId, asset, feed } of breakwater.markets) {
     const [, price] = await plan.at("ReplayFeed", feed).latestRoundData();
     const [{ score }] = await breakwater.oracle.score(marketId);
-    const { parameters } = await adapter.collateralState(input.protocol.target, asset);
+    const state = hasSteward ? await adapter.collateralState(input.protocol.target, asset) : null;
     const usd = Number(formatUnits(price, 8)).toFixed(2);
     const percent = (bps: bigint) => `${(Number(bps) / 100).toFixed(2)} %`;
+    const ltv = state === null ? "" : `   LTV ${percent(state.parameters.ltvBps)}`;
     process.stdout.write(
-      `  ${symbol.padEnd(8)}${usd.padStart(12)} USD   score ${percent(score).padStart(7)}   LTV ${percent(parameters.ltvBps)}\n`,
+      `  ${symbol.padEnd(8)}${usd.padStart(12)} USD   score ${percent(score).padStart(7)}${ltv}\n`,
     );
   }
 };

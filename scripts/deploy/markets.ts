@@ -129,7 +129,7 @@ export const collateralMarkets = (
 
 /**
  * A pool's markets: its write-offs, which `feed` counts; the new bad debt of each collateral, which the guardian follows; and
- * that of all collateral.
+ * that of all collateral. A protocol that writes nothing off has no steward either, so each guarded collateral counts there.
  */
 export const poolMarkets = (
   input: Scored,
@@ -142,7 +142,10 @@ export const poolMarkets = (
   const where = { adapter: addressOf(pauseAdapter), target: input.market.target };
   const all = terms.allCollateral === true ? [{ symbol: null, asset: ALL_COLLATERAL }] : [];
   const stewarded = collaterals.filter(({ steward }) => steward !== null);
-  return [{ symbol: null, asset: WRITE_OFFS }, ...stewarded, ...all].map(({ symbol, asset }) => ({
+  const own = input.market.writesNothingOff
+    ? collaterals
+    : [{ symbol: null, asset: WRITE_OFFS }, ...stewarded];
+  return [...own, ...all].map(({ symbol, asset }) => ({
     pool,
     symbol,
     steward: null,

@@ -9,6 +9,7 @@ import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
 import { sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
 import { cancellerSchema, findCancellerProblems } from "./canceller-parameters.ts";
+import { compoundV2Schema } from "./compound-v2-pool.ts";
 import type { MarketInput, ModelInput } from "./core.ts";
 import { governanceProblems, governanceSchema } from "./governance-parameters.ts";
 import { ownProtocolSchema } from "./own-protocol.ts";
@@ -53,13 +54,14 @@ const reserveSchema = z.strictObject({
 
 const { committee, timelock } = parametersSchema.shape;
 
-/** A file names its market by one of these. */
+/** A file names its market by one of these. A new protocol is a row here, and a line in protocols.ts. */
 const markets = {
   /** Aave's PoolAddressesProvider. */
   addressesProvider: address.optional(),
   comet: z
     .strictObject({ market: address, configurator: address, proxyAdmin: address, pauseGuardian: address })
     .optional(),
+  compoundV2: compoundV2Schema.optional(),
   metaMorpho: z
     .strictObject({
       vault: address,
@@ -99,6 +101,28 @@ export const schema = z.strictObject({
 
 const vaultSchema = schema.extend({ steward: z.record(z.string(), vaultStewardSchema) });
 
+const NO_STEWARD =
+  'on Compound v2 a lower collateral factor makes standing loans liquidatable, so "steward" must stay empty';
+
+/** The protocols whose steward takes other policies than Aave's. */
+const SCHEMAS: Readonly<Record<string, z.ZodType<z.infer<typeof schema>>>> = {
+  compoundV2: schema.extend({ steward: z.record(z.string(), z.never({ error: NO_STEWARD })) }),
+  metaMorpho: vaultSchema,
+  morphoVaultV2: vaultSchema,
+};
+
+type MarketKey = keyof typeof markets;
+
+/** Separates the keys that name a market from all others. */
+function splitOffMarkets(read: z.infer<typeof schema>) {
+  const entries = Object.entries(read);
+
+  return {
+    named: Object.fromEntries(entries.filter(([key]) => key in markets)) as Pick<typeof read, MarketKey>,
+    others: Object.fromEntries(entries.filter(([key]) => !(key in markets))) as Omit<typeof read, MarketKey>,
+  };
+}
+
 /** The schema for the market that the file names. */
 function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>> {
   if (typeof json !== "object" || json === null || !("reserves" in json)) return schema;
@@ -106,7 +130,7 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
   if (market === undefined) {
     throw new ParametersError(
       `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
-        'or "comet", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
+        'or "comet", "compoundV2", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
         "On another protocol, take the file that deployOnMarket writes.",
     );
   }
@@ -119,7 +143,7 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
   const ofAave = ["deleverager", "lent"].find((key) => key in json);
   if (ofAave !== undefined && market !== "addressesProvider")
     throw new ParametersError(`${file} has "${ofAave}", which works on Aave v3 only: remove it.`);
-  return market === "metaMorpho" || market === "morphoVaultV2" ? vaultSchema : schema;
+  return SCHEMAS[market] ?? schema;
 }
 
 /** What a reviewed file decides. */
@@ -129,19 +153,8 @@ export type NetworkParameters = ReturnType<typeof readNetworkParameters>;
 export const readNetworkParameters = (file: string) => {
   const source = readJsonFile(file);
   const read = parseMarketParameters(schemaOf(file, source.json), file, source.json, source);
-  const {
-    chainId,
-    addressesProvider,
-    comet,
-    metaMorpho,
-    morphoVaultV2,
-    ownProtocol,
-    brake,
-    governance,
-    canceller,
-    scoreCondition,
-    ...parameters
-  } = read;
+  const { named, others } = splitOffMarkets(read);
+  const { chainId, brake, governance, canceller, scoreCondition, ...parameters } = others;
   if (governance !== undefined && canceller !== undefined) {
     throw new ParametersError(
       `${file} has both "governance" and "canceller": keep "canceller" if the DAO has a governor, and "governance" to give it one.`,
@@ -182,11 +195,7 @@ export const readNetworkParameters = (file: string) => {
     /** The file's name without its ending: the deployment's name. */
     name: basename(file, ".json"),
     chainId,
-    addressesProvider,
-    comet,
-    metaMorpho,
-    morphoVaultV2,
-    ownProtocol,
+    ...named,
     governance,
     canceller,
     scoreCondition: scoreCondition || canceller !== undefined,

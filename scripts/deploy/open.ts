@@ -40,7 +40,7 @@ export const openDeployment = async (file: string, url: string, payer: string | 
   }
   const deployer = getAddress(given);
   const reader = new Plan(chain.provider, name);
-  const protocol = await openProtocol(reader, reviewed, deployer);
+  const protocol = await openProtocol(reader, reviewed, deployer, chain.rpc);
   const governed = reviewed.governance && (await openGovernance(reader, reviewed.governance, reviewed));
   const planGovernor = governed?.planGovernor;
   const standing = await Promise.all(

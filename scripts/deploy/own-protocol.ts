@@ -28,6 +28,7 @@ export const ownProtocolSchema = z.strictObject({
   pools: z.array(address),
   reader: z.string().optional(),
   lossFeed: z.string().optional(),
+  writesNothingOff: z.literal(true).optional(),
   capDecimals: integer(0, 36, "decimals").optional(),
   addressesProvider: address.optional(),
 });
@@ -72,7 +73,17 @@ function decodeArguments({ artifact, code }: PlannedContract): unknown[] {
 
 /** The section `ownProtocol` for a market whose deployment has been planned. */
 export function describeMarket(
-  { target, tokens, feeds, pools = [], reader, lossFeed, capDecimals, addressesProvider }: LendingMarket,
+  {
+    target,
+    tokens,
+    feeds,
+    pools = [],
+    reader,
+    lossFeed,
+    writesNothingOff,
+    capDecimals,
+    addressesProvider,
+  }: LendingMarket,
   created: readonly PlannedContract[],
   adapters: Readonly<
     Record<"collateralAdapter" | "pauseAdapter", BaseContract> & { capAdapter: BaseContract | undefined }
@@ -96,6 +107,7 @@ export function describeMarket(
     pools,
     reader,
     lossFeed,
+    writesNothingOff,
     capDecimals,
     addressesProvider,
   };
@@ -116,6 +128,7 @@ export function onOwnProtocol(
     pools,
     ...(own.reader !== undefined && { reader: own.reader }),
     ...(lossFeed !== undefined && { lossFeed }),
+    ...(own.writesNothingOff && { writesNothingOff: true }),
     ...(capDecimals !== undefined && { capDecimals }),
     ...(addressesProvider !== undefined && { addressesProvider }),
   };

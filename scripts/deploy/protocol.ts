@@ -36,4 +36,6 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   readonly canChangeTerms?: (account: string) => Promise<boolean>;
   /** What the reviewers should know, a sentence each. None stops a deployment. */
   advice(): Promise<readonly string[]>;
+  /** The part of that advice which `check` repeats, because a later change of the protocol can bring it about. */
+  readonly listNotices?: () => Promise<readonly string[]>;
 }

@@ -1,21 +1,28 @@
 import { aaveMarketAt, onAave } from "./aave.ts";
 import { requireAaveVersion, sectionsIn } from "./aave-version.ts";
+import type { Chain } from "./chain.ts";
 import { onComet } from "./comet.ts";
+import { onCompoundV2 } from "./compound-v2.ts";
 import { onMetaMorpho, onVaultV2 } from "./morpho.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { onOwnProtocol } from "./own-protocol.ts";
 import type { Plan } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
 
-/** The protocol that the parameters name, as it stands on the chain that `reader` reads. */
+/**
+ * The protocol that the parameters name, as it stands on the chain that `reader` reads.
+ * @param rpc The same chain, for a protocol whose rules must be tried in a simulation.
+ */
 export async function openProtocol(
   reader: Plan,
   reviewed: NetworkParameters,
   deployer: string,
+  rpc?: Chain["rpc"],
 ): Promise<Protocol> {
   const { comet, metaMorpho, morphoVaultV2, ownProtocol, addressesProvider = "", parameters } = reviewed;
   if (ownProtocol !== undefined) return onOwnProtocol(reader, ownProtocol, reviewed, deployer);
   if (comet !== undefined) return onComet(reader, comet, reviewed);
+  if (reviewed.compoundV2 !== undefined) return onCompoundV2(reader, reviewed.compoundV2, reviewed, rpc);
   if (metaMorpho !== undefined) return onMetaMorpho(reader, metaMorpho, reviewed);
   if (morphoVaultV2 !== undefined) return onVaultV2(reader, morphoVaultV2.vault, reviewed);
 

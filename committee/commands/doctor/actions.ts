@@ -38,6 +38,8 @@ export const FIX_GAS = 250_000n;
 export const SETTLE_GAS = 1_400_000n;
 /** Compound v3 builds a market's whole implementation for each change. */
 const COMET_CHANGE_GAS = 7_000_000n;
+/** Compound v2 pauses each market by itself. This covers 50 of them. */
+const COMPOUND_V2_RAISE_GAS = 4_000_000n;
 
 const floorsAbi = new Abi([
   "function FREEZE_GAS() view returns (uint256)",
@@ -92,13 +94,16 @@ async function listStewardActions(seat: Seat, signal: AbortSignal): Promise<Sent
 }
 
 async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {
-  const { hooks, tripwires } = seat.config;
+  const { hooks, tripwires, pools } = seat.config;
+  const raiseGas = pools.some(({ protocol }) => protocol === "compoundV2")
+    ? COMPOUND_V2_RAISE_GAS
+    : RAISE_GAS;
   const guardian = findGuardian(seat.config);
-  const orders = hasActingRule(tripwires) ? [{ name: "an order to freeze", gas: RAISE_GAS }] : [];
+  const orders = hasActingRule(tripwires) ? [{ name: "an order to freeze", gas: raiseGas }] : [];
   if (guardian === undefined || (hooks === undefined && orders.length === 0)) return orders;
 
   const idleGas = hooks === undefined ? 0n : await estimateIdleCall("trigger", seat, signal);
-  const raise = { name: "the guardian's LTV of 0 or freeze", gas: findLargest([RAISE_GAS, idleGas]) };
+  const raise = { name: "the guardian's LTV of 0 or freeze", gas: findLargest([raiseGas, idleGas]) };
 
   const read = await readVaultGas(guardian, seat, signal).catch(() => null);
   const { freeze, withdrawal, revocation } = read ?? USUAL_VAULT_GAS;

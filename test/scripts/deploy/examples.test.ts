@@ -8,7 +8,7 @@ import { readNetworkParameters } from "../../../scripts/deploy/network-parameter
 
 const [DAO, ZERO] = [`0x${"9".repeat(40)}`, `0x${"0".repeat(40)}`];
 
-describe("The examples for Compound v3 and Morpho's vaults", () => {
+describe("The examples for Compound and Morpho's vaults", () => {
   const folder = mkdtempSync(join(tmpdir(), "examples-"));
   after(() => {
     rmSync(folder, { recursive: true });
@@ -39,6 +39,17 @@ describe("The examples for Compound v3 and Morpho's vaults", () => {
       expect([Object.keys(parameters.steward), notices]).to.deep.equal([["WETH"], []]);
     });
   }
+
+  it("compound-v2.json is within the contracts' bounds, and takes no steward's policy", () => {
+    const { parameters, members, notices } = read("compound-v2");
+    checkBounds(parameters, members, 3);
+    expect([Object.keys(parameters.guardian), notices]).to.deep.equal([["WETH", "ETH", "USDC"], []]);
+
+    const { steward } = read("compound").parameters;
+    expect(() => read("compound-v2", { steward })).to.throw(
+      /steward\.WETH .* a lower collateral factor makes standing loans liquidatable/,
+    );
+  });
 
   it("refuses a file with two markets, and one in which nobody decides", () => {
     expect(() => read("compound", { addressesProvider: DAO })).to.throw(

@@ -7,6 +7,15 @@ const PROTOCOL: Keys = {
   "comet.configurator": "The address of Compound's configurator.",
   "comet.proxyAdmin": "The address of Compound's proxy admin.",
   "comet.pauseGuardian": "The present pause guardian, which keeps its power through the adapter.",
+  "compoundV2.comptroller":
+    "For Compound v2 or a fork, the address of the comptroller's proxy (the Unitroller).",
+  "compoundV2.pauseGuardian":
+    "The present pause guardian, which keeps its power through the adapter. Write the zero address if there is none.",
+  "compoundV2.borrowCapGuardian":
+    "The present borrow cap guardian, which keeps its power through the adapter. It is needed if the pool has one and borrow caps trail.",
+  "compoundV2.supplyCapGuardian": "The same for supply caps.",
+  "compoundV2.markets":
+    "By symbol, the market whose caps trail. It is needed only for a token that has several markets.",
   "metaMorpho.vault": "For MetaMorpho, the address of the vault.",
   "metaMorpho.markets": "The id of each collateral's Blue market, by symbol.",
   "morphoVaultV2.vault": "For a Morpho Vault V2, the address of the vault.",
@@ -15,7 +24,8 @@ const PROTOCOL: Keys = {
 };
 
 const RESERVES: Keys = {
-  "reserves.SYMBOL.token": "The address of the token.",
+  "reserves.SYMBOL.token":
+    "The address of the token. On Compound v2, the chain's own currency is `0xEeeeeEeeeEeEeeEeEeEeeEEEeeeeEeeeeeeeEEeE`.",
   "reserves.SYMBOL.decimals": "The token's decimals.",
   "reserves.SYMBOL.feed":
     "An AggregatorV3 feed in USD, which a scored reserve needs. It may be the base feed that Aave's price adapter reads.",
@@ -154,7 +164,7 @@ export const DEPLOYMENT_SECTIONS: readonly Section[] = [
   {
     heading: "Protocol",
     introduction:
-      "A file names its lending pool with exactly one of `addressesProvider`, `comet`, `metaMorpho`, `morphoVaultV2` and `ownProtocol`.",
+      "A file names its lending pool with exactly one of `addressesProvider`, `comet`, `compoundV2`, `metaMorpho`, `morphoVaultV2` and `ownProtocol`.",
     keys: PROTOCOL,
   },
   {

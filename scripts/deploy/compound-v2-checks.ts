@@ -1,0 +1,119 @@
+// Compares a pool of Compound v2 with the parameters, and says what its reviewers should know.
+import { formatUnits } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
+import { DeployError } from "./chain.ts";
+import { chooseCappedMarket, describeListedMarket, listMarketsOf, NATIVE } from "./compound-v2-pool.ts";
+import type { Pool } from "./compound-v2-pool.ts";
+import { answerOf, checkDecimals, checkPrice } from "./listings.ts";
+import type { CollateralMarket } from "./markets.ts";
+import { guardiansIn } from "./parameters.ts";
+
+const ORACLE = new Abi(["function getUnderlyingPrice(address market) view returns (uint256)"]);
+
+const NATIVE_DECIMALS = 18;
+/** The size of a pool for which the tests show that a raise fits into the guardian's gas. */
+const TESTED_MARKETS = 50;
+
+/** Refuses wrong decimals, and a feed that is far from the pool's own price. */
+export async function checkMarkets(pool: Pool, markets: readonly CollateralMarket[]): Promise<void> {
+  const { reader, reviewed } = pool;
+  const { parameters, tokens, feeds } = reviewed;
+  const reserves = Object.entries(parameters.reserves);
+
+  for (const [symbol, { decimals }] of reserves)
+    if (tokens[symbol] === NATIVE && decimals !== NATIVE_DECIMALS)
+      throw new DeployError(`${symbol} is the chain's own currency: set reserves.${symbol}.decimals to 18.`);
+  const ofTokens = Object.fromEntries(reserves.filter(([symbol]) => tokens[symbol] !== NATIVE));
+  await checkDecimals(reader, { ...reviewed, parameters: { ...parameters, reserves: ofTokens } });
+
+  // A fork's oracle may count in dollars or in the chain's currency, so only the ratio of two prices is compared.
+  const priced = Object.keys(feeds).filter((symbol) =>
+    pool.markets.some(({ asset }) => asset === tokens[symbol]),
+  );
+  for (const market of markets) {
+    const other = priced.find((symbol) => symbol !== market.symbol) ?? market.symbol;
+    const ratio = (await readPrice(pool, market.symbol)) / (await readPrice(pool, other));
+    const decimals = parameters.reserves[other]?.decimals ?? 0;
+
+    await checkPrice(reader, market, { symbol: other, feed: feeds[other] ?? market.feed, decimals }, ratio);
+  }
+}
+
+/** Of a whole token, in the oracle's own unit. */
+async function readPrice(pool: Pool, symbol: string): Promise<number> {
+  const { reader, reviewed, comptroller, calls } = pool;
+  const [market] = listMarketsOf(pool, symbol);
+  const oracle = await comptroller.ask(calls.oracle());
+
+  const price = await answerOf(reader, ORACLE.at(oracle).getUnderlyingPrice(market));
+  if (price === null || price === 0n)
+    throw new DeployError(
+      `The pool's oracle ${oracle} has no price for ${symbol}: mend the oracle, or remove reserves.${symbol}.`,
+    );
+
+  return Number(price) * 10 ** (reviewed.parameters.reserves[symbol]?.decimals ?? 0);
+}
+
+export async function listAdvice(pool: Pool): Promise<readonly string[]> {
+  return [...describeRungs(pool), ...(await describeUncapped(pool)), ...(await describeLimitingCaps(pool))];
+}
+
+function describeRungs({ reviewed: { parameters }, markets }: Pool): readonly string[] {
+  if (guardiansIn(parameters).length === 0) return [];
+
+  const limits =
+    "Every rung stops borrowing in all markets. None stops a borrower from withdrawing sound collateral " +
+    "while an overpriced one covers the debt.";
+  const size =
+    `This pool has ${markets.length} markets, and a freeze is tested with ${TESTED_MARKETS}: ` +
+    "try on a fork of the chain whether it fits into the guardian's gas.";
+
+  return markets.length > TESTED_MARKETS ? [limits, size] : [limits];
+}
+
+/** Names each market that lends without a trailing borrow cap. */
+export async function describeUncapped(pool: Pool): Promise<readonly string[]> {
+  const { reader, reviewed, calls } = pool;
+  const capped = Object.entries(reviewed.parameters.caps ?? {})
+    .filter(([, { borrow }]) => borrow !== null)
+    .map(([symbol]) => chooseCappedMarket(pool, symbol));
+
+  const open: string[] = [];
+  for (const { address } of pool.markets) {
+    if (capped.includes(address) || (await answerOf(reader, calls.borrowGuardianPaused(address)))) continue;
+    open.push(await describeListedMarket(reader, address));
+  }
+  if (open.length === 0) return [];
+
+  return [
+    `These markets lend without a trailing borrow cap, so no headroom limits what one transaction takes from them: ` +
+      `${open.join(", ")}. Give each a "borrow" rule in "caps", or pause its borrowing.`,
+  ];
+}
+
+/** A cap that the first policy finds is a limit (T3). Once an adapter holds the role, a low cap is its own. */
+async function describeLimitingCaps(pool: Pool): Promise<readonly string[]> {
+  const { reviewed, addresses, comptroller, calls } = pool;
+  const sentences: string[] = [];
+
+  for (const [symbol, rules] of Object.entries(reviewed.parameters.caps ?? {})) {
+    for (const side of ["supply", "borrow"] as const) {
+      const rule = rules[side];
+      if (rule === null) continue;
+
+      const holder = BigInt(await comptroller.ask(calls[`${side}CapGuardian`]()));
+      if (holder !== BigInt(addresses[`${side}CapGuardian`] ?? 0)) continue;
+
+      const cap = await comptroller.ask(calls[`${side}Caps`](chooseCappedMarket(pool, symbol)));
+      const tokens = Number(formatUnits(cap, reviewed.parameters.reserves[symbol]?.decimals));
+      if (cap === 0n || tokens >= rule.ceilingTokens) continue;
+
+      sentences.push(
+        `The ${side} cap of ${symbol} is ${tokens.toLocaleString("en")}, below its ceiling. ` +
+          "It will not trail above that until an admin of the pool writes a higher one.",
+      );
+    }
+  }
+
+  return sentences;
+}
