@@ -24,18 +24,20 @@ async function openChecked(file: string, url: string, from: string | undefined) 
     findDifferences: () => checkDeployment(subject),
     notices: deployment.notices,
     gateNotices: await deployment.listGateNotices(),
-    protocolNotices: (await input.protocol.listNotices?.()) ?? [],
+    protocolNotices: await input.protocol.listNotices?.(),
     unscored: horizonProblem(input.parameters),
   };
 }
 
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main({ parameters, rpc, from, watch }: InputOf<typeof checkCommand>): Promise<void> {
-  const { findDifferences, notices, gateNotices, protocolNotices, unscored } = await openChecked(
-    parameters,
-    rpc,
-    from,
-  );
+  const {
+    findDifferences,
+    notices,
+    gateNotices,
+    protocolNotices = [],
+    unscored,
+  } = await openChecked(parameters, rpc, from);
   const write = (line: string): void => {
     process.stdout.write(`${line}\n`);
   };

@@ -3,7 +3,7 @@ import { getAddress, ZeroAddress } from "ethers";
 import { z } from "zod";
 import { Abi } from "../../committee/lib/calls.ts";
 import { address as anyAddress } from "../../committee/lib/schema.ts";
-import { tokenAbi } from "../../committee/lib/token.ts";
+import { NATIVE as LOWER_CASE_NATIVE, tokenAbi } from "../../committee/lib/token.ts";
 import { answerOf, named } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
 import { ParametersError } from "./parameters.ts";
@@ -45,8 +45,8 @@ export const MARKET = new Abi([
   "function underlying() view returns (address)",
 ]);
 
-/** ERC-7528's address for a chain's own currency. */
-export const NATIVE = "0xEeeeeEeeeEeEeeEeEeEeeEEEeeeeEeeeeeeeEEeE";
+/** The chain's own currency, with its checksum, as the parameters have addresses. */
+export const NATIVE = getAddress(LOWER_CASE_NATIVE);
 
 const address = anyAddress.transform(getAddress);
 

@@ -24,8 +24,9 @@ interface Sample {
 /** Refuses supply caps unless a market's supply in tokens must stay below them, and 0 means unlimited. */
 export async function requireKnownSupplyCaps(pool: Pool, rpc: Chain["rpc"]): Promise<void> {
   const signal = new AbortController().signal;
-  const at = { reader: rpc, blockHash: (await rpc.head(signal)).hash, signal };
-  const { market, supplied } = await findSample(pool, at);
+  const head = await rpc.head(signal);
+  const at = { reader: rpc, blockHash: head.hash, signal };
+  const { market, supplied } = await findSample(pool, head.number);
 
   for (const [cap, isExpected, rule] of [
     [supplied + DEPOSIT + 1n, true, "count cash plus debt minus reserves"],
@@ -41,11 +42,9 @@ export async function requireKnownSupplyCaps(pool: Pool, rpc: Chain["rpc"]): Pro
 }
 
 /** A market in which shares and tokens can be told apart. */
-async function findSample({ reader, markets }: Pool, { blockHash }: SimulatingReader): Promise<Sample> {
+async function findSample({ reader, markets }: Pool, blockTag: bigint): Promise<Sample> {
   const read = async (view: View<bigint>): Promise<bigint | null> =>
-    view.decode(
-      await orNull(reader.provider.call({ to: view.target, data: view.data, blockTag: blockHash })),
-    );
+    view.decode(await orNull(reader.provider.call({ to: view.target, data: view.data, blockTag })));
 
   for (const { address: market } of markets) {
     const ask = MARKET.at(market);

@@ -128,7 +128,7 @@ export function onOwnProtocol(
     pools,
     ...(own.reader !== undefined && { reader: own.reader }),
     ...(lossFeed !== undefined && { lossFeed }),
-    ...(own.writesNothingOff && { writesNothingOff: true }),
+    ...(own.writesNothingOff && { writesNothingOff: own.writesNothingOff }),
     ...(capDecimals !== undefined && { capDecimals }),
     ...(addressesProvider !== undefined && { addressesProvider }),
   };

@@ -89,12 +89,16 @@ describe("npx breakwater deploy on Compound v2", function () {
     const { pools, hooks } = await example.configure();
     await example.run("config", "--parameters", FILE, "--out", "seatless.json");
     const seatless = example.read("seatless.json") as { pools: typeof pools };
+    const record = example.read("deployments/trial/deployment.json") as { pools: [{ markets: object }] };
 
     for (const listed of [pools, seatless.pools])
       expect(listed.map(({ pool: address, protocol }) => [address, protocol])).to.deep.equal(expected);
-    expect(Object.keys(pools[0]!.markets)).to.have.members(
-      [weth.asset, usdc.asset, bnb.asset, ALL_COLLATERAL].map((asset) => asset.toLowerCase()),
-    );
+    expect(Object.keys(record.pools[0].markets)).to.have.members([
+      weth.asset,
+      usdc.asset,
+      bnb.asset,
+      ALL_COLLATERAL,
+    ]);
     expect(hooks?.caps).to.equal(example.addressOf("TrailingCaps").toLowerCase());
   });
 

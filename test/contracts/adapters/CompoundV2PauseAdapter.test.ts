@@ -70,7 +70,7 @@ describe("CompoundV2PauseAdapter", () => {
       const { weth, wbtc, borrower, raise } = await load();
       const withdraw = () => sendChecked(weth.shares, borrower, "redeemUnderlying", weth.units(10));
       await wbtc.supply(borrower, 0.2);
-      await expect(withdraw()).to.be.rejectedWith("error code");
+      expect(await withdraw().catch(String)).to.contain("error code");
 
       await wbtc.setPrice(120_000);
       await raise(rung, wbtc.asset);

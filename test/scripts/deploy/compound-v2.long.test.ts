@@ -97,7 +97,7 @@ describe("onCompoundV2", () => {
     it(`names what Venus's generation "${generation}" lacks for a policy`, async () => {
       const pool = await deployCompoundV2(connection, { generation });
 
-      await expect(openOn(pool, policies)).to.be.rejectedWith(missing);
+      expect(await openOn(pool, policies).catch(String)).to.contain(missing);
     });
 
   it("refuses a rung that does not exist, a token without a market, and bonds in the chain's own currency", async () => {
@@ -105,16 +105,20 @@ describe("onCompoundV2", () => {
     const ltvZero = { enterBps: 75_00, exitBps: 57_00, dwell: 3, minContributors: 3 };
     const shares = { token: pool.markets[0]!.address, decimals: 18 };
 
-    await expect(
-      openOn(pool, { guardian: { WETH: { ...LADDER, rungs: { ...LADDER.rungs, ltvZero } } } }),
-    ).to.be.rejectedWith("guardian.WETH.rungs.ltvZero is not possible on Compound v2");
-    await expect(openOn(pool, { guardian: { WETH: LADDER } }, { WETH: shares })).to.be.rejectedWith(
+    expect(
+      await openOn(pool, { guardian: { WETH: { ...LADDER, rungs: { ...LADDER.rungs, ltvZero } } } }).catch(
+        String,
+      ),
+    ).to.contain("guardian.WETH.rungs.ltvZero is not possible on Compound v2");
+    expect(await openOn(pool, { guardian: { WETH: LADDER } }, { WETH: shares }).catch(String)).to.contain(
       "This pool lists no market of WETH",
     );
-    await expect(openOn(pool, { bonds: { ...bonds, token: "BNB" } })).to.be.rejectedWith(
+    expect(await openOn(pool, { bonds: { ...bonds, token: "BNB" } }).catch(String)).to.contain(
       "bonds.token names the chain's own currency",
     );
-    await expect(open({ comptroller: shares.token }, {}, {})).to.be.rejectedWith("lacks getAllMarkets()");
+    expect(await open({ comptroller: shares.token }, {}, {}).catch(String)).to.contain(
+      "lacks getAllMarkets()",
+    );
   });
 
   it("refuses another asset's feed, and wrong decimals of the chain's own currency", async () => {
@@ -133,10 +137,10 @@ describe("onCompoundV2", () => {
     };
 
     await check({});
-    await expect(check({ BNB: { ...BNB!, feed: WBTC!.feed! } })).to.be.rejectedWith(
+    expect(await check({ BNB: { ...BNB!, feed: WBTC!.feed! } }).catch(String)).to.contain(
       "correct reserves.BNB.feed",
     );
-    await expect(check({ BNB: { token: NATIVE, decimals: 8, feed: BNB!.feed! } })).to.be.rejectedWith(
+    expect(await check({ BNB: { token: NATIVE, decimals: 8, feed: BNB!.feed! } }).catch(String)).to.contain(
       "set reserves.BNB.decimals to 18",
     );
   });
@@ -156,7 +160,9 @@ describe("onCompoundV2", () => {
     });
     const policies = { caps: { USDC: BORROW_CAP } };
 
-    await expect(openOn(pool, policies)).to.be.rejectedWith(`name ${first.address} or ${second.address}`);
+    expect(await openOn(pool, policies).catch(String)).to.contain(
+      `name ${first.address} or ${second.address}`,
+    );
     const protocol = await open(
       { comptroller: pool.address, markets: { USDC: second.address } },
       reservesOf(pool),
@@ -180,11 +186,13 @@ describe("onCompoundV2", () => {
     expect((await openFork()).address).to.equal(address);
 
     await comptroller.setSupplyRule(1);
-    await expect(openFork()).to.be.rejectedWith("its supply caps do not count cash plus debt minus reserves");
+    expect(await openFork().catch(String)).to.contain(
+      "its supply caps do not count cash plus debt minus reserves",
+    );
     await comptroller.setSupplyRule(2);
-    await expect(openFork()).to.be.rejectedWith("its supply caps do not take 0 for unlimited");
+    expect(await openFork().catch(String)).to.contain("its supply caps do not take 0 for unlimited");
     await market.setTotals(0, 0);
-    await expect(openFork()).to.be.rejectedWith("No market of this pool has deposits");
+    expect(await openFork().catch(String)).to.contain("No market of this pool has deposits");
   });
 
   it("refuses caps for a market with an unknown clock", async () => {
@@ -197,7 +205,7 @@ describe("onCompoundV2", () => {
       caps: { DAI: BORROW_CAP },
     });
 
-    await expect(opened).to.be.rejectedWith(
+    expect(await opened.catch(String)).to.match(
       /caps\.DAI cannot work .* sets accrualBlockNumber\(\) to the block's number/,
     );
   });

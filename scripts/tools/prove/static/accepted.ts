@@ -11,6 +11,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     everywhere: "Names of parameters and returned values in an interface: nothing is computed there.",
   },
   assembly: {
+    "CompoundV2Market.tryRead":
+      "Copies one word of a getter's answer, so that a broken market cannot use up its caller's gas.",
     "Ballot._collect, ScoreVector._wordAt, ScoreVector.entry, ScoreVector.hash, ScoreVector.position, WeightedMedian.medianAndDeviation":
       "The innermost loops of a report; fuzzed, and partly proven (`test/symbolic/report`).",
     "Ballot.add":
@@ -48,6 +50,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each recording takes the next id; the counter is warm after the first, beside at least three slots that every recording writes anyway.",
   },
   "divide-before-multiply": {
+    "CompoundV2Interest.totalsOf": "Rounds the interest before it takes the reserves' part, as the market does.",
     "CapTrail._draw":
       "A rise is rounded down to whole units on purpose, and the refill is charged for just that.",
     "AaveCaps.quantise":
@@ -60,6 +63,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
+    "CompoundV2Interest.totalsOf": "Asks whether the market has accrued in this very block.",
+    "CompoundV2Market.assetOf":
+      "A native market reports its own balance as its cash, so a gift changes both sides alike.",
     "StewardMoves._put, StewardMoves._waiting, StewardMoves.loosening, StewardMoves.lowering":
       "Compares the reason why something stays, an enumeration: no balance enters.",
     "CancellerClasses._readScore":
@@ -82,6 +88,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Nothing left of a cap, or nothing to move: both are named, and neither moves anything.",
   },
   "missing-zero-check": {
+    "newFormerGuardian, newFormerBorrowCapGuardian, newFormerSupplyCapGuardian":
+      "Zero means that nobody held the role.",
     "newSteward, newGuardian, newCaps":
       "An adapter that answers to nobody fails closed: it writes nothing, and another one is deployed.",
     newMultisig:
@@ -96,6 +104,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Interfaces and types, which other projects import from 0.8.19 on; whatever is deployed is built with 0.8.37.",
   },
   "naming-convention": {
+    "IComptroller._setBorrowPaused, IComptroller._setMintPaused, IComptroller._setTransferPaused, IComptroller._setSeizePaused, IComptroller._setMarketBorrowCaps, IComptroller._setMarketSupplyCaps, CompoundV2CapAdapter._setMarketBorrowCaps, CompoundV2CapAdapter._setMarketSupplyCaps":
+      "Compound's own names.",
     "IAaveDebt.ADDRESSES_PROVIDER, IMetaMorpho.MORPHO, IMetaMorphoQueue.MORPHO": "The protocol's own name.",
     "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH, CancellerClasses.FIRST_VOTING_DELAY, CancellerClasses.GOVERNOR, CancellerClasses.MAX_QUORUM_BPS, CancellerClasses.MAX_QUORUM_SHARE, CancellerClasses.TIMELOCK":
       "An immutable, written as the constant that it is to readers.",
@@ -131,6 +141,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "CompoundV2PauseAdapter._isLending, CompoundV2PauseAdapter._isTakingDeposits, CompoundV2PauseAdapter._send, CompoundV2CapAdapter.constructor":
+      "Compound v2 has a switch and a cap for each market, and only the pool's admin lists markets. Tested with 50.",
     "KeeperExecutor._dispose, KeeperExecutor._runSteps, KeeperExecutor._sweep, KeeperExecutor._try, KeeperExecutor._valueAtSpot":
       "The owner's own orders. Each runs in calls of its own with bounded gas, so its failure stops no other.",
     "Deleverager.isDust, Deleverager._isStopped, Deleverager._switchOff":
@@ -182,6 +194,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "CompoundV2CapAdapter._forward": "Compound's setters of caps return nothing.",
+    "CompoundV2Interest._follows":
+      "A getter without an answer reads as 0, which is no clock.",
     "KeeperExecutor._dispose, KeeperExecutor._runSteps":
       "The order's gain is measured from the balance after all steps, and must reach `minGain`.",
     "AaveLoan._eModeOf, AaveV3LendingPauseAdapter.constructor, Deleverager._quote, Deleverager.isDust, Deleverager.setPolicy, Deleverager.triggerOf":
@@ -246,6 +261,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
+    "CompoundV2PauseAdapter._send": "A refusal may revert or return a code, so the switch is read back.",
+    "CompoundV2Interest._follows": "Asks whether a market has the getter.",
     "MorphoRoutes._ask":
       "A route of another kind lacks the getter, and reverts; an answer that is not one word counts as none.",
     "SafePauseAdapter._isPaused":
