@@ -1,7 +1,6 @@
 // No getter tells what a fork's supply caps count, or what their 0 means. So they are tried on a copy of the chain's state.
 import type { View } from "../../committee/lib/calls.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
 import { NoSimulation, openRun } from "../../committee/proposals/simulation/run.ts";
 import type { SimulatingReader } from "../../committee/proposals/simulation/run.ts";
 import { DeployError } from "./chain.ts";
@@ -81,7 +80,7 @@ async function isDepositAllowed(
     target: lowerHex(target),
     value: 0n,
     signature: null,
-    calldata: data as Hex,
+    calldata: data,
     encoding: "selector" as const,
     delegatecall: false,
   }));

@@ -7,7 +7,7 @@ import type { Pool } from "./compound-v2-pool.ts";
 import { answerOf, orNull } from "./listings.ts";
 import { ParametersError } from "./parameters.ts";
 
-type Getters = readonly View<unknown>[];
+type Getters = readonly View[];
 type Setters = readonly { readonly name: string; readonly target: string; readonly data: string }[];
 
 const listInWords = (words: readonly string[]): string => new Intl.ListFormat("en-GB").format(words);

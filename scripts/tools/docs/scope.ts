@@ -33,14 +33,8 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   ],
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],
   [
-    "Compound v2",
-    "guardian and caps on Compound v2 and its forks",
-    "adapters/CompoundV2*",
-    "on their protocol",
-  ],
-  [
     "other protocols",
-    "steward, guardian and losses on Compound v3 and Morpho's vaults; Safes and pausable contracts",
+    "steward, guardian and losses on Compound v3 and Morpho's vaults; guardian and caps on Compound v2; Safes and pausable contracts",
     "{adapters,feeds}/*",
     "on their protocol",
   ],

@@ -50,7 +50,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each recording takes the next id; the counter is warm after the first, beside at least three slots that every recording writes anyway.",
   },
   "divide-before-multiply": {
-    "CompoundV2Interest.totalsOf": "Rounds the interest before it takes the reserves' part, as the market does.",
+    "CompoundV2Interest.totalsOf":
+      "Rounds the interest before it takes the reserves' part, as the market does.",
     "CapTrail._draw":
       "A rise is rounded down to whole units on purpose, and the refill is charged for just that.",
     "AaveCaps.quantise":
@@ -195,8 +196,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   "unused-return": {
     "CompoundV2CapAdapter._forward": "Compound's setters of caps return nothing.",
-    "CompoundV2Interest._follows":
-      "A getter without an answer reads as 0, which is no clock.",
+    "CompoundV2Interest._follows": "A getter without an answer reads as 0, which is no clock.",
     "KeeperExecutor._dispose, KeeperExecutor._runSteps":
       "The order's gain is measured from the balance after all steps, and must reach `minGain`.",
     "AaveLoan._eModeOf, AaveV3LendingPauseAdapter.constructor, Deleverager._quote, Deleverager.isDust, Deleverager.setPolicy, Deleverager.triggerOf":
