@@ -11,13 +11,14 @@ import { comptrollerAbi, marketAbi } from "./abi.ts";
 /** One market of a pool. Several may lend the same asset. */
 export interface Market {
   readonly address: Hex;
-  /** `NATIVE` for the chain's own currency. */
+  /** `NATIVE` for the chain's own currency. A broken market that does not name its token stands for that token itself. */
   readonly asset: Hex;
   readonly symbol: string | undefined;
   /** Null for a token that does not say. Its price cannot be read then. */
   readonly decimals: bigint | null;
   /** With 18 decimals. It is both the LTV and the liquidation threshold. */
   readonly collateralFactor: bigint;
+  readonly isListed: boolean;
 }
 
 export interface Comptroller {
@@ -83,15 +84,26 @@ export function refuseFork(pool: Hex, missing: readonly View[]): MarketError {
 }
 
 async function readMarket(pool: Hex, address: Hex, at: PinnedReader): Promise<Market> {
-  const [[{ collateralFactor }], underlying] = await Promise.all([
+  const [[{ isListed, collateralFactor }], underlying] = await Promise.all([
     requireViews([comptrollerAbi.at(pool).markets(address)], pool, at),
     readUnderlying(address, at),
   ]);
+  const terms = { address, isListed, collateralFactor };
 
   if (underlying === null) {
+    const [cash, name] = await Promise.all([
+      answerAt(marketAbi.at(address).getCash(), at),
+      readSymbol(address, at),
+    ]);
+    if (cash === null) return { ...terms, asset: address, symbol: name, decimals: null };
+
     // The shares of ether are called cETH, and those of AVAX qiAVAX.
-    const symbol = (await readSymbol(address, at))?.replace(/^[a-z]+(?=[A-Z])/, "");
-    return { address, asset: NATIVE, symbol, decimals: NATIVE_DECIMALS, collateralFactor };
+    return {
+      ...terms,
+      asset: NATIVE,
+      symbol: name?.replace(/^[a-z]+(?=[A-Z])/, ""),
+      decimals: NATIVE_DECIMALS,
+    };
   }
 
   const [decimals, symbol] = await Promise.all([
@@ -100,11 +112,10 @@ async function readMarket(pool: Hex, address: Hex, at: PinnedReader): Promise<Ma
   ]);
 
   return {
-    address,
+    ...terms,
     asset: underlying,
     symbol,
     decimals: decimals !== null && decimals <= 36n ? decimals : null,
-    collateralFactor,
   };
 }
 

@@ -63,7 +63,7 @@ async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
       ...markets
         .filter((market) => market.asset === asset)
         .map(({ address }) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
-      "_setBorrowPaused(MARKET, false) for each market that could be borrowed from",
+      "_setBorrowPaused(MARKET, false) for each market that the freeze's ActionPaused events name",
     ],
   };
 }
@@ -184,7 +184,9 @@ async function warnIfEmpty(oracle: Hex, market: Market, at: PinnedReader): Promi
 /** An asset is frozen when none of its markets takes deposits or lends. */
 async function stopOf(pool: Hex, asset: Hex, at: PinnedReader): ReturnType<Protocol["stopOf"]> {
   const comptroller = comptrollerAbi.at(pool);
-  const markets = (await readComptroller(pool, at))?.markets.filter((market) => market.asset === asset);
+  const markets = (await readComptroller(pool, at))?.markets.filter(
+    (market) => market.asset === asset && market.isListed,
+  );
   if (markets === undefined) return null;
 
   const switches = markets.flatMap(({ address }) => [
