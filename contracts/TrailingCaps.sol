@@ -3,11 +3,13 @@ pragma solidity 0.8.37;
 
 import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {IAdaptiveRoom} from "./interfaces/IAdaptiveRoom.sol";
 import {ICapAdapter} from "./interfaces/ICapAdapter.sol";
 import {Parameter} from "./interfaces/ICollateralAdapter.sol";
 import {ICollateralSteward} from "./interfaces/ICollateralSteward.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
 import {ITrailingCaps} from "./interfaces/ITrailingCaps.sol";
+import {AdaptiveRoom} from "./libraries/caps/AdaptiveRoom.sol";
 import {CapPolicy} from "./libraries/caps/CapPolicy.sol";
 import {CapTrail} from "./libraries/caps/CapTrail.sol";
 import {BoundedCall} from "./libraries/shared/BoundedCall.sol";
@@ -35,10 +37,14 @@ import {MarketId, MarketKind, toMarketId} from "./types/MarketId.sol";
 /// - T6 It never writes 0 or the value that means unlimited, and the protocol must report what was written.
 /// - T7 A cap has one owner. A policy is refused for a cap that the steward's policy names, and such a cap is never written.
 /// - T8 In a batch one asset's failure is an event and blocks no other.
+/// - T9 An adaptive rule only lowers `roomBps`, and not below `leastRoomBps`, so T1 to T8 hold with it. Its estimate takes
+///   at most one sample an hour however often anybody calls, and none in a block in which the asset's usage has changed.
 ///
 /// Trusts: the oracle for scores, each policy's adapter to read and write its protocol, the holder of CONFIGURATOR_ROLE (a
 /// timelock) to choose both. Whoever sets the score at will can choose between the least room and the calm one.
-contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient {
+/// Whoever moves usage back and forth across blocks can widen an adaptive room up to `roomBps`.
+contract TrailingCaps is ITrailingCaps, IAdaptiveRoom, AccessControl, ReentrancyGuardTransient {
+    using AdaptiveRoom for Estimate;
     using CapTrail for Track;
 
     /// @notice Held by a TimelockController: sets policies.
@@ -56,6 +62,8 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
     MarketId[] private _marketIds;
     mapping(MarketId marketId => Policy) private _policies;
     mapping(MarketId marketId => MarketState) private _states;
+    mapping(MarketId marketId => AdaptiveRule[2]) private _adaptiveRules;
+    mapping(MarketId marketId => Estimate[2]) private _estimates;
 
     /// @param admin The DAO's timelock: holds every role, and alone grants them.
     /// @param brake May disable besides the admin; zero for none.
@@ -88,6 +96,22 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
         emit PolicySet(marketId, policy);
     }
 
+    function setAdaptiveRules(
+        MarketId marketId,
+        AdaptiveRule[2] calldata rules
+    ) external override onlyRole(CONFIGURATOR_ROLE) {
+        // Check:
+        if (!_isKnown(marketId)) revert MarketUnknown(marketId);
+        for (uint256 i = 0; i < 2; ++i) CapPolicy.validate(rules[i]);
+
+        // Effect:
+        for (uint256 i = 0; i < 2; ++i) {
+            _adaptiveRules[marketId][i] = rules[i];
+            if (rules[i].multiple == 0) delete _estimates[marketId][i];
+        }
+        emit AdaptiveRulesSet(marketId, rules);
+    }
+
     function disable(MarketId marketId) external override onlyRole(DISABLER_ROLE) {
         if (!_isKnown(marketId)) revert MarketUnknown(marketId);
         _states[marketId].enabled = false;
@@ -111,7 +135,9 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
     /// @notice One asset of `update`. Only this contract.
     function updateOne(MarketId marketId) external {
         if (msg.sender != address(this)) revert OnlySelf(msg.sender);
-        (Outlook[2] memory outlooks, Track[2] memory tracks, uint256 shareBps) = _look(marketId);
+        (Outlook[2] memory outlooks, Track[2] memory tracks, Estimate[2] memory estimates, uint256 shareBps) = _look(
+            marketId
+        );
         for (uint256 i = 0; i < 2; ++i) {
             Outlook memory outlook = outlooks[i];
             Parameter parameter = CapPolicy.parameterAt(i);
@@ -121,6 +147,10 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
             Track storage track = _states[marketId].tracks[i];
             if (tracks[i].outside != track.outside) emit OutsideCapSeen(marketId, parameter, tracks[i].outside);
             _states[marketId].tracks[i] = tracks[i];
+            if (estimates[i].sampledAt != 0 && estimates[i].sampledAt != _estimates[marketId][i].sampledAt) {
+                _estimates[marketId][i] = estimates[i];
+                emit UsageSampled(marketId, parameter, estimates[i]);
+            }
             if (outlook.next == outlook.cap) {
                 if (outlook.reason != Reason.None) emit CapSkipped(marketId, parameter, outlook.reason);
                 continue;
@@ -133,7 +163,7 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
     }
 
     function preview(MarketId marketId) external view override returns (Outlook[2] memory outlooks) {
-        if (_states[marketId].enabled) (outlooks, , ) = _look(marketId);
+        if (_states[marketId].enabled) (outlooks, , , ) = _look(marketId);
         else outlooks[0].reason = outlooks[1].reason = _isKnown(marketId) ? Reason.Disabled : Reason.LeftOut;
     }
 
@@ -147,6 +177,14 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
 
     function stateOf(MarketId marketId) external view override returns (MarketState memory) {
         return _states[marketId];
+    }
+
+    function adaptiveRulesOf(MarketId marketId) external view override returns (AdaptiveRule[2] memory) {
+        return _adaptiveRules[marketId];
+    }
+
+    function estimatesOf(MarketId marketId) external view override returns (Estimate[2] memory) {
+        return _estimates[marketId];
     }
 
     function _write(Policy storage policy, uint256 index, uint128 value) private {
@@ -171,10 +209,15 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
         }
     }
 
-    /// @dev What an update does with both caps, and what is remembered of them afterwards.
+    /// @dev What an update does with both caps, and what is remembered of them afterwards. The estimate of a cap that has
+    /// no adaptive rule, or does not trail, is left zero.
     function _look(
         MarketId marketId
-    ) private view returns (Outlook[2] memory outlooks, Track[2] memory tracks, uint256 shareBps) {
+    )
+        private
+        view
+        returns (Outlook[2] memory outlooks, Track[2] memory tracks, Estimate[2] memory estimates, uint256 shareBps)
+    {
         Policy memory policy = _policies[marketId];
         ICapAdapter.Usage memory usage = policy.adapter.usageOf(policy.target, policy.asset);
         bool[2] memory owned = _ownedBySteward(marketId);
@@ -182,6 +225,11 @@ contract TrailingCaps is ITrailingCaps, AccessControl, ReentrancyGuardTransient 
         for (uint256 i = 0; i < 2; ++i) {
             Rule memory rule = i == 0 ? policy.supply : policy.borrow;
             if (rule.ceiling != 0 && !owned[i]) {
+                AdaptiveRule memory adaptive = _adaptiveRules[marketId][i];
+                if (adaptive.multiple != 0) {
+                    estimates[i] = _estimates[marketId][i];
+                    rule = estimates[i].adapt(adaptive, rule, usage, i, shareBps);
+                }
                 outlooks[i] = tracks[i].step(rule, usage, i, shareBps);
                 continue;
             }

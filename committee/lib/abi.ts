@@ -115,6 +115,7 @@ export const lendingPauseAbi = new Abi(["function lentIds() view returns (uint25
 export const capsAbi = new Abi([
   "event CapMoved(bytes32 indexed marketId, uint8 indexed parameter, uint128 from, uint128 to, uint256 used, uint256 shareBps)",
   "event OutsideCapSeen(bytes32 indexed marketId, uint8 indexed parameter, uint128 value)",
+  "function estimatesOf(bytes32 marketId) view returns ((uint128 used, uint64 sampledAt, uint64 meanSquare)[2])",
   "function marketIds() view returns (bytes32[])",
   "function oracle() view returns (address)",
   "function policyOf(bytes32 marketId) view returns ((address adapter, address target, address asset, (uint128 ceiling, uint128 minRoom, uint16 roomBps, uint16 refillBps, uint32 refillPeriod) supply, (uint128 ceiling, uint128 minRoom, uint16 roomBps, uint16 refillBps, uint32 refillPeriod) borrow, (bytes32 marketId, uint16 calm, uint16 alarm, uint16 leastShare, uint16 silentShare) score))",

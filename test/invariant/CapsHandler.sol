@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {IAdaptiveRoom} from "../../contracts/interfaces/IAdaptiveRoom.sol";
 import {UNLIMITED} from "../../contracts/interfaces/ICollateralAdapter.sol";
 import {IRiskOracle} from "../../contracts/interfaces/IRiskOracle.sol";
 import {ITrailingCaps} from "../../contracts/interfaces/ITrailingCaps.sol";
@@ -13,8 +14,8 @@ import {vm} from "../mocks/Vm.sol";
 import {CapsWorld, UNIT} from "./CapsWorld.sol";
 import {deployBuilt} from "./deployBuilt.sol";
 
-/// @notice Users come and go, also within one transaction; scores rise and age; the DAO cuts caps and sets policies. Beside
-/// it stand books of its own, against which every update is compared.
+/// @notice Users come and go, also within one transaction; scores rise and age; the DAO cuts caps and sets policies, with
+/// and without adaptive rules. Beside it stand books of its own, against which every update is compared.
 abstract contract CapsHandler {
     struct Rise {
         uint256 time;
@@ -35,8 +36,11 @@ abstract contract CapsHandler {
     uint256[2] private _left = [uint256(UNLIMITED), UNLIMITED];
     uint256[2] private _cut = [uint256(UNLIMITED), UNLIMITED];
     Rise[][2] private _rises;
+    IAdaptiveRoom.AdaptiveRule[2] private _adaptive;
 
     uint256 public moves;
+    /// @notice How often an adaptive rule left less room than the fixed share.
+    uint256 public narrowed;
     /// @notice How often guarantee T`number` was broken.
     mapping(uint256 number => uint256 times) public broken;
 
@@ -48,6 +52,32 @@ abstract contract CapsHandler {
         _ids.push(_oracle.list(market));
         setPolicy(5_000);
         _update();
+
+        // Every sequence starts with both rules on, and rooms that have begun to shrink.
+        setAdaptiveRules(0x0101);
+        rest(1);
+        moves = 0;
+    }
+
+    /// @notice Each cap's rule is on three times in four.
+    function setAdaptiveRules(uint248 seed) public {
+        for (uint256 i = 0; i < 2; ++i) {
+            delete _adaptive[i];
+            if ((seed >> (8 * i)) % 4 == 0) continue;
+
+            _adaptive[i].multiple = uint8(2 + ((seed >> 16) % 99));
+            _adaptive[i].halfLife = Duration.wrap(uint32(12 hours + ((seed >> 32) % 2 days)));
+            _adaptive[i].leastRoomBps = Bps.wrap(uint16((seed >> 64) % 12_00));
+        }
+        IAdaptiveRoom(address(_caps)).setAdaptiveRules(_ids[0], _adaptive);
+    }
+
+    /// @notice Days in which usage stands still, so that adaptive rooms shrink.
+    function rest(uint248 seed) public {
+        for (uint256 day = 0; day <= seed % 4; ++day) {
+            vm.warp(block.timestamp + 1 days);
+            _update();
+        }
     }
 
     function setPolicy(uint248 seed) public {
@@ -107,12 +137,14 @@ abstract contract CapsHandler {
     function _update() private {
         uint256[2] memory before = [uint256(_world.caps(0)), _world.caps(1)];
         ITrailingCaps.Outlook[2] memory outlooks = _caps.preview(_ids[0]);
+        IAdaptiveRoom.Estimate[2] memory estimates = _readEstimates();
         _caps.update(_ids);
         bool undone = _world.misreports() && (outlooks[0].next != before[0] || outlooks[1].next != before[1]);
         for (uint256 i = 0; i < 2; ++i) {
             uint256 cap = _world.caps(i);
             _note(6, cap == (undone ? before[i] : outlooks[i].next));
             _note(7, cap == before[i] || !_world.stewardOwns(i));
+            _compareEstimate(i, estimates[i], undone || _world.stewardOwns(i));
             if (undone || _world.stewardOwns(i)) continue;
             if (before[i] != _left[i]) _cut[i] = before[i];
             _left[i] = cap;
@@ -121,9 +153,35 @@ abstract contract CapsHandler {
         }
     }
 
+    function _compareEstimate(uint256 index, IAdaptiveRoom.Estimate memory before, bool isSkipped) private {
+        IAdaptiveRoom.Estimate memory estimate = _readEstimates()[index];
+        bool isDue = _adaptive[index].multiple != 0 && block.timestamp >= before.sampledAt + 1 hours;
+
+        if (isDue && !isSkipped && _world.usedAt() != block.timestamp) {
+            _note(9, estimate.sampledAt == block.timestamp && estimate.used == _world.used(index));
+            _note(9, estimate.meanSquare <= 0.01e18);
+        } else {
+            _note(9, keccak256(abi.encode(estimate)) == keccak256(abi.encode(before)));
+        }
+    }
+
+    function _readEstimates() private view returns (IAdaptiveRoom.Estimate[2] memory) {
+        return IAdaptiveRoom(address(_caps)).estimatesOf(_ids[0]);
+    }
+
+    /// @dev The share of usage that is free in a calm market, in bps.
+    function _readRoomBps(uint256 index) private view returns (uint256) {
+        if (_adaptive[index].multiple == 0) return 10_00;
+
+        uint256 estimated = Math.sqrt(_readEstimates()[index].meanSquare) / 1e5;
+        return Math.min(10_00, Math.max(estimated, _adaptive[index].leastRoomBps.toUint()));
+    }
+
     function _compare(uint256 index, uint256 before, uint256 cap, uint256 previewedRoom) private {
         uint256 used = _world.used(index);
-        uint256 room = Math.max((Math.max(MIN_ROOM, used / 10) * _shareBps) / 100_00, UNIT);
+        uint256 calmRoom = Math.max(MIN_ROOM, (used * _readRoomBps(index)) / 100_00);
+        if (calmRoom < used / 10) ++narrowed;
+        uint256 room = Math.max((calmRoom * _shareBps) / 100_00, UNIT);
         uint256 limit = Math.min(_ceiling, _cut[index]);
         _note(1, cap < used + room + UNIT && cap >= Math.min(before, Math.min(used + room, limit)));
         _note(3, cap <= limit);

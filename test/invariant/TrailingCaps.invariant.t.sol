@@ -33,8 +33,13 @@ contract TrailingCapsInvariants {
         assertAtMost(_handler.broken(7), 0, "T7: the steward's cap was written");
     }
 
-    /// @dev None of the above says anything if only the first update moved the two caps.
+    function invariant_T9_AnAdaptiveRoomTakesOneSettledSampleAnHour() external view {
+        assertAtMost(_handler.broken(9), 0, "T9: a sample was taken out of turn or missed, or passed roomBps");
+    }
+
+    /// @dev None of the above says anything if only the setup moved the two caps, or if no room adapted.
     function afterInvariant() external view {
-        assertTrue(_handler.moves() > 2, "nothing happened");
+        assertTrue(_handler.moves() > 0, "nothing happened");
+        assertTrue(_handler.narrowed() > 0, "no room adapted");
     }
 }

@@ -20,6 +20,24 @@ export function capSights(
   });
 }
 
+/** `AdaptiveRoom.LONGEST_WEIGHT`: the longest time that one sample can stand for. */
+const SAMPLE_WITHIN_S = 86_400n;
+
+type Estimates = Said<Caps["estimatesOf"]>;
+
+/**
+ * Whether an adaptive headroom needs a sample although no cap would move far. A sample covers all the time since the last
+ * one, so one a day is enough while usage is still. The view reverts on a TrailingCaps of release 0.6.0 or earlier.
+ * @param after what a rehearsed update has left
+ */
+export function isSampleDue(before: Estimates, after: Estimates): boolean {
+  if (!before || !after) return false;
+
+  return before.some(
+    ({ sampledAt }, index) => (after[index]?.sampledAt ?? 0n) - sampledAt >= SAMPLE_WITHIN_S,
+  );
+}
+
 /** ITrailingCaps.Reason. */
 const UNSETTLED = 4n;
 /** Interest moves usage in every block. A smaller part of the room than this is not worth the gas. */

@@ -8,7 +8,7 @@ import type { Clock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { answerIn, decodeResults, encodeAggregate3 } from "../../chain/views.ts";
 import type { Answers } from "../../chain/views.ts";
-import { capSights, isWorthACall } from "./caps.ts";
+import { capSights, isSampleDue, isWorthACall } from "./caps.ts";
 import type { Subject } from "./actions.ts";
 
 /** What anyone may call, in the order in which one pass calls it: what protects first, what gives back last. */
@@ -94,13 +94,13 @@ export async function capActsDue(marketId: Hex, deps: LookDeps): Promise<readonl
   const { before, after } = await rehearse(
     "update",
     marketId,
-    [caps.preview(marketId), caps.policyOf(marketId)],
+    [caps.preview(marketId), caps.policyOf(marketId), caps.estimatesOf(marketId)],
     deps,
   );
-  const [standing, then] = [capSights(...before), capSights(...after)];
+  const [standing, then] = [capSights(before[0], before[1]), capSights(after[0], after[1])];
   const due = (refusal: string | null) => [{ act: "update" as const, marketId, refusal }];
   if (standing === null || then === null) return due(UNREADABLE);
-  if (!standing.some(isWorthACall)) return [];
+  if (!standing.some(isWorthACall)) return isSampleDue(before[2], after[2]) ? due(null) : [];
   const isRefused = standing.some(({ cap, next }, index) => next !== cap && then[index]?.cap === cap);
   return due(isRefused ? REFUSED : null);
 }

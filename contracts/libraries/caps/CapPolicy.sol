@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {IAdaptiveRoom} from "../../interfaces/IAdaptiveRoom.sol";
 import {ICapAdapter} from "../../interfaces/ICapAdapter.sol";
 import {Parameter} from "../../interfaces/ICollateralAdapter.sol";
 import {IRiskOracle} from "../../interfaces/IRiskOracle.sol";
@@ -14,6 +15,11 @@ import {requireInRange} from "../shared/InRange.sol";
 library CapPolicy {
     uint256 internal constant MIN_PERIOD = 1 minutes;
     uint256 internal constant MAX_PERIOD = 7 days;
+    /// @dev With a multiple of 1, the room of a full cap would not grow.
+    uint256 internal constant MIN_MULTIPLE = 2;
+    uint256 internal constant MAX_MULTIPLE = 100;
+    uint256 internal constant MIN_HALF_LIFE = 12 hours;
+    uint256 internal constant MAX_HALF_LIFE = 30 days;
 
     /// @param index 0 for the supply cap, 1 for the borrow cap.
     function parameterAt(uint256 index) internal pure returns (Parameter) {
@@ -35,6 +41,15 @@ library CapPolicy {
         requireInRange("refillPeriod", rule.refillPeriod.toSeconds(), MIN_PERIOD, MAX_PERIOD);
         uint256 leastRoom = Math.ceilDiv(uint256(usage.unit) * ONE_BPS, rule.refillBps.toUint());
         requireInRange("minRoom", rule.minRoom, leastRoom, rule.ceiling);
+    }
+
+    /// @notice Reverts unless the adaptive rule is all zero, or its fields are in their bounds.
+    function validate(IAdaptiveRoom.AdaptiveRule calldata rule) internal pure {
+        if (rule.multiple == 0 && rule.halfLife.toSeconds() == 0 && rule.leastRoomBps.toUint() == 0) return;
+
+        requireInRange("multiple", rule.multiple, MIN_MULTIPLE, MAX_MULTIPLE);
+        requireInRange("halfLife", rule.halfLife.toSeconds(), MIN_HALF_LIFE, MAX_HALF_LIFE);
+        requireInRange("leastRoomBps", rule.leastRoomBps.toUint(), 0, ONE_BPS);
     }
 
     /// @notice Reverts unless the oracle lists the market and the shares leave some room at every score.

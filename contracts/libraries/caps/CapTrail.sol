@@ -22,6 +22,17 @@ library CapTrail {
         if (status == IRiskOracle.Status.Degraded) share = Math.min(share, rule.silentShare.toUint());
     }
 
+    /// @notice What the rule and the score's share allow above `used`; at least one unit.
+    function roomOf(
+        ITrailingCaps.Rule memory rule,
+        uint256 used,
+        uint256 shareBps,
+        uint256 unit
+    ) internal pure returns (uint256) {
+        uint256 calmRoom = Math.max(rule.minRoom, (used * rule.roomBps.toUint()) / ONE_BPS);
+        return Math.max((calmRoom * shareBps) / ONE_BPS, unit);
+    }
+
     /// @notice What an update does with one cap. Brings `track` to what is remembered afterwards.
     /// @param index 0 for the supply cap, 1 for the borrow cap.
     function step(
@@ -34,8 +45,7 @@ library CapTrail {
         (outlook.cap, outlook.next, outlook.used) = (usage.caps[index], usage.caps[index], usage.used[index]);
         if (outlook.cap != track.seen) track.outside = outlook.cap;
         outlook.limit = rule.ceiling < track.outside ? rule.ceiling : track.outside;
-        uint256 calmRoom = Math.max(rule.minRoom, (outlook.used * rule.roomBps.toUint()) / ONE_BPS);
-        outlook.room = Math.max((calmRoom * shareBps) / ONE_BPS, usage.unit);
+        outlook.room = roomOf(rule, outlook.used, shareBps, usage.unit);
         uint256 wanted = Math.min(Math.ceilDiv(outlook.used + outlook.room, usage.unit) * usage.unit, outlook.limit);
 
         if (!usage.settled)

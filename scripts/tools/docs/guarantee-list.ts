@@ -167,6 +167,10 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "An asset whose caps cannot be written blocks no other; its failure is an event.",
     "`BoundedCall`; event `MarketSkipped`",
   ],
+  T9: [
+    "Adaptive headroom stays between `leastRoomBps` and `roomBps`, so T1 to T8 hold with it. Its estimate takes at most one sample an hour however often anybody calls, and none in a block in which the asset's usage has already changed.",
+    "`AdaptiveRoom`; event `UsageSampled`",
+  ],
   D1: [
     "A keeper takes collateral only under its owner's terms: of the assets that they name, within the allowance, until they expire or are revoked.",
     "`Deleverager.quote`: reasons `NoTerms`, `Expired`, `NotCovered`, `NoAllowance`; `ForeignFlashLoan`",

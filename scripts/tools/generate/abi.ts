@@ -36,7 +36,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
   ],
   ["lendingPauseAbi", "AaveV3LendingPauseAdapter", "lentIds"],
-  ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen marketIds oracle policyOf preview update"],
+  ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen estimatesOf marketIds oracle policyOf preview update"],
   [
     "deleveragerAbi",
     "Deleverager",
