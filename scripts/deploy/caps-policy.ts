@@ -1,6 +1,7 @@
 import { ZeroHash } from "ethers";
 import { z } from "zod";
 import type { TrailingCaps } from "../../types/ethers-contracts/index.ts";
+import { adaptiveSchema } from "./adaptive-room.ts";
 import type { ArgumentsOf } from "./plan.ts";
 import { bps, whole } from "./policies.ts";
 import type { StewardParameters } from "./policies.ts";
@@ -13,6 +14,7 @@ const ruleSchema = z
     roomBps: bps,
     refillBps: whole(1, 10_000),
     refillPeriod: whole(60, 604_800),
+    adaptive: adaptiveSchema.optional(),
   })
   .nullable();
 
@@ -56,6 +58,8 @@ export function* capsProblems(
       yield `${side}.minRoomTokens (${rule.minRoomTokens}) is above its ceiling (${rule.ceilingTokens}): lower it.`;
     if (rule.minRoomTokens * rule.refillBps < 10_000)
       yield `${side}.refillBps (${rule.refillBps}) of minRoomTokens (${rule.minRoomTokens}) is less than one token: raise one of them.`;
+    if (rule.adaptive !== undefined && rule.adaptive.leastRoomBps >= rule.roomBps)
+      yield `${side}.adaptive.leastRoomBps (${rule.adaptive.leastRoomBps}) is not below roomBps (${rule.roomBps}), so the headroom cannot adapt: lower it, or remove adaptive.`;
   }
   if (policy.score === null) return;
   const { market, calmBps, alarmBps, leastShareBps, silentShareBps } = policy.score;

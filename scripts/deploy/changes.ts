@@ -1,5 +1,7 @@
 import type { Committee } from "../../types/ethers-contracts/index.ts";
+import { NO_ADAPTIVE_ROOM, checkAdaptiveRules, isAdaptive, lacksAdaptiveRoom } from "./adaptive-room.ts";
 import { bondSpec } from "./bonds.ts";
+import { DeployError } from "./chain.ts";
 import { eventsOf, reviewedRoles, roleDifferences } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { answered, checkPolicy, isEnabled } from "./check.ts";
@@ -193,9 +195,7 @@ async function policyChanges(input: CheckInput): Promise<Batch[]> {
   }
   batches.push(...((await deleverager?.changes((...query) => eventsOf(input, ...query))) ?? []));
   if (caps === null) return batches;
-  for (const [i, { marketId, policy }] of caps.assets.entries())
-    if (await differs(() => checkPolicy("caps contract", caps.contract, marketId, policy)))
-      batches.push(...caps.batches.slice(i, i + 1));
+  batches.push(...(await readCapChanges(caps)));
   const live = await caps.contract.marketIds().catch(() => []);
   const gone = [...live].filter((id) => !caps.assets.some(({ marketId }) => marketId === id));
   return [
@@ -205,6 +205,34 @@ async function policyChanges(input: CheckInput): Promise<Batch[]> {
       gone.map((id) => callOf(caps.contract, "disable", [id])),
     ),
   ];
+}
+
+/** The batch of a first deployment for each asset that differs, and one that ends adaptive rules which the file lacks. */
+async function readCapChanges({
+  contract,
+  assets,
+  batches,
+}: NonNullable<CheckInput["breakwater"]["caps"]>): Promise<Batch[]> {
+  const changes: Batch[] = [];
+
+  for (const [i, { symbol, marketId, policy, adaptiveRules }] of assets.entries()) {
+    const adapts = isAdaptive(adaptiveRules);
+    if (adapts && (await lacksAdaptiveRoom(contract)))
+      throw new DeployError(`caps.${symbol}: ${NO_ADAPTIVE_ROOM}.`);
+
+    const policyDiffers = await differs(() => checkPolicy("caps contract", contract, marketId, policy));
+    const isDeployed = (await contract.getDeployedCode()) !== null;
+    const rulesDiffer =
+      isDeployed && (await differs(() => checkAdaptiveRules(contract, marketId, adaptiveRules)));
+
+    if (policyDiffers || (rulesDiffer && adapts)) changes.push(...batches.slice(i, i + 1));
+    if (rulesDiffer && !adapts) {
+      const call = callOf(contract, "setAdaptiveRules", [marketId, adaptiveRules]);
+      changes.push(...batchOf(`Let the caps of ${symbol} keep a fixed headroom`, [call]));
+    }
+  }
+
+  return changes;
 }
 
 /** Roles and delays come last: they may take the right to propose from whoever proposes the others. */

@@ -6,6 +6,7 @@ import type {
   PauseGuardian,
   TrailingCaps,
 } from "../../types/ethers-contracts/index.ts";
+import { checkAdaptiveRules } from "./adaptive-room.ts";
 import { bondSpec } from "./bonds.ts";
 import type { AnyBreakwater } from "./breakwater-plan.ts";
 import { checkCode } from "./check-code.ts";
@@ -131,8 +132,9 @@ const partsOfCaps = ({ caps }: AnyBreakwater): readonly Part[] => {
   const { contract, assets } = caps;
   const ids = assets.map(({ marketId }) => marketId).sort();
   const checkList = async () => differencesOf(ids, [...(await contract.marketIds())].sort(), "assets");
-  const checkAsset = async ({ marketId, policy }: (typeof assets)[number]) => [
+  const checkAsset = async ({ marketId, policy, adaptiveRules }: (typeof assets)[number]) => [
     ...(await checkPolicy("caps contract", contract, marketId, policy)),
+    ...(await checkAdaptiveRules(contract, marketId, adaptiveRules)),
     ...[...(await contract.preview(marketId))].flatMap(({ reason }, index) =>
       reason === OWNED_BY_STEWARD ? [`the steward owns the ${index === 0 ? "supply" : "borrow"} cap`] : [],
     ),

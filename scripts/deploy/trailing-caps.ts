@@ -1,5 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import { FIXED_ROOM, isAdaptive } from "./adaptive-room.ts";
+import type { AdaptiveRules } from "./adaptive-room.ts";
 import { capsPolicy } from "./caps-policy.ts";
 import type { CoreContracts, MarketInput } from "./core.ts";
 import { assetMarketId } from "./markets.ts";
@@ -15,6 +17,7 @@ type Input = Pick<MarketInput, "market" | "parameters" | "brake"> & {
 };
 
 const POLICY_GAS = 520_000;
+const ADAPTIVE_RULES_GAS = 70_000;
 
 /**
  * Plans `TrailingCaps` and its adapter, with a policy for each reserve in `parameters.caps`; null where there is none.
@@ -44,12 +47,21 @@ export const planTrailingCaps = (
       rules,
       scoreId,
     );
-    return { symbol, asset, policy, marketId: assetMarketId(chainId, MARKET_KIND.Collateral, target, asset) };
+    const adaptiveRules: AdaptiveRules = [
+      rules.supply?.adaptive ?? FIXED_ROOM,
+      rules.borrow?.adaptive ?? FIXED_ROOM,
+    ];
+    const marketId = assetMarketId(chainId, MARKET_KIND.Collateral, target, asset);
+    return { symbol, asset, policy, adaptiveRules, marketId };
   });
-  const batches: readonly Batch[] = assets.map(({ symbol, marketId, policy }) => ({
-    title: `Let the caps of ${symbol} trail its usage`,
-    calls: [callOf(contract, "setPolicy", [marketId, policy])],
-    gas: POLICY_GAS,
-  }));
+  const batches: readonly Batch[] = assets.map(({ symbol, marketId, policy, adaptiveRules }) => {
+    const title = `Let the caps of ${symbol} trail its usage`;
+    const setPolicy = callOf(contract, "setPolicy", [marketId, policy]);
+    // A TrailingCaps of an earlier release takes only the policy.
+    if (!isAdaptive(adaptiveRules)) return { title, calls: [setPolicy], gas: POLICY_GAS };
+
+    const setRules = callOf(contract, "setAdaptiveRules", [marketId, adaptiveRules]);
+    return { title, calls: [setPolicy, setRules], gas: POLICY_GAS + ADAPTIVE_RULES_GAS };
+  });
   return { contract, adapter, assets, grants, batches };
 };

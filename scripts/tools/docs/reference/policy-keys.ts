@@ -172,7 +172,8 @@ const GUARDIAN: Keys = {
 
 const CAPS: Keys = {
   "caps.SYMBOL.SIDE.ceilingTokens": "The cap is never set above this.",
-  "caps.SYMBOL.SIDE.roomBps": "The headroom in a calm market, as a share of current usage.",
+  "caps.SYMBOL.SIDE.roomBps":
+    "The headroom in a calm market, as a share of current usage. With `adaptive`, it is the largest share.",
   "caps.SYMBOL.SIDE.minRoomTokens": {
     meaning: "The smallest headroom in a calm market.",
     bounds: "1 to `ceilingTokens`",
@@ -182,6 +183,17 @@ const CAPS: Keys = {
     bounds: "1 to 10,000; this share of `minRoomTokens` must be at least one token",
   },
   "caps.SYMBOL.SIDE.refillPeriod": "The period for `refillBps`.",
+  "caps.SYMBOL.SIDE.adaptive.multiple":
+    "The headroom's share is this many times the moving root mean square of the hourly changes in usage.",
+  "caps.SYMBOL.SIDE.adaptive.halfLife": {
+    meaning: "The time after which a change in usage counts about half.",
+    unit: "seconds",
+    bounds: "12 hours to 30 days",
+  },
+  "caps.SYMBOL.SIDE.adaptive.leastRoomBps": {
+    meaning: "The smallest share of usage that the headroom has in a calm market.",
+    bounds: "below `roomBps`",
+  },
   "caps.SYMBOL.score.market": {
     meaning: "The score that shrinks the headroom and the refill.",
     bounds: "a scored reserve, `pegs.SYMBOL`, or `pool` if `pool.allCollateral` is set",
@@ -240,7 +252,8 @@ The market's score is the chance of a price fall by \`1 - LTV / threshold\`. On 
     heading: "Caps",
     introduction: `This optional section deploys [trailing caps](../hooks.md#caps-that-trail-usage), which stay a set headroom above current usage.
 \`SIDE\` stands for \`supply\` or \`borrow\`. Set
-a side to \`null\` to leave that cap alone. The headroom shrinks as a risk score rises; set \`score\` to \`null\` to keep it at its full size.`,
+a side to \`null\` to leave that cap alone. The headroom shrinks as a risk score rises; set \`score\` to \`null\` to keep it at its full size.
+The optional key \`adaptive\` lets the headroom [follow the reserve's own flows](../hooks.md#adaptive-headroom).`,
     keys: CAPS,
   },
   {
