@@ -5,7 +5,8 @@ import { runCommand } from "../scripts/command-line/run.ts";
 const command = defineCommand({
   call: "npm run tripwires --",
   about: `Chooses the tripwires' thresholds on one data folder and judges them on a later one: what they catch, what they miss,
-and how often they trip falsely. Also says how much borrowing trailing caps would have delayed. Takes a few minutes.`,
+and how often they trip falsely. Also says how much borrowing trailing caps would have delayed, and chooses and
+judges their adaptive headroom in the same way. Takes a few minutes.`,
   options: {
     data: { value: FOLDER, required: true, about: "the thresholds are chosen on it" },
     later: { value: FOLDER, about: "they are judged on it; nothing is chosen on it" },

@@ -17,7 +17,7 @@ export interface Blocks {
   readonly of: Uint16Array;
 }
 
-const MIN_BLOCKS = 6;
+export const MIN_BLOCKS = 6;
 const WEEK_S = 7 * 86_400;
 const SEED = 7;
 

@@ -32,8 +32,27 @@ const RULES = [
   { room: 0.025, minRoom: 0.25e6, refill: 0.5 },
 ] as const satisfies readonly CapRule[];
 
+/** What a reserve's users wanted to have supplied or borrowed at a time, USD. */
+export interface ReserveHour {
+  readonly at: number;
+  readonly wanted: number;
+}
+
+/** One side of a reserve, which has one cap. */
+export interface Reserve {
+  readonly name: string;
+  readonly side: (typeof SIDES)[number];
+  readonly hours: readonly ReserveHour[];
+}
+
+const SIDES = ["borrowed", "supplied"] as const;
+
+/** Both sides of every reserve that has hours within a time. */
+export const readReserves = (folder: string, from: number, to: number): Reserve[] =>
+  SIDES.flatMap((side) => readAmounts(folder, side, from, to)).filter(({ hours }) => hours.length > 0);
+
 /** Each reserve's hourly amounts within a time, USD. Ether is valued at its mean price, so that a rally is no borrowing. */
-function readAmounts(folder: string, side: "borrowed" | "supplied", from: number, to: number) {
+function readAmounts(folder: string, side: Reserve["side"], from: number, to: number): Reserve[] {
   const { closes, firstHour } = readCloses(folder, ["ETH"]);
   const reserves = [...reservesSource.load(folder)].filter(([name]) => name.endsWith(`:${side}`));
   return reserves.map(([name, { live }]) => {
@@ -41,10 +60,16 @@ function readAmounts(folder: string, side: "borrowed" | "supplied", from: number
       name.includes("_eth:") ? closes.get("ETH")?.[Math.round((at - firstHour) / HOUR_S)] : 1;
     const hours = live.flatMap(({ knownAt, value }) => {
       const price = priceAt(knownAt) ?? null;
-      return price === null || knownAt < from || knownAt >= to ? [] : [{ tokens: value / price, price }];
+      return price === null || knownAt < from || knownAt >= to
+        ? []
+        : [{ at: knownAt, tokens: value / price, price }];
     });
     const price = sum(hours.map((hour) => hour.price)) / hours.length;
-    return hours.map(({ tokens }) => tokens * price);
+    return {
+      name: name.replace("reserve:", ""),
+      side,
+      hours: hours.map(({ at, tokens }) => ({ at, wanted: tokens * price })),
+    };
   });
 }
 
@@ -57,10 +82,12 @@ function longestRun(waiting: readonly number[]): number {
   return waiting.reduce((longest, amount) => Math.max(longest, (run = amount > 0 ? run + 1 : 0)), 0);
 }
 
-/** What trailing caps would have delayed on the reserves of a folder; none where it has no reserves. */
-export function judgeCaps(folder: string, from: number, to: number) {
-  return (["borrowed", "supplied"] as const).flatMap((side) => {
-    const reserves = readAmounts(folder, side, from, to).filter(({ length }) => length > 0);
+/** What trailing caps would have delayed on some reserves; none where there are no reserves. */
+export function judgeCaps(all: readonly Reserve[]) {
+  return SIDES.flatMap((side) => {
+    const reserves = all
+      .filter((one) => one.side === side)
+      .map(({ hours }) => hours.map(({ wanted }) => wanted));
     return (reserves.length === 0 ? [] : RULES).map((rule) => {
       const waiting = reserves.map((wanted) => waitingUnder(wanted, rule));
       const [hours, delayed] = [waiting.flat(), sum(waiting.map(growthOf))];

@@ -5,7 +5,10 @@ import { PRICE_FILE } from "../../scripts/market-data/closes.ts";
 import { checkFolder } from "../../scripts/market-data/file.ts";
 import { dateOf, num, percent, usd } from "../cells.ts";
 import { ResearchError } from "../errors.ts";
-import { judgeCaps } from "./caps.ts";
+import { judgeCaps, readReserves } from "./caps.ts";
+import { chooseAdaptiveRule, judgeAdaptiveRule } from "./headroom/judge.ts";
+import { describeChoice, describeComparisons } from "./headroom/page.ts";
+import type { AdaptiveRule } from "./headroom/replay.ts";
 import { RULE_BUDGET, chooseThresholds, judge } from "./judge.ts";
 import type { Verdict } from "./judge.ts";
 import { INCIDENT } from "./replay.ts";
@@ -21,16 +24,22 @@ interface Options {
 
 function readPeriod(folder: string, from: number, to: number) {
   const trials = readTrials(folder, from, to);
-  if (trials.length > 0) return { folder, trials, caps: judgeCaps(folder, from, to) };
+  if (trials.length > 0) return { folder, trials, reserves: readReserves(folder, from, to) };
   const message = `${folder} has no prices on its side of --from: choose another day, or another folder.`;
   throw new ResearchError("TRIPWIRES_NO_HOURS", message);
 }
 
-function judgePeriod({ trials, ...rest }: ReturnType<typeof readPeriod>, limits: Thresholds) {
+function judgePeriod(
+  { folder, trials, reserves }: ReturnType<typeof readPeriod>,
+  limits: Thresholds,
+  adaptiveRule: AdaptiveRule | null,
+) {
   const verdicts = trials.map((trial) => judge(trial, limits));
   const isIn = (rule: string) => (one: Pick<Trial, "rules">) => one.rules.some((name) => name === rule);
   return {
-    ...rest,
+    folder,
+    caps: judgeCaps(reserves),
+    adaptiveHeadroom: adaptiveRule === null ? [] : judgeAdaptiveRule(reserves, adaptiveRule),
     verdicts,
     /** Rules that no trial replays, and those for which no trial holds an incident that they could catch. */
     unjudged: RULE_NAMES.filter((rule) => !verdicts.some(isIn(rule))),
@@ -52,7 +61,10 @@ function rowOf({ name, of, rules, assets, years, incidents, falseFreezes, falseA
   return [name, of, rules.join(", "), ...size, found, rate(falseFreezes.length), rate(falseAlerts)];
 }
 
-function pageOf(title: string, { folder, verdicts, caps, unjudged, withoutIncident }: Period): string {
+function pageOf(
+  title: string,
+  { folder, verdicts, caps, adaptiveHeadroom, unjudged, withoutIncident }: Period,
+): string {
   const incidents = verdicts.flatMap(({ name, incidents: own }) =>
     own.map(({ asset, from, worst, caught }) => [
       name,
@@ -84,6 +96,7 @@ function pageOf(title: string, { folder, verdicts, caps, unjudged, withoutIncide
     table(["replay", "asset", "at", "rule"], mistakes),
     "### Trailing caps that refill half their room an hour",
     table(["cap on", "room (USD)", "hours bound", "growth delayed", "mean wait, h", "longest, h"], delays),
+    describeComparisons(adaptiveHeadroom),
   ].join("\n\n");
 }
 
@@ -95,8 +108,10 @@ export function main({ data, later, from, json }: Options): void {
   if (later !== undefined) checkFolder(later, PRICE_FILE);
   const earlier = readPeriod(data, -Infinity, from);
   const { choices, limits } = chooseThresholds(earlier.trials);
-  const chosenOn = judgePeriod(earlier, limits);
-  const judgedOn = later === undefined ? null : judgePeriod(readPeriod(later, from, Infinity), limits);
+  const adaptiveRule = chooseAdaptiveRule(earlier.reserves);
+  const chosenOn = judgePeriod(earlier, limits, adaptiveRule);
+  const judgedOn =
+    later === undefined ? null : judgePeriod(readPeriod(later, from, Infinity), limits, adaptiveRule);
   const ladders = choices.map(({ rule, key, tried, chosen, shipped }) => [
     rule,
     key,
@@ -108,8 +123,11 @@ export function main({ data, later, from, json }: Options): void {
     `# Tripwires\n\n${TERMS}`,
     `Each rule gets the lowest threshold with at most ${RULE_BUDGET} false freezes a liquid asset and year.`,
     table(["rule", "threshold", "tried: false freezes in the worst replay", "chosen", "shipped"], ladders),
+    describeChoice(adaptiveRule),
     pageOf("Chosen on", chosenOn),
     ...(judgedOn === null ? [] : [pageOf("Judged on", judgedOn)]),
   ];
-  console.log(json ? JSON.stringify({ choices, limits, chosenOn, judgedOn }) : page.join("\n\n"));
+  console.log(
+    json ? JSON.stringify({ choices, limits, adaptiveRule, chosenOn, judgedOn }) : page.join("\n\n"),
+  );
 }
