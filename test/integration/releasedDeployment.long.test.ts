@@ -23,6 +23,8 @@ const SUPPLY = {
   refillPeriod: 3_600,
 };
 const CAPS = { USDC: { supply: SUPPLY, borrow: null, score: null } };
+const ADAPTIVE = { multiple: 6, halfLife: 43_200, leastRoomBps: 2_00 };
+const ADAPTIVE_CAPS = { USDC: { ...CAPS.USDC, supply: { ...SUPPLY, roomBps: 10_00, adaptive: ADAPTIVE } } };
 
 describe("A deployment with the contracts of an earlier release", () => {
   /** Runs the test on a new chain with a test market. */
@@ -73,6 +75,38 @@ describe("A deployment with the contracts of an earlier release", () => {
       for (const name of ["CollateralSteward", "PauseGuardian", "TrailingCaps", "Deleverager"])
         expect(said).to.match(new RegExp(`code of ${name} at \\w+, as release 0.6.0 has it`));
       expect(said).not.to.match(/DIFF +code of/);
+
+      trial.edit((file) => (file.caps = ADAPTIVE_CAPS));
+      const problem =
+        "the deployed TrailingCaps is of release 0.6.0 or earlier, and has no adaptive headroom";
+      expect(await trial.check().catch(String))
+        .to.match(/^Error: /)
+        .and.contain(problem);
+      expect(await trial.deploy("dao").catch(String))
+        .to.match(/^Error: /)
+        .and.contain(`caps.USDC: ${problem}`);
+    }),
+  );
+
+  it(
+    "of 0.6.0 without trailing caps takes today's, and turns their adaptive headroom off and on",
+    onTrial(async (trial, _, wait) => {
+      trial.edit((file) => delete file.caps);
+      for (const key of ["deployer", "dao"] as const) await trial.deploy(key, codeOf("0.6.0"));
+      const fixedCaps = { USDC: { ...CAPS.USDC, supply: { ...SUPPLY, roomBps: 10_00 } } };
+
+      for (const [caps, title] of [
+        [ADAPTIVE_CAPS, "trail its usage"],
+        [fixedCaps, "keep a fixed headroom"],
+        [ADAPTIVE_CAPS, "trail its usage"],
+      ] as const) {
+        trial.edit((file) => (file.caps = caps));
+        await trial.deploy("deployer");
+        expect(await trial.deploy("dao")).to.contain(`Let the caps of USDC ${title}`);
+        await wait(3 * 86_400);
+        expect(await trial.deploy("deployer")).to.contain("Everything stands as planned");
+      }
+      expect(await trial.check()).to.contain("ok    trailing caps of USDC");
     }),
   );
 

@@ -1,21 +1,27 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
+import { ContractFactory } from "ethers";
 import { network } from "hardhat";
 import { callHooks } from "../../committee/jobs/hooks/call-hooks.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { FIXED_ROOM } from "../../scripts/deploy/adaptive-room.ts";
 import type { CapsParameters } from "../../scripts/deploy/caps-policy.ts";
 import { parseParameters } from "../../scripts/deploy/parameters.ts";
 import { callOf } from "../../scripts/deploy/plan.ts";
+import released from "../../scripts/deploy/released.json" with { type: "json" };
 import { aDeployment } from "../fixtures/aDeployment.ts";
 import { aHookCallerOn } from "../fixtures/committee/aHookCaller.ts";
-import { HOUR, USDC, WETH, deployCaps } from "../fixtures/deployCaps.ts";
+import { ADAPTIVE, HOUR, USDC, WETH, deployAdaptiveCaps, deployCaps } from "../fixtures/deployCaps.ts";
 
 const connection = await network.create();
 const { networkHelpers } = connection;
 
-/** The manual's example. */
-const [, example = ""] = /```json\n("caps": [^`]+)```/.exec(readFileSync("docs/hooks.md", "utf8")) ?? [];
+/** The manual's example, with its adaptive rule on USDC's borrow cap. */
+const MANUAL = readFileSync("docs/hooks.md", "utf8");
+const [, example = ""] = /```json\n("caps": [^`]+)```/.exec(MANUAL) ?? [];
+const [, adaptiveExample = ""] = /```json\n("adaptive": [^`]+)```/.exec(MANUAL) ?? [];
 const { caps: CAPS } = JSON.parse(`{${example}}`) as { caps: Record<"WETH" | "USDC", CapsParameters> };
+Object.assign(CAPS.USDC.borrow!, JSON.parse(`{${adaptiveExample}}`));
 
 describe("Trailing caps in a deployment", () => {
   const fixture = async () => {
@@ -50,6 +56,24 @@ describe("Trailing caps in a deployment", () => {
     ]);
   });
 
+  it("are found by check when an adaptive rule is gone, or is not in the file", async () => {
+    const { caps, differences, decide } = await networkHelpers.loadFixture(fixture);
+    const [weth, usdc] = caps.assets;
+
+    await decide(
+      callOf(caps.contract, "setAdaptiveRules", [weth!.marketId, [ADAPTIVE, FIXED_ROOM]]),
+      callOf(caps.contract, "setAdaptiveRules", [usdc!.marketId, [FIXED_ROOM, FIXED_ROOM]]),
+    );
+
+    const found = await differences();
+    expect(found["trailing caps of WETH"]).to.include(
+      "caps contract.supply.adaptive.multiple is 6, reviewed 0",
+    );
+    expect(found["trailing caps of USDC"]).to.include(
+      "caps contract.borrow.adaptive.multiple is 0, reviewed 6",
+    );
+  });
+
   it("T7 are refused in the parameters where the steward has the cap, as are other slips", () => {
     const file = JSON.parse(readFileSync("deployments/parameters/localhost.json", "utf8")) as object;
     const parse = (caps: object) => () => parseParameters("file", { ...file, caps });
@@ -67,6 +91,15 @@ describe("Trailing caps in a deployment", () => {
     expect(
       parse({ WETH: { ...policy, supply: { ...policy.supply, minRoomTokens: 1, refillBps: 99 } } }),
     ).to.throw("is less than one token");
+
+    const parseAdaptive = (change: object) =>
+      parse({ WETH: { ...policy, supply: { ...policy.supply, adaptive: { ...ADAPTIVE, ...change } } } });
+    expect(parseAdaptive({})).not.to.throw();
+    expect(parseAdaptive({ leastRoomBps: 10_00 })).to.throw(
+      "caps.WETH.supply.adaptive.leastRoomBps (1000) is not below roomBps (1000)",
+    );
+    expect(parseAdaptive({ halfLife: 12 })).to.throw("caps.WETH.supply.adaptive.halfLife");
+    expect(parseAdaptive({ multiple: 1 })).to.throw("caps.WETH.supply.adaptive.multiple");
   });
 });
 
@@ -112,5 +145,52 @@ describe("Trailing caps that a node calls", () => {
     expect(undone.map(({ act, refusal }) => `${act}: ${refusal}`)).to.deep.equal(
       Array(2).fill("update: the protocol refuses the change"),
     );
+  });
+});
+
+describe("Adaptive headroom that a node calls", () => {
+  const countSent = async (
+    world: Awaited<ReturnType<typeof deployCaps>>,
+    caps = world.caps,
+  ): Promise<number> => {
+    const deps = await aHookCallerOn(connection, { ...world, guardian: world.steward });
+    const contracts = { ...deps.contracts, guardian: null, caps: lowerHex(await caps.getAddress()) };
+    const { sent, undone } = await callHooks([], 1n, { ...deps, contracts });
+
+    expect(undone).to.deep.equal([]);
+    return sent.length;
+  };
+
+  it("gets one sample a day while its cap stands at the ceiling", async () => {
+    const world = await deployAdaptiveCaps(connection);
+    const { caps, usdcId, usdcPolicy, time } = world;
+    await caps.setPolicy(usdcId, {
+      ...usdcPolicy,
+      supply: { ...usdcPolicy.supply, ceiling: 100_500_000n * USDC },
+    });
+    expect(await countSent(world)).to.equal(1);
+
+    await time.increase(23 * HOUR);
+    expect(await countSent(world)).to.equal(0);
+
+    await time.increase(HOUR);
+    expect(await countSent(world)).to.equal(1);
+    expect((await caps.estimatesOf(usdcId))[0].sampledAt).to.equal(await time.latest());
+  });
+
+  it("is not asked of a TrailingCaps of release 0.6.0, whose caps still move", async () => {
+    const world = await deployCaps(connection);
+    const { aave, oracle, steward, dao, brake, usdcId, usdcPolicy, usdcCap, time } = world;
+    const factory = new ContractFactory(world.caps.interface, released["0.6.0"].TrailingCaps.bytecode, dao);
+    const caps = (await factory.deploy(oracle, steward, dao, brake)) as typeof world.caps;
+    const adapter = await connection.ethers.deployContract("AaveV3CapAdapter", [aave.providerAddress, caps]);
+    await aave.acl.addRiskAdmin(adapter);
+    await caps.setPolicy(usdcId, { ...usdcPolicy, adapter });
+
+    expect(await countSent(world, caps)).to.equal(1);
+    expect(await usdcCap()).to.equal(22_001n);
+
+    await time.increase(48 * HOUR);
+    expect(await countSent(world, caps)).to.equal(0);
   });
 });
