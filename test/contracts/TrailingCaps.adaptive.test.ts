@@ -219,7 +219,7 @@ describe("TrailingCaps.update with an adaptive rule, on the real Aave", () => {
     expect(await readRoomBps()).to.equal(10);
   });
 
-  it("T6 T9 samples a cap that nobody uses, and leaves minRoom", async () => {
+  it("T9 samples a cap that nobody uses, and leaves minRoom", async () => {
     const { caps, usdcId, usdcPolicy, time, updateEvery, usdcCap } = await load();
     await caps.setPolicy(usdcId, { ...usdcPolicy, borrow: usdcPolicy.supply });
     await caps.setAdaptiveRules(usdcId, [ADAPTIVE, ADAPTIVE]);
