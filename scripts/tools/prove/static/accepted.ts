@@ -48,6 +48,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each recording takes the next id; the counter is warm after the first, beside at least three slots that every recording writes anyway.",
   },
   "divide-before-multiply": {
+    "AdaptiveRoom._average":
+      "The old weight is rounded to a second of at least 17 hours, and the divisor has the same weight.",
     "CapTrail._draw":
       "A rise is rounded down to whole units on purpose, and the refill is charged for just that.",
     "AaveCaps.quantise":
@@ -60,6 +62,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
+    "AdaptiveRoom.adapt": "A time of 0 marks an estimate that has no sample yet.",
     "StewardMoves._put, StewardMoves._waiting, StewardMoves.loosening, StewardMoves.lowering":
       "Compares the reason why something stays, an enumeration: no balance enters.",
     "CancellerClasses._readScore":
