@@ -52,6 +52,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   "divide-before-multiply": {
     "CompoundV2Interest.totalsOf":
       "Rounds the interest before it takes the reserves' part, as the market does.",
+    "AdaptiveRoom._average":
+      "The old weight is rounded to a second of at least 17 hours, and the divisor has the same weight.",
     "CapTrail._draw":
       "A rise is rounded down to whole units on purpose, and the refill is charged for just that.",
     "AaveCaps.quantise":
@@ -67,6 +69,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "CompoundV2Interest.totalsOf": "Asks whether the market has accrued in this very block.",
     "CompoundV2Market.assetOf":
       "A native market reports its own balance as its cash, so a gift changes both sides alike.",
+    "AdaptiveRoom.adapt": "A time of 0 marks an estimate that has no sample yet.",
     "StewardMoves._put, StewardMoves._waiting, StewardMoves.loosening, StewardMoves.lowering":
       "Compares the reason why something stays, an enumeration: no balance enters.",
     "CancellerClasses._readScore":
