@@ -1,3 +1,4 @@
+import type { OutflowLimits } from "../../committee/jobs/tripwires/outflow/rule.ts";
 import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
 import type { Thresholds } from "../../committee/jobs/tripwires/rules.ts";
 import { table } from "../../scripts/command-line/report.ts";
@@ -11,6 +12,13 @@ import { describeChoice, describeComparisons } from "./headroom/page.ts";
 import type { AdaptiveRule } from "./headroom/replay.ts";
 import { RULE_BUDGET, chooseThresholds, judge } from "./judge.ts";
 import type { Verdict } from "./judge.ts";
+import {
+  chooseOutflowLimits,
+  describeOutflowLimits,
+  describeOutflows,
+  judgeOutflows,
+  readPools,
+} from "./outflows.ts";
 import { INCIDENT } from "./replay.ts";
 import { readTrials } from "./trials.ts";
 import type { Trial } from "./trials.ts";
@@ -24,15 +32,17 @@ interface Options {
 
 function readPeriod(folder: string, from: number, to: number) {
   const trials = readTrials(folder, from, to);
-  if (trials.length > 0) return { folder, trials, reserves: readReserves(folder, from, to) };
+  if (trials.length > 0)
+    return { folder, trials, reserves: readReserves(folder, from, to), pools: readPools(folder, from, to) };
   const message = `${folder} has no prices on its side of --from: choose another day, or another folder.`;
   throw new ResearchError("TRIPWIRES_NO_HOURS", message);
 }
 
 function judgePeriod(
-  { folder, trials, reserves }: ReturnType<typeof readPeriod>,
+  { folder, trials, reserves, pools }: ReturnType<typeof readPeriod>,
   limits: Thresholds,
   adaptiveRule: AdaptiveRule | null,
+  outflowLimits: OutflowLimits,
 ) {
   const verdicts = trials.map((trial) => judge(trial, limits));
   const isIn = (rule: string) => (one: Pick<Trial, "rules">) => one.rules.some((name) => name === rule);
@@ -40,6 +50,7 @@ function judgePeriod(
     folder,
     caps: judgeCaps(reserves),
     adaptiveHeadroom: adaptiveRule === null ? [] : judgeAdaptiveRule(reserves, adaptiveRule),
+    outflows: judgeOutflows(pools, outflowLimits),
     verdicts,
     /** Rules that no trial replays, and those for which no trial holds an incident that they could catch. */
     unjudged: RULE_NAMES.filter((rule) => !verdicts.some(isIn(rule))),
@@ -63,7 +74,7 @@ function rowOf({ name, of, rules, assets, years, incidents, falseFreezes, falseA
 
 function pageOf(
   title: string,
-  { folder, verdicts, caps, adaptiveHeadroom, unjudged, withoutIncident }: Period,
+  { folder, verdicts, caps, adaptiveHeadroom, outflows, unjudged, withoutIncident }: Period,
 ): string {
   const incidents = verdicts.flatMap(({ name, incidents: own }) =>
     own.map(({ asset, from, worst, caught }) => [
@@ -94,6 +105,8 @@ function pageOf(
     table(["replay", "asset", "from", "market below the feed, at worst", "caught by"], incidents),
     "### False freezes",
     table(["replay", "asset", "at", "rule"], mistakes),
+    "### Drains",
+    describeOutflows(outflows),
     "### Trailing caps that refill half their room an hour",
     table(["cap on", "room (USD)", "hours bound", "growth delayed", "mean wait, h", "longest, h"], delays),
     describeComparisons(adaptiveHeadroom),
@@ -109,9 +122,12 @@ export function main({ data, later, from, json }: Options): void {
   const earlier = readPeriod(data, -Infinity, from);
   const { choices, limits } = chooseThresholds(earlier.trials);
   const adaptiveRule = chooseAdaptiveRule(earlier.reserves);
-  const chosenOn = judgePeriod(earlier, limits, adaptiveRule);
+  const outflowLimits = chooseOutflowLimits(earlier.pools);
+  const chosenOn = judgePeriod(earlier, limits, adaptiveRule, outflowLimits);
   const judgedOn =
-    later === undefined ? null : judgePeriod(readPeriod(later, from, Infinity), limits, adaptiveRule);
+    later === undefined
+      ? null
+      : judgePeriod(readPeriod(later, from, Infinity), limits, adaptiveRule, outflowLimits);
   const ladders = choices.map(({ rule, key, tried, chosen, shipped }) => [
     rule,
     key,
@@ -123,11 +139,14 @@ export function main({ data, later, from, json }: Options): void {
     `# Tripwires\n\n${TERMS}`,
     `Each rule gets the lowest threshold with at most ${RULE_BUDGET} false freezes a liquid asset and year.`,
     table(["rule", "threshold", "tried: false freezes in the worst replay", "chosen", "shipped"], ladders),
+    describeOutflowLimits(outflowLimits),
     describeChoice(adaptiveRule),
     pageOf("Chosen on", chosenOn),
     ...(judgedOn === null ? [] : [pageOf("Judged on", judgedOn)]),
   ];
   console.log(
-    json ? JSON.stringify({ choices, limits, adaptiveRule, chosenOn, judgedOn }) : page.join("\n\n"),
+    json
+      ? JSON.stringify({ choices, limits, adaptiveRule, outflowLimits, chosenOn, judgedOn })
+      : page.join("\n\n"),
   );
 }

@@ -14,7 +14,7 @@ export interface PoolHours {
 }
 
 /** False alarms a pool and year that the rule may raise on the years that it is chosen on: one a month. */
-export const ALARM_BUDGET = 12;
+const ALARM_BUDGET = 12;
 
 const MULTIPLES = [4, 6, 8, 10, 15, 20];
 const LEAST_SHARES_BPS = [2_00, 5_00, 10_00, 15_00, 20_00, 30_00];
@@ -193,6 +193,10 @@ export function judgeOutflows(pools: readonly PoolHours[], limits: OutflowLimits
     })),
   };
 }
+
+export const describeOutflowLimits = ({ multiple, leastBps }: OutflowLimits): string =>
+  `The rule \`outflow\` gets the limits that leave most of a drain with at most ${ALARM_BUDGET} false alarms a pool and year: ` +
+  `a multiple of ${multiple} and at least ${leastBps} bps. Shipped are ${OUTFLOW_LIMITS.multiple} and ${OUTFLOW_LIMITS.leastBps}.`;
 
 export function describeOutflows(judged: ReturnType<typeof judgeOutflows>): string {
   if (judged === null) return "The folder has no reserves, so the rule `outflow` is not judged.";

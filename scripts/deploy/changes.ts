@@ -189,7 +189,7 @@ async function policyChanges(input: CheckInput): Promise<Batch[]> {
       ...batchOf(
         `Set the policies of ${symbol ?? "the pool"}${markets.some(({ marketId }) => marketId === id) ? "" : "'s losses"}`,
         calls,
-        POLICY_GAS,
+        POLICY_GAS + (breakwater.protocol.rehearsalGas ?? 0),
       ),
     );
   }

@@ -147,7 +147,7 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
   after(async () => {
     await Promise.all(nodes.map((node) => (node.kill() ? once(node, "exit") : Promise.resolve())));
     await server.close();
-    console.log(place.folder) //rmSync(place.folder, { recursive: true });
+    rmSync(place.folder, { recursive: true });
   });
 
   async function readTripwires(seat: number): Promise<TripwiresState | null> {

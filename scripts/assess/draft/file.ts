@@ -140,24 +140,15 @@ function stewardOf(example: StewardParameters, choice: Choice, quorum: number): 
   return gradedPolicy(policy, scores, { ltvBps, liquidationThresholdBps: thresholdBps });
 }
 
-/** A trailing cap leaves up to a tenth of the usage free, and this much at least. */
+/** A trailing cap leaves a tenth of the usage free, and this much at least. */
 const LEAST_ROOM_USD = 1_000_000;
-/** As `npm run tripwires` chooses it. */
-const ADAPTIVE = { multiple: 6, halfLife: 43_200, leastRoomBps: 2_00 };
 
 function capsOf({ reserve, levels }: Choice): CapsParameters | false {
   const ruleOf = (ceilingTokens: number) => {
     // A cap of 0 is none, and a cap of 1 is how Aave closes a reserve.
     if (ceilingTokens <= 1 || reserve.isFrozen || !(reserve.priceUsd > 0)) return null;
     const minRoomTokens = Math.min(ceilingTokens, Math.max(2, Math.round(LEAST_ROOM_USD / reserve.priceUsd)));
-    return {
-      ceilingTokens,
-      minRoomTokens,
-      roomBps: 10_00,
-      refillBps: 50_00,
-      refillPeriod: 3_600,
-      adaptive: ADAPTIVE,
-    };
+    return { ceilingTokens, minRoomTokens, roomBps: 10_00, refillBps: 50_00, refillPeriod: 3_600 };
   };
   const [supply, borrow] = [ruleOf(reserve.supplyCap), ruleOf(reserve.borrowCap)];
   const [calmBps, alarmBps] = levels?.enterBps ?? [];
