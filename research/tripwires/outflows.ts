@@ -84,11 +84,7 @@ function countAlarms({ hours }: PoolHours, limits: OutflowLimits): number {
 }
 
 /** The share of a pool's cash that is gone when the rule first trips; null if it never does. */
-export function plantDrain(
-  past: readonly Balances[],
-  transactions: number,
-  limits: OutflowLimits,
-): number | null {
+function plantDrain(past: readonly Balances[], transactions: number, limits: OutflowLimits): number | null {
   const { at, reserves } = past.at(-1) as Balances;
   const series = [...past];
 

@@ -2,6 +2,7 @@ import { Abi } from "../../../committee/lib/calls.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import { providerAbi, scaledTokenAbi } from "../../../committee/pool/aave/abi.ts";
+import { marketAbi } from "../../../committee/pool/compound-v2/abi.ts";
 import { addressAt } from "../../../committee/pool/gauge.ts";
 import { findPool, KINDS_OF_POOL, PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { FoundPool } from "../../../committee/pool/protocols.ts";
@@ -22,9 +23,12 @@ export async function requirePool(pool: Hex, at: PinnedReader): Promise<KnownPoo
     providerAbi.at(pool).getPool(),
     scaledTokenAbi.at(pool).POOL(),
     aaveV2Abi.at(pool).getAddressesProvider(),
+    marketAbi.at(pool).comptroller(),
   ];
-  const [ofProvider, ofToken, ofV2] = await Promise.all(neighbours.map((view) => addressAt(view, at)));
-  const meant = ofProvider ?? ofToken;
+  const [ofProvider, ofToken, ofV2, ofMarket] = await Promise.all(
+    neighbours.map((view) => addressAt(view, at)),
+  );
+  const meant = ofProvider ?? ofToken ?? ofMarket;
   const hint =
     (meant && `It belongs to the pool at ${meant}: name that with --pool.`) ??
     (ofV2 && "It looks like a pool of Aave v2: write its loans into a book for --book.") ??
