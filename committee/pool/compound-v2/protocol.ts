@@ -4,6 +4,7 @@ import { readOptionalViews } from "../../chain/views.ts";
 import type { View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { NATIVE } from "../../lib/token.ts";
+import { dollars } from "../../lib/words.ts";
 import { cashAt, numberIn, sumCash } from "../cash.ts";
 import type { Cash } from "../cash.ts";
 import { addressAt, gaugeOf, numberOf } from "../gauge.ts";
@@ -170,9 +171,7 @@ async function warnIfEmpty(oracle: Hex, market: Market, at: PinnedReader): Promi
   if (count >= FEW_SHARES && usd >= NEARLY_EMPTY_USD) return [];
 
   const holding =
-    count < FEW_SHARES
-      ? `its shares add up to ${count} base units`
-      : `it holds USD ${Math.round(usd).toLocaleString("en-US")}`;
+    count < FEW_SHARES ? `its shares add up to ${count} base units` : `it holds ${dollars(usd)}`;
   const state = count === 0n ? "is empty" : `is nearly empty: ${holding}`;
 
   return [

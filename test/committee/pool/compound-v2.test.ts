@@ -216,7 +216,7 @@ describe("What a Compound v2 pool lists", () => {
 
     expect(warnings.map((one) => one.replace(/ \(0x\w+\)/, "").split(". ")[0])).to.deep.equal([
       "The market of EMPTY backs loans and is empty",
-      "The market of THIN backs loans and is nearly empty: it holds USD 500",
+      "The market of THIN backs loans and is nearly empty: it holds $500",
       "The market of INFLATED backs loans and is nearly empty: its shares add up to 50 base units",
     ]);
   });
