@@ -1,6 +1,7 @@
 import { printable } from "../../command-line/terminal.ts";
 import type { MarketDataError } from "../../market-data/errors.ts";
 import type { Row } from "../../market-data/table.ts";
+import { MOST_USD, switchIn } from "./cell-forms.ts";
 import type { Column } from "./columns.ts";
 import { isDash, isEmpty } from "./numbers.ts";
 import { cellOf } from "./survey.ts";
@@ -8,8 +9,6 @@ import type { Survey } from "./survey.ts";
 import { copyOf, WAD, withoutPercent } from "./units.ts";
 import type { Ratio } from "./units.ts";
 
-/** More than all money: a balance in a token's smallest units, most likely. */
-const MOST_USD = 1e13;
 /** Sums of events leave a repaid loan a hair below nothing. This rounds to no cent. */
 const ROUNDING_USD = 0.005;
 const LONGEST_NAME = 100;
@@ -88,8 +87,8 @@ export class Cells {
   isTrue(row: Row, column: Column): boolean | undefined {
     const text = cellOf(row, column);
     if (isEmpty(text)) return undefined;
-    if (/^(?:true|t|yes|y|1(?:\.0)?|on|enabled|wahr|vrai|verdadero)$/i.test(text)) return true;
-    if (/^(?:false|f|no|n|0(?:\.0)?|off|disabled|falsch|faux|falso)$/i.test(text)) return false;
+    const isOn = switchIn(text);
+    if (isOn !== undefined) return isOn;
     throw wrong(row, column, 'is neither "true" nor "false"; correct it');
   }
 }

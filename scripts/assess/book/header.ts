@@ -4,6 +4,8 @@ import { AssessError } from "../subject.ts";
 import { listed } from "../words.ts";
 import { layoutOf } from "./columns.ts";
 import type { Choices, Column, Layout } from "./columns.ts";
+import { fitsMeaning, readSample } from "./fits.ts";
+import type { Sample } from "./fits.ts";
 import { findNearest, optionFor, wordsFor } from "./meanings.ts";
 import type { Chosen, Meaning } from "./meanings.ts";
 
@@ -69,14 +71,14 @@ function readHeader(table: Table, chosen: readonly Chosen[]) {
 
 type Read = ReturnType<typeof readHeader>;
 
-function refuseFaults(path: string, { table, choices, unfound, lacks, layout }: Read): void {
+function refuseFaults(path: string, { table, columns, choices, unfound, lacks, layout }: Read): void {
   const has = `its columns are ${listed(table.columns.map(quote), MOST_NAMED)}`;
 
   const [misspelt] = unfound;
   if (misspelt !== undefined) {
-    const near = findNearest([misspelt.header], table.columns);
+    const near = findFitting(misspelt.meaning, [misspelt.header], columns, readSample(table, layout));
     const advice =
-      near === undefined ? "name one of them" : `try ${printable(optionFor(misspelt.meaning, near))}`;
+      near === undefined ? "name one of them" : `try ${printable(optionFor(misspelt.meaning, near.name))}`;
     throw new AssessError(
       `--column names ${quote(misspelt.header)}, which ${path} does not have: ${has}; ${advice}.`,
     );
@@ -85,7 +87,7 @@ function refuseFaults(path: string, { table, choices, unfound, lacks, layout }: 
   if (lacks.length > 0)
     throw new AssessError(
       `${path} is no book of loans. It has no column ${listed(lacks.map(quote))}: ${has}. ` +
-        `${proposeOptions(lacks, layout)} Amounts are in dollars, not in tokens.`,
+        `${proposeOptions(lacks, readSample(table, layout))} Amounts are in dollars, not in tokens.`,
     );
 
   const [idle] = [...choices].filter(([, column]) => layout.unread.includes(column));
@@ -97,13 +99,29 @@ function refuseFaults(path: string, { table, choices, unfound, lacks, layout }: 
   }
 }
 
-function proposeOptions(lacks: readonly Meaning[], { unread }: Layout): string {
-  const free = new Set(unread.map(({ name }) => name));
+/** Of the columns whose values fit a meaning, the one whose header looks most like one of the words. */
+function findFitting(
+  meaning: Meaning,
+  words: readonly string[],
+  columns: readonly Column[],
+  sample: Sample,
+): Column | undefined {
+  const fitting = columns.filter((column) => fitsMeaning(meaning, column, sample));
+  const nearest = findNearest(
+    words,
+    fitting.map(({ name }) => name),
+  );
+
+  return fitting.find(({ name }) => name === nearest);
+}
+
+function proposeOptions(lacks: readonly Meaning[], sample: Sample): string {
+  let free = sample.layout.unread;
 
   const options = lacks.map((meaning) => {
-    const header = findNearest(wordsFor(meaning), [...free]);
-    free.delete(header ?? "");
-    return printable(optionFor(meaning, header ?? "HEADER"));
+    const column = findFitting(meaning, wordsFor(meaning), free, sample);
+    free = free.filter((one) => one !== column);
+    return printable(optionFor(meaning, column?.name ?? "HEADER"));
   });
 
   return `If a column has that meaning, say so with ${options.join(" ")}; otherwise add it as docs/assess.md describes.`;

@@ -1,6 +1,7 @@
 import type { Protocol } from "../../../committee/pool/protocol.ts";
 import { printable } from "../../command-line/terminal.ts";
 import type { Row } from "../../market-data/table.ts";
+import { LIST_OF_ONE } from "./cell-forms.ts";
 import { Cells, wrong } from "./cells.ts";
 import type { BalanceColumns, Layout, Side } from "./columns.ts";
 import { isDash, isEmpty } from "./numbers.ts";
@@ -49,9 +50,6 @@ export const groupsOf = (entries: readonly Entry[], keyOf: (entry: Entry) => unk
   [...Map.groupBy(entries, keyOf).values()] as unknown as Group[];
 
 export const symbolOf = ({ asset }: Entry): string => asset.toLowerCase();
-
-/** A symbol as data frames and databases export a list that holds nothing else: ['WETH'], ["WETH"] or {WETH}. */
-const LIST_OF_ONE = /^[[{]\s*["']?([^"',\s[\]{}]+)["']?\s*[\]}]$/;
 
 /** Taken where a book gives none. */
 export const USUAL_BONUS = 1.05;

@@ -1,5 +1,6 @@
 import { printable } from "../../command-line/terminal.ts";
 import type { Row, Table } from "../../market-data/table.ts";
+import { sideIn } from "./cell-forms.ts";
 import type { Column, Layout } from "./columns.ts";
 import { openBook } from "./header.ts";
 import type { Rival } from "./header.ts";
@@ -9,15 +10,7 @@ import { isEmpty, Numbers } from "./numbers.ts";
 import { copyOf, UnitFinder, withoutPercent } from "./units.ts";
 import type { Ratio, Unit } from "./units.ts";
 
-/** A supply is collateral on Aave. Where loans are isolated it may be what a lender has lent. */
-const SIDES = [
-  [/^collateral$/i, "collateral"],
-  [/^(?:debt|borrow(?:ed|er)?)$/i, "debt"],
-  [/^(?:suppl(?:y|ied)|deposit)$/i, "supply"],
-  [/^(?:lend(?:er)?|supplier)$/i, "lender"],
-] as const;
-
-export const sideIn = (text: string) => SIDES.find(([pattern]) => pattern.test(text))?.[1];
+export { sideIn };
 
 export const cellOf = (row: Row, column: Column | undefined): string => row.cellAt(column?.place);
 
