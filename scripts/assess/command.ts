@@ -66,6 +66,17 @@ const SECOND = setting(
   ADDRESS.parse,
 );
 
+/** Gives basis points. A number up to 1 could be a fraction, and one above 100 could be basis points, so both are refused. */
+const PERCENT: ValueKind<number> = {
+  name: "PERCENT",
+  expected:
+    "in per cent with up to two decimals, such as 82.5, and neither a fraction (0.825) nor basis points (8250)",
+  parse: (words) => {
+    const value = Number(/^(\d+(?:\.\d{1,2})?)\s*%?$/.exec(words)?.[1]);
+    return value > 1 && value <= 100 ? Math.round(value * 100) : undefined;
+  },
+};
+
 const COLUMN: ValueKind<Chosen> = {
   name: "MEANING=HEADER",
   expected: `a meaning and a header, such as threshold=max_ltv; the meanings are ${MEANINGS.join(", ")}`,
@@ -91,7 +102,8 @@ export const assessCommand = defineCommand({
   call: "npx breakwater assess",
   about: `Says what a lending pool stands to lose within a day. It reads the loans from a chain or from a file, and runs all seven
 models on them. It needs no key and sends no transaction. docs/assess.md explains the report.
-With --parameters it drafts the file of npx breakwater deploy for an Aave v3 market instead. Each MEMBER is the member.json of a node.`,
+With --parameters it drafts the file of npx breakwater deploy for an Aave v3 market instead. Each MEMBER is the member.json of a node.
+With --bands it drafts the steward's policy for one asset of any protocol, from --ltv, --threshold and hourly prices.`,
   options: {
     rpc: { value: URL_OF_ENDPOINT, about: "read the loans from this endpoint" },
     book: { value: FILE, about: "read the loans from this CSV file" },
@@ -138,11 +150,21 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
     brake: { value: ADDRESS, about: "in a draft, who may suspend and disable at once" },
     bond: { value: text("ASSET", "a reserve"), about: "in a draft, the token of the bonds (default USDC)" },
     caps: { about: "in a draft, let the market's supply and borrow caps trail their usage" },
+    bands: {
+      value: text("ASSET", "a symbol such as PEARL", /^[\p{L}\d][\p{L}\d._+-]{0,39}$/u),
+      about: "draft the steward's bands for this asset, from the prices of --data or --example",
+    },
+    ltv: { value: PERCENT, about: "with --bands, the asset's normal LTV" },
+    threshold: { value: PERCENT, about: "with --bands, the asset's liquidation threshold" },
+    prices: { value: FILE, about: "with --bands, the asset's hourly prices in USD, if --data lacks them" },
   },
   words: "[MEMBER...]",
   example: "--example --shock wstETH=-20 --html report.html",
   read: (values, members) => {
+    checkBands(values);
     checkDraft(values, members);
+    if (values.bands !== undefined) return { ...values, members };
+
     const { rpc, book, example, pool, data, rules } = values;
     if ([rpc, book, example || undefined].filter((one) => one !== undefined).length !== 1)
       throw new UsageError("Name the loans with one of --rpc, --book and --example");
@@ -174,10 +196,40 @@ With --parameters it drafts the file of npx breakwater deploy for an Aave v3 mar
 const OF_DRAFT = ["dao", "brake", "bond", "caps"];
 const OF_REPORT = "at shock oracle follows html json save-book save-data from-block borrowers".split(" ");
 
+const OF_BANDS = ["ltv", "threshold", "prices"];
+/** `cache` has a default, so it always counts as given. */
+const WITH_BANDS = [...OF_BANDS, "bands", "data", "example", "follows", "at", "json", "cache"];
+
+const isSet = (value: unknown): boolean => [value].flat().some((one) => one !== undefined && one !== false);
+
+/** Bands need two ratios and prices, and read neither a chain nor a book. */
+function checkBands(values: Readonly<Record<string, unknown>>): void {
+  const isGiven = (name: string): boolean => isSet(values[name]);
+
+  if (!isGiven("bands")) {
+    const option = OF_BANDS.find(isGiven);
+    if (option !== undefined) throw new UsageError(`--${option} goes with --bands only`);
+    return;
+  }
+
+  const other = Object.keys(values).find((name) => isGiven(name) && !WITH_BANDS.includes(name));
+  if (other !== undefined) throw new UsageError(`--${other} does not go with --bands`);
+
+  if (!isGiven("ltv") || !isGiven("threshold"))
+    throw new UsageError("--bands needs the asset's ratios in per cent, such as --ltv 80 --threshold 85");
+  if (isGiven("prices") && !isGiven("data"))
+    throw new UsageError(
+      "Every model also reads BTC and ETH: add a folder of their hourly prices with --data",
+    );
+  if (isGiven("prices") && isGiven("follows"))
+    throw new UsageError("--prices and --follows both name the asset's prices: keep one");
+  if (isGiven("data") === isGiven("example"))
+    throw new UsageError("Name the prices for --bands with one of --data and --example");
+}
+
 /** A draft reads no loans and writes no report: an option of the one is refused with the other. */
 function checkDraft(values: Readonly<Record<string, unknown>>, [member]: readonly string[]): void {
-  const isGiven = (name: string): boolean =>
-    [values[name]].flat().some((value) => value !== undefined && value !== false);
+  const isGiven = (name: string): boolean => isSet(values[name]);
   if (!isGiven("parameters")) {
     const option = OF_DRAFT.find(isGiven);
     if (option !== undefined) throw new UsageError(`--${option} goes with --parameters only`);

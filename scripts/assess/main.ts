@@ -31,6 +31,15 @@ export async function main(options: AssessOptions): Promise<void> {
       process.stdout.write((await draft(options.parameters, options)).text);
       return;
     }
+    if (options.bands !== undefined) {
+      const { draftAsset } = await import("./draft/asset.ts");
+      const { describeDraft } = await import("./draft/asset-report.ts");
+      const draft = await draftAsset(options.bands, options);
+      process.stdout.write(
+        options.json ? `${JSON.stringify(draft, null, 2)}\n` : describeDraft(options.bands, draft),
+      );
+      return;
+    }
     const assessments = await run(options);
     process.stdout.write(
       options.json ? `${JSON.stringify(asJson(assessments), null, 2)}\n` : asText(assessments),

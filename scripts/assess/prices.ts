@@ -79,12 +79,17 @@ export function readPrices(
 /** The crash of June 2022 as the demo reconstructs it, on the morning when ether fell fastest. */
 const EXAMPLE = { scenario: "ust-steth-2022", at: Date.UTC(2022, 5, 13, 9) / 1_000 };
 
-export function examplePrices(at: number | undefined): Prices {
+/** All hours of the example's made-up prices. */
+export function reconstructExample(): Omit<HourlyCloses, "absentRows"> {
   const { hours, usd } = reconstruct(loadScenario(EXAMPLE.scenario));
   const closes = new Map(
     Object.entries({ BTC: usd.WBTC, ETH: usd.WETH, LINK: usd.LINK }).map(([name, own]) => [name, [...own]]),
   );
-  const grid = { firstHour: hours[0] ?? 0, hours: hours.length, closes };
+  return { firstHour: hours[0] ?? 0, hours: hours.length, closes };
+}
+
+export function examplePrices(at: number | undefined): Prices {
+  const grid = reconstructExample();
   const origin = "The prices are made up: a seeded walk between public prices of the crash of June 2022.";
   return { ...cut(grid, "The example", at ?? EXAMPLE.at), origin, flags: [], assumptions: [] };
 }

@@ -20,7 +20,7 @@ const unmarked = (lines: string): string => lines.replaceAll(BLOCK, "$1$2\\");
 const paragraph = (text: string): string => unmarked(inline(text).trimStart());
 
 /** Breaks lines between words, but not between a number and its per cent sign. */
-const wrapped = (text: string, indent = ""): string =>
+export const wrapped = (text: string, indent = ""): string =>
   unmarked(
     inline(text)
       .trimStart()

@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { HOUR_S } from "./hours.ts";
 import { MarketDataError } from "./errors.ts";
@@ -56,6 +56,55 @@ export function readCloses(
   for (const [symbol, last] of Object.entries(LAST_CLOSES))
     found.closes.get(symbol)?.fill(null, Math.max(0, (last - found.firstHour) / HOUR_S + 1));
   return { ...found, files: path === undefined ? exports.map((one) => one.path) : [path], notices };
+}
+
+/**
+ * Reads one asset from a file of any name: as an exchange's export, or else from the column with its symbol. Throws
+ * MarketDataError with file, line, cause and way out.
+ */
+export function readFileCloses(
+  path: string,
+  asset: string,
+  now = Math.floor(Date.now() / 1000),
+): MarketCloses {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
+    const message = `There is no file at ${path}: name a CSV file with the hourly prices of ${asset}.`;
+    throw new MarketDataError("DATA_FILE_MISSING", message, { path });
+  }
+
+  const table = Table.open(path, ["ts"], HEADLESS);
+  const notices: string[] = [];
+  const grid = new HourGrid(now);
+
+  // A token may be called OPEN or HIGH, like a column of a candle.
+  const isExport = [...CLOSES, ...PRICES].some((name) => table.indexOf(name) !== undefined);
+  if (isExport || table.indexOf(asset) === undefined) {
+    checkOneMarket(table);
+    readExport({ path, asset }, grid, now, notices);
+  } else {
+    readPriceFile(path, [asset], grid, now, notices);
+  }
+
+  return { ...grid.cut(path), files: [path], notices };
+}
+
+/** Columns that name the market of a row. */
+const MARKETS = ["symbol", "asset", "token", "ticker", "pair", "feed"];
+
+/** The prices of several assets, one below the other, would be read as one series that jumps between them. */
+function checkOneMarket(table: Table): void {
+  const column = MARKETS.find((name) => table.indexOf(name) !== undefined);
+  if (column === undefined) return;
+
+  let first: string | undefined;
+  for (const row of table.rows()) {
+    const market = row.cell(column);
+    first ??= market;
+    if (market !== first)
+      throw row.fault(
+        `the column "${column}" has both "${first}" and "${market}"; keep the rows of one asset`,
+      );
+  }
 }
 
 function readPriceFile(

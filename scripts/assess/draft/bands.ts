@@ -11,7 +11,7 @@ export interface ScoreHistory {
   readonly days: number;
 }
 
-type Ratios = Omit<ReserveTerms, "decimals">;
+export type Ratios = Omit<ReserveTerms, "decimals">;
 type Band = StewardParameters["bands"][number];
 
 /** Fewer days of scores say too little of what is rare. */

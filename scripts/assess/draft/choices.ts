@@ -7,7 +7,7 @@ import { seriesBehind } from "../chain/history.ts";
 import { familyOf, seriesOf } from "../symbols.ts";
 import { count, listed } from "../words.ts";
 import { ENOUGH_DAYS } from "./bands.ts";
-import type { ScoreHistory } from "./bands.ts";
+import type { Ratios, ScoreHistory } from "./bands.ts";
 import { levelsOf, risksOf, scoresOf } from "./levels.ts";
 import type { Levels } from "./levels.ts";
 import type { Price } from "./prices.ts";
@@ -28,9 +28,13 @@ export interface Choice {
 }
 
 /** Below this the bands would have no room. */
-const LEAST_LTV_BPS = 10_00;
+export const LEAST_LTV_BPS = 10_00;
 /** The least fall that the models forecast. */
-const LEAST_BUFFER_BPS = 1_00;
+export const LEAST_BUFFER_BPS = 1_00;
+
+/** Whether the models forecast a fall as small as that from the LTV to the threshold. */
+export const hasBuffer = ({ ltvBps, liquidationThresholdBps }: Ratios): boolean =>
+  ltvBps * 10_000 <= liquidationThresholdBps * (10_000 - LEAST_BUFFER_BPS);
 
 const backsLoans = ({ thresholdBps, eModes }: Reserve): boolean => thresholdBps > 0 || eModes.length > 0;
 
@@ -88,8 +92,7 @@ function chooseFor(
   const { ltvBps, thresholdBps: liquidationThresholdBps } = reserve;
   if (ltvBps === 0 && exposed.length === 0)
     return byOrders("no new loan can rest on it that a fall of this feed would liquidate");
-  const hasBuffer = ltvBps * 10_000 <= liquidationThresholdBps * (10_000 - LEAST_BUFFER_BPS);
-  const isSteered = ltvBps >= LEAST_LTV_BPS && hasBuffer;
+  const isSteered = ltvBps >= LEAST_LTV_BPS && hasBuffer({ ltvBps, liquidationThresholdBps });
   const fallBps = isSteered ? liquidationBufferBps({ ltvBps, liquidationThresholdBps }) : GUARDED_FALL_BPS;
   const scores = scoresOf(price.forecasts, models, fallBps);
   const levels = levelsOf(risksOf(scores), scores.days);

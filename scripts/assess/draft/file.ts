@@ -10,6 +10,7 @@ import { linkBehind } from "../chain/oracles.ts";
 import { draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
 import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
+import type { Ratios, ScoreHistory } from "./bands.ts";
 import type { Choice } from "./choices.ts";
 import type { SecondPrices } from "./exchanges.ts";
 import { lendingOf } from "./lending.ts";
@@ -49,12 +50,19 @@ const [PEG_FALL_BPS, DRY_BPS, POOL_LOSS_BPS] = [1_00, 5_00, 10];
 const POOL_RUNG = { enterBps: 5_00, exitBps: 1_00 };
 const DWELL = 2;
 
+export const readExample = () =>
+  readParameterFile("ethereum", "arbitrum", (_, json) => exampleSchema.parse(json));
+
+const faultsOf = (members: number): number => Math.floor((Math.max(members, LEAST_MEMBERS) - 1) / 3);
+
+export const quorumOf = (members: number): number => 2 * faultsOf(members) + 1;
+
 /** The parameters of `npx breakwater deploy`, as JSON. */
 export async function fileOf(choices: readonly Choice[], decided: Decided): Promise<object> {
-  const example = await readParameterFile("ethereum", "arbitrum", (_, json) => exampleSchema.parse(json));
+  const example = await readExample();
   const { members, bond, brake } = decided;
-  const faults = Math.floor((Math.max(members.length, LEAST_MEMBERS) - 1) / 3);
-  const quorum = 2 * faults + 1;
+  const faults = faultsOf(members.length);
+  const quorum = quorumOf(members.length);
   const section = <Entry>(entryOf: (choice: Choice) => Entry | false) => {
     const entries = choices.map((choice) => [choice.reserve.name, entryOf(choice)] as const);
     return Object.fromEntries(entries.filter(([, entry]) => entry !== false));
@@ -131,13 +139,25 @@ function stewardOf(example: StewardParameters, choice: Choice, quorum: number): 
   if (role !== "steered" || scores === undefined) return false;
   const { ltvBps, thresholdBps } = reserve;
   const left = reserve.eModes.map(({ id }) => id).filter((id) => !followed.includes(id));
-  const policy = {
-    ...example,
-    minGapBps: Math.min(example.minGapBps, thresholdBps - ltvBps),
-    minContributorsToLoosen: quorum,
-    eModes: reserve.eModes.length === 0 ? null : { fromBand: BANDS, followed: [...followed], left },
-  };
-  return gradedPolicy(policy, scores, { ltvBps, liquidationThresholdBps: thresholdBps });
+  const eModes = reserve.eModes.length === 0 ? null : { fromBand: BANDS, followed: [...followed], left };
+  return draftSteward(
+    { ...example, eModes },
+    scores,
+    { ltvBps, liquidationThresholdBps: thresholdBps },
+    quorum,
+  );
+}
+
+/** The example's policy, fitted to an asset's scores and ratios, and to a committee's quorum. */
+export function draftSteward(
+  example: StewardParameters,
+  scores: ScoreHistory,
+  ratios: Ratios,
+  quorum: number,
+): StewardParameters {
+  const minGapBps = Math.min(example.minGapBps, ratios.liquidationThresholdBps - ratios.ltvBps);
+
+  return gradedPolicy({ ...example, minGapBps, minContributorsToLoosen: quorum }, scores, ratios);
 }
 
 /** A trailing cap leaves a tenth of the usage free, and this much at least. */

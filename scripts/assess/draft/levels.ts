@@ -12,6 +12,8 @@ export interface History {
   readonly closes: ReadonlyMap<string, readonly (number | null)[]>;
   /** The series of BTC and ETH. */
   readonly panel: readonly string[];
+  /** The series to forecast, if not all. */
+  readonly wanted?: readonly string[];
 }
 
 /** For each sampled hour that has a score, each model's chances of the falls of its grid. */
@@ -26,12 +28,13 @@ const WINDOWS_AT_ONCE = 128;
 
 /** What the models would have forecast for each series, as a node does it. */
 export async function forecastHistory(
-  { hour, closes, panel }: History,
+  { hour, closes, panel, wanted }: History,
   models: readonly Model[],
   onSeries: (series: string) => void = () => undefined,
 ): Promise<ReadonlyMap<string, Forecasts>> {
   const found = new Map<string, Forecasts>();
   for (const [series, own] of closes) {
+    if (wanted?.includes(series) === false) continue;
     const assets = [...new Set([series, ...panel])];
     const engine = createFeatureEngine({ assets, marketAssets: panel });
     const first = own.findIndex((close) => close !== null);

@@ -19,10 +19,9 @@ import type { Forecasts, History } from "./levels.ts";
 import type { Reserve } from "./reserves.ts";
 
 /** A year of scores from a feed, two from a folder, and what the models read before the first. */
-const [FEED_HOURS, DATA_HOURS] = [365, 730].map((days) => days * 24 + WARMUP_HOURS + MAX_SPAN_HOURS) as [
-  number,
-  number,
-];
+export const [FEED_HOURS, DATA_HOURS] = [365, 730].map(
+  (days) => days * 24 + WARMUP_HOURS + MAX_SPAN_HOURS,
+) as [number, number];
 
 /** What nodes can make of a reserve's price. */
 export type Price =
@@ -83,7 +82,7 @@ export async function readPrices(
 }
 
 /** Whether a fall of 5 % usually scores under 0.1 %, as for a coin of another currency: the networks know no such asset. */
-function isStill(forecasts: Forecasts, models: readonly Model[]): boolean {
+export function isStill(forecasts: Forecasts, models: readonly Model[]): boolean {
   const risks = risksOf(scoresOf(forecasts, models, 5_00));
   return (risks[risks.length >> 1] ?? Infinity) < 10;
 }

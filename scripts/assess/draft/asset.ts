@@ -1,0 +1,132 @@
+// `assess --bands`: the steward's policy for one asset of any protocol, by the same rules as `assess --parameters`.
+import { WARMUP_HOURS, MAX_SPAN_HOURS } from "../../../committee/scoring/features/engine.ts";
+import { modelFolder, modelNames } from "../../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../../committee/scoring/inference/model.ts";
+import type { Model } from "../../../committee/scoring/inference/model.ts";
+import { liquidationBufferBps } from "../../deploy/markets.ts";
+import type { StewardParameters } from "../../deploy/policies.ts";
+import { DAY_HOURS } from "../../market-data/hours.ts";
+import type { AssessOptions } from "../command.ts";
+import { AssessError } from "../subject.ts";
+import { count, moment, several } from "../words.ts";
+import { draftedRungLevelsOf } from "./alarms.ts";
+import type { RungLevels } from "./alarms.ts";
+import { exactPercent, findFlags } from "./asset-report.ts";
+import type { Ratios, ScoreHistory } from "./bands.ts";
+import { hasBuffer, LEAST_BUFFER_BPS, LEAST_LTV_BPS } from "./choices.ts";
+import { draftSteward, quorumOf, readExample } from "./file.ts";
+import { forecastHistory, risksOf, scoresOf } from "./levels.ts";
+import { isStill } from "./prices.ts";
+import { NO_BANDS_FOR_PEGS, readSeries } from "./series.ts";
+import type { Series } from "./series.ts";
+
+/** What `assess --bands --json` prints. `reserves` and `steward` have the form of those sections of the parameters. */
+export interface AssetDraft {
+  /** The deployment derives the market's event from these ratios, so they belong to the bands. */
+  readonly reserves: Readonly<Record<string, Ratios>>;
+  readonly steward: Readonly<Record<string, StewardParameters>>;
+  /** For one of the guardian's rungs. */
+  readonly rung: RungLevels;
+  /** What a score is the chance of: a fall of this size within `horizon` seconds. */
+  readonly event: { readonly fallBps: number; readonly horizon: number };
+  readonly history: {
+    readonly source: string;
+    readonly from: string;
+    readonly to: string;
+    readonly scoredDays: number;
+    /** For each band, the share of the scored hours in which score plus spread reached it, from 0 to 1. */
+    readonly reachedShares: readonly number[];
+  };
+  readonly flags: readonly string[];
+}
+
+/** The median of less than a week depends on the weekdays in it. */
+const LEAST_SCORED_DAYS = 7;
+const WARMUP_DAYS = Math.ceil((WARMUP_HOURS + MAX_SPAN_HOURS) / DAY_HOURS);
+
+export async function draftAsset(asset: string, options: AssessOptions): Promise<AssetDraft> {
+  const ratios = { ltvBps: options.ltv ?? 0, liquidationThresholdBps: options.threshold ?? 0 };
+  checkRatios(ratios);
+
+  const fallBps = liquidationBufferBps(ratios);
+  const series = readSeries(asset, options);
+  const { scores, mostFallBps } = await scoreSeries(series, fallBps);
+
+  const example = await readExample();
+  const policy = draftSteward({ ...example.steward.WETH, eModes: null }, scores, ratios, quorumOf(0));
+
+  const risks = risksOf(scores);
+  const reachedShares = policy.bands.map(({ enterBps }) => {
+    const reached = risks.filter((risk) => risk >= enterBps).length;
+    return Number((reached / risks.length).toFixed(4));
+  });
+
+  return {
+    reserves: { [asset]: ratios },
+    steward: { [asset]: policy },
+    rung: draftedRungLevelsOf(scores),
+    event: { fallBps, horizon: example.oracle.horizon },
+    history: {
+      source: series.source,
+      from: moment(series.firstHour),
+      to: moment(series.history.hour),
+      scoredDays: Math.floor(scores.days),
+      reachedShares,
+    },
+    flags: findFlags({ asset, series, scores, policy, fallBps, mostFallBps, isMadeUp: options.example }),
+  };
+}
+
+function checkRatios(ratios: Ratios): void {
+  const ltv = exactPercent(ratios.ltvBps);
+  const threshold = exactPercent(ratios.liquidationThresholdBps);
+
+  if (ratios.liquidationThresholdBps < ratios.ltvBps)
+    throw new AssessError(`--threshold (${threshold}) is below --ltv (${ltv}): correct them, or swap them.`);
+
+  if (ratios.liquidationThresholdBps === ratios.ltvBps) {
+    throw new AssessError(
+      `--ltv and --threshold are both ${ltv}, as with the collateral factor of Compound v2. There are no bands for that, because lowering such a factor makes existing loans liquidatable: guard the asset with caps and the guardian instead.`,
+    );
+  }
+
+  if (!hasBuffer(ratios)) {
+    throw new AssessError(
+      `A fall of less than ${exactPercent(LEAST_BUFFER_BPS)} takes a loan from an LTV of ${ltv} to the threshold of ${threshold}, and the models forecast no fall that small: lower --ltv, or guard the asset without bands.`,
+    );
+  }
+
+  if (ratios.ltvBps < LEAST_LTV_BPS) {
+    throw new AssessError(
+      `An LTV of ${ltv} leaves the bands no room: they need at least ${exactPercent(LEAST_LTV_BPS)}. Guard the asset without bands.`,
+    );
+  }
+}
+
+async function scoreSeries(series: Series, fallBps: number) {
+  const models: Model[] = await Promise.all(modelNames().map((name) => loadModel(modelFolder(name))));
+
+  try {
+    const found = await forecastHistory({ ...series.history, wanted: [series.name] }, models);
+    const forecasts = found.get(series.name);
+    if (forecasts === undefined || forecasts.days < LEAST_SCORED_DAYS)
+      throw tooShort(series, forecasts?.days ?? 0);
+    if (isStill(forecasts, models))
+      throw new AssessError(`The price of ${series.source} hardly moves. ${NO_BANDS_FOR_PEGS}`);
+
+    const scores: ScoreHistory = scoresOf(forecasts, models, fallBps);
+    const mostFallBps = Math.min(...models.map(({ manifest }) => Math.max(...manifest.gridBps)));
+    return { scores, mostFallBps };
+  } finally {
+    await Promise.all(models.map((model) => model.close()));
+  }
+}
+
+function tooShort({ source, closes, firstHour, history }: Series, scoredDays: number): AssessError {
+  const priced = closes.filter((close) => close !== null).length;
+
+  return new AssessError(
+    `${source} has prices for ${count(priced)} of the ${several(closes.length, "hour")} from ${moment(firstHour)} to ${moment(history.hour)}, which gives ${several(Math.floor(scoredDays), "day")} of scores. ` +
+      `Bands need at least ${LEAST_SCORED_DAYS}: supply ${WARMUP_DAYS + LEAST_SCORED_DAYS} days of hourly prices without long gaps, and BTC and ETH for the same days.`,
+  );
+}
