@@ -1,6 +1,7 @@
 // Deploys all of Breakwater on the small lender. It needs the package `breakwater`.
 //   npx hardhat run deploy.js                       a trial on a chain in memory
 //   npx hardhat run deploy.js --network localhost   on the chain of `npx breakwater dev`, for the nodes in keys1 to keys4
+import { readFileSync } from "node:fs";
 import { fitToCommittee } from "breakwater/scripts/deploy/bounds.js";
 import { deployOnMarket, modelNames } from "breakwater/scripts/deploy/breakwater.js";
 import { committeeOf } from "breakwater/scripts/deploy/network-parameters.js";
@@ -13,14 +14,19 @@ const { ethers } = connection;
 const [deployer] = await ethers.getSigners();
 const { lender, target, asset, base, feeds, signers } = await prepareChain(connection);
 
-// The policies are those of WETH in the package's example. The lender has one rung, the freeze.
+// `npx breakwater assess --bands PEARL` has drafted this file, as the tutorial shows.
+const draft = JSON.parse(readFileSync("pearl.json", "utf8"));
+
+// What does not depend on the asset's scores is as in the package's example. The lender has one rung, the freeze.
 const { lent, deleverager, ...example } = fitToCommittee(await readParameters("localhost"), signers.length);
 const { emergency, ...ladder } = example.guardian.WETH;
-const rungs = { borrowOff: null, ltvZero: null, freeze: ladder.rungs.borrowOff, pause: null };
+const freeze = { ...ladder.rungs.borrowOff, ...draft.rung };
+const rungs = { borrowOff: null, ltvZero: null, freeze, pause: null };
+
 const parameters = {
   ...example,
-  reserves: { PEARL: { decimals: 18, ltvBps: 80_00, liquidationThresholdBps: 85_00 }, DAI: { decimals: 18 } },
-  steward: { PEARL: example.steward.WETH },
+  reserves: { PEARL: { decimals: 18, ...draft.reserves.PEARL }, DAI: { decimals: 18 } },
+  steward: draft.steward,
   guardian: { PEARL: { ...ladder, rungs, emergency: { ...emergency, ceiling: "freeze" } } },
 };
 

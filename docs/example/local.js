@@ -2,13 +2,24 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { deploySimpleLender } from "./test/worlds.ts";
 
-const DEV_RECORD = ".breakwater/dev/deployments/dev/deployment.json";
 const LENDER_FILE = "lender.json";
 const MEMBER_FILES = [1, 2, 3, 4].map((number) => `keys${number}/member.json`);
 
 function readJson(file, command) {
   if (!existsSync(file)) throw new Error(`There is no ${file}: run ${command} in this folder first.`);
   return JSON.parse(readFileSync(file, "utf8"));
+}
+
+/** `dev` keeps a folder for each port. This reads the one of the port that Hardhat is connected to. */
+async function readDevRecord({ networkConfig }) {
+  const { port } = new URL(await networkConfig.url.getUrl());
+  const file = `.breakwater/${port === "8545" ? "dev" : `dev-${port}`}/deployments/dev/deployment.json`;
+  if (existsSync(file)) return readJson(file);
+
+  throw new Error(
+    `Hardhat's network localhost uses port ${port}, but this folder has no ${file}. Run npx breakwater dev --port ${port} here. ` +
+      "If dev already runs on another port, put that port into networks.localhost.url in hardhat.config.ts.",
+  );
 }
 
 /** The lender that an earlier run has left on this chain; null if there is none. */
@@ -34,7 +45,7 @@ async function createLender(connection) {
 /** PEARL costs what WETH costs on the chain of `dev`, whose feeds have the past rounds that the models read. */
 async function prepareDevChain(connection) {
   const { ethers } = connection;
-  const { WETH, WBTC } = readJson(DEV_RECORD, "npx breakwater dev").feeds;
+  const { WETH, WBTC } = (await readDevRecord(connection)).feeds;
   const members = MEMBER_FILES.map((file) => readJson(file, "npx breakwater keys"));
 
   const [deployer] = await ethers.getSigners();

@@ -54,7 +54,22 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
   it("deploys with timelock and bonds through the package breakwater, which finds the project's own adapter", () => {
     project.run("Install breakwater", "npm", ...INSTALL, tarball("breakwater-[0-9]*.tgz"));
 
+    const [command = ""] =
+      /^npx breakwater assess --bands .*> pearl.json$/m.exec(read("docs/your-own-market.md")) ?? [];
+    project.run("Draft the bands", "bash", "-ec", `rm pearl.json; ${command}`);
+
     expect(project.run("Deploy", "hardhat", "run", "deploy.js")).to.match(/RiskOracle: 0x\w{40}/);
+  });
+
+  it("says which port Hardhat uses if dev has not run on it", () => {
+    const script = `import { prepareChain } from "./local.js";
+const networkConfig = { url: { getUrl: async () => "http://127.0.0.1:8545" } };
+await prepareChain({ networkName: "localhost", networkConfig }).catch((error) => console.log(error.message));`;
+    project.write({ "port.js": script });
+
+    expect(project.run("Prepare", "node", "port.js"))
+      .to.contain("uses port 8545")
+      .and.contain("networks.localhost.url");
   });
 
   it("has types for deployOnMarket that refuse a wrong name", () => {
@@ -89,7 +104,6 @@ await oracle.roundLenght();`;
         "hardhat.config.ts": project
           .read("hardhat.config.ts")
           .replace("defineConfig({", `$& ...${JSON.stringify(settings)},`),
-        "local.js": project.read("local.js").replace(".breakwater/dev/", `.breakwater/dev-${port}/`),
       });
 
       stops.push(project.start("breakwater", "dev", "--port", port, "--page-port", pagePort));
@@ -125,7 +139,7 @@ await oracle.roundLenght();`;
       );
 
       expect(said).to.contain("Everything is live as it was reviewed.");
-      expect(Number(/PEARL's LTV is ([\d.]+) %/.exec(said)?.[1])).to.be.within(78, 79.9);
+      expect(Number(/PEARL's LTV is ([\d.]+) %/.exec(said)?.[1])).to.be.within(77.9, 79.6);
       expect(project.read("node1.log"))
         .to.contain("before the oracle was deployed")
         .and.not.to.contain('"level":50');
