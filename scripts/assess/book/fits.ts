@@ -37,8 +37,10 @@ const SAMPLE_CELLS = 200_000;
 const MOST_ROWS_PER_VALUE = 20;
 /** Fees, rates, and health factors that are read as per cent, are usually lower than this. */
 const LEAST_USUAL_THRESHOLD = 0.2;
-/** A pool has a few thresholds for each of its collaterals, while each loan has its own LTV and health. */
-const MOST_THRESHOLDS = 100;
+/** So many thresholds cover most rows of a book, while each loan has its own LTV and health. */
+const COMMON_THRESHOLDS = 20;
+/** Ratios, such as health factors, are usually lower than this. */
+const LEAST_USUAL_USD = 10;
 /** An export may round a loan's LTV to whole per cent. */
 const LTV_ROUNDING = 0.0051;
 
@@ -164,22 +166,29 @@ function holdsAmounts({ column, cells, sample }: Candidate): boolean {
 
 /** Amounts of tokens look like amounts of dollars, so the header or the cells must name the unit. */
 function holdsDollars(candidate: Candidate): boolean {
-  const { column, cells } = candidate;
+  const { column, cells, sample } = candidate;
   const namesUnit =
     /usd|dollar|value|worth/.test(plainOf(column.name)) || cells.some((cell) => /\$|USD/.test(cell));
   const balances = cells.filter((cell) => /[1-9]/.test(cell));
+  const usual = medianOf(balances.map(createReader(column, sample)));
 
-  return namesUnit && holdsAmounts(candidate) && isVaried(balances);
+  return namesUnit && holdsAmounts(candidate) && isVaried(balances) && usual >= LEAST_USUAL_USD;
 }
 
 function holdsThresholds(candidate: Candidate): boolean {
   const read = createRatioReader("threshold", candidate);
   const thresholds = candidate.cells.map(read).filter((value) => value !== 0);
+  const usual = medianOf(thresholds);
+
+  const counts = Array.from(Map.groupBy(thresholds, (value) => value).values(), ({ length }) => length);
+  const commonest = counts.sort((a, b) => b - a).slice(0, COMMON_THRESHOLDS);
+  const commonRows = commonest.reduce((sum, rows) => sum + rows, 0);
 
   return (
     thresholds.every((value) => value > 0 && value <= 1) &&
-    medianOf(thresholds) >= LEAST_USUAL_THRESHOLD &&
-    new Set(thresholds).size <= MOST_THRESHOLDS &&
+    usual >= LEAST_USUAL_THRESHOLD &&
+    usual < 1 &&
+    commonRows >= thresholds.length / 2 &&
     !holdsCurrentLtvs(candidate, read)
   );
 }

@@ -38,7 +38,12 @@ export function openBook(path: string, chosen: readonly Chosen[]): Header {
   const [nearest] = tables
     .filter(({ columns }) => columns.length <= MOST_COLUMNS)
     .map((table) => readHeader(table, chosen))
-    .sort((a, b) => a.lacks.length - b.lacks.length || a.unfound.length - b.unfound.length);
+    .sort(
+      (a, b) =>
+        Number(isRow(a)) - Number(isRow(b)) ||
+        a.lacks.length - b.lacks.length ||
+        a.unfound.length - b.unfound.length,
+    );
 
   if (nearest?.lacks.length !== 0 && /^(?:\{|\[\s*(?:\{|$))/.test(firstLine))
     throw new AssessError(
@@ -70,6 +75,10 @@ function readHeader(table: Table, chosen: readonly Chosen[]) {
 }
 
 type Read = ReturnType<typeof readHeader>;
+
+/** A row of loans can look like a part of a header, if an asset is called USD. Its numbers give it away. */
+const isRow = ({ table, lacks }: Read): boolean =>
+  lacks.length > 0 && table.columns.some((name) => /^\d[\d.]*$/.test(name));
 
 function refuseFaults(path: string, { table, columns, choices, unfound, lacks, layout }: Read): void {
   const has = `its columns are ${listed(table.columns.map(quote), MOST_NAMED)}`;

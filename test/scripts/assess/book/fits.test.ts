@@ -54,8 +54,9 @@ const REQUIRED: readonly (readonly [Meaning, Book, Extra, ...Extra[]])[] = [
     ["worth", "high low low"],
     ["worth", "1e18 7.9e20 2e18"],
     ["worth", "-5 790 250"],
-    ["amount", "0.5 790 0.004"],
-    ["value_eth", "0.5 0.4 0.1"],
+    ["worth", "1.05 1.38 1.95"],
+    ["amount", "50 790 40"],
+    ["value_eth", "50 40 11"],
   ],
   [
     "collateral_asset",
@@ -69,8 +70,8 @@ const REQUIRED: readonly (readonly [Meaning, Book, Extra, ...Extra[]])[] = [
     BY_POSITION,
     ["collateral_worth", "1000 400 250"],
     ["collateral_worth", "WETH WETH WBTC"],
-    ["collateral_qty", "0.5 0.2 0.004"],
-    ["collateral_value_ratio", "1.2 1.6 2.5"],
+    ["collateral_qty", "50 20 40"],
+    ["collateral_value_ratio", "120 160 250"],
   ],
   [
     "debt_asset",
@@ -96,6 +97,7 @@ const REQUIRED: readonly (readonly [Meaning, Book, Extra, ...Extra[]])[] = [
     ["ltv_limit", "1.05 1.38 1.95"],
     ["ltv_limit", "0.83 0.83 7.8"],
     ["ltv", "79% 60% 40%"],
+    ["ltv_mode", "0 1 1"],
     ["ltv", "NULL NULL NULL"],
     ["liquidation_premium", "0.05 0.05 0.07"],
     ["liquidation_price", "1900 2400 3100"],
@@ -170,6 +172,12 @@ describe("A refused book", () => {
 
     expect(withValues(200)).to.contain("borrower=holder --column usd=worth --column threshold=HEADER;");
     expect(withValues(2)).to.contain("borrower=HEADER --column usd=HEADER --column threshold=ltv;");
+  });
+
+  it("gets proposals from its header, although a row names an asset USD", () => {
+    const book = { holder: "a a", kind: "collateral debt", coin: "WETH USD", worth: "100 80", ltv: "0.83 0" };
+
+    expect(refusalOf(book)).to.contain("--column asset=coin --column usd=worth --column threshold=ltv;");
   });
 
   it("is told about its header, although a row is broken too", () => {
