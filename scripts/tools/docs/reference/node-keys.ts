@@ -96,8 +96,8 @@ export const NODE_KEYS: Keys = {
     meaning: "One of `json`, `slack`, `discord`, `telegram`, `pagerduty` and `alertmanager`.",
     fallback: "by the URL",
   },
-  "tripwires.outflow": "The rule that alerts when [money leaves a pool unusually fast](tripwires.md#drains).",
-  "tripwires.outflow.mode": "`off` or `alert`. The rule never acts.",
+  "tripwires.outflow.mode":
+    "`off` or `alert` for the rule on [drains](tripwires.md#drains), which never acts.",
   "tripwires.outflow.windowSeconds": "The longest time over which withdrawals add up.",
   "tripwires.outflow.multiple": "The rule trips at this many times the pool's usual hourly flow.",
   "tripwires.outflow.leastBps": "A smaller share of the pool's cash never trips the rule.",
