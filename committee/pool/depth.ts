@@ -1,4 +1,3 @@
-import { id } from "ethers";
 import type { Rpc } from "../chain/rpc.ts";
 import type { PoolConfig } from "../config.ts";
 import { messageOf } from "../lib/errors.ts";
@@ -6,10 +5,10 @@ import { isHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
-import { readMany } from "../chain/views.ts";
+import { findPlaces, isChainCurrency } from "./coins.ts";
 import { openCurve } from "./curve.ts";
 import type { Priced } from "./reader.ts";
-import { ETHER, openUniswap } from "./uniswap.ts";
+import { openUniswap } from "./uniswap.ts";
 import { openWindow } from "./window.ts";
 import type { KeptLogs } from "./window.ts";
 
@@ -46,17 +45,17 @@ export async function readDepths(
   { onUnread, kept = new Map() }: DepthOptions = {},
 ): Promise<readonly number[]> {
   const terms = assets.map(({ asset }) => config.assets[asset] ?? NO_BUYER);
-  const prepare = () => Promise.all([findWrappedEther(assets, at), openWindow(rpc, block, at, kept)]);
+  const prepare = () => Promise.all([listCurrencies(assets, at), openWindow(rpc, block, at, kept)]);
   let prepared: ReturnType<typeof prepare> | undefined;
 
   const readUsd = async (pool: Hex, sold: Priced): Promise<number> => {
-    const [wrapped, window] = await (prepared ??= prepare());
+    const [currencies, window] = await (prepared ??= prepare());
     const exchange: Exchange =
       (isHex(pool, 20) ? await openCurve(pool, window, at) : null) ??
       (await openUniswap(pool, config.uniswapV4, window));
-    const placeOf = ({ asset }: Priced): number =>
-      exchange.tokens.findIndex((token) => (token === ETHER ? wrapped : token) === asset);
-    const others = assets.filter((one) => one.asset !== sold.asset && placeOf(one) >= 0);
+    const placeOfAsset = await findPlaces(exchange.tokens, currencies, at);
+    const placeOf = ({ asset }: Priced): number => placeOfAsset(asset);
+    const others = assets.filter((one) => placeOf(one) >= 0 && placeOf(one) !== placeOf(sold));
     if (others.length === 0 || placeOf(sold) < 0) {
       const message = `${pool} does not trade ${sold.asset} for another asset of the lending pool: correct "soldIn" in the configuration.`;
       throw new MarketError("CALL_FAILED", message, { pool });
@@ -84,14 +83,9 @@ export async function readDepths(
 
 const NO_BUYER = { depthUsd: 0, soldIn: [] };
 
-/** Wrapped ether is the asset that takes a deposit of ether, even of none. */
-async function findWrappedEther(assets: readonly Priced[], at: PinnedReader): Promise<Hex | undefined> {
-  const deposit = id("deposit()").slice(0, 10) as Hex;
-  const answers = await readMany(
-    assets.map(({ asset }) => ({ target: asset, data: deposit })),
-    at,
-  );
-  return assets[answers.indexOf("0x")]?.asset;
+async function listCurrencies(assets: readonly Priced[], at: PinnedReader): Promise<readonly Hex[]> {
+  const answers = await Promise.all(assets.map(({ asset }) => isChainCurrency(asset, at)));
+  return assets.filter((_, place) => answers[place]).map(({ asset }) => asset);
 }
 
 /** USD of an asset's smallest unit; the oracle's prices have eight decimals. */

@@ -88,11 +88,14 @@ export interface Listing {
   readonly cash?: Cash | undefined;
   /** For an asset that cannot say what it is called. */
   readonly symbol?: string | undefined;
-  /** Where collateral is held as shares of a market, which a plain transfer to that market inflates. */
-  readonly shares?: Shares | undefined;
+  /** The markets whose shares are the collateral, where a plain transfer to a market inflates them. */
+  readonly shares?: readonly Shares[];
 }
 
 export interface Shares {
+  readonly market: Hex;
+  /** The price that the pool uses for this market's tokens. */
+  readonly price: Gauge;
   /** The exchange rate: whole tokens for a share. */
   readonly rate: Gauge;
   /** The whole tokens that all shares stand for. */

@@ -1,16 +1,19 @@
 // Compares a pool of Compound v2 with the parameters, and says what its reviewers should know.
 import { formatUnits } from "ethers";
+import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import { DeployError } from "./chain.ts";
 import { chooseCappedMarket, describeListedMarket, listMarketsOf, NATIVE } from "./compound-v2-pool.ts";
 import type { Pool } from "./compound-v2-pool.ts";
-import { answerOf, checkDecimals, checkPrice } from "./listings.ts";
+import { answerOf, checkDecimals, checkPrice, MOST_APART, newestAnswer } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { guardiansIn } from "./parameters.ts";
 
 const ORACLE = new Abi(["function getUnderlyingPrice(address market) view returns (uint256)"]);
 
 const NATIVE_DECIMALS = 18;
+/** What `readPrice` gives for a token that is worth one of the oracle's units. */
+const ONE_UNIT = 1e36;
 /** The size of a pool for which the tests show that a raise fits into the guardian's gas. */
 const TESTED_MARKETS = 50;
 
@@ -26,7 +29,7 @@ export async function checkMarkets(pool: Pool, markets: readonly CollateralMarke
   const ofTokens = Object.fromEntries(reserves.filter(([symbol]) => tokens[symbol] !== NATIVE));
   await checkDecimals(reader, { ...reviewed, parameters: { ...parameters, reserves: ofTokens } });
 
-  // A fork's oracle may count in dollars or in the chain's currency, so only the ratio of two prices is compared.
+  // Ratios come first, because they tell a wrong feed from an oracle that counts in another unit.
   const priced = Object.keys(feeds).filter((symbol) =>
     pool.markets.some(({ asset }) => asset === tokens[symbol]),
   );
@@ -36,7 +39,23 @@ export async function checkMarkets(pool: Pool, markets: readonly CollateralMarke
     const decimals = parameters.reserves[other]?.decimals ?? 0;
 
     await checkPrice(reader, market, { symbol: other, feed: feeds[other] ?? market.feed, decimals }, ratio);
+    await requireDollars(pool, market);
   }
+}
+
+/** Nodes take the pool's prices for dollars. With any other unit, a correct reference price would freeze the pool. */
+async function requireDollars(pool: Pool, { symbol, feed, event }: CollateralMarket): Promise<void> {
+  // A peg's feed may count in what the asset is pegged to.
+  if (event.kind === MARKET_KIND.Peg) return;
+
+  const own = (await readPrice(pool, symbol)) / ONE_UNIT;
+  const usd = await newestAnswer(pool.reader, feed, `reserves.${symbol}.feed`);
+  if (Math.max(own / usd, usd / own) <= MOST_APART) return;
+
+  throw new DeployError(
+    `The pool's oracle prices ${symbol} at ${own.toPrecision(6)}, and its feed says ${usd} USD. This variant of Compound v2 ` +
+      `lacks prices in dollars: give it an oracle that counts in dollars, or correct reserves.${symbol}.feed.`,
+  );
 }
 
 /** Of a whole token, in the oracle's own unit. */

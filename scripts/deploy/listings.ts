@@ -134,7 +134,7 @@ export async function newestAnswer(plan: Plan, feed: string, key: string): Promi
 }
 
 /** Staked ether may be scored on ether's feed, which is up to a quarter lower. */
-const MOST_APART = 1.35;
+export const MOST_APART = 1.35;
 
 /** Refuses a feed that is far from `inLent`, the market's own price of a whole token in tokens that it lends. */
 export async function checkPrice(reader: Plan, market: CollateralMarket, lent: Lent, inLent: number | null) {

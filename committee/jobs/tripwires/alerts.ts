@@ -238,9 +238,8 @@ function readJumpPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | 
   const { price, at } = watcher.seriesOf(asset, rule).at(-1) ?? {};
   if (rule !== "price-jump" || price === undefined || at === undefined) return null;
 
-  const referenceUsd = trip.isOfShares ? trip.evidence[0]?.price : trip.expected;
-
-  return referenceUsd === undefined ? null : { poolUsd: price, referenceUsd, at };
+  // A gift is real money, but its giver may take it back, and no price of the token tells what the shares are worth then.
+  return trip.market === undefined ? { poolUsd: price, referenceUsd: trip.expected, at } : null;
 }
 
 const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;

@@ -7,7 +7,7 @@ import { Past } from "../../pool/past.ts";
 import { look } from "./look.ts";
 import type { Seen } from "./readings.ts";
 import { highOf, lowOf, RULE_NAMES, RULES, THRESHOLDS } from "./rules.ts";
-import type { RuleName, Trip } from "./rules.ts";
+import type { MarketShares, RuleName, Trip } from "./rules.ts";
 import { sourcesSchema, thresholdsSchema } from "./settings.ts";
 import { AGREEING } from "./sources.ts";
 import type { Said } from "./sources.ts";
@@ -29,8 +29,10 @@ const readingSchema = z.strictObject({
   supply: amount,
   backing: amount,
   escrow: amount,
-  rate: amount,
-  supplied: amount,
+  markets: z
+    .array(z.strictObject({ market: address, price: z.number(), rate: z.number(), supplied: z.number() }))
+    .max(1)
+    .exactOptional(),
   others: z
     .array(z.strictObject({ source, price: z.number().min(0), range: range.exactOptional() }))
     .max(40)
@@ -56,13 +58,13 @@ const evidenceSchema = z.strictObject({
 export type Evidence = z.infer<typeof evidenceSchema>;
 type Cited = Evidence["readings"][number];
 
-const AMOUNTS = ["price", "floor", "supply", "backing", "escrow", "rate", "supplied"] as const;
+const AMOUNTS = ["price", "floor", "supply", "backing", "escrow"] as const;
 
 /** What each rule reads. The less is cited, the more members can confirm it from what they have read themselves. */
 const CITED: Readonly<Record<RuleName, readonly (keyof Cited)[]>> = {
   "price-gap": ["price", "others"],
   "stuck-price": ["price", "floor", "others"],
-  "price-jump": ["price", "rate", "supplied"],
+  "price-jump": ["price", "markets"],
   "supply-jump": ["price", "supply", "backing"],
   "backing-short": ["price", "supply", "backing", "escrow"],
 };
@@ -72,6 +74,8 @@ export function reasonOf({ watcher: { plan, survey }, asset, rule, trip }: Findi
   const readings = trip.evidence.map(({ others = [], ...seen }) => {
     const all = {
       ...seen,
+      markets:
+        trip.market === undefined ? undefined : seen.markets?.filter(({ market }) => market === trip.market),
       others: others.map((one) => ({ source: one.source, price: one.price, range: one.range })),
     };
     const cited = Object.entries(all).filter(([name]) => CITED[rule].includes(name as keyof Cited));
@@ -129,6 +133,7 @@ const differs = (cited: number, found = NaN, tolerance = TOLERANCE): boolean =>
 
 interface Found extends Partial<Record<(typeof AMOUNTS)[number], number | undefined>> {
   readonly at: number;
+  readonly markets?: readonly MarketShares[];
   readonly others: readonly Pick<Said, "source" | "price" | "low" | "high">[];
 }
 
@@ -144,6 +149,14 @@ function differencesOf(cited: Cited, found: Found): string[] {
     ...AMOUNTS.map((name) => {
       const said = cited[name];
       return said !== undefined && differs(said, found[name]) && tell(`the ${name}`, said, found[name]);
+    }),
+    ...(cited.markets ?? []).flatMap((said) => {
+      const is = found.markets?.find(({ market }) => market === said.market);
+      return (["price", "rate", "supplied"] as const).map(
+        (name) =>
+          differs(said[name], is?.[name]) &&
+          tell(`"${name}" of the market ${said.market}`, said[name], is?.[name]),
+      );
     }),
     ...others.map(({ source: from, price, range: bounds }) => {
       const is = found.others.find((one) => one.source === from);

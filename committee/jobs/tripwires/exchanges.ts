@@ -4,6 +4,7 @@ import type { Call, View } from "../../lib/calls.ts";
 import { isHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { findPlaces } from "../../pool/coins.ts";
 import { CURVE_ABIS, MOST_COINS, openCurve } from "../../pool/curve.ts";
 import { ETHER, openUniswap, poolKeyOf, priceAfterSale, uniswapAbi } from "../../pool/uniswap.ts";
 import type { Window } from "../../pool/window.ts";
@@ -68,9 +69,10 @@ export async function openQuote(
     ? ((await asCurve(source, saleUsd, at)) ?? (await asV3(source, at)))
     : await asV4(source, uniswapV4, at);
   const [coins, gaugesOf] = venue;
-  const placeOf = ({ asset, isEther }: Token) =>
-    coins.findIndex((coin) => coin === asset || (isEther && coin === ETHER));
-  const paid = tokens.find((one) => one !== sold && one.price > 0 && placeOf(one) >= 0);
+  const currencies = tokens.filter(({ isEther }) => isEther).map(({ asset }) => asset);
+  const placeOfAsset = await findPlaces(coins, currencies, at);
+  const placeOf = ({ asset }: Token) => placeOfAsset(asset);
+  const paid = tokens.find((one) => one.price > 0 && placeOf(one) >= 0 && placeOf(one) !== placeOf(sold));
   if (paid === undefined || placeOf(sold) < 0) return null;
   const places = [placeOf(sold), placeOf(paid)] as const;
   return {

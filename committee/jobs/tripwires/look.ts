@@ -5,6 +5,7 @@ import { askAround } from "./ask-around.ts";
 import type { Quote, Side } from "./exchanges.ts";
 import { isRefusal, numberOf } from "../../pool/gauge.ts";
 import type { Answers, FeedGauge, Gauge } from "../../pool/gauge.ts";
+import type { MarketShares } from "./rules.ts";
 import { agree, AGREEING } from "./sources.ts";
 import type { Said } from "./sources.ts";
 import { saleUsdOf } from "./survey.ts";
@@ -18,8 +19,7 @@ export interface Figures {
   readonly backing: { readonly value: number; readonly age: number };
   readonly escrow: number;
   readonly cash: number;
-  readonly rate: number;
-  readonly supplied: number;
+  readonly markets: readonly (MarketShares & { readonly market: Hex })[];
 }
 
 export interface Look {
@@ -92,8 +92,12 @@ function readOwn(watched: Watched, answers: Answers, now: number): Figures {
     backing: { value: valueOf(backing), age: ageOf(backing) },
     escrow: valueOf(watched.escrow),
     cash: valueOf(watched.cash),
-    rate: valueOf(watched.shares?.rate),
-    supplied: valueOf(watched.shares?.supplied),
+    markets: (watched.shares ?? []).map(({ market, price, rate, supplied }) => ({
+      market,
+      price: valueOf(price),
+      rate: valueOf(rate),
+      supplied: valueOf(supplied),
+    })),
   };
 }
 

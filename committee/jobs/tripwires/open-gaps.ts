@@ -45,7 +45,7 @@ function examine(watcher: Watcher, asset: Hex) {
     const paidIn = judgement.paidIn.get(one.source);
     const isClose = lowOf(one) > price * (1 - least) && highOf(one) * (1 - least) < price;
 
-    return isClose && (paidIn === undefined || !watcher.hasLostSources(paidIn));
+    return isClose && (paidIn === undefined || watcher.judgementOf(paidIn)?.isLost !== true);
   };
 
   return {

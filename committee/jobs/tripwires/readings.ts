@@ -36,7 +36,7 @@ export function readingsOf(
     new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)])),
   );
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
-    const { price, supply, escrow, backing, cash, rate, supplied } = figures.get(asset) as Figures;
+    const { price, supply, escrow, backing, cash, markets } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);
     const amounts = Object.entries({
       price,
@@ -45,15 +45,22 @@ export function readingsOf(
       escrow,
       backing: isFresh ? backing.value : NaN,
       cash,
-      rate,
-      supplied,
     });
     const known = amounts.filter(([, value]) => Number.isFinite(value));
+    const valued = markets
+      .map((one) => ({
+        ...one,
+        price: rounded(one.price),
+        rate: rounded(one.rate),
+        supplied: rounded(one.supplied),
+      }))
+      .filter((one) => one.price * one.rate > 0 && one.supplied >= 0);
     const { counted, isLost, rivals } = judgements.get(asset) as Judgement;
 
     return {
       ...when,
       others: counted,
+      ...(valued.length > 0 && { markets: valued }),
       ...(isLost && { isLost }),
       ...(rivals.length > 0 && { rivals }),
       ...Object.fromEntries(known.map(([name, value]) => [name, rounded(value)])),

@@ -25,9 +25,18 @@ export interface Reading {
   readonly escrow?: number;
   /** What the pool holds of the token and has not lent, in the same unit. */
   readonly cash?: number;
-  /** Where the pool holds collateral as shares: the tokens for one share, and for all of them. */
-  readonly rate?: number;
-  readonly supplied?: number;
+  /** Where the pool holds collateral as shares of markets. */
+  readonly markets?: readonly MarketShares[];
+}
+
+/** One market of an asset. Amounts are whole tokens. */
+export interface MarketShares {
+  readonly market: string;
+  /** The pool's price of this market's tokens, USD. */
+  readonly price: number;
+  /** The tokens for one share, and for all of them. */
+  readonly rate: number;
+  readonly supplied: number;
 }
 
 /** `npm run tripwires` chose gapBps, stuckBps, priceJumpBps and supplyJumpBps. No data shows what the others should be. */
@@ -68,8 +77,8 @@ export interface Trip<R extends Reading = Reading> {
   readonly expected: number;
   /** The few readings that show it, oldest first. The rule trips on these alone too. */
   readonly evidence: readonly R[];
-  /** Set where the two figures are the value of a share, and not the price of the token. */
-  readonly isOfShares?: true;
+  /** Set where the two figures are the value of a share in this market, and not the price of the token. */
+  readonly market?: string;
 }
 
 /** Judges the last reading of a series, which is ordered by time. A replay passes the last `reboundSeconds` or more. */
@@ -115,16 +124,30 @@ const LEAST_INFLATED_USD = 10_000;
 /** Interest raises an exchange rate by less within `jumpSeconds`. */
 const MOST_INTEREST = 1.01;
 
-/** A plain transfer to a market raises its exchange rate, and with it what its shares may borrow. */
+export const sharesIn = (
+  reading: Reading | undefined,
+  market: string | undefined,
+): MarketShares | undefined => reading?.markets?.find((one) => one.market === market);
+
+/** A plain transfer to a market raises its exchange rate, and with it what its shares may borrow. Each market is judged alone. */
 const shareJump: Rule = (series, limits) => {
-  const trip = leapToNewHigh(series, ({ price, rate }) => price && rate && price * rate, limits);
-  if (trip === null) return null;
+  for (const { market, price, rate, supplied } of series.at(-1)?.markets ?? []) {
+    if (supplied * price < LEAST_INFLATED_USD) continue;
 
-  const { rate: before = NaN } = trip.evidence[0] ?? {};
-  const { rate = NaN, supplied = NaN, price = NaN } = trip.evidence.at(-1) ?? {};
-  const isInflated = rate > before * MOST_INTEREST && supplied * price >= LEAST_INFLATED_USD;
+    const valueOf = (reading: Reading): number | undefined => {
+      const shares = sharesIn(reading, market);
+      return shares && shares.price * shares.rate;
+    };
+    const trip = leapToNewHigh(series, valueOf, limits);
+    if (trip === null) continue;
 
-  return isInflated ? { ...trip, isOfShares: true } : null;
+    // Interest alone must not turn the rebound of a price into a new high.
+    const isInflated = rate > (sharesIn(trip.evidence[0], market)?.rate ?? NaN) * MOST_INTEREST;
+    if (isInflated || leapToNewHigh(series, (one) => sharesIn(one, market)?.price, limits))
+      return { ...trip, market };
+  }
+
+  return null;
 };
 
 function leapToNewHigh<R extends Reading>(

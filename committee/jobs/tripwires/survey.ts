@@ -6,6 +6,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { aggregatorAbi, DEEPEST } from "../../chain/feeds/feed.ts";
+import { isChainCurrency } from "../../pool/coins.ts";
 import type { Listing, Listings } from "../../pool/protocol.ts";
 import { createNamer } from "../../pool/symbols.ts";
 import { askAround } from "./ask-around.ts";
@@ -131,7 +132,7 @@ const callsOf = ({
   supply,
   backing,
   escrow,
-  shares,
+  shares = [],
   cash,
 }: Watched): readonly Call[] =>
   [
@@ -142,8 +143,7 @@ const callsOf = ({
     backing,
     escrow,
     cash,
-    shares?.rate,
-    shares?.supplied,
+    ...shares.flatMap(({ price, supplied }) => [price, supplied]),
   ].flatMap((gauge) => gauge?.calls ?? []);
 
 /** The lent asset is the first one. */
@@ -172,19 +172,12 @@ async function readPrices(listed: readonly Listing[], at: PinnedReader) {
 
 const wrapperAbi = new Abi([
   "function asset() view returns (address)",
-  "function deposit() payable",
   "function stETH() view returns (address)",
 ]);
 
-const isDepositTaken = (token: Hex): View<boolean> => ({
-  ...wrapperAbi.at(token).deposit(),
-  decode: (answer) => answer === "0x",
-});
-
 async function readToken(asset: Hex, price: number, at: PinnedReader): Promise<Token> {
-  // Wrapped ether is the asset that takes a deposit of ether, even of none.
-  const [unit, deposit] = await Promise.all([unitOf(asset, at), answerAt(isDepositTaken(asset), at)]);
-  return { asset, unit, price, isEther: deposit === true };
+  const [unit, isEther] = await Promise.all([unitOf(asset, at), isChainCurrency(asset, at)]);
+  return { asset, unit, price, isEther };
 }
 
 /** A Chainlink aggregator takes no answer under its `minAnswer`. An adapter that passes its answer on has the same floor. */

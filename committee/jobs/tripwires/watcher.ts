@@ -234,7 +234,8 @@ export class Watcher {
       const faults = trueOf([
         last?.isSettling === true && "The sequencer is down or has just come back, so prices are not judged.",
         seen?.price === undefined && "The pool has no price for it.",
-        isUnread(watched.shares, seen?.rate) && "Its market's exchange rate cannot be read.",
+        (seen?.markets?.length ?? 0) < (watched.shares?.length ?? 0) &&
+          "The value of its market's shares cannot be read.",
         isUnread(watched.cash, seen?.cash) &&
           "The pool's cash in it cannot be read, so its outflow is not seen.",
         isUnread(supply, seen?.supply) && "Its supply cannot be read.",

@@ -1,7 +1,7 @@
 import type { Hex } from "../../lib/hex.ts";
 import { dollars, percent } from "../../lib/words.ts";
 import type { Seen } from "./readings.ts";
-import { isStill } from "./rules.ts";
+import { isStill, sharesIn } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import type { Flaw } from "./sources.ts";
 
@@ -18,7 +18,7 @@ export const span = (seconds: number): string =>
 export function sentenceOf(
   rule: RuleName,
   name: string,
-  { found, expected, evidence, isOfShares }: Trip<Seen>,
+  { found, expected, evidence, market: lending }: Trip<Seen>,
 ): string {
   const [first, last] = [evidence[0], evidence.at(-1)] as [Seen, Seen];
   const [now, due, time] = [figure(found), figure(expected), span(last.at - first.at)];
@@ -31,8 +31,8 @@ export function sentenceOf(
     "stuck-price": isStill(first.price, last.price)
       ? `The pool's price of ${name} has stood at $${now} for ${time} while the market is at ${market}${floor}`
       : `The pool's price of ${name} has kept away from the market's for ${time}: $${now} against ${market}`,
-    "price-jump": isOfShares
-      ? `A share of the pool's market of ${name} rose from $${due} to $${now} within ${time}, as its exchange rate went from ${figure(first.rate ?? NaN)} to ${figure(last.rate ?? NaN)}`
+    "price-jump": lending
+      ? `A share of the market ${lending} of ${name} rose from $${due} to $${now} within ${time}, as its exchange rate went from ${figure(sharesIn(first, lending)?.rate ?? NaN)} to ${figure(sharesIn(last, lending)?.rate ?? NaN)}`
       : `The pool's price of ${name} rose from $${due} to $${now} within ${time}`,
     "supply-jump": `The supply of ${name} rose from ${due} to ${now} within ${time}`,
     "backing-short":

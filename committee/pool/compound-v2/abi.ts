@@ -46,10 +46,11 @@ export const oracleAbi = new Abi([
   "function getUnderlyingPrice(address market) view returns (uint256)",
 ]);
 
-/** Venus's comptroller counts the stablecoin that an account has minted as debt, at one dollar. */
-export const vaiAbi = new Abi([
+/** What only Venus has. Its comptroller counts the stablecoin that an account has minted as debt, at one dollar. */
+export const venusAbi = new Abi([
   "function getVAIAddress() view returns (address)",
   "function mintedVAIs(address account) view returns (uint256)",
+  "function protocolPaused() view returns (bool)",
   "function vaiController() view returns (address)",
 ]);
 

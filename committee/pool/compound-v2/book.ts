@@ -8,7 +8,7 @@ import type { Book, Priced } from "../reader.ts";
 import type { ValuedBook } from "../source.ts";
 import { nameOf } from "../symbols.ts";
 import { WAD } from "./abi.ts";
-import { groupByAsset } from "./markets.ts";
+import { findCheapDollar, groupByAsset } from "./markets.ts";
 import type { Market } from "./markets.ts";
 
 /** By borrower, in base units and with interest. */
@@ -50,7 +50,6 @@ export const callsWith = (closeFactor: number): CallRules => ({
 });
 
 const ONE_DOLLAR = 10n ** 8n;
-const DOLLAR_COIN = /^(?:USDC|USDT|DAI|BUSD)(?:\.e)?$/;
 
 const ratioOf = (mantissa: bigint): number => Number(mantissa) / Number(WAD);
 
@@ -158,13 +157,11 @@ const describeStuckMarkets = (markets: readonly LentMarket[]): string[] =>
         `The market ${address} cannot accrue interest or value its shares, so its loans cannot be repaid or liquidated.`,
     );
 
-/** Early forks count in ether, and nothing on chain says so. */
 function describeUnitOfPrices(assets: readonly Priced[]): string[] {
-  const coins = assets.filter(({ symbol = "", price }) => DOLLAR_COIN.test(symbol) && price > 0n);
-  const [coin] = coins;
-  if (coin === undefined || coins.some(({ price }) => price > ONE_DOLLAR / 10n)) return [];
+  const coin = findCheapDollar(assets.map((asset) => ({ ...asset, usd: Number(asset.price) / 1e8 })));
+  if (coin === undefined) return [];
 
   return [
-    `The oracle prices ${nameOf(coin)} at ${Number(coin.price) / 1e8}. If it does not count in dollars, no amount here does.`,
+    `The oracle prices ${nameOf(coin)} at ${coin.usd}. If it does not count in dollars, no amount here does.`,
   ];
 }

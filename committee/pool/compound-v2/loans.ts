@@ -7,7 +7,7 @@ import { addressAt } from "../gauge.ts";
 import { askOracle } from "../oracle-views.ts";
 import type { OpenPool, Survey } from "../reader.ts";
 import { followSource } from "../source.ts";
-import { comptrollerAbi, marketAbi, oracleAbi, vaiAbi, WAD } from "./abi.ts";
+import { comptrollerAbi, marketAbi, oracleAbi, venusAbi, WAD } from "./abi.ts";
 import { computeLiquidity, toPoolBook } from "./book.ts";
 import type { Account, Debts, LentMarket, Pool } from "./book.ts";
 import { readComptroller, refuseFork, requireViews } from "./markets.ts";
@@ -166,11 +166,11 @@ async function readDebts(market: Hex, borrowers: readonly Hex[], at: PinnedReade
 
 /** Null where the pool mints no stablecoin. */
 async function readMinted(pool: Hex, users: readonly Hex[], at: PinnedReader): Promise<Pool["minted"]> {
-  const controller = await addressAt(vaiAbi.at(pool).vaiController(), at);
+  const controller = await addressAt(venusAbi.at(pool).vaiController(), at);
   if (controller === null) return null;
 
-  const asset = (await addressAt(vaiAbi.at(controller).getVAIAddress(), at)) ?? controller;
-  const debts = await readViews(users.map(vaiAbi.at(pool).mintedVAIs), at);
+  const asset = (await addressAt(venusAbi.at(controller).getVAIAddress(), at)) ?? controller;
+  const debts = await readViews(users.map(venusAbi.at(pool).mintedVAIs), at);
 
   return { asset, debts: new Map(users.map((user, place) => [user, debts[place] as bigint])) };
 }

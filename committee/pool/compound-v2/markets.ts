@@ -4,9 +4,10 @@ import { readOptionalViews } from "../../chain/views.ts";
 import type { View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { NATIVE, tokenAbi } from "../../lib/token.ts";
-import { addressAt, answerAt } from "../gauge.ts";
+import { addressAt, answerAt, numberOf } from "../gauge.ts";
+import { askOracle } from "../oracle-views.ts";
 import { readSymbol } from "../symbols.ts";
-import { comptrollerAbi, marketAbi } from "./abi.ts";
+import { comptrollerAbi, marketAbi, oracleAbi } from "./abi.ts";
 
 /** One market of a pool. Several may lend the same asset. */
 export interface Market {
@@ -27,6 +28,7 @@ export interface Comptroller {
 }
 
 const NATIVE_DECIMALS = 18n;
+const DOLLAR_COIN = /^(?:USDC|USDT|DAI|BUSD)(?:\.e)?$/;
 
 const readings = new WeakMap<PinnedReader, Map<Hex, Promise<Comptroller | null>>>();
 
@@ -53,8 +55,51 @@ async function readAnew(pool: Hex, at: PinnedReader): Promise<Comptroller | null
     at,
   );
   const markets = await Promise.all(addresses.map((address) => readMarket(pool, address, at)));
+  await requireDollars(pool, oracle, markets, at);
 
   return { oracle, markets };
+}
+
+/** NaN where the oracle gives no price. */
+export async function readUsd(oracle: Hex, market: Market, at: PinnedReader): Promise<number> {
+  const price = await askOracle(oracleAbi.at(oracle).getUnderlyingPrice(market.address), at);
+
+  return (numberOf(price) * unitOf(market)) / 1e36 || NaN;
+}
+
+/** Refuses an oracle that counts in one of the pool's assets. A feed that is merely wrong must not stop the reading. */
+async function requireDollars(
+  pool: Hex,
+  oracle: Hex,
+  markets: readonly Market[],
+  at: PinnedReader,
+): Promise<void> {
+  const priceAll = (some: readonly Market[]) =>
+    Promise.all(
+      some.map(async (market) => ({ symbol: market.symbol, usd: await readUsd(oracle, market, at) })),
+    );
+
+  const coin = findCheapDollar(await priceAll(markets.filter(({ symbol = "" }) => DOLLAR_COIN.test(symbol))));
+  if (coin === undefined) return;
+
+  const unit = (await priceAll(markets)).find(({ usd }) => Math.abs(usd - 1) < 1e-12);
+  if (unit === undefined) return;
+
+  throw new MarketError(
+    "CALL_FAILED",
+    `The oracle of ${pool} counts in ${unit.symbol ?? "one of its assets"}: it prices ${coin.symbol ?? ""} at ${Number(coin.usd.toPrecision(4))}. ` +
+      "This variant of Compound v2 lacks prices in dollars, so it cannot be read: give it an oracle that counts in dollars.",
+    { target: oracle, name: "getUnderlyingPrice()" },
+  );
+}
+
+/** Early forks count in ether, and nothing on chain says so. Gives a dollar coin if the pool prices all of them at ten cents or less. */
+export function findCheapDollar<One extends { readonly symbol?: string | undefined; readonly usd: number }>(
+  assets: readonly One[],
+): One | undefined {
+  const coins = assets.filter(({ symbol = "", usd }) => DOLLAR_COIN.test(symbol) && usd > 0);
+
+  return coins.some(({ usd }) => usd > 0.1) ? undefined : coins[0];
 }
 
 /** What the views answer. Rejects with the names of those that do not. */

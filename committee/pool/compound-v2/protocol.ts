@@ -7,15 +7,15 @@ import { NATIVE } from "../../lib/token.ts";
 import { dollars } from "../../lib/words.ts";
 import { cashAt, numberIn, sumCash } from "../cash.ts";
 import type { Cash } from "../cash.ts";
-import { addressAt, gaugeOf, numberOf } from "../gauge.ts";
-import type { Answers, Gauge } from "../gauge.ts";
-import { askOracle, readPrice } from "../oracle-views.ts";
+import { addressAt, answerAt, gaugeOf, numberOf } from "../gauge.ts";
+import type { Gauge } from "../gauge.ts";
+import { readPrice } from "../oracle-views.ts";
 import type { Health, Listing, Listings, Protocol, Shares } from "../protocol.ts";
 import { readSymbol } from "../symbols.ts";
-import { comptrollerAbi, marketAbi, oracleAbi } from "./abi.ts";
+import { comptrollerAbi, marketAbi, oracleAbi, venusAbi } from "./abi.ts";
 import { callsWith } from "./book.ts";
 import { openCompoundV2 } from "./loans.ts";
-import { groupByAsset, readComptroller, unitOf } from "./markets.ts";
+import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
 import type { Market } from "./markets.ts";
 import { findCompoundV2Terms } from "./probes.ts";
 
@@ -77,16 +77,22 @@ async function listAsset(
   // A market that is being phased out may have a price of its own. The one that backs most loans counts.
   const [main = markets[0]] = markets.toSorted((a, b) => Number(b.collateralFactor - a.collateralFactor));
   const collateral = markets.filter(({ collateralFactor }) => collateralFactor > 0n);
+  const price = gaugePrice(oracle, main);
 
   return {
     asset: main.asset,
     symbol: main.symbol,
     feed: await findFeed(oracle, main, at),
-    price: gaugeOf(oracleAbi.at(oracle).getUnderlyingPrice(main.address), 1e36 / unitOf(main)),
+    price,
     cash: sumCash(markets.map(gaugeCash)),
-    shares: collateral.length === 0 ? undefined : gaugeShares(collateral),
+    shares: collateral.map((market) =>
+      gaugeShares(market, market === main ? price : gaugePrice(oracle, market)),
+    ),
   };
 }
+
+const gaugePrice = (oracle: Hex, market: Market): Gauge =>
+  gaugeOf(oracleAbi.at(oracle).getUnderlyingPrice(market.address), 1e36 / unitOf(market));
 
 /** An oracle may also have a price that somebody has set, so a feed counts only while it gives the oracle's price. */
 async function findFeed(oracle: Hex, market: Market, at: PinnedReader): Promise<Hex | null> {
@@ -97,13 +103,6 @@ async function findFeed(oracle: Hex, market: Market, at: PinnedReader): Promise<
   const [said, price] = await Promise.all([readPrice(feed, at), readUsd(oracle, market, at)]);
 
   return Number.isNaN(price) || Math.abs(Number(said) - price * 1e8) <= 1 + price ? feed : null;
-}
-
-/** NaN where the oracle gives no price. */
-async function readUsd(oracle: Hex, market: Market, at: PinnedReader): Promise<number> {
-  const price = await askOracle(oracleAbi.at(oracle).getUnderlyingPrice(market.address), at);
-
-  return (numberOf(price) * unitOf(market)) / 1e36 || NaN;
 }
 
 /** The events in which a native market moves its currency, with the amount's place and sign. Forks index the addresses before it. */
@@ -129,29 +128,23 @@ function gaugeCash(market: Market): Cash {
   };
 }
 
-/** Of several markets of one asset, the one that holds most. A gift that matters makes its market that one. */
-function gaugeShares(markets: readonly Market[]): Shares {
-  const asked = markets.map((market) => ({
-    rate: marketAbi.at(market.address).exchangeRateStored(),
-    count: marketAbi.at(market.address).totalSupply(),
-    unit: unitOf(market),
-  }));
+/** Compound's shares have eight decimals. The rule compares rates with each other, so other decimals do no harm. */
+const SHARE_UNIT = 1e8;
 
-  const readLargest = (answers: Answers) =>
-    asked
-      .map(({ rate, count, unit }) => {
-        const perUnit = numberOf(answers(rate)) / 1e18 / unit;
-        // Compound's shares have eight decimals. The rule compares rates with each other, so other ones do no harm.
-        return { rate: perUnit * 1e8, supplied: perUnit * numberOf(answers(count)) };
-      })
-      .reduce((largest, one) =>
-        one.supplied > largest.supplied || Number.isNaN(largest.supplied) ? one : largest,
-      );
+function gaugeShares(market: Market, price: Gauge): Shares {
+  const { address } = market;
+  const rate = gaugeOf(marketAbi.at(address).exchangeRateStored(), (1e18 * unitOf(market)) / SHARE_UNIT);
+  const count = gaugeOf(marketAbi.at(address).totalSupply(), SHARE_UNIT);
 
-  const calls = asked.flatMap(({ rate, count }) => [rate, count]);
-  const gauge = (figure: keyof Shares): Gauge => ({ calls, read: (answers) => readLargest(answers)[figure] });
-
-  return { rate: gauge("rate"), supplied: gauge("supplied") };
+  return {
+    market: address,
+    price,
+    rate,
+    supplied: {
+      calls: [...rate.calls, ...count.calls],
+      read: (answers) => rate.read(answers) * count.read(answers),
+    },
+  };
 }
 
 async function warnIfEmpty(oracle: Hex, market: Market, at: PinnedReader): Promise<string[]> {
@@ -197,6 +190,8 @@ async function stopOf(pool: Hex, asset: Hex, at: PinnedReader): ReturnType<Proto
     at,
   );
 
+  // Venus has one more switch, which also stops repayments. No stop of ours describes that.
+  if ((await answerAt(venusAbi.at(pool).protocolPaused(), at)) === true) return null;
   if (isSeizingPaused === null || paused.includes(null)) return null;
   if (isSeizingPaused) return "paused";
 

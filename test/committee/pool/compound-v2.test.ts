@@ -190,12 +190,16 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
     expect(doubts!.join(" ")).to.contain(`${lowerHex(wbtc.address)} cannot accrue interest`);
   });
 
-  it("say so where the oracle counts in ether", async () => {
+  it("have a doubt where the dollars are nearly worthless, and are refused where the oracle counts in ether", async () => {
     const { weth, usdc, startNode } = await load();
-    await weth.setPrice(1);
     await usdc.setPrice(0.0005);
-
     expect((await startNode()()).doubts!.join(" ")).to.contain("If it does not count in dollars");
+
+    await weth.setPrice(1);
+
+    expect(await startNode()().then(() => "", messageOf)).to.contain(
+      "counts in WETH: it prices USDC at 0.0005",
+    );
   });
 });
 

@@ -11,7 +11,12 @@ import { readParameters } from "../../../scripts/deploy/parameters.ts";
 import type { MarketParameters } from "../../../scripts/deploy/parameters.ts";
 import { Plan } from "../../../scripts/deploy/plan.ts";
 import { aForkBySecond } from "../../fixtures/adapters/compoundV2World.ts";
-import { deployCompoundV2, NATIVE, sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
+import {
+  deployCompoundV2,
+  NATIVE,
+  sendChecked,
+  USUAL_MARKETS,
+} from "../../fixtures/adapters/deployCompoundV2.ts";
 import type { CompoundV2Pool, Generation } from "../../fixtures/adapters/deployCompoundV2.ts";
 
 const connection = await network.create();
@@ -121,7 +126,7 @@ describe("onCompoundV2", () => {
     );
   });
 
-  it("refuses another asset's feed, and wrong decimals of the chain's own currency", async () => {
+  it("refuses another asset's feed, wrong decimals of the chain's own currency, and prices in ether", async () => {
     const pool = await deployCompoundV2(connection);
     const { WBTC, BNB } = reservesOf(pool);
     const check = async (changed: Record<string, Reserve>): Promise<void> => {
@@ -143,6 +148,20 @@ describe("onCompoundV2", () => {
     expect(await check({ BNB: { token: NATIVE, decimals: 8, feed: BNB!.feed! } }).catch(String)).to.contain(
       "set reserves.BNB.decimals to 18",
     );
+
+    for (const [place, { asset }] of pool.markets.entries()) {
+      const inEther = ethers.parseUnits(String(USUAL_MARKETS[place]!.usd / 2_000), 18);
+      const feed = await ethers.deployContract("ReplayFeed", ["in ETH", 18, pool.admin]);
+      await feed.push([inEther], [await connection.networkHelpers.time.latest()]);
+      await sendChecked(
+        pool.oracle,
+        pool.admin,
+        "setFeed",
+        asset === NATIVE ? "vBNB" : USUAL_MARKETS[place]!.symbol,
+        feed,
+      );
+    }
+    expect(await check({}).catch(String)).to.contain("lacks prices in dollars");
   });
 
   it("asks which of a token's two markets gets the cap, and names the other while it lends", async () => {

@@ -145,7 +145,7 @@ export class OutflowAlerts {
       reserves,
       transactions,
       sentence:
-        `${dollars(usd)} has left the pool ${pool} within ${span(to.at - from.at)}, which is ${percent((1e4 * usd) / cashUsd)} of its cash ` +
+        `${dollars(usd)} has left the pool ${pool} within ${span(to.at - from.at)}, which is ${percent(1e4 * Math.min(1, usd / cashUsd))} of its cash ` +
         `(blocks ${from.block + 1n} to ${to.block}). ${usual} Reserves: ${listLargest(reserves)}. ${words}`,
       outcome: `A large withdrawal by its owner looks the same, so the rule only alerts. ${describePause(pool, reserves, markets)}`,
     };
@@ -179,7 +179,9 @@ export class OutflowAlerts {
 }
 
 /** Whether as much has left again since the last alert, or half of what was left. A withdrawal must not hide a drain after it. */
-function hasGrown(told: Measured, { to }: Measured, { minAmountUsd }: OutflowLimits): boolean {
+function hasGrown(told: Measured, { from, to }: Measured, { minAmountUsd }: OutflowLimits): boolean {
+  if (from.block > told.to.block) return true;
+
   const since = listFlows(told.to, to).reduce((sum, { usd }) => sum + usd, 0);
 
   return since >= Math.max(minAmountUsd, Math.min(told.limitUsd, (told.cashUsd - told.usd) / 2));

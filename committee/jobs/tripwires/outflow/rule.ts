@@ -81,6 +81,16 @@ function findPeak<B extends Balances<unknown>>(window: readonly B[], to: B): B {
   return window[left.lastIndexOf(Math.max(...left))] ?? to;
 }
 
+/** At each reserve's lowest price in the window, because a pumped collateral must not raise the limit. */
+function valueCash({ reserves }: Balances<unknown>, window: readonly Balances<unknown>[]): number {
+  const values = [...reserves].map(([asset, { cash = 0 }]) => {
+    const prices = window.flatMap((one) => one.reserves.get(asset)?.price ?? []);
+    return { usd: prices.length === 0 ? 0 : cash * Math.min(...prices) };
+  });
+
+  return sumUsd(values);
+}
+
 /**
  * What has left a pool within the window that ends with the last reading, beside the limit that its earlier flows set.
  * Null where the last reading shows no cash.
@@ -101,7 +111,7 @@ export function measureOutflow<Asset, B extends Balances<Asset>>(
   );
   const from = findPeak(series.slice(start), to);
   const flows = listFlows(from, to);
-  const cashUsd = [...from.reserves.values()].reduce((sum, { cash = 0, price = 0 }) => sum + cash * price, 0);
+  const cashUsd = valueCash(from, series.slice(start));
   const usualUsd = measureUsualFlow(series.slice(0, start + 1));
 
   // After an outage, the last reading before the window may be hours old.

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { OpenGaps } from "../../../../committee/jobs/tripwires/open-gaps.ts";
+import type { WatchPlan } from "../../../../committee/jobs/tripwires/plans.ts";
 import type { AlertState } from "../../../../committee/jobs/tripwires/types.ts";
 import { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
@@ -23,14 +24,16 @@ function aStakedPool(): ScriptedPool {
   return pool;
 }
 
+type Setting = Partial<WatchPlan> & { readonly standIn?: Hex };
+
 /** Whether the gap is open at each minute of three hours. */
-async function followGap(pool: ScriptedPool, standIn?: Hex): Promise<boolean[]> {
+async function followGap(pool: ScriptedPool, { standIn, ...changes }: Setting = {}): Promise<boolean[]> {
   const { plan } = await pool.watch();
   const sourcesOf = (asset: Hex) => ({
     ...plan.sourcesOf(asset),
     ...(asset === ASSET && standIn && { reference: standIn }),
   });
-  const watcher = await Watcher.open({ ...plan, sourcesOf }, pool.head, pool.deps);
+  const watcher = await Watcher.open({ ...plan, sourcesOf, ...changes }, pool.head, pool.deps);
   const gaps = new OpenGaps(aStore());
   const subject = { pool: POOL, asset: ASSET };
   const wasOpen: boolean[] = [];
@@ -91,7 +94,17 @@ describe("OpenGaps", () => {
     const atPeg = () => [{ from: 0.97, to: 1.03, usd: 5e6 }];
     pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], depeg, atPeg));
 
-    const wasOpen = await followGap(pool, standIn);
+    const wasOpen = await followGap(pool, { standIn });
+
+    expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
+  });
+
+  it("closes it on an exchange whose paying coin has working sources, although its rules are off", async () => {
+    const pool = new ScriptedPool();
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], market, () => DEEP));
+    pool.sources[DOLLAR]!.feeds.push(pool.feed(() => 1));
+
+    const wasOpen = await followGap(pool, { modeOf: (asset) => (asset === DOLLAR ? "off" : "alert") });
 
     expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
   });

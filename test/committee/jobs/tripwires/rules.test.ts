@@ -84,7 +84,10 @@ describe("the tripwires' rules", () => {
   });
 
   describe("price-jump, where collateral is held as shares", () => {
-    const shares = (rate: number, supplied = 1e6, price = 1): Seen => ({ ...priced(price), rate, supplied });
+    const shares = (rate: number, supplied = 1e6, price = 1): Seen => ({
+      ...priced(price),
+      markets: [{ market: "cToken", price, rate, supplied }],
+    });
     const calm = times(400, shares(0.02));
 
     it("trips on a tripled exchange rate, and on a price and a rate that leap only together", () => {

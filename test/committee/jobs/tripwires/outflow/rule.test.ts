@@ -56,6 +56,12 @@ describe("The rule outflow", () => {
     expect(trips(aDay(0), 20, { cash: 51 * MILLION, price: 30 })).to.equal(true);
   });
 
+  it("trips although a pump has just made the pool's cash look large", () => {
+    const pumped = { cash: 50 * MILLION, price: 100 };
+
+    expect(trips([...aDay(0), at(DAY + 1_900, 50, pumped)], 20, pumped)).to.equal(true);
+  });
+
   it("takes no fall of a price for an outflow, and sees an outflow whose price has failed", () => {
     expect(trips(aDay(0), { cash: 50 * MILLION, price: 0.1 })).to.equal(false);
     expect(trips(aDay(0), { cash: 10 * MILLION })).to.equal(true);
