@@ -240,7 +240,7 @@ describe("What a Compound v2 pool lists", () => {
     const { pool, weth, usdc, startNode } = await load();
     await weth.supply(await aBorrower(1), 1);
     await usdc.borrow(await aBorrower(1), 100);
-    await networkHelpers.setCode(await weth.shares.getFunction("implementation")(), REVERTS);
+    await networkHelpers.setCode((await weth.shares.getFunction("implementation")()) as string, REVERTS);
 
     const refusal = await startNode()().then(() => "", messageOf);
 

@@ -82,7 +82,11 @@ export class OutflowAlerts {
     // Cash that cannot be read ends no alert.
     if (outflow === null) return;
 
-    if (!isDraining(outflow)) return this.#endIfQuiet(pool, outflow.to.at);
+    if (!isDraining(outflow)) {
+      this.#endIfQuiet(pool, outflow.to.at);
+      return;
+    }
+
     if (episode !== undefined) episode.lastAt = outflow.to.at;
     if (episode?.told != null && !hasGrown(episode.told.outflow, outflow, this.#limits)) return;
 
