@@ -89,7 +89,7 @@ export function readFileCloses(
 }
 
 /** Columns that name the market of a row. */
-const MARKETS = ["symbol", "asset", "token", "ticker", "pair", "feed"];
+const MARKETS = ["symbol", "asset", "token", "coin", "ticker", "pair", "feed"];
 
 /** The prices of several assets, one below the other, would be read as one series that jumps between them. */
 function checkOneMarket(table: Table): void {

@@ -28,6 +28,14 @@ const keyOf = ({ pool, asset }: Subject): Hex => id(`${pool} ${asset}`) as Hex;
 
 const isOfGap = ({ rule }: AlertState): boolean => GAP_RULES.includes(rule);
 
+/** Whether the sources that are named for an asset work, if it has any. The modes of its rules do not matter for that. */
+function isChecked(watcher: Watcher, asset: Hex): boolean {
+  const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
+  const judgement = watcher.judgementOf(asset);
+
+  return feeds.length + exchanges.length === 0 || (judgement?.isLost === false && judgement.flaws.size > 0);
+}
+
 /** The newest reading of an asset, and the questions about its sources. Null where the pool gives no price. */
 function examine(watcher: Watcher, asset: Hex) {
   const { price, at = 0, others = [] } = watcher.seriesOf(asset, "price-gap").at(-1) ?? {};
@@ -45,7 +53,7 @@ function examine(watcher: Watcher, asset: Hex) {
     const paidIn = judgement.paidIn.get(one.source);
     const isClose = lowOf(one) > price * (1 - least) && highOf(one) * (1 - least) < price;
 
-    return isClose && (paidIn === undefined || watcher.judgementOf(paidIn)?.isLost !== true);
+    return isClose && (paidIn === undefined || isChecked(watcher, paidIn));
   };
 
   return {

@@ -28,6 +28,8 @@ export interface Comptroller {
 }
 
 const NATIVE_DECIMALS = 18n;
+/** What early forks count in. None of these is worth exactly a dollar. */
+const CURRENCY = /^W?(?:ETH|BTC|BNB|AVAX)$/;
 const DOLLAR_COIN = /^(?:USDC|USDT|DAI|BUSD)(?:\.e)?$/;
 
 const readings = new WeakMap<PinnedReader, Map<Hex, Promise<Comptroller | null>>>();
@@ -67,7 +69,7 @@ export async function readUsd(oracle: Hex, market: Market, at: PinnedReader): Pr
   return (numberOf(price) * unitOf(market)) / 1e36 || NaN;
 }
 
-/** Refuses an oracle that counts in one of the pool's assets. A feed that is merely wrong must not stop the reading. */
+/** Refuses an oracle that counts in a currency such as ether. A feed that is merely wrong must not stop the reading. */
 async function requireDollars(
   pool: Hex,
   oracle: Hex,
@@ -82,12 +84,14 @@ async function requireDollars(
   const coin = findCheapDollar(await priceAll(markets.filter(({ symbol = "" }) => DOLLAR_COIN.test(symbol))));
   if (coin === undefined) return;
 
-  const unit = (await priceAll(markets)).find(({ usd }) => Math.abs(usd - 1) < 1e-12);
+  const unit = (await priceAll(markets.filter(({ symbol = "" }) => CURRENCY.test(symbol)))).find(
+    ({ usd }) => Math.abs(usd - 1) < 1e-12,
+  );
   if (unit === undefined) return;
 
   throw new MarketError(
     "CALL_FAILED",
-    `The oracle of ${pool} counts in ${unit.symbol ?? "one of its assets"}: it prices ${coin.symbol ?? ""} at ${Number(coin.usd.toPrecision(4))}. ` +
+    `The oracle of ${pool} counts in ${unit.symbol ?? ""}: it prices ${coin.symbol ?? ""} at ${Number(coin.usd.toPrecision(4))}. ` +
       "This variant of Compound v2 lacks prices in dollars, so it cannot be read: give it an oracle that counts in dollars.",
     { target: oracle, name: "getUnderlyingPrice()" },
   );

@@ -164,11 +164,10 @@ function holdsAmounts({ column, cells, sample }: Candidate): boolean {
   return amounts.every((amount) => amount > -1 && amount <= MOST_USD) && amounts.some((amount) => amount > 0);
 }
 
-/** Amounts of tokens look like amounts of dollars, so the header or the cells must name the unit. */
+/** Amounts of tokens look like amounts of dollars, so the header or the cells must name the unit. "Value" names none. */
 function holdsDollars(candidate: Candidate): boolean {
   const { column, cells, sample } = candidate;
-  const namesUnit =
-    /usd|dollar|value|worth/.test(plainOf(column.name)) || cells.some((cell) => /\$|USD/.test(cell));
+  const namesUnit = /usd|dollar/.test(plainOf(column.name)) || cells.some((cell) => /\$|USD/.test(cell));
   const balances = cells.filter((cell) => /[1-9]/.test(cell));
   const usual = medianOf(balances.map(createReader(column, sample)));
 

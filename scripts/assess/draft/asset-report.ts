@@ -10,6 +10,7 @@ import { count, several } from "../words.ts";
 import type { AssetDraft } from "./asset.ts";
 import { ENOUGH_DAYS } from "./bands.ts";
 import type { ScoreHistory } from "./bands.ts";
+import { risksOf } from "./levels.ts";
 import { OWN_FILE } from "./series.ts";
 import type { Series } from "./series.ts";
 
@@ -46,6 +47,8 @@ export function findFlags(basis: Basis): string[] {
     !PANEL.includes(scored.toUpperCase()) && `The models were not trained on ${scored}.`,
     fallBps > mostFallBps &&
       `The models forecast no fall beyond ${percent(mostFallBps)}, so the scores are those of that fall.`,
+    risksOf(scores).every((risk) => risk >= (policy.bands[0]?.enterBps ?? Infinity)) &&
+      "Every hour reached the first band, so on these prices the normal LTV would never have applied.",
     isCrowded &&
       `The scores of a fall of ${exactPercent(fallBps)} hardly differ from hour to hour, so some bands lie only one basis point apart, and rounding decides between them.`,
   ]);

@@ -35,6 +35,7 @@ export const OWN_FILE = "own file";
 
 /** A traded asset's price changes in most hours. Daily prices that were filled forward change in one of 24. */
 const LEAST_CHANGING_SHARE = 0.1;
+const USUAL_CHANGING_SHARE = 0.6;
 
 export const NO_BANDS_FOR_PEGS =
   "A stablecoin gets no bands, because the models cannot forecast the loss of a peg from its price: list it under pegs in the parameters instead.";
@@ -74,10 +75,10 @@ export function readSeries(asset: string, options: Options): Series {
       `${source} has prices from ${moment(firstHour)} to ${moment(hour)}, but ${place} lacks BTC or ETH in that time: add both, because every model reads them.`,
     );
   }
-  checkChanges(source, closes);
+  const doubts = checkChanges(source, closes);
 
   const history = { hour, closes: new Map([...panel, [name, closes]]), panel: MARKET_ASSETS };
-  const notices = [...new Set([...market.notices, ...own.notices])];
+  const notices = [...new Set([...market.notices, ...own.notices, ...doubts])];
   return { name, source, history, closes, firstHour, notices };
 }
 
@@ -115,10 +116,16 @@ function findPeriod(source: string, closes: Closes, from: number, at = Infinity)
   return { firstHour: hourAt(first), hours: last + 1 - first };
 }
 
-function checkChanges(source: string, closes: Closes): void {
+/** Refuses prices that hardly ever change, and warns of those that seldom do. */
+function checkChanges(source: string, closes: Closes): string[] {
   const prices = closes.filter((close) => close !== null);
   const changing = prices.filter((price, i) => price !== prices[i - 1]).length / prices.length;
-  if (changing >= LEAST_CHANGING_SHARE) return;
+  if (changing >= USUAL_CHANGING_SHARE) return [];
+  if (changing >= LEAST_CHANGING_SHARE) {
+    return [
+      `The price of ${source} changes in only ${share(changing)} of its hours. If the market's feed moves more often, its scores will be higher than these, and the bands will be reached too often.`,
+    ];
+  }
 
   throw new AssessError(
     `The price of ${source} changes in only ${share(changing)} of its hours. If these are daily prices that repeat, supply hourly closes. ${NO_BANDS_FOR_PEGS}`,

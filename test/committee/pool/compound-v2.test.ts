@@ -191,7 +191,8 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
   });
 
   it("have a doubt where the dollars are nearly worthless, and are refused where the oracle counts in ether", async () => {
-    const { weth, usdc, startNode } = await load();
+    const { weth, usdc, listMarket, startNode } = await load();
+    await listMarket({ symbol: "GHO", decimals: 18, usd: 1, factor: 0 });
     await usdc.setPrice(0.0005);
     expect((await startNode()()).doubts!.join(" ")).to.contain("If it does not count in dollars");
 

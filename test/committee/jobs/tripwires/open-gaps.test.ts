@@ -39,6 +39,7 @@ async function followGap(pool: ScriptedPool, { standIn, ...changes }: Setting = 
   const wasOpen: boolean[] = [];
 
   for (pool.minute = 0; pool.minute <= 180; pool.minute++) {
+    if (pool.minute === 60) await watcher.refresh(pool.head);
     await watcher.advance(pool.head);
     const tripping = watcher.findings().map(({ asset, rule }) => ({ pool: POOL, asset, rule }) as AlertState);
 
@@ -107,6 +108,20 @@ describe("OpenGaps", () => {
     const wasOpen = await followGap(pool, { modeOf: (asset) => (asset === DOLLAR ? "off" : "alert") });
 
     expect([wasOpen[25], wasOpen[90]]).to.deep.equal([true, false]);
+  });
+
+  it("keeps it open where a survey has dropped the only source of the paying coin", async () => {
+    const pool = new ScriptedPool();
+    const depeg = step(1, 0.88);
+    const later = (minute: number) => depeg(minute - 30);
+    const ratio = (minute: number) => depeg(minute) / later(minute);
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], ratio, () => DEEP));
+    pool.sources[DOLLAR]!.exchanges.push(pool.exchange([DOLLAR, ETHER], later, () => DEEP));
+    pool.prices[ETHER] = (minute) => (minute < 20 ? 1 : 0);
+
+    const wasOpen = await followGap(pool);
+
+    expect([wasOpen[59], wasOpen[180]]).to.deep.equal([true, true]);
   });
 
   for (const lag of [0, 10]) {

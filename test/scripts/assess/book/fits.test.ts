@@ -50,13 +50,14 @@ const REQUIRED: readonly (readonly [Meaning, Book, Extra, ...Extra[]])[] = [
   [
     "usd",
     BY_SIDE,
-    ["worth", "1000 790 250"],
-    ["worth", "high low low"],
-    ["worth", "1e18 7.9e20 2e18"],
-    ["worth", "-5 790 250"],
-    ["worth", "1.05 1.38 1.95"],
+    ["dollar_worth", "1000 790 250"],
+    ["dollar_worth", "high low low"],
+    ["dollar_worth", "1e18 7.9e20 2e18"],
+    ["dollar_worth", "-5 790 250"],
+    ["dollar_worth", "1.05 1.38 1.95"],
     ["amount", "50 790 40"],
     ["value_eth", "50 40 11"],
+    ["balance.amount.value", "1000 790 250"],
   ],
   [
     "collateral_asset",
@@ -68,8 +69,8 @@ const REQUIRED: readonly (readonly [Meaning, Book, Extra, ...Extra[]])[] = [
   [
     "collateral_usd",
     BY_POSITION,
-    ["collateral_worth", "1000 400 250"],
-    ["collateral_worth", "WETH WETH WBTC"],
+    ["collateral_dollar_worth", "1000 400 250"],
+    ["collateral_dollar_worth", "WETH WETH WBTC"],
     ["collateral_qty", "50 20 40"],
     ["collateral_value_ratio", "120 160 250"],
   ],
@@ -166,18 +167,28 @@ describe("A refused book", () => {
       refusalOf({
         ...book,
         holder: cellsOf((row) => `id${row % count}`),
-        worth: cellsOf((row) => 1000 + (row % count)),
+        dollar_worth: cellsOf((row) => 1000 + (row % count)),
         ltv: cellsOf((row) => 7000 + (row % count)),
       });
 
-    expect(withValues(200)).to.contain("borrower=holder --column usd=worth --column threshold=HEADER;");
+    expect(withValues(200)).to.contain(
+      "borrower=holder --column usd=dollar_worth --column threshold=HEADER;",
+    );
     expect(withValues(2)).to.contain("borrower=HEADER --column usd=HEADER --column threshold=ltv;");
   });
 
   it("gets proposals from its header, although a row names an asset USD", () => {
-    const book = { holder: "a a", kind: "collateral debt", coin: "WETH USD", worth: "100 80", ltv: "0.83 0" };
+    const book = {
+      holder: "a a",
+      kind: "collateral debt",
+      coin: "WETH USD",
+      dollar_worth: "100 80",
+      ltv: "0.83 0",
+    };
 
-    expect(refusalOf(book)).to.contain("--column asset=coin --column usd=worth --column threshold=ltv;");
+    expect(refusalOf(book)).to.contain(
+      "--column asset=coin --column usd=dollar_worth --column threshold=ltv;",
+    );
   });
 
   it("is told about its header, although a row is broken too", () => {
