@@ -1,5 +1,5 @@
 import type { FallChance, LoanAlarm, LoanState } from "../../committee/page/borrower/types.ts";
-import type { PageState, VoteState } from "../../committee/page/types.ts";
+import type { VoteState } from "../../committee/page/types.ts";
 import { listNames, usd, withNames } from "../format.ts";
 import { sumDebtUsd } from "./figures.ts";
 import type { ProtectionPart } from "./protection.ts";
@@ -13,8 +13,9 @@ const HIGH_BPS = 10_00;
 const ADVISED_HEALTH = 1.1;
 
 /** Answers "Is my loan safe?". Green needs everything to be known. */
-export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdict {
-  const verdict = judgeReading(loan, state);
+export function judgeLoan(loan: LoanState, context: Context): Verdict {
+  const { outdated } = context;
+  const verdict = judgeReading(loan, context);
   if (outdated === null) return verdict;
 
   // A danger does not end because the node falls silent.
@@ -23,10 +24,16 @@ export function judgeLoan(loan: LoanState, { state, outdated }: Context): Verdic
     : { tone: "none", sentence: "Whether it is safe is not known now." };
 }
 
-function judgeReading(loan: LoanState, state: PageState): Verdict {
+function judgeReading(loan: LoanState, { state, inPool }: Context): Verdict {
   const { health, chance, alarm } = loan;
 
   if (health === null) return { tone: "none", sentence: "Its health is unknown." };
+  if (
+    health < 1 &&
+    inPool.words?.isPauseOfLiquidations &&
+    loan.assets.some(({ stopped }) => stopped === "paused")
+  )
+    return { tone: "Strict", sentence: "It can be liquidated as soon as the pause ends." };
   if (health < 1) return { tone: "Strict", sentence: "It can be liquidated now." };
   if (isDueByVote(loan)) return { tone: "Strict", sentence: "A proposal would let it be liquidated." };
   if (alarm !== undefined) return { tone: "Strict", sentence: describeAlarm(loan, alarm) };
@@ -97,7 +104,8 @@ interface Findings {
 }
 
 /** Answers "What should I do?". */
-export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Context): string {
+export function adviseOn(read: LoanState, findings: Findings, { outdated, inPool }: Context): string {
+  const loan = inPool.words?.isPauseOfLiquidations ? takePauseForFreeze(read) : read;
   const { health, alarm } = loan;
   const { verdict, protection } = findings;
   const { isProtected, actions } = protection.view;
@@ -128,6 +136,12 @@ export function adviseOn(loan: LoanState, findings: Findings, { outdated }: Cont
     ? `${distrust}To be safer, ${remedy}.${alternative}`
     : `${distrust}Watch the loan, and ${describeRemedy(loan, null)} if its health falls.${alternative}`;
 }
+
+/** A pause that leaves repaying open leaves a borrower the same remedies as a freeze. */
+const takePauseForFreeze = (loan: LoanState): LoanState => ({
+  ...loan,
+  assets: loan.assets.map((asset) => (asset.stopped === "paused" ? { ...asset, stopped: "frozen" } : asset)),
+});
 
 function adviseOnAlarm(loan: LoanState, alarm: LoanAlarm): string {
   const figures = pickWorseFigures(loan, alarm);

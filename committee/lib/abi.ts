@@ -110,6 +110,10 @@ export const guardianAbi = new Abi([
   "function trigger(bytes32[] marketIds)",
 ]);
 
+export const pauseAdapterAbi = new Abi([
+  "function supportedRungs(address target, address asset) view returns (uint8 rungs)",
+]);
+
 export const lendingPauseAbi = new Abi(["function lentIds() view returns (uint256)"]);
 
 export const capsAbi = new Abi([
@@ -291,6 +295,7 @@ export const revertsAbi = new Abi([
   "error OrderValidTooLong(uint64 validUntil, uint256 latest)",
   "error OtherObservation(bytes32 marketId, uint64 round)",
   "error OutsideScoreWindow(uint256 proposalId, uint48 timepoint, uint48 opensAt, uint48 closesAt)",
+  "error PauseRefused(bytes4 setter, address market, bytes answer)",
   "error ProposalIsExempt(uint256 proposalId)",
   "error ProposalNotGated(uint256 proposalId)",
   "error ProposalNotQueued(uint256 proposalId)",
@@ -303,6 +308,7 @@ export const revertsAbi = new Abi([
   "error RoundUnderWay(uint256 secondsIntoRound, uint256 earliest)",
   "error RungAboveCeiling(uint8 rung, uint8 ceiling)",
   "error RungNotReached(uint8 reported, uint8 wanted)",
+  "error RungUnsupported(uint8 rung, uint8 supported)",
   "error ScoreBeforeVote(uint256 proposalId, uint256 observed, uint256 snapshot)",
   "error ScoreNotFresh(uint256 proposalId, uint8 status)",
   "error ScoreOfAnotherClock(uint256 proposalId, uint256 observed, uint48 timepoint)",

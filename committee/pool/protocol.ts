@@ -38,6 +38,10 @@ export interface ProtocolWords {
   readonly title: string;
   /** What each stop leaves a borrower. */
   readonly stops: Readonly<Partial<Record<Stop, string>>>;
+  /** What emergency orders do, where that is not what they do on Aave. */
+  readonly orders?: Readonly<Partial<Record<"borrow-off" | "freeze" | "pause", string>>>;
+  /** Set where a pause stops all liquidations, and no repayment or withdrawal. */
+  readonly isPauseOfLiquidations?: true;
 }
 
 export type Stop = "ltv-zero" | "frozen" | "paused";

@@ -1,8 +1,9 @@
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { openSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import { network } from "hardhat";
@@ -265,5 +266,29 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
     await usdc.liquidate(stranger, borrower.address, 1_000, weth.address);
 
     expect(await weth.shares.getFunction("balanceOf")(stranger)).to.be.greaterThan(0n);
+  });
+
+  it("tell a member what a pause does here, and refuse a rung that does not exist", async () => {
+    const { markets } = place.read(RECORD) as { markets: Record<string, { marketId: string }> };
+    const order = [
+      "--config",
+      "node0.json",
+      "--market",
+      markets["USDC"]!.marketId,
+      "--reason",
+      "A drain.",
+      "--yes",
+    ];
+    const sign = (rung: string) =>
+      promisify(execFile)(
+        process.execPath,
+        [ENTRY, "sign-pause", ...order, "--rung", rung, "--out", `${rung}.json`],
+        {
+          cwd: place.folder,
+        },
+      ).then(({ stderr }) => stderr, messageOf);
+
+    expect(await sign("ltv-zero")).to.contain("has no ltv-zero: order borrow-off or freeze or pause.");
+    expect(await sign("pause")).to.contain("withdrawals and repayments go on");
   });
 });

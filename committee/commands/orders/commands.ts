@@ -72,7 +72,7 @@ function readOrders(files: readonly string[], say: Say): Submitted[] {
 }
 
 async function withOrders<T>(
-  { chain, timing }: Config,
+  { chain, timing, pools }: Config,
   say: Say,
   action: (deps: OrderDeps) => Promise<T>,
 ): Promise<T> {
@@ -82,7 +82,7 @@ async function withOrders<T>(
       "CONFIG_INVALID",
       `The configuration names no guardian: add "chain.guardian", the address of the PauseGuardian.`,
     );
-  const contracts = { ...chain, guardian };
+  const contracts = { ...chain, guardian, pools };
   return withRpc((rpc, signal) => action({ rpc, contracts, say, signal }), chain, timing.rpcTimeoutMs, say);
 }
 

@@ -1,15 +1,20 @@
 import type { Rpc } from "../../chain/rpc.ts";
-import { committeeAbi, guardianAbi, oracleAbi } from "../../lib/abi.ts";
+import { committeeAbi, guardianAbi, oracleAbi, pauseAdapterAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { marketIdOf, readSeats } from "../../chain/roster.ts";
 import { readOptionalView, readOptionalViews, readView } from "../../chain/views.ts";
+import type { ProtocolName } from "../../pool/protocols.ts";
 import { refusal, RUNGS } from "./order.ts";
 import type { Order, OrderDomain, Rung } from "./order.ts";
 
-export type OrderContracts = OrderDomain & Readonly<Record<"oracle" | "committee" | "multicall", Hex>>;
+export type OrderContracts = OrderDomain &
+  Readonly<Record<"oracle" | "committee" | "multicall", Hex>> & {
+    /** The pools whose protocols the node knows. */
+    readonly pools?: readonly { readonly pool: Hex; readonly protocol: ProtocolName }[];
+  };
 
 /** What every step about an order is given. */
 export interface OrderDeps {
@@ -67,8 +72,11 @@ async function readLadder(
     readView(ask.authorityUntil(marketId), at),
   ]);
   // A guardian of an earlier release has one budget for all rungs.
-  const ordersLeft = await readOptionalView(
-    guardianAbi.at(guardian).ordersLeft(marketId, RUNGS.indexOf(rung)),
+  const [ordersLeft, supported] = await readOptionalViews(
+    [
+      guardianAbi.at(guardian).ordersLeft(marketId, RUNGS.indexOf(rung)),
+      pauseAdapterAbi.at(policy.adapter).supportedRungs(policy.target, policy.asset),
+    ],
     at,
   );
   const found = lowerHex(trusted);
@@ -85,6 +93,8 @@ async function readLadder(
     emergency,
     hasPolicy: BigInt(adapter) !== 0n,
     current: rungAt(current),
+    // Absent where the adapter does not say. The simulation before sending decides then.
+    ...(supported !== null && { rungs: RUNGS.filter((_, bit) => (supported >> BigInt(bit)) % 2n === 1n) }),
     raisesLeft: Number(ordersLeft ?? raisesLeft),
   };
 }

@@ -1,4 +1,5 @@
 import { trueOf } from "../../lib/words.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { GuardianView, OrderContracts } from "./guardian.ts";
 import { RUNGS } from "./order.ts";
 import type { Order, OrderDomain, Rung } from "./order.ts";
@@ -39,6 +40,10 @@ export function faultsOf(order: Order, view: GuardianView): readonly string[] {
     rung === "none" && "The order raises nothing: name a rung.",
     height(rung) > height(ceiling) &&
       `The order asks for ${rung}, the policy lets members sign for ${ceiling} at most.`,
+    rung !== "none" &&
+      !isReached &&
+      view.rungs?.includes(rung) === false &&
+      `This market's protocol has no ${rung}: order ${view.rungs.join(" or ")}.`,
     isReached && `The market stands at ${current} already: an order for ${rung} would do nothing.`,
     !isReached &&
       from !== current &&
@@ -68,13 +73,15 @@ const EFFECTS = {
 export function describeOrder(
   order: Order,
   reason: string,
-  { chainId, guardian }: Pick<OrderContracts, "chainId" | "guardian">,
+  { chainId, guardian, pools = [] }: Pick<OrderContracts, "chainId" | "guardian" | "pools">,
   { market, block, ...view }: GuardianView,
 ): readonly string[] {
   const { target, asset, threshold, horizon } = market;
   const left = minutes(order.validUntil - block.timestamp);
+  const protocol = pools.find(({ pool }) => pool === target)?.protocol;
+  const effects = { ...EFFECTS, ...(protocol && PROTOCOLS[protocol].words.orders) };
   return [
-    `An emergency order to raise a market from ${order.from} to ${order.rung} (${EFFECTS[order.rung]}).`,
+    `An emergency order to raise a market from ${order.from} to ${order.rung} (${effects[order.rung]}).`,
     `  market    ${order.marketId}`,
     `            asset ${asset} at ${target}; its event is ${threshold / 100} % within ${horizon / 3_600} h`,
     `  guardian  ${guardian} on chain ${chainId}`,

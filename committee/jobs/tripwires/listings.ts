@@ -1,8 +1,8 @@
 import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import type { Listings } from "../../pool/protocol.ts";
 import { findPool, KINDS_OF_POOL } from "../../pool/protocols.ts";
+import type { FoundPool } from "../../pool/protocols.ts";
 
 /** A contract whose prices cannot be read, such as a protocol that has an adapter and no folder in pool/. */
 export class UnknownPoolError extends BreakwaterError<"POOL_UNKNOWN"> {}
@@ -12,7 +12,7 @@ export async function readListings(
   pool: Hex,
   at: PinnedReader,
   named: readonly Hex[] = [],
-): Promise<Listings> {
+): Promise<FoundPool> {
   const found = await findPool(pool, at, named);
   if (found !== null) return found;
   throw new UnknownPoolError(

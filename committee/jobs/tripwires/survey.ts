@@ -8,6 +8,7 @@ import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { aggregatorAbi, DEEPEST } from "../../chain/feeds/feed.ts";
 import { isChainCurrency } from "../../pool/coins.ts";
 import type { Listing, Listings } from "../../pool/protocol.ts";
+import type { ProtocolName } from "../../pool/protocols.ts";
 import { createNamer } from "../../pool/symbols.ts";
 import { askAround } from "./ask-around.ts";
 import { openQuote } from "./exchanges.ts";
@@ -61,6 +62,7 @@ export interface Watched extends Pick<Listing, "shares" | "cash"> {
 /** All that a look at one pool needs. */
 export interface Survey extends Pick<Listings, "liftOf" | "findRaise" | "problems"> {
   readonly plan: Plan;
+  readonly protocol?: ProtocolName;
   readonly assets: readonly Watched[];
   readonly tokens: readonly Token[];
   readonly lentFeed: Hex | undefined;
@@ -97,8 +99,8 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
   const requests = [...(await setFailingApart([...new Set([...calls, ...sound])], at)), ...failing];
-  const { liftOf, findRaise, problems = [] } = listings;
-  return { plan, assets, tokens, lentFeed, sequencer, requests, liftOf, findRaise, problems };
+  const { protocol, liftOf, findRaise, problems = [] } = listings;
+  return { plan, protocol, assets, tokens, lentFeed, sequencer, requests, liftOf, findRaise, problems };
 }
 
 /** The calls that are answered now as one request, and a request for each contract that fails. */

@@ -29,7 +29,7 @@ export interface Comptroller {
 
 const NATIVE_DECIMALS = 18n;
 /** What early forks count in. None of these is worth exactly a dollar. */
-const CURRENCY = /^W?(?:ETH|BTC|BNB|AVAX)$/;
+const CURRENCY = /^W?(?:ETH|BTCB?|BNB|AVAX)(?:\.e)?$/;
 const DOLLAR_COIN = /^(?:USDC|USDT|DAI|BUSD)(?:\.e)?$/;
 
 const readings = new WeakMap<PinnedReader, Map<Hex, Promise<Comptroller | null>>>();

@@ -33,6 +33,13 @@ export const compoundV2: Protocol = {
       paused:
         "You can repay, and withdraw what the loan does not need. Nobody can be liquidated until the pause ends. Interest goes on.",
     },
+    orders: {
+      "borrow-off": "no new borrowing in any market of the pool",
+      freeze: "no new borrowing in any market of the pool, and no new supply of the asset",
+      pause:
+        "no borrowing, liquidation or transfer of shares in any market, and no new supply of the asset; withdrawals and repayments go on",
+    },
+    isPauseOfLiquidations: true,
   },
   list,
   openLoans: openCompoundV2,

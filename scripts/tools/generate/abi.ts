@@ -35,6 +35,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "PauseGuardian",
     "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
   ],
+  ["pauseAdapterAbi", "IPauseAdapter", "supportedRungs"],
   ["lendingPauseAbi", "AaveV3LendingPauseAdapter", "lentIds"],
   ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen estimatesOf marketIds oracle policyOf preview update"],
   [
@@ -92,6 +93,7 @@ const ERRORS: readonly (readonly [contract: string, names?: string])[] = [
     "PauseGuardian",
     "AuthorityEnded BatchTooLong EmergencyBudgetSpent LadderMoved MarketDisabled MarketUnknown NotEnoughGas OrderExpired OrderValidTooLong RungAboveCeiling RungNotReached TooFewOperators TooFewSigners WrongCommittee WrongNonce",
   ],
+  ["CompoundV2PauseAdapter", "PauseRefused RungUnsupported"],
   ["Deleverager", "NotHealthier NothingToRepay TooLittleTaken"],
   [
     "RiskGatedGovernor",

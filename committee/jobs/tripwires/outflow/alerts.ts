@@ -5,6 +5,7 @@ import { messageOf } from "../../../lib/errors.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import { dollars, percent } from "../../../lib/words.ts";
 import type { ChainDeps } from "../../../node/chain-parts.ts";
+import { PROTOCOLS } from "../../../pool/protocols.ts";
 import type { OutflowAlert, OutflowState } from "../types.ts";
 import type { Watcher } from "../watcher.ts";
 import { span } from "../words.ts";
@@ -151,7 +152,7 @@ export class OutflowAlerts {
       sentence:
         `${dollars(usd)} has left the pool ${pool} within ${span(to.at - from.at)}, which is ${percent(1e4 * Math.min(1, usd / cashUsd))} of its cash ` +
         `(blocks ${from.block + 1n} to ${to.block}). ${usual} Reserves: ${listLargest(reserves)}. ${words}`,
-      outcome: `A large withdrawal by its owner looks the same, so the rule only alerts. ${describePause(pool, reserves, markets)}`,
+      outcome: `A large withdrawal by its owner looks the same, so the rule only alerts. ${describeLimitOfPause(watcher)}${describePause(pool, reserves, markets)}`,
     };
   }
 
@@ -196,6 +197,11 @@ function listLargest(all: readonly { readonly name: string; readonly usd: number
 
   return named.join(", ") + (all.length > MOST_NAMED ? `, and ${all.length - MOST_NAMED} smaller ones` : "");
 }
+
+const describeLimitOfPause = ({ survey: { protocol } }: Watcher): string =>
+  protocol && PROTOCOLS[protocol].words.isPauseOfLiquidations
+    ? "On this protocol, a pause stops loans but no withdrawal. "
+    : "";
 
 /** Names the market of the reserve that lost most, or else another of the pool. Only a member's node knows the markets. */
 function describePause(pool: Hex, reserves: OutflowAlert["reserves"], markets: readonly Market[]): string {

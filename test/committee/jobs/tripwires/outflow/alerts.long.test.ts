@@ -122,6 +122,7 @@ describe("The alert of an outflow", () => {
     expect(text).to.contain(
       `To pause USDC: npx breakwater sign-pause --config node.json --market ${MARKET_ID} --rung pause`,
     );
+    expect(text).to.contain("a pause stops loans but no withdrawal");
     expect(listDoubts(node.keeper.state)).to.deep.equal([]);
   });
 
