@@ -7,12 +7,32 @@ import { PANEL } from "../../market-data/panel.ts";
 import { familyOf, seriesOf } from "../symbols.ts";
 import { wrapped } from "../text.ts";
 import { count, several } from "../words.ts";
-import type { AssetDraft } from "./asset.ts";
+import type { RungLevels } from "./alarms.ts";
 import { ENOUGH_DAYS } from "./bands.ts";
-import type { ScoreHistory } from "./bands.ts";
+import type { Ratios, ScoreHistory } from "./bands.ts";
 import { risksOf } from "./levels.ts";
 import { OWN_FILE } from "./series.ts";
 import type { Series } from "./series.ts";
+
+/** What `assess --bands --json` prints. `reserves` and `steward` have the form of those sections of the parameters. */
+export interface AssetDraft {
+  /** The deployment derives the market's event from these ratios, so they belong to the bands. */
+  readonly reserves: Readonly<Record<string, Ratios>>;
+  readonly steward: Readonly<Record<string, StewardParameters>>;
+  /** For one of the guardian's rungs. */
+  readonly rung: RungLevels;
+  /** What a score is the chance of: a fall of this size within `horizon` seconds. */
+  readonly event: { readonly fallBps: number; readonly horizon: number };
+  readonly history: {
+    readonly source: string;
+    readonly from: string;
+    readonly to: string;
+    readonly scoredDays: number;
+    /** For each band, the share of the scored hours in which score plus spread reached it, from 0 to 1. */
+    readonly reachedShares: readonly number[];
+  };
+  readonly flags: readonly string[];
+}
 
 interface Basis {
   readonly asset: string;

@@ -4,14 +4,13 @@ import { modelFolder, modelNames } from "../../../committee/scoring/inference/ma
 import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import type { Model } from "../../../committee/scoring/inference/model.ts";
 import { liquidationBufferBps } from "../../deploy/markets.ts";
-import type { StewardParameters } from "../../deploy/policies.ts";
 import { DAY_HOURS } from "../../market-data/hours.ts";
 import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../subject.ts";
 import { count, moment, several } from "../words.ts";
 import { draftedRungLevelsOf } from "./alarms.ts";
-import type { RungLevels } from "./alarms.ts";
 import { exactPercent, findFlags } from "./asset-report.ts";
+import type { AssetDraft } from "./asset-report.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";
 import { hasBuffer, LEAST_BUFFER_BPS, LEAST_LTV_BPS } from "./choices.ts";
 import { draftSteward, quorumOf, readExample } from "./file.ts";
@@ -19,26 +18,6 @@ import { forecastHistory, risksOf, scoresOf } from "./levels.ts";
 import { isStill } from "./prices.ts";
 import { NO_BANDS_FOR_PEGS, readSeries } from "./series.ts";
 import type { Series } from "./series.ts";
-
-/** What `assess --bands --json` prints. `reserves` and `steward` have the form of those sections of the parameters. */
-export interface AssetDraft {
-  /** The deployment derives the market's event from these ratios, so they belong to the bands. */
-  readonly reserves: Readonly<Record<string, Ratios>>;
-  readonly steward: Readonly<Record<string, StewardParameters>>;
-  /** For one of the guardian's rungs. */
-  readonly rung: RungLevels;
-  /** What a score is the chance of: a fall of this size within `horizon` seconds. */
-  readonly event: { readonly fallBps: number; readonly horizon: number };
-  readonly history: {
-    readonly source: string;
-    readonly from: string;
-    readonly to: string;
-    readonly scoredDays: number;
-    /** For each band, the share of the scored hours in which score plus spread reached it, from 0 to 1. */
-    readonly reachedShares: readonly number[];
-  };
-  readonly flags: readonly string[];
-}
 
 /** The median of less than a week depends on the weekdays in it. */
 const LEAST_SCORED_DAYS = 7;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { draftAsset } from "../../../scripts/assess/draft/asset.ts";
-import type { AssetDraft } from "../../../scripts/assess/draft/asset.ts";
+import type { AssetDraft } from "../../../scripts/assess/draft/asset-report.ts";
 import { describeDraft } from "../../../scripts/assess/draft/asset-report.ts";
 import { stewardBounds } from "../../../scripts/deploy/bounds.ts";
 import { stewardPolicy, stewardSchema } from "../../../scripts/deploy/policies.ts";
