@@ -10,6 +10,7 @@ import { stewardBounds } from "../../../scripts/deploy/bounds.ts";
 import { stewardPolicy, stewardSchema } from "../../../scripts/deploy/policies.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import { deployHooks } from "../../fixtures/deployHooks.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { aFolder, optionsOf } from "./assessing.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");
@@ -63,7 +64,7 @@ describe("assess --bands", function () {
   it("drafts bands for the fall from the LTV to the threshold, and says how often each was reached", () => {
     expect(pearl.event).to.deep.equal({ fallBps: 588, horizon: 86_400 });
     for (const [i, eighths] of [7, 6, 5, 4, 3, 2, 1, 0.08].entries())
-      expect(pearl.history.reachedShares[i]).to.be.closeTo(eighths / 8, 0.005);
+      expectNearly(pearl.history.reachedShares[i], eighths / 8, 0.005);
     expect(pearl.flags).to.deep.equal(["The models were not trained on PEARL."]);
 
     expect(describeDraft("PEARL", pearl)).to.match(
