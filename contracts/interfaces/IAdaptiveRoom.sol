@@ -12,7 +12,8 @@ import {Parameter} from "./ICollateralAdapter.sol";
 /// An update samples the usage if it is settled and the last sample is at least an hour old. Every pair in this interface
 /// is of the supply cap, then of the borrow cap.
 interface IAdaptiveRoom {
-    /// @notice The room's share of usage is `multiple` times the moving root mean square of the usage's hourly changes.
+    /// @notice How much headroom a cap leaves above the amount that is supplied or borrowed. As a share of that amount, it
+    /// is `multiple` times the amount's typical hourly change, measured as a moving root mean square.
     /// @param multiple 2 to 100. With 0 the room is the fixed `roomBps`, and the other fields are zero.
     /// @param halfLife Time after which a change counts about half; 12 hours to 30 days.
     /// @param leastRoomBps The share never falls below it, unless `roomBps` is lower; 0 to 100_00.
@@ -32,7 +33,8 @@ interface IAdaptiveRoom {
         uint64 meanSquare;
     }
 
-    /// @notice The DAO set an asset's adaptive rules. A cap whose `multiple` is 0 has lost its estimate.
+    /// @notice The DAO set how an asset's caps adapt their headroom. A `multiple` of 0 switches that off for a cap, and
+    /// deletes what was measured of its usage.
     event AdaptiveRulesSet(MarketId indexed marketId, AdaptiveRule[2] rules);
     /// @notice An update sampled a cap's usage, and left this estimate.
     event UsageSampled(MarketId indexed marketId, Parameter indexed parameter, Estimate estimate);
