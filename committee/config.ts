@@ -1,5 +1,7 @@
+import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "zod";
+import { modelFolder } from "./scoring/inference/manifest.ts";
 import { describeHalfSeat, findSeatKeys, NO_FILE, seatlessSchema } from "./config/seatless.ts";
 import type { SeatlessConfig } from "./config/seatless.ts";
 import {
@@ -203,13 +205,15 @@ function resolveSeatlessPaths(config: SeatlessConfig, folder: string): SeatlessC
 function withAbsolutePaths(config: Config, folder: string): Config {
   const path = (file: string) => resolve(folder, file);
   const uri = (key: string) => resolveKey(folder, key);
+  // A folder beside node.json wins over a shipped model of the same name.
+  const model = (name: string) => path(existsSync(path(name)) ? name : modelFolder(name));
   const { keys, hooks, ledger, deleverager } = config;
   return {
     ...config,
-    model: path(config.model),
+    model: model(config.model),
     store: path(config.store),
     ...(ledger?.shadow && {
-      ledger: { ...ledger, shadow: { ...ledger.shadow, model: path(ledger.shadow.model) } },
+      ledger: { ...ledger, shadow: { ...ledger.shadow, model: model(ledger.shadow.model) } },
     }),
     mirrors: config.mirrors.map((mirror) => ({ ...mirror, gas: uri(mirror.gas) })),
     hooks: hooks && { ...hooks, gas: hooks.gas && uri(hooks.gas) },

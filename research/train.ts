@@ -13,9 +13,9 @@ const command = defineCommand({
   options: {
     data: { value: FOLDER, required: true, about: "market data, as npm run fetch-data writes them" },
     only: {
-      value: oneOf("PART", ["all", "members", "challengers", "baselines", "monitors"]),
+      value: oneOf("PART", ["all", "members", "candidates", "challengers", "baselines", "monitors"]),
       default: "all",
-      about: "members, challengers, baselines or monitors alone",
+      about: "members, candidates, challengers, baselines or monitors alone",
     },
   },
   example: "--data data --only members",

@@ -7,7 +7,7 @@ import type { Config } from "../config.ts";
 import { readBond, readBondsAddress } from "../jobs/ledger/bonds.ts";
 import { FORECASTER_VERSIONS } from "../scoring/inference/forecasters.ts";
 import type { ForecasterVersion } from "../scoring/inference/forecasters.ts";
-import { modelFolder, modelNames, readManifest } from "../scoring/inference/manifest.ts";
+import { modelFolder, readManifest, shippedModelNames } from "../scoring/inference/manifest.ts";
 import { readMemberFile } from "../scoring/inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
@@ -167,7 +167,7 @@ const findForecasters = (folder: string, hash: Hex): ForecasterVersion | undefin
 
 /** The model that the committee expects of a member. */
 const modelOf = (hash: Hex): string =>
-  modelNames().find(
+  shippedModelNames().find(
     (name) =>
       readManifest(modelFolder(name)).sha256 === hash ||
       findForecasters(modelFolder(name), hash) !== undefined,

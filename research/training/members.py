@@ -1,5 +1,6 @@
-"""python members.py --dataset FOLDER --models FOLDER [--challengers]: fits the members, or their challengers, and writes
-model.onnx and manifest.json of each, and the windows and probabilities that the parity tests compare ONNX Runtime with."""
+"""python members.py --dataset FOLDER --models FOLDER [--challengers | --candidates]: fits the members, their challengers or
+the candidates, and writes model.onnx and manifest.json of each, and the windows and probabilities that the parity tests
+compare ONNX Runtime with."""
 
 import argparse
 import json
@@ -9,9 +10,11 @@ import numpy as np
 import torch
 
 from breakwater import panel as panels
-from breakwater.challengers import entries
+from breakwater.candidates import CANDIDATES
+from breakwater.challengers import CHALLENGERS, entries
 from breakwater.export import PARITY_WINDOWS, challenger_manifest, export_onnx, manifest, write_json
 from breakwater.fit import SEED, fit
+from breakwater.members import MEMBERS
 from breakwater.nets import RiskNet
 
 MEMBERS_NOTE = "What torch gives for the newest window of features.json; written by research/training/members.py."
@@ -48,7 +51,8 @@ def train(panel: panels.Panel, options: argparse.Namespace, vector: dict) -> dic
     """Writes every folder; returns what torch gives for the synthetic vector, by id."""
     describe = challenger_manifest if options.challengers else manifest
     known = {}
-    for member, spec in entries(options.challengers):
+    specs = CHALLENGERS if options.challengers else CANDIDATES if options.candidates else MEMBERS
+    for member, spec in entries(specs):
         net = fit(panel, spec, member, SEED + member)
         folder = options.models / spec["id"]
         folder.mkdir(parents=True, exist_ok=True)
@@ -65,11 +69,13 @@ def train(panel: panels.Panel, options: argparse.Namespace, vector: dict) -> dic
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--dataset", type=Path, required=True)
-    parser.add_argument("--models", type=Path, required=True, help="folder of the members, or of the challengers")
+    parser.add_argument("--models", type=Path, required=True, help="folder of the members, the challengers or the candidates")
     parser.add_argument("--parity", type=Path, required=True, help="folder for windows and what torch gives for them")
     parser.add_argument("--vectors", type=Path, required=True,
-                        help="folder of features.json; probabilities.json goes there, or challengers.json")
-    parser.add_argument("--challengers", action="store_true", help="what was tried against the members, in their place")
+                        help="folder of features.json; probabilities.json goes there, or challengers.json or candidates.json")
+    others = parser.add_mutually_exclusive_group()
+    others.add_argument("--candidates", action="store_true", help="the CNN and the Transformer, in the members' place")
+    others.add_argument("--challengers", action="store_true", help="what was tried against the members, in their place")
     options = parser.parse_args()
     torch.set_num_threads(1)
     panel = panels.load(options.dataset)
@@ -77,6 +83,8 @@ def main() -> None:
     if vector["featureSchema"] != panel.schema_hash:
         raise SystemExit("The vector features.json bears another feature schema: run test/committee/scoring/features/vector.ts.")
     name, note = ("challengers", CHALLENGERS_NOTE) if options.challengers else ("probabilities", MEMBERS_NOTE)
+    if options.candidates:
+        name = "candidates"
     write_json(options.vectors / f"{name}.json", {"note": note, "probabilities": train(panel, options, vector)})
 
 

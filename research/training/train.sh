@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# From the data folder to ONNX files with manifests: bash research/training/train.sh DATA [all|members|challengers|baselines|monitors]
+# From the data folder to ONNX files with manifests: bash research/training/train.sh DATA [all|members|candidates|challengers|baselines|monitors]
 # One CPU thread. `npm run train -- --data DATA` calls it.
 set -euo pipefail
 root="$(cd "$(dirname "$0")/../.." && pwd)"
@@ -27,6 +27,9 @@ if [ "$only" = all ] || [ "$only" = baselines ]; then
 fi
 if [ "$only" = all ] || [ "$only" = members ]; then
   .venv/bin/python members.py --dataset build/dataset --models ../../committee/models --parity build/parity --vectors $tests/vectors
+fi
+if [ "$only" = all ] || [ "$only" = candidates ]; then
+  .venv/bin/python members.py --dataset build/dataset --models ../../committee/candidates --parity build/parity --vectors $tests/vectors --candidates
 fi
 if [ "$only" = all ] || [ "$only" = challengers ]; then
   .venv/bin/python members.py --dataset build/dataset --models ../models/challengers --parity build/parity --vectors $tests/vectors --challengers

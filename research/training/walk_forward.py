@@ -1,5 +1,7 @@
 """
-python walk_forward.py --dataset FOLDER --out FILE [--challengers] [--only ID ...]: what the committee was chosen by. Each
+python walk_forward.py --dataset FOLDER --out FILE [--challengers] [--candidates] [--only ID ...]
+
+What the committee and the candidates were chosen by. Each
 specification is fitted before and tested on three years, 2020-07 to 2023-06; the test year is not read. Printed per fall
 of 5, 8 and 12 %: Brier and log loss against the HAR prior on five volatilities (per cent, positive is better), PR-AUC;
 then per year mean probability over base rate, and QLIKE. The last number is the mean of all Brier and log improvements.
@@ -14,6 +16,7 @@ import numpy as np
 import torch
 
 from breakwater import panel as panels
+from breakwater.candidates import TRIALS
 from breakwater.challengers import CHALLENGERS
 from breakwater.fit import forecast, start_net, train_net
 from breakwater.folds import EMBARGO_HOURS, WALK_FORWARD, between, seconds
@@ -109,6 +112,7 @@ def main() -> None:
     parser.add_argument("--dataset", type=Path, required=True)
     parser.add_argument("--out", type=Path, required=True, help="the same as JSON")
     parser.add_argument("--challengers", action="store_true", help="also what breakwater/challengers.py lists")
+    parser.add_argument("--candidates", action="store_true", help="also the trials of breakwater/candidates.py")
     parser.add_argument("--only", nargs="*", help="these alone")
     options = parser.parse_args()
     torch.set_num_threads(1)
@@ -133,6 +137,9 @@ def main() -> None:
             members.append(trials)
     if len(members) > 2:
         add("committee (median)", [median(list(trials)) for trials in zip(*members)])
+    for name, spec in TRIALS.items() if options.candidates else ():
+        if not options.only or name in options.only:
+            add(name, [run(panel, spec, fold, 0) for fold in parts])
     options.out.parent.mkdir(parents=True, exist_ok=True)
     options.out.write_text(json.dumps({"folds": [[fold.start, fold.end] for fold in parts], "table": table}, indent=1) + "\n")
 

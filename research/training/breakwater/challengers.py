@@ -20,7 +20,7 @@ CHALLENGERS = [
 ]
 
 
-def entries(challengers: bool) -> list[tuple[int, dict]]:
-    """The members, or their challengers, each with the number of the member whose dates and seed it has."""
+def entries(specs: list[dict]) -> list[tuple[int, dict]]:
+    """Members, challengers or candidates, each with the number of the member whose dates and seed it has."""
     number = {tuple(spec["withheld"]): i for i, spec in enumerate(MEMBERS)}
-    return [(number[tuple(spec["withheld"])], spec) for spec in (CHALLENGERS if challengers else MEMBERS)]
+    return [(number[tuple(spec["withheld"])], spec) for spec in specs]

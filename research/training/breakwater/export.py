@@ -117,6 +117,10 @@ def calm_row(panel: Panel, rows: np.ndarray) -> list[float]:
 
 def architecture(net: RiskNet, spec: dict) -> str:
     prior = f"bounded corrections to a {spec['prior']} prior on {net.prior.columns.width} inputs"
+    if spec.get("network") == "cnn":
+        return f"cnn, three gramian angular fields of {spec['steps']} x {spec['steps']}, {spec['units']} channels x 2, {prior}"
+    if spec.get("network") == "transformer":
+        return f"transformer, {2 * spec['steps']} tokens, {spec['heads']} heads, {spec['units']} units x {spec['layers']}, {prior}"
     if spec.get("gaf"):
         beside = f" beside an lstm, {spec['units']} units," if spec.get("beside_lstm") else ","
         return f"cnn on two gramian angular fields{beside} {spec['inputs']} inputs, {prior}"

@@ -1,8 +1,9 @@
-"""The member networks: a monotone prior, corrected within bounds by an LSTM, calibrated, in one graph."""
+"""The member networks: a monotone prior, corrected within bounds by an LSTM or another network, calibrated, in one graph."""
 
 import torch
 from torch import nn
 
+from .encoders import NETWORKS
 from .panel import GRID_BPS
 from .priors import PRIORS
 
@@ -78,6 +79,8 @@ class GafEncoder(nn.Module):
 
 
 def build_encoder(columns: list[str], spec: dict) -> nn.Module:
+    if "network" in spec:
+        return NETWORKS[spec["network"]](["missing", *columns], spec)
     if not spec.get("gaf"):
         return LstmEncoder(len(columns) + 1, spec)
     market = columns.index("marketReturn6") if "marketReturn6" in columns else columns.index("return6")

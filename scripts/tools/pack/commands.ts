@@ -23,7 +23,7 @@ const ENTRY = "scripts/breakwater.ts";
 const DATA = [
   "LICENSE",
   "committee/node.example.json",
-  "committee/{forecasters,models}/*/*.{json,onnx}",
+  "committee/{candidates,forecasters,models}/*/*.{json,onnx}",
   "committee/proposals/*.json",
   "committee/operations/{alerts.yml,dashboard.json,prometheus.yml}",
   "scripts/assess/example.csv",
