@@ -1,14 +1,13 @@
-import { join } from "node:path";
 import { byHorizon, HORIZONS } from "../../committee/scoring/calibration/horizons.ts";
 import type { ByHorizon } from "../../committee/scoring/calibration/horizons.ts";
 import { isOutOfDistribution } from "../../committee/scoring/inference/distribution.ts";
-import { readManifest } from "../../committee/scoring/inference/manifest.ts";
+import { modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
 import type { ModelManifest } from "../../committee/scoring/inference/manifest.ts";
 import { UsageError } from "../../committee/lib/command-line/command.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
 import { forecast } from "../forecast/forecast.ts";
 import type { Forecast } from "../forecast/forecast.ts";
-import { MEMBERS_FOLDER, readForecasters } from "../forecast/manifest.ts";
+import { CANDIDATES_FOLDER, readForecasters } from "../forecast/manifest.ts";
 import type { Forecaster } from "../forecast/manifest.ts";
 import { hourIndex } from "../forecast/history.ts";
 import type { History, AssetHistory } from "../forecast/history.ts";
@@ -37,9 +36,10 @@ export type ModelDrift = Awaited<ReturnType<typeof studyModel>>;
 /** Follows every member over the history with the node's own code. Throws ResearchError when there is nothing to follow. */
 export async function studyDrift(history: History, request: DriftRequest): Promise<ModelDrift[]> {
   const all = readForecasters().filter(({ kind }) => kind === "member");
-  const chosen = all.filter(({ id }) => request.model === undefined || id === request.model);
+  const shipped = [...all, ...readForecasters(CANDIDATES_FOLDER, null)];
+  const chosen = request.model === undefined ? all : shipped.filter(({ id }) => id === request.model);
   if (chosen.length === 0) {
-    const known = all.map(({ id }) => id).join(", ");
+    const known = shipped.map(({ id }) => id).join(", ");
     throw new UsageError(`There is no member "${request.model ?? ""}": name one of ${known} with --model.`);
   }
   // Every crisis that some member withheld: all that training knows by name.
@@ -58,7 +58,7 @@ async function studyModel(
   crises: readonly Crisis[],
   { from, to, assets }: DriftRequest,
 ) {
-  const manifest = readManifest(join(MEMBERS_FOLDER, forecaster.id));
+  const manifest = readManifest(modelFolder(forecaster.id));
   const request = { from: -Infinity, to, unlabelled: true, ...(assets === undefined ? {} : { assets }) };
   const rows = usableRows(history, [manifest], request);
   const [given] = await forecast(history, rows, [forecaster]);

@@ -1,8 +1,8 @@
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { join } from "node:path";
 import { scoreAndExplain, explanationLeaf } from "../../committee/scoring/explain/explain.ts";
 import { describeExplanation, describeWindow } from "../../committee/scoring/explain/sentence.ts";
 import type { NamedCloses } from "../../committee/scoring/explain/sentence.ts";
+import { modelFolder, shippedModelNames } from "../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../committee/scoring/inference/model.ts";
 import type { Model } from "../../committee/scoring/inference/model.ts";
 import { isOutOfDistribution } from "../../committee/scoring/inference/distribution.ts";
@@ -29,12 +29,14 @@ export interface EventAsked {
   readonly thresholdBps: number;
 }
 
-/** Folders of the members asked for, in the order of their names. */
+/** Folders of the seven members in the order of their names, or of the one member or candidate that is asked for. */
 export function memberFolders(model?: string): string[] {
-  const ids = readForecasters(MEMBERS_FOLDER, null).map(({ id }) => id);
-  const chosen = ids.filter((id) => model === undefined || id === model);
-  if (chosen.length > 0) return chosen.map((id) => join(MEMBERS_FOLDER, id));
-  throw new UsageError(`There is no member "${model ?? ""}": name one of ${ids.join(", ")} with --model.`);
+  if (model === undefined) return readForecasters(MEMBERS_FOLDER, null).map(({ id }) => modelFolder(id));
+
+  const ids = shippedModelNames();
+  if (ids.includes(model)) return [modelFolder(model)];
+
+  throw new UsageError(`There is no member "${model}": name one of ${ids.join(", ")} with --model.`);
 }
 
 /** Loads a member for as long as `use` takes. */

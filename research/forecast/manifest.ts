@@ -37,6 +37,7 @@ export function readForecastManifest(folder: string, kind: ForecasterKind): Fore
 
 const ROOT = join(import.meta.dirname, "..", "..");
 export const MEMBERS_FOLDER: string = join(ROOT, "committee", "models");
+export const CANDIDATES_FOLDER: string = join(ROOT, "committee", "candidates");
 export const BASELINES_FOLDER: string = join(ROOT, "research", "models", "baselines");
 export const CHALLENGERS_FOLDER: string = join(ROOT, "research", "models", "challengers");
 

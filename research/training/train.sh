@@ -40,8 +40,8 @@ if [ "$only" = all ] || [ "$only" = monitors ]; then
   "$node" ../monitors.ts --data "$data" --out-of-fold build/monitor-dataset/out-of-fold --write
 fi
 # Node's runtimes give what torch gave, for each file that was trained.
-compare() { (cd "$root" && BREAKWATER_TEST_PARITY="$root/research/training/build/parity" npm test -- "$@"); }
-if [ "$only" = all ] || [ "$only" = members ]; then
+compare() { (cd "$root" && BREAKWATER_TEST_TRAINED="$only" BREAKWATER_TEST_PARITY="$root/research/training/build/parity" npm test -- "$@"); }
+if [ "$only" = all ] || [ "$only" = members ] || [ "$only" = candidates ]; then
   compare test/committee/scoring/inference/parity.test.ts test/committee/scoring/inference/wasm.test.ts
 fi
 if [ "$only" = all ] || [ "$only" = challengers ]; then

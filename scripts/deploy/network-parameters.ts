@@ -3,7 +3,7 @@ import { ZeroAddress, getAddress } from "ethers";
 import { z } from "zod";
 import { FORECASTER_VERSIONS } from "../../committee/scoring/inference/forecasters.ts";
 import type { ForecasterVersion } from "../../committee/scoring/inference/forecasters.ts";
-import { modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
+import { candidateNames, modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
 import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
@@ -30,7 +30,7 @@ const memberSchema = z.strictObject({
   signer: address,
   /** Runs the node and owns its bond; the signer itself where absent. */
   operator: address.optional(),
-  /** A folder of committee/models/, the path of another model's folder, or what the registry holds of the model. */
+  /** The name of a model that comes with the node, the path of another model's folder, or what the registry holds of the model. */
   model: z.union([
     z.string().min(1),
     z.strictObject({ modelHash: hash, schemaHash: hash, cardUri: z.string() }),
@@ -226,7 +226,7 @@ function readModel(model: Seat["model"], withForecasters: boolean | ForecasterVe
   return {
     modelHash: withForecasters === false ? sha256 : readMemberFile(folder, { withForecasters }).sha256,
     schemaHash: featureSchema,
-    cardUri: `committee/models/${id}/manifest.json`,
+    cardUri: `committee/${candidateNames().includes(model) ? "candidates" : "models"}/${id}/manifest.json`,
   };
 }
 

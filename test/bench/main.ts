@@ -17,6 +17,7 @@ const PARTS = [
   "idle",
   "ledger",
   "liquidity",
+  "models",
   "pool",
   "report",
   "round",

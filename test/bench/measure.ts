@@ -9,6 +9,7 @@ import { measureHookGas } from "./hooks.ts";
 import { measureIdleRequests } from "./idle.ts";
 import { measureLedgerGas } from "./ledger.ts";
 import { measureLiquidityGas } from "./liquidity.ts";
+import { measureModels } from "./models.ts";
 import { measureNode } from "./node.ts";
 import { measurePool } from "./pool.ts";
 import { measureReportGas } from "./report.ts";
@@ -38,6 +39,7 @@ const partsFor = ({ markdown, book, rounds, beside, against, pairs }: Input) => 
   idle: measureIdleRequests,
   ledger: measureLedgerGas,
   liquidity: measureLiquidityGas,
+  models: measureModels,
   pool: () => measurePool(book),
   report: () => measureReportGas(markdown),
   round: () => measureRounds(rounds, beside),

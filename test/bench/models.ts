@@ -1,6 +1,7 @@
 import { scoreAndExplain } from "../../committee/scoring/explain/explain.ts";
 import { createFeatureEngine } from "../../committee/scoring/features/engine.ts";
 import type { FeatureEngine } from "../../committee/scoring/features/engine.ts";
+import { modelFolder, modelNames, shippedModelNames } from "../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../committee/scoring/inference/model.ts";
 import { readModels } from "../../scripts/demo/stage/members.ts";
 import { median } from "./statistics.ts";
@@ -15,7 +16,7 @@ const THRESHOLD_BPS = 500;
 
 export interface ModelFigures {
   readonly featureUsPerMarketHour: number;
-  /** Median over models of each model's median, one window a run. */
+  /** Median over the seven members of each model's median, one window a run. */
   readonly inferenceMsPerMarket: number;
   readonly inferenceMsByModel: Readonly<Record<string, number>>;
   /** The same for a market's explanation. */
@@ -34,16 +35,18 @@ export async function measureModels(): Promise<ModelFigures> {
 
   const inferenceMsByModel: Record<string, number> = {};
   const explainMsByModel: Record<string, number> = {};
-  for (const { folder, manifest } of readModels()) {
-    const times = await timeModel(folder, engine);
-    inferenceMsByModel[manifest.id] = times.inferenceMs;
-    explainMsByModel[manifest.id] = times.explainMs;
+  for (const name of shippedModelNames()) {
+    const times = await timeModel(modelFolder(name), engine);
+    inferenceMsByModel[name] = times.inferenceMs;
+    explainMsByModel[name] = times.explainMs;
   }
+  const medianOfMembers = (times: Record<string, number>): number =>
+    median(modelNames().map((name) => times[name] ?? NaN));
   return {
     featureUsPerMarketHour,
-    inferenceMsPerMarket: median(Object.values(inferenceMsByModel)),
+    inferenceMsPerMarket: medianOfMembers(inferenceMsByModel),
     inferenceMsByModel,
-    explainMsPerMarket: median(Object.values(explainMsByModel)),
+    explainMsPerMarket: medianOfMembers(explainMsByModel),
     explainMsByModel,
   };
 }

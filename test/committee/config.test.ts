@@ -1,9 +1,10 @@
 import { expect } from "chai";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";
 import { ConfigError, configSchema, loadConfig, parseConfig } from "../../committee/config.ts";
+import { readManifest } from "../../committee/scoring/inference/manifest.ts";
 import { parseMemberConfig, rawConfig } from "../fixtures/committee/aConfig.ts";
 
 const MANUAL = readFileSync(new URL("../../docs/node-json.md", import.meta.url), "utf8");
@@ -36,6 +37,22 @@ describe("Node configuration", () => {
     expect(config.keys.report).to.equal("keystore:///etc/breakwater/keys/report.json");
     expect(config.keys.passwordFile).to.equal("/etc/breakwater/keys/password.txt");
     expect(config.store).to.equal("/etc/breakwater/breakwater-0.sqlite");
+  });
+
+  it("takes the name of a shipped model, unless a folder beside node.json has that name", () => {
+    const folder = mkdtempSync(join(tmpdir(), "breakwater-config-"));
+    const ledger = {
+      address: `0x${"1".repeat(40)}`,
+      shadow: { address: `0x${"2".repeat(40)}`, model: "gramian-cnn" },
+    };
+    const raw = { ...rawConfig(), model: "cross-asset-transformer", ledger };
+    mkdirSync(join(folder, "cross-asset-transformer"));
+
+    const config = parseMemberConfig(raw, join(folder, "node.json"));
+    rmSync(folder, { recursive: true });
+
+    expect(readManifest(config.ledger!.shadow!.model).id).to.equal("gramian-cnn");
+    expect(config.model).to.equal(join(folder, "cross-asset-transformer"));
   });
 
   it("describes every key in docs/node-json.md", () => {

@@ -2,7 +2,7 @@ import { globSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { FeatureEngine } from "../../scoring/features/engine.ts";
 import { isOutOfDistribution } from "../../scoring/inference/distribution.ts";
-import { readManifest } from "../../scoring/inference/manifest.ts";
+import { modelFolder, readManifest, shippedModelNames } from "../../scoring/inference/manifest.ts";
 import { loadModel } from "../../scoring/inference/model.ts";
 import type { Model } from "../../scoring/inference/model.ts";
 import { probabilityAt, toScoreBps } from "../../scoring/inference/score.ts";
@@ -81,13 +81,11 @@ export async function addCurves(
   }
 }
 
-const SHIPPED = join(import.meta.dirname, "../../models");
-
 /** By the hashes of their models; a folder that holds none is passed over. */
 function foldersBeside(own: string): ReadonlyMap<string, string> {
-  const folders = [dirname(resolve(own)), SHIPPED].flatMap((cwd) =>
-    globSync("*/model.onnx", { cwd }).map((file) => join(cwd, dirname(file))),
-  );
+  const cwd = dirname(resolve(own));
+  const beside = globSync("*/model.onnx", { cwd }).map((file) => join(cwd, dirname(file)));
+  const folders = [...beside, ...shippedModelNames().map(modelFolder)];
   return new Map(
     folders.flatMap((folder) => {
       try {

@@ -2,12 +2,12 @@ import { GROUPS } from "../../../committee/scoring/explain/explain.ts";
 import { expect } from "chai";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { modelFolder, shippedModelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { sampleWindows, readAssetPrices } from "../../../research/explain/members.ts";
 import { checkSanity, timeExplanation } from "../../../research/explain/sanity.ts";
 import type { Sanity } from "../../../research/explain/sanity.ts";
 import { FIRST_HOUR } from "../../committee/scoring/features/synthetic.ts";
-import { MODELS, shippedModels } from "../../committee/scoring/inference/fixtures.ts";
 import { aDataFolder, HOURS } from "./aFolder.ts";
 
 const WINDOWS = 40;
@@ -20,11 +20,11 @@ describe("The explanations' sanity, on synthetic prices", function () {
     const folder = aDataFolder();
     const prices = readAssetPrices(folder, "LINK");
     rmSync(folder, { recursive: true });
-    for (const id of shippedModels()) {
-      const model = await loadModel(join(MODELS, id));
+    for (const id of shippedModelNames()) {
+      const model = await loadModel(modelFolder(id));
       try {
         const windows = sampleWindows(prices, model.manifest, FIRST_HOUR + HOURS * 3600, WINDOWS);
-        const bytes = new Uint8Array(readFileSync(join(MODELS, id, "model.onnx")));
+        const bytes = new Uint8Array(readFileSync(join(modelFolder(id), "model.onnx")));
         const check = await checkSanity({ model, bytes, windows, thresholdBps: 500 });
         found.set(id, { ...check, ms: await timeExplanation(model, windows) });
       } finally {
@@ -34,7 +34,7 @@ describe("The explanations' sanity, on synthetic prices", function () {
   });
 
   const each = (check: (sanity: Sanity & { readonly ms: number }, id: string) => void): void => {
-    expect(found.size).to.equal(shippedModels().length);
+    expect(found.size).to.equal(shippedModelNames().length);
     found.forEach(check);
   };
 

@@ -1,17 +1,21 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readManifest } from "../../../committee/scoring/inference/manifest.ts";
+import {
+  modelFolder,
+  readManifest,
+  shippedModelNames,
+} from "../../../committee/scoring/inference/manifest.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import { ResearchError } from "../../../research/errors.ts";
 import { weightTensors, openUnverified, randomiseWeights } from "../../../research/explain/randomise.ts";
-import { MODELS, shippedModels, vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
+import { vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
 
 describe("randomiseWeights", () => {
-  for (const id of shippedModels()) {
+  for (const id of shippedModelNames()) {
     it(`draws the weights of ${id} anew and leaves a model that runs and still falls`, async () => {
-      const manifest = readManifest(join(MODELS, id));
-      const bytes = readFileSync(join(MODELS, id, manifest.file));
+      const manifest = readManifest(modelFolder(id));
+      const bytes = readFileSync(join(modelFolder(id), manifest.file));
       const drawn = randomiseWeights(bytes, createRandom(3));
       expect(drawn.length).to.equal(bytes.length);
       const stored = weightTensors(bytes).reduce((sum, { raw }) => sum + raw.length / 4, 0);
@@ -28,8 +32,8 @@ describe("randomiseWeights", () => {
   }
 
   it("gives the same bytes for the same seed, and others for another", () => {
-    const id = shippedModels()[0]!;
-    const bytes = readFileSync(join(MODELS, id, "model.onnx"));
+    const id = shippedModelNames()[0]!;
+    const bytes = readFileSync(join(modelFolder(id), "model.onnx"));
     expect(randomiseWeights(bytes, createRandom(3))).to.deep.equal(randomiseWeights(bytes, createRandom(3)));
     const other = Buffer.from(randomiseWeights(bytes, createRandom(4)));
     expect(other.equals(Buffer.from(randomiseWeights(bytes, createRandom(3))))).to.equal(false);

@@ -3,7 +3,7 @@ import type { Keys } from "./page.ts";
 export const NODE_KEYS: Keys = {
   name: "The node's name in logs and metrics.",
   member: "The member's index in the Committee contract. The report key must be that member's signer.",
-  model: "The folder with `model.onnx` and `manifest.json`.",
+  model: "The folder with `model.onnx` and `manifest.json`, or the name of a model that comes with the node.",
   withForecasters:
     "The version of [the forecasters](models.md#pegs-and-reserves) that the model includes: `2`, or `1`, which is the same as `true`. `config` sets it.",
   store: "The node's SQLite file, which no other node may use.",
@@ -76,7 +76,7 @@ export const NODE_KEYS: Keys = {
   "ledger.maxGas": "The gas limit of one ledger transaction.",
   "ledger.shadow.address":
     "The address of ShadowLedger, if the node also runs a [candidate model](models.md#try-a-model-in-shadow).",
-  "ledger.shadow.model": "The candidate model's folder.",
+  "ledger.shadow.model": "The candidate model's folder, or a name such as `gramian-cnn`.",
   "ledger.maxFeedRounds": "The largest number of feed rounds that one call reads.",
   "hooks.steward": "The address of the CollateralSteward to call.",
   "hooks.guardian": { meaning: "The address of the PauseGuardian to call.", fallback: "`chain.guardian`" },

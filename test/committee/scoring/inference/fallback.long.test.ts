@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { shippedModels } from "./fixtures.ts";
+import { shippedModelNames } from "../../../../committee/scoring/inference/manifest.ts";
 
 const TOLERANCE = 1e-5;
 const here = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
@@ -18,7 +18,7 @@ describe("A machine without a native ONNX Runtime", () => {
     const wasm = forecasts("--import", here("without-native.mjs"));
     expect(native.stderr).to.equal("");
     expect(wasm.stderr.match(/no native build for this machine/g)).to.have.length(1);
-    expect(Object.keys(wasm.values)).to.deep.equal(shippedModels());
+    expect(Object.keys(wasm.values)).to.deep.equal(shippedModelNames());
     for (const [id, row] of Object.entries(wasm.values)) {
       expect(row).to.have.length.greaterThan(0);
       const furthest = Math.max(...row.map((p, i) => Math.abs(p - native.values[id]![i]!)));

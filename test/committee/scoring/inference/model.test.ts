@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { FEATURE_COUNT, featureIndex } from "../../../../committee/scoring/features/schema.ts";
+import { modelFolder, shippedModelNames } from "../../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../../committee/scoring/inference/model.ts";
 import type { Model } from "../../../../committee/scoring/inference/model.ts";
 import {
@@ -202,9 +203,9 @@ describe("the shipped models", function () {
     await Promise.all(models.map((m) => m.close()));
   });
 
-  for (const id of shippedModels()) {
+  for (const id of shippedModelNames()) {
     it(`${id} forecasts more risk in a crash than in a calm`, async () => {
-      const model = await loadModel(join(MODELS, id));
+      const model = await loadModel(modelFolder(id));
       const { manifest } = model;
       const calm = new Float32Array(manifest.steps * FEATURE_COUNT);
       for (let i = 0; i < manifest.steps; i++) calm.set(manifest.baselineRow, i * FEATURE_COUNT);
@@ -229,7 +230,7 @@ describe("the shipped models", function () {
     });
 
     it(`${id} keeps its order in the calmest of markets, down to the rarest falls`, async () => {
-      const model = await loadModel(join(MODELS, id));
+      const model = await loadModel(modelFolder(id));
       const { manifest } = model;
       const window = new Float32Array(manifest.steps * FEATURE_COUNT);
       for (let i = 0; i < manifest.steps; i++) {

@@ -1,13 +1,16 @@
 import { expect } from "chai";
-import { join } from "node:path";
 import { FEATURE_COUNT, featureIndex } from "../../../../committee/scoring/features/schema.ts";
 import { isOutOfDistribution, mahalanobis } from "../../../../committee/scoring/inference/distribution.ts";
-import { readManifest } from "../../../../committee/scoring/inference/manifest.ts";
-import { MODELS, shippedModels, vectorWindow } from "./fixtures.ts";
+import {
+  modelFolder,
+  readManifest,
+  shippedModelNames,
+} from "../../../../committee/scoring/inference/manifest.ts";
+import { vectorWindow } from "./fixtures.ts";
 
 describe("isOutOfDistribution", () => {
-  for (const id of shippedModels()) {
-    const manifest = readManifest(join(MODELS, id));
+  for (const id of shippedModelNames()) {
+    const manifest = readManifest(modelFolder(id));
     const row = (changes: Readonly<Record<string, number>> = {}): Float32Array => {
       const values = Float32Array.from(manifest.baselineRow);
       for (const [name, value] of Object.entries(changes)) values[featureIndex(name)] = value;

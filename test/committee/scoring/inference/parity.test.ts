@@ -3,13 +3,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
+import { modelFolder, shippedModelNames } from "../../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../../committee/scoring/inference/model.ts";
-import { MODELS, shippedModels, split, vectorWindow } from "./fixtures.ts";
+import { split, vectorWindow } from "./fixtures.ts";
 import { expectNearly } from "../../../fixtures/nearly.ts";
-import { PARITY, itAfterTraining } from "../../../fixtures/withData.ts";
+import { PARITY, itAfterTraining, wasTrained } from "../../../fixtures/withData.ts";
 
 const TOLERANCE = 1e-5;
-const VECTOR = fileURLToPath(new URL("../../../vectors/probabilities.json", import.meta.url));
 
 interface ProbabilityVector {
   /** What torch gave for the newest window of features.json, by model. */
@@ -18,13 +18,20 @@ interface ProbabilityVector {
   >;
 }
 
+function readProbabilities(name: string): ProbabilityVector["probabilities"] {
+  const file = fileURLToPath(new URL(`../../../vectors/${name}.json`, import.meta.url));
+  return (JSON.parse(readFileSync(file, "utf8")) as ProbabilityVector).probabilities;
+}
+
 describe("PyTorch and ONNX Runtime", function () {
   this.timeout(120_000);
-  const vector = JSON.parse(readFileSync(VECTOR, "utf8")) as ProbabilityVector;
+  const vector = {
+    probabilities: { ...readProbabilities("probabilities"), ...readProbabilities("candidates") },
+  };
 
-  for (const id of shippedModels()) {
+  for (const id of shippedModelNames()) {
     it(`${id}: agree on the synthetic vector within ${TOLERANCE}`, async () => {
-      const model = await loadModel(join(MODELS, id));
+      const model = await loadModel(modelFolder(id));
       const [row] = await model.probabilities([vectorWindow(model.manifest)]);
       await model.close();
       expect(model.sha256).to.equal(vector.probabilities[id]!.sha256);
@@ -33,10 +40,11 @@ describe("PyTorch and ONNX Runtime", function () {
       });
     });
 
+    if (!wasTrained(id)) continue;
     itAfterTraining(`${id}: agree on 3,000 windows of the data set within ${TOLERANCE}`, async () => {
       const files = ["windows", "probability"].map((part) => join(PARITY, `${id}.${part}.f32`));
       const [windows, expected] = files.map((file) => floats(file));
-      const model = await loadModel(join(MODELS, id));
+      const model = await loadModel(modelFolder(id));
       const size = model.manifest.steps * FEATURE_COUNT;
       const count = windows!.length / size;
       expect(count).to.equal(3_000);

@@ -3,11 +3,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
 import { FEATURE_COUNT } from "../../../../committee/scoring/features/schema.ts";
-import { readManifest } from "../../../../committee/scoring/inference/manifest.ts";
+import {
+  modelFolder,
+  readManifest,
+  shippedModelNames,
+} from "../../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../../committee/scoring/inference/model.ts";
 import { readVector } from "../features/vector.ts";
-import { MODELS, shippedModels, split } from "./fixtures.ts";
-import { PARITY, itAfterTraining } from "../../../fixtures/withData.ts";
+import { split } from "./fixtures.ts";
+import { PARITY, itAfterTraining, wasTrained } from "../../../fixtures/withData.ts";
 
 const TOLERANCE = 1e-5;
 const BATCH = 500;
@@ -25,9 +29,9 @@ function vectorWindows({ steps, strideHours }: { steps: number; strideHours: num
 
 /** ONNX Runtime's WebAssembly build gives the same bits on every CPU; the native one need not. */
 async function largestDifference(id: string, windows: Float32Array): Promise<number> {
-  const native = await loadModel(join(MODELS, id));
+  const native = await loadModel(modelFolder(id));
   const { manifest } = native;
-  const wasm = await InferenceSession.create(readFileSync(join(MODELS, id, manifest.file)), {
+  const wasm = await InferenceSession.create(readFileSync(join(modelFolder(id), manifest.file)), {
     executionProviders: ["wasm"],
   });
   const size = manifest.steps * FEATURE_COUNT;
@@ -54,13 +58,14 @@ describe("ONNX Runtime in WebAssembly", function () {
     env.logLevel = "error";
   });
 
-  for (const id of shippedModels()) {
+  for (const id of shippedModelNames()) {
     it(`${id}: agrees with the native build on the synthetic vector within ${TOLERANCE}`, async () => {
-      const windows = vectorWindows(readManifest(join(MODELS, id)));
+      const windows = vectorWindows(readManifest(modelFolder(id)));
       expect(windows.length).to.be.greaterThan(0);
       expect(await largestDifference(id, windows)).to.be.at.most(TOLERANCE);
     });
 
+    if (!wasTrained(id)) continue;
     itAfterTraining(`${id}: agrees on 3,000 windows of the data set within ${TOLERANCE}`, async () => {
       const file = join(PARITY, `${id}.windows.f32`);
       const bytes = readFileSync(file);

@@ -1,0 +1,116 @@
+import { code, table } from "../../scripts/command-line/report.ts";
+import { DASH, changeWithin, num, percent } from "../cells.ts";
+import { ResearchError } from "../errors.ts";
+import { countEpisodes, eventsOf } from "../evaluate/sample.ts";
+import type { Sample } from "../evaluate/sample.ts";
+import { correlateCorrections } from "../evaluate/sections/controls.ts";
+import { committeeOf, subjectsOf } from "../evaluate/subjects.ts";
+import type { Subject } from "../evaluate/subjects.ts";
+import type { Forecast } from "../forecast/forecast.ts";
+import { improvement, ratioWithin } from "../metrics/bootstrap.ts";
+import { mean, squaredErrors } from "../metrics/probability.ts";
+
+/** Falls of 20 % are too rare to tell two models apart. */
+const FALLS_BPS = [500, 800, 1200];
+
+/** Everything is compared on the same outcomes of one size of fall. */
+interface Column {
+  readonly title: string;
+  readonly bestBaseline: Subject;
+  readonly measureLoss: (subject: Subject) => Float64Array;
+}
+
+/**
+ * A Markdown table of Brier scores: each candidate, the LSTM whose place it would take, and the committee with and without
+ * the candidates. Throws ResearchError.
+ * @param others of the members and the baselines
+ */
+export function compareCandidates(
+  sample: Sample,
+  others: readonly Forecast[],
+  candidates: readonly Forecast[],
+): string {
+  const members = others.filter(({ manifest }) => manifest.kind === "member");
+  const replaced = candidates.map((candidate) => findReplaced(candidate, members));
+  const lstms = committeeOf(members);
+  const mixed = committeeOf([...members.filter((member) => !replaced.includes(member)), ...candidates]);
+
+  const subjects = subjectsOf([...others, ...candidates]);
+  const baselines = subjects.filter(({ kind }) => kind === "baseline");
+  const columns = FALLS_BPS.map((fallBps) => openColumn(sample, baselines, fallBps));
+  const correlations = correlateCorrections(sample, subjects);
+
+  /** Without a rival, the best baseline of each column is the rival. */
+  const describeGains = (subject: Subject, rival?: Subject): string[] =>
+    columns.map(({ bestBaseline, measureLoss }) =>
+      changeWithin(improvement(measureLoss(subject), measureLoss(rival ?? bestBaseline), sample.blocks)),
+    );
+
+  const modelRows = [...candidates, ...replaced].flatMap(({ id }) =>
+    subjects
+      .filter((subject) => subject.id === id)
+      .map((subject) => [
+        code(id),
+        ...describeGains(subject),
+        describeCorrelation(correlations, id, members),
+      ]),
+  );
+
+  return table(
+    ["gain over the best baseline", ...columns.map(({ title }) => title), "correlation with the LSTMs"],
+    [
+      ["best baseline", ...columns.map(({ bestBaseline }) => code(bestBaseline.id))],
+      ["its Brier score", ...columns.map((column) => describeBaseline(column, sample))],
+      ...modelRows,
+      ["LSTM committee", ...describeGains(lstms)],
+      ["mixed committee", ...describeGains(mixed)],
+      ["mixed over LSTM committee", ...describeGains(mixed, lstms)],
+    ],
+  );
+}
+
+/** Training gives a candidate the dates of one member, and no two members withheld the same crises. */
+function findReplaced(candidate: Forecast, members: readonly Forecast[]): Forecast {
+  const listWithheld = ({ manifest }: Forecast): string => JSON.stringify(manifest.trained.withheld);
+  const found = members.find((member) => listWithheld(member) === listWithheld(candidate));
+  if (found !== undefined) return found;
+
+  throw new ResearchError(
+    "FORECAST_MANIFEST_INVALID",
+    `No member was trained on the dates of ${candidate.id}: run npm run train with --only candidates.`,
+  );
+}
+
+/** The best baseline is chosen with hindsight, which favours the baselines. */
+function openColumn(sample: Sample, baselines: readonly Subject[], fallBps: number): Column {
+  const events = eventsOf(sample, fallBps);
+  const measureLoss = ({ at }: Subject): Float64Array => squaredErrors(at(fallBps), events);
+
+  const [bestBaseline] = baselines.toSorted((a, b) => mean(measureLoss(a)) - mean(measureLoss(b)));
+  if (bestBaseline === undefined)
+    throw new ResearchError("FORECAST_NO_MODELS", "There is no baseline: restore research/models/baselines.");
+
+  const title = `fall of ${percent(fallBps / 10_000, 0)} (${countEpisodes(sample, events)} episodes)`;
+  return { title, bestBaseline, measureLoss };
+}
+
+function describeBaseline({ bestBaseline, measureLoss }: Column, { blocks }: Sample): string {
+  const loss = measureLoss(bestBaseline);
+  const { mean: score, lo, hi } = ratioWithin(loss, new Float64Array(loss.length).fill(1), blocks);
+
+  return lo === null || hi === null ? num(score, 4) : `${num(score, 4)} [${num(lo, 4)}, ${num(hi, 4)}]`;
+}
+
+/** The lowest and the highest correlation of a model's corrections with those of the other members. */
+function describeCorrelation(
+  { members: ids, matrix }: ReturnType<typeof correlateCorrections>,
+  id: string,
+  members: readonly Forecast[],
+): string {
+  const own = matrix[ids.indexOf(id)] ?? [];
+  const values = members.filter((other) => other.id !== id).map((other) => own[ids.indexOf(other.id)] ?? NaN);
+
+  return values.every(Number.isFinite)
+    ? `${num(Math.min(...values), 2)} to ${num(Math.max(...values), 2)}`
+    : DASH;
+}
