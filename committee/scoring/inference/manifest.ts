@@ -80,7 +80,7 @@ export const modelFields = {
 };
 
 /** What a member says of itself; written by training, checked before the first inference. */
-const manifestSchema = z.strictObject({
+const trainedManifestSchema = z.strictObject({
   ...modelFields,
   /** A baseline has no calm row and no bounds of its own: no node loads it. */
   kind: z.literal("member"),
@@ -111,10 +111,20 @@ const manifestSchema = z.strictObject({
   metrics: z.record(z.string(), z.unknown()),
 });
 
+/** Of a model that was trained elsewhere, we know neither the training nor the number of parameters. No node needs them. */
+const manifestSchema = trainedManifestSchema.partial({ parameters: true, trained: true }).extend({
+  /** The model whose `baselineRow` and `outOfDistribution` these are. They describe its training data, not this model's. */
+  borrowedFrom: modelFields.id.optional(),
+});
+
 export type ModelManifest = Readonly<z.infer<typeof manifestSchema>>;
 
 /** Reads the manifest of a member's folder. Throws ModelError. */
 export const readManifest = (directory: string): ModelManifest => readManifestOf(manifestSchema, directory);
+
+/** The same for a reader who must know what the member was trained on. Throws ModelError. */
+export const readTrainedManifest = (directory: string): Readonly<z.infer<typeof trainedManifestSchema>> =>
+  readManifestOf(trainedManifestSchema, directory);
 
 const { id, file, featureSchema } = modelFields;
 /** The rest of a forecaster's manifest is for people. A test compares its inputs with those of the code. */
@@ -136,7 +146,8 @@ export function readForecasterManifest(name: ForecasterName, version?: Forecaste
 const MODELS = join(import.meta.dirname, "../../models");
 const CANDIDATES = join(import.meta.dirname, "../../candidates");
 
-const listModels = (cwd: string): readonly string[] => globSync("*/manifest.json", { cwd }).map(dirname).sort();
+const listModels = (cwd: string): readonly string[] =>
+  globSync("*/manifest.json", { cwd }).map(dirname).sort();
 
 /** Names of the seven models that a new committee is made of. */
 export const modelNames = (): readonly string[] => listModels(MODELS);

@@ -8,7 +8,11 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Wallet } from "ethers";
-import { modelFolder, modelNames, readManifest } from "../../../committee/scoring/inference/manifest.ts";
+import {
+  modelFolder,
+  modelNames,
+  readTrainedManifest,
+} from "../../../committee/scoring/inference/manifest.ts";
 import { readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { publicKeyOf } from "../../../committee/lib/keys/keystore.ts";
@@ -30,7 +34,7 @@ export function readModels() {
   }
   try {
     return names.map(modelFolder).map((folder) => {
-      const manifest = readManifest(folder);
+      const manifest = readTrainedManifest(folder);
       readVerifiedModel(folder, manifest);
       return { folder, manifest };
     });
