@@ -40,7 +40,7 @@ export const { InferenceSession, Tensor, provider, notice } = await load();
 type ModelTensors = Pick<ModelManifest, "id" | "steps" | "gridBps" | "input" | "output">;
 
 /** One thread, no spinning: seven nodes may share two cores, and the sums keep one order. */
-const OPTIONS: Onnx.SessionOptions = {
+export const OPTIONS: Onnx.SessionOptions = {
   executionProviders: [provider],
   intraOpNumThreads: 1,
   interOpNumThreads: 1,
@@ -152,6 +152,13 @@ function joined(parts: readonly Float32Array[]): Float32Array {
   return all;
 }
 
+/** The WebAssembly build reports a free dimension that has no name as -1, in 32 bits without a sign. */
+const UNNAMED_DIMENSION = 2 ** 32 - 1;
+
+/** Whether a dimension of a tensor takes any size. */
+export const isFreeDimension = (size: number | string | undefined): boolean =>
+  typeof size === "string" || size === UNNAMED_DIMENSION;
+
 /** A tensor must bear the manifest's name, be float32, have its free dimensions and then exactly these. */
 function checkTensor(
   manifest: ModelTensors,
@@ -168,7 +175,7 @@ function checkTensor(
   const fits =
     actual?.type === "float32" &&
     actual.shape.length === stated.length &&
-    free.every((dim, i) => typeof dim === "string" && typeof actual.shape[i] === "string") &&
+    free.every((dim, i) => typeof dim === "string" && isFreeDimension(actual.shape[i])) &&
     dims.every((dim, i) => actual.shape[free.length + i] === dim);
   if (fits) return;
   const message = `Model ${manifest.id} must have the ${side} "${name}" as ${expected}, it has ${shape}: its manifest belongs to another file.`;
