@@ -53,6 +53,9 @@ async function execute(args: Arguments): Promise<boolean> {
     case "explain":
       return (await import("./commands/explain.ts")).explain(args, print);
   }
+  if (args.command === "doctor" && args.model !== undefined)
+    return (await import("./commands/doctor/model/diagnose.ts")).diagnoseModel(args, print);
+
   // Before the packages are loaded: the heap would grow while they are, and never shrink.
   if (args.command === "run" || args.command === "keeper")
     for (const flag of SMALL_HEAP) setFlagsFromString(flag);

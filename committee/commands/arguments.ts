@@ -3,12 +3,9 @@ import { ADDRESS, DAY, FILE, MARKET, oneOf, text, whole } from "../lib/command-l
 import type { ValueKind } from "../lib/command-line/values.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { KEY_FILE, NODE, PARENT, SOCKET, URLS, WEBHOOK } from "./options.ts";
+import { doctor } from "./doctor-arguments.ts";
+import { CONFIG, KEY_FILE, NODE, PARENT, SOCKET, URLS, WEBHOOK } from "./options.ts";
 import { config, keys } from "./setup-arguments.ts";
-
-const CONFIG = {
-  config: { value: FILE, required: true, about: "node.json; docs/node-json.md has every key" },
-} as const;
 
 const REASON = text("TEXT", "a sentence that says why", /\S/);
 
@@ -37,7 +34,7 @@ const run = defineCommand({
   ${NODE} keeper      repays protected loans; needs no node.json
   ${NODE} keys        makes the keys of a new node
   ${NODE} config      writes node.json for a deployment
-  ${NODE} doctor      checks keys, model, chain, roster and peers, then ends
+  ${NODE} doctor      checks keys, model, chain, roster and peers, or your own ONNX file, then ends
   ${NODE} verify      computes the scores of a report, or the evidence of an order, again
   ${NODE} explain     says why a market has its score
   ${NODE} sign-pause  signs an emergency order with the report key
@@ -94,18 +91,6 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
     "exit-when-stdin-closes": exitWhenStdinCloses,
     ...named
   }) => ({ ...named, passwordFile, sendUrls, pollMs, stallMs, dryRun, exitWhenStdinCloses }),
-});
-
-const doctor = defineCommand({
-  call: `${NODE} doctor`,
-  about: "Checks keys, model, chain, roster and peers, a line for each, then ends: with 2 where one fails.",
-  options: {
-    ...CONFIG,
-    ...PARENT,
-    "test-alert": { about: "post one test alert to tripwires.webhook; it may wake somebody" },
-  },
-  example: "--config node.json",
-  read: ({ config, "test-alert": testAlert }) => ({ config, ...(testAlert && { testAlert }) }),
 });
 
 const signPause = defineCommand({

@@ -1,7 +1,11 @@
-import { text } from "../lib/command-line/values.ts";
+import { FILE, text } from "../lib/command-line/values.ts";
 import type { ValueKind } from "../lib/command-line/values.ts";
 
 export const NODE = "npx breakwater";
+
+export const CONFIG = {
+  config: { value: FILE, required: true, about: "node.json; docs/node-json.md has every key" },
+} as const;
 
 export const PARENT = {
   "exit-when-stdin-closes": { about: "end with the parent that holds the standard input" },

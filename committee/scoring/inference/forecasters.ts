@@ -20,8 +20,16 @@ export const FAR_OUTPUT = "probability72";
 /** How far each input lies above, then below, all that the forecaster was fitted on. */
 export const EXCESS_OUTPUT = "excess";
 
-const joined = (...parts: readonly Uint8Array[]): Uint8Array =>
-  Uint8Array.from(parts.flatMap((part) => [...part]));
+function joined(...parts: readonly Uint8Array[]): Uint8Array {
+  const all = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
+
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
+  return all;
+}
 
 /** A length-delimited field of a protobuf message; field numbers up to 15. */
 function field(number: number, bytes: Uint8Array): Uint8Array {
@@ -48,8 +56,11 @@ export function withForecasters(onnx: Uint8Array, fileOf: (name: ForecasterName)
   return joined(onnx, ...entries);
 }
 
-/** The fields of a protobuf message that have bytes. ONNX has no other kinds than these and varints at this level. */
-function* fieldsOf(message: Uint8Array): Generator<readonly [number: number, bytes: Uint8Array]> {
+/** Bytes of a double and of a float, by protobuf's wire type. */
+const FIXED_SIZES: Readonly<Record<number, number>> = { 1: 8, 5: 4 };
+
+/** The fields of a protobuf message that have bytes. Numbers are passed over. */
+export function* fieldsOf(message: Uint8Array): Generator<readonly [number: number, bytes: Uint8Array]> {
   let at = 0;
   const varint = (): number => {
     let value = 0;
@@ -60,7 +71,14 @@ function* fieldsOf(message: Uint8Array): Generator<readonly [number: number, byt
     return value;
   };
   while (at < message.length) {
-    const [tag, length] = [varint(), varint()];
+    const tag = varint();
+    const fixedSize = FIXED_SIZES[tag % 8];
+    if (fixedSize !== undefined) {
+      at += fixedSize;
+      continue;
+    }
+
+    const length = varint();
     if (tag % 8 === 2) yield [tag >> 3, message.subarray(at, (at += length))];
   }
 }

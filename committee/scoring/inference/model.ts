@@ -49,7 +49,8 @@ export interface ModelOptions {
   readonly withForecasters?: boolean | ForecasterVersion | undefined;
 }
 
-const hashOf = (bytes: Uint8Array): string => "0x" + createHash("sha256").update(bytes).digest("hex");
+/** The model hash of a file: its sha256, 0x-prefixed. */
+export const hashOf = (bytes: Uint8Array): string => "0x" + createHash("sha256").update(bytes).digest("hex");
 
 /** The ONNX file that a member signs for, and its hash. Throws ModelError. */
 export function readMemberFile(
@@ -151,7 +152,7 @@ export function batchOf({ id, steps }: ModelManifest, windows: readonly Float32A
 }
 
 /** Far in the tail the sums of float32 leave a few 1e-8: a rise by no more is levelled, a larger one is refused. */
-const RISE = 1e-6;
+export const RISE = 1e-6;
 
 type Grid = Pick<ModelManifest, "id" | "gridBps">;
 

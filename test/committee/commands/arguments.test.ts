@@ -32,6 +32,17 @@ describe("The command line of the node", () => {
     });
   });
 
+  it("reads a model for the doctor, which needs no node.json", () => {
+    const line = "doctor --model m.onnx --stride-hours 6 --out mine --architecture forest";
+
+    expect(readCommandLine(line.split(" "))).to.deep.equal({
+      command: "doctor",
+      model: "m.onnx",
+      strideHours: 6,
+      out: { folder: "mine", architecture: "forest" },
+    });
+  });
+
   it("reads an order to sign, valid as long as the policy allows unless a time is given", () => {
     const request = { marketId: MARKET.toLowerCase(), rung: "freeze", reason: "A hack.", validUntil: null };
     expect(readCommandLine(NEW_ORDER)).to.deep.equal({
@@ -73,6 +84,14 @@ describe("The command line of the node", () => {
   const faults: readonly (readonly [string, readonly string[], string])[] = [
     ["an unknown command", ["stop", "--config", "n.json"], '"stop" follows no option: see npx breakwater'],
     ["no configuration", ["doctor"], "--config is missing: see npx breakwater doctor --help."],
+    ["a model beside a node", ["doctor", "--model", "m", "--config", "n.json"], "leave out --config"],
+    ["a folder without a model", ["doctor", "--config", "n.json", "--out", "o"], "--model is missing"],
+    ["a folder of no kind", ["doctor", "--model", "m", "--out", "o"], "--out needs --architecture"],
+    [
+      "a kind without a folder",
+      ["doctor", "--model", "m", "--architecture", "a"],
+      "--architecture needs --out",
+    ],
     ["an option of another command", ["--config", "n.json", "--yes"], "--yes is no option of npx breakwater"],
     ["signing in a dry run", [...NEW_ORDER, "--dry-run"], "--dry-run is no option of npx breakwater"],
     ["no market", without("--market"), "--market is missing"],
