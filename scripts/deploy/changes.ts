@@ -63,7 +63,10 @@ async function committeeChanges({
     plan.provider.getBlock("latest"),
   ]);
   const [shadows, activations, later]: [Call[], Call[], string[]] = [[], [], []];
+  const tried: string[] = [];
+  const seated: string[] = [];
   for (const { modelHash, schemaHash, cardUri } of models) {
+    const named = `- The model of ${cardUri} has the hash ${modelHash}.`;
     const { stage, shadowSince } = await registry.modelAt(modelHash);
     const from = shadowSince + shadowTime - delay;
     const day = new Date(Number(from) * 1_000).toISOString().slice(0, 16);
@@ -77,6 +80,7 @@ async function committeeChanges({
           () => false,
           () => true,
         ));
+      tried.push(named);
       shadows.push(
         ...(isProposed ? [] : [callOf(registry, "propose", [...args])]),
         callOf(registry, "startShadow", [...args]),
@@ -88,18 +92,35 @@ async function committeeChanges({
       later.push(
         `The model of ${cardUri} is in shadow: run this again from ${day} UTC to change the committee.`,
       );
-    else if (stage === STAGE.shadow) activations.push(callOf(registry, "activate", [modelHash]));
+    else if (stage === STAGE.shadow) {
+      seated.push(named);
+      activations.push(callOf(registry, "activate", [modelHash]));
+    }
   }
   const seating =
     later.length > 0 ? [] : [...activations, ...(await seatingOf(committee, members, parameters.committee))];
   return {
     later,
     batches: [
-      ...batchOf("Put new models into shadow", shadows),
-      ...batchOf("Change the committee", seating, 4 * CALL_GAS),
+      ...describeModels(batchOf("Put new models into shadow", shadows), TRIAL_TEXT, tried),
+      ...describeModels(batchOf("Change the committee", seating, 4 * CALL_GAS), SEAT_TEXT, seated),
     ],
   };
 }
+
+const TRIAL_TEXT = `Try a new model in shadow
+
+The forecasts of a model in shadow are rated on chain, and count in no score.`;
+
+const SEAT_TEXT = `Give a new model a seat in the committee
+
+The model's trial ends, and its forecasts count in the scores. The call \`configure\` lists all members as they will be.`;
+
+/** Tells voters which models a batch is about, if it is about any. */
+const describeModels = (batches: Batch[], text: string, models: readonly string[]): Batch[] =>
+  models.length === 0
+    ? batches
+    : batches.map((batch) => ({ ...batch, description: `${text}\n\n${models.join("\n")}` }));
 
 async function seatingOf(
   committee: Committee,

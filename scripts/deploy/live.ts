@@ -109,8 +109,15 @@ async function timelockSteps(
 }
 
 /** A batch's calls as those of a governor's proposal. The first stands for the gas of all, so that no proposal ends within them. */
-const voteSteps = (timelock: string, { title, calls, gas }: Batch): Step[] =>
-  calls.map((call, i) => ({ title, by: timelock, ...call, gas: i === 0 ? gas : 0, isDone: never }));
+const voteSteps = (timelock: string, { title, description, calls, gas }: Batch): Step[] =>
+  calls.map((call, i) => ({
+    title,
+    description,
+    by: timelock,
+    ...call,
+    gas: i === 0 ? gas : 0,
+    isDone: never,
+  }));
 
 function cancelStep(
   { breakwater: { timelock } }: CheckInput,

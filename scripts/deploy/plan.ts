@@ -71,6 +71,8 @@ export interface Step extends Call {
   readonly isDone: () => Promise<boolean>;
   /** Why somebody should grant what it asks for. */
   readonly reason?: string;
+  /** What voters read of the batch that it belongs to. */
+  readonly description?: string | undefined;
   /** It takes the role from an adapter that the live policies name. */
   readonly replaces?: boolean;
   /** The timelock's operation that it schedules or executes. */

@@ -140,7 +140,7 @@ interface ProposalInput {
   /** Where the executor is its timelock. */
   readonly governor?: string;
   /** Markdown whose first line is the title. */
-  readonly description?: string;
+  readonly description?: string | undefined;
 }
 
 /** Writes the proposal for people, governors, timelocks and Safes; resolves with what came of trying it. */

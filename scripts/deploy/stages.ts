@@ -181,7 +181,11 @@ export const askOthers = async (
   const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
-  const tried = await writeProposal(join(folder, "proposal"), about);
+  // A batch's own text would hide any other change that the same proposal makes.
+  const description = steps.every((step) => step.description === next?.description)
+    ? next?.description
+    : undefined;
+  const tried = await writeProposal(join(folder, "proposal"), { ...about, description });
   say(
     `\nThe deployer's part is over. The rest takes rights of ${isVote || executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,
   );

@@ -9,6 +9,8 @@ export interface Batch {
   readonly calls: readonly Call[];
   /** What the calls are expected to use. */
   readonly gas: number;
+  /** What voters read of it: Markdown whose first line is a title. */
+  readonly description?: string;
 }
 
 /** What the timelock takes for a batch. */

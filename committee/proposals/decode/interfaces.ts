@@ -295,6 +295,7 @@ export const INTERFACES = {
     retire(address who) | ends the scoring of the proposals of {who}
     register(address who, uint16, uint32, address) | has the proposals of {who} scored
     disable(bytes32 market) | stops {target} from acting on {market}
+    propose(bytes32 model, bytes32, string) | names the model {model} for a trial
     startShadow(bytes32 model, bytes32, string) | starts the trial of the model {model}
     setShadowTime(uint32 n) | lets trials of models last {n} seconds
     setMinimumBond(uint128 n) | asks a bond of {n} units of each member
