@@ -1,7 +1,7 @@
 import { byHorizon, HORIZONS } from "../../committee/scoring/calibration/horizons.ts";
 import type { ByHorizon } from "../../committee/scoring/calibration/horizons.ts";
 import { isOutOfDistribution } from "../../committee/scoring/inference/distribution.ts";
-import { modelFolder, readTrainedManifest } from "../../committee/scoring/inference/manifest.ts";
+import { modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
 import type { ModelManifest } from "../../committee/scoring/inference/manifest.ts";
 import { UsageError } from "../../committee/lib/command-line/command.ts";
 import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
@@ -58,7 +58,7 @@ async function studyModel(
   crises: readonly Crisis[],
   { from, to, assets }: DriftRequest,
 ) {
-  const manifest = readTrainedManifest(modelFolder(forecaster.id));
+  const manifest = readManifest(modelFolder(forecaster.id));
   const request = { from: -Infinity, to, unlabelled: true, ...(assets === undefined ? {} : { assets }) };
   const rows = usableRows(history, [manifest], request);
   const [given] = await forecast(history, rows, [forecaster]);

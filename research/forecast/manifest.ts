@@ -1,11 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import {
-  modelFields,
-  readTrainedManifest,
-  readManifestOf,
-} from "../../committee/scoring/inference/manifest.ts";
+import { modelFields, readManifest, readManifestOf } from "../../committee/scoring/inference/manifest.ts";
 import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
 import { ResearchError } from "../errors.ts";
 
@@ -35,7 +31,7 @@ export type ForecastManifest = Readonly<z.infer<typeof manifestSchema>> & { read
 
 /** Reads the manifest of a model folder. Throws ModelError. */
 export function readForecastManifest(folder: string, kind: ForecasterKind): ForecastManifest {
-  if (kind === "member") return readTrainedManifest(folder);
+  if (kind === "member") return readManifest(folder);
   return readManifestOf(manifestSchema.extend({ kind: z.literal(kind) }), folder);
 }
 

@@ -79,25 +79,42 @@ export const modelFields = {
   output: tensor(2),
 };
 
-/** What a member says of itself; written by training, checked before the first inference. */
-const trainedManifestSchema = z.strictObject({
+/** What is read where a manifest says nothing of the training: any date may have been seen, and no crisis counts as unseen. */
+const UNKNOWN_TRAINING = {
+  range: { from: "0001-01-01", to: "9999-12-31" },
+  withheld: [],
+  calibration: [],
+  embargoHours: NaN,
+  assets: [],
+  datasetSha256: "unknown",
+  seed: NaN,
+  torch: "unknown",
+};
+
+/** What a member says of itself; written by training or by `doctor`, checked before the first inference. */
+const manifestSchema = z.strictObject({
   ...modelFields,
   /** A baseline has no calm row and no bounds of its own: no node loads it. */
   kind: z.literal("member"),
   architecture: z.string(),
-  parameters: z.int().positive(),
+  /** NaN where the manifest does not say. */
+  parameters: z.int().positive().default(NaN),
   horizonSeconds: z.int().positive(),
-  trained: z.strictObject({
-    range,
-    /** Crises that this member has not seen. */
-    withheld: z.array(z.strictObject({ name: z.string(), from: date, to: date })),
-    calibration: z.array(range),
-    embargoHours: z.int().min(0),
-    assets: z.array(z.string()).min(1),
-    datasetSha256: sha256,
-    seed: z.int(),
-    torch: z.string(),
-  }),
+  trained: z
+    .strictObject({
+      range,
+      /** Crises that this member has not seen. */
+      withheld: z.array(z.strictObject({ name: z.string(), from: date, to: date })),
+      calibration: z.array(range),
+      embargoHours: z.int().min(0),
+      assets: z.array(z.string()).min(1),
+      datasetSha256: sha256,
+      seed: z.int(),
+      torch: z.string(),
+    })
+    .default(UNKNOWN_TRAINING),
+  /** The model whose `baselineRow` and `outOfDistribution` these are. They describe its training data, not this model's. */
+  borrowedFrom: modelFields.id.optional(),
   /** The calm row that explanations compare with, in every step: medians of the calmer third of the training hours. */
   baselineRow: perFeature,
   outOfDistribution: z.strictObject({
@@ -111,20 +128,10 @@ const trainedManifestSchema = z.strictObject({
   metrics: z.record(z.string(), z.unknown()),
 });
 
-/** Of a model that was trained elsewhere, we know neither the training nor the number of parameters. No node needs them. */
-const manifestSchema = trainedManifestSchema.partial({ parameters: true, trained: true }).extend({
-  /** The model whose `baselineRow` and `outOfDistribution` these are. They describe its training data, not this model's. */
-  borrowedFrom: modelFields.id.optional(),
-});
-
 export type ModelManifest = Readonly<z.infer<typeof manifestSchema>>;
 
 /** Reads the manifest of a member's folder. Throws ModelError. */
 export const readManifest = (directory: string): ModelManifest => readManifestOf(manifestSchema, directory);
-
-/** The same for a reader who must know what the member was trained on. Throws ModelError. */
-export const readTrainedManifest = (directory: string): Readonly<z.infer<typeof trainedManifestSchema>> =>
-  readManifestOf(trainedManifestSchema, directory);
 
 const { id, file, featureSchema } = modelFields;
 /** The rest of a forecaster's manifest is for people. A test compares its inputs with those of the code. */

@@ -8,11 +8,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Wallet } from "ethers";
-import {
-  modelFolder,
-  modelNames,
-  readTrainedManifest,
-} from "../../../committee/scoring/inference/manifest.ts";
+import { modelFolder, modelNames, readManifest } from "../../../committee/scoring/inference/manifest.ts";
 import { readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { publicKeyOf } from "../../../committee/lib/keys/keystore.ts";
@@ -34,7 +30,7 @@ export function readModels() {
   }
   try {
     return names.map(modelFolder).map((folder) => {
-      const manifest = readTrainedManifest(folder);
+      const manifest = readManifest(folder);
       readVerifiedModel(folder, manifest);
       return { folder, manifest };
     });

@@ -19,7 +19,7 @@ describe("randomiseWeights", () => {
       const drawn = randomiseWeights(bytes, createRandom(3));
       expect(drawn.length).to.equal(bytes.length);
       const stored = weightTensors(bytes).reduce((sum, { raw }) => sum + raw.length / 4, 0);
-      expect(stored).to.be.greaterThan(0.95 * manifest.parameters!);
+      expect(stored).to.be.greaterThan(0.95 * manifest.parameters);
       const window = vectorWindow(manifest);
       const [before] = await (await openUnverified(manifest, bytes)).probabilities([window]);
       const [after] = await (await openUnverified(manifest, drawn)).probabilities([window]);

@@ -41,7 +41,7 @@ export function findFolderFaults(folder: string): readonly string[] {
 export function writeFolder({ folder, architecture }: NewFolder, bytes: Uint8Array, tensors: Tensors): void {
   const { steps, strideHours, gridBps, input, outputs } = tensors;
   const reference = readReferenceManifest();
-  const manifest: ModelManifest = {
+  const manifest: Omit<ModelManifest, "parameters" | "trained"> = {
     schemaVersion: 1,
     kind: "member",
     id: idOf(folder),

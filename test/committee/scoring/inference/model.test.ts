@@ -198,7 +198,7 @@ describe("the shipped models", function () {
     expect(new Set(models.map((m) => `${m.manifest.steps}x${m.manifest.strideHours}`)).size).to.be.at.least(
       3,
     );
-    const withheld = models.map((m) => m.manifest.trained!.withheld.map((w) => w.name).join());
+    const withheld = models.map((m) => m.manifest.trained.withheld.map((w) => w.name).join());
     expect(new Set(withheld).size).to.equal(7);
     await Promise.all(models.map((m) => m.close()));
   });

@@ -4,13 +4,11 @@ import { join } from "node:path";
 import { buildMarketWindows } from "../../../../../committee/commands/doctor/model/windows.ts";
 import { MACHINE } from "../../../../../committee/commands/verify.ts";
 import { scoreAndExplain } from "../../../../../committee/scoring/explain/explain.ts";
-import {
-  modelFolder,
-  readManifest,
-  readTrainedManifest,
-} from "../../../../../committee/scoring/inference/manifest.ts";
+import { modelFolder, readManifest } from "../../../../../committee/scoring/inference/manifest.ts";
+import type { ModelManifest } from "../../../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../../../committee/scoring/inference/model.ts";
 import { probabilityAt, toScoreBps } from "../../../../../committee/scoring/inference/score.ts";
+import { readModels, trainingNote } from "../../../../../scripts/demo/stage/members.ts";
 import { startCommand } from "../../../../fixtures/committee/aProcess.ts";
 import { editManifest } from "../../../scoring/inference/fixtures.ts";
 import { SCIKIT_LEARN_FILE, aFile, aNode, aValue, examine, useFolder } from "./fixtures.ts";
@@ -52,13 +50,22 @@ describe("The folder of a developer's own model", function () {
   it("claims no training, and names the model from which it borrows", async () => {
     await examineInto("mine", write(aFile()));
     const manifest = readManifest(pathOf("mine"));
-    const lender = readTrainedManifest(modelFolder(manifest.borrowedFrom!));
+    const lender = readManifest(modelFolder(manifest.borrowedFrom!));
 
     expect(manifest).to.include({ id: "mine", architecture: "logistic regression" });
-    expect(manifest).not.to.have.any.keys("trained", "parameters");
+    const written: unknown = JSON.parse(readFileSync(pathOf("mine/manifest.json"), "utf8"));
+    expect(written).not.to.have.any.keys("trained", "parameters");
     expect(manifest.baselineRow).to.deep.equal(lender.baselineRow);
     expect(manifest.outOfDistribution).to.deep.equal(lender.outOfDistribution);
-    expect(() => readTrainedManifest(pathOf("mine"))).to.throw("trained");
+  });
+
+  it("counts as trained on any date, since nobody knows which it has seen", async () => {
+    await examineInto("mine", write(aFile()));
+    const model = { folder: pathOf("mine"), manifest: readManifest(pathOf("mine")) };
+    const day = Date.UTC(2026, 0, 1) / 1_000;
+
+    expect(trainingNote([model], day, day)).to.contain("1 of 1 models were trained on these dates");
+    expect(trainingNote(readModels(), day, day)).to.contain("No model");
   });
 
   it("is not written for a faulty file", async () => {
@@ -97,7 +104,7 @@ describe("The folder of a developer's own model", function () {
   it("passes the doctor until its manifest or its file is spoilt", async () => {
     const folder = pathOf("mine");
     await examineInto("mine", write(aFile()));
-    const sound = { ...readManifest(folder) };
+    const sound = JSON.parse(readFileSync(pathOf("mine/manifest.json"), "utf8")) as ModelManifest;
     const faultsWith = async (changes: object): Promise<string> => {
       editManifest(folder, (manifest) => Object.assign(manifest, sound, changes));
       return (await examine({ model: folder })).faults.join();
