@@ -1,10 +1,10 @@
 """
 python walk_forward.py --dataset FOLDER --out FILE [--challengers] [--candidates] [--only ID ...]
 
-What the committee and the candidates were chosen by. Each
-specification is fitted before and tested on three years, 2020-07 to 2023-06; the test year is not read. Printed per fall
-of 5, 8 and 12 %: Brier and log loss against the HAR prior on five volatilities (per cent, positive is better), PR-AUC;
-then per year mean probability over base rate, and QLIKE. The last number is the mean of all Brier and log improvements.
+What the committee and the candidates were chosen by. Each specification is fitted before and tested on three years, 2020-07
+to 2023-06; the test year is not read. Printed per fall of 5, 8 and 12 %: Brier and log loss against the HAR prior on five
+volatilities (per cent, positive is better), PR-AUC; then per year mean probability over base rate, and QLIKE. The last
+number is the mean of all Brier and log improvements.
 """
 
 import argparse

@@ -30,8 +30,8 @@ TRIALS = {
 }
 
 CANDIDATES = [
-    TRIALS["cnn-24h-8"] | {"id": "gramian-cnn", "title": "CNN on Gramian angular fields of nine days, on a HAR prior"},
-    TRIALS["transformer-24h-8"] | {
+    TRIALS["cnn-6h-short-8"] | {"id": "gramian-cnn", "title": "CNN on Gramian angular fields of five days, on a HAR prior"},
+    TRIALS["transformer-24h-16"] | {
         "id": "cross-asset-transformer",
         "title": "Transformer over nine days of the asset and of the mean of bitcoin and ether, on a scale prior",
     },
