@@ -1,6 +1,7 @@
 """
 What was tried against the committee and is not in it: CNNs on Gramian angular fields. Each is fitted on a member's dates,
-with its seed and calibration months, so that the net and its window alone differ. docs/models.md has what else was tried.
+with its seed and calibration months, so that the net and its window alone differ.
+candidates.py has the CNN and the Transformer that nodes can run.
 
 To try another model:
 

@@ -75,7 +75,7 @@ export const NODE_KEYS: Keys = {
   "ledger.stageMs": "The length of a turn among the nodes with `keep`. Use 0 if there is only one.",
   "ledger.maxGas": "The gas limit of one ledger transaction.",
   "ledger.shadow.address":
-    "The address of ShadowLedger, if the node also runs a [candidate model](models.md#try-a-model-in-shadow).",
+    "The address of ShadowLedger, if the node also runs a [candidate model](own-model.md#run-it-in-shadow).",
   "ledger.shadow.model": "The candidate model's folder, or a name such as `gramian-cnn`.",
   "ledger.maxFeedRounds": "The largest number of feed rounds that one call reads.",
   "hooks.steward": "The address of the CollateralSteward to call.",
