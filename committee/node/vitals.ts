@@ -9,6 +9,7 @@ import { Turns } from "../lib/turns.ts";
 import { pinnedAt } from "../chain/chain-reader.ts";
 import type { Block } from "../chain/chain-reader.ts";
 import type { Roster } from "../chain/roster.ts";
+import type { KeptRound } from "../store/sqlite.ts";
 import type { NodeDeps } from "./parts.ts";
 import { longestHorizon } from "../jobs/ledger/cycle.ts";
 import { OUTCOME, readDueWindows, readLedgerState } from "../jobs/ledger/ledger.ts";
@@ -50,6 +51,8 @@ export class Vitals extends Turns {
   readonly #remote: readonly RemoteKey[];
   readonly #deps: NodeDeps;
   #readAt = -Infinity;
+  /** The round that was looked at last. It is looked at again while no later one is old enough, as after a halt of the chain. */
+  #sample: KeptRound | null = null;
 
   constructor(deps: NodeDeps) {
     super(deps, {
@@ -155,14 +158,16 @@ export class Vitals extends Turns {
     const kept = deps.store.keptRound(
       (head.timestamp - longestHorizon(roster) - gapLimit) / roundLength - 2n,
     );
-    const counts = kept !== null && kept.members.length > 0 && kept.observedAt >= epoch.termStartedAt;
-    const [due] = counts ? await readDueWindows([kept], look) : [];
+    if (kept !== null && kept.members.length > 0) this.#sample = kept;
+    const sample = this.#sample;
+    const counts = sample !== null && sample.observedAt >= epoch.termStartedAt;
+    const [due] = counts ? await readDueWindows([sample], look) : [];
     const isEpochOver = head.timestamp > epoch.startedAt + epochLength + EPOCH_GRACE_ROUNDS * roundLength;
-    if (due === undefined && !isEpochOver) return;
+    if (due === undefined && !isEpochOver && this.#state.unkept === undefined) return;
     const windows = due?.windows.filter(({ market }) => market.settles) ?? [];
     const isUnsettled = windows.length > 0 && windows.every(({ outcome }) => outcome === OUTCOME.Unsettled);
     const sign = isUnsettled
-      ? `no outcome of round ${String(kept?.round)} is settled`
+      ? `no outcome of round ${String(sample?.round)} is settled`
       : `epoch ${epoch.index} is over and not closed`;
     this.#state = { ...this.#state, unkept: isUnsettled || isEpochOver ? sign : null };
     deps.metrics.set("breakwater_ledger_kept", this.#state.unkept === null ? 1 : 0);
