@@ -72,7 +72,7 @@ const ledgerSchema = z.strictObject({
   stageMs,
   maxGas: integer(500_000, 16_000_000, "gas").default(3_000_000),
   maxFeedRounds: integer(1, 1_000, "rounds").default(100),
-  shadow: z.strictObject({ address, model: text("the folder of a candidate model") }).optional(),
+  shadow: z.strictObject({ address, model: text("the folder of a candidate model").optional() }).optional(),
 });
 
 const proposalsSchema = z.strictObject({ oracle: address, ...proposalKeys });
@@ -212,7 +212,7 @@ function withAbsolutePaths(config: Config, folder: string): Config {
     ...config,
     model: model(config.model),
     store: path(config.store),
-    ...(ledger?.shadow && {
+    ...(ledger?.shadow?.model !== undefined && {
       ledger: { ...ledger, shadow: { ...ledger.shadow, model: model(ledger.shadow.model) } },
     }),
     mirrors: config.mirrors.map((mirror) => ({ ...mirror, gas: uri(mirror.gas) })),

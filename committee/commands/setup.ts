@@ -123,7 +123,12 @@ export async function configure(input: MemberSetup): Promise<string> {
     // No port is above 65535.
     http: { listen: `127.0.0.1:${port < 65_000 ? port + 100 : port - 100}` },
     store: `breakwater-${member}.sqlite`,
-    ledger: { address: addressOf("SkillLedger"), history: addressOf("ScoreHistory"), keep: member < KEEPERS },
+    ledger: {
+      address: addressOf("SkillLedger"),
+      history: addressOf("ScoreHistory"),
+      keep: member < KEEPERS,
+      shadow: contracts["ShadowLedger"] && { address: contracts["ShadowLedger"].address },
+    },
     ...(pools && { pools }),
     proposals,
     hooks: {

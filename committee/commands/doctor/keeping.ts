@@ -44,9 +44,10 @@ export async function diagnoseKeeping(doctor: KeepingDoctor, signal: AbortSignal
     await check("ledger", () => assertKept(contracts, roster, rpc, head, at));
   }
   const shadow = ledger?.shadow;
-  if (shadow !== undefined) {
+  if (shadow?.model !== undefined) {
+    const { model } = shadow;
     await check("model in shadow", async () => {
-      const { sha256 } = readMemberFile(shadow.model, config);
+      const { sha256 } = readMemberFile(model, config);
       if (await isInShadow(shadow.address, sha256, at)) return sha256;
       throw new Error(
         `the registry does not have ${sha256} in shadow: ask the DAO for that, or take "ledger.shadow" out`,

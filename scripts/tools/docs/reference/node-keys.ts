@@ -75,8 +75,11 @@ export const NODE_KEYS: Keys = {
   "ledger.stageMs": "The length of a turn among the nodes with `keep`. Use 0 if there is only one.",
   "ledger.maxGas": "The gas limit of one ledger transaction.",
   "ledger.shadow.address":
-    "The address of ShadowLedger, if the node also runs a [candidate model](models.md#try-a-model-in-shadow).",
-  "ledger.shadow.model": "The candidate model's folder.",
+    "The address of ShadowLedger, which rates [candidate models](models.md#try-a-model-in-shadow). The web app reads their records there.",
+  "ledger.shadow.model": {
+    meaning: "The folder or the name of the candidate model that this node runs.",
+    fallback: "the node runs no candidate",
+  },
   "ledger.maxFeedRounds": "The largest number of feed rounds that one call reads.",
   "hooks.steward": "The address of the CollateralSteward to call.",
   "hooks.guardian": { meaning: "The address of the PauseGuardian to call.", fallback: "`chain.guardian`" },
