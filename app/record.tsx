@@ -2,13 +2,16 @@ import type { CommitteeState, OutcomesState, SkillState } from "../committee/pag
 import { Table } from "./chart.tsx";
 import type { Shown } from "./feeds.ts";
 import { count, exactly, percent } from "./format.ts";
-import { Candidate } from "./shadow.tsx";
+import { ENOUGH_DAYS, Trial, describeKind } from "./trial.tsx";
 
-export function TrackRecord({ state: { outcomes, committee, shadow }, player }: Shown) {
-  const models = player?.run.head?.members.map(({ model }) => model) ?? [];
+export function TrackRecord({ state, player }: Shown) {
+  const { outcomes, committee, seatedModels = [] } = state;
+  const models =
+    player?.run.head?.members.map(({ model }) => model) ?? seatedModels.map(({ name }) => name ?? "");
   return (
     <>
       <h1>Record</h1>
+      <Trial {...state} />
       <section class="panel">
         <h2>Forecasts, and what came of them</h2>
         {outcomes === null ? (
@@ -17,8 +20,7 @@ export function TrackRecord({ state: { outcomes, committee, shadow }, player }: 
           <Forecasts {...outcomes} models={models} />
         )}
       </section>
-      {shadow !== undefined && <Candidate {...shadow} />}
-      <Health {...committee} models={models} />
+      <Health {...committee} models={models} kinds={seatedModels.map(describeKind)} />
     </>
   );
 }
@@ -46,8 +48,6 @@ function Forecasts({ bins, days, skill, members = [], models }: OutcomesState & 
   );
 }
 
-/** With fewer days than this, luck can outweigh skill. */
-const ENOUGH_DAYS = 28;
 /** Errors that are closer than this are told as equal. */
 const SAME_LOSS = 0.0005;
 
@@ -122,20 +122,21 @@ const SILENT_ROUNDS = 3;
 interface HealthProps extends CommitteeState {
   /** By member, where they are known. */
   readonly models: readonly string[];
+  readonly kinds: readonly string[];
 }
 
 /** Who contributes, who lags, and how good each has been. */
-function Seats({ seats, models }: Pick<HealthProps, "seats" | "models">) {
+function Seats({ seats, models, kinds }: Pick<HealthProps, "seats" | "models" | "kinds">) {
   if (seats.every(({ rounds }) => rounds === 0)) return null;
   const isWeighed = seats.some(({ weightBps }) => weightBps !== null);
   const isJudged = seats.some(({ brierLoss }) => brierLoss !== null);
   return (
-    <div class="scrolls" tabIndex={0} role="region" aria-label="Nodes">
+    <div class="scrolls seats" tabIndex={0} role="region" aria-label="Nodes">
       <Table
         head={["Node", "Rounds", ...(isWeighed ? ["Weight"] : []), ...(isJudged ? ["Ledger's error"] : [])]}
         rows={seats.map(({ member, rounds, heard, silentFor, suspended, weightBps, brierLoss }) => [
           <>
-            {member} <span class="soft wide">{models[member]}</span>
+            {member} {kinds[member]} <span class="soft wide">{models[member]}</span>
           </>,
           <>
             {heard} of {rounds}
@@ -166,7 +167,7 @@ const OUTCOMES: Readonly<Record<string, string>> = {
 };
 
 /** For operators: the newest round, and what this node advises. */
-function Health({ round, checks, needed, members, seats, models }: HealthProps) {
+function Health({ round, checks, needed, members, seats, models, kinds }: HealthProps) {
   const failed = checks.filter(({ ok }) => !ok);
   return (
     <section class="panel">
@@ -179,7 +180,7 @@ function Health({ round, checks, needed, members, seats, models }: HealthProps) 
           {OUTCOMES[round.outcome ?? ""] ?? "It is under way."}
         </p>
       )}
-      <Seats seats={seats} models={models} />
+      <Seats seats={seats} models={models} kinds={kinds} />
       {failed.length > 0 && (
         <details>
           <summary>This node has {count(failed.length, "problem")} for its operator</summary>

@@ -33,6 +33,7 @@ export const committeeAbi = new Abi([
   "function minOperators() view returns (uint8)",
   "function onlyWeightsMovedSince(bytes32 pastDigest) view returns (bool)",
   "function quorum() view returns (uint8)",
+  "function registry() view returns (address)",
   "function roster(uint256 memberBitmap) view returns (bytes32, uint8, uint8, uint8, uint256[] seats, bytes32[] models)",
   "function rosterAt(bytes32 pastDigest, uint256 memberBitmap) view returns (uint8, uint256[], bytes32[])",
   "function suspendUnbonded(uint8 member)",
@@ -68,12 +69,17 @@ export const historyAbi = new Abi([
 ]);
 
 export const shadowAbi = new Abi([
+  "event ShadowAccounted(bytes32 indexed modelHash, address indexed signer, bytes32 indexed marketId, uint64 round, uint16 scoreBps, uint16 medianBps, uint8 outcome)",
   "function account((bytes32 marketsDigest, uint64 round, uint64 observedAt, bytes32 snapshotRoot, bytes32 modelHash, bytes scores) observation, uint256 market, bytes32 r, bytes32 vs)",
   "function recordOf(bytes32 modelHash, address signer) view returns ((uint32 events, uint64 loss, uint64 committeeLoss))",
   "function registry() view returns (address)",
 ]);
 
-export const registryAbi = new Abi(["function isShadow(bytes32 modelHash) view returns (bool)"]);
+export const registryAbi = new Abi([
+  "event ModelShadowed(bytes32 indexed modelHash, bytes32 schemaHash, string cardUri)",
+  "function isShadow(bytes32 modelHash) view returns (bool)",
+  "function modelAt(bytes32 modelHash) view returns ((uint8 stage, uint64 shadowSince, bytes32 schemaHash, string cardUri))",
+]);
 
 export const stewardAbi = new Abi([
   "event EModesClosed(bytes32 indexed marketId, uint64 indexed round, uint256 categories)",

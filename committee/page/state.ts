@@ -14,10 +14,12 @@ import { createActsReader } from "./acts.ts";
 import { createBorrowerReader } from "./borrower/route.ts";
 import { createCheckReader, createGroundsReader } from "./check.ts";
 import { readMarkets } from "./markets.ts";
+import { createModelLabels } from "./model-labels.ts";
 import { outcomesOf } from "./outcomes.ts";
 import { createHistoryReader, createPastReader } from "./past.ts";
 import type { PastReader } from "./past.ts";
 import { readShadow } from "./shadow.ts";
+import { createTrialReader } from "./trial.ts";
 import { attendanceOf } from "./types.ts";
 import type { CommitteeState, PageState, WatchedVotes } from "./types.ts";
 import { createVotesReader } from "./votes.ts";
@@ -61,6 +63,8 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
   const { chainId, multicall } = config.chain;
   const readActs = createActsReader(deps);
   const readVotes = createVotesReader(deps);
+  const labels = createModelLabels(deps);
+  const readTrial = createTrialReader(deps, labels);
   /** The newest round that came to scores: the next one begins without any. */
   let scored: RoundRecord | null = null;
   let last: { readonly key: string; readonly state: PageState } | null = null;
@@ -84,8 +88,14 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     ]);
     const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null, news]);
     const tripwires = deps.tripwires?.();
+    const trial = readTrial(block, roster);
     if (last?.key === key)
-      return { ...last.state, tripwires, ...(await readActs(block, last.state.markets, roster.roundLength)) };
+      return {
+        ...last.state,
+        tripwires,
+        trial: await trial,
+        ...(await readActs(block, last.state.markets, roster.roundLength)),
+      };
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
     const [markets, committee, shadow] = await Promise.all([
       readMarkets(roster, scored, deps, at),
@@ -107,6 +117,8 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
       outcomes: past && outcomesOf([...past.values()]),
       tripwires,
       shadow,
+      trial: await trial,
+      seatedModels: roster.members.map(({ modelHash }) => labels.find(modelHash)),
     };
     last = { key, state };
     return state;

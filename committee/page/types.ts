@@ -5,6 +5,7 @@ import type { PoolReport } from "../scoring/scores/pool/report.ts";
 import type { TripwiresState } from "../jobs/tripwires/types.ts";
 import type { ProposalCalls } from "../proposals/chain/canceller.ts";
 import type { ShadowState } from "./shadow-types.ts";
+import type { ModelLabel, TrialState } from "./trial-types.ts";
 
 /**
  * What GET /api/state answers: all that the page shows, read at one block. Others build on it: fields are added, and none
@@ -30,6 +31,10 @@ export interface PageState {
   readonly tripwires?: TripwiresState | undefined;
   /** Left out where the node runs no candidate model. */
   readonly shadow?: ShadowState | undefined;
+  /** Every candidate model, whichever node runs it; null where the registry could not be read. Recordings and nodes without a seat lack it. */
+  readonly trial?: TrialState | null;
+  /** The model of each seat, by the member's index. */
+  readonly seatedModels?: readonly ModelLabel[];
   /** Set by a node without a seat, which knows no members or markets. It reads some pool's loans, or some governor's votes. */
   readonly seatless?: { readonly hasLoans: boolean; readonly hasVotes?: boolean };
 }

@@ -103,26 +103,6 @@ describe("The pages", () => {
     });
   });
 
-  it("compare a model on trial with the committee, node by node", () => {
-    const records = [
-      { member: 0, forecasts: 480, brierLoss: 0.101, committeeLoss: 0.12 },
-      { member: 3, forecasts: 12, brierLoss: 0.2, committeeLoss: 0.12 },
-    ];
-    const shadow = { model: "<b>mine</b>", modelHash: "0x1234", inShadow: true, records } as const;
-    return visit({ path: "record", routes: stateOf({ ...aState(), shadow }) }, async (page) => {
-      await says(page, "A model on trial: <b>mine</b>");
-      const rows = await page
-        .getByRole("region", { name: "The model on trial" })
-        .locator("tbody tr")
-        .allInnerTexts();
-      expect(rows).to.deep.equal([
-        "480 of node 0\t0.1010\t0.1200\tbetter",
-        "12 of node 3\t0.2000\t0.1200\tworse",
-      ]);
-      await expectUsable(page);
-    });
-  });
-
   it("list what steward and guardian did, and draw it where it belongs in time, with the values under the pointer", () => {
     // A day in one step, then four hours in four.
     const times = [-28, -4, -3, -2, -1, 0].map((hours) => BEGUN + hours * 3_600);

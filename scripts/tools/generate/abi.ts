@@ -14,7 +14,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "committeeAbi",
     "Committee",
-    "bonds configuration configuredVersion digest faults hasRole memberAt memberCount minModels minOperators onlyWeightsMovedSince quorum roster rosterAt suspendUnbonded",
+    "bonds configuration configuredVersion digest faults hasRole memberAt memberCount minModels minOperators onlyWeightsMovedSince quorum registry roster rosterAt suspendUnbonded",
   ],
   [
     "ledgerAbi",
@@ -23,8 +23,8 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   ],
   ["bondsAbi", "MemberBonds", "bondOf isBonded liableOf minimumBond nextMinimumBond token"],
   ["historyAbi", "IScoreHistory", "latestRound record"],
-  ["shadowAbi", "ShadowLedger", "account recordOf registry"],
-  ["registryAbi", "IModelRegistry", "isShadow"],
+  ["shadowAbi", "ShadowLedger", "ShadowAccounted account recordOf registry"],
+  ["registryAbi", "IModelRegistry", "ModelShadowed isShadow modelAt"],
   [
     "stewardAbi",
     "CollateralSteward",

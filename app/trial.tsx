@@ -1,0 +1,275 @@
+import type { ComponentChildren } from "preact";
+import type { ModelLabel, TrialEvidence, TrialModel, TrialState } from "../committee/page/trial-types.ts";
+import type { PageState } from "../committee/page/types.ts";
+import { Fold, Table } from "./chart.tsx";
+import { count, exactly, listNames, utc, withNames } from "./format.ts";
+
+/** With fewer days than this, luck can outweigh skill. */
+export const ENOUGH_DAYS = 28;
+
+const KINDS: ReadonlyMap<string, string> = new Map([
+  ["lstm", "LSTM"],
+  ["conv + lstm", "Conv + LSTM"],
+  ["cnn", "CNN"],
+  ["transformer", "Transformer"],
+]);
+
+const MISSING = {
+  reading: "This node is still reading the chain, so models and outcomes may be missing here.",
+  unread: "This node could not read the chain's events, so models and outcomes may be missing here.",
+  "no-address":
+    "This node cannot show how these models did, because its node.json lacks ledger.shadow.address. Open another node's page.",
+} as const;
+
+const STAGE_WORDS = {
+  unknown: "is not in the registry, so none of its forecasts is judged",
+  proposed: "is proposed, and is judged only once the DAO takes it into shadow",
+  shadow: "is in shadow",
+  active: "has been activated, so no new forecast of it is judged here",
+  retired: "is retired",
+} as const;
+
+export const describeKind = ({ kind }: ModelLabel): string =>
+  kind === null ? "unknown" : (KINDS.get(kind) ?? kind);
+
+const nameModel = ({ name, modelHash }: ModelLabel): string => name ?? withNames(modelHash, {});
+
+const mentionCard = ({ cardUri }: TrialModel): string =>
+  cardUri === "" ? "" : `The registry names its card as “${cardUri}”.`;
+
+type JudgedModel = TrialModel & { readonly evidence: TrialEvidence };
+
+/** What the DAO reads before it gives a model a seat. */
+export function Trial({ trial, markets, seatedModels = [] }: PageState) {
+  if (trial === undefined) return null;
+  if (trial === null) return <p class="doubt">This node could not read which models are on trial.</p>;
+
+  const { models, missing } = trial;
+  if (models.length === 0 && (missing === undefined || missing === "no-address")) return null;
+
+  const judged = models.filter((model): model is JudgedModel => model.evidence !== null);
+  return (
+    <section class="panel trial">
+      <h2>Models on trial</h2>
+      <p>A model in shadow is judged on chain beside the committee, and counts in no score.</p>
+      {missing !== undefined && <p class="doubt">{MISSING[missing]}</p>}
+      {judged.length > 0 && (
+        <div class="trial-columns">
+          <Scores judged={judged} seatedModels={seatedModels} />
+          <Outcomes judged={judged} outcomes={trial.outcomes} markets={markets} />
+        </div>
+      )}
+      <Unjudged {...trial} />
+      {models.length > 0 && <Fold title="Hashes, and each node's record">{() => models.map(Details)}</Fold>}
+    </section>
+  );
+}
+
+const RowName = ({ name, note }: { readonly name: ComponentChildren; readonly note: string }) => (
+  <>
+    {name} <span class="soft small">{note}</span>
+  </>
+);
+
+interface ScoresProps {
+  readonly judged: readonly JudgedModel[];
+  readonly seatedModels: readonly ModelLabel[];
+}
+
+/** Scores of different outcomes cannot be compared, so each set of outcomes gets its own row of the committee. */
+function Scores({ judged, seatedModels }: ScoresProps) {
+  const groups = groupByEvidence(judged);
+  const kinds = seatedModels.map(describeKind);
+  const seats = [...new Set(kinds)].map((kind) => `${kinds.filter((one) => one === kind).length} × ${kind}`);
+
+  const listRows = ({ models, shared }: (typeof groups)[number]) => {
+    const fell = (
+      <RowName
+        name={exactly((10_000 * shared.falls) / shared.outcomes)}
+        note={`${shared.falls} of ${shared.outcomes}`}
+      />
+    );
+
+    return [
+      ...models.map((model) => [
+        <RowName
+          name={<b>{model.kind === null ? "Unknown kind" : describeKind(model)}</b>}
+          note={nameModel(model)}
+        />,
+        <b>{model.evidence.brierLoss.toFixed(4)}</b>,
+        exactly(model.evidence.meanBps),
+        fell,
+      ]),
+      [
+        <RowName name={<b>Committee</b>} note={seats.join(", ")} />,
+        <b>{shared.committeeLoss.toFixed(4)}</b>,
+        exactly(shared.committeeMeanBps),
+        fell,
+      ],
+    ];
+  };
+
+  return (
+    <section>
+      <h3>Brier scores of the last 30 days</h3>
+      <div class="scrolls" tabIndex={0} role="region" aria-label="Brier scores">
+        <Table head={["Model", "Brier score", "Mean forecast", "Fell"]} rows={groups.flatMap(listRows)} />
+      </div>
+      {groups.map(({ models, shared }, index) => (
+        <Basis
+          key={index}
+          whose={
+            groups.length === 1 ? "These scores" : `The scores beside ${listNames(models.map(nameModel))}`
+          }
+          {...shared}
+        />
+      ))}
+      {judged.map(Doubts)}
+      <p class="soft">
+        The Brier score is the mean squared error, from 0 to 1, and lower is better. A row of the committee
+        covers the same outcomes as the models right above it. An outcome is whether one asset fell after one
+        round, however many nodes signed the forecast. Forecasts of one day overlap, and count little more
+        than a single one. The sections below count other forecasts, so their errors differ.
+      </p>
+    </section>
+  );
+}
+
+function groupByEvidence(judged: readonly JudgedModel[]) {
+  const groups = new Map<string, { readonly models: JudgedModel[]; readonly shared: TrialEvidence }>();
+
+  for (const model of judged) {
+    const { outcomes, falls, days, fallDays, committeeLoss, committeeMeanBps } = model.evidence;
+    const key = [outcomes, falls, days, fallDays, committeeLoss.toFixed(9), committeeMeanBps].join();
+    const group = groups.get(key) ?? { models: [], shared: model.evidence };
+
+    group.models.push(model);
+    groups.set(key, group);
+  }
+
+  return [...groups.values()];
+}
+
+/** How little the scores rest on. The page names no winner, because it makes no test of significance. */
+function Basis({ whose, outcomes, falls, days, fallDays }: TrialEvidence & { readonly whose: string }) {
+  const when = falls > 1 && days > 1 ? ` from ${count(fallDays, "day")}` : "";
+
+  return (
+    <p class="note">
+      <b>
+        {whose} rest on {count(outcomes, "outcome")} from {count(days, "day")}, with{" "}
+        {falls === 0 ? "no fall" : count(falls, "fall")}
+        {when}.
+      </b>{" "}
+      {days < ENOUGH_DAYS
+        ? "That is too little to tell which model is better."
+        : "A month has few crashes, so a difference may still be luck."}
+    </p>
+  );
+}
+
+/** The chain cannot run a model, so it takes the nodes' word for what one forecast. */
+function Doubts(model: JudgedModel) {
+  const { signers, disputed } = model.evidence;
+  const doubts = [
+    model.stage !== "shadow" && `${nameModel(model)} ${STAGE_WORDS[model.stage]}.`,
+    model.name === null && `This node has no manifest of ${nameModel(model)}. ${mentionCard(model)}`,
+    signers === 1 && `Only one node vouches for ${nameModel(model)}, and a node can leave out bad forecasts.`,
+    disputed > 0 &&
+      `The nodes signed different forecasts of ${nameModel(model)} for ${count(disputed, "outcome")}: compare their records below.`,
+  ].filter((doubt) => doubt !== false);
+
+  return (
+    doubts.length > 0 && (
+      <p key={model.modelHash} class="doubt">
+        {doubts.join(" ")}
+      </p>
+    )
+  );
+}
+
+type OutcomesProps = Pick<ScoresProps, "judged"> & Pick<TrialState, "outcomes"> & Pick<PageState, "markets">;
+
+function Outcomes({ judged, outcomes, markets }: OutcomesProps) {
+  const nameColumn = (model: ModelLabel): string => {
+    const isOnlyOfKind = judged.filter(({ kind }) => kind === model.kind).length === 1;
+    return isOnlyOfKind ? (KINDS.get(model.kind ?? "") ?? nameModel(model)) : nameModel(model);
+  };
+
+  const rows = outcomes.map(({ marketId, time, fell, committeeBps, forecastsBps }) => {
+    const asset = withNames(markets.find(({ id }) => id === marketId)?.name ?? marketId, {});
+    const chances = judged.map(({ modelHash }) => forecastsBps[modelHash]);
+
+    return [
+      <RowName name={fell ? <b>{asset} fell</b> : `${asset}: no fall`} note={utc(time)} />,
+      ...chances.map((bps) => (bps === undefined ? "not judged" : exactly(bps))),
+      exactly(committeeBps),
+    ];
+  });
+
+  return (
+    <section>
+      <h3>Chance of a fall, and what happened</h3>
+      <div class="scrolls" tabIndex={0} role="region" aria-label="Forecasts and outcomes">
+        <Table head={["Outcome", ...judged.map(nameColumn), "Committee"]} rows={rows} />
+      </div>
+      <p class="soft">
+        These are the newest falls and the newest other outcomes, each with the time of its forecast. The tab
+        Markets says how large a fall must be.
+      </p>
+    </section>
+  );
+}
+
+function Unjudged({ models, missing }: TrialState) {
+  const unjudged = models.filter(({ evidence }) => evidence === null);
+  if (unjudged.length === 0) return null;
+
+  const isWaiting = (model: TrialModel): boolean => missing === undefined && model.stage === "shadow";
+  return (
+    <>
+      <ul>
+        {unjudged.map((model) => (
+          <li key={model.modelHash}>
+            <b>{nameModel(model)}</b> (kind: {describeKind(model)}) {STAGE_WORDS[model.stage]}.{" "}
+            {isWaiting(model) && "It has no judged forecast in the last 30 days. "}
+            {model.name === null && mentionCard(model)}
+          </li>
+        ))}
+      </ul>
+      {unjudged.some(isWaiting) && (
+        <p class="note">
+          A node must run the model. Each forecast looks a day ahead, so come back a day and two rounds after
+          the first one. On a test chain, move a price and skip a day.
+        </p>
+      )}
+    </>
+  );
+}
+
+function Details(model: TrialModel) {
+  const { modelHash, records } = model;
+
+  return (
+    <section key={modelHash}>
+      <h3>{nameModel(model)}</h3>
+      <p class="soft">
+        Its hash is {modelHash}. {mentionCard(model)}
+      </p>
+      {records !== null && records.length > 0 && (
+        <div class="scrolls" tabIndex={0} role="region" aria-label={`Records of ${nameModel(model)}`}>
+          <Table
+            caption="The contract's totals since the trial began"
+            head={["Signed by", "Forecasts", "Brier score", "Committee's"]}
+            rows={records.map(({ member, forecasts, brierLoss, committeeLoss }) => [
+              `Node ${member}`,
+              forecasts,
+              brierLoss.toFixed(4),
+              committeeLoss.toFixed(4),
+            ])}
+          />
+        </div>
+      )}
+    </section>
+  );
+}
