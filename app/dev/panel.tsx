@@ -53,6 +53,7 @@ function Panel() {
     isStuck
       ? ["Release the feed", () => ({ action: "release", symbol })]
       : ["Stick the feed", () => ({ action: "stick", symbol, percent })],
+    ["Skip a day", () => ({ action: "skip-day" })],
     ["Skip to the vote's next stage", () => ({ action: "skip", vote: findShownVote() })],
   ];
 

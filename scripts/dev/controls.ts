@@ -8,12 +8,14 @@ import { HOUR_S, awaitScores } from "../deploy/test-hours.ts";
 import { COLLATERALS } from "../simulation/price-path.ts";
 import type { Collateral } from "../simulation/price-path.ts";
 import type { Contracts } from "./dao.ts";
+import { awaitFollowUp, awaitKeeping } from "./ledger.ts";
+import type { RunningNode } from "./nodes.ts";
 import { MOST_PERCENT } from "./panel-types.ts";
 import type { PanelAction, PanelNews, PanelState } from "./panel-types.ts";
 import { DevError } from "./ports.ts";
 import { listLinked } from "./prices.ts";
 import type { OutsideMarket } from "./prices.ts";
-import { chooseStage, describeArrival } from "./stages.ts";
+import { DAY_S, chooseStage, describeArrival } from "./stages.ts";
 import { explainDefeatsByGate, findNextScoring, readVotes } from "./votes.ts";
 
 const symbol = z.enum(COLLATERALS, { error: `must be one of ${COLLATERALS.join(", ")}` });
@@ -25,9 +27,10 @@ const actionSchema = z.discriminatedUnion(
   [
     z.strictObject({ action: z.enum(["move", "stick"]), symbol, percent }),
     z.strictObject({ action: z.literal("release"), symbol }),
+    z.strictObject({ action: z.literal("skip-day") }),
     z.strictObject({ action: z.literal("skip"), vote: z.string().optional() }),
   ],
-  { error: "must be move, stick, release or skip" },
+  { error: "must be move, stick, release, skip or skip-day" },
 ) satisfies z.ZodType<PanelAction>;
 
 /** The nodes, their hooks and the keeper are done when no block has come for `stillMs`. Their first round is the slowest. */
@@ -41,6 +44,8 @@ const MOVE_HOURS = 3;
 const BLOCK_S = 12;
 /** The tripwires take a gap for a stuck feed once they have seen it for 15 minutes. */
 const STUCK_LOOKS = { count: 4, everyS: 330, pauseMs: 1_000 };
+/** The ledger gets a turn after so long: an hour later, the nodes could report that nobody has closed its epoch. */
+const UNKEPT_S = 2 * HOUR_S;
 
 interface System {
   readonly chain: LocalChain;
@@ -48,6 +53,8 @@ interface System {
   readonly market: OutsideMarket;
   /** Of the node that serves the page. */
   readonly pageUrl: string;
+  /** The clock waits for their work on the ledger. */
+  readonly nodes?: readonly RunningNode[];
 }
 
 const formatTime = (time: number): string =>
@@ -73,6 +80,7 @@ export class Controls {
   #scoredBlock = 0;
   #pricedAt = 0;
   #minedAt = 0;
+  #keptAt = 0;
 
   constructor(system: System) {
     this.#system = system;
@@ -150,6 +158,7 @@ export class Controls {
     const time = Math.max(this.#pricedAt + HOUR_S / 2, (await chain.now()) + 1);
 
     await chain.mineAt(time);
+    this.#keptAt = time;
     return time;
   }
 
@@ -167,6 +176,8 @@ export class Controls {
         return this.#stick(action.symbol, action.percent);
       case "release":
         return this.#release(action.symbol);
+      case "skip-day":
+        return this.#skipDay();
       case "skip":
         return this.#skip(action.vote);
     }
@@ -218,18 +229,35 @@ export class Controls {
   async #skip(named: string | undefined): Promise<string> {
     const { chain, contracts } = this.#system;
     const stage = await chooseStage(contracts, named, await chain.now());
-
-    // A vote that gets no score in its window keeps the highest quorum, so the skip stops for a round in each.
-    for (let time = 0; time <= stage.time;) {
-      const scoringAt = findNextScoring(await readVotes(contracts.governor));
-      time = await this.#pass(Math.min(scoringAt, stage.time + 1));
-    }
-
-    // A further vote may open in that half hour.
-    await this.reachHalfHour();
-    await this.#scoreOpenedVotes();
+    await this.#skipTo(stage.time + 1);
 
     return `It is ${formatTime(await chain.now())}. ${await describeArrival(contracts, stage)}`;
+  }
+
+  async #skipDay(): Promise<string> {
+    const { chain } = this.#system;
+    await this.#skipTo(this.#pricedAt + DAY_S);
+
+    return `It is ${formatTime(await chain.now())}. The tab Record shows what came of the forecasts.`;
+  }
+
+  async #skipTo(until: number): Promise<void> {
+    const { contracts, nodes = [] } = this.#system;
+
+    // A vote that gets no score in its window keeps the highest quorum, so the skip stops for a round in each.
+    for (let time = 0; time < until;) {
+      const scoringAt = findNextScoring(await readVotes(contracts.governor));
+      time = await this.#pass(Math.min(scoringAt, until));
+    }
+
+    // A forecast in shadow is judged in the round after the ledger has settled its outcome.
+    if (this.#isLedgerBehind()) await this.#pass();
+    await awaitFollowUp(nodes, this.#pricedAt);
+    await this.#scoreOpenedVotes();
+  }
+
+  #isLedgerBehind(): boolean {
+    return this.#pricedAt - this.#keptAt > UNKEPT_S;
   }
 
   /** A visitor who voted before the score would be the only voter, which the nodes take for a risk. */
@@ -241,7 +269,10 @@ export class Controls {
 
   /** The nodes learn of the new hour only when all its prices stand. */
   async #pass(until?: number): Promise<number> {
-    const { chain, market, contracts } = this.#system;
+    const { chain, market, contracts, nodes = [] } = this.#system;
+    await awaitFollowUp(nodes, this.#pricedAt);
+    if (this.#isLedgerBehind()) await awaitKeeping(nodes, await this.reachHalfHour());
+
     const time = await chain.holdHead(() => market.pass(contracts.deployment.chain.provider, until));
 
     await this.#mine();

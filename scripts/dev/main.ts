@@ -14,6 +14,7 @@ import { VISITOR_VOTES, connectContracts, createVotes, openLoans, openVotes } fr
 import type { Contracts } from "./dao.ts";
 import { RECORD_FILE, createMarket, deploySuite, writeKey } from "./deployment.ts";
 import type { Site } from "./deployment.ts";
+import { beginEpoch, shadowCandidates } from "./ledger.ts";
 import { createMembers, memberFileOf, startNodes } from "./nodes.ts";
 import type { RunningNode } from "./nodes.ts";
 import { DevError, HOST } from "./ports.ts";
@@ -77,7 +78,7 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
   const { nodes: started, pageUrl } = await startNodes(chain, members, market.router);
   nodes.push(...started);
 
-  const controls = new Controls({ chain, contracts, market, pageUrl });
+  const controls = new Controls({ chain, contracts, market, pageUrl, nodes });
   const serve = async (): Promise<never> => {
     await controls.awaitRound(time);
     await controls.reachHalfHour();
@@ -109,8 +110,10 @@ async function prepareChain(site: Site) {
   const deployment = await deploySuite(site, pool, { token, secondFeeds: market.secondFeeds });
   const contracts = await connectContracts(chain, deployment);
 
-  say("Opening two loans and two votes.");
+  say("Opening two loans and two votes, and taking the candidate models into shadow.");
   await market.pass(deployment.chain.provider, Date.now() / 1_000);
+  await beginEpoch(chain, deployment);
+  await shadowCandidates(chain, deployment);
   await openLoans(contracts, await chain.now());
   return { members, contracts, market, time: await openVotes(contracts, market) };
 }

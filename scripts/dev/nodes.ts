@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { MEMBER_FILE } from "../../committee/commands/keys.ts";
 import { configure } from "../../committee/commands/setup.ts";
+import { candidateNames } from "../../committee/scoring/inference/manifest.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startNode } from "../demo/stage/members.ts";
 import type { Member } from "../demo/stage/members.ts";
@@ -14,12 +15,15 @@ const MEMBERS = 4;
 /** An hour passes in a second here, so a node waits less for the others. Its endpoint shares the machine with four nodes. */
 const TIMING = { pollMs: 250, stageMs: 2_000, rpcTimeoutMs: 60_000, stallMs: STALL_MS };
 
+/** After a skip, a day's rounds are settled at once, and a visitor waits for it. */
+const LEDGER = { stageMs: 500, maxGas: 16_000_000 };
+
 export type RunningNode = ReturnType<typeof startNode>;
 
 /** What is changed in the node.json that `config` writes. */
 interface Sections {
   readonly hooks: object;
-  readonly ledger: object;
+  readonly ledger: { readonly shadow: object };
   readonly deleverager: object;
 }
 
@@ -40,9 +44,13 @@ export async function createMembers(): Promise<readonly Member[]> {
   return members;
 }
 
-/** Writes each node.json with `config`, and starts the nodes. The first one also serves the page and runs the keeper. */
+/**
+ * Writes each node.json with `config`, and starts the nodes. The candidate models go round among them. The first node also
+ * serves the page, keeps the ledger and runs the keeper.
+ */
 export async function startNodes(chain: LocalChain, members: readonly Member[], router: string) {
   const page = `${HOST}:${members[0]?.pagePort ?? 0}`;
+  const candidates = candidateNames();
   const input = {
     deployment: RECORD_FILE,
     members: members.map(memberFileOf),
@@ -61,7 +69,13 @@ export async function startNodes(chain: LocalChain, members: readonly Member[], 
       timing: TIMING,
       http: { listen: `${HOST}:${member.httpPort}` },
       hooks: { ...config.hooks, stageMs: TIMING.stageMs },
-      ledger: { ...config.ledger, stageMs: TIMING.stageMs },
+      ledger: {
+        ...config.ledger,
+        ...LEDGER,
+        // A second keeper would still be at work when the clock has moved on.
+        keep: member.index === 0,
+        shadow: { ...config.ledger.shadow, model: candidates[member.index % candidates.length] },
+      },
       ...(member.index === 0 && {
         page: { listen: page },
         deleverager: { ...config.deleverager, keeper: writeKey("keeper", KEEPER), router },

@@ -8,7 +8,7 @@ import type { Vote } from "./votes.ts";
 
 // Where a skip leads, and what the panel says there.
 
-const DAY_S = 86_400;
+export const DAY_S = 86_400;
 
 /** What the panel says of a queued vote whose wait is over. */
 const OUTLOOKS = {

@@ -5,6 +5,8 @@ import { existsSync, writeFileSync } from "node:fs";
 import { expect } from "chai";
 import { chromium } from "playwright-core";
 import type { Browser, Locator, Page } from "playwright-core";
+import type { PageState } from "../../committee/page/types.ts";
+import { expectNearly } from "../fixtures/nearly.ts";
 import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
 import { expectUsable, says } from "./browser.ts";
@@ -41,6 +43,18 @@ describe("A visitor of breakwater dev", function () {
     return (await readPrice("wstETH")) / (await readPrice("WETH"));
   }
 
+  const readState = async (): Promise<PageState> =>
+    (await (await fetch(new URL("api/state", dev.pageUrl))).json()) as PageState;
+
+  async function expectHealthyLedger(): Promise<void> {
+    const { checks, seats } = (await readState()).committee;
+
+    expect(checks.filter(({ name, ok }) => !ok && /^(keeper|keeping|ledger|bond)$/.test(name))).to.deep.equal(
+      [],
+    );
+    expect(seats.filter(({ suspended }) => suspended)).to.deep.equal([]);
+  }
+
   before(async () => {
     dev = await aDev();
     browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
@@ -60,6 +74,10 @@ describe("A visitor of breakwater dev", function () {
 
     await page.goto(dev.pageUrl);
     await see("Connected: 0x7099…79C8");
+    await expectHealthyLedger();
+    await open("Record");
+    await see("move a price and skip a day");
+    await open("Votes");
     const drain = page.getByRole("link", { name: /reserve factor/ });
     // A card's `innerText` is empty until the browser has laid it out, which it puts off (`content-visibility`).
     expect(await drain.textContent()).to.match(
@@ -173,6 +191,7 @@ describe("A visitor of breakwater dev", function () {
     await see(/condition fails/);
     await press("Skip to the vote's next stage");
     await see("“Raise the LTV of LINK” has waited another day.");
+    await expectHealthyLedger();
   });
 
   it("sticks and releases the feed of wstETH with that of ether", async () => {
@@ -186,6 +205,42 @@ describe("A visitor of breakwater dev", function () {
     await see("reports again");
     await findRow("WETH").filter({ hasNotText: stuckPrice }).waitFor();
     expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
+  });
+
+  it("drops a price and skips a day, and sees the CNN and the Transformer judged on the fall", async () => {
+    await open("Record");
+    await page.getByLabel("Asset").selectOption("WBTC");
+    await press("Move the price");
+    await see("3 hours have passed");
+    const fall = page.getByRole("row", { name: /^WBTC fell/ });
+    expect(await fall.count()).to.equal(0);
+
+    await press("Skip a day");
+    await see("The tab Record shows what came of the forecasts.");
+    await fall.first().waitFor({ timeout: 5_000 });
+
+    const scores = await page
+      .getByRole("region", { name: "Brier scores" })
+      .locator("tbody tr")
+      .allInnerTexts();
+    expect(scores.map((row) => /^(\w+)[^]*\t0\.\d{4}\t/.exec(row)?.[1])).to.have.members([
+      "CNN",
+      "Transformer",
+      "Committee",
+    ]);
+    await see(/rest on \d+\soutcomes from \d+\sdays, with \d+\sfalls/);
+    await expectUsable(page);
+
+    const { trial, committee } = await readState();
+    for (const { evidence, records } of trial!.models) {
+      expect(records!.map(({ forecasts }) => forecasts)).to.deep.equal([
+        evidence!.outcomes,
+        evidence!.outcomes,
+      ]);
+      expectNearly(evidence!.brierLoss, records![0]!.brierLoss, 1e-9);
+    }
+    await expectHealthyLedger();
+    expect(committee.seats.map(({ brierLoss }) => brierLoss)).not.to.include(null);
   });
 
   it("is told which port is in use when starting a second one", () => {
