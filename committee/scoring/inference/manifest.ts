@@ -79,25 +79,42 @@ export const modelFields = {
   output: tensor(2),
 };
 
-/** What a member says of itself; written by training, checked before the first inference. */
+/** What is read where a manifest says nothing of the training: any date may have been seen, and no crisis counts as unseen. */
+const UNKNOWN_TRAINING = {
+  range: { from: "0001-01-01", to: "9999-12-31" },
+  withheld: [],
+  calibration: [],
+  embargoHours: NaN,
+  assets: [],
+  datasetSha256: "unknown",
+  seed: NaN,
+  torch: "unknown",
+};
+
+/** What a member says of itself; written by training or by `doctor`, checked before the first inference. */
 const manifestSchema = z.strictObject({
   ...modelFields,
   /** A baseline has no calm row and no bounds of its own: no node loads it. */
   kind: z.literal("member"),
   architecture: z.string(),
-  parameters: z.int().positive(),
+  /** NaN where the manifest does not say. */
+  parameters: z.int().positive().default(NaN),
   horizonSeconds: z.int().positive(),
-  trained: z.strictObject({
-    range,
-    /** Crises that this member has not seen. */
-    withheld: z.array(z.strictObject({ name: z.string(), from: date, to: date })),
-    calibration: z.array(range),
-    embargoHours: z.int().min(0),
-    assets: z.array(z.string()).min(1),
-    datasetSha256: sha256,
-    seed: z.int(),
-    torch: z.string(),
-  }),
+  trained: z
+    .strictObject({
+      range,
+      /** Crises that this member has not seen. */
+      withheld: z.array(z.strictObject({ name: z.string(), from: date, to: date })),
+      calibration: z.array(range),
+      embargoHours: z.int().min(0),
+      assets: z.array(z.string()).min(1),
+      datasetSha256: sha256,
+      seed: z.int(),
+      torch: z.string(),
+    })
+    .default(UNKNOWN_TRAINING),
+  /** The model whose `baselineRow` and `outOfDistribution` these are. They describe its training data, not this model's. */
+  borrowedFrom: modelFields.id.optional(),
   /** The calm row that explanations compare with, in every step: medians of the calmer third of the training hours. */
   baselineRow: perFeature,
   outOfDistribution: z.strictObject({
@@ -136,7 +153,8 @@ export function readForecasterManifest(name: ForecasterName, version?: Forecaste
 const MODELS = join(import.meta.dirname, "../../models");
 const CANDIDATES = join(import.meta.dirname, "../../candidates");
 
-const listModels = (cwd: string): readonly string[] => globSync("*/manifest.json", { cwd }).map(dirname).sort();
+const listModels = (cwd: string): readonly string[] =>
+  globSync("*/manifest.json", { cwd }).map(dirname).sort();
 
 /** Names of the seven models that a new committee is made of. */
 export const modelNames = (): readonly string[] => listModels(MODELS);
