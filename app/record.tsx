@@ -136,7 +136,8 @@ function Seats({ seats, models, kinds }: Pick<HealthProps, "seats" | "models" | 
         head={["Node", "Rounds", ...(isWeighed ? ["Weight"] : []), ...(isJudged ? ["Ledger's error"] : [])]}
         rows={seats.map(({ member, rounds, heard, silentFor, suspended, weightBps, brierLoss }) => [
           <>
-            {member} {kinds[member]} <span class="soft wide">{models[member]}</span>
+            {member} {kinds[member] !== undefined && `(${kinds[member]})`}{" "}
+            <span class="soft wide">{models[member]}</span>
           </>,
           <>
             {heard} of {rounds}

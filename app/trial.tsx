@@ -125,7 +125,7 @@ function Scores({ judged, seatedModels }: ScoresProps) {
         />
       ))}
       {judged.map(Doubts)}
-      <p class="soft">
+      <p class="soft small">
         The Brier score is the mean squared error, from 0 to 1, and lower is better. A row of the committee
         covers the same outcomes as the models right above it. An outcome is whether one asset fell after one
         round, however many nodes signed the forecast. Forecasts of one day overlap, and count little more
@@ -213,7 +213,7 @@ function Outcomes({ judged, outcomes, markets }: OutcomesProps) {
       <div class="scrolls" tabIndex={0} role="region" aria-label="Forecasts and outcomes">
         <Table head={["Outcome", ...judged.map(nameColumn), "Committee"]} rows={rows} />
       </div>
-      <p class="soft">
+      <p class="soft small">
         These are the newest falls and the newest other outcomes, each with the time of its forecast. The tab
         Markets says how large a fall must be.
       </p>
