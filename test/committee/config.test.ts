@@ -51,7 +51,7 @@ describe("Node configuration", () => {
     const config = parseMemberConfig(raw, join(folder, "node.json"));
     rmSync(folder, { recursive: true });
 
-    expect(readManifest(config.ledger!.shadow!.model).id).to.equal("gramian-cnn");
+    expect(readManifest(config.ledger!.shadow!.model!).id).to.equal("gramian-cnn");
     expect(config.model).to.equal(join(folder, "cross-asset-transformer"));
   });
 
