@@ -56,19 +56,16 @@ async function committeeChanges({
   parameters,
   plan,
 }: CheckInput): Promise<Omit<Changes, "voted">> {
-  const { registry, committee, timelock } = breakwater;
-  const [shadowTime, delay, block] = await Promise.all([
-    registry.shadowTime(),
-    timelock.getMinDelay(),
-    plan.provider.getBlock("latest"),
-  ]);
+  const { registry, committee } = breakwater;
+  const [shadowTime, block] = await Promise.all([registry.shadowTime(), plan.provider.getBlock("latest")]);
   const [shadows, activations, later]: [Call[], Call[], string[]] = [[], [], []];
   const tried: string[] = [];
   const seated: string[] = [];
   for (const { modelHash, schemaHash, cardUri } of models) {
     const named = `- The model of ${cardUri} has the hash ${modelHash}.`;
     const { stage, shadowSince } = await registry.modelAt(modelHash);
-    const from = shadowSince + shadowTime - delay;
+    // The calls are tried on the present state before anybody is asked for them, so the whole trial must be over.
+    const from = shadowSince + shadowTime;
     const day = new Date(Number(from) * 1_000).toISOString().slice(0, 16);
     if (stage === STAGE.retired)
       later.push(`The model of ${cardUri} is retired for good: give its members another.`);

@@ -3,7 +3,12 @@ import { ZeroAddress, getAddress } from "ethers";
 import { z } from "zod";
 import { FORECASTER_VERSIONS } from "../../committee/scoring/inference/forecasters.ts";
 import type { ForecasterVersion } from "../../committee/scoring/inference/forecasters.ts";
-import { candidateNames, modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
+import {
+  candidateNames,
+  modelFolder,
+  modelNames,
+  readManifest,
+} from "../../committee/scoring/inference/manifest.ts";
 import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
@@ -218,6 +223,13 @@ const noticeOfUnfed = (symbol: string): string =>
 
 type Seat = z.infer<typeof memberSchema>;
 
+/** Voters must not read that a model comes with the node when it does not. */
+function findCardFolder(id: string): string {
+  if (modelNames().includes(id)) return `committee/models/${id}`;
+
+  return candidateNames().includes(id) ? `committee/candidates/${id}` : id;
+}
+
 function readModel(model: Seat["model"], withForecasters: boolean | ForecasterVersion): ModelInput {
   if (typeof model !== "string") return model;
 
@@ -226,7 +238,7 @@ function readModel(model: Seat["model"], withForecasters: boolean | ForecasterVe
   return {
     modelHash: withForecasters === false ? sha256 : readMemberFile(folder, { withForecasters }).sha256,
     schemaHash: featureSchema,
-    cardUri: `committee/${candidateNames().includes(model) ? "candidates" : "models"}/${id}/manifest.json`,
+    cardUri: `${findCardFolder(id)}/manifest.json`,
   };
 }
 

@@ -1,37 +1,22 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { z } from "zod";
-import { faultsOf } from "../../committee/lib/schema.ts";
 import { usd } from "../../committee/lib/words.ts";
 import type { PageState, VoteState } from "../../committee/page/types.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import { HOUR_S, awaitScores } from "../deploy/test-hours.ts";
 import { COLLATERALS } from "../simulation/price-path.ts";
 import type { Collateral } from "../simulation/price-path.ts";
+import { readAction } from "./actions.ts";
+import type { Action } from "./actions.ts";
 import type { Contracts } from "./dao.ts";
 import { awaitFollowUp, awaitKeeping } from "./ledger.ts";
+import { restartNode } from "./nodes.ts";
 import type { RunningNode } from "./nodes.ts";
-import { MOST_PERCENT } from "./panel-types.ts";
-import type { PanelAction, PanelNews, PanelState } from "./panel-types.ts";
+import type { PanelNews, PanelState } from "./panel-types.ts";
 import { DevError } from "./ports.ts";
 import { listLinked } from "./prices.ts";
 import type { OutsideMarket } from "./prices.ts";
 import { DAY_S, chooseStage, describeArrival } from "./stages.ts";
 import { explainDefeatsByGate, findNextScoring, readVotes } from "./votes.ts";
-
-const symbol = z.enum(COLLATERALS, { error: `must be one of ${COLLATERALS.join(", ")}` });
-const error = `must be a number from -${MOST_PERCENT} to ${MOST_PERCENT}`;
-const percent = z.number({ error }).min(-MOST_PERCENT, error).max(MOST_PERCENT, error);
-
-const actionSchema = z.discriminatedUnion(
-  "action",
-  [
-    z.strictObject({ action: z.enum(["move", "stick"]), symbol, percent }),
-    z.strictObject({ action: z.literal("release"), symbol }),
-    z.strictObject({ action: z.literal("skip-day") }),
-    z.strictObject({ action: z.literal("skip"), vote: z.string().optional() }),
-  ],
-  { error: "must be move, stick, release, skip or skip-day" },
-) satisfies z.ZodType<PanelAction>;
 
 /** The nodes, their hooks and the keeper are done when no block has come for `stillMs`. Their first round is the slowest. */
 const WAITING = { stillMs: 2_000, patienceMs: 180_000 };
@@ -54,7 +39,7 @@ interface System {
   /** Of the node that serves the page. */
   readonly pageUrl: string;
   /** The clock waits for their work on the ledger. */
-  readonly nodes?: readonly RunningNode[];
+  readonly nodes?: RunningNode[];
 }
 
 const formatTime = (time: number): string =>
@@ -96,13 +81,11 @@ export class Controls {
 
   /** Carries out what the panel has sent, and resolves once the nodes have reacted. Rejects with DevError. */
   async act(json: unknown): Promise<PanelNews> {
-    const parsed = actionSchema.safeParse(json);
-    if (!parsed.success) throw new DevError(`Nothing was done: ${faultsOf(parsed.error.issues).join("; ")}.`);
-
+    const action = readAction(json);
     const { governor, deployment } = this.#system.contracts;
     return this.#inTurn(async () => {
       const before = await readVotes(governor);
-      const news = await this.#carryOut(parsed.data);
+      const news = await this.#carryOut(action);
       await this.#scoreOpenedVotes();
       const defeats = await explainDefeatsByGate(governor, before);
 
@@ -168,7 +151,7 @@ export class Controls {
     return done;
   }
 
-  #carryOut(action: z.infer<typeof actionSchema>): Promise<string> {
+  #carryOut(action: Action): Promise<string> {
     switch (action.action) {
       case "move":
         return this.#move(action.symbol, action.percent);
@@ -176,6 +159,8 @@ export class Controls {
         return this.#stick(action.symbol, action.percent);
       case "release":
         return this.#release(action.symbol);
+      case "restart":
+        return restartNode(this.#system.nodes ?? [], action.node);
       case "skip-day":
         return this.#skipDay();
       case "skip":

@@ -44,7 +44,9 @@ export async function shadowCandidates(
 
 /** Waits until every node has done what follows the round of this time. A forecast that is witnessed late never counts. */
 export const awaitFollowUp = (nodes: readonly RunningNode[], time: number): Promise<void> =>
-  awaitWork("what follows the round", () => nodes.every((node) => hasLogged(node, "keeping.finished", time)));
+  awaitWork("what follows the round", () =>
+    nodes.every((node) => !node.isAlive() || hasLogged(node, "keeping.finished", time)),
+  );
 
 /** Waits until a node has kept the ledger in the round of this time. */
 export const awaitKeeping = (nodes: readonly RunningNode[], time: number): Promise<void> =>

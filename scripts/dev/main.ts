@@ -15,7 +15,7 @@ import type { Contracts } from "./dao.ts";
 import { RECORD_FILE, createMarket, deploySuite, writeKey } from "./deployment.ts";
 import type { Site } from "./deployment.ts";
 import { beginEpoch, shadowCandidates } from "./ledger.ts";
-import { createMembers, memberFileOf, startNodes } from "./nodes.ts";
+import { createMembers, findCrashed, memberFileOf, startNodes } from "./nodes.ts";
 import type { RunningNode } from "./nodes.ts";
 import { DevError, HOST } from "./ports.ts";
 import type { Ports } from "./ports.ts";
@@ -118,10 +118,10 @@ async function prepareChain(site: Site) {
   return { members, contracts, market, time: await openVotes(contracts, market) };
 }
 
-/** Rejects as soon as a node has ended. */
+/** Rejects as soon as a node has crashed. */
 async function watchNodes(nodes: readonly RunningNode[]): Promise<never> {
   for (;;) {
-    const ended = nodes.find((node) => !node.isAlive());
+    const ended = findCrashed(nodes);
     if (ended !== undefined)
       throw new DevError(
         `${ended.name} has ended (${ended.lastWords() || "without a word"}): read ${resolve(ended.logFile)}.`,

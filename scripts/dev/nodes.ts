@@ -2,15 +2,19 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { MEMBER_FILE } from "../../committee/commands/keys.ts";
 import { configure } from "../../committee/commands/setup.ts";
+import { loadConfig } from "../../committee/config.ts";
+import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { candidateNames } from "../../committee/scoring/inference/manifest.ts";
+import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startNode } from "../demo/stage/members.ts";
 import type { Member } from "../demo/stage/members.ts";
 import { KEEPER } from "./accounts.ts";
 import { RECORD_FILE, writeKey } from "./deployment.ts";
-import { HOST } from "./ports.ts";
+import { DevError, HOST } from "./ports.ts";
 
 const MEMBERS = 4;
+const START_MS = 60_000;
 
 /** An hour passes in a second here, so a node waits less for the others. Its endpoint shares the machine with four nodes. */
 const TIMING = { pollMs: 250, stageMs: 2_000, rpcTimeoutMs: 60_000, stallMs: STALL_MS };
@@ -84,4 +88,49 @@ export async function startNodes(chain: LocalChain, members: readonly Member[], 
   };
 
   return { nodes: await Promise.all(members.map(start)), pageUrl: `http://${page}` };
+}
+
+/** The nodes that a visitor has restarted, before and after. Their end is no reason to end the whole system. */
+const restarted = new WeakSet<RunningNode>();
+
+/** A node that has ended although nobody changed it. */
+export const findCrashed = (nodes: readonly RunningNode[]): RunningNode | undefined =>
+  nodes.find((node) => !node.isAlive() && !restarted.has(node));
+
+/**
+ * Replaces a node in the list with one that runs on its node.json as it is now, as its operator would after an edit. Rejects
+ * if that node does not start. The old node keeps running if the file or a model cannot be read.
+ */
+export async function restartNode(nodes: RunningNode[], index: number): Promise<string> {
+  const old = nodes[index];
+  if (old === undefined)
+    throw new DevError(`There is no node ${index}: name one from 0 to ${nodes.length - 1}.`);
+
+  const { name } = old;
+  const folder = resolve(name);
+  const config = readCheckedConfig(join(folder, "node.json"));
+
+  restarted.add(old);
+  await old.stop();
+
+  const node = startNode({ name, folder }, config);
+  restarted.add(node);
+  nodes[index] = node;
+
+  const signal = AbortSignal.timeout(START_MS);
+  while (node.isAlive() && node.saidLast("node.ready") === undefined && !signal.aborted)
+    await node.awaitNews(signal).catch(() => undefined);
+
+  if (node.saidLast("node.ready") !== undefined) return `${name} runs on its new node.json.`;
+  throw new DevError(
+    `${name} did not start (${node.lastWords() || "without a word"}). Correct its node.json, and restart it again.`,
+  );
+}
+
+function readCheckedConfig(file: string): object {
+  const config = loadConfig(file);
+  const models = "model" in config ? [config.model, config.ledger?.shadow?.model] : [];
+  for (const folder of models) if (folder !== undefined) readMemberFile(folder);
+
+  return readJsonFile(file).json as object;
 }

@@ -7,6 +7,7 @@ export interface PanelState {
 export type PanelAction =
   | { readonly action: "move" | "stick"; readonly symbol: string; readonly percent: number }
   | { readonly action: "release"; readonly symbol: string }
+  | { readonly action: "restart"; readonly node: number }
   | { readonly action: "skip-day" }
   | { readonly action: "skip"; readonly vote?: string | undefined };
 

@@ -1,0 +1,170 @@
+// Follows docs/own-model.md on the real `breakwater dev`. The commands are read from the guide, and nothing is mocked.
+import { execFile } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { promisify } from "node:util";
+import { expect } from "chai";
+import type { CheckState } from "../../committee/page/check-types.ts";
+import type { TrialModel } from "../../committee/page/trial-types.ts";
+import type { PageState } from "../../committee/page/types.ts";
+import { modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
+import { aDev } from "../app/aDev.ts";
+import type { Dev } from "../app/aDev.ts";
+import { SCIKIT_LEARN_FILE } from "../committee/commands/doctor/model/fixtures.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
+
+const ROOT = join(import.meta.dirname, "../..");
+const GUIDE = readFileSync(join(ROOT, "docs/own-model.md"), "utf8");
+const TRANSFORMER = "cross-asset-transformer";
+
+interface Parameters {
+  readonly committee: { readonly members: { model: string }[] };
+}
+
+interface NodeJson {
+  model: string;
+  readonly chain: { readonly oracle: string };
+  readonly ledger: { readonly shadow: { model?: string } };
+}
+
+describe("A developer who follows the guide to an own model", function () {
+  this.timeout(900_000);
+  // Each test goes on from where the one before has ended.
+  this.bail(true);
+  let dev: Dev;
+  let folder: string;
+
+  async function run(commands: string): Promise<string> {
+    const script = commands
+      .replaceAll("npx breakwater", `node "${join(ROOT, "scripts/breakwater.ts")}"`)
+      .replaceAll(/(?<=^ *)node /gm, `"${process.execPath}" `)
+      .replaceAll("../../docs", join(ROOT, "docs"))
+      .replaceAll("http://127.0.0.1:8545", dev.rpcUrl)
+      .replaceAll("http://127.0.0.1:7300", new URL(dev.pageUrl).origin);
+
+    const { stdout } = await promisify(execFile)("sh", ["-ec", script], { cwd: folder });
+    return stdout;
+  }
+
+  /** The commands under a numbered step of the guide. */
+  const readStep = (step: number): string =>
+    new RegExp(`^${step}\\. \\*\\*.*\\n\\n +\`\`\`sh\\n([^\`]+)`, "m").exec(GUIDE)![1]!;
+
+  async function runStep(step: number): Promise<string> {
+    const printed = await run(readStep(step));
+
+    expect(printed).not.to.contain('"error"');
+    return printed;
+  }
+
+  const readJson = (file: string): unknown => JSON.parse(readFileSync(join(folder, file), "utf8"));
+
+  function editNode(node: number, change: (config: NodeJson) => void): void {
+    const file = `node-${node}/node.json`;
+    const config = readJson(file) as NodeJson;
+
+    change(config);
+    writeFileSync(join(folder, file), JSON.stringify(config));
+  }
+
+  function nameModel(model: string): void {
+    const file = "deployments/parameters/dev.json";
+    const parameters = readJson(file) as Parameters;
+
+    parameters.committee.members[0]!.model = model;
+    writeFileSync(join(folder, file), JSON.stringify(parameters));
+  }
+
+  const ask = async (path: string): Promise<unknown> => (await fetch(new URL(path, dev.pageUrl))).json();
+  const readState = async (): Promise<PageState> => (await ask("/api/state")) as PageState;
+
+  const act = (action: object): Promise<string> =>
+    run(`curl -s http://127.0.0.1:7300/dev/action -d '${JSON.stringify(action)}'`);
+
+  async function awaitEvidence(name: string): Promise<TrialModel> {
+    const find = async (): Promise<TrialModel | undefined> =>
+      (await readState()).trial?.models.find((model) => model.name === name && model.evidence !== null);
+
+    await eventually(`${name} is judged`, async () => (await find()) !== undefined);
+    return (await find())!;
+  }
+
+  before(async () => {
+    dev = await aDev();
+    folder = dirname(dev.proposalFile);
+  });
+  after(() => dev.stop());
+
+  it("sees the Transformer judged in shadow, and cannot seat it before its trial is over", async () => {
+    nameModel(TRANSFORMER);
+    const [deploy = ""] = readStep(2).split("\n");
+    expect(await run(deploy)).to.contain("is in shadow: run this again from");
+
+    await runStep(4);
+
+    const { stage, kind, evidence } = await awaitEvidence(TRANSFORMER);
+    expect({ stage, kind }).to.deep.equal({ stage: "shadow", kind: "transformer" });
+    expect(evidence!.signers).to.equal(2);
+    expect(evidence!.falls).to.be.above(0);
+    expect((await readState()).seatedModels![0]!.kind).to.equal("lstm");
+  });
+
+  it("has the DAO vote it into a seat", async () => {
+    expect(await runStep(2)).to.contain("Voting on “Give a new model a seat in the committee” has closed.");
+  });
+
+  it("loses nothing by a mistake in node.json", async () => {
+    editNode(0, (config) => (config.model = "nowhere"));
+    expect(await act({ action: "restart", node: 0 })).to.contain("There is no readable model manifest");
+    expect((await readState()).markets).not.to.have.length(0);
+
+    editNode(0, (config) => (config.model = "gramian-cnn"));
+    expect(await act({ action: "restart", node: 0 })).to.contain("the committee expects model");
+    expect(dev.process.exitCode).to.equal(null);
+  });
+
+  it("lets a real node sign with it, and verify recomputes that report", async () => {
+    editNode(0, (config) => {
+      config.model = TRANSFORMER;
+      delete config.ledger.shadow.model;
+    });
+    await runStep(6);
+
+    const { committee, markets, seatedModels } = await readState();
+    const { sha256 } = readManifest(modelFolder(TRANSFORMER));
+    const check = (await ask(`/api/check?market=${markets[0]!.id}`)) as CheckState;
+    expect(seatedModels![0]!.modelHash).to.equal(sha256);
+    expect(check.prices!.model.id).to.equal(TRANSFORMER);
+    expect(committee.round!.members).to.include(0);
+
+    const { oracle } = (readJson("node-0/node.json") as NodeJson).chain;
+    const verified = await run(
+      readStep(7).replace("ROUND", String(committee.round!.number)).replace("0xORACLE", oracle),
+    );
+    expect(verified).to.contain(`brought the report of round ${committee.round!.number}`);
+    expect(verified).to.match(/^ok +WETH: This machine ran node 0's model .* the same\.$/m);
+    expect(verified).not.to.contain("FAIL");
+  });
+
+  it("takes a regression from scikit-learn into shadow, where it is judged", async () => {
+    const [, writeFolder = ""] = /^(npx breakwater doctor .* --out .*)$/m.exec(GUIDE)!;
+    await run(writeFolder.replace("logistic.onnx", SCIKIT_LEARN_FILE));
+    const model = join(folder, "models/my-logistic");
+
+    nameModel(model);
+    expect(await runStep(2)).to.contain("Voting on “Try a new model in shadow” has closed.");
+
+    for (const node of [0, 1]) editNode(node, (config) => (config.ledger.shadow.model = model));
+    await runStep(3);
+    await act({ action: "move", symbol: "WETH", percent: -15 });
+    await act({ action: "skip-day" });
+
+    const { stage, kind, cardUri, evidence } = await awaitEvidence("my-logistic");
+    expect({ stage, kind, cardUri }).to.deep.equal({
+      stage: "shadow",
+      kind: "logistic regression",
+      cardUri: "my-logistic/manifest.json",
+    });
+    expect(evidence!.signers).to.equal(2);
+  });
+});
