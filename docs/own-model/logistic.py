@@ -5,7 +5,7 @@ Usage: python logistic.py DATASET_FOLDER FILE.onnx
 
 import json
 import sys
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import numpy as np
@@ -14,16 +14,16 @@ import pyarrow.parquet
 from onnx import TensorProto, helper, numpy_helper
 from skl2onnx import to_onnx
 from sklearn.linear_model import LogisticRegression
-from sklearn.pipeline import make_pipeline
+from sklearn.pipeline import Pipeline, make_pipeline
 from sklearn.preprocessing import StandardScaler
 
 FALLS = np.array([0.01, 0.02, 0.03, 0.05, 0.08, 0.12, 0.20, 0.30, 0.45])
 # The later hours stay unseen, so that you can judge the model on them.
-TRAIN_UNTIL = datetime(2023, 7, 1, tzinfo=timezone.utc).timestamp()
+TRAIN_UNTIL = datetime(2023, 7, 1, tzinfo=UTC).timestamp()
 DAY = 86_400
 
 
-def read_rows(folder):
+def read_rows(folder: Path) -> tuple[np.ndarray, np.ndarray]:
     """Returns the features of each usable hour, and how many of FALLS the price reached in the next day."""
     names = json.loads((folder / "dataset.json").read_text())["features"]
     table = pyarrow.parquet.read_table(folder / "dataset.parquet")
@@ -39,7 +39,7 @@ def read_rows(folder):
     return features[is_used], reached
 
 
-def export(pipeline, features):
+def export(pipeline: Pipeline, features: np.ndarray) -> onnx.ModelProto:
     """Returns the pipeline as a graph from `window` [batch, 1, 30] to `probability` [batch, 9]."""
     model = to_onnx(pipeline, features[:1], options={"zipmap": False}, target_opset=17)
     graph = model.graph
@@ -56,7 +56,7 @@ def export(pipeline, features):
 
     del graph.input[:]
     del graph.output[:]
-    window = ["batch", 1, features.shape[1]]
+    window = ("batch", 1, features.shape[1])
     graph.input.append(helper.make_tensor_value_info("window", TensorProto.FLOAT, window))
     graph.output.append(helper.make_tensor_value_info("probability", TensorProto.FLOAT, ["batch", len(FALLS)]))
 
