@@ -1,28 +1,45 @@
-import type { CommitteeState, OutcomesState, SkillState } from "../committee/page/types.ts";
+import type { CommitteeState, OutcomesState, PageState, SkillState } from "../committee/page/types.ts";
 import { Table } from "./chart.tsx";
 import type { Shown } from "./feeds.ts";
-import { count, exactly, percent } from "./format.ts";
+import { count, exactly, listNames, percent } from "./format.ts";
 import { ENOUGH_DAYS, Trial, describeKind } from "./trial.tsx";
 
 export function TrackRecord({ state, player }: Shown) {
   const { outcomes, committee, seatedModels = [] } = state;
   const models =
     player?.run.head?.members.map(({ model }) => model) ?? seatedModels.map(({ name }) => name ?? "");
+  const changed = listChangedSeats(state);
+  const judgedModels = models.map((name, member) => (changed.includes(member) ? "" : name));
   return (
     <>
       <h1>Record</h1>
+      {changed.length > 0 && (
+        <p class="doubt">
+          The model of {listNames(changed.map((member) => `node ${member}`))} has changed in the last 30 days.
+          The errors below include the earlier model's forecasts, so they do not rate the new one.
+        </p>
+      )}
       <Trial {...state} />
       <section class="panel">
         <h2>Forecasts, and what came of them</h2>
         {outcomes === null ? (
           <p>This node is still reading the last month.</p>
         ) : (
-          <Forecasts {...outcomes} models={models} />
+          <Forecasts {...outcomes} models={judgedModels} />
         )}
       </section>
       <Health {...committee} models={models} kinds={seatedModels.map(describeKind)} />
     </>
   );
+}
+
+/** Members with a judged forecast from another model than the one that they have now. */
+function listChangedSeats({ outcomes, seatedModels = [] }: PageState): readonly number[] {
+  return (outcomes?.members ?? [])
+    .filter(({ member, modelHashes = [] }) =>
+      modelHashes.some((hash) => hash !== seatedModels[member]?.modelHash),
+    )
+    .map(({ member }) => member);
 }
 
 /** What was forecast beside what came: the only measure of a forecaster. */
@@ -133,7 +150,12 @@ function Seats({ seats, models, kinds }: Pick<HealthProps, "seats" | "models" | 
   return (
     <div class="scrolls seats" tabIndex={0} role="region" aria-label="Nodes">
       <Table
-        head={["Node", "Rounds", ...(isWeighed ? ["Weight"] : []), ...(isJudged ? ["Ledger's error"] : [])]}
+        head={[
+          kinds.length > 0 ? "Node (model today)" : "Node",
+          "Rounds",
+          ...(isWeighed ? ["Weight"] : []),
+          ...(isJudged ? ["Ledger's error"] : []),
+        ]}
         rows={seats.map(({ member, rounds, heard, silentFor, suspended, weightBps, brierLoss }) => [
           <>
             {member} {kinds[member] !== undefined && `(${kinds[member]})`}{" "}
@@ -151,7 +173,7 @@ function Seats({ seats, models, kinds }: Pick<HealthProps, "seats" | "models" | 
       {isJudged && (
         <p class="soft">
           The ledger on chain sets the weights by these errors. It counts other forecasts than the comparison
-          above.
+          above, and a node keeps its error when it changes its model.
         </p>
       )}
     </div>

@@ -101,7 +101,7 @@ function Scores({ judged, seatedModels }: ScoresProps) {
         fell,
       ]),
       [
-        <RowName name={<b>Committee</b>} note={seats.join(", ")} />,
+        <RowName name={<b>Committee</b>} note={seats.length > 0 ? `today ${seats.join(", ")}` : ""} />,
         <b>{shared.committeeLoss.toFixed(4)}</b>,
         exactly(shared.committeeMeanBps),
         fell,
@@ -170,11 +170,12 @@ function Basis({ whose, outcomes, falls, days, fallDays }: TrialEvidence & { rea
 
 /** The chain cannot run a model, so it takes the nodes' word for what one forecast. */
 function Doubts(model: JudgedModel) {
-  const { signers, disputed } = model.evidence;
+  const { outcomes, unconfirmed, disputed } = model.evidence;
   const doubts = [
     model.stage !== "shadow" && `${nameModel(model)} ${STAGE_WORDS[model.stage]}.`,
     model.name === null && `This node has no manifest of ${nameModel(model)}. ${mentionCard(model)}`,
-    signers === 1 && `Only one node vouches for ${nameModel(model)}, and a node can leave out bad forecasts.`,
+    unconfirmed > 0 &&
+      `Only one node vouches for ${nameModel(model)} in ${unconfirmed} of ${count(outcomes, "outcome")}, and a node can leave out bad forecasts.`,
     disputed > 0 &&
       `The nodes signed different forecasts of ${nameModel(model)} for ${count(disputed, "outcome")}: compare their records below.`,
   ].filter((doubt) => doubt !== false);

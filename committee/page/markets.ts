@@ -190,9 +190,11 @@ async function toPool(report: PoolReport, at: PinnedReader): Promise<PoolState> 
 export const saidIn = (round: bigint, markets: number, store: MarketsDeps["store"]) =>
   store.observationsOf(round).flatMap(({ member, payload }) => {
     const message = decodeMessage(payload);
-    const scores =
-      message?.type === "reveal" ? unpackScores(message.signed.observation.scores, markets) : null;
-    return scores === null ? [] : [{ member, scores }];
+    if (message?.type !== "reveal") return [];
+
+    const { modelHash, scores: packed } = message.signed.observation;
+    const scores = unpackScores(packed, markets);
+    return scores === null ? [] : [{ member, scores, modelHash }];
   });
 
 /** As the steward answers; its first parameter is the LTV. */

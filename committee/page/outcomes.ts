@@ -1,17 +1,21 @@
+import type { Hex } from "../lib/hex.ts";
 import type { HistoryState, MarketState, OutcomesState, SkillState } from "./types.ts";
+
+/** What each member said, and with which model. */
+type Said = readonly (MarketState["members"][number] & { readonly modelHash?: Hex })[];
 
 /** What a market's scores said, and what its price did. */
 export type Past = Omit<HistoryState, "marketId"> &
   Pick<MarketState, "fallBps" | "horizonSeconds"> & {
     /** What each member said in an hour, as far as that is known. */
-    readonly saidAt?: (time: number) => MarketState["members"];
+    readonly saidAt?: (time: number) => Said;
   };
 
 interface Judged {
   readonly time: number;
   readonly scoreBps: number;
   readonly fell: boolean;
-  readonly said: MarketState["members"];
+  readonly said: Said;
 }
 
 const TENTH_BPS = 1_000;
@@ -22,11 +26,14 @@ export function outcomesOf(markets: readonly Past[]): OutcomesState {
   const judged = markets.flatMap(judge);
   const tenths = Map.groupBy(judged, ({ scoreBps }) => Math.min(9, Math.floor(scoreBps / TENTH_BPS)));
   const own = judged.flatMap(({ said, fell }) =>
-    said.flatMap(({ member, scoreBps }) => (scoreBps === null ? [] : { member, scoreBps, fell })),
+    said.flatMap(({ scoreBps, ...who }) => (scoreBps === null ? [] : { ...who, scoreBps, fell })),
   );
   const members = [...Map.groupBy(own, ({ member }) => member)]
     .sort(([a], [b]) => a - b)
-    .map(([member, all]) => ({ member, ...skillOf(all) }));
+    .map(([member, all]) => {
+      const modelHashes = [...new Set(all.flatMap(({ modelHash }) => modelHash ?? []))];
+      return { member, ...skillOf(all), ...(modelHashes.length > 0 && { modelHashes }) };
+    });
   return {
     ...(judged.length === 0 ? {} : { skill: skillOf(judged), members }),
     days: new Set(judged.map(({ time }) => Math.floor(time / DAY))).size,

@@ -72,7 +72,11 @@ export function createPastReader(deps: NodeDeps): PastReader {
         const times = prices.map((_, i) => Number(snapshot.hour) - (prices.length - 1 - i) * HOUR);
         const scoresBps = times.map((time) => scores.at(id, time));
         const saidAt = (time: number) =>
-          saidIn(time).map(({ member, scores: all }) => ({ member, scoreBps: all[index]?.scoreBps ?? null }));
+          saidIn(time).map(({ member, modelHash, scores: all }) => ({
+            member,
+            modelHash,
+            scoreBps: all[index]?.scoreBps ?? null,
+          }));
         return [id, { fallBps, horizonSeconds, times, scoresBps, pricesUsd: prices, saidAt }];
       }),
     );

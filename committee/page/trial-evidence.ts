@@ -44,7 +44,7 @@ export function weighEvidence(forecasts: readonly JudgedForecast[]): TrialEviden
     falls: falls.length,
     days: countDays(outcomes),
     fallDays: countDays(falls),
-    signers: new Set(forecasts.map(({ signer }) => signer)).size,
+    unconfirmed: outcomes.filter((same) => new Set(same.map(({ signer }) => signer)).size === 1).length,
     disputed: outcomes.filter(isDisputed).length,
     brierLoss: average(({ scoreBps, fell }) => brierLoss(scoreBps, fell)),
     meanBps: Math.round(average(({ scoreBps }) => scoreBps)),

@@ -42,8 +42,8 @@ export interface TrialEvidence {
   /** How many spans of 24 hours hold these forecasts, and how many hold those that a fall came after. */
   readonly days: number;
   readonly fallDays: number;
-  /** Keys that signed the forecasts. */
-  readonly signers: number;
+  /** Outcomes whose forecast only one node signed. */
+  readonly unconfirmed: number;
   /** Outcomes of which the nodes signed different forecasts. Each of them counts with the mean of the nodes' errors. */
   readonly disputed: number;
   readonly brierLoss: number;

@@ -53,7 +53,11 @@ export interface OutcomesState {
   readonly days: number;
   /** How the committee's median and each member did; absent where nothing is judged. */
   readonly skill?: SkillState;
-  readonly members?: readonly (SkillState & { readonly member: number })[];
+  readonly members?: readonly (SkillState & {
+    readonly member: number;
+    /** The models that made these forecasts, where they are known. The seat may have another one now. */
+    readonly modelHashes?: readonly Hex[];
+  })[];
 }
 
 /** Mean squared errors, 0 to 1: of some forecasts, and of always saying the share of them that the fall came after. */

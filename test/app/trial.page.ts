@@ -9,7 +9,7 @@ const EVIDENCE: TrialEvidence = {
   falls: 6,
   days: 1,
   fallDays: 1,
-  signers: 2,
+  unconfirmed: 0,
   disputed: 0,
   brierLoss: 0.1,
   meanBps: 5_90,
@@ -72,7 +72,7 @@ describe("The models on trial", () => {
         "Model Brier score Mean forecast Fell",
         "CNN gramian-cnn 0.1000 5.9 % 33.3 % 6 of 18",
         "Transformer cross-asset-transformer 0.2531 5.9 % 33.3 % 6 of 18",
-        "Committee 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
+        "Committee today 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
       ]);
       expect(await readRows(page, "Forecasts and outcomes")).to.deep.equal([
         "Outcome CNN Transformer Committee",
@@ -97,20 +97,27 @@ describe("The models on trial", () => {
     }));
 
   it("are not set against the committee's score on other outcomes, and bear their doubts", () => {
-    const evidence = { ...EVIDENCE, outcomes: 900, falls: 0, days: 29, signers: 1, committeeLoss: 0.01 };
+    const evidence = {
+      ...EVIDENCE,
+      outcomes: 900,
+      falls: 0,
+      days: 29,
+      unconfirmed: 899,
+      committeeLoss: 0.01,
+    };
     const disputed = { ...CNN, stage: "active", evidence: { ...EVIDENCE, disputed: 2 } } as const;
 
     return visitTrial({ models: [disputed, { ...STRANGER, evidence }], outcomes: [FALL] }, async (page) => {
       expect((await readRows(page, "Brier scores")).slice(2)).to.deep.equal([
-        "Committee 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
+        "Committee today 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
         "Unknown kind 0x5a5a…5a5a 0.1000 5.9 % 0.0 % 0 of 900",
-        "Committee 2 × LSTM, 1 × unknown 0.0100 5.8 % 0.0 % 0 of 900",
+        "Committee today 2 × LSTM, 1 × unknown 0.0100 5.8 % 0.0 % 0 of 900",
       ]);
       expect((await readRows(page, "Forecasts and outcomes"))[1]).to.contain("18.9 % not judged 21.9 %");
       await says(page, "900 outcomes from 29 days, with no fall. A month has few crashes");
       await says(page, "gramian-cnn has been activated");
       await says(page, "different forecasts of gramian-cnn for 2 outcomes");
-      await says(page, "“ipfs://card”. Only one node vouches for 0x5a5a…5a5a");
+      await says(page, "“ipfs://card”. Only one node vouches for 0x5a5a…5a5a in 899 of 900 outcomes");
       await expectUsable(page);
     });
   });
@@ -147,4 +154,36 @@ describe("The models on trial", () => {
       expect(await textOf(page)).not.to.contain("on trial");
     });
   });
+});
+
+describe("A seat whose model has changed", () => {
+  const skill = { forecasts: 9, brierLoss: 0.068, meanBps: 5_00, baseRateBps: 7_00, baseLoss: 0.066 };
+
+  /** Node 0 has the Transformer now, and its judged forecasts are of this model. */
+  function visitWithForecastsOf(
+    { modelHash }: TrialModel,
+    test: (page: Page) => Promise<void>,
+  ): Promise<void> {
+    const members = [{ ...skill, member: 0, modelHashes: [modelHash] }];
+    const bins = [{ fromBps: 0, toBps: 10_00, forecasts: 9, fell: 1 }];
+    const state = aState({ seatedModels: [TRANSFORMER], outcomes: { bins, days: 2, skill, members } });
+
+    return visit({ path: "record", routes: stateOf(state) }, async (page) => {
+      await page.setViewportSize({ width: 1_280, height: 800 });
+      await says(page, "Base rate's error");
+      await test(page);
+    });
+  }
+
+  it("does not credit the new model with the earlier one's errors", () =>
+    visitWithForecastsOf(CNN, async (page) => {
+      await says(page, "The model of node 0 has changed");
+      expect(await readRows(page, "Errors")).to.include("Node 0 0.068 0.066 worse");
+    }));
+
+  it("is named beside its errors once they are all its own", () =>
+    visitWithForecastsOf(TRANSFORMER, async (page) => {
+      expect(await readRows(page, "Errors")).to.include("Node 0 cross-asset-transformer 0.068 0.066 worse");
+      expect(await page.getByText("has changed").count()).to.equal(0);
+    }));
 });

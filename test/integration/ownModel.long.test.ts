@@ -104,7 +104,7 @@ describe("A developer who follows the guide to an own model", function () {
 
     const { stage, kind, evidence } = await awaitEvidence(TRANSFORMER);
     expect({ stage, kind }).to.deep.equal({ stage: "shadow", kind: "transformer" });
-    expect(evidence!.signers).to.equal(2);
+    expect(evidence!.unconfirmed).to.be.below(evidence!.outcomes);
     expect(evidence!.falls).to.be.above(0);
     expect((await readState()).seatedModels![0]!.kind).to.equal("lstm");
   });
@@ -137,6 +137,12 @@ describe("A developer who follows the guide to an own model", function () {
     expect(check.prices!.model.id).to.equal(TRANSFORMER);
     expect(committee.round!.members).to.include(0);
 
+    await eventually("the past is read", async () => (await readState()).outcomes !== null);
+    const [judged] = (await readState()).outcomes!.members!;
+    expect(judged!.modelHashes, "its past errors are the LSTM's")
+      .to.have.length(1)
+      .and.not.to.include(sha256);
+
     const { oracle } = (readJson("node-0/node.json") as NodeJson).chain;
     const verified = await run(
       readStep(7).replace("ROUND", String(committee.round!.number)).replace("0xORACLE", oracle),
@@ -148,8 +154,8 @@ describe("A developer who follows the guide to an own model", function () {
 
   it("takes a regression from scikit-learn into shadow, where it is judged", async () => {
     const [, writeFolder = ""] = /^(npx breakwater doctor .* --out .*)$/m.exec(GUIDE)!;
-    await run(writeFolder.replace("logistic.onnx", SCIKIT_LEARN_FILE));
-    const model = join(folder, "models/my-logistic");
+    await run(writeFolder.replace(".breakwater/logistic.onnx", SCIKIT_LEARN_FILE));
+    const model = join(folder, ".breakwater/models/my-logistic");
 
     nameModel(model);
     expect(await runStep(2)).to.contain("Voting on “Try a new model in shadow” has closed.");
@@ -165,6 +171,6 @@ describe("A developer who follows the guide to an own model", function () {
       kind: "logistic regression",
       cardUri: "my-logistic/manifest.json",
     });
-    expect(evidence!.signers).to.equal(2);
+    expect(evidence!.unconfirmed).to.be.below(evidence!.outcomes);
   });
 });

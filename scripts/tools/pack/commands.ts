@@ -30,6 +30,7 @@ const DATA = [
   "scripts/deploy/released.json",
   "scripts/simulation/scenarios/*.json",
   "deployments/parameters/*.json",
+  "docs/own-model/*",
   "docs/recordings/*",
   "docs/review-proposals.yml",
 ];

@@ -21,9 +21,17 @@ describe("The evidence on a model on trial", () => {
     const fall = aForecast({ marketId: "0xb7", scoreBps: 20_00, fell: true });
     const evidence = weighEvidence([aForecast(), fall, { ...fall, signer: "0x02" }]);
 
-    expect(evidence).to.include({ outcomes: 2, falls: 1, signers: 2, disputed: 0, meanBps: 35_00 });
+    expect(evidence).to.include({ outcomes: 2, falls: 1, unconfirmed: 1, disputed: 0, meanBps: 35_00 });
     expectNearly(evidence.brierLoss, (0.25 + 0.64) / 2);
     expectNearly(evidence.committeeLoss, (0.01 + 0.81) / 2);
+  });
+
+  it("does not let one forecast of a second node vouch for a hundred", () => {
+    const alone = Array.from({ length: 100 }, (_, hour) => aForecast({ time: hour * HOUR }));
+    const again = alone.map((forecast) => ({ ...forecast, signer: "0x02" as const }));
+
+    expect(weighEvidence([...alone, again[0]!]).unconfirmed).to.equal(99);
+    expect(weighEvidence([...alone, ...again]).unconfirmed).to.equal(0);
   });
 
   it("tells nodes that disagree from nodes that round differently", () => {

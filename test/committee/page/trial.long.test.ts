@@ -118,7 +118,7 @@ describe("The models on trial, on a node's page", function () {
 
     expect([models.length, missing]).to.deep.equal([2, undefined]);
     expect(cnn).to.include({ modelHash: CNN, name: "gramian-cnn", kind: "cnn", stage: "shadow" });
-    expect(cnn!.evidence).to.include({ outcomes: 1, falls: 1, days: 1, signers: 2, brierLoss: 0.25 });
+    expect(cnn!.evidence).to.include({ outcomes: 1, falls: 1, days: 1, unconfirmed: 0, brierLoss: 0.25 });
     expectNearly(cnn!.evidence!.committeeLoss, cnn!.records![0]!.committeeLoss);
     expect(cnn!.records!.map(({ member }) => member)).to.deep.equal([0, 1]);
     expect(stranger).to.include({ modelHash: STRANGER, kind: null, cardUri: "ipfs://card", evidence: null });

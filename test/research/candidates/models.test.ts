@@ -2,10 +2,17 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { listOperators } from "../../../committee/commands/doctor/model/graph.ts";
 import { FEATURE_COUNT, featureIndex } from "../../../committee/scoring/features/schema.ts";
-import { candidateNames, modelFolder, modelNames } from "../../../committee/scoring/inference/manifest.ts";
+import {
+  candidateNames,
+  modelFolder,
+  modelNames,
+  readManifest,
+} from "../../../committee/scoring/inference/manifest.ts";
 import { loadModel, readMemberFile } from "../../../committee/scoring/inference/model.ts";
+import { openUnverified, weightTensors } from "../../../research/explain/randomise.ts";
 import { logit } from "../../../research/metrics/probability.ts";
 import { vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const MANUAL = readFileSync(new URL("../../../docs/models.md", import.meta.url), "utf8");
 
@@ -52,11 +59,27 @@ describe("The candidates", () => {
     ["gramian-cnn", ["return6", "marketReturn6", "volRatio6"]],
     ["cross-asset-transformer", ["return24", "marketReturn24", "marketVolRatio24"]],
   ] as const) {
-    it(`${name} reads the past of the asset and of the market, and corrects its prior within the bound`, async () => {
+    it(`${name} reads the past of the asset and of the market`, async () => {
       for (const feature of features)
-        expect(await measureShift(name, feature, -4), feature)
-          .to.be.above(1e-4)
-          .and.below(2 * BOUND);
+        expect(await measureShift(name, feature, -4), feature).to.be.above(1e-4);
+    });
+
+    it(`${name} stays within the bound of its prior, however large its network's output is`, async () => {
+      const manifest = readManifest(modelFolder(name));
+      const window = vectorWindow(manifest);
+
+      const readLogOdds = async (bias: number): Promise<number> => {
+        const bytes = Buffer.from(readMemberFile(modelFolder(name)).bytes);
+        weightTensors(bytes)
+          .find((tensor) => tensor.name === "head.bias")!
+          .raw.writeFloatLE(bias);
+
+        const [row] = await (await openUnverified(manifest, bytes)).probabilities([window]);
+        return logit(row![manifest.gridBps.indexOf(500)]!);
+      };
+
+      // The calibration scales the log-odds by a few per cent.
+      expectNearly((await readLogOdds(1_000)) - (await readLogOdds(-1_000)), 2 * BOUND, 0.05);
     });
   }
 

@@ -1,6 +1,6 @@
 import { messageOf } from "../../../lib/errors.ts";
 import { scoreAndExplain } from "../../../scoring/explain/explain.ts";
-import { NEWEST_FORECASTERS } from "../../../scoring/inference/forecasters.ts";
+import { FORECASTER_VERSIONS } from "../../../scoring/inference/forecasters.ts";
 import { loadModel } from "../../../scoring/inference/model.ts";
 import type { Model, ModelOptions } from "../../../scoring/inference/model.ts";
 import { provider } from "../../../scoring/inference/runtime.ts";
@@ -32,10 +32,11 @@ export async function diagnoseAsNode(
   });
   if (!loads) return;
 
-  await check("forecasters", { withForecasters: NEWEST_FORECASTERS }, async (model) => {
-    await explainAll(model, windows.slice(0, 1));
-    return `with "withForecasters": ${NEWEST_FORECASTERS} in node.json, the model hash is ${model.sha256}`;
-  });
+  for (const version of FORECASTER_VERSIONS)
+    await check("forecasters", { withForecasters: version }, async (model) => {
+      await explainAll(model, windows.slice(0, 1));
+      return `with "withForecasters": ${version} in node.json, the model hash is ${model.sha256}`;
+    });
 }
 
 /** An explanation runs the model on mixtures of a window and the calm row. `horizons` checks both outputs on them. */

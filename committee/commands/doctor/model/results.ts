@@ -55,7 +55,7 @@ export async function diagnoseResults(trial: Trial, report: Report): Promise<voi
     return ofBuilds.find((faults) => faults.length > 0) ?? [];
   });
   const fact = `from 0 to 1, and never rising with the fall, on ${trial.windows.length} calm, crashing and extreme windows`;
-  report.judge("chances", valueFaults, fact);
+  report.judge("chances", valueFaults.length > 0 ? valueFaults : findHorizonFaults(all, trial), fact);
 
   const repeatFaults = trial.tensors.outputs.flatMap((output) =>
     findRepeatFaults(
@@ -153,6 +153,19 @@ function findValueFaults({ output, first }: Runs, { windows, tensors }: Trial): 
     if (example === undefined) return [];
     return `"${output}" ${example} (${breaches.length} of ${windows.length} windows fail so). ${wayOut}`;
   });
+}
+
+/** A fall within a day is also one within three days. The first two runs are the two outputs of one build. */
+function findHorizonFaults([near, far]: readonly Runs[], { windows, tensors }: Trial): readonly string[] {
+  if (tensors.outputs.length < 2 || near === undefined || far === undefined) return [];
+
+  const window = windows.find((_, at) =>
+    far.first[at]?.some((chance, i) => chance < (near.first[at]?.[i] ?? NaN) - TOLERANCE),
+  );
+  if (window === undefined) return [];
+
+  const wayOut = "Check that the outputs are not swapped, or take the Max of both for the longer horizon.";
+  return [`"${far.output}" is below "${near.output}" on ${window.name}. ${wayOut}`];
 }
 
 const isSame = (a: Float32Array, b: Float32Array): boolean => a.every((chance, i) => Object.is(chance, b[i]));

@@ -240,6 +240,16 @@ describe("The doctor of a model", function () {
       await expectFaults(wide, '"probability72" is float32 [batch, 30]');
     });
 
+    it("refuses a smaller chance within three days than within one", async () => {
+      const outputs = [NEAR, aValue("probability72", ["batch", 9])];
+      const nodes = [KEEP_NEAR, aNode("Mul", ["chances", "half"], "probability72")];
+
+      await expectFaults(
+        aFile({ outputs, nodes, constants: [aNumber("half", 0.5)] }),
+        '"probability72" is below "probability"',
+      );
+    });
+
     it("refuses Dropout in training mode only", async () => {
       const nodes = [
         aNode("Dropout", ["sum", "ratio", "training"], "dropped"),
