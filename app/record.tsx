@@ -13,13 +13,13 @@ export function TrackRecord({ state, player }: Shown) {
   return (
     <>
       <h1>Record</h1>
+      <Trial {...state} seatedModels={changed.length > 0 ? [] : seatedModels} />
       {changed.length > 0 && (
         <p class="doubt">
           The model of {listNames(changed.map((member) => `node ${member}`))} has changed in the last 30 days.
           The errors below include the earlier model's forecasts, so they do not rate the new one.
         </p>
       )}
-      <Trial {...state} />
       <section class="panel">
         <h2>Forecasts, and what came of them</h2>
         {outcomes === null ? (

@@ -101,7 +101,10 @@ function Scores({ judged, seatedModels }: ScoresProps) {
         fell,
       ]),
       [
-        <RowName name={<b>Committee</b>} note={seats.length > 0 ? `today ${seats.join(", ")}` : ""} />,
+        <RowName
+          name={<b>Committee</b>}
+          note={seats.length > 0 ? `today ${seats.join(", ")}` : "as it was then"}
+        />,
         <b>{shared.committeeLoss.toFixed(4)}</b>,
         exactly(shared.committeeMeanBps),
         fell,
@@ -203,8 +206,8 @@ function Outcomes({ judged, outcomes, markets }: OutcomesProps) {
 
     return [
       <RowName name={fell ? <b>{asset} fell</b> : `${asset}: no fall`} note={utc(time)} />,
-      ...chances.map((bps) => (bps === undefined ? "not judged" : exactly(bps))),
       exactly(committeeBps),
+      ...chances.map((bps) => (bps === undefined ? "not judged" : exactly(bps))),
     ];
   });
 
@@ -212,11 +215,12 @@ function Outcomes({ judged, outcomes, markets }: OutcomesProps) {
     <section>
       <h3>Chance of a fall, and what happened</h3>
       <div class="scrolls" tabIndex={0} role="region" aria-label="Forecasts and outcomes">
-        <Table head={["Outcome", ...judged.map(nameColumn), "Committee"]} rows={rows} />
+        <Table head={["Outcome", "Committee", ...judged.map(nameColumn)]} rows={rows} />
       </div>
       <p class="soft small">
         These are the newest falls and the newest other outcomes, each with the time of its forecast. The tab
-        Markets says how large a fall must be.
+        Markets says how large a fall must be.{" "}
+        {judged.length > 2 && "On a phone, scroll the table sideways to see every model."}
       </p>
     </section>
   );

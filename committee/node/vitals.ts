@@ -53,6 +53,8 @@ export class Vitals extends Turns {
   #readAt = -Infinity;
   /** The round that was looked at last. It is looked at again while no later one is old enough, as after a halt of the chain. */
   #sample: KeptRound | null = null;
+  /** What was wrong with the last round that could be looked at. */
+  #unsettled: string | null = null;
 
   constructor(deps: NodeDeps) {
     super(deps, {
@@ -164,12 +166,16 @@ export class Vitals extends Turns {
     const [due] = counts ? await readDueWindows([sample], look) : [];
     const isEpochOver = head.timestamp > epoch.startedAt + epochLength + EPOCH_GRACE_ROUNDS * roundLength;
     if (due === undefined && !isEpochOver && this.#state.unkept === undefined) return;
-    const windows = due?.windows.filter(({ market }) => market.settles) ?? [];
-    const isUnsettled = windows.length > 0 && windows.every(({ outcome }) => outcome === OUTCOME.Unsettled);
-    const sign = isUnsettled
-      ? `no outcome of round ${String(sample?.round)} is settled`
-      : `epoch ${epoch.index} is over and not closed`;
-    this.#state = { ...this.#state, unkept: isUnsettled || isEpochOver ? sign : null };
+
+    // Without a round to look at, nothing says that settling has begun again.
+    if (due !== undefined) {
+      const windows = due.windows.filter(({ market }) => market.settles);
+      const isUnsettled = windows.length > 0 && windows.every(({ outcome }) => outcome === OUTCOME.Unsettled);
+      this.#unsettled = isUnsettled ? `no outcome of round ${String(sample?.round)} is settled` : null;
+    }
+
+    const unclosed = isEpochOver ? `epoch ${epoch.index} is over and not closed` : null;
+    this.#state = { ...this.#state, unkept: this.#unsettled ?? unclosed };
     deps.metrics.set("breakwater_ledger_kept", this.#state.unkept === null ? 1 : 0);
   }
 }

@@ -1,7 +1,7 @@
 // Plays the DAO on the chain of `dev`: it proposes what `deploy` has written, votes for it, and executes it.
 // Usage, in the folder of `dev`: node pass-vote.js PAGE_URL RPC_URL
 import { existsSync, readFileSync } from "node:fs";
-import { Contract, JsonRpcProvider } from "ethers";
+import { Contract, JsonRpcProvider, isError } from "ethers";
 
 const CALLS_FILE = "deployments/dev/proposal/calls.json";
 /** The visitor and seven other members of the DAO. Together they reach the highest quorum. */
@@ -32,7 +32,12 @@ async function passVote(pageUrl, rpcUrl) {
   const governor = new Contract(calls.address, ABI, provider);
   const send = async (data) => (await voters[0].sendTransaction({ to: calls.address, data })).wait();
 
-  const { logs } = await send(calls.propose);
+  const { logs } = await send(calls.propose).catch((error) => {
+    if (!isError(error, "CALL_EXCEPTION")) throw error;
+    throw new Error(
+      "The governor refuses the proposal, perhaps because it was made before. Run deploy, and read its last line.",
+    );
+  });
   const { id } = logs.map((log) => governor.interface.parseLog(log)).find(Boolean).args;
   await skipToNextStage(pageUrl, id);
 

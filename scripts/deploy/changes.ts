@@ -5,9 +5,12 @@ import { DeployError } from "./chain.ts";
 import { eventsOf, reviewedRoles, roleDifferences } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { answered, checkPolicy, isEnabled } from "./check.ts";
+import type { ModelInput } from "./core.ts";
 import { differencesOf } from "./differences.ts";
 import { UPDATE_TYPE } from "./configuration.ts";
 import { eventHashOf } from "./market-event.ts";
+import { describeSeating, describeTrial } from "./model-proposals.ts";
+import type { Seating } from "./model-proposals.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Call } from "./plan.ts";
 import type { Batch } from "./timelock.ts";
@@ -59,10 +62,10 @@ async function committeeChanges({
   const { registry, committee } = breakwater;
   const [shadowTime, block] = await Promise.all([registry.shadowTime(), plan.provider.getBlock("latest")]);
   const [shadows, activations, later]: [Call[], Call[], string[]] = [[], [], []];
-  const tried: string[] = [];
-  const seated: string[] = [];
-  for (const { modelHash, schemaHash, cardUri } of models) {
-    const named = `- The model of ${cardUri} has the hash ${modelHash}.`;
+  const tried: ModelInput[] = [];
+  const seated: ModelInput[] = [];
+  for (const model of models) {
+    const { modelHash, schemaHash, cardUri } = model;
     const { stage, shadowSince } = await registry.modelAt(modelHash);
     // The calls are tried on the present state before anybody is asked for them, so the whole trial must be over.
     const from = shadowSince + shadowTime;
@@ -77,7 +80,7 @@ async function committeeChanges({
           () => false,
           () => true,
         ));
-      tried.push(named);
+      tried.push(model);
       shadows.push(
         ...(isProposed ? [] : [callOf(registry, "propose", [...args])]),
         callOf(registry, "startShadow", [...args]),
@@ -90,52 +93,38 @@ async function committeeChanges({
         `The model of ${cardUri} is in shadow: run this again from ${day} UTC to change the committee.`,
       );
     else if (stage === STAGE.shadow) {
-      seated.push(named);
+      seated.push(model);
       activations.push(callOf(registry, "activate", [modelHash]));
     }
   }
-  const seating =
-    later.length > 0 ? [] : [...activations, ...(await seatingOf(committee, members, parameters.committee))];
-  return {
-    later,
-    batches: [
-      ...describeModels(batchOf("Put new models into shadow", shadows), TRIAL_TEXT, tried),
-      ...describeModels(batchOf("Change the committee", seating, 4 * CALL_GAS), SEAT_TEXT, seated),
-    ],
-  };
+  const trial = batchOf("Put new models into shadow", shadows);
+  if (later.length > 0)
+    return { later, batches: trial.map((batch) => ({ ...batch, description: describeTrial(tried) })) };
+
+  const { faults, minModels, minOperators } = parameters.committee;
+  const reviewed = { members, faults, minModels, minOperators };
+  const live = await readSeating(committee);
+  // A suspension was somebody's decision in an emergency: no file ends it in passing.
+  const isSame = differencesOf(reviewed, live, "").length === 0;
+  const seating = isSame
+    ? []
+    : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
+
+  const batches = batchOf("Change the committee", [...activations, ...seating], 4 * CALL_GAS);
+  const text = seated.length > 0 && { description: describeSeating(seated, live, reviewed) };
+  return { later, batches: batches.map((batch) => ({ ...batch, ...text })) };
 }
 
-const TRIAL_TEXT = `Try a new model in shadow
-
-The forecasts of a model in shadow are rated on chain, and count in no score.`;
-
-const SEAT_TEXT = `Give a new model a seat in the committee
-
-The model's trial ends, and its forecasts count in the scores. The call \`configure\` lists all members as they will be.`;
-
-/** Tells voters which models a batch is about, if it is about any. */
-const describeModels = (batches: Batch[], text: string, models: readonly string[]): Batch[] =>
-  models.length === 0
-    ? batches
-    : batches.map((batch) => ({ ...batch, description: `${text}\n\n${models.join("\n")}` }));
-
-async function seatingOf(
-  committee: Committee,
-  members: CheckInput["members"],
-  { faults, minModels, minOperators }: CheckInput["parameters"]["committee"],
-): Promise<Call[]> {
-  const [seats, ...terms] = await committee.configuration();
+async function readSeating(committee: Committee): Promise<Seating> {
+  const [seats, faults, minModels, minOperators] = await committee.configuration();
   const weights = await committee.baseWeights();
-  const live = seats.map(({ signer, operator, modelHash }, i) => ({
+  const members = seats.map(({ signer, operator, modelHash }, i) => ({
     signer,
     operator,
     modelHash,
     weightBps: weights[i],
   }));
-  const isSame =
-    differencesOf([members, faults, minModels, minOperators], [live, ...terms.slice(0, 3)], "").length === 0;
-  // A suspension was somebody's decision in an emergency: no file ends it in passing.
-  return isSame ? [] : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
+  return { members, faults, minModels, minOperators };
 }
 
 /** The list of markets, their names for readers, and the end of the policies of those that leave. */

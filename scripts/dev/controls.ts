@@ -82,6 +82,9 @@ export class Controls {
   /** Carries out what the panel has sent, and resolves once the nodes have reacted. Rejects with DevError. */
   async act(json: unknown): Promise<PanelNews> {
     const action = readAction(json);
+    if (action.action !== "restart" && this.#system.nodes?.[0]?.isAlive() === false)
+      throw new DevError("Nothing was done, because node 0 is down: correct its node.json, and restart it.");
+
     const { governor, deployment } = this.#system.contracts;
     return this.#inTurn(async () => {
       const before = await readVotes(governor);

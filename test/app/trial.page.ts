@@ -75,8 +75,8 @@ describe("The models on trial", () => {
         "Committee today 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
       ]);
       expect(await readRows(page, "Forecasts and outcomes")).to.deep.equal([
-        "Outcome CNN Transformer Committee",
-        "WETH fell 1 Jan, 00:00 UTC 18.9 % 18.7 % 21.9 %",
+        "Outcome Committee CNN Transformer",
+        "WETH fell 1 Jan, 00:00 UTC 21.9 % 18.9 % 18.7 %",
       ]);
       await says(page, "rest on 18 outcomes from 1 day, with 6 falls. That is too little to tell");
       expect(await page.locator(".trial .doubt").count()).to.equal(0);
@@ -113,7 +113,7 @@ describe("The models on trial", () => {
         "Unknown kind 0x5a5a…5a5a 0.1000 5.9 % 0.0 % 0 of 900",
         "Committee today 2 × LSTM, 1 × unknown 0.0100 5.8 % 0.0 % 0 of 900",
       ]);
-      expect((await readRows(page, "Forecasts and outcomes"))[1]).to.contain("18.9 % not judged 21.9 %");
+      expect((await readRows(page, "Forecasts and outcomes"))[1]).to.contain("21.9 % 18.9 % not judged");
       await says(page, "900 outcomes from 29 days, with no fall. A month has few crashes");
       await says(page, "gramian-cnn has been activated");
       await says(page, "different forecasts of gramian-cnn for 2 outcomes");
@@ -166,7 +166,11 @@ describe("A seat whose model has changed", () => {
   ): Promise<void> {
     const members = [{ ...skill, member: 0, modelHashes: [modelHash] }];
     const bins = [{ fromBps: 0, toBps: 10_00, forecasts: 9, fell: 1 }];
-    const state = aState({ seatedModels: [TRANSFORMER], outcomes: { bins, days: 2, skill, members } });
+    const state = aState({
+      trial: { models: [TRANSFORMER], outcomes: [] },
+      seatedModels: [TRANSFORMER],
+      outcomes: { bins, days: 2, skill, members },
+    });
 
     return visit({ path: "record", routes: stateOf(state) }, async (page) => {
       await page.setViewportSize({ width: 1_280, height: 800 });
@@ -179,6 +183,7 @@ describe("A seat whose model has changed", () => {
     visitWithForecastsOf(CNN, async (page) => {
       await says(page, "The model of node 0 has changed");
       expect(await readRows(page, "Errors")).to.include("Node 0 0.068 0.066 worse");
+      expect((await readRows(page, "Brier scores")).at(-1)).to.contain("Committee as it was then");
     }));
 
   it("is named beside its errors once they are all its own", () =>

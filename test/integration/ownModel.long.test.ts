@@ -111,6 +111,9 @@ describe("A developer who follows the guide to an own model", function () {
 
   it("has the DAO vote it into a seat", async () => {
     expect(await runStep(2)).to.contain("Voting on “Give a new model a seat in the committee” has closed.");
+
+    const again = await run(`${readStep(2).split("\n")[1]!} 2>&1 || true`);
+    expect(again).to.contain("perhaps because it was made before");
   });
 
   it("loses nothing by a mistake in node.json", async () => {
@@ -120,6 +123,7 @@ describe("A developer who follows the guide to an own model", function () {
 
     editNode(0, (config) => (config.model = "gramian-cnn"));
     expect(await act({ action: "restart", node: 0 })).to.contain("the committee expects model");
+    expect(await act({ action: "skip-day" })).to.contain("node 0 is down");
     expect(dev.process.exitCode).to.equal(null);
   });
 

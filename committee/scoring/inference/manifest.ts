@@ -31,7 +31,7 @@ export function readManifestOf<T extends { readonly id: string; readonly feature
     throw new ModelError(
       isMissing ? "MODEL_MANIFEST_MISSING" : "MODEL_MANIFEST_INVALID",
       isMissing
-        ? `There is no readable ${of} manifest at ${path}: name a folder under committee/${of}s.`
+        ? `There is no readable ${of} manifest at ${path}: name a folder under committee/${of}s${of === "model" ? ", or one that doctor --out has written" : ""}.`
         : `The ${of} manifest ${path} ${cause.fault}; ${remedy}.`,
       { path },
       cause,

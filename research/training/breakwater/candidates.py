@@ -4,6 +4,10 @@ LSTM, so that only the network and its window differ from that member.
 
 The sizes were chosen on the three years before 2023-07: of each kind, the trial with the best mean. In research/training:
     .venv/bin/python walk_forward.py --dataset build/dataset --out build/walk.json --candidates
+
+On 2026-12-31 it printed these mean gains in per cent, in the order of TRIALS. Each is from a single seed.
+    CNN          1.24, 1.20, 0.66, 1.34    its prior alone 1.22, its LSTM 1.96
+    Transformer  1.17, 1.32, 1.18, 1.11    its prior alone 0.88, its LSTM 1.66
 """
 
 from .members import MEMBERS
