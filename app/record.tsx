@@ -36,6 +36,7 @@ export function TrackRecord({ state, player }: Shown) {
 /** Members with a judged forecast from another model than the one that they have now. */
 function listChangedSeats({ outcomes, seatedModels = [] }: PageState): readonly number[] {
   return (outcomes?.members ?? [])
+    .filter(({ member }) => member < seatedModels.length)
     .filter(({ member, modelHashes = [] }) =>
       modelHashes.some((hash) => hash !== seatedModels[member]?.modelHash),
     )

@@ -63,7 +63,6 @@ async function committeeChanges({
   const [shadowTime, block] = await Promise.all([registry.shadowTime(), plan.provider.getBlock("latest")]);
   const [shadows, activations, later]: [Call[], Call[], string[]] = [[], [], []];
   const tried: ModelInput[] = [];
-  const seated: ModelInput[] = [];
   for (const model of models) {
     const { modelHash, schemaHash, cardUri } = model;
     const { stage, shadowSince } = await registry.modelAt(modelHash);
@@ -92,10 +91,7 @@ async function committeeChanges({
       later.push(
         `The model of ${cardUri} is in shadow: run this again from ${day} UTC to change the committee.`,
       );
-    else if (stage === STAGE.shadow) {
-      seated.push(model);
-      activations.push(callOf(registry, "activate", [modelHash]));
-    }
+    else if (stage === STAGE.shadow) activations.push(callOf(registry, "activate", [modelHash]));
   }
   const trial = batchOf("Put new models into shadow", shadows);
   if (later.length > 0)
@@ -111,8 +107,8 @@ async function committeeChanges({
     : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
 
   const batches = batchOf("Change the committee", [...activations, ...seating], 4 * CALL_GAS);
-  const text = seated.length > 0 && { description: describeSeating(seated, live, reviewed) };
-  return { later, batches: batches.map((batch) => ({ ...batch, ...text })) };
+  const description = describeSeating(models, live, reviewed);
+  return { later, batches: batches.map((batch) => ({ ...batch, description })) };
 }
 
 async function readSeating(committee: Committee): Promise<Seating> {

@@ -6,6 +6,7 @@ import { Abi } from "../../committee/lib/calls.ts";
 import type { Cancelling } from "./core.ts";
 import { answerOf } from "./listings.ts";
 import type { LivePlan } from "./live.ts";
+import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Plan, Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
@@ -95,10 +96,11 @@ function describeProposal(
   const isActivation = ({ to, data }: Step): boolean =>
     activation.some((one) => one.to === to && one.data === data);
   const number = attempt === 1 ? "" : ` (${attempt})`;
-  const rest = steps
+  const titles = steps
     .filter((step) => !isActivation(step))
     .map(({ title, reason }) => `- ${title}${reason === undefined ? "" : `: ${reason}`}.`)
     .join("\n");
+  const rest = [titles, ...listSections(steps)].join("\n\n");
 
   if (!steps.some(isActivation)) return `Update the DAO's use of Breakwater${number}\n\n${rest}`;
 

@@ -90,9 +90,9 @@ async function timelockSteps(
   return {
     schedules: timed
       .filter(({ readyAt }) => readyAt === 0n)
-      .map(({ title, calls, salt }) => {
+      .map(({ title, description, calls, salt }) => {
         const call = callOf(timelock, "scheduleBatch", [...argumentsOf(calls, salt), delay]);
-        return stepOf(`Schedule: ${title}`, proposer, call, SCHEDULE_GAS, never);
+        return { ...stepOf(`Schedule: ${title}`, proposer, call, SCHEDULE_GAS, never), description };
       }),
     executes: timed
       .slice(0, notYet === -1 ? undefined : notYet)

@@ -5,6 +5,7 @@ import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";
+import { describeModelProposal } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
@@ -181,10 +182,7 @@ export const askOthers = async (
   const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
-  // A batch's own text would hide any other change that the same proposal makes.
-  const description = steps.every((step) => step.description === next?.description)
-    ? next?.description
-    : undefined;
+  const description = describeModelProposal(steps);
   const tried = await writeProposal(join(folder, "proposal"), { ...about, description });
   say(
     `\nThe deployer's part is over. The rest takes rights of ${isVote || executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,

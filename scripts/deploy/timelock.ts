@@ -10,7 +10,7 @@ export interface Batch {
   /** What the calls are expected to use. */
   readonly gas: number;
   /** What voters read of it: Markdown whose first line is a title. */
-  readonly description?: string;
+  readonly description?: string | undefined;
 }
 
 /** What the timelock takes for a batch. */

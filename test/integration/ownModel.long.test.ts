@@ -15,10 +15,12 @@ import { eventually } from "../fixtures/committee/aCommittee.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const GUIDE = readFileSync(join(ROOT, "docs/own-model.md"), "utf8");
+const PARAMETERS_FILE = "deployments/parameters/dev.json";
 const TRANSFORMER = "cross-asset-transformer";
 
 interface Parameters {
   readonly committee: { readonly members: { model: string }[] };
+  readonly models: { shadowTime: number };
 }
 
 interface NodeJson {
@@ -67,12 +69,25 @@ describe("A developer who follows the guide to an own model", function () {
     writeFileSync(join(folder, file), JSON.stringify(config));
   }
 
-  function nameModel(model: string): void {
-    const file = "deployments/parameters/dev.json";
-    const parameters = readJson(file) as Parameters;
+  function editParameters(change: (parameters: Parameters) => void): void {
+    const parameters = readJson(PARAMETERS_FILE) as Parameters;
 
-    parameters.committee.members[0]!.model = model;
-    writeFileSync(join(folder, file), JSON.stringify(parameters));
+    change(parameters);
+    writeFileSync(join(folder, PARAMETERS_FILE), JSON.stringify(parameters));
+  }
+
+  function nameModel(model: string): void {
+    editParameters(({ committee }) => (committee.members[0]!.model = model));
+  }
+
+  /** What voters would read if the parameters had this change too. The change is undone. */
+  async function draftWith(change: (parameters: Parameters) => void): Promise<string> {
+    const before = readFileSync(join(folder, PARAMETERS_FILE));
+    editParameters(change);
+    await run(readStep(2).split("\n")[0]!);
+    writeFileSync(join(folder, PARAMETERS_FILE), before);
+
+    return (readJson("deployments/dev/proposal/calls.json") as { readonly description: string }).description;
   }
 
   const ask = async (path: string): Promise<unknown> => (await fetch(new URL(path, dev.pageUrl))).json();
@@ -107,6 +122,13 @@ describe("A developer who follows the guide to an own model", function () {
     expect(evidence!.unconfirmed).to.be.below(evidence!.outcomes);
     expect(evidence!.falls).to.be.above(0);
     expect((await readState()).seatedModels![0]!.kind).to.equal("lstm");
+  });
+
+  it("cannot hide the seat behind another change", async () => {
+    const text = await draftWith(({ models }) => (models.shadowTime += 1));
+
+    expect(text).to.match(/^Change the committee's models, and make other changes\n/);
+    expect(text).to.contain("Member 0's `modelHash` changes").and.to.contain("What else this proposal does");
   });
 
   it("has the DAO vote it into a seat", async () => {
@@ -154,6 +176,12 @@ describe("A developer who follows the guide to an own model", function () {
     expect(verified).to.contain(`brought the report of round ${committee.round!.number}`);
     expect(verified).to.match(/^ok +WETH: This machine ran node 0's model .* the same\.$/m);
     expect(verified).not.to.contain("FAIL");
+  });
+
+  it("tells voters of a second seat for the model, which is active already", async () => {
+    const text = await draftWith(({ committee }) => (committee.members[1]!.model = TRANSFORMER));
+
+    expect(text).to.contain(TRANSFORMER).and.to.contain("Member 1's `modelHash` changes");
   });
 
   it("takes a regression from scikit-learn into shadow, where it is judged", async () => {

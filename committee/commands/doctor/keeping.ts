@@ -50,7 +50,7 @@ export async function diagnoseKeeping(doctor: KeepingDoctor, signal: AbortSignal
       const { sha256 } = readMemberFile(model, config);
       if (await isInShadow(shadow.address, sha256, at)) return sha256;
       throw new Error(
-        `the registry does not have ${sha256} in shadow: ask the DAO for that, or take "ledger.shadow" out`,
+        `the registry does not have ${sha256} in shadow: ask the DAO for that, or take "ledger.shadow.model" out`,
       );
     });
   }

@@ -16,7 +16,12 @@ import type { RunningNode } from "../../../committee/node/node.ts";
 import { freePorts } from "../../../scripts/demo/stage/members.ts";
 import { startAnvil } from "../../fixtures/anvil.ts";
 import { eventually, gasKey, startMember, statusOf } from "../../fixtures/committee/aCommittee.ts";
-import { deployKeptChain, letHoursPass, nextHour } from "../../fixtures/committee/aKeptCommittee.ts";
+import {
+  deployKeptChain,
+  lateInTheRound,
+  letHoursPass,
+  nextHour,
+} from "../../fixtures/committee/aKeptCommittee.ts";
 import type { KeptChain } from "../../fixtures/committee/aKeptCommittee.ts";
 import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
@@ -169,5 +174,58 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
     expect(nodes.map((_, member) => adviceOf(member, "keeper")).join()).to.match(
       /Nobody keeps the ledger: no outcome of round \d+ is settled/,
     );
+  });
+
+  /** Plays a round, and a second one when nobody has settled the first for too long. Resolves with how to settle it. */
+  async function leaveRoundUnsettled(): Promise<() => Promise<unknown>> {
+    const { oracle, ledger, marketIds, feeds } = chain;
+    const round = await playRound();
+    const [{ observedAt }] = await oracle.score(marketIds[0]!);
+    const [startRoundId] = await feeds[0]!.latestRoundData();
+
+    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600 + 1);
+    await playRound();
+    await eventually(
+      "the round is missed",
+      () => adviceOf(2, "keeper")?.includes(`round ${round} `) === true,
+    );
+
+    return async () =>
+      ledger.settle(await oracle.marketsDigest(), marketIds[0]!, observedAt, startRoundId, 100);
+  }
+
+  it("stops saying so once that round is settled, although no later one is old enough to look at", async () => {
+    const settle = await leaveRoundUnsettled();
+
+    await settle();
+    await lateInTheRound(chain);
+    await chain.ledger.closeEpoch();
+    await playRound();
+
+    await eventually("the ledger counts as kept", () => adviceOf(2, "keeper") === undefined);
+  });
+
+  it("goes on saying so in a new term, in which it has no round to look at yet", async () => {
+    await leaveRoundUnsettled();
+
+    const { committee } = chain.suite;
+    const [members] = await committee.configuration();
+    await committee.configure(
+      members.map(({ signer, operator, modelHash, weightBps }) => ({
+        signer,
+        operator,
+        modelHash,
+        weightBps,
+      })),
+      2,
+      3,
+      1,
+    );
+    await chain.ledger.closeEpoch();
+    // The node looks after each round, so it has looked once when the second ends.
+    await playRound();
+    await playRound();
+
+    expect(adviceOf(2, "keeper")).to.match(/no outcome of round \d+ is settled/);
   });
 });

@@ -20,8 +20,12 @@ describe("The text of a proposal that seats a model", () => {
     const text = describeSeating(MODELS, BEFORE, AFTER);
 
     expect(text).to.match(/^Give a new model a seat in the committee\n/);
-    expect(text).to.contain("The model of ipfs://card has the hash 0xb2.");
+    expect(text).to.contain("The model 0xb2 is described in ipfs://card.");
     expect(text).to.match(/follows\.\n\n- Member 0's `modelHash` changes from 0xa1 to 0xb2\.$/);
+  });
+
+  it("is left to the usual one if no model changes", () => {
+    expect(describeSeating(MODELS, BEFORE, { ...BEFORE, minModels: 2 })).to.equal(undefined);
   });
 
   it("says in its title that the same call does more, and lists it", () => {
