@@ -1,17 +1,23 @@
-// What voters read of a proposal that tries or seats a model. Each text is Markdown whose first line is the title.
+// What voters read of a proposal that tries a model or changes the committee. Each text is Markdown whose first line is the title.
 import type { ModelInput } from "./core.ts";
 import type { Step } from "./plan.ts";
 
+type Member = Readonly<Record<"signer" | "operator" | "modelHash" | "weightBps", unknown>>;
+
 /** All that `Committee.configure` sets. */
 export interface Seating {
-  readonly members: readonly Readonly<Record<"signer" | "operator" | "modelHash" | "weightBps", unknown>>[];
+  readonly members: readonly Member[];
   readonly faults: unknown;
   readonly minModels: unknown;
   readonly minOperators: unknown;
 }
 
-const MEMBER_KEYS = ["modelHash", "signer", "operator", "weightBps"] as const;
+const MEMBER_KEYS = ["modelHash", "operator", "weightBps"] as const;
 const RULE_KEYS = ["faults", "minModels", "minOperators"] as const;
+const AND_MORE = ", and make other changes";
+
+/** The chain and the file write numbers and addresses differently. */
+const show = (value: unknown): string => String(value).toLowerCase();
 
 const listModels = (models: readonly ModelInput[]): string =>
   models.map(({ cardUri, modelHash }) => `- The model ${modelHash} is described in ${cardUri}.`).join("\n");
@@ -23,39 +29,63 @@ The forecasts of a model in shadow are rated on chain, and count in no score.
 ${listModels(models)}`;
 
 /**
- * The call that seats a model sets the whole committee, so the text lists everything that changes with it. Undefined if no
- * seat's model changes.
+ * One call sets the whole committee, so the text lists everything that changes.
  * @param models all that the committee has afterwards
  */
-export function describeSeating(
-  models: readonly ModelInput[],
-  before: Seating,
-  after: Seating,
-): string | undefined {
+export function describeSeating(models: readonly ModelInput[], before: Seating, after: Seating): string {
   const changes = listChanges(before, after);
-  const seated = models.filter(({ modelHash }) => changes.some(({ to }) => to === modelHash.toLowerCase()));
-  if (seated.length === 0) return undefined;
+  const named = models.filter(({ modelHash }) => changes.some((line) => line.includes(show(modelHash))));
 
-  const title = changes.every(({ key }) => key === "modelHash")
-    ? "Give a new model a seat in the committee"
-    : "Seat a new model, and make other changes to the committee";
+  const sitting = before.members.map(({ modelHash }) => show(modelHash));
+  const hasNewModel = after.members.some(({ modelHash }) => !sitting.includes(show(modelHash)));
+  const more = changes.every((line) => line.includes("`modelHash` changes")) ? "" : AND_MORE;
+  const title = hasNewModel ? `Give a new model a seat in the committee${more}` : "Change the committee";
 
-  return `${title}
+  const parts = [title, changes.map((line) => `- ${line}`).join("\n")];
+  if (named.length > 0)
+    parts.push("The forecasts of a model with a seat count in the scores.", listModels(named));
 
-The forecasts of a model with a seat count in the scores.
+  return parts.join("\n\n");
+}
 
-${listModels(seated)}
+/** Members are matched by their signers, because the numbers shift when one leaves. */
+function listChanges(before: Seating, after: Seating): readonly string[] {
+  const compare = (name: string, from: unknown, to: unknown): string[] =>
+    show(from) === show(to) ? [] : [`${name} changes from ${show(from)} to ${show(to)}.`];
+  const findIn = ({ members }: Seating, { signer }: Member): number =>
+    members.findIndex((member) => show(member.signer) === show(signer));
 
-The committee changes as follows.
+  const leaving = before.members.flatMap((member, number) =>
+    findIn(after, member) < 0 ? `Member ${number} with the signer ${show(member.signer)} leaves.` : [],
+  );
 
-${changes.map(({ name, from, to }) => `- ${name} changes from ${from} to ${to}.`).join("\n")}`;
+  const others = after.members.flatMap((member, number) => {
+    const formerNumber = findIn(before, member);
+    const former = before.members[formerNumber];
+    if (former === undefined) {
+      const terms = MEMBER_KEYS.map((key) => `\`${key}\` ${show(member[key])}`).join(", ");
+      return `The signer ${show(member.signer)} joins as member ${number}, with ${terms}.`;
+    }
+
+    const whose = `Member ${formerNumber}'s`;
+    return [
+      ...compare(`${whose} number`, formerNumber, number),
+      ...MEMBER_KEYS.flatMap((key) => compare(`${whose} \`${key}\``, former[key], member[key])),
+    ];
+  });
+
+  return [
+    ...RULE_KEYS.flatMap((key) => compare(`\`${key}\``, before[key], after[key])),
+    ...leaving,
+    ...others,
+  ];
 }
 
 /** The texts of these steps, each once, and each under its title as a heading. */
 export const listSections = (steps: readonly Pick<Step, "description">[]): readonly string[] =>
   [...new Set(steps.flatMap(({ description }) => description ?? []))].map((text) => `## ${text}`);
 
-/** The text of a whole proposal, which names its other steps too. Undefined if no step is about a model. */
+/** The text of a whole proposal, which names its other steps too. Undefined if no step has a text. */
 export function describeModelProposal(
   steps: readonly Pick<Step, "title" | "description">[],
 ): string | undefined {
@@ -68,26 +98,7 @@ export function describeModelProposal(
   if (sections.length === 1 && others.size === 0) return steps[0]?.description;
 
   const rest = others.size === 0 ? [] : [`## What else this proposal does\n\n${[...others].join("\n")}`];
-  return ["Change the committee's models, and make other changes", ...sections, ...rest].join("\n\n");
-}
-
-function listChanges(before: Seating, after: Seating) {
-  const show = (value: unknown = "nothing"): string => String(value).toLowerCase();
-
-  const rules = RULE_KEYS.map((key) => ({
-    key,
-    name: `\`${key}\``,
-    from: show(before[key]),
-    to: show(after[key]),
-  }));
-  const seats = Array.from({ length: Math.max(before.members.length, after.members.length) }, (_, member) =>
-    MEMBER_KEYS.map((key) => ({
-      key,
-      name: `Member ${member}'s \`${key}\``,
-      from: show(before.members[member]?.[key]),
-      to: show(after.members[member]?.[key]),
-    })),
-  );
-
-  return [...rules, ...seats.flat()].filter(({ from, to }) => from !== to);
+  const [title = ""] =
+    steps.find(({ description }) => description !== undefined)?.description?.split("\n") ?? [];
+  return [title.endsWith(AND_MORE) ? title : `${title}${AND_MORE}`, ...sections, ...rest].join("\n\n");
 }

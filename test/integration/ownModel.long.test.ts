@@ -127,7 +127,7 @@ describe("A developer who follows the guide to an own model", function () {
   it("cannot hide the seat behind another change", async () => {
     const text = await draftWith(({ models }) => (models.shadowTime += 1));
 
-    expect(text).to.match(/^Change the committee's models, and make other changes\n/);
+    expect(text).to.match(/^Give a new model a seat in the committee, and make other changes\n/);
     expect(text).to.contain("Member 0's `modelHash` changes").and.to.contain("What else this proposal does");
   });
 

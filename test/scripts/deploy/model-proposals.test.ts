@@ -1,46 +1,82 @@
 import { expect } from "chai";
-import { describeSeating } from "../../../scripts/deploy/model-proposals.ts";
+import {
+  describeModelProposal,
+  describeSeating,
+  describeTrial,
+} from "../../../scripts/deploy/model-proposals.ts";
 import type { Seating } from "../../../scripts/deploy/model-proposals.ts";
 
 const MODELS = [{ modelHash: "0xb2", schemaHash: "0x5c", cardUri: "ipfs://card" }];
-const MEMBER = { signer: "0xAA", operator: "0xAA", modelHash: "0xa1", weightBps: 5_000 };
-const SEATED = { ...MEMBER, signer: "0xaa", modelHash: "0xb2" };
+const FIRST = { signer: "0xAA", operator: "0xAA", modelHash: "0xa1", weightBps: 5_000 };
+const SECOND = { signer: "0xBB", operator: "0xBB", modelHash: "0xa2", weightBps: 5_000 };
+const SEATED = { ...FIRST, signer: "0xaa", modelHash: "0xb2" };
 
 /** As the chain gives it. */
 const BEFORE: Seating = {
-  members: [MEMBER, { ...MEMBER, weightBps: 5_000n }],
+  members: [FIRST, { ...SECOND, weightBps: 5_000n }],
   faults: 1n,
   minModels: 3n,
   minOperators: 3n,
 };
-const AFTER: Seating = { members: [SEATED, MEMBER], faults: 1, minModels: 3, minOperators: 3 };
 
-describe("The text of a proposal that seats a model", () => {
-  it("names the seat, the new model and the one that leaves", () => {
-    const text = describeSeating(MODELS, BEFORE, AFTER);
-
-    expect(text).to.match(/^Give a new model a seat in the committee\n/);
-    expect(text).to.contain("The model 0xb2 is described in ipfs://card.");
-    expect(text).to.match(/follows\.\n\n- Member 0's `modelHash` changes from 0xa1 to 0xb2\.$/);
+const describeWith = (changes: Partial<Seating>): string =>
+  describeSeating(MODELS, BEFORE, {
+    members: [FIRST, SECOND],
+    faults: 1,
+    minModels: 3,
+    minOperators: 3,
+    ...changes,
   });
 
-  it("is left to the usual one if no model changes", () => {
-    expect(describeSeating(MODELS, BEFORE, { ...BEFORE, minModels: 2 })).to.equal(undefined);
+describe("The text of a proposal that changes the committee", () => {
+  it("names the seat, the new model and the one that leaves", () => {
+    expect(describeWith({ members: [SEATED, SECOND] }))
+      .to.contain(
+        "Give a new model a seat in the committee\n\n- Member 0's `modelHash` changes from 0xa1 to 0xb2.\n\n",
+      )
+      .and.to.contain("The model 0xb2 is described in ipfs://card.");
   });
 
   it("says in its title that the same call does more, and lists it", () => {
     const cases: readonly (readonly [Partial<Seating>, string])[] = [
-      [{ minModels: 1 }, "`minModels` changes from 3 to 1."],
-      [
-        { members: [SEATED, { ...MEMBER, signer: "0xcc" }] },
-        "Member 1's `signer` changes from 0xaa to 0xcc.",
-      ],
-      [{ members: [SEATED] }, "Member 1's `signer` changes from 0xaa to nothing."],
+      [{ members: [SEATED, SECOND], minModels: 1 }, "`minModels` changes from 3 to 1."],
+      [{ members: [SEATED, { ...SECOND, signer: "0xcc" }] }, "The signer 0xcc joins as member 1"],
+      [{ members: [SEATED] }, "Member 1 with the signer 0xbb leaves."],
     ];
 
-    for (const [more, line] of cases)
-      expect(describeSeating(MODELS, BEFORE, { ...AFTER, ...more }))
-        .to.match(/^Seat a new model, and make other changes to the committee\n/)
+    for (const [changes, line] of cases)
+      expect(describeWith(changes))
+        .to.match(/^Give a new model a seat in the committee, and make other changes\n/)
         .and.to.contain(line);
+  });
+
+  it("calls no model new that has a seat already", () => {
+    expect(describeWith({ members: [SECOND] })).to.equal(
+      "Change the committee\n\n- Member 0 with the signer 0xaa leaves.\n- Member 1's number changes from 1 to 0.",
+    );
+
+    const swapped = [
+      { ...FIRST, modelHash: SECOND.modelHash },
+      { ...SECOND, modelHash: FIRST.modelHash },
+    ];
+    for (const changes of [{ members: swapped }, { members: [SECOND, FIRST] }, { minModels: 2 }])
+      expect(describeWith(changes)).to.match(/^Change the committee\n\n- /);
+  });
+});
+
+describe("The text of a proposal with several steps", () => {
+  const trial = { title: "Put new models into shadow", description: describeTrial(MODELS) };
+  const other = { title: "Change the delay" };
+
+  it("is a batch's own if that is all, and is left to the usual one without any", () => {
+    expect(describeModelProposal([trial, trial])).to.equal(trial.description);
+    expect(describeModelProposal([other])).to.equal(undefined);
+  });
+
+  it("names the other steps too", () => {
+    expect(describeModelProposal([other, trial, trial]))
+      .to.match(/^Try a new model in shadow, and make other changes\n/)
+      .and.to.contain(trial.description)
+      .and.to.match(/What else this proposal does\n\n- Change the delay\.$/);
   });
 });
