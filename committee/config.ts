@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "zod";
-import { modelFolder } from "./scoring/inference/manifest.ts";
+import { modelFolder } from "./scoring/shipped-models.ts";
 import { describeHalfSeat, findSeatKeys, NO_FILE, seatlessSchema } from "./config/seatless.ts";
 import type { SeatlessConfig } from "./config/seatless.ts";
 import {

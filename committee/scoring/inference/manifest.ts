@@ -1,5 +1,4 @@
-import { globSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { z } from "zod";
 import { FEATURE_COUNT, FEATURE_SCHEMA_HASH } from "../features/schema.ts";
 import { readJsonFile } from "../../lib/json-file.ts";
@@ -9,6 +8,8 @@ import { FileError } from "../../lib/text-file.ts";
 import { ModelError } from "./errors.ts";
 import { NEWEST_FORECASTERS } from "./forecasters.ts";
 import type { ForecasterName, ForecasterVersion } from "./forecasters.ts";
+
+export { candidateNames, modelFolder, modelNames, shippedModelNames } from "../shipped-models.ts";
 
 /**
  * Reads `manifest.json` of a folder, once it names the inputs that are computed here. Throws ModelError with a sentence for a
@@ -148,26 +149,4 @@ export function readForecasterManifest(name: ForecasterName, version?: Forecaste
     folder,
     readManifestOf(forecasterSchema, folder, "forecaster", (own) => own.featureSchema),
   ] as const;
-}
-
-const MODELS = join(import.meta.dirname, "../../models");
-const CANDIDATES = join(import.meta.dirname, "../../candidates");
-
-const listModels = (cwd: string): readonly string[] =>
-  globSync("*/manifest.json", { cwd }).map(dirname).sort();
-
-/** Names of the seven models that a new committee is made of. */
-export const modelNames = (): readonly string[] => listModels(MODELS);
-
-/** Names of the other models that come with the node. A committee has one only if its DAO chooses it. */
-export const candidateNames = (): readonly string[] => listModels(CANDIDATES);
-
-/** Names of all models that come with the node. */
-export const shippedModelNames = (): readonly string[] => [...modelNames(), ...candidateNames()];
-
-/** The folder of a model that comes with the node, by its name, or of any other, by its path. */
-export function modelFolder(model: string): string {
-  if (modelNames().includes(model)) return join(MODELS, model);
-
-  return candidateNames().includes(model) ? join(CANDIDATES, model) : model;
 }
