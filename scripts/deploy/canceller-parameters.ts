@@ -11,7 +11,7 @@ const event = governanceSchema.shape.event.shape;
 /** The keys of `governance` that a DAO with its own governor needs. A canceller adds no delay. */
 export const cancellerSchema = z.strictObject({
   governor: address.transform(getAddress),
-  treasuryFeed: address.transform(getAddress),
+  treasuryFeed: address.transform(getAddress).optional(),
   fromBlock: whole(0).optional(),
   risk: z
     .strictObject({
@@ -52,7 +52,8 @@ export function* findCancellerProblems({ risk, limits }: CancellerParameters): G
 
 /** The parameters in the contracts' words. */
 export function toCancellerTerms(parameters: CancellerParameters, scoreWindow: number) {
-  const { risk, limits, event, treasuryFeed } = parameters;
+  // The oracle wants an address here, but nothing ever reads it. So the governor stands in for a feed.
+  const { risk, limits, event, governor, treasuryFeed = governor } = parameters;
 
   return {
     settings: {

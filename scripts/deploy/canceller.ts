@@ -5,12 +5,13 @@ import { describeGate, describeRemoval } from "./canceller-words.ts";
 import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
 import type { Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
-import type { Cancelling, GovernedContracts } from "./core.ts";
+import type { Cancelling } from "./core.ts";
 import { findCreationBlock, findOtherProposers } from "./dao-history.ts";
 import { differencesOf } from "./differences.ts";
 import { CANCELLER_ROLE, readExistingDao } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
-import { createProposalOracle } from "./governance.ts";
+import { planProposalOracle } from "./governance.ts";
+import type { ExemptContracts } from "./governance.ts";
 import { newestAnswer } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
@@ -24,7 +25,9 @@ const DAY = 86_400n;
 interface CancellerInput {
   readonly chain: Chain;
   readonly reader: Plan;
-  readonly reviewed: NetworkParameters;
+  readonly reviewed: Pick<NetworkParameters, "canceller" | "brake"> & {
+    readonly parameters: { readonly oracle: { readonly roundLength: number; readonly maxAge: number } };
+  };
   readonly record: DeploymentRecord | undefined;
   /** The recorded contracts that are on the chain. */
   readonly known: Readonly<Record<string, KnownContract>>;
@@ -41,13 +44,14 @@ export async function openCanceller(input: CancellerInput) {
   }
 
   const { dao, terms, notices } = await checkSection(input, parameters);
-  await newestAnswer(reader, parameters.treasuryFeed, "canceller.treasuryFeed");
+  if (parameters.treasuryFeed !== undefined)
+    await newestAnswer(reader, parameters.treasuryFeed, "canceller.treasuryFeed");
   const fromBlock = await findFromBlock(input, parameters);
 
-  const planCanceller = (plan: Plan, breakwater: GovernedContracts): Cancelling => {
+  const planCanceller = (plan: Plan, breakwater: ExemptContracts): Cancelling => {
     const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
     // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
-    const { proposalOracle, exemptTargets } = createProposalOracle(plan, oracleInput, dao.timelock);
+    const { proposalOracle, exemptTargets } = planProposalOracle(plan, oracleInput, dao.timelock);
     const canceller = plan.create("RiskCanceller", [
       dao.governor,
       proposalOracle,
@@ -62,7 +66,7 @@ export async function openCanceller(input: CancellerInput) {
     return toCancelling(gate, fromBlock, () => checkSection(input, parameters));
   };
 
-  return { planCanceller, listNotices: async () => [...notices, ...(await listNotices(input, dao))] };
+  return { dao, planCanceller, listNotices: async () => [...notices, ...(await listNotices(input, dao))] };
 }
 
 /** Rejects with a `ParametersError` unless a canceller with these parameters works on the DAO as it is now. */

@@ -42,11 +42,17 @@ export async function askParties(
 
   const voted = await canceller.findOpenCalls();
   const open = isDaoNext ? [...voted, ...left] : voted;
-  if (open.length > 0) await askDao(deployment, canceller, open);
+  if (open.length > 0) await askDao({ ...deployment, contracts: protocol.contracts }, canceller, open);
 }
 
-async function askDao(
-  { plan, chain, folder, input }: OpenDeployment,
+interface DaoDeployment extends Pick<OpenDeployment, "plan" | "chain" | "folder"> {
+  /** Contracts that the calls name besides those of the plan. */
+  readonly contracts?: OpenDeployment["input"]["protocol"]["contracts"];
+}
+
+/** Writes one proposal with these calls of the DAO's timelock, and says how to submit it. */
+export async function askDao(
+  { plan, chain, folder, contracts }: DaoDeployment,
   canceller: Cancelling,
   open: readonly Step[],
 ): Promise<void> {
@@ -55,7 +61,7 @@ async function askDao(
   const { description, progress } = await findDescription(plan, canceller, steps);
 
   const place = join(folder, "dao-proposal");
-  const others = { ...input.protocol.contracts, DaoTimelock: plan.at("TimelockController", executor) };
+  const others = { ...contracts, DaoTimelock: plan.at("TimelockController", executor) };
   const about = { steps, executor, chain, plan, others, now: Date.now(), governor, description };
   const tried = await writeProposal(place, about);
 

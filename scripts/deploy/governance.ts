@@ -46,14 +46,19 @@ type GovernorInput = Pick<GovernanceInput, "breakwater" | "token" | "parameters"
   readonly maxAge: number | bigint;
 };
 
+/** The contracts that a DAO can always switch off. A gate without a lending pool has only the first two. */
+export type ExemptContracts = Pick<CoreContracts, "committee" | "registry"> &
+  Partial<Pick<CoreContracts, "guardian" | "steward">> &
+  OptionalHooks;
+
 /**
  * Plans the oracle that scores proposals, and lists the contracts that a gate exempts.
  * @param admin registers governors
  */
-export const createProposalOracle = (
+export const planProposalOracle = (
   plan: Plan,
-  input: Pick<GovernorInput, "breakwater" | "brake" | "roundLength" | "maxAge">,
-  admin: string = addressOf(input.breakwater.timelock),
+  input: Pick<GovernorInput, "brake" | "roundLength" | "maxAge"> & { readonly breakwater: ExemptContracts },
+  admin: string,
 ) => {
   const { roundLength, maxAge, brake = ZeroAddress } = input;
   const { committee, registry, guardian, steward, caps, deleverager } = input.breakwater;
@@ -65,6 +70,13 @@ export const createProposalOracle = (
   );
   return { proposalOracle, exemptTargets };
 };
+
+/** The same, by default under Breakwater's own timelock. */
+export const createProposalOracle = (
+  plan: Plan,
+  input: Pick<GovernorInput, "breakwater" | "brake" | "roundLength" | "maxAge">,
+  admin: string = addressOf(input.breakwater.timelock),
+) => planProposalOracle(plan, input, admin);
 
 /** Plans a gated governor with the oracle of its proposals, and a condition for them. It holds no role yet. */
 export const createGovernor = (plan: Plan, input: GovernorInput) => {
