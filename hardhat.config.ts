@@ -34,6 +34,13 @@ const soljsonOfMorpho = solcOf("0.8.19", require.resolve("solc-0.8.19/soljson.js
 /** Uniswap v4's PoolManager pins this one, for its ABI: its code comes with its package. */
 const soljsonOfUniswap = solcOf("0.8.26", require.resolve("solc-0.8.26/soljson.js"));
 
+/** The last version that compiles OpenZeppelin's governors from before 4.6, on which tests run the canceller. */
+const FOR_OLD_GOVERNORS = {
+  version: "0.8.13",
+  ...solcOf("0.8.13", require.resolve("solc-0.8.13/soljson.js")),
+  settings: { evmVersion: "london", optimizer: { enabled: true, runs: 200 } },
+};
+
 /** Sequences of calls that an invariant must survive: few in `npm run test:long`, the other profiles in `npm run prove:invariants`. */
 const invariantRuns = (runs: number) => ({
   fuzz: { runs: Math.max(64, runs) },
@@ -104,6 +111,8 @@ export const config = {
     overrides: {
       ...throughTheIr(ON_A_HOT_PATH, 20_000),
       ...throughTheIr(NEAR_THE_SIZE_LIMIT, 200),
+      "test/mocks/Governor43.sol": FOR_OLD_GOVERNORS,
+      "test/mocks/Governor45.sol": FOR_OLD_GOVERNORS,
     },
     npmFilesToBuild: [
       "@openzeppelin/contracts/governance/TimelockController.sol",

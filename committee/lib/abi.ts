@@ -199,16 +199,28 @@ export const governorAbi = new Abi([
 export const cancellerAbi = new Abi([
   "function activate()",
   "function cancel(uint256 proposalId, address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash)",
+  "function cancelById(uint256 proposalId, bytes32 operationId)",
+  "function gatedAfter() view returns (uint48)",
+  "function gatedUntil() view returns (uint48)",
   "function governor() view returns (address)",
   "function isActive() view returns (bool)",
   "function isExempt(address[] targets, uint256[] values, bytes[] calldatas) view returns (bool)",
+  "function isExemptFor(uint256 proposalId, address[] targets, uint256[] values, bytes[] calldatas) view returns (bool)",
+  "function isExemptionRecorded(uint256 proposalId, bytes32 operationId) view returns (bool)",
   "function isGated(uint256 proposalId) view returns (bool)",
   "function quorumVotes(uint256 proposalId) view returns (uint256)",
+  "function recordExemption(uint256 proposalId, address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash)",
+  "function retire()",
   "function riskOracle() view returns (address)",
+  "function role() view returns (bytes32)",
+  "function roleSource() view returns (address)",
 ]);
+
+export const seatAbi = new Abi(["function isHeld() view returns (bool)"]);
 
 export const timelockAbi = new Abi([
   "function getMinDelay() view returns (uint256)",
+  "function getTimestamp(bytes32 id) view returns (uint256)",
   "function hasRole(bytes32 role, address account) view returns (bool)",
   "function revokeRole(bytes32 role, address account)",
 ]);

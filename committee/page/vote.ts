@@ -105,6 +105,9 @@ export async function readVote(
   if (state === null) return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
 
+  // Before version 4.5, a governor goes on calling a proposal queued that was cancelled in the timelock.
+  const isVetoed = VOTE_STATES[Number(state)] === "queued" && eta === 0n;
+
   const gate = await readRisk({ governor, canceller }, calls, at);
   if (gate === null && bands !== null && canceller === null)
     throw silence(governorAbi.at(governor).proposalRisk(id));
@@ -115,7 +118,7 @@ export async function readVote(
       timelock !== null &&
       describeCanceller(vote, calls, { canceller, timelock }, gate)),
     conditions,
-    state: VOTE_STATES[Number(state)] ?? "unknown",
+    state: isVetoed ? "canceled" : (VOTE_STATES[Number(state)] ?? "unknown"),
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,
     tally: {
       ...tally,
@@ -129,7 +132,8 @@ export async function readVote(
       needed:
         gate === null ? tally.needed : gate.quorumRequired === 0n ? null : gate.quorumRequired.toString(),
       neededWithoutGate: tally.neededWithoutGate ?? (await readNormalQuorum(governor, gate, at)),
-      decimals: typeof decimals === "bigint" ? Number(decimals) : TOKEN_DECIMALS,
+      // A token without decimals, such as an NFT, counts whole votes.
+      decimals: Number(decimals ?? (token == null ? TOKEN_DECIMALS : 0)),
     },
     risk: gate && riskOf(gate, bands),
     steps: stepsOf(

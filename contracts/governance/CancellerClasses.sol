@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {TimelockController} from "@openzeppelin/contracts/governance/TimelockController.sol";
-import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
@@ -11,6 +9,8 @@ import {IProposalOracle} from "../interfaces/IProposalOracle.sol";
 import {IRiskCanceller} from "../interfaces/IRiskCanceller.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {ITimelockGovernor} from "../interfaces/openzeppelin/ITimelockGovernor.sol";
+import {GatedPeriods} from "../libraries/governance/GatedPeriods.sol";
+import {GovernorReader} from "../libraries/governance/GovernorReader.sol";
 import {RiskClasses} from "../libraries/governance/RiskClasses.sol";
 import {requireInRange} from "../libraries/shared/InRange.sol";
 import {Bps} from "../types/Bps.sol";
@@ -19,23 +19,24 @@ import {MarketId, MarketKind, toMarketId} from "../types/MarketId.sol";
 import {PackedScore} from "../types/PackedScore.sol";
 
 /// @title CancellerClasses
-/// @notice The part of `RiskCanceller` that says which proposals are gated, and which class and quorum each has (X3, X5).
-abstract contract CancellerClasses is IRiskCanceller {
+/// @notice The part of a canceller that says which proposals are gated, and which class and quorum each has (X3, X5, X7).
+abstract contract CancellerClasses is IRiskCanceller, GovernorReader {
     using Checkpoints for Checkpoints.Trace208;
+    using GatedPeriods for GatedPeriods.Period[];
     using RiskClasses for IGovernorRiskGate.RiskSettings;
 
-    /// @dev One slot. The class is Strict for as long as `fixedAt` is zero.
+    /// @dev The class is Strict for as long as `fixedAt` is zero.
     struct Risk {
         uint48 fixedAt;
         IGovernorRiskGate.RiskClass class;
         Bps score;
         Bps spread;
+        /// @dev Kept since governors before version 4.7.2 apply a new quorum to past votes too. Zero for a Low proposal.
+        uint256 quorumRequired;
     }
 
     bytes32 internal constant CANCELLER_ROLE = keccak256("CANCELLER_ROLE");
 
-    ITimelockGovernor internal immutable GOVERNOR;
-    TimelockController internal immutable TIMELOCK;
     uint16 private immutable MAX_QUORUM_BPS;
     Bps private immutable MAX_QUORUM_SHARE;
     uint256 private immutable FIRST_VOTING_DELAY;
@@ -43,9 +44,7 @@ abstract contract CancellerClasses is IRiskCanceller {
     /// @inheritdoc IRiskCanceller
     IProposalOracle public immutable override riskOracle;
 
-    /// @inheritdoc IRiskCanceller
-    uint48 public override gatedAfter;
-
+    GatedPeriods.Period[] private _periods;
     /// @dev As `RiskClasses` packs them, by the governor's clock.
     Checkpoints.Trace208 private _settings;
     mapping(uint256 proposalId => Risk) private _risks;
@@ -60,48 +59,38 @@ abstract contract CancellerClasses is IRiskCanceller {
         IProposalOracle newOracle,
         IGovernorRiskGate.RiskSettings memory newSettings,
         IGovernorRiskGate.RiskLimits memory newLimits
-    ) {
+    ) GovernorReader(newGovernor) {
         if (address(newOracle) == address(0)) revert IGovernorRiskGate.ZeroOracle();
         requireInRange("extraDelay", newLimits.extraDelay.toSeconds(), 0, 0);
         RiskClasses.validate(newLimits);
 
-        GOVERNOR = newGovernor;
-        TIMELOCK = TimelockController(payable(newGovernor.timelock()));
         MAX_QUORUM_BPS = newLimits.quorumBps;
         MAX_QUORUM_SHARE = newLimits.quorumShare;
-        FIRST_VOTING_DELAY = newGovernor.votingDelay();
+        (FIRST_VOTING_DELAY, ) = _readPeriods();
         riskOracle = newOracle;
 
         _setSettings(newSettings);
     }
 
     /// @inheritdoc IRiskCanceller
-    /// @dev X3. A governor does not store when a proposal was made, only its snapshot, which lies one voting delay later.
-    /// The DAO may have shortened that delay since the deployment, so the longer of the two counts.
     function activate() external override onlyTimelock {
-        // X6. A later `gatedAfter` would free the proposals that are under way.
-        if (isActive()) revert AlreadyActive();
+        _periods.open(_findLatestSnapshot(0), isActive());
 
-        uint48 latestSnapshot = SafeCast.toUint48(
-            GOVERNOR.clock() + Math.max(GOVERNOR.votingDelay(), FIRST_VOTING_DELAY)
-        );
-
-        gatedAfter = latestSnapshot;
-        emit Activated(latestSnapshot);
+        emit Activated(gatedAfter());
     }
 
     /// @inheritdoc IRiskCanceller
     function fixRisk(uint256 proposalId) external override {
         // Check:
         uint48 snapshot = _snapshotOf(proposalId);
-        if (!_isGated(snapshot)) revert ProposalNotGated(proposalId);
+        if (!_isGated(proposalId, snapshot)) revert ProposalNotGated(proposalId);
 
         Risk storage risk = _risks[proposalId];
         if (risk.fixedAt != 0) revert IGovernorRiskGate.RiskFixedAlready(proposalId, risk.fixedAt);
 
         IGovernorRiskGate.RiskSettings memory settings = _settingsAt(snapshot);
         uint48 closesAt = _closesAt(proposalId, snapshot, settings);
-        uint48 timepoint = GOVERNOR.clock();
+        uint48 timepoint = _readClock();
         if (timepoint <= snapshot || timepoint > closesAt) {
             revert IGovernorRiskGate.OutsideScoreWindow(proposalId, timepoint, snapshot + 1, closesAt);
         }
@@ -113,6 +102,9 @@ abstract contract CancellerClasses is IRiskCanceller {
         risk.class = settings.classOf(uint256(packed.score()) + packed.spread());
         risk.score = Bps.wrap(packed.score());
         risk.spread = Bps.wrap(packed.spread());
+        if (risk.class != IGovernorRiskGate.RiskClass.Low) {
+            risk.quorumRequired = _raiseQuorum(snapshot, settings, risk.class);
+        }
         emit IGovernorRiskGate.RiskFixed(proposalId, risk.class, risk.score, risk.spread, packed.round());
     }
 
@@ -132,8 +124,13 @@ abstract contract CancellerClasses is IRiskCanceller {
     }
 
     /// @inheritdoc IRiskCanceller
+    function gatedAfter() public view override returns (uint48) {
+        return _periods.latest().start;
+    }
+
+    /// @inheritdoc IRiskCanceller
     function isGated(uint256 proposalId) external view override returns (bool) {
-        return _isGated(_snapshotOf(proposalId));
+        return _isGated(proposalId, _snapshotOf(proposalId));
     }
 
     /// @inheritdoc IRiskCanceller
@@ -143,10 +140,7 @@ abstract contract CancellerClasses is IRiskCanceller {
 
     /// @inheritdoc IRiskCanceller
     function isActive() public view override returns (bool) {
-        return
-            gatedAfter != 0 &&
-            TIMELOCK.hasRole(CANCELLER_ROLE, address(this)) &&
-            GOVERNOR.timelock() == address(TIMELOCK);
+        return _periods.length != 0 && _canCancel() && _readTimelock() == address(TIMELOCK);
     }
 
     /// @inheritdoc IRiskCanceller
@@ -154,13 +148,14 @@ abstract contract CancellerClasses is IRiskCanceller {
         uint256 proposalId
     ) public view override returns (IGovernorRiskGate.ProposalRisk memory explained) {
         uint48 snapshot = _snapshotOf(proposalId);
-        uint48 timepoint = GOVERNOR.clock();
-        uint256 normalQuorum = timepoint > snapshot ? GOVERNOR.quorum(snapshot) : 0;
+        uint48 timepoint = _readClock();
 
         // The empty struct says Low and Exempt.
         explained.isFinal = true;
-        explained.quorumRequired = normalQuorum;
-        if (!_isGated(snapshot)) return explained;
+        if (!_isGated(proposalId, snapshot)) {
+            explained.quorumRequired = timepoint > snapshot ? _readQuorum(snapshot) : 0;
+            return explained;
+        }
 
         IGovernorRiskGate.RiskSettings memory settings = _settingsAt(snapshot);
         explained.opensAt = snapshot + 1;
@@ -183,14 +178,8 @@ abstract contract CancellerClasses is IRiskCanceller {
         }
         if (timepoint <= snapshot) return explained;
 
-        (uint16 quorumBps, ) = settings.termsOf(explained.class);
-        uint256 allVotes = IVotes(GOVERNOR.token()).getPastTotalSupply(snapshot);
-        explained.quorumRequired = RiskClasses.raisedQuorum(
-            normalQuorum,
-            quorumBps,
-            allVotes,
-            MAX_QUORUM_SHARE.toUint()
-        );
+        explained.quorumRequired =
+            risk.quorumRequired != 0 ? risk.quorumRequired : _raiseQuorum(snapshot, settings, explained.class);
     }
 
     /// @inheritdoc IRiskCanceller
@@ -208,10 +197,36 @@ abstract contract CancellerClasses is IRiskCanceller {
             });
     }
 
+    /// @dev X7. Returns the latest snapshot that stays gated.
+    function _retire() internal returns (uint48) {
+        (, uint256 notice) = _readPeriods();
+        _periods.close(_findLatestSnapshot(notice));
+
+        return _gatedUntil();
+    }
+
+    function _gatedUntil() internal view returns (uint48) {
+        return _periods.endOf();
+    }
+
+    /// @dev Whether this contract holds what it needs to cancel a proposal.
+    function _canCancel() internal view virtual returns (bool) {
+        return TIMELOCK.hasRole(CANCELLER_ROLE, address(this));
+    }
+
+    /// @dev X3. The latest snapshot of a proposal that is made within `time`. A governor does not store when a proposal was
+    /// made, only its snapshot, which lies one voting delay later. The DAO may have shortened that delay since the
+    /// deployment, so the longer of the two counts.
+    function _findLatestSnapshot(uint256 time) private view returns (uint48) {
+        (uint256 delay, ) = _readPeriods();
+
+        return SafeCast.toUint48(_readClock() + time + Math.max(delay, FIRST_VOTING_DELAY));
+    }
+
     function _setSettings(IGovernorRiskGate.RiskSettings memory newSettings) private {
         newSettings.validate(riskLimits());
 
-        _settings.push(GOVERNOR.clock(), newSettings.pack());
+        _settings.push(_readClock(), newSettings.pack());
         emit IGovernorRiskGate.RiskSettingsSet(newSettings);
     }
 
@@ -230,12 +245,29 @@ abstract contract CancellerClasses is IRiskCanceller {
         return packed;
     }
 
-    function _isGated(uint48 snapshot) internal view returns (bool) {
-        return snapshot > gatedAfter && isActive();
+    function _raiseQuorum(
+        uint48 snapshot,
+        IGovernorRiskGate.RiskSettings memory settings,
+        IGovernorRiskGate.RiskClass class
+    ) private view returns (uint256) {
+        (uint16 quorumBps, ) = settings.termsOf(class);
+
+        return
+            RiskClasses.raisedQuorum({
+                base: _readQuorum(snapshot),
+                quorumBps: quorumBps,
+                totalVotes: _readAllVotes(snapshot),
+                shareBps: MAX_QUORUM_SHARE.toUint()
+            });
+    }
+
+    /// @dev A fixed class shows that the gate was on for that vote, even if the role was taken away and granted again since.
+    function _isGated(uint256 proposalId, uint48 snapshot) internal view returns (bool) {
+        return (_periods.covers(snapshot) || _risks[proposalId].fixedAt != 0) && isActive();
     }
 
     function _snapshotOf(uint256 proposalId) internal view returns (uint48 snapshot) {
-        snapshot = SafeCast.toUint48(GOVERNOR.proposalSnapshot(proposalId));
+        snapshot = SafeCast.toUint48(_readSnapshot(proposalId));
         if (snapshot == 0) revert ProposalUnknown(proposalId);
     }
 
@@ -243,13 +275,13 @@ abstract contract CancellerClasses is IRiskCanceller {
         return RiskClasses.unpack(_settings.upperLookupRecent(snapshot));
     }
 
-    /// @dev X5. A late quorum moves the deadline, and must not open the window again. So the voting period caps the vote.
+    /// @dev X5. A late quorum does not open the window again.
     function _closesAt(
         uint256 proposalId,
         uint48 snapshot,
         IGovernorRiskGate.RiskSettings memory settings
     ) private view returns (uint48) {
-        uint256 halfOfVote = Math.min(GOVERNOR.proposalDeadline(proposalId) - snapshot, GOVERNOR.votingPeriod()) / 2;
+        uint256 halfOfVote = _readVoteLength(proposalId, snapshot) / 2;
         return snapshot + uint48(Math.min(settings.scoreWindow, halfOfVote));
     }
 }

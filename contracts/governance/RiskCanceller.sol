@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
 import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
+import {IExemptionRecord} from "../interfaces/IExemptionRecord.sol";
 import {IGovernorRiskGate} from "../interfaces/IGovernorRiskGate.sol";
 import {IProposalOracle} from "../interfaces/IProposalOracle.sol";
+import {IRetirableCanceller} from "../interfaces/IRetirableCanceller.sol";
 import {IRiskCanceller} from "../interfaces/IRiskCanceller.sol";
 import {ITimelockGovernor} from "../interfaces/openzeppelin/ITimelockGovernor.sol";
-import {ExemptCalls} from "../libraries/governance/ExemptCalls.sol";
+import {CancellerRules} from "../libraries/governance/CancellerRules.sol";
+import {answers} from "../libraries/governance/GovernorReader.sol";
 import {CancellerClasses} from "./CancellerClasses.sol";
 
 /// @title RiskCanceller
-/// @notice The risk gate for an OpenZeppelin Governor of version 4.9 or 5 that stays as it is. This contract holds only
-/// `CANCELLER_ROLE` in the governor's timelock, and lets anybody cancel a queued proposal that missed its class's quorum.
+/// @notice The risk gate for an OpenZeppelin Governor of version 4.3 or later that stays as it is. This contract holds one
+/// role in the governor's timelock, and lets anybody cancel a passed proposal that missed its class's quorum.
 ///
 /// Time model: the governor's clock. As in `GovernorRiskGate`, a score counts if it was observed after the vote began, and
 /// if somebody calls `fixRisk` within the score window, which ends at half of the vote at the latest.
@@ -20,29 +22,32 @@ import {CancellerClasses} from "./CancellerClasses.sol";
 /// Guarantees
 /// - X1 It never cancels a proposal that is Low, or that reached the quorum of its class. That quorum stays within limits
 ///   that are fixed at deployment.
-/// - X2 It never cancels a proposal while that is exempt. One that only revokes its role is always exempt.
-/// - X3 It never cancels a proposal from before its last activation, unless that was made under a longer voting delay
-///   than the governor had both at the deployment and at the activation.
-/// - X4 It cancels only the operation that the governor counts as the proposal's, and each proposal once at most.
+/// - X2 It never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. One that only calls
+///   `retire` is always exempt, and the gate ends for what is proposed a voting period after that call.
+/// - X3 It never cancels a proposal from before its activation, unless that was made under a longer voting delay than the
+///   governor had both at the deployment and at the activation.
+/// - X4 It cancels only the operation that the governor counts as the proposal's, and each proposal once at most. It
+///   calls nothing else in the timelock, even if its role is `PROPOSER_ROLE`.
 /// - X5 A class is fixed once, under the settings that stood when the vote began. Without a score in time it is Strict.
-/// - X6 Anybody can cancel every other gated proposal that the governor queued, from when its class is final until it is
-///   executed. `cancel` never asks the oracle.
+/// - X6 Anybody can cancel every other gated proposal that has passed, queued or not, until it is executed. `cancel` never
+///   asks the oracle.
+/// - X7 The terms at a proposal's snapshot decide for good. No retirement, activation, setting or exempt call frees it.
+///   A normal quorum can take the role away only with a proposal whose vote begins after every gated one has begun.
 ///
 /// It adds no delay, and does nothing unless somebody calls `cancel` within the timelock's delay.
 ///
 /// Trusts: the governor with its votes and states; the oracle with the class, within the limits; and the deployer with
 /// `countsAbstentions`, which `breakwater check` compares with the governor's counting mode.
-contract RiskCanceller is CancellerClasses {
-    /// @dev The ERC-165 id of `IGovernorTimelock`, which version 4.9 has and version 5 dropped.
+contract RiskCanceller is CancellerRules, IExemptionRecord {
+    /// @dev The ERC-165 id of `IGovernorTimelock`, which version 4 has and version 5 dropped.
     bytes4 private constant VERSION_4_INTERFACE = 0x6e665ced;
 
-    /// @inheritdoc IRiskCanceller
-    bool public immutable override countsAbstentions;
-
-    /// @inheritdoc IRiskCanceller
-    mapping(address target => bool) public override isExemptTarget;
+    bytes32 private immutable ROLE;
 
     mapping(uint256 proposalId => bool) private _cancelled;
+
+    /// @inheritdoc IExemptionRecord
+    mapping(uint256 proposalId => mapping(bytes32 operationId => bool)) public override isExemptionRecorded;
 
     /// @param newCountsAbstentions Whether the governor's `COUNTING_MODE` counts abstentions towards the quorum.
     /// @param newLimits Its `extraDelay` must be 0.
@@ -54,97 +59,115 @@ contract RiskCanceller is CancellerClasses {
         IGovernorRiskGate.RiskSettings memory newSettings,
         IGovernorRiskGate.RiskLimits memory newLimits,
         address[] memory exemptTargets
-    ) CancellerClasses(newGovernor, newOracle, newSettings, newLimits) {
-        countsAbstentions = newCountsAbstentions;
-        for (uint256 i = 0; i < exemptTargets.length; ++i) _setExemptTarget(exemptTargets[i], true);
+    )
+        CancellerClasses(newGovernor, newOracle, newSettings, newLimits)
+        CancellerRules(newCountsAbstentions, exemptTargets)
+    {
+        // Before version 4.6, only proposers can cancel.
+        bool hasOwnRole = answers(address(TIMELOCK), abi.encodeCall(TIMELOCK.CANCELLER_ROLE, ()));
+        ROLE = hasOwnRole ? CANCELLER_ROLE : keccak256("PROPOSER_ROLE");
     }
 
     /// @inheritdoc IRiskCanceller
-    /// @dev X4. The governor keeps the id of a proposal's operation private. But it calls the proposal Canceled once that
-    /// very operation is gone, so the last line proves that the calls, and with them the exemption, were the proposal's.
+    /// @dev A passed proposal never expires, and only a queued one can be cancelled. So this queues it first, as anybody may.
     function cancel(
         uint256 proposalId,
-        address[] calldata targets,
-        uint256[] calldata values,
-        bytes[] calldata calldatas,
+        address[] memory targets,
+        uint256[] memory values,
+        bytes[] memory calldatas,
         bytes32 descriptionHash
     ) external override {
         // Check:
-        if (isExempt(targets, values, calldatas)) revert ProposalIsExempt(proposalId);
-        bytes32 operationId = _findOperation(proposalId, targets, values, calldatas, descriptionHash);
+        if (isExemptFor(proposalId, targets, values, calldatas)) revert ProposalIsExempt(proposalId);
+        _requireGated(proposalId);
+
+        // Interaction: everything reverts below unless this has queued that very proposal, and it is short of votes.
+        if (_isIn(proposalId, IGovernor.ProposalState.Succeeded)) {
+            IGovernor(address(GOVERNOR)).queue(targets, values, calldatas, descriptionHash);
+        }
+
+        (bytes32 older, bytes32 newer) = _hashOperations(targets, values, calldatas, descriptionHash);
+        _cancel(proposalId, _chooseOperation(proposalId, older, newer));
+    }
+
+    /// @inheritdoc IRetirableCanceller
+    function cancelById(uint256 proposalId, bytes32 operationId) external override {
+        _requireGated(proposalId);
 
         _cancel(proposalId, operationId);
     }
 
-    /// @inheritdoc IRiskCanceller
-    function setExemptTarget(address target, bool exempt) external override onlyTimelock {
-        _setExemptTarget(target, exempt);
+    /// @inheritdoc IExemptionRecord
+    function recordExemption(
+        uint256 proposalId,
+        address[] memory targets,
+        uint256[] memory values,
+        bytes[] memory calldatas,
+        bytes32 descriptionHash
+    ) external override {
+        // Check:
+        if (!isExemptFor(proposalId, targets, values, calldatas)) revert ProposalNotExempt(proposalId);
+
+        // Effect:
+        (bytes32 older, bytes32 newer) = _hashOperations(targets, values, calldatas, descriptionHash);
+        isExemptionRecorded[proposalId][older] = true;
+        isExemptionRecorded[proposalId][newer] = true;
+        emit ExemptionRecorded(proposalId, descriptionHash);
     }
 
-    /// @inheritdoc IRiskCanceller
-    function isExempt(
-        address[] calldata targets,
-        uint256[] calldata values,
-        bytes[] calldata calldatas
-    ) public view override returns (bool) {
-        for (uint256 i = 0; i < targets.length; ++i) {
-            if (values[i] != 0 || !_isExemptCall(targets[i], calldatas[i])) return false;
-        }
-        return true;
+    /// @inheritdoc IRetirableCanceller
+    function roleSource() public view override returns (address) {
+        return address(TIMELOCK);
     }
 
-    /// @inheritdoc IRiskCanceller
-    function quorumVotes(uint256 proposalId) public view override returns (uint256) {
-        (, uint256 forVotes, uint256 abstainVotes) = GOVERNOR.proposalVotes(proposalId);
-        return countsAbstentions ? forVotes + abstainVotes : forVotes;
+    /// @inheritdoc IRetirableCanceller
+    function role() public view override returns (bytes32) {
+        return ROLE;
     }
 
+    function _canCancel() internal view override returns (bool) {
+        return TIMELOCK.hasRole(ROLE, address(this));
+    }
+
+    /// @dev X4. The governor keeps the id of a proposal's operation private. But it notices when that very operation is
+    /// gone, so the last line proves that the operation, and with it the exemption, was the proposal's.
     function _cancel(uint256 proposalId, bytes32 operationId) private {
         // Check:
-        if (!_isGated(_snapshotOf(proposalId))) revert ProposalNotGated(proposalId);
-        if (_cancelled[proposalId] || !_isIn(proposalId, IGovernor.ProposalState.Queued)) {
-            revert ProposalNotQueued(proposalId);
-        }
+        if (isExemptionRecorded[proposalId][operationId]) revert ProposalIsExempt(proposalId);
+        if (_cancelled[proposalId] || !_isWaiting(proposalId)) revert ProposalNotQueued(proposalId);
 
-        IGovernorRiskGate.ProposalRisk memory risk = proposalRisk(proposalId);
-        if (!risk.isFinal) revert ClassNotFinal(proposalId, risk.closesAt);
-
-        uint256 votes = quorumVotes(proposalId);
-        if (risk.class == IGovernorRiskGate.RiskClass.Low || votes >= risk.quorumRequired) {
-            revert QuorumReached(proposalId, votes, risk.quorumRequired);
-        }
+        (uint256 votes, uint256 quorumRequired) = _requireShort(proposalId);
         if (!_isDueWith(proposalId, operationId)) revert NotTheProposalsOperation(proposalId, operationId);
 
         // Effect:
         _cancelled[proposalId] = true;
-        emit ProposalCancelled(proposalId, operationId, votes, risk.quorumRequired);
+        emit ProposalCancelled(proposalId, operationId, votes, quorumRequired);
 
         // Interaction:
         TIMELOCK.cancel(operationId);
-        if (!_isIn(proposalId, IGovernor.ProposalState.Canceled))
-            revert NotTheProposalsOperation(proposalId, operationId);
+        if (_isWaiting(proposalId)) revert NotTheProposalsOperation(proposalId, operationId);
     }
 
-    function _setExemptTarget(address target, bool exempt) private {
-        bool carriesCalls = target == address(GOVERNOR) || target == address(TIMELOCK);
-        if (exempt && carriesCalls) revert IGovernorRiskGate.TargetCarriesCalls(target);
-
-        isExemptTarget[target] = exempt;
-        emit IGovernorRiskGate.ExemptTargetSet(target, exempt);
+    /// @dev Before version 4.5, a governor goes on calling a cancelled proposal Queued. Only its time becomes zero.
+    function _isWaiting(uint256 proposalId) private view returns (bool) {
+        return _isIn(proposalId, IGovernor.ProposalState.Queued) && GOVERNOR.proposalEta(proposalId) != 0;
     }
 
-    /// @dev Version 5 mixes the governor's address into the operation's salt. Version 4.9 takes the description's hash.
-    /// Another proposer can schedule the same calls for the same time with the other salt. Then the version decides (X6).
-    function _findOperation(
-        uint256 proposalId,
-        address[] calldata targets,
-        uint256[] calldata values,
-        bytes[] calldata calldatas,
+    /// @dev Version 5 mixes the governor's address into the operation's salt. Version 4 takes the description's hash.
+    function _hashOperations(
+        address[] memory targets,
+        uint256[] memory values,
+        bytes[] memory calldatas,
         bytes32 descriptionHash
-    ) private view returns (bytes32) {
+    ) private view returns (bytes32 older, bytes32 newer) {
         bytes32 salt = bytes20(address(GOVERNOR)) ^ descriptionHash;
-        bytes32 newer = keccak256(abi.encode(targets, values, calldatas, bytes32(0), salt));
-        bytes32 older = keccak256(abi.encode(targets, values, calldatas, bytes32(0), descriptionHash));
+
+        older = keccak256(abi.encode(targets, values, calldatas, bytes32(0), descriptionHash));
+        newer = keccak256(abi.encode(targets, values, calldatas, bytes32(0), salt));
+    }
+
+    /// @dev Another proposer can schedule the same calls for the same time with the other salt. Then the version decides (X6).
+    function _chooseOperation(uint256 proposalId, bytes32 older, bytes32 newer) private view returns (bytes32) {
         if (!_isDueWith(proposalId, newer)) return older;
 
         return _isDueWith(proposalId, older) && GOVERNOR.supportsInterface(VERSION_4_INTERFACE) ? older : newer;
@@ -153,15 +176,5 @@ contract RiskCanceller is CancellerClasses {
     /// @dev Whether the timelock holds the operation for the same time that the governor gives the proposal.
     function _isDueWith(uint256 proposalId, bytes32 operationId) private view returns (bool) {
         return TIMELOCK.getTimestamp(operationId) == GOVERNOR.proposalEta(proposalId);
-    }
-
-    function _isExemptCall(address target, bytes calldata data) private view returns (bool) {
-        if (target != address(TIMELOCK)) return isExemptTarget[target] && ExemptCalls.bitOf(bytes4(data)) != 0;
-
-        return keccak256(data) == keccak256(abi.encodeCall(IAccessControl.revokeRole, (CANCELLER_ROLE, address(this))));
-    }
-
-    function _isIn(uint256 proposalId, IGovernor.ProposalState state) private view returns (bool) {
-        return GOVERNOR.state(proposalId) == uint8(state);
     }
 }

@@ -5,9 +5,9 @@ import {MarketId} from "../types/MarketId.sol";
 import {IGovernorRiskGate} from "./IGovernorRiskGate.sol";
 import {IProposalOracle} from "./IProposalOracle.sol";
 
-/// @notice The risk gate for a DAO that keeps its own OpenZeppelin Governor: anybody can cancel a queued proposal whose
+/// @notice The risk gate for a DAO that keeps its own governor: anybody can cancel a passed proposal whose
 /// votes missed the quorum of its risk class. Classes, settings and the errors of `fixRisk` are those of
-/// `IGovernorRiskGate`, and the functions that both interfaces have take the same arguments.
+/// `IGovernorRiskGate`, and the functions that both interfaces have take the same arguments. See `IRetirableCanceller` too.
 interface IRiskCanceller {
     /// @notice Only the DAO's timelock may call this, so it takes a proposal.
     error OnlyTimelock(address caller);
@@ -15,9 +15,9 @@ interface IRiskCanceller {
     error AlreadyActive();
     /// @notice The governor has no such proposal.
     error ProposalUnknown(uint256 proposalId);
-    /// @notice The canceller is not active, or the proposal is from before its activation.
+    /// @notice The canceller is not active, or the proposal is from before its activation or after its retirement.
     error ProposalNotGated(uint256 proposalId);
-    /// @notice The proposal does not wait in the timelock, or this contract has cancelled it before.
+    /// @notice The proposal has not passed, is over, or was cancelled before. `cancelById` also needs it queued in a timelock.
     error ProposalNotQueued(uint256 proposalId);
     /// @notice All calls of the proposal are exempt, so the normal quorum is enough for it.
     error ProposalIsExempt(uint256 proposalId);
@@ -35,16 +35,16 @@ interface IRiskCanceller {
 
     /// @notice Switches the gate on for future proposals: those whose voting snapshot is later than now plus the voting
     /// delay. If the governor's delay was longer when this contract was deployed, that longer delay is used. Only the
-    /// timelock may call it, in the proposal that grants `CANCELLER_ROLE`. To switch the gate on again after a
-    /// revocation, call it before the role is granted.
+    /// timelock may call it, in the proposal that grants the role. It also takes a retirement back. To switch the
+    /// gate on again after a revocation, call it before the role is granted.
     function activate() external;
 
     /// @notice Fixes a proposal's class by the oracle's present score. Anybody may call it once the vote has begun, until
     /// the score window closes. The first call with a fresh score that was observed during the vote decides.
     function fixRisk(uint256 proposalId) external;
 
-    /// @notice Cancels a queued proposal whose votes missed the quorum of its class. Anybody may call it.
-    /// @param descriptionHash `keccak256` of the description's bytes. It and the calls are those that `queue` took.
+    /// @notice Cancels a passed proposal whose votes missed the quorum of its class, queued or not. Anybody may call it.
+    /// @param descriptionHash `keccak256` of the description's bytes. It and the calls are those that `queue` takes.
     function cancel(
         uint256 proposalId,
         address[] calldata targets,
@@ -56,8 +56,8 @@ interface IRiskCanceller {
     /// @notice Sets the classes for votes that begin from now on. Both delays must be 0. Only the timelock may call it.
     function setRiskSettings(IGovernorRiskGate.RiskSettings calldata newSettings) external;
 
-    /// @notice Exempts a contract's calls that only switch a part of Breakwater off, or ends that. Only the timelock may
-    /// call it.
+    /// @notice Exempts a contract's calls that only switch a part of Breakwater off, or ends that, for votes that begin
+    /// from now on. Only the timelock may call it.
     function setExemptTarget(address target, bool exempt) external;
 
     /// @notice The governor whose proposals are gated.
@@ -72,17 +72,18 @@ interface IRiskCanceller {
     /// @notice Whether abstentions count towards a quorum, beside the votes for.
     function countsAbstentions() external view returns (bool);
 
-    /// @notice Only proposals with a later snapshot are gated; zero before the first activation.
+    /// @notice The last activation gates the proposals with a later snapshot; zero before the first activation.
     function gatedAfter() external view returns (uint48);
 
-    /// @notice Whether it is activated and holds its role, and the governor still uses the timelock.
+    /// @notice Whether it is activated and holds its role, and the governor still uses the timelock. A retired canceller
+    /// stays active, because it still gates the older proposals.
     function isActive() external view returns (bool);
 
-    /// @notice Whether it is active, and the proposal's snapshot is later than `gatedAfter`.
+    /// @notice Whether it is active, and the gate was on at the proposal's snapshot.
     function isGated(uint256 proposalId) external view returns (bool);
 
-    /// @notice Whether a proposal with these calls is safe from `cancel`. That is so if it sends no ether, and each
-    /// call revokes this contract's role or switches off an exempt target.
+    /// @notice Whether a new proposal with these calls is safe from `cancel`. That is so if it sends no ether, and each
+    /// call retires a canceller or switches off an exempt target.
     function isExempt(
         address[] calldata targets,
         uint256[] calldata values,

@@ -285,15 +285,15 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`RiskCanceller.cancel`: `QuorumReached`; `RiskClasses`",
   ],
   X2: [
-    "The canceller never cancels a proposal while that is exempt. A proposal that only revokes the canceller's role is always exempt.",
-    "`RiskCanceller.isExempt`, `ExemptCalls`: `ProposalIsExempt`, `TargetCarriesCalls`",
+    "The canceller never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. A proposal that only calls `retire` is always exempt, and the gate ends for what is proposed a voting period after that call.",
+    "`CancellerRules`, `RiskCanceller.recordExemption`: `ProposalIsExempt`, `TargetCarriesCalls`",
   ],
   X3: [
-    "The canceller never cancels a proposal from before its last activation, unless that was made under a longer voting delay than the governor had both at the canceller's deployment and at the activation.",
+    "The canceller never cancels a proposal from before its activation, unless that was made under a longer voting delay than the governor had both at the canceller's deployment and at the activation.",
     "`RiskCanceller.activate`, `RiskCanceller.cancel`: `ProposalNotGated`",
   ],
   X4: [
-    "The canceller cancels only the operation that the governor counts as the proposal's, and each proposal once at most.",
+    "The canceller cancels only the operation that the governor counts as the proposal's, and each proposal once at most. It calls nothing else in the timelock, even if its role is `PROPOSER_ROLE`.",
     "`RiskCanceller.cancel`: `NotTheProposalsOperation`, `ProposalNotQueued`",
   ],
   X5: [
@@ -301,7 +301,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`RiskCanceller.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`, `ScoreNotFresh`, `ScoreBeforeVote`",
   ],
   X6: [
-    "Anybody can cancel a gated proposal that the governor queued and that X1 to X4 do not protect, from when its class is final until it is executed. Cancelling never asks the oracle.",
+    "Anybody can cancel a gated proposal that has passed and that X1 to X4 do not protect, queued or not, until it is executed. Cancelling never asks the oracle.",
     "`RiskCanceller.cancel`: `ClassNotFinal`; `fixRisk` alone reads the oracle",
   ],
   C1: [

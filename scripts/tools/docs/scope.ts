@@ -22,13 +22,13 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   [
     "governance",
     "scores of proposals, the gated governor",
-    "{ProposalOracle,governance/!(RiskCanceller|CancellerClasses),simulation/*}",
+    "{ProposalOracle,governance/!(*Canceller|CancellerClasses|GuardianSeat),simulation/*}",
     "with `governance`",
   ],
   [
     "canceller",
     "the gate for a DAO that keeps its own governor",
-    "governance/{RiskCanceller,CancellerClasses}",
+    "governance/{RiskCanceller,SeatCanceller,GuardianSeat,CancellerClasses}",
     "with `canceller`",
   ],
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],

@@ -61,9 +61,10 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "cancellerAbi",
     "RiskCanceller",
-    "activate cancel governor isActive isExempt isGated quorumVotes riskOracle",
+    "activate cancel cancelById gatedAfter gatedUntil governor isActive isExempt isExemptFor isExemptionRecorded isGated quorumVotes recordExemption retire riskOracle role roleSource",
   ],
-  ["timelockAbi", "TimelockController", "getMinDelay hasRole revokeRole"],
+  ["seatAbi", "IGuardianSeat", "isHeld"],
+  ["timelockAbi", "TimelockController", "getMinDelay getTimestamp hasRole revokeRole"],
   ["conditionAbi", "IScoreCondition", "oracle requireScoreBelow"],
   [
     "votesAbi",

@@ -7,7 +7,7 @@ const ROOT = join(import.meta.dirname, "..", "..", "..");
 const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
 const NAME = /"([A-Z]\w+)"/g;
 
-const GOVERNANCE = "RiskGatedGovernor|RiskCanceller|ProposalOracle|ScoreCondition";
+const GOVERNANCE = "RiskGatedGovernor|RiskCanceller|SeatCanceller|GuardianSeat|ProposalOracle|ScoreCondition";
 const OTHER_PROTOCOLS = "Comet.*|CompoundV2.*|.*Morpho.*";
 const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer";
 

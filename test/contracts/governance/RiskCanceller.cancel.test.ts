@@ -42,7 +42,7 @@ for (const kind of DAO_KINDS)
       expect(await dao.stateOf(proposal)).to.equal(STATE.canceled);
     });
 
-    it("X4 reverts with ProposalNotQueued before the proposal is queued and after it is executed", async () => {
+    it("X4 reverts with ProposalNotQueued before the proposal has passed and after it is executed", async () => {
       const { canceller, ...dao } = await load();
       const proposal = await dao.propose([GATED_CALL]);
       const expectRefusal = async (state: bigint): Promise<void> => {
@@ -58,8 +58,6 @@ for (const kind of DAO_KINDS)
       await expectRefusal(STATE.active);
 
       await dao.untilDecided(proposal);
-      await expectRefusal(STATE.succeeded);
-
       await dao.queue(proposal);
       await dao.untilReady(proposal);
       await dao.execute(proposal);

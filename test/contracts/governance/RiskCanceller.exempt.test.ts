@@ -28,24 +28,24 @@ for (const kind of DAO_KINDS.filter(({ clock }) => clock === "seconds"))
     const load = () => networkHelpers.loadFixture(fixture);
 
     for (const [name, fault] of FAULTS)
-      it(`X2 X6 while the oracle ${name}, a gated proposal is cancelled, and the normal quorum removes the gate`, async () => {
+      it(`X2 X6 while the oracle ${name}, a gated proposal is cancelled, and the normal quorum retires the gate`, async () => {
         const { canceller, ...dao } = await load();
         await dao.faulty.setFault(fault);
         await expect(dao.cancel(await dao.proposeAndQueue())).to.emit(canceller, "ProposalCancelled");
 
-        const removal = await dao.proposeAndQueue(dao.calls.remove);
+        const removal = await dao.proposeAndQueue(dao.calls.retire);
         await expect(dao.cancel(removal))
           .to.be.revertedWithCustomError(canceller, "ProposalIsExempt")
           .withArgs(removal.id);
 
         await dao.untilReady(removal);
         await dao.execute(removal);
-        expect(await canceller.isActive()).to.equal(false);
+        expect(await canceller.gatedUntil()).to.be.above(0);
       });
 
-    it("X2 reverts with ProposalIsExempt for a Strict proposal that switches a target off and revokes the role", async () => {
+    it("X2 reverts with ProposalIsExempt for a Strict proposal that switches a target off and retires the gate", async () => {
       const { canceller, ...dao } = await load();
-      const proposal = await dao.propose([EXEMPT_CALL, ...dao.calls.remove]);
+      const proposal = await dao.propose([EXEMPT_CALL, ...dao.calls.retire]);
       await dao.fix(proposal, 100_00);
       await dao.voteAndQueue(proposal, dao.minnow);
 
@@ -56,7 +56,7 @@ for (const kind of DAO_KINDS.filter(({ clock }) => clock === "seconds"))
 
     it("X2 X4 reverts with NotTheProposalsOperation if the caller passes gated calls for an exempt proposal", async () => {
       const { canceller, ...dao } = await load();
-      const removal = await dao.proposeAndQueue(dao.calls.remove);
+      const removal = await dao.proposeAndQueue(dao.calls.retire);
       const forged: DaoProposal = { id: removal.id, call: [...split([GATED_CALL]), "A proposal"] };
 
       await expect(dao.cancel(forged))
@@ -67,10 +67,10 @@ for (const kind of DAO_KINDS.filter(({ clock }) => clock === "seconds"))
     it("X6 cancels a proposal that hides a call or a wei among exempt calls", async () => {
       const dao = await load();
       const disguises = [
-        [...dao.calls.remove, GATED_CALL],
+        [...dao.calls.retire, GATED_CALL],
         [GATED_CALL, EXEMPT_CALL],
         [EXEMPT_CALL, { ...EXEMPT_CALL, value: 1n }],
-        dao.calls.remove.map((call) => ({ ...call, value: 1n })),
+        dao.calls.retire.map((call) => ({ ...call, value: 1n })),
       ];
 
       for (const actions of disguises) {
@@ -80,8 +80,10 @@ for (const kind of DAO_KINDS.filter(({ clock }) => clock === "seconds"))
       }
     });
 
-    it("X2 exempts no other call of the timelock, and no switch of another contract", async () => {
-      const { canceller, timelock, governor, stranger } = await load();
+    it("X2 X7 exempts no revocation of its role, no other call of the timelock, and no switch of another contract", async () => {
+      const { canceller, timelock, governor, stranger, calls, asTimelock } = await load();
+      const [retirement] = calls.retire as [Action];
+      await canceller.connect(asTimelock).setExemptTarget(canceller, true);
       const target = await timelock.getAddress();
       const abi = timelock.interface;
       const revocation = abi.encodeFunctionData("revokeRole", [CANCELLER_ROLE, canceller.target]);
@@ -89,33 +91,37 @@ for (const kind of DAO_KINDS.filter(({ clock }) => clock === "seconds"))
         { target, data: abi.encodeFunctionData("revokeRole", [CANCELLER_ROLE, governor.target]) },
         { target, data: abi.encodeFunctionData("revokeRole", [id("PROPOSER_ROLE"), canceller.target]) },
         { target, data: abi.encodeFunctionData("grantRole", [CANCELLER_ROLE, canceller.target]) },
-        { target, data: `${revocation}00` },
+        { target, data: revocation },
+        { ...retirement, data: `${retirement.data}00` },
+        { ...retirement, target: stranger.address },
         { target, data: EXEMPT_CALL.data },
         { target: EXEMPT, data: revocation },
         { target: EXEMPT, data: "0x" },
         { target: stranger.address, data: EXEMPT_CALL.data },
       ];
 
-      expect(await canceller.isExempt(...split([{ target, data: revocation }]))).to.equal(true);
+      expect(await canceller.isExempt(...split([retirement]))).to.equal(true);
       for (const action of others)
         expect(await canceller.isExempt(...split([action])), action.data).to.equal(false);
     });
 
-    it("X2 X6 judges a queued proposal by the exempt targets of the moment", async () => {
+    it("X2 X7 judges a proposal by the exempt targets of its snapshot", async () => {
       const { canceller, asTimelock, stranger, ...dao } = await load();
-      const switchOff = await dao.proposeAndQueue([{ ...EXEMPT_CALL, target: stranger.address }]);
+      const switchOff = { ...EXEMPT_CALL, target: stranger.address };
+      const before = await dao.proposeAndQueue([switchOff]);
 
       await expect(canceller.connect(asTimelock).setExemptTarget(stranger, true))
         .to.emit(canceller, "ExemptTargetSet")
         .withArgs(stranger.address, true);
-      await expect(dao.cancel(switchOff))
-        .to.be.revertedWithCustomError(canceller, "ProposalIsExempt")
-        .withArgs(switchOff.id);
+      await expect(dao.cancel(before)).to.emit(canceller, "ProposalCancelled");
 
+      const meanwhile = await dao.proposeAndQueue([switchOff, switchOff]);
       await expect(canceller.connect(asTimelock).setExemptTarget(stranger, false))
         .to.emit(canceller, "ExemptTargetSet")
         .withArgs(stranger.address, false);
-      await expect(dao.cancel(switchOff)).to.emit(canceller, "ProposalCancelled");
+      await expect(dao.cancel(meanwhile))
+        .to.be.revertedWithCustomError(canceller, "ProposalIsExempt")
+        .withArgs(meanwhile.id);
     });
 
     it("reverts with TargetCarriesCalls for the governor and the timelock as exempt targets", async () => {

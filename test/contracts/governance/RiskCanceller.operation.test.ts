@@ -92,12 +92,13 @@ for (const kind of DAO_KINDS.filter(({ clock }) => clock === "seconds"))
         .withArgs(proposalId, await dao.findOperationId(wrong, "4.9"));
     });
 
-    it("X4 reverts with ProposalNotQueued where another proposer scheduled the very operation first", async () => {
+    it("X4 leaves an operation alone that another proposer scheduled before the proposal was queued", async () => {
       const { canceller, ...dao } = await load();
       const proposal = await dao.pass();
       await dao.schedule(proposal, kind.version, MIN_DELAY);
 
-      await expect(dao.cancel(proposal))
+      await expect(dao.cancel(proposal)).to.revert(connection.ethers);
+      await expect(dao.cancelById(proposal))
         .to.be.revertedWithCustomError(canceller, "ProposalNotQueued")
         .withArgs(proposal.id);
     });
