@@ -4,7 +4,7 @@ import { Fold } from "./chart.tsx";
 import { isAddress, votes } from "./format.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
 import type { ActionView, BallotView } from "./vote-view/action.ts";
-import { advance, ballotOf, castVote, delegate, delegationOf } from "./wallet.ts";
+import { advance, ballotOf, castVote, delegate, delegationOf, recordExemption } from "./wallet.ts";
 import type { Sending, Support, Transaction } from "./wallet.ts";
 
 const CHOICES = [
@@ -160,13 +160,13 @@ export function Delegation({
   );
 }
 
-/** Queues, executes or cancels a proposal. Anybody may do it. */
+/** Queues, executes, cancels or protects a proposal. Anybody may do it. */
 export function Action({ vote, chainId, onDone, ...action }: ActionProps & ActionView) {
   const { heading, text, button, goal, transaction, isPossible } = action;
   const { news, isBusy, start } = useSending(chainId);
 
   const send = (call: Transaction) => async (sending: Sending) => {
-    await advance(vote, goal, call, sending);
+    await (goal === "recorded" ? recordExemption(call, sending) : advance(vote, goal, call, sending));
     onDone();
     return `It is ${goal === "canceled" ? "cancelled" : goal}.`;
   };

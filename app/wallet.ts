@@ -20,6 +20,7 @@ export const SELECTORS = {
   "getVotes(address,uint256)": "0xeb9019d4",
   "hasVoted(uint256,address)": "0x43859632",
   "state(uint256)": "0x3e4f49e6",
+  "proposalEta(uint256)": "0xab58fb8e",
   "getReceipt(uint256,address)": "0xe23a9a52",
   "delegate(address)": "0x5c19a95c",
   "delegates(address)": "0x587cde1e",
@@ -92,7 +93,12 @@ async function stateOf(
   { governor, id }: Proposal,
   wallet: Provider,
 ): Promise<VoteState["state"] | undefined> {
-  return VOTE_STATES[Number((await ask(governor, wallet, "state(uint256)", id)) ?? -1)];
+  const state = VOTE_STATES[Number((await ask(governor, wallet, "state(uint256)", id)) ?? -1)];
+
+  // Before version 4.5, OpenZeppelin's governor goes on calling a proposal queued that was cancelled in the timelock.
+  return state === "queued" && (await ask(governor, wallet, "proposalEta(uint256)", id)) === 0n
+    ? "canceled"
+    : state;
 }
 
 export const chainOf = async (wallet: Provider): Promise<number> =>
@@ -264,6 +270,16 @@ export async function advance(
     });
   const end = await send({ from, ...transaction }, sending, look);
   if (end !== "done") throw new BallotError(end === "reverted" ? REFUSED : tooLate);
+}
+
+/** Shows a canceller the calls of an exempt proposal. The transaction is tried first, as in `advance`. */
+export async function recordExemption(transaction: Transaction, sending: Sending): Promise<void> {
+  const call = { from: await connect(sending), ...transaction };
+  await sending.wallet.request({ method: "eth_call", params: [call, "latest"] }).catch((error: unknown) => {
+    throw new BallotError(`It cannot be recorded now. ${sentenceOf(error)}`);
+  });
+
+  if ((await send(call, sending, () => Promise.resolve("unread"))) !== "done") throw new BallotError(REFUSED);
 }
 
 export const switchChain = (wallet: Provider, chainId: number): Promise<unknown> =>

@@ -14,13 +14,13 @@ export interface BallotView {
   readonly warning: string | null;
 }
 
-/** What anybody may do once the governor has let a proposal pass. */
+/** What anybody may do for a proposal, besides voting. */
 export interface ActionView {
   readonly heading: string;
   readonly text: string;
-  readonly button: "Queue" | "Execute" | "Cancel the proposal";
-  /** The proposal's state afterwards. */
-  readonly goal: "queued" | "executed" | "canceled";
+  readonly button: "Queue" | "Execute" | "Cancel the proposal" | "Record the exemption";
+  /** The proposal's state afterwards. A record leaves the state as it is. */
+  readonly goal: "queued" | "executed" | "canceled" | "recorded";
   /** Null where there is nothing to send yet. */
   readonly transaction: Transaction | null;
   /** Whether nothing is known that would make the transaction fail now. */
@@ -65,6 +65,7 @@ export function describeDelegation({ token, state }: VoteState): string | null {
 export function describeAction(vote: VoteState, now: number, chainId: number): ActionView | null {
   const { steps, state, governor: to } = vote;
   if (isCancellable(vote)) return describeCancellation(vote);
+  if (vote.exemption !== undefined) return describeExemption(vote.exemption);
   if (steps == null || !hasPassed(vote)) return null;
 
   const heading = "Carry it out";
@@ -104,15 +105,37 @@ function findHindrance(vote: VoteState, now: number): string | null {
     : null;
 }
 
-function describeCancellation({ cancel, state, executableAt }: VoteState): ActionView {
-  const isQueued = state === "queued";
+function describeExemption(call: NonNullable<VoteState["exemption"]>): ActionView {
+  return {
+    heading: "Protect it",
+    text: "It needs only the normal quorum, but the risk gate must be shown its calls once, before it is queued. Anybody may do that.",
+    button: "Record the exemption",
+    goal: "recorded",
+    transaction: { ...call, value: "0x0" },
+    isPossible: true,
+  };
+}
+
+function describeCancellation({ cancel, state, executableAt, steps, governor }: VoteState): ActionView {
+  const heading = "Cancel it";
+  const isReady = state === "queued" || cancel?.worksUnqueued === true;
+  if (!isReady && cancel?.data != null && steps?.queue != null)
+    return {
+      heading,
+      text: "It missed its raised quorum. Cancelling it takes two transactions: queue it first, and then cancel it here.",
+      button: "Queue",
+      goal: "queued",
+      transaction: { to: governor, data: steps.queue, value: "0x0" },
+      isPossible: true,
+    };
+
   const transaction =
-    isQueued && cancel?.data != null ? { to: cancel.to, data: cancel.data, value: "0x0" } : null;
+    isReady && cancel?.data != null ? { to: cancel.to, data: cancel.data, value: "0x0" } : null;
   const deadline = executableAt == null ? "" : ` From ${utc(executableAt)}, anybody can execute it instead.`;
 
   return {
-    heading: "Cancel it",
-    text: `It missed its raised quorum, so anybody may cancel it ${isQueued ? "now" : "once it is queued"}.${deadline}`,
+    heading,
+    text: `It missed its raised quorum, so anybody may cancel it ${isReady ? "now" : "once it is queued"}.${deadline}`,
     button: "Cancel the proposal",
     goal: "canceled",
     transaction,

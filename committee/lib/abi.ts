@@ -281,6 +281,7 @@ export const revertsAbi = new Abi([
   "error EmergencyBudgetSpent(bytes32 marketId, uint8 budget)",
   "error EmptyBatch()",
   "error EpochNotOver(uint256 current, uint256 end)",
+  "error ExemptionRecordedAlready(uint256 proposalId)",
   "error FeedBehindWindow(uint80 roundId, uint256 updatedAt, uint256 end)",
   "error FeedRoundMissing(uint80 roundId)",
   "error GovernorNotRegistered(address governor)",

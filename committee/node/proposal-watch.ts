@@ -3,10 +3,14 @@ import type { CancelKeeper } from "../jobs/governance/cancel.ts";
 import { findClass } from "../jobs/governance/news.ts";
 import type { News } from "../jobs/governance/news.ts";
 import { GovernorWatch } from "../jobs/governance/watch.ts";
+import { warnOfOutdatedGate } from "../lib/gate-words.ts";
+import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import { examineProposal } from "../page/review.ts";
 import type { Review } from "../page/review.ts";
 import type { WatchedVotes } from "../page/types.ts";
+import type { Canceller } from "../proposals/chain/canceller.ts";
+import type { Dao } from "../proposals/chain/dao.ts";
 import { createGovernorLog } from "../proposals/chain/governor-log.ts";
 import type { Tools } from "../proposals/chain/payload.ts";
 import { createPublished } from "../proposals/chain/published.ts";
@@ -29,6 +33,8 @@ export class ProposalWatch implements NodeJob {
   readonly #stop = new AbortController();
   readonly #watches: GovernorWatch[] = [];
   readonly #keepers: CancelKeeper[] = [];
+  /** By governor. */
+  readonly #cancellers = new Map<Hex, readonly Canceller[]>();
   #running: readonly Promise<void>[] = [];
 
   constructor(deps: ChainDeps, node: NodeView, governors: readonly GovernorConfig[], member?: MemberParts) {
@@ -55,7 +61,10 @@ export class ProposalWatch implements NodeJob {
         fromBlockSetting: proposalSources?.fromBlockSetting ?? '"fromBlock"',
         examine: (proposal, dao) => examineProposal(proposal, dao, tools),
         tell: this.#tell.bind(this),
-        onLook: keeper?.onLook.bind(keeper),
+        onLook: (dao) => {
+          this.#noteCancellers(dao);
+          keeper?.onLook(dao);
+        },
       });
       this.#watches.push(watch);
     }
@@ -66,7 +75,7 @@ export class ProposalWatch implements NodeJob {
   get watched(): WatchedVotes<Review> {
     return {
       votes: this.#watches.flatMap(({ votes }) => votes),
-      cancellers: this.#watches.flatMap(({ canceller }) => canceller ?? []),
+      cancellers: this.#listCancellers().map(({ address }) => address),
       findCalls: (governor, id) =>
         this.#watches.map((watch) => watch.findProposal(governor, id)).find(Boolean),
       isComplete: this.#watches.every(({ isComplete }) => isComplete),
@@ -96,13 +105,34 @@ export class ProposalWatch implements NodeJob {
       return { governor, proposalId: id, state, class: findClass(vote), quorum: tally.needed };
     });
 
-    return { watch: { cancellers, proposals } };
+    const warnings = this.#listCancellers()
+      .filter(({ kind }) => kind === "0.7.0")
+      .map(({ address }) => warnOfOutdatedGate(address));
+
+    return { watch: { cancellers, proposals, ...(warnings.length > 0 && { warnings }) } };
   }
 
   async close(): Promise<void> {
     this.#stop.abort();
     await Promise.all(this.#running);
     await Promise.all(this.#keepers.map(({ done }) => done));
+  }
+
+  #listCancellers(): readonly Canceller[] {
+    return [...this.#cancellers.values()].flat();
+  }
+
+  #noteCancellers({ config: { governor }, cancellers }: Dao): void {
+    const known = new Set(this.#cancellers.get(governor)?.map(({ address }) => address));
+    this.#cancellers.set(governor, cancellers);
+
+    for (const { address, kind } of cancellers) {
+      if (kind === "0.7.0" && !known.has(address))
+        this.#deps.log.warn(
+          { event: "canceller.outdated", governor, canceller: address },
+          warnOfOutdatedGate(address),
+        );
+    }
   }
 
   #tell({ event, text, ...news }: News, { governor, id, marketId }: Review): void {

@@ -1,11 +1,19 @@
 import { id as hashOfText } from "ethers";
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import { cancellerAbi, timelockAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { trueOf } from "../lib/words.ts";
-import { encodeCancel, isTooLargeToCancel, revokesCanceller } from "../proposals/chain/canceller.ts";
-import type { ProposalCalls, ProposalRisk } from "../proposals/chain/canceller.ts";
+import {
+  cancelsUnqueued,
+  encodeCancel,
+  findExemptionCall,
+  fitsTransaction,
+} from "../proposals/chain/cancel-calls.ts";
+import { listCalldatas } from "../proposals/chain/canceller.ts";
+import type { Canceller, Demand, ProposalCalls } from "../proposals/chain/canceller.ts";
+import { guardianSeatAbi } from "../proposals/chain/find-cancellers.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
-import { RISK_REASONS } from "./types.ts";
 import type { VoteState } from "./types.ts";
 
 /** For a proposal whose event is not at hand. */
@@ -19,26 +27,88 @@ export function listCalls({ id, actions, description }: ProposalSnapshot): Propo
   };
 }
 
-/** How a proposal is cancelled, and what voters must know where it touches the canceller or escapes it. */
-export function describeCanceller(
-  { names, warnings = [] }: VoteState,
-  calls: ProposalCalls,
-  { canceller, timelock }: Readonly<Record<"canceller" | "timelock", Hex>>,
-  gate: ProposalRisk | null,
-): Pick<VoteState, "names" | "warnings" | "cancel"> {
-  const isGated = gate !== null && RISK_REASONS[Number(gate.reason)] !== "exempt";
-  const isTooLarge = calls.targets.length === 0 || isTooLargeToCancel(canceller, calls);
+const SELECTOR_HEX = 10;
+const FIRST_WORD_HEX = SELECTOR_HEX + 64;
+
+/** How the proposal's own calls end this canceller's gate, if they do. Bytes behind the arguments change nothing. */
+function findGateEnd(governor: Hex, canceller: Canceller, calls: ProposalCalls): VoteState["endsGate"] {
+  const { address, kind, role, roleSource, isRetired } = canceller;
+  const calldatas = listCalldatas(calls);
+  const listSentTo = (target: Hex): readonly Hex[] => calldatas.filter((_, i) => calls.targets[i] === target);
+  const hasCall = ({ target, data }: { readonly target: Hex; readonly data: Hex }): boolean =>
+    listSentTo(target).some((sent) => sent.startsWith(data));
+
+  const its = guardianSeatAbi.at(governor);
+  const seatings = [its._setGuardian(roleSource), its.setProposalGuardian([roleSource, 0n])];
+  const seatsAnother = (sent: Hex): boolean =>
+    seatings.some(
+      ({ data }) =>
+        sent.startsWith(data.slice(0, SELECTOR_HEX)) && !sent.startsWith(data.slice(0, FIRST_WORD_HEX)),
+    );
+
+  if (hasCall(timelockAbi.at(roleSource).revokeRole(role, address))) return "removal";
+  if (kind === "seat" && listSentTo(governor).some(seatsAnother)) return "removal";
+
+  return !isRetired && hasCall(cancellerAbi.at(address).retire()) ? "retirement" : undefined;
+}
+
+const GATE_ENDS = {
+  removal:
+    "It removes the risk gate. After that, every proposal passes at the normal quorum, also one that is under way now.",
+  retirement:
+    "It retires the risk gate. Unless another gate takes over, proposals that are made one voting period after its execution need only the normal quorum. Earlier ones keep their quorum.",
+} as const;
+
+const REMOVAL_OF_ONE =
+  "It removes one of the DAO's cancellers. A proposal that only this one gates then passes at the normal quorum.";
+const TOO_LARGE =
+  "It is too large for an ordinary transaction, so nodes cannot cancel it even if it misses its quorum.";
+const UNRECORDED =
+  "It is exempt from the risk gate, but nobody has recorded that in the canceller yet. Until somebody does, anybody can cancel it if it is queued with fewer votes than a Strict proposal needs.";
+
+interface GateInput {
+  readonly cancellers: readonly Canceller[];
+  /** The strictest first. */
+  readonly demands: readonly Demand[];
+  readonly calls: ProposalCalls;
+}
+
+/** How a proposal is cancelled, and what voters must know where it touches a canceller or escapes it. */
+export async function describeCancellers(
+  { governor, state, names, warnings = [] }: VoteState,
+  { cancellers, demands, calls }: GateInput,
+  at: PinnedReader,
+): Promise<Pick<VoteState, "names" | "warnings" | "cancel" | "exemption" | "endsGate">> {
+  const ends = cancellers.map((canceller) => findGateEnd(governor, canceller, calls));
+  const endsGate = ends.includes("removal") ? "removal" : ends.find((end) => end !== undefined);
+  const isOneOfSeveral = endsGate === "removal" && ends.some((end) => end !== "removal");
+
+  const strictest = demands.find(({ isExempt }) => !isExempt)?.canceller;
+  const data =
+    strictest && (await encodeCancel({ governor, isQueued: state === "queued" }, strictest, calls, at));
+
+  const isUnderWay = ["pending", "active", "succeeded", "queued"].includes(state);
+  const unrecorded = await Promise.all(demands.map((demand) => findExemptionCall(demand, calls, at)));
+  const exemption = unrecorded.find((call) => isUnderWay && call !== null);
+
   const found = trueOf([
-    revokesCanceller(canceller, timelock, calls) &&
-      "It removes the risk gate. After that, every proposal passes at the normal quorum, also one that is under way now.",
-    isGated &&
-      isTooLarge &&
-      "It is too large for an ordinary transaction, so nodes cannot cancel it even if it misses its quorum.",
+    endsGate !== undefined && (isOneOfSeveral ? REMOVAL_OF_ONE : GATE_ENDS[endsGate]),
+    strictest?.kind === "0.7.0" && !fitsTransaction(strictest, calls) && TOO_LARGE,
+    exemption != null && UNRECORDED,
   ]);
 
   return {
-    names: { ...names, [canceller]: "the risk gate" },
+    names: { ...names, ...Object.fromEntries(cancellers.map(({ address }) => [address, "the risk gate"])) },
     ...(found.length > 0 && { warnings: [...warnings, ...found] }),
-    ...(isGated && { cancel: { to: canceller, data: isTooLarge ? null : encodeCancel(canceller, calls) } }),
+    ...(endsGate !== undefined && { endsGate }),
+    ...(exemption != null && { exemption }),
+    ...(strictest !== undefined && {
+      cancel: {
+        to: strictest.address,
+        data: data ?? null,
+        ...(cancelsUnqueued(strictest, calls) && { worksUnqueued: true }),
+        ...(demands.every(({ canceller }) => canceller.kind === "0.7.0") && { isOutdated: true }),
+      },
+    }),
   };
 }

@@ -238,10 +238,21 @@ export interface VoteState {
   /** What to send to the governor to queue it, and to execute it; `queue` is null where there is no timelock. */
   readonly steps?: { readonly queue: Hex | null; readonly execute: Hex; readonly value: string } | null;
   /**
-   * Set where a RiskCanceller gates it: the governor itself asks only for `tally.neededWithoutGate`, and this transaction
-   * cancels the proposal if it is queued with less than `tally.needed`. `data` is null where it would be too large.
+   * Set where a canceller gates it: the governor itself asks only for `tally.neededWithoutGate`, and this transaction
+   * cancels the proposal if it is queued with less than `tally.needed`. `data` is null while it would be too large.
    */
-  readonly cancel?: { readonly to: Hex; readonly data: Hex | null };
+  readonly cancel?: {
+    readonly to: Hex;
+    readonly data: Hex | null;
+    /** The transaction also works on a proposal that has passed and is not queued. */
+    readonly worksUnqueued?: true;
+    /** The canceller is of release 0.7.0, so a normal quorum can remove it and thereby free the proposal. */
+    readonly isOutdated?: true;
+  };
+  /** Set while it is exempt from a canceller that does not know this yet: the transaction that records the exemption. */
+  readonly exemption?: { readonly to: Hex; readonly data: Hex };
+  /** Set where its calls retire a canceller, or take its role or its seat away. */
+  readonly endsGate?: "retirement" | "removal";
   /** Set where a canceller may gate it that was not found: `risk` and `tally.needed` may then be too low. */
   readonly isGateUnknown?: true;
   /** From when a queued proposal can be executed. */

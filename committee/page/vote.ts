@@ -1,8 +1,9 @@
 import type { PinnedRpc } from "../chain/rpc.ts";
-import { findCanceller, readRisk } from "../proposals/chain/canceller.ts";
+import { readDemands, readNormalQuorum, readRisk } from "../proposals/chain/canceller.ts";
 import type { ProposalCalls, ProposalRisk } from "../proposals/chain/canceller.ts";
 import { readTimepoints } from "../proposals/chain/clock.ts";
 import { bravoAbi, readCount, readCounting } from "../proposals/chain/dialects.ts";
+import { findCancellers } from "../proposals/chain/find-cancellers.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
 import { ETHER } from "../proposals/effects/called.ts";
 import { accountOf } from "../proposals/effects/list.ts";
@@ -12,9 +13,9 @@ import { conditionAbi, governorAbi, oracleAbi, votesAbi } from "../lib/abi.ts";
 import type { Hex } from "../lib/hex.ts";
 import { RISK_NAMES, trueOf } from "../lib/words.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
-import { readEach, readOptionalView, readOptionalViews, readView, silence } from "../chain/views.ts";
+import { readEach, readOptionalViews, readView, silence } from "../chain/views.ts";
 import { SCORE_KINDS } from "../scoring/scores/table.ts";
-import { describeCanceller, listCalls } from "./canceller.ts";
+import { describeCancellers, listCalls } from "./canceller.ts";
 import { toScore } from "./markets.ts";
 import { RISK_CLASSES, RISK_REASONS, VOTE_STATES } from "./types.ts";
 import type { ConditionState, RiskState, VoteState } from "./types.ts";
@@ -84,7 +85,7 @@ export type Governor = Awaited<ReturnType<typeof readGovernor>>;
 export async function readVote(
   vote: VoteState,
   snapshot: ProposalSnapshot,
-  { times, timelock, canceller, bands, counting }: Governor,
+  { times, timelock, cancellers, bands, counting }: Governor,
   at: PinnedReader,
   oracle?: Hex,
   calls: ProposalCalls = listCalls(snapshot),
@@ -107,18 +108,20 @@ export async function readVote(
 
   // Before version 4.5, a governor goes on calling a proposal queued that was cancelled in the timelock.
   const isVetoed = VOTE_STATES[Number(state)] === "queued" && eta === 0n;
+  const shown = isVetoed ? "canceled" : (VOTE_STATES[Number(state)] ?? "unknown");
 
-  const gate = await readRisk({ governor, canceller }, calls, at);
-  if (gate === null && bands !== null && canceller === null)
+  const demands = await readDemands({ governor, cancellers }, calls, at);
+  const gate =
+    cancellers.length > 0 ? (demands[0]?.risk ?? null) : await readRisk({ governor, cancellers }, calls, at);
+  if (gate === null && bands !== null && cancellers.length === 0)
     throw silence(governorAbi.at(governor).proposalRisk(id));
 
   return {
     ...vote,
-    ...(canceller !== null &&
-      timelock !== null &&
-      describeCanceller(vote, calls, { canceller, timelock }, gate)),
+    ...(cancellers.length > 0 &&
+      (await describeCancellers({ ...vote, state: shown }, { cancellers, demands, calls }, at))),
     conditions,
-    state: isVetoed ? "canceled" : (VOTE_STATES[Number(state)] ?? "unknown"),
+    state: shown,
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,
     tally: {
       ...tally,
@@ -131,7 +134,7 @@ export async function readVote(
       // Zero stands for "not known yet".
       needed:
         gate === null ? tally.needed : gate.quorumRequired === 0n ? null : gate.quorumRequired.toString(),
-      neededWithoutGate: tally.neededWithoutGate ?? (await readNormalQuorum(governor, gate, at)),
+      neededWithoutGate: tally.neededWithoutGate ?? (await readUngatedQuorum(governor, gate, at)),
       // A token without decimals, such as an NFT, counts whole votes.
       decimals: Number(decimals ?? (token == null ? TOKEN_DECIMALS : 0)),
     },
@@ -148,14 +151,14 @@ export async function readVote(
 }
 
 /** A snapshot from before the vote has no quorum, and a proposal that nobody scores gets no newer one. */
-async function readNormalQuorum(
+async function readUngatedQuorum(
   governor: Hex,
   gate: ProposalRisk | null,
   at: PinnedReader,
 ): Promise<string | null> {
   if (gate === null || gate.quorumRequired === 0n) return null;
 
-  const quorum = await readOptionalView(governorAbi.at(governor).quorum(gate.opensAt - 1n), at);
+  const quorum = await readNormalQuorum(governor, gate.opensAt - 1n, at);
   return quorum?.toString() ?? null;
 }
 
@@ -255,13 +258,13 @@ interface Bands {
 
 /**
  * What all of a governor's votes have in common.
- * @param cancellers contracts of which one may gate it
+ * @param candidates contracts that may gate it
  */
 export async function readGovernor(
   governor: Hex,
   block: Block,
   at: PinnedRpc,
-  cancellers: readonly (Hex | undefined)[] = [],
+  candidates: readonly (Hex | undefined)[] = [],
 ) {
   const views = [governorAbi.at(governor).riskSettings(), governorAbi.at(governor).timelock()] as const;
   const [[ownBands, timelock], times, counting] = await Promise.all([
@@ -270,12 +273,14 @@ export async function readGovernor(
     readCounting(governor, at),
   ]);
 
-  const canceller = await findCanceller(governor, timelock, cancellers, at);
+  const cancellers = await findCancellers(governor, timelock, candidates, at);
+  const canceller = (cancellers.find(({ isRetired }) => !isRetired) ?? cancellers[0])?.address ?? null;
   return {
     times,
     counting,
     timelock,
     canceller,
+    cancellers,
     bands: canceller === null ? ownBands : await readView(governorAbi.at(canceller).riskSettings(), at),
   };
 }

@@ -107,9 +107,10 @@ contract RiskCanceller is CancellerRules, IExemptionRecord {
     ) external override {
         // Check:
         if (!isExemptFor(proposalId, targets, values, calldatas)) revert ProposalNotExempt(proposalId);
+        (bytes32 older, bytes32 newer) = _hashOperations(targets, values, calldatas, descriptionHash);
+        if (isExemptionRecorded[proposalId][older]) revert ExemptionRecordedAlready(proposalId);
 
         // Effect:
-        (bytes32 older, bytes32 newer) = _hashOperations(targets, values, calldatas, descriptionHash);
         isExemptionRecorded[proposalId][older] = true;
         isExemptionRecorded[proposalId][newer] = true;
         emit ExemptionRecorded(proposalId, descriptionHash);

@@ -6,6 +6,8 @@ pragma solidity ^0.8.19;
 interface IExemptionRecord {
     /// @notice A call of the proposal sends ether, or is not exempt.
     error ProposalNotExempt(uint256 proposalId);
+    /// @notice Somebody has recorded these calls for the proposal before.
+    error ExemptionRecordedAlready(uint256 proposalId);
 
     /// @notice If these calls are the proposal's, the canceller can never cancel it.
     event ExemptionRecorded(uint256 indexed proposalId, bytes32 descriptionHash);

@@ -1,5 +1,7 @@
 // How a canceller on the chain differs from its parameters, and which calls mend that.
+import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type {
+  GuardianSeat,
   ProposalOracle,
   RiskCanceller,
   TimelockController,
@@ -7,7 +9,6 @@ import type {
 import type { CancellerTerms } from "./canceller-parameters.ts";
 import { hashOf } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
-import { CANCELLER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { orNull } from "./listings.ts";
 import { addressOf, callOf, stepOf } from "./plan.ts";
@@ -17,26 +18,36 @@ import type { Call, Step } from "./plan.ts";
 export interface Gate {
   readonly dao: ExistingDao;
   readonly terms: CancellerTerms;
+  /** Or a `SeatCanceller`, which has the same functions. */
   readonly canceller: RiskCanceller;
+  /** Whether the canceller stands already, and has the code of release 0.7.0. */
+  readonly isOutdated: boolean;
   readonly proposalOracle: ProposalOracle;
-  /** The DAO's own. */
-  readonly timelock: TimelockController;
+  /** Where the canceller holds its role: the DAO's timelock, or the seat. */
+  readonly roles: TimelockController;
+  /** Null in a timelock with roles. */
+  readonly seat: GuardianSeat | null;
   readonly exemptTargets: readonly string[];
+  /** What is left to do about the canceller that this one replaces. */
+  readonly comparePredecessor: () => Promise<readonly Difference[]>;
 }
 
-/** Those of a `TimelockController` of version 4.9 or 5. */
+/** Those of a `TimelockController` of any version. */
 const OTHER_ROLES = ["PROPOSER_ROLE", "EXECUTOR_ROLE", "TIMELOCK_ADMIN_ROLE", "DEFAULT_ADMIN_ROLE"];
 const CALL_GAS = 60_000;
+const NEVER = 2n ** 96n - 1n;
 
 /** A call of the DAO's timelock. It is listed only while it is open. */
-const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
+export const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
   ...stepOf(title, dao.timelock, call, CALL_GAS, () => Promise.resolve(false)),
   reason,
 });
 
 /** The calls that switch the gate on. A canceller that is switched on again refuses `activate` once it has the role. */
-export function listActivation(gate: Gate): readonly [register: Step, activate: Step, grant: Step] {
-  const { dao, timelock, canceller, proposalOracle } = gate;
+export function listActivation(
+  gate: Gate,
+): readonly [register: Step, activate: Step, grant: Step, ...seating: Step[]] {
+  const { dao, roles, canceller, proposalOracle } = gate;
   const { threshold, horizon, referenceFeed } = gate.terms.event;
 
   return [
@@ -54,36 +65,83 @@ export function listActivation(gate: Gate): readonly [register: Step, activate: 
     ),
     toVotedStep(
       gate,
-      "Grant the canceller CANCELLER_ROLE",
-      "it can then cancel a queued proposal that missed the quorum of its risk class",
-      callOf(timelock, "grantRole", [CANCELLER_ROLE, addressOf(canceller)]),
+      `Grant the canceller ${dao.role}`,
+      "it can then cancel a passed proposal that missed the quorum of its risk class",
+      callOf(roles, "grantRole", [hashOf(dao.role), addressOf(canceller)]),
+    ),
+    ...listSeating(gate),
+  ];
+}
+
+function listSeating(gate: Gate): readonly Step[] {
+  const { dao, seat } = gate;
+  if (seat === null) return [];
+
+  const governor = guardianSeatAbi.at(dao.governor);
+  const { data } =
+    dao.kind === "venus"
+      ? governor._setGuardian(addressOf(seat))
+      : governor.setProposalGuardian([addressOf(seat), NEVER]);
+
+  return [
+    toVotedStep(
+      gate,
+      "Copy the governor's guardian into GuardianSeat",
+      "the guardian can then go on cancelling proposals, through that contract",
+      callOf(seat, "adoptGuardian", []),
+    ),
+    toVotedStep(
+      gate,
+      "Give GuardianSeat the guardian's seat",
+      "the guardian and the canceller then share it",
+      { to: dao.governor, data },
     ),
   ];
 }
 
 /** One way in which the chain differs from the parameters. */
-interface Difference {
+export interface Difference {
   readonly sentence: string;
   /** The calls of the DAO's timelock that mend it. */
   readonly steps: readonly Step[];
 }
 
+const nameRoleSource = ({ seat }: Gate): string => (seat === null ? "the DAO's timelock" : "GuardianSeat");
+
 async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
-  const [, activate, grant] = listActivation(gate);
+  const { dao, roles, seat, canceller, isOutdated } = gate;
+  const [, activate, grant, ...seating] = listActivation(gate);
+  const isSeatMissing = seat !== null && !(await seat.isHeld());
 
-  if (!(await gate.timelock.hasRole(CANCELLER_ROLE, gate.canceller))) {
-    const sentence =
-      "the gate is off, since the canceller does not hold CANCELLER_ROLE in the DAO's timelock";
-    return [{ sentence, steps: [activate, grant] }];
+  if (!(await roles.hasRole(hashOf(dao.role), canceller))) {
+    const sentence = `the gate is off, since the canceller does not hold ${dao.role} in ${nameRoleSource(gate)}`;
+    return [{ sentence, steps: [activate, grant, ...(isSeatMissing ? seating : [])] }];
   }
-  if ((await gate.canceller.gatedAfter()) > 0n) return [];
+  if (isSeatMissing)
+    return [
+      {
+        sentence: "the gate is off, since GuardianSeat is not the governor's guardian",
+        steps: [activate, ...seating],
+      },
+    ];
 
-  const sentence = "the canceller was granted CANCELLER_ROLE, but the DAO has not called activate()";
+  if ((await canceller.gatedAfter()) === 0n)
+    return [
+      {
+        sentence: `the canceller was granted ${dao.role}, but the DAO has not called activate()`,
+        steps: [activate],
+      },
+    ];
+
+  const gatedUntil = isOutdated ? 0n : await canceller.gatedUntil();
+  if (gatedUntil === 0n) return [];
+
+  const sentence = `the DAO has retired the gate, which holds only for votes that begin by ${gatedUntil} of the governor's clock`;
   return [{ sentence, steps: [activate] }];
 }
 
 async function compareSettings(gate: Gate): Promise<readonly Difference[]> {
-  const { canceller, timelock, terms, exemptTargets } = gate;
+  const { dao, canceller, roles, terms, exemptTargets } = gate;
   const found: Difference[] = [];
   const add = (sentence: string, title: string, reason: string, call: Call): void => {
     found.push({ sentence, steps: [toVotedStep(gate, title, reason, call)] });
@@ -103,11 +161,11 @@ async function compareSettings(gate: Gate): Promise<readonly Difference[]> {
   }
 
   for (const role of OTHER_ROLES) {
-    if (!(await timelock.hasRole(hashOf(role), canceller))) continue;
+    if (role === dao.role || !(await roles.hasRole(hashOf(role), canceller))) continue;
 
-    const call = callOf(timelock, "revokeRole", [hashOf(role), addressOf(canceller)]);
+    const call = callOf(roles, "revokeRole", [hashOf(role), addressOf(canceller)]);
     add(
-      `the canceller holds ${role} in the DAO's timelock`,
+      `the canceller holds ${role} in ${nameRoleSource(gate)}`,
       `Revoke ${role}`,
       "the canceller needs no such role",
       call,
@@ -129,7 +187,11 @@ async function compareRegistration({ proposalOracle, dao, terms }: Gate): Promis
 }
 
 export async function findGateDifferences(gate: Gate): Promise<readonly string[]> {
-  const own = [...(await compareSettings(gate)), ...(await compareActivation(gate))];
+  const own = [
+    ...(await compareSettings(gate)),
+    ...(await compareActivation(gate)),
+    ...(await gate.comparePredecessor()),
+  ];
 
   return [...(await compareRegistration(gate)), ...own.map(({ sentence }) => sentence)];
 }
@@ -143,6 +205,9 @@ export async function findOpenCalls(gate: Gate): Promise<readonly Step[]> {
   // A governor that was retired was somebody's decision in an emergency: no file ends it in passing.
   const isRetired = version > 0n && !registered;
 
-  const open = [...(await compareSettings(gate)), ...(isRetired ? [] : await compareActivation(gate))];
+  const switching = isRetired
+    ? []
+    : [...(await compareActivation(gate)), ...(await gate.comparePredecessor())];
+  const open = [...(await compareSettings(gate)), ...switching];
   return [...(version === 0n ? [register] : []), ...open.flatMap(({ steps }) => steps)];
 }

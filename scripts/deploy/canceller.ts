@@ -1,22 +1,25 @@
 // The section `canceller` of the parameters: the risk gate for a DAO that keeps its own governor.
+import { id as hashOfText } from "ethers";
+import { warnOfOutdatedGate } from "../../committee/lib/gate-words.ts";
 import { toCancellerTerms } from "./canceller-parameters.ts";
 import type { CancellerParameters, CancellerTerms } from "./canceller-parameters.ts";
-import { describeGate, describeRemoval } from "./canceller-words.ts";
+import { describeEnding, describeGate } from "./canceller-words.ts";
+import { comparePredecessor, isOutdated, openPredecessor } from "./canceller-predecessor.ts";
 import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
 import type { Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
 import type { Cancelling } from "./core.ts";
 import { findCreationBlock, findOtherProposers } from "./dao-history.ts";
 import { differencesOf } from "./differences.ts";
-import { CANCELLER_ROLE, readExistingDao } from "./existing-dao.ts";
+import { readExistingDao } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
-import { newestAnswer } from "./listings.ts";
+import { newestAnswer, orNull } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
-import type { KnownContract, Plan } from "./plan.ts";
+import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
 import type { DeploymentRecord } from "./record.ts";
 import { checkScoreWindow, findDefaultWindow } from "./score-window.ts";
 
@@ -34,9 +37,16 @@ interface CancellerInput {
   readonly isLive: boolean;
 }
 
+/** The canceller of the record, unless the parameters replace it. */
+function findStanding({ known, reviewed }: CancellerInput): KnownContract | undefined {
+  const recorded = known["RiskCanceller"] ?? known["SeatCanceller"];
+
+  return recorded?.address === reviewed.canceller?.replaces ? undefined : recorded;
+}
+
 /** Checks the section against the chain. Resolves with what plans the canceller; with undefined without the section. */
 export async function openCanceller(input: CancellerInput) {
-  const { reader, reviewed } = input;
+  const { chain, reader, reviewed } = input;
   const { canceller: parameters, brake } = reviewed;
   if (parameters === undefined) {
     await refuseToForgetGate(input);
@@ -48,25 +58,60 @@ export async function openCanceller(input: CancellerInput) {
     await newestAnswer(reader, parameters.treasuryFeed, "canceller.treasuryFeed");
   const fromBlock = await findFromBlock(input, parameters);
 
+  const { replaces } = parameters;
+  const predecessor = replaces === undefined ? null : await openPredecessor(reader, dao, replaces);
+  const standing = findStanding(input);
+  const standsOutdated =
+    standing !== undefined && (await isOutdated(reader.at("RiskCanceller", standing.address)));
+  const name = dao.kind === "timelock" ? "RiskCanceller" : "SeatCanceller";
+
   const planCanceller = (plan: Plan, breakwater: ExemptContracts): Cancelling => {
     const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
     // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
-    const { proposalOracle, exemptTargets } = planProposalOracle(plan, oracleInput, dao.timelock);
-    const canceller = plan.create("RiskCanceller", [
-      dao.governor,
+    const { proposalOracle, exemptTargets: own } = planProposalOracle(plan, oracleInput, dao.timelock);
+    // Otherwise the two cancellers would gate each other's end, and the normal quorum could remove neither.
+    const exemptTargets = predecessor?.isOutdated === true ? [...own, addressOf(predecessor.contract)] : own;
+
+    const seat = dao.kind === "timelock" ? null : plan.create("GuardianSeat", [dao.governor]);
+    const { settings, limits } = terms;
+    const args = [
+      seat ?? dao.governor,
       proposalOracle,
       dao.countsAbstentions,
-      terms.settings,
-      terms.limits,
+      settings,
+      limits,
       exemptTargets,
-    ]);
+    ];
+    const address = addressOf(plan.create(name, args));
 
-    const timelock = plan.at("TimelockController", dao.timelock);
-    const gate = { dao, terms, canceller, proposalOracle, timelock, exemptTargets };
+    const gate: Gate = {
+      dao,
+      terms,
+      canceller: plan.at("RiskCanceller", address),
+      isOutdated: standsOutdated && address === standing.address,
+      proposalOracle,
+      roles: plan.at("TimelockController", seat === null ? dao.timelock : addressOf(seat)),
+      seat,
+      exemptTargets,
+      comparePredecessor: async () =>
+        predecessor === null ? [] : comparePredecessor(gate, predecessor, { chain, reader, fromBlock }),
+    };
     return toCancelling(gate, fromBlock, () => checkSection(input, parameters));
   };
 
-  return { dao, planCanceller, listNotices: async () => [...notices, ...(await listNotices(input, dao))] };
+  const isRenewed = replaces !== undefined && standing === undefined;
+  const renewed: Readonly<Record<string, RenewedContract>> = isRenewed
+    ? { [name]: { salt: hashOfText(replaces) } }
+    : {};
+  const outdated = standsOutdated ? [warnOfOutdatedGate(standing.address)] : [];
+
+  return {
+    dao,
+    planCanceller,
+    /** For the `Plan`: gives a successor the place of the recorded canceller. */
+    renewed,
+    listNotices: async () => [...outdated, ...notices, ...(await listNotices(input, dao))],
+  };
 }
 
 /** Rejects with a `ParametersError` unless a canceller with these parameters works on the DAO as it is now. */
@@ -79,7 +124,7 @@ async function checkSection(input: CancellerInput, parameters: CancellerParamete
     );
   }
 
-  const window = parameters.risk.scoreWindow ?? findDefaultWindow(dao, known["RiskCanceller"]);
+  const window = parameters.risk.scoreWindow ?? findDefaultWindow(dao, findStanding(input));
   const terms = toCancellerTerms(parameters, window);
   await refuseToReplace(input, dao, terms);
 
@@ -89,14 +134,14 @@ async function checkSection(input: CancellerInput, parameters: CancellerParamete
 
 /** A live deployment keeps its canceller, so what is fixed in it must be what the file and the DAO say. */
 async function refuseToReplace(
-  { reader, known, isLive }: CancellerInput,
+  input: CancellerInput,
   { governor, timelock, countsAbstentions }: ExistingDao,
   { limits }: CancellerTerms,
 ): Promise<void> {
-  const address = known["RiskCanceller"]?.address;
-  if (address === undefined || !isLive) return;
+  const address = findStanding(input)?.address;
+  if (address === undefined || !input.isLive) return;
 
-  const canceller = reader.at("RiskCanceller", address);
+  const canceller = input.reader.at("RiskCanceller", address);
   const live = {
     governor: await canceller.governor(),
     timelock: await canceller.timelock(),
@@ -108,21 +153,33 @@ async function refuseToReplace(
 
   throw new ParametersError(
     `The canceller ${address} cannot change what was fixed at its creation: ${differences.join("; ")}. Undo that change, or ` +
-      'replace the canceller: have the DAO revoke its role, run deploy without "canceller", and then add the section again.',
+      `replace the canceller: add "replaces": "${address}" to "canceller".`,
   );
 }
 
 /** Without the section, the record would lose the canceller, and nodes would stop scoring while the gate is on. */
-async function refuseToForgetGate({ reader, known }: CancellerInput): Promise<void> {
-  const address = known["RiskCanceller"]?.address;
+async function refuseToForgetGate(input: CancellerInput): Promise<void> {
+  const { reader } = input;
+  const address = findStanding(input)?.address;
   if (address === undefined) return;
 
-  const timelock = reader.at("TimelockController", await reader.at("RiskCanceller", address).timelock());
-  if (!(await timelock.hasRole(CANCELLER_ROLE, address))) return;
+  const canceller = reader.at("RiskCanceller", address);
+  if (!(await canceller.isActive())) return;
 
+  const gatedUntil = await orNull(canceller.gatedUntil());
+  if (gatedUntil === null || gatedUntil === 0n) {
+    const timelock = reader.at("TimelockController", await canceller.timelock());
+    throw new ParametersError(
+      `The parameters lack "canceller", but the canceller ${address} still holds its role. Put the section back, or have the ` +
+        `DAO remove the gate first, with ${describeEnding(canceller, timelock, gatedUntil === null)}`,
+    );
+  }
+
+  const { now, votingPeriod, unit } = await readExistingDao(reader, await canceller.governor());
+  if (now > gatedUntil + votingPeriod) return;
   throw new ParametersError(
-    `The parameters lack "canceller", but the canceller ${address} still holds its role. Put the section back, or have the ` +
-      `DAO remove the gate first, with ${describeRemoval(timelock, address)}`,
+    `The parameters lack "canceller", but the retired canceller ${address} gates votes for ${gatedUntil + votingPeriod - now} ` +
+      `more ${unit}. Put the section back until then.`,
   );
 }
 
@@ -133,7 +190,8 @@ async function findFromBlock(
 ): Promise<number> {
   if (fromBlock === undefined) {
     // The record of a local chain that was started anew says nothing about this governor.
-    const recorded = "RiskCanceller" in known ? record?.proposals?.governors : undefined;
+    const recorded =
+      "RiskCanceller" in known || "SeatCanceller" in known ? record?.proposals?.governors : undefined;
     return (
       recorded?.find((one) => one.governor === governor)?.fromBlock ?? findCreationBlock(chain, governor)
     );
@@ -145,7 +203,9 @@ async function findFromBlock(
   );
 }
 
-async function listNotices({ chain, reader, known }: CancellerInput, dao: ExistingDao): Promise<string[]> {
+async function listNotices(input: CancellerInput, dao: ExistingDao): Promise<string[]> {
+  const { chain, reader, reviewed } = input;
+  const address = findStanding(input)?.address;
   const notices: string[] = [];
   if (dao.delaySeconds < DAY) {
     notices.push(
@@ -154,7 +214,7 @@ async function listNotices({ chain, reader, known }: CancellerInput, dao: Existi
     );
   }
 
-  const others = await findOtherProposers(chain, reader, dao);
+  const others = await findOtherProposers(chain, reader, dao, [address, reviewed.canceller?.replaces]);
   if (others === null)
     notices.push(
       "The endpoint does not list the proposers of the DAO's timelock. Any other than the governor bypasses the gate.",
@@ -162,12 +222,13 @@ async function listNotices({ chain, reader, known }: CancellerInput, dao: Existi
   for (const account of others ?? [])
     notices.push(`${account} also proposes to the DAO's timelock, without a vote and without the gate.`);
 
-  const address = known["RiskCanceller"]?.address;
   const gatedAfter = address === undefined ? 0n : await reader.at("RiskCanceller", address).gatedAfter();
   const ungated = gatedAfter - dao.now - dao.votingDelay;
   if (ungated > 0n)
     notices.push(
-      `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
+      dao.kind === "venus"
+        ? `Proposals of the faster types are not gated for the next ${ungated} blocks, since their voting delay is shorter.`
+        : `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
     );
 
   return notices;
@@ -190,6 +251,7 @@ function toCancelling(gate: Gate, fromBlock: number, checkAgain: () => Promise<u
     governor: dao.governor,
     timelock: dao.timelock,
     name: dao.name,
+    isVenus: dao.kind === "venus",
     fromBlock,
     oracle: addressOf(proposalOracle),
     address: addressOf(canceller),

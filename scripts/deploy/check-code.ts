@@ -5,12 +5,20 @@ import type { Artifact } from "./artifacts.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
 import released from "./released.json" with { type: "json" };
 
+type Places = readonly { readonly start: number; readonly length: number }[];
+
 /**
  * By release and name, the contracts that `deploy` created then and whose code has changed since: `bytecode` and
- * `linkReferences` of the artifacts that `npm run build` wrote in that release.
+ * `linkReferences` of the artifacts that `npm run build` wrote in that release. `readAtCreation` has the places in the
+ * deployed code of the immutables that `READ_AT_CREATION` names.
  */
 const RELEASED: Readonly<
-  Record<string, Readonly<Record<string, Pick<Artifact, "bytecode" | "linkReferences">>>>
+  Record<
+    string,
+    Readonly<
+      Record<string, Pick<Artifact, "bytecode" | "linkReferences"> & { readonly readAtCreation?: Places }>
+    >
+  >
 > = released;
 
 const SIGNAL = new AbortController().signal;
@@ -19,7 +27,15 @@ const OTHER_CODE = "the code is not the reviewed source's";
 /** Immutables that a constructor reads from another contract, which may rightly answer otherwise today. */
 const READ_AT_CREATION: Readonly<Record<string, readonly string[]>> = {
   RiskCanceller: ["FIRST_VOTING_DELAY"],
+  SeatCanceller: ["FIRST_VOTING_DELAY"],
 };
+
+function blankOut(code: string, places: Places): string {
+  const bytes = Buffer.from(code.slice(2), "hex");
+  for (const { start, length } of places) bytes.fill(0, start, Math.min(start + length, bytes.length));
+
+  return `0x${bytes.toString("hex")}`;
+}
 
 /** What creation code leaves at an address, run there on the present state; null where the constructor reverts. */
 async function leftBy(rpc: Pick<Rpc, "send">, address: string, code: string): Promise<string | null> {
@@ -43,15 +59,16 @@ export async function checkCode(
 ): Promise<{ readonly differences: readonly string[]; readonly release?: string }> {
   const live = (await rpc.send("eth_getCode", [address, "latest"], SIGNAL)) as string;
   if (live === "0x") return { differences: ["there is no code at the address"] };
-  const isLive = (other: string | null): boolean =>
-    other !== null && withoutMetadata(other) === withoutMetadata(live);
+  const isLive = (other: string | null, ignored: Places = []): boolean =>
+    other !== null && withoutMetadata(blankOut(other, ignored)) === withoutMetadata(blankOut(live, ignored));
   const reviewed = await leftBy(rpc, address, code);
   if (isLive(reviewed)) return { differences: [] };
   const libraries = new Map(contracts.map((one) => [one.id, one.address]));
   for (const [release, { [artifact.contractName]: earlier }] of Object.entries(RELEASED)) {
     if (earlier === undefined) continue;
     const creation = linked({ ...artifact, ...earlier }, libraries) + code.slice(artifact.bytecode.length);
-    if (isLive(await leftBy(rpc, address, creation))) return { differences: [], release };
+    if (isLive(await leftBy(rpc, address, creation), earlier.readAtCreation))
+      return { differences: [], release };
   }
   if (reviewed === null) return { differences: ["its constructor refuses the reviewed arguments today"] };
   return { differences: codeDifferences(artifact, live, reviewed) };

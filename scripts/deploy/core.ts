@@ -87,11 +87,13 @@ export interface Governed {
   readonly changes: () => Promise<Readonly<Record<"scheduled" | "voted", readonly Call[]>>>;
 }
 
-/** A canceller in the timelock of a DAO that keeps its own governor. */
+/** A canceller of a DAO that keeps its own governor. */
 export interface Cancelling extends Omit<Governed, "changes" | "setup"> {
   readonly address: string;
   /** The DAO's own. */
   readonly timelock: string;
+  /** Venus's governor takes proposals in Governor Bravo's form. */
+  readonly isVenus?: boolean;
   /** No event of the governor is older. */
   readonly fromBlock: number;
   /** The calls of the DAO's timelock that switch the gate on. */

@@ -3,6 +3,8 @@ import { dataSlice, getAddress, id as hashOfText } from "ethers";
 import { ChainError } from "../../committee/chain/errors.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import { createGovernorLog } from "../../committee/proposals/chain/governor-log.ts";
 import type { Chain } from "./chain.ts";
 import { PROPOSER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
@@ -44,12 +46,19 @@ export async function findCreationBlock(chain: Chain, governor: string): Promise
   return low;
 }
 
-/** Who else can schedule calls in the DAO's timelock. It takes one request; null where the endpoint refuses that. */
+/**
+ * Who else can schedule calls in the DAO's timelock. It takes one request; null where the endpoint refuses that.
+ * @param cancellers may hold the proposer's role, and cannot propose with it
+ */
 export async function findOtherProposers(
   chain: Chain,
   reader: Plan,
-  { governor, timelock }: ExistingDao,
+  { governor, timelock, kind }: ExistingDao,
+  cancellers: readonly (string | undefined)[] = [],
 ): Promise<readonly string[] | null> {
+  // Compound's timelock obeys only its admin.
+  if (kind !== "timelock") return [];
+
   const filter = { address: timelock, topics: [ROLE_GRANTED, PROPOSER_ROLE], fromBlock: "0x0" };
   const logs = await tryToRead<readonly RawLog[]>(chain, "eth_getLogs", [{ ...filter, toBlock: "latest" }]);
   const granted = new Set(logs?.map(({ topics }) => getAddress(dataSlice(topics[2] ?? "", 12))));
@@ -58,6 +67,19 @@ export async function findOtherProposers(
   if (!granted.delete(governor)) return null;
 
   const contract = reader.at("TimelockController", timelock);
-  const holds = await Promise.all([...granted].map((account) => contract.hasRole(PROPOSER_ROLE, account)));
-  return [...granted].filter((_, index) => holds[index]);
+  const others = [...granted].filter((account) => !cancellers.includes(account));
+  const holds = await Promise.all(others.map((account) => contract.hasRole(PROPOSER_ROLE, account)));
+  return others.filter((_, index) => holds[index]);
+}
+
+/** All proposals that the governor has announced from this block on. */
+export async function listProposalIds(
+  { rpc }: Chain,
+  governor: string,
+  fromBlock: number,
+): Promise<readonly bigint[]> {
+  const log = createGovernorLog(rpc, lowerHex(governor), BigInt(fromBlock));
+  const { proposals } = await log.read(await rpc.head(SIGNAL), SIGNAL);
+
+  return proposals.map(({ id }) => id);
 }

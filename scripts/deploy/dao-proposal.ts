@@ -1,30 +1,15 @@
 // The proposal for a DAO that keeps its own governor. It has its own folder, so that no other party's calls replace it.
 import { join } from "node:path";
-import { AbiCoder, id as hashOfText, keccak256 } from "ethers";
-import { governorAbi } from "../../committee/lib/abi.ts";
-import { Abi } from "../../committee/lib/calls.ts";
+import { Interface } from "ethers";
+import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { Cancelling } from "./core.ts";
-import { answerOf } from "./listings.ts";
+import { findSubmission, findVenusSubmission, readVenusLimit } from "./dao-proposal-forms.ts";
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
-import type { Plan, Step } from "./plan.ts";
+import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
 import { askOthers, say } from "./stages.ts";
-import { argumentsOf } from "./timelock.ts";
-
-/** From version 5.3 on, a governor may number its proposals. */
-const NUMBERING = new Abi([
-  "function getProposalId(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) view returns (uint256)",
-]);
-
-/** The values of `IGovernor.ProposalState` in which a proposal can still be executed, with what comes next. */
-const UNDER_WAY: ReadonlyMap<bigint, string> = new Map([
-  [0n, "waits for its vote"],
-  [1n, "is open for votes"],
-  [4n, "has passed: send governor.queue of calls.json"],
-  [5n, "is queued: send governor.execute of calls.json after the timelock's delay"],
-]);
 
 /** Writes each party's calls. All that the DAO's timelock can do now stands in one proposal for the DAO's governor. */
 export async function askParties(
@@ -56,13 +41,20 @@ export async function askDao(
   canceller: Cancelling,
   open: readonly Step[],
 ): Promise<void> {
-  const { governor, timelock: executor } = canceller;
-  const steps = proposedSteps(open);
-  const { description, progress } = await findDescription(plan, canceller, steps);
+  const { governor, timelock: executor, isVenus = false } = canceller;
+  const steps = proposedSteps(open).slice(0, isVenus ? await readVenusLimit(plan, governor) : Infinity);
+  const describe = (attempt: number): string => describeProposal(canceller, steps, attempt);
+  const { description, progress, forms } = await (isVenus
+    ? findVenusSubmission(plan, governor, steps, describe(1))
+    : findSubmission(plan, governor, steps, describe));
 
   const place = join(folder, "dao-proposal");
-  const others = { ...contracts, DaoTimelock: plan.at("TimelockController", executor) };
-  const about = { steps, executor, chain, plan, others, now: Date.now(), governor, description };
+  const others = {
+    ...contracts,
+    DaoTimelock: plan.at("TimelockController", executor),
+    DaoGovernor: plan.connect(governor, new Interface(guardianSeatAbi.fragments)),
+  };
+  const about = { steps, executor, chain, plan, others, now: Date.now(), governor, description, forms };
   const tried = await writeProposal(place, about);
 
   say(`\nThese calls take a vote of the DAO, whose timelock is ${executor}:`);
@@ -70,7 +62,7 @@ export async function askDao(
   say(`${tried} ${place}/ has the proposal: proposal.md for the voters, and its calldata in calls.json.`);
   say(
     progress === undefined
-      ? `Send governor.propose of calls.json to the governor ${governor}. After the vote send governor.queue, and after the timelock's delay governor.execute.`
+      ? `Send governor.propose of calls.json to the governor ${governor}. ${isVenus ? "Then run this again, which writes the proposal's id into the other two calls. " : ""}After the vote send governor.queue, and after the timelock's delay governor.execute.`
       : `The governor ${governor} has this proposal already. It ${progress}.`,
   );
   say(
@@ -78,20 +70,6 @@ export async function askDao(
       ? `Run this again once the proposal is executed: ${open.length - steps.length} more transactions follow it.`
       : "Run this again once the proposal is executed.",
   );
-}
-
-/** A governor takes the same calls with the same description only once, so a later proposal carries a number. */
-async function findDescription(
-  plan: Plan,
-  canceller: Cancelling,
-  steps: readonly Step[],
-): Promise<{ readonly description: string; readonly progress: string | undefined }> {
-  for (let attempt = 1; ; attempt++) {
-    const description = describeProposal(canceller, steps, attempt);
-    const state = await readState(plan, canceller.governor, steps, description);
-    if (state === null) return { description, progress: undefined };
-    if (UNDER_WAY.has(state)) return { description, progress: UNDER_WAY.get(state) };
-  }
 }
 
 function describeProposal(
@@ -112,21 +90,4 @@ function describeProposal(
 
   const text = `Require a higher quorum for risky proposals${number}\n\n${explanation}`;
   return rest === "" ? text : `${text}\n\n## What else this proposal does\n\n${rest}`;
-}
-
-/** Null for a proposal that the governor does not have. */
-async function readState(
-  plan: Plan,
-  governor: string,
-  steps: readonly Step[],
-  description: string,
-): Promise<bigint | null> {
-  const [targets, values, calldatas] = argumentsOf(steps);
-  const proposal = [targets, values, calldatas, hashOfText(description)] as const;
-
-  const types = ["address[]", "uint256[]", "bytes[]", "bytes32"];
-  const hash = BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(types, proposal)));
-  const id = (await answerOf(plan, NUMBERING.at(governor).getProposalId(...proposal))) ?? hash;
-
-  return answerOf(plan, governorAbi.at(governor).state(id));
 }

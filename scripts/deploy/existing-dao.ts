@@ -1,23 +1,28 @@
 // Reads a governor that Breakwater did not deploy, and refuses one on which a canceller would not work.
-import { ZeroAddress, getAddress, id as hashOfText } from "ethers";
+import { getAddress } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import type { View } from "../../committee/lib/calls.ts";
 import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
-import { addressFrom, answerOf, orNull } from "./listings.ts";
-import { ParametersError } from "./parameters.ts";
+import { VENUS_TYPES, readExecutor } from "./dao-executor.ts";
+import type { DaoExecutor } from "./dao-executor.ts";
+import { refusal, requireAnswer, unanswered } from "./dao-refusal.ts";
+import { answerOf, orNull } from "./listings.ts";
 import type { Plan } from "./plan.ts";
 
-export const CANCELLER_ROLE = hashOfText("CANCELLER_ROLE");
-export const PROPOSER_ROLE = hashOfText("PROPOSER_ROLE");
+export { CANCELLER_ROLE, PROPOSER_ROLE } from "../../committee/proposals/chain/find-cancellers.ts";
 
-const LEAST_DELAY_SECONDS = 3_600n;
+/** Creation code that returns `block.number`. */
+const BLOCK_NUMBER = "0x4360005260206000f3";
 /** Votes are asked for a time that is past even for an endpoint that lags behind. */
 const PAST = 60n;
 
 const VOTES = new Abi([
   "function proposalSnapshot(uint256 proposalId) view returns (uint256)",
   "function superQuorum(uint256 timepoint) view returns (uint256)",
+  "function getActions(uint256 id) view returns (address[] targets, uint256[] values, string[] signatures, bytes[] calldatas)",
+  "function hooks() view returns (address)",
+  "function proposalConfigs(uint256 proposalType) view returns (uint256 votingDelay, uint256 votingPeriod, uint256 threshold)",
   "function getPastTotalSupply(uint256 timepoint) view returns (uint256)",
 ]);
 
@@ -28,40 +33,38 @@ const COUNTS_ABSTENTIONS: ReadonlyMap<string, boolean> = new Map([
   ["abstain,for", true],
 ]);
 
-const WITHOUT_ROLE =
-  'Remove "canceller". The DAO can still get alerts from npx breakwater review --watch, and make a proposal depend on a ' +
-  'score with "scoreCondition": true.';
-
-export interface ExistingDao {
+export interface ExistingDao extends DaoExecutor {
   readonly governor: string;
   readonly name: string;
-  readonly timelock: string;
-  readonly delaySeconds: bigint;
   readonly countsAbstentions: boolean;
   /** What the governor's clock counts. The times below are in this unit. */
   readonly unit: "seconds" | "blocks";
   readonly now: bigint;
+  /** Where types of proposal differ, these two are the shortest. */
   readonly votingDelay: bigint;
   readonly votingPeriod: bigint;
 }
 
-const refusal = (governor: string, cause: string, wayOut = WITHOUT_ROLE): ParametersError =>
-  new ParametersError(`canceller.governor (${governor}) ${cause}. ${wayOut}`);
+type Periods = Pick<ExistingDao, "votingDelay" | "votingPeriod">;
 
 /** Rejects with a `ParametersError` that names the cause and the way out. */
 export async function readExistingDao(reader: Plan, governor: string): Promise<ExistingDao> {
   await refuseOtherKinds(reader, governor);
-  const timelock = await readTimelock(reader, governor);
-  const countsAbstentions = await readCountsAbstentions(reader, governor);
+  const executor = await readExecutor(reader, governor);
+  const isVenus = executor.kind === "venus";
+
+  const countsAbstentions = !isVenus && (await readCountsAbstentions(reader, governor));
   const clock = await readClock(reader, governor);
-  const periods = await readVoting(reader, governor, clock.now);
+  const periods = await (isVenus
+    ? readVenusVoting(reader, governor)
+    : readVoting(reader, governor, clock.now));
 
   const name = (await answerOf(reader, governorAbi.at(governor).name()))?.trim() ?? "";
   return {
     governor,
     name: name === "" ? governor : name,
     countsAbstentions,
-    ...timelock,
+    ...executor,
     ...clock,
     ...periods,
   };
@@ -74,50 +77,11 @@ async function refuseOtherKinds(reader: Plan, governor: string): Promise<void> {
   if ((await answerOf(reader, governorAbi.at(governor).riskOracle())) !== null)
     throw refusal(governor, "has Breakwater's risk gate built in", 'Remove "canceller", which adds nothing.');
 
-  const mode = await answerOf(reader, dialectAbi.at(governor).COUNTING_MODE());
-  if (mode === null && (await answerOf(reader, bravoAbi.at(governor).quorumVotes())) !== null)
-    throw refusal(governor, "is a Governor Bravo, whose timelock has no role for a canceller");
-}
-
-async function readTimelock(
-  reader: Plan,
-  governor: string,
-): Promise<Pick<ExistingDao, "timelock" | "delaySeconds">> {
-  const address = await addressFrom(reader, governorAbi.at(governor).timelock());
-  if (address === null || address === ZeroAddress)
-    throw refusal(governor, "has no timelock, so no proposal waits where it could be cancelled");
-
-  const timelock = reader.at("TimelockController", address);
-  const delaySeconds = await orNull(timelock.getMinDelay());
-  if (delaySeconds === null || (await orNull(timelock.CANCELLER_ROLE())) !== CANCELLER_ROLE) {
-    const isCompound = (await answerOf(reader, bravoAbi.at(address).delay())) !== null;
-    const kind = isCompound ? "a Compound timelock" : "a timelock";
-    throw refusal(governor, `uses ${kind} (${address}) that has no role for a canceller`);
-  }
-
-  if (!(await timelock.hasRole(PROPOSER_ROLE, governor))) {
+  if ((await answerOf(reader, VOTES.at(governor).hooks())) !== null)
     throw refusal(
       governor,
-      `is no proposer of its timelock ${address}, so none of its proposals can be queued`,
-      "Name the governor that the DAO uses today, or have the timelock grant this one PROPOSER_ROLE.",
+      "has hooks, as Agora's governor does, which can replace a proposal's calls and its quorum",
     );
-  }
-  if (!(await timelock.hasRole(await timelock.getRoleAdmin(CANCELLER_ROLE), address))) {
-    throw refusal(
-      governor,
-      `uses a timelock (${address}) that is not the admin of CANCELLER_ROLE, so a proposal could neither grant nor revoke that role`,
-      "Have the present admin grant the admin role to the timelock itself.",
-    );
-  }
-  if (delaySeconds < LEAST_DELAY_SECONDS) {
-    throw refusal(
-      governor,
-      `uses a timelock with a delay of ${delaySeconds} seconds, and somebody must call cancel within that delay`,
-      `Have the DAO raise it with updateDelay to ${LEAST_DELAY_SECONDS} seconds at least, and better to a day.`,
-    );
-  }
-
-  return { timelock: address, delaySeconds };
 }
 
 /** Stricter than the nodes' `readCounting`, which skips a word that it does not know: a canceller must count exactly. */
@@ -136,10 +100,13 @@ async function readCountsAbstentions(reader: Plan, governor: string): Promise<bo
   );
 }
 
+/** A governor without `clock()` counts the blocks that contracts see. */
 async function readClock(reader: Plan, governor: string): Promise<Pick<ExistingDao, "unit" | "now">> {
   const view = dialectAbi.at(governor).clock();
   const blockTag = await reader.provider.getBlockNumber();
-  const now = view.decode(await orNull(reader.provider.call({ to: governor, data: view.data, blockTag })));
+  const now =
+    view.decode(await orNull(reader.provider.call({ to: governor, data: view.data, blockTag }))) ??
+    view.decode(await orNull(reader.provider.call({ data: BLOCK_NUMBER, blockTag })));
   if (now === null) throw unanswered(governor, view);
 
   const mode = await answerOf(reader, governorAbi.at(governor).CLOCK_MODE());
@@ -155,40 +122,60 @@ async function readClock(reader: Plan, governor: string): Promise<Pick<ExistingD
 }
 
 /** Asks for everything that the canceller will ask the governor and its token. */
-async function readVoting(
-  reader: Plan,
-  governor: string,
-  now: bigint,
-): Promise<Pick<ExistingDao, "votingDelay" | "votingPeriod">> {
+async function readVoting(reader: Plan, governor: string, now: bigint): Promise<Periods> {
   const ask = <Answer>(view: View<Answer>): Promise<Answer> => requireAnswer(reader, governor, view);
   const its = governorAbi.at(governor);
   const past = now > PAST ? now - PAST : 0n;
 
-  await ask(its.proposalVotes(0));
+  if ((await answerOf(reader, bravoAbi.at(governor).proposals(0))) === null) await ask(its.proposalVotes(0));
   await ask(VOTES.at(governor).proposalSnapshot(0));
   await ask(its.proposalDeadline(0));
   await ask(its.proposalEta(0));
-  await ask(its.quorum(past));
   if ((await answerOf(reader, VOTES.at(governor).superQuorum(past))) !== null)
     throw refusal(governor, "has a super quorum, which can end a vote before the raised quorum is reached");
 
-  const token = getAddress(await ask(its.token()));
-  if ((await answerOf(reader, VOTES.at(token).getPastTotalSupply(past))) === null) {
-    throw refusal(
-      governor,
-      `has a token (${token}) that does not answer getPastTotalSupply(), which limits a raised quorum`,
-    );
-  }
+  // On a test chain, the votes may have been minted a moment ago.
+  const quorum = await ask(its.quorum(past));
+  refuseZeroQuorum(governor, quorum > 0n ? quorum : await answerOf(reader, its.quorum(now - 1n)));
+  await requireSupply(reader, governor, getAddress(await ask(its.token())), past);
 
   return { votingDelay: await ask(its.votingDelay()), votingPeriod: await ask(its.votingPeriod()) };
 }
 
-const unanswered = (governor: string, { name }: View): ParametersError =>
-  refusal(governor, `does not answer ${name}(), so the canceller cannot read its votes`);
+async function readVenusVoting(reader: Plan, governor: string): Promise<Periods> {
+  const ask = <Answer>(view: View<Answer>): Promise<Answer> => requireAnswer(reader, governor, view);
 
-async function requireAnswer<Answer>(reader: Plan, governor: string, view: View<Answer>): Promise<Answer> {
-  const answer = await answerOf(reader, view);
-  if (answer === null) throw unanswered(governor, view);
+  await ask(bravoAbi.at(governor).proposals(0));
+  refuseZeroQuorum(governor, await ask(bravoAbi.at(governor).quorumVotes()));
 
-  return answer;
+  const vault = await ask(dialectAbi.at(governor).xvsVault());
+  await requireSupply(reader, governor, getAddress(await ask(dialectAbi.at(vault).xvsAddress())), 0n);
+
+  const configs = await Promise.all(VENUS_TYPES.map((type) => ask(VOTES.at(governor).proposalConfigs(type))));
+  const findLeast = (key: keyof Periods): bigint =>
+    configs.map((config) => config[key]).reduce((a, b) => (a < b ? a : b));
+
+  return { votingDelay: findLeast("votingDelay"), votingPeriod: findLeast("votingPeriod") };
+}
+
+function refuseZeroQuorum(governor: string, quorum: bigint | null): void {
+  if (quorum !== null && quorum > 0n) return;
+
+  throw refusal(
+    governor,
+    "has a quorum of 0, and no multiple of that would stop a proposal",
+    "If the DAO has not issued its votes or set its quorum yet, do that first. Otherwise its quorum() takes something other than a time, and the canceller does not fit it.",
+  );
+}
+
+async function requireSupply(reader: Plan, governor: string, token: string, past: bigint): Promise<void> {
+  const supply =
+    (await answerOf(reader, VOTES.at(token).getPastTotalSupply(past))) ??
+    (await answerOf(reader, bravoAbi.at(token).totalSupply()));
+  if (supply !== null) return;
+
+  throw refusal(
+    governor,
+    `has a token (${token}) that does not answer getPastTotalSupply() or totalSupply(), which limits a raised quorum`,
+  );
 }

@@ -141,6 +141,8 @@ interface ProposalInput {
   readonly governor?: string;
   /** Markdown whose first line is the title. */
   readonly description?: string | undefined;
+  /** The governor's calldata, where it is not OpenZeppelin's. */
+  readonly forms?: Readonly<Record<"propose" | "queue" | "execute", string | null>> | undefined;
 }
 
 /** Writes the proposal for people, governors, timelocks and Safes; resolves with what came of trying it. */
@@ -162,6 +164,7 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
       propose: governor.propose(targets, values, payloads, description).data,
       queue: governor.queue(targets, values, payloads, hashOfText(description)).data,
       execute: governor.execute(targets, values, payloads, hashOfText(description)).data,
+      ...input.forms,
     },
     aave: {
       createPayload: PAYLOADS_CONTROLLER.at(executor).createPayload(

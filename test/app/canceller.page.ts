@@ -4,7 +4,8 @@ import type { Page } from "playwright-core";
 import type { RunningNode } from "../../committee/node/running-node.ts";
 import { compileFor } from "../../scripts/command-line/compile-for.ts";
 import { closeAll } from "../committee/alerts/aWebhook.ts";
-import { aFundedDao, aListener, startWatcher } from "../committee/jobs/governance/aWatchedDao.ts";
+import { aFundedDao, aListener, startWatcher, untilShown } from "../committee/jobs/governance/aWatchedDao.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { deployCanceller, listGateCalls } from "../fixtures/deployCanceller.ts";
 import { STATE } from "../fixtures/deployGovernance.ts";
 import { says, visit } from "./browser.ts";
@@ -25,7 +26,7 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
     await closeAll();
   });
 
-  it("opens from an alert's link, announces the raised quorum, takes a vote, and lets a member cancel", async () => {
+  it("opens from an alert's link, announces the raised quorum, takes a vote, and lets a member cancel it unqueued", async () => {
     const connection = await network.create();
     const dao = await aFundedDao(connection, KIND);
     const canceller = await deployCanceller(
@@ -66,8 +67,7 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
       await sees("Could be cancelled: 30,000 votes short");
 
       await dao.untilDecided(drain);
-      await dao.queue(drain);
-      await listener.hear("proposal.executable", drain.id);
+      await untilShown(node!, drain, "succeeded");
       await page.reload();
       await sees("30,000 votes short of its raised quorum");
       expect(await page.getByRole("button", { name: "Execute" }).count()).to.equal(0);
@@ -81,6 +81,16 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
       await sees("Without the gate, this would have passed.");
       await page.getByRole("link", { name: "Votes", exact: true }).click();
       await sees("Install the risk gate");
+
+      const retirement = await dao.propose((await listGateCalls(dao, canceller)).retire, "# End the gate");
+      await untilShown(node!, retirement, "pending");
+      await page.reload();
+      await page.getByRole("link", { name: /End the gate/ }).click();
+      await sees("It retires the risk gate.");
+      await press("Record the exemption");
+      const isRecorded = async (): Promise<boolean> =>
+        (await canceller.queryFilter(canceller.filters.ExemptionRecorded(retirement.id))).length > 0;
+      await eventually("the exemption is recorded", isRecorded);
     });
   });
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress, id } from "ethers";
+import { AbiCoder, ZeroAddress, id, toBeHex } from "ethers";
 import type { AddressLike } from "ethers";
 import { network } from "hardhat";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
@@ -166,7 +166,7 @@ describe("the section canceller of the parameters", function () {
     ["voting modules", { "COUNTING_MODE()": ["string", "quorum=for,abstain&params=modules"] }],
     ["COUNTING_MODE()", { "COUNTING_MODE()": null }],
     ["proposalVotes()", { "proposalVotes(uint256) 0": ["uint256", 0] }],
-    ["clock()", { "clock()": null }],
+    ["has hooks", { "hooks()": ["address", ZeroAddress] }],
     ["quorum()", { "quorum(uint256) 0": null }],
     ["proposalEta()", { "proposalEta(uint256) 0": null }],
     ["proposalSnapshot()", { "proposalSnapshot(uint256) 0": null }],
@@ -181,6 +181,28 @@ describe("the section canceller of the parameters", function () {
         .and.match(WAY_OUT);
     });
   }
+
+  it("refuses a quorum of 0, as a governor gives whose quorum() takes a proposal's id", async () => {
+    const section = await describeGovernor({ "quorum(uint256) 0": ["uint256", 0] });
+
+    expect(await findRefusal(section)).to.contain("has a quorum of 0");
+  });
+
+  it("refuses a governor without a clock where contracts see another chain's blocks", async () => {
+    const { governor } = await deployExistingDao(connection, { version: "4.7", clock: "blocks" });
+    const onArbitrum: Overrides = {
+      eth_call: ([call]) => ((call as { to?: string }).to == null ? toBeHex(21_000_000, 32) : undefined),
+    };
+
+    expect(await findRefusal({ governor: governor.target })).to.contain("not refused");
+    expect(await findRefusal({ governor: governor.target }, onArbitrum)).to.contain("another chain's blocks");
+  });
+
+  it("refuses to replace what is no canceller of this governor", async () => {
+    expect(await findRefusal({ replaces: world.dao.timelock.target })).to.contain(
+      "is no canceller of the governor",
+    );
+  });
 
   it("refuses Governor Bravo, and a Compound timelock", async () => {
     const timelock = await deployScripted({ "delay()": ["uint256", 2 * DAY] });

@@ -8,6 +8,7 @@ import type { DaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { CANCELLER_ROLE, PERIODS } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
+import { listGateCalls } from "../fixtures/deployCanceller.ts";
 
 const connection = await network.create();
 const { ethers } = connection;
@@ -93,12 +94,16 @@ describe("npx breakwater deploy for a DAO that keeps its governor", function () 
       world.setSection();
     });
 
-    it("lets the call in proposal.md remove the gate, and then writes a proposal that the governor takes again", async () => {
+    it("lets the call in proposal.md retire the gate, and after a revocation writes a proposal that the governor takes again", async () => {
       const text = readFileSync(join(world.folder, DAO_PROPOSAL, "proposal.md"), "utf8");
       const [, target = "", data = ""] = /to (0x\w+)\s+value 0\s+data (0x\w+)/.exec(text) ?? [];
       expect(await (await world.getCanceller()).isExempt([target], [0], [data])).to.equal(true);
 
       await world.dao.enact([{ target, data }]);
+      expect(await world.check().catch(String)).to.contain("the DAO has retired the gate");
+
+      const { remove } = await listGateCalls(world.dao, await world.getCanceller());
+      await world.dao.enact(remove);
       expect(await world.check().catch(String)).to.contain("the gate is off");
 
       await world.deploy("deployer");

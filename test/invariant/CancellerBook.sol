@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
+import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
 import {IGovernorRiskGate} from "../../contracts/interfaces/IGovernorRiskGate.sol";
 import {CancellerWorld} from "./CancellerWorld.sol";
 
@@ -58,7 +59,7 @@ abstract contract CancellerBook is CancellerWorld {
     }
 
     function _isGated(Entry storage entry) internal view returns (bool) {
-        return _hasRole && entry.madeAt > _activatedAt;
+        return _hasRole && (entry.madeAt > _activatedAt || entry.isFixed);
     }
 
     function _snapshotOf(Entry storage entry) internal view returns (uint256) {
@@ -87,11 +88,18 @@ abstract contract CancellerBook is CancellerWorld {
         return raised < HIGHEST_QUORUM ? raised : HIGHEST_QUORUM;
     }
 
+    /// @dev The timelock refuses an operation that the other proposer has scheduled first.
+    function _canQueue(Entry storage entry) internal view returns (bool) {
+        if (GOVERNOR.state(entry.id) != IGovernor.ProposalState.Succeeded) return false;
+
+        return !TIMELOCK.isOperation(_operationOf(_listCalls(entry.kind), _saltOf(_hashOf(entry), IS_OLDER)));
+    }
+
     /// @dev The number of a guarantee that forbids cancelling this proposal; zero where X6 says that anybody can.
     function _findProtection(Entry storage entry) internal view returns (uint256) {
-        if (entry.stage != Stage.Queued) return 4;
+        if (entry.stage != Stage.Queued && !_canQueue(entry)) return 4;
         if (!_isGated(entry)) return 3;
-        if (entry.kind == Kind.SwitchOff || entry.kind == Kind.Removal) return 2;
+        if (entry.kind == Kind.SwitchOff) return 2;
 
         return entry.votes >= _quorumOf(entry) ? 1 : 0;
     }
@@ -110,6 +118,10 @@ abstract contract CancellerBook is CancellerWorld {
             calls.targets[1] = address(TIMELOCK);
             calls.calldatas[1] = abi.encodeCall(IAccessControl.revokeRole, (CANCELLER_ROLE, address(CANCELLER)));
         }
+    }
+
+    function _hashOf(Entry storage entry) internal view returns (bytes32) {
+        return keccak256(bytes(entry.description));
     }
 
     function _saltOf(bytes32 descriptionHash, bool isOlder) internal view returns (bytes32) {

@@ -100,7 +100,7 @@ abstract contract CancellerHandler is CancellerBook {
         }
 
         _pass(VOTING_PERIOD);
-        _queue(entry);
+        if ((dice >> 36) % 4 != 0) _queue(entry);
         if ((dice >> 32) % 2 == 0) _schedule(entry, dice >> 40);
         if ((dice >> 33) % 4 != 0) _cancel(entry);
     }
@@ -176,12 +176,10 @@ abstract contract CancellerHandler is CancellerBook {
         if (support != 0) entry.votes += _weights[voter];
     }
 
-    /// @dev The timelock refuses an operation that the other proposer has scheduled first.
     function _queue(Entry storage entry) private {
-        Calls memory calls = _listCalls(entry.kind);
-        if (GOVERNOR.state(entry.id) != IGovernor.ProposalState.Succeeded) return;
-        if (TIMELOCK.isOperation(_operationOf(calls, _saltOf(_hashOf(entry), IS_OLDER)))) return;
+        if (!_canQueue(entry)) return;
 
+        Calls memory calls = _listCalls(entry.kind);
         GOVERNOR.queue(calls.targets, calls.values, calls.calldatas, _hashOf(entry));
         entry.stage = Stage.Queued;
     }
@@ -240,10 +238,6 @@ abstract contract CancellerHandler is CancellerBook {
 
     function _pick(uint256 seed) private view returns (Entry storage) {
         return _entries[_entries.length - 1 - ((seed % 3) % _entries.length)];
-    }
-
-    function _hashOf(Entry storage entry) private view returns (bytes32) {
-        return keccak256(bytes(entry.description));
     }
 
     /// @dev The runner likes small seeds, whose upper bits would all be zero.

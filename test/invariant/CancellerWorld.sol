@@ -103,7 +103,7 @@ abstract contract CancellerWorld {
         return IGovernor(deployBuilt("UngatedGovernor", bytes.concat(terms, abi.encode(0))));
     }
 
-    function _deployCanceller() private returns (IRiskCanceller) {
+    function _deployCanceller() internal returns (IRiskCanceller) {
         address[] memory exempt = new address[](1);
         exempt[0] = COMMITTEE;
         IGovernorRiskGate.RiskLimits memory limits = IGovernorRiskGate.RiskLimits({

@@ -1,55 +1,52 @@
 import { sendAndWait } from "../../chain/send.ts";
-import { readView } from "../../chain/views.ts";
 import { revertIn } from "../../consensus/oracle.ts";
 import { turnOf } from "../../consensus/transmit.ts";
-import { cancellerAbi } from "../../lib/abi.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { Job } from "../../lib/job.ts";
 import type { NodeDeps } from "../../node/parts.ts";
-import { encodeCancel, readRisk } from "../../proposals/chain/canceller.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
-import type { CreatedProposal } from "../../proposals/chain/governor-log.ts";
-import { readStates } from "../../proposals/chain/under-way.ts";
+import { findDuties } from "./duties.ts";
+import type { Duty } from "./duties.ts";
 
-/** `IGovernor.ProposalState.Queued`. */
-const QUEUED = 5n;
-
-/** A cancellation asks the governor a dozen questions, and then writes two slots. */
-export const CANCEL_GAS = 400_000n;
+/** A cancellation may queue the proposal first. It then asks the governor a dozen questions, and writes two slots. */
+export const CANCEL_GAS = 550_000n;
 /** What a byte of calldata costs at most (EIP-7623), and its hashing. */
 const BYTE_GAS = 45n;
 
 /** A transaction that only waits for a block is no failure for so long. */
 const PATIENCE_MS = 120_000;
 
-interface Cancellation {
-  /** When this node first saw that the proposal can be cancelled. */
+/** What a canceller says when somebody else has been faster. */
+const OVERTAKEN = /ProposalNotQueued|ExemptionRecordedAlready/;
+
+const SHORT = "has passed without its raised quorum, and this node cannot cancel it";
+const BY_HAND = "Anybody can cancel it in the web app, until it is executed.";
+
+/** The line of the log when a duty is done, what its failure means, and what people can do then. */
+const WORDS = {
+  cancel: { event: "proposal.cancelled", done: "A proposal is cancelled.", failed: SHORT, advice: BY_HAND },
+  queue: {
+    event: "proposal.queued",
+    done: "A proposal is queued, to be cancelled.",
+    failed: SHORT,
+    advice: BY_HAND,
+  },
+  record: {
+    event: "proposal.recorded",
+    done: "A proposal's exemption is recorded.",
+    failed: "is exempt from the risk gate, and this node cannot record that",
+    advice: "Anybody can record it in the web app.",
+  },
+} as const;
+
+interface OpenDuty extends Duty {
+  /** When this node first saw that something is due for the proposal. */
   readonly since: number;
   failure: string | null;
 }
 
-/** The queued proposals that missed the quorum of their class, the oldest first. */
-async function findCancellable(dao: Dao, canceller: Hex): Promise<readonly CreatedProposal[]> {
-  const { config, history, at } = dao;
-  const unexecuted = history.proposals.filter(({ id }) => !history.executed.has(id));
-  const states = await readStates(
-    unexecuted.map(({ id }) => id),
-    dao,
-  );
-
-  const found: CreatedProposal[] = [];
-  for (const proposal of unexecuted.filter((_, i) => states[i] === QUEUED)) {
-    const risk = await readRisk({ governor: config.governor, canceller }, proposal, at);
-    if (risk === null || !risk.isFinal || risk.class === 0n) continue;
-
-    const votes = await readView(cancellerAbi.at(canceller).quorumVotes(proposal.id), at);
-    if (votes < risk.quorumRequired) found.push(proposal);
-  }
-  return found;
-}
-
-/** Cancels what one governor has queued without the raised quorum. It needs neither a score nor any other member. */
+/** Cancels what one governor has passed without the raised quorum. It needs neither a score nor any other member. */
 export class CancelKeeper {
   readonly #deps: NodeDeps;
   readonly #signal: AbortSignal;
@@ -57,7 +54,7 @@ export class CancelKeeper {
   #dao: Dao | null = null;
   /** The newest state in which nothing was left to cancel. */
   #settled: Dao | null = null;
-  #open = new Map<bigint, Cancellation>();
+  #open = new Map<bigint, OpenDuty>();
   #readFailure: string | null = null;
 
   constructor(deps: NodeDeps, signal: AbortSignal) {
@@ -71,10 +68,11 @@ export class CancelKeeper {
     if (this.#readFailure !== null)
       return `This node cannot tell whether a proposal of ${name} must be cancelled. ${this.#readFailure}`;
 
-    const [first] = [...this.#open].flatMap(([id, { failure }]) => (failure === null ? [] : { id, failure }));
-    return first === undefined
-      ? null
-      : `Proposal ${first.id} of ${name} is queued without its raised quorum, and this node cannot cancel it. ${first.failure} Anybody can cancel it in the web app, until it is executed.`;
+    const first = [...this.#open.values()].find(({ failure }) => failure !== null);
+    if (first === undefined) return null;
+
+    const { failed, advice } = WORDS[first.action];
+    return `Proposal ${first.proposalId} of ${name} ${failed}. ${first.failure ?? ""} ${advice}`;
   }
 
   /** Resolves once the work in hand has ended. */
@@ -93,57 +91,58 @@ export class CancelKeeper {
     if (dao === null || this.#signal.aborted) return;
 
     try {
-      const due = dao.canceller === null ? [] : await findCancellable(dao, dao.canceller);
-      const first = (): Cancellation => ({ since: this.#deps.clock.now(), failure: null });
+      const due = await findDuties(dao);
+      const open = (duty: Duty): OpenDuty => {
+        const before = this.#open.get(duty.proposalId);
+        return { ...duty, since: before?.since ?? this.#deps.clock.now(), failure: before?.failure ?? null };
+      };
 
       this.#readFailure = null;
-      this.#open = new Map(due.map(({ id }) => [id, this.#open.get(id) ?? first()]));
+      this.#open = new Map(due.map((duty) => [duty.proposalId, open(duty)]));
       if (due.length === 0) this.#settled = dao;
 
-      for (const proposal of due) await this.#cancelInTurn(proposal, dao);
+      for (const duty of this.#open.values()) await this.#sendInTurn(duty, dao.config.governor);
     } catch (error) {
       this.#readFailure = messageOf(error);
     }
   }
 
   /** The member of rank k leaves the others k stages, so that usually only one pays for the transaction. */
-  async #cancelInTurn(proposal: CreatedProposal, { canceller, config: { governor } }: Dao): Promise<void> {
+  async #sendInTurn(duty: OpenDuty, governor: Hex): Promise<void> {
     const { contexts, config, clock, stageMs, log } = this.#deps;
-    const cancellation = this.#open.get(proposal.id);
-    if (cancellation === undefined || canceller === null) return;
+    const { proposalId, action } = duty;
 
     const roster = contexts.current?.roster;
     const rank =
-      roster === undefined ? 0 : turnOf(roster, BigInt.asUintN(64, proposal.id), config.member).rank;
-    const lateMs = clock.now() - cancellation.since - rank * stageMs;
+      roster === undefined ? 0 : turnOf(roster, BigInt.asUintN(64, proposalId), config.member).rank;
+    const lateMs = clock.now() - duty.since - rank * stageMs;
     if (lateMs < 0) return;
 
-    const fields = { governor, proposalId: proposal.id.toString() };
+    const fields = { governor, proposalId: proposalId.toString() };
     try {
-      const txHash = await this.#send(canceller, encodeCancel(canceller, proposal));
-      if (txHash !== null)
-        log.info({ event: "proposal.cancelled", ...fields, txHash }, "A proposal is cancelled.");
+      const txHash = await this.#send(duty);
+      if (txHash !== null) log.info({ event: WORDS[action].event, ...fields, txHash }, WORDS[action].done);
 
-      cancellation.failure = txHash === null && lateMs > PATIENCE_MS ? "Its transaction is not mined." : null;
+      duty.failure = txHash === null && lateMs > PATIENCE_MS ? "Its transaction is not mined." : null;
     } catch (error) {
       const revert = revertIn(error);
-      // Somebody else's cancellation may be in the pending block, and may still be dropped.
-      const isOvertaken = revert?.includes("ProposalNotQueued") === true && lateMs <= PATIENCE_MS;
-      const reason = isOvertaken
-        ? null
-        : revert === null
-          ? messageOf(error)
-          : `The call reverts with ${revert}.`;
+      // Somebody else's transaction may be in the pending block, and may still be dropped.
+      const isOvertaken = action === "queue" ? revert !== null : OVERTAKEN.test(revert ?? "");
+      const cause = revert === null ? messageOf(error) : `The call reverts with ${revert}.`;
+      const reason = isOvertaken && lateMs <= PATIENCE_MS ? null : cause;
 
-      if (reason !== null && reason !== cancellation.failure && !this.#signal.aborted)
-        log.warn({ event: "proposal.uncancelled", ...fields, reason }, "A proposal cannot be cancelled.");
-      cancellation.failure = reason;
+      if (reason !== null && reason !== duty.failure && !this.#signal.aborted)
+        log.warn({ event: "proposal.uncancelled", ...fields, reason }, `A proposal ${WORDS[action].failed}.`);
+      duty.failure = reason;
     }
   }
 
-  /** The hash of the transaction that has cancelled it; null while none has. */
-  async #send(to: Hex, data: Hex): Promise<Hex | null> {
+  /** The hash of the transaction that has done it; null while none has. */
+  async #send({ call }: Duty): Promise<Hex | null> {
     const { wallet, dryRun } = this.#deps;
+    if (call === null) throw new Error("Its calls are too large for an ordinary transaction.");
+
+    const { to, data } = call;
     const gas = await wallet.simulate(
       to,
       data,

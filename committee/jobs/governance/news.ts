@@ -1,5 +1,6 @@
 // What is news about a proposal, given what has been told of it, and how an alert says it.
 import type { Block } from "../../chain/chain-reader.ts";
+import { OUTDATED_GATE } from "../../lib/gate-words.ts";
 import { UNKNOWN_GATE, printable, sentence, trueOf, verdictOf, withRiskNames } from "../../lib/words.ts";
 import type { Review } from "../../page/review.ts";
 import type { RiskClass } from "../../page/types.ts";
@@ -12,6 +13,8 @@ export interface Told {
   /** The gate's quorum that was announced last; null while the proposal has only needed the normal one. */
   readonly quorum: bigint | null;
   readonly execution: boolean;
+  /** How it was announced to end the gate. Once it is executed, its review no longer shows that. */
+  readonly endsGate?: NonNullable<Review["endsGate"]>;
   /** How it ended, and the number of the block in which that was first seen. */
   readonly end: { readonly state: Review["state"]; readonly block: bigint } | null;
 }
@@ -106,12 +109,15 @@ export function findNews(
   const vote = discountEarlyVotes(reviewed);
   const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
-  const isRisky = riskClass !== "Low" || isShort || (vote.warnings ?? []).length > 0;
+  const endsGate = told?.endsGate ?? vote.endsGate;
+  const isRisky =
+    riskClass !== "Low" || isShort || endsGate !== undefined || (vote.warnings ?? []).length > 0;
 
   const after: Told = {
     class: riskClass,
     quorum: findAnnouncedQuorum(vote, told?.quorum ?? null),
     execution: told?.execution === true || (isRisky && isSoonExecutable(vote, Number(block.timestamp))),
+    ...(endsGate !== undefined && { endsGate }),
     end:
       told?.end?.state === vote.state
         ? told.end
@@ -125,15 +131,41 @@ export function findNews(
 
   const isStopped = hasEnded(vote) && vote.state !== "executed";
   const isUrgent = (isRisky || event === "proposal.quorum") && !isStopped;
-  const text = describe(vote, describeEvent(event, vote, told), riskClass, vote !== reviewed);
+  const lead = describeEvent(event, vote, told);
+  const text = describe(vote, [lead, ...describeLostGate(vote, told, after)], riskClass, vote !== reviewed);
 
   return { news: { event, text, class: riskClass, isUrgent }, told: after };
 }
 
-/** A reorganisation can replace a class that was fixed, and with it the quorum. */
+/** Whether it is known that no gate applies to a proposal that is under way. */
+const isUngated = (vote: Review): boolean =>
+  vote.risk === null && vote.isGateUnknown !== true && vote.state !== "unknown" && !hasEnded(vote);
+
+/** The end of a protection that was announced is news too. */
+function describeLostGate(
+  vote: Review,
+  before: Told | undefined,
+  { quorum, endsGate }: Told,
+): readonly string[] {
+  const isExecuted = vote.state === "executed";
+
+  return trueOf([
+    isUngated(vote) &&
+      quorum !== (before?.quorum ?? null) &&
+      "No risk gate applies to it any more, so nobody can cancel it for lack of votes.",
+    isExecuted &&
+      endsGate === "removal" &&
+      "It has removed a risk gate, so the proposals that only this gate held now need only the normal quorum.",
+    isExecuted &&
+      endsGate === "retirement" &&
+      "It has retired a risk gate, which holds only for proposals that are made within one more voting period.",
+  ]);
+}
+
+/** A reorganisation can replace a class that was fixed, and with it the quorum. The gate's removal restores the normal one. */
 function findAnnouncedQuorum(vote: Review, before: bigint | null): bigint | null {
   const { risk, tally } = vote;
-  if (risk?.isFinal !== true || tally.needed === null) return before;
+  if ((risk?.isFinal !== true && !isUngated(vote)) || tally.needed === null) return before;
 
   return hasRaisedQuorum(vote) || before !== null ? BigInt(tally.needed) : null;
 }
@@ -220,9 +252,12 @@ function describeQuorum(vote: Review): string | false {
   return trueOf([
     `${quorum} ${count}`,
     cancel !== undefined && state === "active" && "Other voting apps show only the normal quorum.",
-    lacksRaisedQuorum(vote) && state === "succeeded" && "Anybody can cancel it once it is queued.",
+    lacksRaisedQuorum(vote) &&
+      state === "succeeded" &&
+      `Anybody can cancel it ${cancel?.worksUnqueued ? "now" : "once it is queued"}.`,
     lacksRaisedQuorum(vote) && state === "queued" && "Anybody can cancel it until it is executed.",
     lacksRaisedQuorum(vote) && state === "executed" && "Nobody cancelled it in time.",
+    cancel?.isOutdated === true && !hasEnded(vote) && OUTDATED_GATE,
   ]).join(" ");
 }
 
@@ -238,7 +273,12 @@ function shorten(text: string, longest: number): string {
 }
 
 /** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
-function describe(vote: Review, lead: string, worst: RiskClass, isDiscounted: boolean): string {
+function describe(
+  vote: Review,
+  [lead = "", ...changes]: readonly string[],
+  worst: RiskClass,
+  isDiscounted: boolean,
+): string {
   const { does, why, names, conditions, warnings = [], unchecked = [], title } = vote;
   const withNames = (text: string): string =>
     withRiskNames(text, conditions).replaceAll(
@@ -252,6 +292,7 @@ function describe(vote: Review, lead: string, worst: RiskClass, isDiscounted: bo
 
   return trueOf([
     `${printable(lead)} ${verdict}`,
+    ...changes,
     worst !== fixed && `An earlier alert called it ${worst}.`,
     isDiscounted && "This score leaves out who has voted, because the votes are below the quorum.",
     ...warnings,

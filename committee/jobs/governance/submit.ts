@@ -5,6 +5,7 @@ import type { DuePolicy } from "../../consensus/transmit.ts";
 import { governorAbi, proposalOracleAbi } from "../../lib/abi.ts";
 import { lookWithin } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { readOptionalView } from "../../chain/views.ts";
 import type { QuorumReport } from "../../consensus/quorum/select.ts";
@@ -52,13 +53,19 @@ const FIX_GAS = 250_000n;
  * Fixes a proposal's class by the score that the oracle has, when it can be fixed and nobody has. The member of rank k
  * leaves the others k stages; a call that the chain would refuse now is not sent, and is tried again in the next round.
  */
-export async function fixProposal({ note, live, roster, deps, signal }: ProposalTurn): Promise<void> {
+export async function fixProposal(turn: ProposalTurn): Promise<void> {
+  const { cancellers, config } = turn.live.dao;
+  if (!turn.live.isOpen) return;
+
+  // A canceller has these functions of the gated governor too. After a replacement, two may gate the same proposal.
+  const gates = cancellers.length === 0 ? [config.governor] : cancellers.map(({ address }) => address);
+  for (const gate of gates) await fixInGate(gate, turn);
+}
+
+async function fixInGate(gate: Hex, { note, live, roster, deps, signal }: ProposalTurn): Promise<void> {
   const { rpc, config, stageMs, wallet, log } = deps;
   const { governor, round } = note;
   const { id } = live.proposal;
-  // A canceller has these functions of the gated governor too.
-  const gate = live.dao.canceller ?? governor;
-  if (!live.isOpen) return;
   const isDone = async (block: Block) => {
     const at = { reader: rpc, multicall: config.chain.multicall, blockHash: block.hash, signal };
     const risk = await readOptionalView(governorAbi.at(gate).proposalRisk(id), at);

@@ -8,9 +8,16 @@ import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
-import { CANCELLER_ROLE, findCanceller, listActivated, listHolders, mayLackProposal } from "./canceller.ts";
+import type { Canceller } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
 import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
+import {
+  findCancellers,
+  findRoleSource,
+  listActivated,
+  listHolders,
+  mayLackProposal,
+} from "./find-cancellers.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
 import { ETHER } from "../effects/called.ts";
 import type { ProposalJson } from "../snapshot.ts";
@@ -73,7 +80,7 @@ export async function readDao(input: DaoInput) {
     votesAt,
     token: staked ?? votesAt,
     timelock,
-    ...(await readCanceller(input, timelock)),
+    ...(await readCancellers(input, timelock)),
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
     minDelay: timelock && (await readDelay(timelock, at)),
     counting,
@@ -92,34 +99,41 @@ const askedHolders = new WeakMap<
 >();
 
 interface CancellerState {
-  /** The RiskCanceller that gates the governor now, if one was found. */
+  /** All that were found to gate the governor now. After a replacement, the retired one still gates older proposals. */
+  readonly cancellers: readonly Canceller[];
+  /** The one that the configuration names, or else the newest. */
   readonly canceller: Hex | null;
   /** Whether one may gate it that was not found. */
   readonly isGateUnknown: boolean;
 }
 
-async function readCanceller(
+const toCancellerState = (cancellers: readonly Canceller[], hasSearchFailed = false): CancellerState => ({
+  cancellers,
+  canceller: cancellers[0]?.address ?? null,
+  isGateUnknown: cancellers.length === 0 && hasSearchFailed,
+});
+
+async function readCancellers(
   { config, history, block, at }: DaoInput,
   timelock: Hex | null,
 ): Promise<CancellerState> {
   const { governor, canceller: named } = config;
-  const canceller = await findCanceller(governor, timelock, [named, ...listActivated(history)], at);
+  const candidates = [named, ...listActivated(history)];
 
-  const mayBeUnread = canceller === null && named === undefined && mayLackProposal(history);
-  const hasRoles = async (address: Hex): Promise<boolean> =>
-    (await readOptionalView(timelockAbi.at(address).hasRole(CANCELLER_ROLE, governor), at)) !== null;
-  if (!mayBeUnread || timelock === null || !(await hasRoles(timelock)))
-    return { canceller, isGateUnknown: false };
+  const mayBeUnread = named === undefined && mayLackProposal(history);
+  const roleSource = mayBeUnread ? await findRoleSource(governor, timelock, at) : null;
+  if (roleSource === null || timelock === null)
+    return toCancellerState(await findCancellers(governor, timelock, candidates, at));
 
   let asked = askedHolders.get(config);
   if (asked === undefined || block.timestamp - asked.at >= HOLDERS_KEPT_S) {
-    const holders = await listHolders(timelock, block.number, at);
+    const holders = await listHolders({ roleSource, timelock }, block.number, at);
     asked = { at: block.timestamp, holders: holders ?? asked?.holders ?? [], hasFailed: holders === null };
     askedHolders.set(config, asked);
   }
 
-  const holder = await findCanceller(governor, timelock, asked.holders, at);
-  return { canceller: holder, isGateUnknown: holder === null && asked.hasFailed };
+  const cancellers = await findCancellers(governor, timelock, [...candidates, ...asked.holders], at);
+  return toCancellerState(cancellers, asked.hasFailed);
 }
 
 /** Null for what does not answer, and for the zero address. */

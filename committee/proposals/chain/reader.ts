@@ -47,7 +47,7 @@ export async function findLive(dao: Dao, oracle: Hex): Promise<readonly LiveProp
     const state = await readOptionalView(governorAbi.at(governor).state(proposal.id), at);
     if (state !== STATE.pending && state !== STATE.active && state !== STATE.succeeded) return [];
 
-    const risk = await readRisk({ governor, canceller: dao.canceller }, proposal, at);
+    const risk = await readRisk({ governor, cancellers: dao.cancellers }, proposal, at);
     const isOpen = risk !== null && !risk.isFinal;
     const isLive = state !== STATE.succeeded || isOpen;
     return isLive ? [{ dao, proposal, isOpen, decides: canBeFixed(risk, times.now) }] : [];

@@ -304,6 +304,14 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "Anybody can cancel a gated proposal that has passed and that X1 to X4 do not protect, queued or not, until it is executed. Cancelling never asks the oracle.",
     "`RiskCanceller.cancel`: `ClassNotFinal`; `fixRisk` alone reads the oracle",
   ],
+  X7: [
+    "The terms at a proposal's snapshot decide for good: no retirement, activation, setting or exempt call frees it. A normal quorum can take the canceller's role away only with a proposal whose vote begins after every gated one has begun.",
+    "`GatedPeriods`, `CancellerRules.isExemptFor`",
+  ],
+  X8: [
+    "In a guardian's seat, the former guardian can cancel any proposal for as long as it could before, and no longer. The DAO can always take the seat back.",
+    "`GuardianSeat`: `NotAllowed`",
+  ],
   C1: [
     "What adds trust (a member, a model, a looser bound) waits in the timelock. What removes it (suspend, retire, disable) takes effect at once.",
     "`CONFIGURATOR_ROLE` against `REVOKER_ROLE`, `DISABLER_ROLE`, `CANCELLER_ROLE`",

@@ -102,7 +102,7 @@ const ERRORS: readonly (readonly [contract: string, names?: string])[] = [
   ],
   [
     "RiskCanceller",
-    "ClassNotFinal NotTheProposalsOperation ProposalIsExempt ProposalNotGated ProposalNotQueued QuorumReached",
+    "ClassNotFinal ExemptionRecordedAlready NotTheProposalsOperation ProposalIsExempt ProposalNotGated ProposalNotQueued QuorumReached",
   ],
 ];
 

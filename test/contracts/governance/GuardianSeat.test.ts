@@ -74,7 +74,7 @@ for (const kind of SEAT_KINDS)
 
     it("X7 X8 lets the normal quorum take the seat back after a retirement, and not before", async () => {
       const { seat, guardian, canceller, ...dao } = await load();
-      const takeBack = [encodeSeating(dao, guardian.address)];
+      const takeBack = [encodeSeating({ ...dao, guardian }, guardian.address)];
       await expect(dao.cancel(await dao.proposeAndPass(takeBack))).to.emit(canceller, "ProposalCancelled");
 
       await canceller.connect(dao.asTimelock).retire();

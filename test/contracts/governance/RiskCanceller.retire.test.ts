@@ -129,6 +129,9 @@ describe("RiskCanceller.cancelById", () => {
     await expect(canceller.connect(stranger).recordExemption(again.id, ...withHash(again.call)))
       .to.emit(canceller, "ExemptionRecorded")
       .withArgs(again.id, withHash(again.call)[3]);
+    await expect(canceller.recordExemption(again.id, ...withHash(again.call)))
+      .to.be.revertedWithCustomError(canceller, "ExemptionRecordedAlready")
+      .withArgs(again.id);
     await dao.voteAndQueue(again, dao.minnow);
 
     await expect(dao.cancelById(again))

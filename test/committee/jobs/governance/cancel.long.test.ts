@@ -18,6 +18,7 @@ import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts"
 import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
 import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
 import { CLASS, RISK_REASON, STATE } from "../../../fixtures/deployGovernance.ts";
+import type { Action } from "../../../fixtures/deployGovernance.ts";
 import { PROPOSAL_EVENT } from "../../../fixtures/deployProposalOracle.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
 import { FRESH_BLOCKS, aFundedDao, aListener, hurriedClock, readPage } from "./aWatchedDao.ts";
@@ -32,7 +33,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     await closeAll();
   });
 
-  async function setUp(kind: DaoKind) {
+  async function setUp(kind: DaoKind, { isReleased = false } = {}) {
     const connection: NetworkConnection = await network.create();
     const chain = await deployCommitteeChain(connection);
     const { admin, revoker, options } = chain.suite;
@@ -46,7 +47,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const oracle = await connection.ethers.deployContract("ProposalOracle", terms as never);
 
     const dao = await aFundedDao(connection, kind);
-    const canceller = await deployCanceller(connection, dao, kind, oracle);
+    const canceller = await deployCanceller(connection, dao, kind, oracle, { isReleased });
     await oracle.register(
       dao.governor,
       PROPOSAL_EVENT.threshold,
@@ -73,7 +74,14 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const isCancelled = (proposal: Pick<DaoProposal, "id">): Promise<void> =>
       eventually("it is cancelled", async () => (await dao.governor.state(proposal.id)) === STATE.canceled);
 
-    return { connection, chain, dao, canceller, listener, start, isCancelled };
+    /** Gives the proposals 5 % of the votes, where an unscored one needs 8 %, and waits for the end of their votes. */
+    const passShort = async (...proposals: readonly DaoProposal[]): Promise<void> => {
+      for (const proposal of proposals) await dao.untilVote(proposal);
+      for (const proposal of proposals) await dao.vote(proposal, dao.proposer);
+      for (const proposal of proposals) await dao.untilDecided(proposal);
+    };
+
+    return { connection, chain, dao, oracle, canceller, listener, start, isCancelled, passShort };
   }
 
   for (const kind of [DAO_KINDS[0]!, DAO_KINDS[3]!])
@@ -105,7 +113,6 @@ describe("Members of a committee that scores a governor with a canceller", () =>
       await dao.vote(drain, dao.proposer);
       await dao.untilDecided(drain);
       await dao.queue(grant);
-      await dao.queue(drain);
 
       await isCancelled(drain);
       expect((await listener.hear("proposal.ended", drain.id)).text).to.contain("was cancelled");
@@ -148,6 +155,81 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     expect(await canceller.queryFilter(canceller.filters.ProposalCancelled(drain.id))).to.have.length(1);
   });
 
+  it("cancel an unqueued drain and a revocation of the gate's role, and record the retirement's exemption", async () => {
+    const { dao, canceller, start, isCancelled, passShort } = await setUp(DAO_KINDS[3]!);
+    const calls = await listGateCalls(dao, canceller);
+    const drain = await dao.proposeDrain();
+    const revocation = await dao.propose(calls.remove);
+    const retirement = await dao.propose(calls.retire);
+
+    await start([0], { clock: hurriedClock });
+    const recorded = canceller.filters.ExemptionRecorded(retirement.id);
+    await eventually(
+      "the exemption is recorded",
+      async () => (await canceller.queryFilter(recorded)).length > 0,
+    );
+    await passShort(drain, revocation, retirement);
+
+    await isCancelled(drain);
+    await isCancelled(revocation);
+    expect(await dao.stateOf(retirement)).to.equal(STATE.succeeded);
+    expect(await canceller.queryFilter(recorded)).to.have.length(1);
+  });
+
+  it("cancel a drain through the retired canceller a year after its replacement, and fix classes in both", async () => {
+    const { connection, chain, dao, oracle, canceller, start, isCancelled, passShort } = await setUp(
+      DAO_KINDS[3]!,
+    );
+    const drain = await dao.proposeDrain();
+    await passShort(drain);
+    await connection.networkHelpers.time.increase(365 * 86_400);
+
+    const next = await deployCanceller(connection, dao, DAO_KINDS[3]!, oracle);
+    await dao.enact([
+      ...(await listGateCalls(dao, canceller)).retire,
+      ...(await listGateCalls(dao, next)).install,
+    ]);
+    await connection.networkHelpers.mine();
+    const grant = await dao.proposeGrant();
+    await start(QUORUM);
+    await isCancelled(drain);
+
+    await dao.untilVote(grant);
+    await beginNextHour(chain);
+    for (const gate of [canceller, next]) {
+      await eventually("its class is fixed", async () => (await gate.proposalRisk(grant.id)).isFinal);
+      expect((await gate.proposalRisk(grant.id)).reason).to.equal(RISK_REASON.scored);
+    }
+  });
+
+  it("cancel a drain of 130 KB by its id, once somebody has queued it", async () => {
+    const { dao, start, isCancelled } = await setUp(DAO_KINDS[1]!);
+    const [payment] = dao.pay(90_000) as [Action];
+    const drain = await dao.propose([{ ...payment, data: `${payment.data}${"ab".repeat(130 * 1_024)}` }]);
+    await dao.voteAndQueue(drain, dao.proposer);
+
+    await start([0], { clock: hurriedClock });
+
+    await isCancelled(drain);
+  });
+
+  it("queue and cancel a drain with the canceller of release 0.7.0, and warn of its fault", async () => {
+    const { dao, canceller, listener, start, isCancelled } = await setUp(DAO_KINDS[3]!, { isReleased: true });
+    const drain = await dao.proposeDrain();
+    await dao.advanceTo((await canceller.proposalRisk(drain.id)).closesAt + 1n);
+    await start([0], { clock: hurriedClock });
+
+    expect((await listener.hear("proposal.appeared", drain.id)).text).to.contain(
+      "a normal quorum can remove it",
+    );
+    const { watch } = nodes[0]!.status() as { watch: { warnings: string[] } };
+    expect(watch.warnings.join()).to.contain(`"replaces": "${(await canceller.getAddress()).toLowerCase()}"`);
+
+    await dao.vote(drain, dao.proposer);
+    await dao.untilDecided(drain);
+    await isCancelled(drain);
+  });
+
   it("alert when they cannot cancel, and cancel as soon as they can", async () => {
     const { connection, dao, listener, start, isCancelled } = await setUp(DAO_KINDS[1]!);
     const drain = await dao.proposeDrain();
@@ -163,7 +245,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const findAlert = () => listener.listAlerts().find(({ check }) => check === "canceller");
     await eventually("the failure is posted", () => findAlert() !== undefined);
     expect(findAlert()?.text)
-      .to.contain(`Proposal ${drain.id} of Harbour is queued without its raised quorum`)
+      .to.contain(`Proposal ${drain.id} of Harbour has passed without its raised quorum`)
       .and.contain("Anybody can cancel it");
 
     isRefused = false;

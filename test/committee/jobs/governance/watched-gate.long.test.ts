@@ -43,6 +43,9 @@ describe("A node without a seat that watches a governor with a canceller", () =>
 
   const shows = (proposal: DaoProposal, state: string): Promise<void> => untilShown(node!, proposal, state);
 
+  const readVote = async (proposal: DaoProposal) =>
+    (await readPage(node!)).votes.find(({ id }) => id === String(proposal.id));
+
   async function install() {
     const oracle = await connection.ethers.deployContract("ScriptedOracle");
     const canceller = await deployCanceller(connection, dao, KIND, oracle);
@@ -72,40 +75,67 @@ describe("A node without a seat that watches a governor with a canceller", () =>
     });
   });
 
-  it("warns of the proposal that removes the gate, and shows that it needs only the normal quorum", async () => {
-    const { remove } = await install();
+  it("warns of a retirement, which needs only the normal quorum once its exemption is recorded", async () => {
+    const { retire } = await install();
     await start();
-    const removal = await dao.propose(remove, "Revoke a role");
+    const retirement = await dao.propose(retire, "Tidy up");
 
-    const alert = await listener.hear("proposal.appeared", removal.id);
-    expect([alert.isUrgent, alert.text.includes("It removes the risk gate.")]).to.deep.equal([true, true]);
+    const alert = await listener.hear("proposal.appeared", retirement.id);
+    expect(alert.isUrgent).to.equal(true);
+    expect(alert.text).to.contain("It retires the risk gate.").and.contain("nobody has recorded that");
 
-    await dao.untilVote(removal);
-    await shows(removal, "active");
-    const vote = (await readPage(node!)).votes.find(({ id }) => id === String(removal.id));
+    await dao.untilVote(retirement);
+    await shows(retirement, "active");
+    const vote = await readVote(retirement);
     expect([vote?.risk?.reason, vote?.tally.needed, vote?.cancel]).to.deep.equal([
       "exempt",
       String(parseEther("40000")),
       undefined,
     ]);
+
+    await dao.stranger.sendTransaction(vote!.exemption!);
+    await eventually("the record is seen", async () => (await readVote(retirement))?.exemption === undefined);
   });
 
-  it("calls a removal exempt however often it repeats its call, and not if one call is longer", async () => {
-    const { remove } = await install();
+  it("calls a retirement exempt however often it repeats its call, and neither a longer call nor a revocation", async () => {
+    const { retire, remove } = await install();
     await start();
-    const padded = Array.from({ length: 80 }, () => remove[0]!);
-    const removal = await dao.propose(padded, "Revoke a role");
-    const other = await dao.propose(
-      [...padded, { ...remove[0]!, data: `${remove[0]!.data}00` }],
-      "Revoke a role",
-    );
+    const padded = Array.from({ length: 80 }, () => retire[0]!);
+    const retirement = await dao.propose(padded);
+    const longer = await dao.propose([...padded, { ...retire[0]!, data: `${retire[0]!.data}00` }]);
+    const revocation = await dao.propose(remove);
 
-    await shows(other, "pending");
-    const { votes } = await readPage(node!);
-    const reasons = [removal, other].map(
-      ({ id }) => votes.find((vote) => vote.id === String(id))?.risk?.reason,
+    await shows(revocation, "pending");
+    const votes = await Promise.all([retirement, longer, revocation].map(readVote));
+    expect(votes.map((vote) => vote?.risk?.reason)).to.deep.equal([
+      "exempt",
+      "awaiting-score",
+      "awaiting-score",
+    ]);
+  });
+
+  it("says that the gate is gone once it is removed, and takes back the quorum that it announced for a drain", async () => {
+    const { remove } = await install();
+    const drain = await dao.proposeDrain();
+    await dao.untilVote(drain);
+    await dao.vote(drain, dao.proposer);
+    const removal = await dao.propose(remove, "Revoke a role");
+    await dao.voteAndQueue(removal, dao.whale);
+
+    await start();
+    expect((await listener.hear("proposal.appeared", removal.id)).text).to.contain(
+      "It removes the risk gate.",
     );
-    expect(reasons).to.deep.equal(["exempt", "awaiting-score"]);
+    expect((await listener.hear("proposal.appeared", drain.id)).text).to.contain(
+      "Anybody can cancel it now.",
+    );
+    await dao.untilReady(removal);
+    await dao.execute(removal);
+
+    expect((await listener.hear("proposal.ended", removal.id)).text).to.contain("It has removed a risk gate");
+    expect((await listener.hear("proposal.quorum", drain.id)).text)
+      .to.contain("has changed back to the normal one")
+      .and.contain("No risk gate applies to it any more");
   });
 
   it("finds it although it was activated before the first block that is read", async () => {

@@ -1,0 +1,106 @@
+// How a DAO's own governor takes a proposal, and whether it has that proposal already.
+import { AbiCoder, id as hashOfText, keccak256 } from "ethers";
+import { governorAbi } from "../../committee/lib/abi.ts";
+import { Abi } from "../../committee/lib/calls.ts";
+import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
+import { answerOf } from "./listings.ts";
+import type { Call, Plan } from "./plan.ts";
+import { argumentsOf } from "./timelock.ts";
+
+/** OpenZeppelin's governor may number its proposals from version 5.3 on. Compound's does that in `hashProposal`. */
+const NUMBERING = new Abi([
+  "function getProposalId(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) view returns (uint256)",
+  "function hashProposal(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) view returns (uint256)",
+]);
+
+const VENUS = new Abi([
+  "function propose(address[] targets, uint256[] values, string[] signatures, bytes[] calldatas, string description, uint8 proposalType) returns (uint256)",
+  "function getActions(uint256 id) view returns (address[] targets, uint256[] values, string[] signatures, bytes[] calldatas)",
+  "function proposalMaxOperations() view returns (uint256)",
+]);
+const NORMAL_TYPE = 0;
+/** A proposal that is still under way is among so many of Venus's newest. */
+const SEARCHED_PROPOSALS = 100n;
+
+/** The values of `IGovernor.ProposalState` in which a proposal can still be executed, with what comes next. */
+const UNDER_WAY: ReadonlyMap<bigint | null, string> = new Map([
+  [0n, "waits for its vote"],
+  [1n, "is open for votes"],
+  [4n, "has passed: send governor.queue of calls.json"],
+  [5n, "is queued: send governor.execute of calls.json after the timelock's delay"],
+]);
+const QUEUED = 5n;
+
+export interface Submission {
+  readonly description: string;
+  /** Where the governor has the proposal already: how far it has come. */
+  readonly progress: string | undefined;
+  /** The governor's calldata, where it is not OpenZeppelin's. `queue` and `execute` are null until the proposal has its id. */
+  readonly forms?: Readonly<Record<"propose" | "queue" | "execute", string | null>>;
+}
+
+/** A governor takes the same calls with the same description only once, so a later attempt gets another description. */
+export async function findSubmission(
+  plan: Plan,
+  governor: string,
+  calls: readonly Call[],
+  describe: (attempt: number) => string,
+): Promise<Submission> {
+  const [targets, values, calldatas] = argumentsOf(calls);
+
+  for (let attempt = 1; ; attempt++) {
+    const description = describe(attempt);
+    const proposal = [targets, values, calldatas, hashOfText(description)] as const;
+
+    const types = ["address[]", "uint256[]", "bytes[]", "bytes32"];
+    const id =
+      (await answerOf(plan, NUMBERING.at(governor).getProposalId(...proposal))) ??
+      (await answerOf(plan, NUMBERING.at(governor).hashProposal(...proposal))) ??
+      BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(types, proposal)));
+
+    const state = await answerOf(plan, governorAbi.at(governor).state(id));
+    const isVetoed =
+      state === QUEUED && (await answerOf(plan, governorAbi.at(governor).proposalEta(id))) === 0n;
+    if (state === null || (UNDER_WAY.has(state) && !isVetoed))
+      return { description, progress: UNDER_WAY.get(state) };
+  }
+}
+
+/** The most calls that one proposal of Venus may have. */
+export const readVenusLimit = async (plan: Plan, governor: string): Promise<number> =>
+  Number((await answerOf(plan, VENUS.at(governor).proposalMaxOperations())) ?? Infinity);
+
+export async function findVenusSubmission(
+  plan: Plan,
+  governor: string,
+  calls: readonly Call[],
+  description: string,
+): Promise<Submission> {
+  const [targets, values, calldatas] = argumentsOf(calls);
+  const signatures = calls.map(() => "");
+  const propose = VENUS.at(governor).propose(
+    targets,
+    values,
+    signatures,
+    calldatas,
+    description,
+    NORMAL_TYPE,
+  ).data;
+
+  const count = (await answerOf(plan, dialectAbi.at(governor).proposalCount())) ?? 0n;
+  for (let id = count; id > 0n && id > count - SEARCHED_PROPOSALS; id--) {
+    const progress = UNDER_WAY.get(await answerOf(plan, governorAbi.at(governor).state(id)));
+    const its = progress === undefined ? null : await answerOf(plan, VENUS.at(governor).getActions(id));
+    const listed = its && [its.targets, its.values, its.signatures, its.calldatas];
+    if (String(listed).toLowerCase() !== String([targets, values, signatures, calldatas]).toLowerCase())
+      continue;
+
+    const steps = bravoAbi.at(governor);
+    return {
+      description,
+      progress,
+      forms: { propose, queue: steps.queue(id).data, execute: steps.execute(id).data },
+    };
+  }
+  return { description, progress: undefined, forms: { propose, queue: null, execute: null } };
+}
