@@ -127,7 +127,8 @@ async function readVoting(reader: Plan, governor: string, now: bigint): Promise<
   const its = governorAbi.at(governor);
   const past = now > PAST ? now - PAST : 0n;
 
-  if ((await answerOf(reader, bravoAbi.at(governor).proposals(0))) === null) await ask(its.proposalVotes(0));
+  // With Bravo's counting the tally is in proposals(), which reverts for an unknown id. Its sibling getActions() does not.
+  if ((await answerOf(reader, VOTES.at(governor).getActions(0))) === null) await ask(its.proposalVotes(0));
   await ask(VOTES.at(governor).proposalSnapshot(0));
   await ask(its.proposalDeadline(0));
   await ask(its.proposalEta(0));
