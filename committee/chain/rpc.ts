@@ -199,6 +199,18 @@ class FailoverRpc implements ChainReader {
       .sort((a, b) => Number(isUnfit(a)) - Number(isUnfit(b)));
   }
 
+  /** The block that an endpoint must have for its logs to count; null for a request that spans no blocks. */
+  #findLastBlock(method: string, [filter]: readonly unknown[]): number | null {
+    if (method !== "eth_getLogs") return null;
+
+    const { toBlock, blockHash } = filter as { readonly toBlock?: string; readonly blockHash?: string };
+    if (blockHash !== undefined) return null;
+    if (toBlock?.startsWith("0x") === true) return Number(toBlock);
+
+    // For a stalled endpoint, "latest" means another block.
+    return Math.max(-1, ...this.#slots.flatMap(({ givesHeads, head }) => (givesHeads ? head : [])));
+  }
+
   /** The first answer, or the failure that says most: what an endpoint answered says more than that one is down. */
   async #askInTurn(
     slots: readonly Slot[],
@@ -211,9 +223,11 @@ class FailoverRpc implements ChainReader {
     let empty: { readonly answer: unknown } | null = null;
     let refusal: ChainError | null = null;
     let last: unknown = ALL_RESTING;
+    const lastBlock = this.#findLastBlock(method, params);
     for (const slot of this.#inOrder(slots, blocksOf(method, params))) {
       if (empty !== null && !slot.isWell) break;
       try {
+        if (lastBlock !== null) await slot.assertReaches(lastBlock, signal);
         const answer = await slot.ask(method, params, signal, mayFail);
         if (answer !== nothing) return { answer };
         empty = { answer };

@@ -48,6 +48,7 @@ export class Slot {
   };
   #trial: Promise<void> | null = null;
   #standing: Standing = "current";
+  #head = -1;
 
   constructor(endpoint: Endpoint, deps: SlotDeps) {
     this.endpoint = endpoint;
@@ -62,6 +63,11 @@ export class Slot {
 
   get standing(): Standing {
     return this.#standing;
+  }
+
+  /** The number of the newest block that it is known to have; -1 before it has given one. */
+  get head(): number {
+    return this.#head;
   }
 
   /** Whether the node follows its heads, if no better endpoint answers. */
@@ -138,6 +144,7 @@ export class Slot {
     try {
       const answer = await this.endpoint.send(method, params, signal);
       assertShape(this.#host, method, answer);
+      if (method === "eth_getBlockByNumber") this.#noteBlock(params[0], answer);
       this.#rests.paused.times = 0;
       this.#rests.quarantined = { times: 0, until: 0 };
       return answer;
@@ -149,6 +156,17 @@ export class Slot {
       if (isTrial) this.#trial = null;
       ended.resolve(undefined);
     }
+  }
+
+  /** Rejects with NO_ENDPOINT unless it has this block. An endpoint answers a longer range with the logs that it has. */
+  async assertReaches(block: number, signal: AbortSignal): Promise<void> {
+    if (this.#head < block) await this.ask("eth_getBlockByNumber", ["latest", false], signal);
+    if (this.#head >= block && this.#standing !== "doubted") return;
+
+    const why = this.#head < block ? `has not reached block ${block}` : FAULTS.doubted;
+    throw new ChainError("NO_ENDPOINT", `${this.#host} ${why}, so its logs may be incomplete.`, {
+      host: this.#host,
+    });
   }
 
   /** Says whether the standing is a new one. */
@@ -174,6 +192,14 @@ export class Slot {
 
   keepUp(): void {
     this.#rests.lagging = { times: 0, until: 0 };
+  }
+
+  /** A head can go back, for example when a provider replaces a machine. */
+  #noteBlock(asked: unknown, block: unknown): void {
+    const number = Number((block as { readonly number?: string } | null)?.number);
+    if (Number.isNaN(number) || asked === "pending") return;
+
+    this.#head = asked === "latest" ? number : Math.max(this.#head, number);
   }
 
   #judge(error: ChainError, blocks: number | null, mayFail: boolean): void {
