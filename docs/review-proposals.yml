@@ -3,6 +3,8 @@
 # - the variable GOVERNOR, the governor's address;
 # - the variable BREAKWATER, the URL of the package's tarball, which `npm run pack:all` makes.
 # The run fails while a Strict proposal is under way (exit code 3), and also if the proposals cannot be read (exit code 1).
+# GitHub switches a public repository's schedules off after 60 days without activity in it, and no run fails then. Use a
+# private repository or an active one, or enable the workflow again under Actions.
 name: Review proposals
 
 on:

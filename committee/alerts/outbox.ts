@@ -12,6 +12,7 @@ import type { Answer } from "./post.ts";
 import { isEnd, lackOf, receiverOf, subjectOf } from "./receivers.ts";
 import type { Alert, Fields, Receiver } from "./receivers.ts";
 import { findWebhook } from "./settings.ts";
+import { keyOfProposal, openUntoldProposals } from "./untold.ts";
 
 interface OutboxDeps extends Pick<ChainDeps, "config" | "log" | "metrics" | "clock"> {
   readonly store: BorrowerStore;
@@ -45,6 +46,8 @@ const OWN_FIELDS: ReadonlySet<string> = new Set([
 
 export const MOST_WAITING = 1_000;
 const [DOUBTS_IN_A_ROW, MOST_STRIKES] = [4, 3];
+/** A receiver's proxy may answer 404 while the receiver restarts. So many tries take about a quarter of an hour. */
+export const MOST_NOT_FOUND = 32;
 const SECOND_MS = 1_000;
 /** The longest pause of the node's own, and the longest that a receiver may ask for. */
 const [MOST_PAUSE_MS, MOST_ASKED_MS] = [30_000, 3_600_000];
@@ -54,6 +57,7 @@ export const REPEAT_MS = 60_000;
 /**
  * The one queue to the webhook. It is stored without the webhook's URL, so what waits goes to whichever a restart names.
  * - An alert is posted until it is taken, or dropped with a line in the log and a count. It may arrive twice.
+ * - A dropped alert counts as untold. Unless a later one has taken its place, its news is posted again after a restart.
  * - Alerts arrive in their order. Only one that keeps failing is overtaken, and never by one of its own subject.
  * - Whoever adds an alert neither waits for the receiver nor hears of a failure.
  */
@@ -63,11 +67,15 @@ export class Outbox {
   readonly #slots: Notes<Note | null>;
   /** By subject, the last alert of all that has not ended. */
   readonly #open: Notes<Note | null>;
+  /** By subject, the last alert if that was dropped. The watch of proposals keeps its own, since it tells them afresh. */
+  readonly #untold: Notes<Note | null>;
   readonly #added = createPulse<true>();
   #waiting: readonly Waiting[];
   #turn: number;
   /** Requests in a row that were not taken; null before the first request. */
   #failures: number | null = null;
+  /** Answers in a row that said that there is no such webhook. */
+  #notFound = 0;
   /** Resolves once the signal has fired and the last request has ended. */
   readonly done: Promise<void>;
 
@@ -80,12 +88,14 @@ export class Outbox {
     const owner = "oracle" in chain ? chain.oracle : NOBODY;
     this.#slots = openNotes(deps.store, owner, "waiting alerts");
     this.#open = openNotes(deps.store, owner, "open alerts");
+    this.#untold = openNotes(deps.store, owner, "dropped alerts");
     const kept = [...this.#slots.all].flatMap(([slot, note]) => (note === null ? [] : { slot, ...note }));
     kept.sort((a, b) => a.turn - b.turn);
     this.#waiting = kept.map((note) => waitingOf(note.slot, alertOf(note)));
     this.#turn = kept.at(-1)?.turn ?? 0;
     this.#show();
     if (this.#receiver === null) for (const one of this.#waiting) this.#drop(one, "No webhook is set.");
+    else for (const note of this.#listUntold()) this.#enqueue({ ...note, turn: ++this.#turn });
     this.done = this.#receiver === null ? Promise.resolve() : this.#run(this.#receiver);
   }
 
@@ -102,12 +112,20 @@ export class Outbox {
     );
     const note = { turn: ++this.#turn, json };
     if (fields.proposal === undefined) this.#keep(this.#open, subjectOf(fields), isEnd(fields) ? null : note);
-    if (this.#receiver === null) return;
+    if (this.#receiver !== null) this.#enqueue(note);
+  }
+
+  #listUntold(): readonly Note[] {
+    return [...this.#untold.all.values()].filter((note) => note !== null).sort((a, b) => a.turn - b.turn);
+  }
+
+  #enqueue(note: Note): void {
     for (const oldest of this.#waiting.slice(0, 1 - MOST_WAITING))
       this.#drop(oldest, `It is the oldest of ${MOST_WAITING} that wait.`);
     const slot = this.#freeSlot();
     this.#keep(this.#slots, slot, note);
     this.#waiting = [...this.#waiting, waitingOf(slot, alertOf(note))];
+    this.#markUntold(alertOf(note), false);
     this.#show();
     this.#added.fire(true);
   }
@@ -120,8 +138,27 @@ export class Outbox {
     while (!signal.aborted) {
       const next = this.#next();
       const pauseMs = await (next === undefined ? this.#idle(receiver) : this.#send(receiver, next));
+      if (this.#isGone(receiver)) await this.#waitWhileGone(receiver);
       if (pauseMs > 0) await sleepUnlessAborted(clock, pauseMs, signal);
     }
+  }
+
+  /** Discord forbids any further use of a webhook that has answered 404. */
+  #isGone({ form }: Receiver): boolean {
+    return this.#notFound >= (form === "discord" ? 1 : MOST_NOT_FOUND);
+  }
+
+  /** The alerts stay in the queue. Each new one earns one more try, except at Discord. */
+  async #waitWhileGone({ form }: Receiver): Promise<void> {
+    const { config, signal, log } = this.#deps;
+    const setting = `"${findWebhook(config).section}.webhook"`;
+    log.warn(
+      { event: "tripwire.unaddressed" },
+      `${setting} does not exist, so its alerts wait: correct the URL, and restart.`,
+    );
+
+    do await this.#added.next(signal);
+    while (form === "discord" && !signal.aborted);
   }
 
   /** The oldest, unless it has had more turns of doubtful answers than the oldest of another subject. */
@@ -156,7 +193,7 @@ export class Outbox {
     for (const alert of this.open) {
       const answer = this.#waiting.length > 0 ? null : await this.#post(receiver, alert);
       if (answer === null) break;
-      if (answer.verdict === "busy") return this.#pauseAfter(answer);
+      if (answer.verdict === "busy" || answer.isNotFound) return this.#pauseAfter(answer);
     }
     return 0;
   }
@@ -167,6 +204,7 @@ export class Outbox {
     const answer = await post(receiver, alert, clock, signal);
     if (signal.aborted) return null;
     this.#failures = answer.verdict === "taken" ? 0 : (this.#failures ?? 0) + 1;
+    this.#notFound = answer.isNotFound ? this.#notFound + 1 : 0;
     if (answer.verdict === "taken") return answer;
     metrics.count("breakwater_tripwire_webhook_failures_total");
     const fields = { event: "tripwire.unsent", reason: answer.reason, tries: this.#failures };
@@ -182,10 +220,28 @@ export class Outbox {
   #drop(one: Waiting, reason: string): void {
     if (!this.#waiting.includes(one)) return;
     const { log, metrics } = this.#deps;
+
+    const later = this.#waiting.slice(this.#waiting.indexOf(one) + 1);
+    if (!later.some((other) => topicOf(other) === topicOf(one))) this.#markUntold(one.alert, true);
     this.#remove(one);
     metrics.count("breakwater_tripwire_webhook_dropped_total");
     const fields = { event: "tripwire.dropped", reason, alert: one.alert.fields };
     log.warn(fields, "An alert will never reach the webhook.");
+  }
+
+  #markUntold(alert: Alert, isUntold: boolean): void {
+    const { governor, proposalId } = alert.fields;
+
+    if (governor !== undefined && proposalId !== undefined) {
+      this.#tryStore(() => {
+        openUntoldProposals(this.#deps.store, governor).put(new Map([[keyOfProposal(proposalId), isUntold]]));
+      });
+      return;
+    }
+
+    const subject = subjectOf(alert.fields);
+    const note = isUntold ? { turn: ++this.#turn, json: JSON.stringify(alert) } : null;
+    if (isUntold || this.#untold.all.get(subject) != null) this.#keep(this.#untold, subject, note);
   }
 
   #remove(one: Waiting): void {
@@ -201,10 +257,16 @@ export class Outbox {
     return toBeHex(this.#slots.all.size) as Hex;
   }
 
-  /** A full disk must stop neither the alert nor the freeze that follows it. */
   #keep(notes: Notes<Note | null>, key: Hex, note: Note | null): void {
-    try {
+    this.#tryStore(() => {
       notes.put(new Map([[key, note]]));
+    });
+  }
+
+  /** A full disk must stop neither the alert nor the freeze that follows it. */
+  #tryStore(write: () => void): void {
+    try {
+      write();
     } catch (error) {
       const fields = { event: "tripwire.unstored", reason: messageOf(error) };
       this.#deps.log.warn(fields, "The store failed: a restart may lose an alert, or repeat it.");
@@ -217,6 +279,9 @@ export class Outbox {
 }
 
 const alertOf = ({ json }: Note): Alert => JSON.parse(json) as Alert;
+
+/** A later alert of the same topic takes the place of an earlier one. */
+const topicOf = ({ subject, alert }: Waiting): Hex => alert.fields.proposal ?? subject;
 
 function waitingOf(slot: Hex, alert: Alert): Waiting {
   return { slot, subject: subjectOf(alert.fields), alert, doubts: 0, strikes: 0 };

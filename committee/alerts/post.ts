@@ -14,6 +14,8 @@ export interface Answer {
   readonly reason: string;
   /** How long the receiver asks to be left alone. */
   readonly waitMs?: number;
+  /** Set if the receiver says that it has no such webhook. */
+  readonly isNotFound?: true;
 }
 
 export const ANSWER_MS = 15_000;
@@ -71,6 +73,7 @@ async function answerOf(form: Form, response: Response): Promise<Answer> {
     verdict: waitMs > 0 ? "busy" : verdictOf(response.ok ? (reply.error_code ?? 0) : response.status),
     reason: quoted === "" ? `${said}.` : `${said}: ${quoted}`,
     ...(waitMs > 0 && { waitMs }),
+    ...(response.status === 404 && { isNotFound: true }),
   };
 }
 

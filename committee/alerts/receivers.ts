@@ -20,6 +20,8 @@ export interface Fields {
   readonly proposal?: Hex;
   readonly isUrgent?: boolean;
   readonly link?: string;
+  readonly governor?: Hex;
+  readonly proposalId?: string;
 }
 
 export interface Alert {

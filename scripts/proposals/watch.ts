@@ -2,6 +2,7 @@
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { lackOf, receiverOf } from "../../committee/alerts/receivers.ts";
+import { LOCAL_CHAINS } from "../../committee/chain/progress.ts";
 import { parseConfig } from "../../committee/config.ts";
 import { NO_FILE } from "../../committee/config/seatless.ts";
 import type { SeatlessConfig } from "../../committee/config/seatless.ts";
@@ -34,6 +35,9 @@ function sayProblem({ reason }: Readonly<Record<string, unknown>>, text: string)
   say(printable(redact(typeof reason === "string" ? `${text} ${reason}` : text)));
 }
 
+/** A development chain makes a block only for a transaction, so a pause there is no halt. This is the longest setting. */
+const LOCAL_STALL_MS = 86_400_000;
+
 function configure(dao: Dao, options: ReviewOptions): SeatlessConfig {
   const { rpc, webhook, cache, port = WATCH_PORT } = options;
   const { chainId, config: governor, at } = dao;
@@ -49,7 +53,7 @@ function configure(dao: Dao, options: ReviewOptions): SeatlessConfig {
     http: { listen: "127.0.0.1:0" },
     page: { listen: `127.0.0.1:${port}` },
     store,
-    timing: { rpcTimeoutMs: 60_000 },
+    timing: { rpcTimeoutMs: 60_000, ...(LOCAL_CHAINS.has(chainId ?? 0) && { stallMs: LOCAL_STALL_MS }) },
     ...(webhook !== undefined && { alerts: { webhook } }),
     proposals: { governors: [governor], appUrl: options["app-url"] },
   };

@@ -1,4 +1,5 @@
 import { findWebhook } from "../../alerts/settings.ts";
+import { keyOfProposal, openUntoldProposals } from "../../alerts/untold.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { UNSETTLED_BLOCKS } from "../../chain/log-cursor.ts";
 import type { GovernorConfig } from "../../config.ts";
@@ -47,6 +48,8 @@ export class GovernorWatch {
   readonly #told: Notes<Told>;
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
+  /** As of the start, so that a webhook which refuses everything is not sent the same alert without end. */
+  readonly #untold: Notes<boolean>;
   readonly #gaps: GapSearch;
   #dao: Dao | null = null;
   #hasAllUnderWay = false;
@@ -65,6 +68,7 @@ export class GovernorWatch {
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
+    this.#untold = openUntoldProposals(store, governor);
     this.#lookedAt = clock.now();
   }
 
@@ -166,6 +170,8 @@ export class GovernorWatch {
 
   /** Whether the watch has yet to see the final end of a proposal that it told of, or of one that was made while it was off. */
   #awaitsEnd(proposal: CreatedProposal, { block, history }: Dao): boolean {
+    if (this.#isUntold(proposal)) return true;
+
     const told = this.#told.all.get(identify(proposal));
     if (told === undefined)
       return proposal.at.blockNumber > (this.#began.all.get(this.#deps.governor.governor) ?? Infinity);
@@ -176,14 +182,20 @@ export class GovernorWatch {
     return isUnsettled || (history.executed.has(proposal.id) && told.end.state !== "executed");
   }
 
+  #isUntold({ id }: CreatedProposal): boolean {
+    return this.#untold.all.get(keyOfProposal(id)) === true;
+  }
+
   /** What was told is never forgotten, so a proposal that a reorganisation removes and brings back is no news. */
   #tellNews(proposal: CreatedProposal, vote: Review, block: Block): void {
     const key = identify(proposal);
-    const before = this.#told.all.get(key);
+    const isUntold = this.#isUntold(proposal);
+    const before = isUntold ? undefined : this.#told.all.get(key);
     const { news, told } = findNews(vote, before, block);
 
     // The alert is stored first: a crash between these two lines repeats it, and does not lose it.
     if (news !== null) this.#deps.tell(news, vote);
     if (toJson(told) !== toJson(before ?? null)) this.#told.put(new Map([[key, told]]));
+    if (isUntold) this.#untold.put(new Map([[keyOfProposal(proposal.id), false]]));
   }
 }
