@@ -6,6 +6,7 @@ import type { DraftCall, Entry } from "./draft-call.ts";
 import { Faults, isObject } from "./draft-faults.ts";
 import type { Path } from "./draft-faults.ts";
 import { TARGET_KEYS, chainId } from "./draft-keys.ts";
+import { ARGUMENT_KEYS, hasGovernorArguments, listArgumentCalls } from "./governor-arguments.ts";
 import type { Draft } from "./reviewer.ts";
 import { chooseTransactions } from "./safe-page.ts";
 import { findStrayCalls } from "./stray-calls.ts";
@@ -40,6 +41,8 @@ interface Layout {
   readonly entries: readonly Entry[];
   /** Absent where the file is nothing but one call or a list of calls. */
   readonly list?: Path;
+  /** Where there are several lists: all that the file holds beside them. */
+  readonly rest?: object;
   readonly header?: Header | undefined;
   readonly warnings?: readonly string[];
 }
@@ -48,7 +51,7 @@ interface Layout {
 export function readDraftFile(file: string): DraftFile {
   const source = readJsonFile(file);
   const faults = new Faults();
-  const { entries, list, header, warnings: ofLayout = [] } = findCalls(source.json, [], faults);
+  const { entries, list, rest, header, warnings: ofLayout = [] } = findCalls(source.json, [], faults);
 
   const warnings = new Set(ofLayout);
   const calls = entries.flatMap((entry, i) => {
@@ -65,7 +68,9 @@ export function readDraftFile(file: string): DraftFile {
 
   const actions = calls.map(({ action }) => action);
   const isComplete = actions.length === entries.length;
-  for (const path of list === undefined ? [] : findStrayCalls(source.json, list, isComplete ? actions : null))
+  const strays =
+    list === undefined ? [] : findStrayCalls(rest ?? source.json, list, isComplete ? actions : null);
+  for (const path of strays)
     faults.add(path, "holds calls that are not in the file's list: move them there, or delete the key");
 
   const chain = findOnly([header?.chainId, ...calls.map((call) => call.chainId)], "chains", faults);
@@ -91,6 +96,7 @@ function findCalls(json: unknown, path: Path, faults: Faults): Layout {
   const file = isObject(json) ? json : {};
   const key = LIST_KEYS.find((one) => one in file);
   if (key !== undefined) return readList(file, key, path, faults);
+  if (hasGovernorArguments(file) && path.length === 0) return readArguments(file, faults);
   if (TARGET_KEYS.some((one) => one in file) && path.length === 0) return { entries: [{ json, path }] };
 
   // Tally's API wraps its answer.
@@ -115,6 +121,15 @@ function readList(file: Readonly<Record<string, unknown>>, key: string, path: Pa
     faults.add(list, "lists only what others sent to the Safe: save the page of its multisig-transactions");
 
   return { ...chosen, list, header };
+}
+
+function readArguments(file: Readonly<Record<string, unknown>>, faults: Faults): Layout {
+  return {
+    entries: listArgumentCalls(file, faults),
+    list: ["targets"],
+    rest: Object.fromEntries(Object.entries(file).filter(([key]) => !ARGUMENT_KEYS.includes(key))),
+    header: faults.parse(headerSchema, file, []),
+  };
 }
 
 const listSchema = z.array(z.unknown(), "must be a list of calls").min(1, "must list a call");

@@ -26,6 +26,7 @@ export const LAYER_ZERO = {
     setPayloadSizeLimit(uint16 eid, uint256 n) | sets the size limit of messages from {target} to {eid} to {n} bytes
     setUseCustomAdapterParams(bool allowed) | {allowed?lets:no longer lets} senders choose the gas for the messages of {target}
     setRateLimits((uint32,uint256,uint256)[] rateLimits) | limits what {target} bridges: {rateLimits}
+    setRateLimits((uint32,uint192,uint64)[] rateLimits) | limits what {target} bridges: {rateLimits}
     setOutboundRateLimits((uint32,uint256,uint256)[] rateLimits) | limits what {target} sends to other chains: {rateLimits}
     setInboundRateLimits((uint32,uint256,uint256)[] rateLimits) | limits what {target} takes from other chains: {rateLimits}
     setMsgInspector(address who) | lets {who} reject the messages that {target} sends
