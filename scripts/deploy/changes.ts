@@ -107,7 +107,7 @@ async function committeeChanges({
     : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
 
   const batches = batchOf("Change the committee", [...activations, ...seating], 4 * CALL_GAS);
-  const description = describeSeating(models, live, reviewed);
+  const description = describeSeating(models, live, reviewed, isSame ? [] : await committee.weights());
   return { later, batches: batches.map((batch) => ({ ...batch, description })) };
 }
 

@@ -31,8 +31,15 @@ ${listModels(models)}`;
 /**
  * One call sets the whole committee, so the text lists everything that changes.
  * @param models all that the committee has afterwards
+ * @param before with the base weights
+ * @param earned the weights that count now, by the members' present numbers
  */
-export function describeSeating(models: readonly ModelInput[], before: Seating, after: Seating): string {
+export function describeSeating(
+  models: readonly ModelInput[],
+  before: Seating,
+  after: Seating,
+  earned: readonly unknown[] = [],
+): string {
   const changes = listChanges(before, after);
   const named = models.filter(({ modelHash }) => changes.some((line) => line.includes(show(modelHash))));
 
@@ -42,10 +49,25 @@ export function describeSeating(models: readonly ModelInput[], before: Seating, 
   const title = hasNewModel ? `Give a new model a seat in the committee${more}` : "Change the committee";
 
   const parts = [title, changes.map((line) => `- ${line}`).join("\n")];
+  const resets = listResets(before, after, earned);
+  if (resets.length > 0) parts.push(RESET, resets.map((line) => `- ${line}`).join("\n"));
   if (named.length > 0)
     parts.push("The forecasts of a model with a seat count in the scores.", listModels(named));
 
   return parts.join("\n\n");
+}
+
+const RESET =
+  "Any change of the committee also resets the weights that its members have earned. As they stand now:";
+
+function listResets(before: Seating, after: Seating, earned: readonly unknown[]): readonly string[] {
+  return before.members.flatMap(({ signer, weightBps: base }, number) => {
+    const weight = show(earned[number] ?? base);
+    const next = after.members.find((member) => show(member.signer) === show(signer));
+    if (next === undefined || weight === show(base) || weight === show(next.weightBps)) return [];
+
+    return `Member ${number}'s earned weight of ${weight} bps becomes ${show(next.weightBps)} bps.`;
+  });
 }
 
 /** Members are matched by their signers, because the numbers shift when one leaves. */
