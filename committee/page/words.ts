@@ -10,6 +10,7 @@ import {
 } from "../proposals/effects/list.ts";
 import type { Account } from "../proposals/effects/list.ts";
 import { beyond, effectOfChange } from "../proposals/effects/observed.ts";
+import { describeUnreadState } from "../proposals/effects/own-contracts.ts";
 import { describeEffect } from "../proposals/effects/sentences.ts";
 import { isUnknown } from "../proposals/effects/unread.ts";
 import { reasonOf, scoreProposal, speakingIn } from "../proposals/score.ts";
@@ -37,7 +38,11 @@ export function proposalInWords(snapshot: ProposalSnapshot): ProposalWords | nul
     calls,
     why: speakingIn(scoreProposal(snapshot)).flatMap((one) => one.sentence ?? []),
     unchecked: atMost(
-      [...unread(account, snapshot), ...unsimulated(account, emitted.length > 0, snapshot)],
+      [
+        ...unfollowed(snapshot),
+        ...unread(account, snapshot),
+        ...unsimulated(account, emitted.length > 0, snapshot),
+      ],
       "such remarks",
     ),
     names: namesIn(snapshot, account),
@@ -98,6 +103,15 @@ function callsAt(paths: readonly (string | number)[]): string {
   return `call${distinct.length === 1 ? "" : "s"} ${distinct.slice(0, 6).join(", ")}${more}`;
 }
 
+function unfollowed({ execution, simulation }: ProposalSnapshot): string[] {
+  if (execution === undefined || execution.verdict === "listed") return [];
+  if (execution.verdict !== "untried")
+    return ["the calls that will really run are not known: only the listed ones were read"];
+
+  // Without any simulation, another remark says more.
+  return simulation === null ? [] : ["it was not tried whether the governor executes the listed calls"];
+}
+
 function unread({ effects, calls }: Account, snapshot: ProposalSnapshot): string[] {
   const about = (pick: (effect: Effect) => boolean, say: (calls: string) => string): string | false => {
     const paths = effects.filter(pick).flatMap(({ call }) => call?.path ?? []);
@@ -134,6 +148,7 @@ function unread({ effects, calls }: Account, snapshot: ProposalSnapshot): string
       ({ call }) => call?.when === "later" && !call.isRemote,
       (which) => `what happens after the further wait (${which}) was not simulated`,
     ),
+    describeUnreadState(snapshot),
     code.length > 0 && "the new code and the new price sources were not read: somebody has to review them",
     remote.length > 0 &&
       `what happens on another chain (${callsAt(remote.map(({ path }) => path))}) was not simulated`,
@@ -158,7 +173,7 @@ function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: P
     setsTerms && loans.length + unreadLoans.length === 0 && "what becomes of the loans was not computed",
     reverts === null &&
       events === undefined &&
-      "the endpoint did not give the calls' events (eth_simulateV1), so changes in contracts that they do not name were not seen",
+      "the simulation did not give the calls' events, so changes in contracts that they do not name were not seen",
     hasEvents && "the score leaves out what only events show, because not every member's endpoint gives them",
   ]);
 }

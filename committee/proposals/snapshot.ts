@@ -146,10 +146,73 @@ const simulation = z.strictObject({
   unreadLoans: z.array(address, { error: "must be a list of addresses" }).optional(),
 });
 
+const VERDICTS = ["listed", "other", "module", "unfollowed", "untried"] as const;
+
+/** What the governor did when it was made to queue and execute the proposal, in a simulation. */
+const execution = z.strictObject({
+  /**
+   * It ordered the `listed` calls, or `other` ones. It turned to a `module`. It did not get to the execution (`unfollowed`).
+   * Or the simulation could not begin (`untried`).
+   */
+  verdict: z.enum(VERDICTS, { error: `must be one of ${VERDICTS.join(", ")}` }),
+  /** The hook or module. */
+  contract: address.optional(),
+});
+
+const hash = matching(/^0x[0-9a-fA-F]{64}$/, "a hash of 32 bytes").transform(lowerHex);
+const addresses = z.array(address, { error: "must be a list of addresses" });
+
+/** The contracts on which a live risk gate rests. */
+const gate = z.strictObject({
+  /** The governor, its timelock, and the canceller with the contract in which it holds its role. */
+  parts: addresses,
+  /** The oracle of the scores, and its committee. */
+  scorers: addresses,
+  /** The governor's present settings. */
+  quorumNumerator: known(amount),
+  quorum: known(amount),
+});
+
+/** A committee as it stands. A member's `weightBps` is what it has earned from its `baseWeightBps`. */
+const seating = z.strictObject({
+  members: z.array(
+    z.strictObject({
+      signer: address,
+      operator: address,
+      modelHash: hash,
+      weightBps: count,
+      baseWeightBps: count,
+    }),
+    { error: "must be a list of members" },
+  ),
+  faults: count,
+  minModels: count,
+  minOperators: count,
+});
+
+/** A contract that has the code of one of Breakwater's. What it does not have is null. */
+const ownContract = z.strictObject({
+  name: text("the contract's name"),
+  /** Set on the code of an earlier release. */
+  release: text("a version").optional(),
+  governor: known(address),
+  timelock: known(address),
+  /** Of a canceller: the role that it cancels with, and the contract that grants it. */
+  role: known(hash),
+  roleSource: known(address),
+  /** A canceller's oracle, an oracle's committee, or a committee's registry. */
+  source: known(address),
+  /** Whether the DAO's executor holds its admin role. */
+  isDaoAdmin: known(flag),
+  seating: known(seating),
+});
+
 /** A token that the calls move or name. */
 const asset = z.strictObject({
   symbol: known(text("the token's symbol")),
   decimals: known(count.max(77, "must be at most 77")),
+  /** Set on a collection of NFTs (ERC-721). Its balances count NFTs. */
+  isNft: flag.optional(),
   /** Of the DAO's accounts and of whoever else pays. */
   balances: z.record(address, amount).default({}),
   /** The token that this contract pays out, where it is none itself. */
@@ -216,6 +279,13 @@ const fieldsSchema = z.strictObject({
   precedent: known(precedent),
   /** Null where the calls were not simulated. */
   simulation: known(simulation),
+  /** Absent where no governor makes the calls. */
+  execution: execution.optional(),
+  /** Absent where the DAO has no risk gate. */
+  gate: gate.optional(),
+  /** Breakwater's own contracts, and its shipped models by their hashes. They give words, and change no severity. */
+  breakwater: z.record(address, ownContract).optional(),
+  models: z.record(z.string(), text("a model's name")).optional(),
   /** The DAO before this proposal. */
   history: known(
     z.strictObject({
@@ -235,6 +305,10 @@ export type ContractFacts = z.output<typeof contract>;
 export type Holding = z.output<typeof holding>;
 export type Change = z.output<typeof change>;
 export type Precedent = z.output<typeof precedent>;
+export type Execution = z.output<typeof execution>;
+export type Gate = z.output<typeof gate>;
+export type Seating = z.output<typeof seating>;
+export type OwnContract = z.output<typeof ownContract>;
 export type Simulation = z.output<typeof simulation>;
 
 /** Earlier proposals of a DAO below which nobody can be a stranger to it. */

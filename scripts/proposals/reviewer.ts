@@ -3,6 +3,7 @@ import { ZeroHash } from "ethers";
 import type { GovernorConfig } from "../../committee/config.ts";
 import { readDao } from "../../committee/proposals/chain/dao.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
+import { foreseeExecution } from "../../committee/proposals/chain/execution.ts";
 import { historyOf } from "../../committee/proposals/chain/governor-log.ts";
 import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
 import { readPayload, withinLimits } from "../../committee/proposals/chain/payload.ts";
@@ -151,6 +152,16 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       isGovernor,
       hasProposer: proposer !== undefined,
     });
+    const actions = withinLimits(draft.actions);
+    const payload = await readPayload(actions, place, dao, { simulate, published });
+
+    const hasFailed = simulate.hasFailed({ governor, proposalId: place.id });
+    const isForGovernor = isGovernor && options.executor === undefined;
+    const execution =
+      isForGovernor && actions !== null && !hasFailed
+        ? await foreseeExecution(actions, draft.description ?? "", dao)
+        : null;
+
     const snapshot = draftSnapshot({
       dao: config.name,
       chainId,
@@ -158,7 +169,8 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       ...known,
       treasury: dao.treasury && [...dao.treasury],
       ...textOf(draft),
-      ...(await readPayload(withinLimits(draft.actions), place, dao, { simulate, published })),
+      ...payload,
+      ...(execution && { execution }),
     });
     const vote = {
       ...voteOf(snapshot, governor, ZeroHash as Hex),
@@ -167,7 +179,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     };
     const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
     return {
-      ...judge(vote, snapshot, bands, simulate.hasFailed({ governor, proposalId: place.id })),
+      ...judge(vote, snapshot, bands, hasFailed),
       ...(notKnownYet.length > 0 && { notKnownYet }),
       reverts: snapshot.simulation?.reverts != null,
     };

@@ -28,7 +28,8 @@ function gateOf({ risk, cancel, isGateUnknown }: Review): string[] {
 function votesOf({ id, state, tally }: Review): string[] {
   const whole = (votes: string): string =>
     (BigInt(votes) / 10n ** BigInt(tally.decimals)).toLocaleString("en-US");
-  const needed = tally.needed === null ? "" : `; the quorum is ${whole(tally.needed)}`;
+  const unknown = state === "pending" || tally.isUnknown ? "" : "; the quorum is not known";
+  const needed = tally.needed === null ? unknown : `; the quorum is ${whole(tally.needed)}`;
   const stage = state === "unknown" ? "Its state is not known" : `It is ${state}`;
   const count = tally.isUnknown
     ? "the governor does not tell its votes"

@@ -20,7 +20,7 @@ export const bravoAbi = new Abi([
   "function totalSupply() view returns (uint256)",
 ]);
 
-/** What only some governors have: OpenZeppelin's extensions, Venus's vault and timelocks, Nouns' period of edits. */
+/** What only some governors have: OpenZeppelin's extensions, Venus's vault and timelocks, Nouns' period of edits, Agora's hooks. */
 export const dialectAbi = new Abi([
   "function COUNTING_MODE() view returns (string)",
   "function clock() view returns (uint48)",
@@ -30,6 +30,7 @@ export const dialectAbi = new Abi([
   "function xvsAddress() view returns (address)",
   "function proposalTimelocks(uint256 proposalType) view returns (address)",
   "function proposalUpdatablePeriodInBlocks() view returns (uint256)",
+  "function hooks() view returns (address)",
 ]);
 
 export interface Count {

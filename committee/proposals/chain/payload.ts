@@ -5,14 +5,18 @@ import { isHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { readOptionalViews } from "../../chain/views.ts";
 import type { Dao } from "./dao.ts";
+import { readGate } from "./gate.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { decodeActions, flatten, fragmentOf } from "../decode/calls.ts";
 import type { DecodedCall, Signatures } from "../decode/calls.ts";
 import { ETHER, effectsOf, namedAddresses } from "../effects/called.ts";
 import type { Effect } from "../effects/called.ts";
+import { mayNameNft } from "../effects/nfts.ts";
 import { precedentOf } from "../effects/precedent.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
+import { nameModels } from "./model-names.ts";
+import { readOwnContracts } from "./own-contracts.ts";
 import type { PublishedFunctions } from "./published.ts";
 import type { Simulator } from "./simulate.ts";
 import { mapInChunks } from "./votes.ts";
@@ -60,7 +64,17 @@ export interface Tools {
 
 export type PayloadJson = Pick<
   ProposalJson,
-  "actions" | "contracts" | "accounts" | "assets" | "functions" | "published" | "precedent" | "simulation"
+  | "actions"
+  | "contracts"
+  | "accounts"
+  | "assets"
+  | "functions"
+  | "published"
+  | "precedent"
+  | "simulation"
+  | "gate"
+  | "breakwater"
+  | "models"
 >;
 
 /** Everything about some calls that the chain and the DAO's earlier proposals tell. */
@@ -88,7 +102,7 @@ export async function readPayload(
   const calls = flatten(decodeActions(actions, functions));
   const effects = effectsOf(calls.filter(({ path }) => !path.includes(".")));
   const estate = [...own, ...config.verified, ...tokens, ...earlier];
-  const [simulation, contracts, names] = await Promise.all([
+  const [simulation, codes, names, gate] = await Promise.all([
     // The simulator makes plain calls only.
     actions.some(({ delegatecall }) => delegatecall)
       ? null
@@ -96,14 +110,17 @@ export async function readPayload(
           { actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id, decides },
           at,
         ),
-    readContracts(namedAddresses(calls, effects), new Set([...own, ...earlier]), dao),
+    readCodes(namedAddresses(calls, effects), dao),
     published === undefined ? {} : lookUp(calls, (contract) => published(contract, at)),
+    readGate(dao),
   ]);
   const used = new Set(calls.map(({ target, selector }) => `${target} ${selector ?? ""}`));
   return {
     actions: actions.map(({ value, ...action }) => ({ ...action, value: value.toString() })),
     accounts,
-    contracts,
+    contracts: describeContracts(codes, new Set([...own, ...earlier]), dao),
+    ...(gate && { gate }),
+    ...(await readOwnNames(codes, calls, dao)),
     simulation,
     assets: await readAssets(effects, simulation, [accounts.executor, governor, ...treasury], dao),
     functions: Object.fromEntries(Object.entries(functions).filter(([key]) => used.has(key))),
@@ -149,14 +166,34 @@ async function lookUp(
   return Object.fromEntries(found.flat());
 }
 
+async function readCodes(addresses: readonly Hex[], { at }: Dao): Promise<ReadonlyMap<Hex, Hex>> {
+  const { reader, blockHash, signal } = at;
+  const readCode = async (address: Hex) =>
+    [address, (await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex] as const;
+
+  return new Map(await mapInChunks(addresses, readCode));
+}
+
+/** Nothing for a proposal that names none of Breakwater's contracts. */
+async function readOwnNames(
+  codes: ReadonlyMap<Hex, Hex>,
+  calls: readonly DecodedCall[],
+  dao: Dao,
+): Promise<Pick<PayloadJson, "breakwater" | "models">> {
+  const breakwater = await readOwnContracts(codes, dao);
+  const contracts = Object.values(breakwater);
+  const seated = contracts.flatMap(({ seating }) => seating?.members.map(({ modelHash }) => modelHash) ?? []);
+
+  return contracts.length === 0 ? {} : { breakwater, models: nameModels(calls, seated) };
+}
+
 /** What is known of every address that the calls name. Age, and whether code can be replaced, no plain endpoint says. */
-async function readContracts(
-  addresses: readonly Hex[],
+function describeContracts(
+  codes: ReadonlyMap<Hex, Hex>,
   established: ReadonlySet<Hex>,
-  { config, at: { reader, blockHash, signal } }: Dao,
-): Promise<NonNullable<ProposalJson["contracts"]>> {
-  const facts = await mapInChunks(addresses, async (address) => {
-    const code = (await reader.send("eth_getCode", [address, { blockHash }], signal)) as string;
+  { config }: Dao,
+): NonNullable<ProposalJson["contracts"]> {
+  const facts = [...codes].map(([address, code]) => {
     // An account that delegates its calls (EIP-7702) is no contract.
     const delegates = code.startsWith("0xef0100");
     const known = {
@@ -172,6 +209,8 @@ async function readContracts(
 }
 
 const comptrollerAbi = new Abi(["function getCompAddress() view returns (address)"]);
+const erc165Abi = new Abi(["function supportsInterface(bytes4 id) view returns (bool)"]);
+const ERC_721 = "0x80ac58cd";
 const MOST_ASSETS = 200;
 type Assets = NonNullable<ProposalJson["assets"]>;
 
@@ -189,6 +228,7 @@ async function readAssets(
   const payments = here.flatMap(({ money }) => money ?? []);
   const paid = [
     ...payments.map(({ token }) => token),
+    ...here.filter(mayNameNft).map(({ target }) => target),
     ...(simulation?.balances ?? []).map(({ token }) => token),
   ];
   const moved = new Set([
@@ -224,13 +264,21 @@ async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Pr
   const ether = async (holder: Hex) =>
     BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
   const { symbol: symbolOf, decimals: decimalsOf, balanceOf } = votesAbi.at(token);
-  const [symbol, decimals, ...balances] =
+  const [symbol, ownDecimals, isErc721, ...balances] =
     token === ETHER
-      ? ([null, 18n, ...(await Promise.all(holders.map(ether)))] as const)
+      ? ([null, 18n, false, ...(await Promise.all(holders.map(ether)))] as const)
       : await readOptionalViews(
-          [symbolOf(), decimalsOf(), ...holders.map((holder) => balanceOf(holder))],
+          [
+            symbolOf(),
+            decimalsOf(),
+            erc165Abi.at(token).supportsInterface(ERC_721),
+            ...holders.map((holder) => balanceOf(holder)),
+          ],
           at,
         );
+  // A token that can be divided takes amounts, whatever else it claims to be.
+  const isNft = isErc721 === true && (ownDecimals ?? 0n) === 0n;
+  const decimals = isNft ? 0n : ownDecimals;
   if (typeof decimals !== "bigint" || decimals > 77n) return {};
   const held = holders.flatMap((holder, i) =>
     typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : [],
@@ -241,6 +289,7 @@ async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Pr
     [token]: {
       symbol: isPlain ? symbol : null,
       decimals: Number(decimals),
+      ...(isNft && { isNft }),
       balances: Object.fromEntries(held),
     },
   };

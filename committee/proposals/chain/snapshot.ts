@@ -7,6 +7,7 @@ import { bravoAbi, readCount } from "./dialects.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
+import { readExecution } from "./execution.ts";
 import { actionsOf, readPayload } from "./payload.ts";
 import type { Tools } from "./payload.ts";
 import { parseSnapshot } from "../snapshot.ts";
@@ -36,6 +37,11 @@ export async function takeProposalSnapshot(
     readPayload(actions, proposal, dao, { ...tools, simulate }),
   ]);
   await assertTally(proposal, votes, dao);
+
+  const hasFailed = simulate.hasFailed({ governor: config.governor, proposalId: proposal.id });
+  // A failed simulation has already cost the endpoint enough, and makes the score fix no class.
+  const execution = actions === null || hasFailed ? null : await readExecution(actions, proposal, dao);
+
   const json: ProposalJson = {
     dao: config.name,
     id: proposal.id.toString(),
@@ -44,6 +50,7 @@ export async function takeProposalSnapshot(
     title: titleOf(proposal.description),
     description: proposal.description,
     ...payload,
+    ...(execution && { execution }),
     ...(proposal.module && { module: proposal.module }),
     timing,
     power,
@@ -61,7 +68,7 @@ export async function takeProposalSnapshot(
     /** Whether what a proposal does, or who stands behind it, could not be read: such a score fixes no class. */
     degraded:
       actions === null ||
-      simulate.hasFailed({ governor: config.governor, proposalId: proposal.id }) ||
+      hasFailed ||
       votes === null ||
       power.totalSupply === null ||
       (measured !== null && power.holders === null),
@@ -105,6 +112,8 @@ export async function readPower(
 ): Promise<ProposalJson["power"]> {
   const { config, times, token, votesAt, counting, freshBlocks, at } = dao;
   const ask = async (view: View<bigint>) => (await readOptionalView(view, at))?.toString() ?? null;
+  // A governor whose `quorum` takes something else than a time answers 0.
+  const askQuorum = async (view: View<bigint>) => ask(view).then((votes) => (votes === "0" ? null : votes));
   const settled = voteStart < times.now ? voteStart : times.now - 1n;
   const isMeasured = votesAt !== null && measured !== null;
   return {
@@ -115,8 +124,8 @@ export async function readPower(
         (await ask(bravoAbi.at(token).totalSupply()))),
     quorum:
       (isMeasured
-        ? await ask(governorAbi.at(config.governor).quorum(counting.hasModules ? id : voteStart))
-        : null) ?? (await ask(bravoAbi.at(config.governor).quorumVotes())),
+        ? await askQuorum(governorAbi.at(config.governor).quorum(counting.hasModules ? id : voteStart))
+        : null) ?? (await askQuorum(bravoAbi.at(config.governor).quorumVotes())),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,
   };

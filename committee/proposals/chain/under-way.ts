@@ -12,17 +12,41 @@ export interface UnderWay {
   readonly searched?: string;
 }
 
-/** `IGovernor.ProposalState`: canceled, defeated, expired and executed. */
-const ENDS: readonly unknown[] = [2n, 3n, 6n, 7n];
+/** Of `IGovernor.ProposalState`. */
+export const STATE = {
+  canceled: 2n,
+  defeated: 3n,
+  succeeded: 4n,
+  queued: 5n,
+  expired: 6n,
+  executed: 7n,
+} as const;
+
+const ENDS: readonly unknown[] = [STATE.canceled, STATE.defeated, STATE.expired, STATE.executed];
 
 /** A state that is not known may be an open one. */
-const isOver = (state: unknown): boolean => ENDS.includes(state);
+export const isOver = (state: unknown): boolean => ENDS.includes(state);
 
-export const readStates = (ids: readonly bigint[], { config, at }: Dao): Promise<readonly unknown[]> =>
-  readOptionalViews(
-    ids.map((id) => governorAbi.at(config.governor).state(id)),
-    at,
+/**
+ * The proposals' states; null where the governor does not say. Up to version 4.4, OpenZeppelin's governor calls a proposal
+ * queued for good after its timelock has cancelled it. Only its time of execution, which is 0, shows such a veto.
+ */
+export function readStates(
+  ids: readonly bigint[],
+  { config, at }: Pick<Dao, "config" | "at">,
+): Promise<readonly (bigint | null)[]> {
+  const governor = governorAbi.at(config.governor);
+
+  return Promise.all(
+    ids.map(async (id) => {
+      const state = await readOptionalView(governor.state(id), at);
+      const isVetoed =
+        state === STATE.queued && (await readOptionalView(governor.proposalEta(id), at)) === 0n;
+
+      return isVetoed ? STATE.canceled : state;
+    }),
   );
+}
 
 /** `setting` is the option, or the key of node.json, that names the first block to search. */
 export const adviseOnLostEvents = (setting: string): string =>

@@ -8,6 +8,7 @@ import { LAYER_ZERO } from "./layer-zero.ts";
  *
  * - `to` gains `amount` of `token`, which `from` pays. Without a name they are the caller, all, the target and the target.
  *   `native` is an amount of the chain's currency. `units` is an amount of a token that the call does not name.
+ *   `nft` is the number of one NFT.
  * - `on` is the contract that changes, `asset` or `eMode` what changes in it, `role` what is granted. New code runs `then`.
  * - `grants` is a switch: off, the right is taken away.
  * - Carried calls are `target`, `value`, `signature`, `data` and `delegates`: one, lists side by side, or a list of `calls`.
@@ -17,6 +18,7 @@ export const INTERFACES = {
   outflow: `
     transfer(address to, uint256 amount)
     transferFrom(address from, address to, uint256 amount)
+    safeTransferFrom(address from, address to, uint256 nft)
     transfer(address token, address to, uint256 amount)
     transfer(address from, address token, address to, uint256 amount)
     safeTransfer(address token, address to, uint256 amount)
@@ -85,6 +87,7 @@ export const INTERFACES = {
     setMarketAdminPermissionChecker(address to); setMarketAdmin(address to); setRewardsController(address to)
     setGuardian(address to); setPendingOwner(address to); setPendingGovernor(address to); setManager(address to)
     giveCallPermission(address on, string name, address to) | , to call {name}
+    setProposalGuardian((address to, uint96)); _setGuardian(address to); setGuardian(address to, uint96)
     setProtocolFeeController(address to); setRiskOracle(address to)${LAYER_ZERO.control}`,
   code: `
     upgradeTo(address to); setImplementation(address to); _setImplementation(address to); commit(address to)
@@ -170,6 +173,8 @@ export const INTERFACES = {
     setPolicy(bytes32 market, (address adapter,address,address,uint16,uint16,uint8,uint8,uint32,(uint32,uint32,uint32),(uint8,uint256,uint256),(uint128,uint16,uint16,uint16,uint16,uint32,uint32,uint32)[4],(uint16,uint16,uint128[4])[])) | sets how the steward changes the terms of {market}, through {adapter}
     configureMarkets((uint8,address,bytes32,uint16,uint32,address)[]) | replaces the markets that {target} keeps scores of
     activate() | activates {target}
+    retire() | retires {target}
+    adoptGuardian() | lets the governor's present guardian keep its power to cancel proposals, through {target}
     activate(bytes32 model) | lets members score with the model {model}
     reinstate(uint8 member) | lets member {member} of the committee sign again
     approveVault(address who) | lets {target} move the treasury into the vault {who}

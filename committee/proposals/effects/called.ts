@@ -57,6 +57,8 @@ export interface Money {
   readonly from: Hex | null;
   /** Smallest units; null for all that there is, or where it was not recorded. */
   readonly amount: bigint | null;
+  /** The number of the one NFT that is meant. */
+  readonly nft?: bigint;
   /** Compound's comptroller pays COMP without naming it. */
   readonly isComp?: true;
 }
@@ -189,7 +191,9 @@ const BLOCKS_A_YEAR = 2_628_000n;
 
 function moneyOf(call: DecodedCall, kind: FunctionKind, fields: Fields): Money {
   const target = changedBy(call);
-  const { native, amount = native, comp, compPerBlock, from } = fields;
+  const { native, amount = native, comp, compPerBlock, from, nft } = fields;
+  if (typeof nft === "bigint") return { token: target, from: addressOr(from, call.caller), amount: 1n, nft };
+
   const token = native === undefined ? fields["token"] : ETHER;
   const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? amount);
   const isComp = "comp" in fields || "compPerBlock" in fields;

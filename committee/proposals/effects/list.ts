@@ -7,11 +7,15 @@ import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { effectsOf, isRebuild } from "./called.ts";
 import type { Effect, EffectKind, Weighed } from "./called.ts";
+import { weighExecution } from "./execution.ts";
+import { weighGate } from "./gate.ts";
 import { UNMEASURED, isOwn, weighMoney } from "./money.ts";
 import type { Leaving } from "./money.ts";
+import { countNft } from "./nfts.ts";
 import { keyOf, withChanges } from "./observed.ts";
 import { NOTABLE, PARAMETERS, SERIOUS, SLIGHT } from "./parameters.ts";
 import { habitOf, repeatOf } from "./precedent.ts";
+import { isSeating } from "./seating.ts";
 import { describeEffect, describeLoans } from "./sentences.ts";
 import { isUnknown, unreadIn, weighUnknown } from "./unread.ts";
 
@@ -33,20 +37,27 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
   const known = accounts.get(snapshot);
   if (known !== undefined) return known;
   const calls = decodeActions(snapshot.actions, snapshot.functions).map((call) => markNoCode(call, snapshot));
-  const all = withChanges(effectsOf(calls), snapshot.simulation);
+  const called = effectsOf(calls).map((effect) => countNft(effect, snapshot));
+  const all = withChanges(called, snapshot.simulation);
   const guessed = new Set(all.flatMap(({ guess, call }) => (guess === undefined ? [] : call)));
   const isPayment = ({ money, kind }: Effect) => money !== undefined && kind !== "mint";
   const { entries, leaving } = weighMoney(all.filter(isPayment), snapshot);
-  const effects = [
+  const ofCalls = [
     ...all.filter((effect) => !isPayment(effect)).map((effect) => weigh(effect, all, snapshot)),
     ...entries,
     ...loansIn(snapshot),
     ...flatten(calls).flatMap((call) => unreadIn(call, guessed, snapshot)),
   ].sort((a, b) => b.severity - a.severity || rankOf(a) - rankOf(b));
+  // A doubt about the governor concerns every other effect, so it comes first.
+  const effects = [...weighExecution(snapshot), ...withSecond(ofCalls, weighGate(calls, all, snapshot))];
   const account = { calls, effects, leaving, byCall: Map.groupBy(all, ({ call }) => call?.path) };
   accounts.set(snapshot, account);
   return account;
 }
+
+/** What a proposal does comes before what that means for the gate. */
+const withSecond = (effects: readonly Weighed[], second: readonly Weighed[]): Weighed[] =>
+  effects.toSpliced(1, 0, ...second);
 
 /** Ethereum's precompiles have no code, and answer all the same. */
 const isPrecompile = (address: string): boolean => /^0x0{37}(00[1-9a-f]|01[01]|100)$/.test(address);
@@ -157,6 +168,9 @@ function weighPower(effect: Effect, snapshot: ProposalSnapshot): number {
   const kind = effect.guess ?? effect.kind;
   const base = POWER[kind] ?? 0;
   if (base === 0 || isOwnRebuild(effect, snapshot)) return 0;
+  // Whoever chooses a committee's members chooses every score, and with it every class.
+  if (isSeating(effect)) return 1;
+
   const isHere = call?.isRemote !== true;
   const facts = isHere ? snapshot.contracts[to ?? target] : undefined;
   const earlier = (key: string | null): number => snapshot.precedent?.calls[key ?? ""] ?? 0;

@@ -151,9 +151,9 @@ const inWords = (share: number): string =>
   share < 0.001 ? "less than 0.1 %" : `${(100 * share).toFixed(1)} %`;
 
 /** "5 WETH worth USD 1,000 (2.0 % of the treasury)". */
-function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot): string {
+function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot, first = purse.payments[0]): string {
   const { token, holding, balance, payer, payments } = purse;
-  const money = { from: null, ...payments[0]?.money, token, amount: amount >= ALL ? null : amount };
+  const money = { from: null, ...first?.money, token, amount: amount >= ALL ? null : amount };
   const worth = snapshot.treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
   const share =
     holding !== undefined && worth > 0
@@ -205,7 +205,10 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
   const gainers = [...new Set(sent.map(({ to, target }) => to ?? target))];
   const named = gainers.length > 3 ? `${gainers.length} addresses` : gainers.join(" and ");
   const source = sent[0]?.call?.isRemote ? "an account on another chain" : (payer ?? "the treasury");
-  const way = said < seen ? `leave ${source}` : `go from ${source} to ${named}`;
+  const isOneNft =
+    amount === 1n && (snapshot.assets[token]?.isNft === true || sent[0]?.money.nft !== undefined);
+  const [leave, go] = isOneNft ? ["leaves", "goes"] : ["leave", "go"];
+  const way = said < seen ? `${leave} ${source}` : `${go} from ${source} to ${named}`;
   const span = sent.some(({ call }) => call?.signature?.startsWith("_setContributor"))
     ? " within a year"
     : "";
@@ -222,7 +225,7 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
     ...(sent[0] ?? { call: null, target: token, to: null }),
     kind: "outflow" as const,
     ...(contradiction !== "" && { simulated: seen }),
-    sentence: `${sizeOf(amount, purse, snapshot)} ${way}${span}${when}${contradiction}`,
+    sentence: `${sizeOf(amount, purse, snapshot, sent[0])} ${way}${span}${when}${contradiction}`,
   };
   const allowances = payments.flatMap((one) => {
     const spent = total(
@@ -234,7 +237,7 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
     const where = one.call?.isRemote ? ", on another chain" : "";
     return {
       ...one,
-      sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot)}${where}${WHEN[one.call?.when ?? "now"]}`,
+      sentence: `lets ${one.to ?? "somebody"} take ${sizeOf(allowed, purse, snapshot, one)}${where}${WHEN[one.call?.when ?? "now"]}`,
     };
   });
   return amount > 0n || sent.length > 0 ? [outflow, ...allowances] : allowances;

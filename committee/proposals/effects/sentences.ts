@@ -13,16 +13,20 @@ import {
 import type { ProposalSnapshot, Simulation } from "../snapshot.ts";
 import { ETHER, isUnfreeze } from "./called.ts";
 import type { Effect, Money } from "./called.ts";
+import { describeNfts } from "./nfts.ts";
 import { toAddress } from "./observed.ts";
+import { describeOwn } from "./own-contracts.ts";
+import type { OwnVocabulary } from "./own-contracts.ts";
 import { PARAMETERS } from "./parameters.ts";
 import type { Parameter } from "./parameters.ts";
 
 /** What gives tokens their symbols and decimals, and functions their names. */
-export type Vocabulary = Pick<ProposalSnapshot, "treasury" | "assets" | "published" | "chainId">;
+export type Vocabulary = Pick<ProposalSnapshot, "treasury" | "assets" | "published" | "chainId" | "models"> &
+  OwnVocabulary;
 
 /** "1,250 USDC". Any token can call itself USDC, so one that is not the treasury's stands here by its address. */
 export function amountOf(
-  { token: named, amount, isComp }: Money,
+  { token: named, amount, isComp, nft }: Money,
   { treasury, assets, chainId }: Vocabulary,
   isRemote = false,
 ): string {
@@ -33,6 +37,7 @@ export function amountOf(
   const name = holding?.symbol ?? (isBuiltIn ? (isComp ? "COMP" : currency) : token);
   const decimals = holding?.decimals ?? (isBuiltIn ? 18 : (assets[token]?.decimals ?? null));
   if (amount === null) return `${name} without limit`;
+  if (nft !== undefined || (!isRemote && assets[token]?.isNft)) return describeNfts(amount, name, nft);
   if (decimals === null) return `${amount.toLocaleString("en-US")} units of ${name}`;
   const tokens = Number(amount) / 10 ** decimals;
   const digits = tokens >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 4 };
@@ -51,12 +56,16 @@ export function describeEffect(effect: Effect, words: Vocabulary): string {
   const where = isRemote
     ? `, on another chain${signature === null ? "" : ` (${signature.split("(")[0] ?? ""})`}`
     : "";
-  const said = `${describeHere(effect, words)}${where}${effect.call === null ? "" : WHEN[effect.call.when]}`;
+  const here = withModelNames(describeOwn(effect, words) ?? describeHere(effect, words), words);
+  const said = `${here}${where}${effect.call === null ? "" : WHEN[effect.call.when]}`;
   if (effect.isUndone) return `${said}, until a later call sets it again`;
   return effect.simulated === undefined || effect.call === null
     ? said
     : `says that it ${said}, but ${describeReading(effect, words)}`;
 }
+
+const withModelNames = (text: string, { models }: Vocabulary): string =>
+  models === undefined ? text : text.replaceAll(/0x[0-9a-f]{64}\b/g, (hash) => models[hash] ?? hash);
 
 export const WHEN: Readonly<Record<DecodedCall["when"], string>> = {
   now: "",
@@ -125,6 +134,8 @@ function describeByKind(effect: Effect, words: Vocabulary, namesFunction: boolea
   if (money !== undefined) {
     const amount = amountOf(money, words, call?.isRemote);
     const span = call?.signature?.startsWith("_setContributor") ? " a year" : "";
+    if (kind === "mint" && words.assets[money.token]?.isNft)
+      return `creates NFTs of ${money.token} for ${to}: ${money.amount ?? "its last argument"} is their count, or the number of one`;
     if (kind === "mint") return `creates ${amount} for ${to}`;
     if (kind === "approval") return `lets ${to} take ${amount}`;
     if (kind === "deposit") return `pays ${amount} into ${target}${effect.to === null ? "" : `, for ${to}`}`;

@@ -1,4 +1,5 @@
 import { YOUNG_DAYS, isOwnRebuild } from "../effects/list.ts";
+import { isSeating } from "../effects/seating.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
 import { ramp } from "../tally.ts";
 import type { Rule } from "./rule.ts";
@@ -14,6 +15,7 @@ const WORDS = {
   code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix|payload|model|strateg|configurat/,
   oracle: /oracle|price|feed|validator/,
   voting: /voting|quorum|threshold|delay|period|guardian|whitelist|governance/,
+  seating: /committee|member|seat|signer|model|governance|voting/,
   destroy: /shutdown|shut down|sunset|deprecat|destroy|kill|stop|wind down|renounc/,
 };
 
@@ -28,6 +30,7 @@ const CALLED: Readonly<Record<Told, string>> = {
   code: "the new code",
   oracle: "the new price source",
   voting: "the new voting rules",
+  seating: "the change of the committee",
   destroy: "the shutdown",
 };
 
@@ -37,7 +40,8 @@ export const undisclosed: Rule = {
     const { title, description } = snapshot;
     if (description === null || effects === null) return null;
     const told = effects.filter((effect) => !isOwnRebuild(effect, snapshot));
-    const kinds = [...new Set(told.map(({ kind }) => kind))].filter((kind): kind is Told => kind in WORDS);
+    const named = told.map((effect) => (isSeating(effect) ? "seating" : effect.kind));
+    const kinds = [...new Set(named)].filter((kind): kind is Told => kind in WORDS);
     if (kinds.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
     const text = `${title ?? ""} ${description}`.toLowerCase();
     const silent = kinds.filter((kind) => !WORDS[kind].test(text));

@@ -61,6 +61,10 @@ const READERS = new Map(
   }).map(([event, read]) => [id(event), read]),
 );
 
+const OF_TOKENS: ReadonlySet<string> = new Set(
+  ["Approval(address,address,uint256)", "Transfer(address,address,uint256)"].map((event) => id(event)),
+);
+
 /** Where `eth_simulateV1` logs moved ether. */
 const ETHER_LOG = `0x${"e".repeat(40)}`;
 const MOST_EVENTS = 200;
@@ -108,7 +112,10 @@ export async function readEvents(
     .flatMap(({ logs = [] }) => logs)
     .flatMap(({ address, topics: [topic = "0x", ...indexed], data }) => {
       const rest = [0, 1, 2].flatMap((index) => decodeWord(data, index) ?? []);
-      const told = READERS.get(lowerHex(topic))?.([...indexed.map(BigInt), ...rest], accounts);
+      const words = [...indexed.map(BigInt), ...rest];
+      // ERC-721 indexes the number of one NFT where ERC-20 has an amount.
+      const isNft = OF_TOKENS.has(lowerHex(topic)) && indexed.length === 3;
+      const told = READERS.get(lowerHex(topic))?.(isNft ? words.with(2, 1n) : words, accounts);
       return told ? { target: lowerHex(address) === ETHER_LOG ? ETHER : lowerHex(address), ...told } : [];
     });
   // Payments come last, so that many small ones push out no handover.

@@ -152,7 +152,7 @@ export async function openRun(
   }
 }
 
-type Overrides = Readonly<Record<string, { readonly code: Hex; readonly balance?: Hex }>>;
+export type Overrides = Readonly<Record<string, { readonly code?: Hex; readonly balance?: Hex }>>;
 
 async function overridesFor(
   executor: Hex,
@@ -233,21 +233,32 @@ async function askAll(
 const REFUSALS = new Set(["RPC_REFUSED", "CALL_REVERTED", "RPC_TIMEOUT"]);
 const digits = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
 
-async function askOnce(asked: Asked, { reader, blockHash, signal }: SimulatingReader): Promise<Answered> {
+/** One `eth_call` from the simulation's caller. Throws NoSimulation where the endpoint refuses it, or takes too long. */
+export async function callWithOverrides(
+  { to, data, gas }: { readonly to: Hex; readonly data: Hex; readonly gas: bigint },
+  overrides: Overrides,
+  { reader, blockHash, signal }: SimulatingReader,
+): Promise<Hex> {
+  const call = { from: CALLER, to, data, gas: quantity(gas), gasPrice: "0x0" };
+
+  try {
+    return (await reader.send("eth_call", [call, { blockHash }, overrides], signal)) as Hex;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
+    throw new NoSimulation(error.code === "RPC_TIMEOUT" ? "TOO_LONG" : "REFUSED", messageOf(error));
+  }
+}
+
+async function askOnce(asked: Asked, at: SimulatingReader): Promise<Answered> {
   const packed = asked.questions.map(
     ({ target, data, gas = QUESTION_GAS }) =>
       `${target.slice(2)}${digits(gas, 4)}${digits(data.length / 2 - 1, 2)}${data.slice(2)}`,
   );
   const { data, decode } = simulatorAbi.at(asked.executor).ask(asked.calls, `0x${packed.join("")}`);
-  const call = { from: CALLER, to: asked.executor, data, gas: quantity(asked.gas), gasPrice: "0x0" };
-  const answer = await reader
-    .send("eth_call", [call, { blockHash }, asked.overrides], signal)
-    .catch((error: unknown) => {
-      signal.throwIfAborted();
-      if (!(error instanceof ChainError) || !REFUSALS.has(error.code)) throw error;
-      throw new NoSimulation(error.code === "RPC_TIMEOUT" ? "TOO_LONG" : "REFUSED", messageOf(error));
-    });
-  const result = decode(answer as Hex);
+  const result = decode(
+    await callWithOverrides({ to: asked.executor, data, gas: asked.gas }, asked.overrides, at),
+  );
   if (result === null) throw new NoSimulation("REFUSED", "it answers as if there were no override");
   const [returned, reason, answers] = result;
   return { returned: Number(returned), reason, answers: unpack(answers) };

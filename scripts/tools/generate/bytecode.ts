@@ -1,4 +1,5 @@
 import { readArtifact, withoutMetadata } from "../../deploy/artifacts.ts";
+import { generateFingerprints } from "./fingerprints.ts";
 
 /** The hash in a contract's metadata depends on which other files were compiled with it, so it is set to zero. */
 const clearSourceHash = (code: string): string =>
@@ -15,6 +16,10 @@ export const generateBytecode =
 export const PAYLOAD_SIMULATOR_CODE =
   "${withoutMetadata(readArtifact("PayloadSimulator").deployedBytecode)}";
 
+/** Put at an unused address for one call, in which it takes a governor through a proposal; never deployed. */
+export const GOVERNOR_REHEARSAL_CODE =
+  "${withoutMetadata(readArtifact("GovernorRehearsal").deployedBytecode)}";
+
 /** Put at Multicall3's address for one call, on a chain that lacks it. */
 export const MULTICALL_CODE =
   "${withoutMetadata(readArtifact("Multicall3").deployedBytecode)}";
@@ -22,4 +27,10 @@ export const MULTICALL_CODE =
 /** What a keeper creates its executor with, before the constructor's arguments. */
 export const EXECUTOR_CREATION_CODE =
   "${clearSourceHash(readArtifact("KeeperExecutor").bytecode)}";
+
+/** By these a review recognises Breakwater's contracts; proposals/fingerprint.ts explains them. */
+// prettier-ignore
+export const FINGERPRINTS = [
+${generateFingerprints()}
+];
 `;

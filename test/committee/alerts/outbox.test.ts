@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
-import { MOST_WAITING } from "../../../committee/alerts/outbox.ts";
+import { MOST_NOT_FOUND, MOST_WAITING } from "../../../committee/alerts/outbox.ts";
 import { ANSWER_MS } from "../../../committee/alerts/post.ts";
 import { anOutbox, aReceiver, aTrip, closeAll, POOL, until } from "./aWebhook.ts";
 import type { Reply } from "./aWebhook.ts";
@@ -70,6 +70,45 @@ describe("The queue of alerts", () => {
     });
     expect(await node.metric("dropped_total")).to.equal(1);
   });
+
+  it("posts a dropped alert after a restart, unless a later one has taken its place", async () => {
+    const wrong = await aReceiver(({ text }) => [text === "2 ends" ? 200 : 400]);
+    const first = anOutbox({ webhook: wrong.url });
+    first.trip("1", "2");
+    await first.emptied();
+    first.outbox.add("tripwire.cleared", aTrip(1), "2 ends");
+    await first.emptied();
+    await first.close();
+
+    const right = await aReceiver();
+    for (let start = 0; start < 2; start++) {
+      const next = anOutbox({ webhook: right.url }, first.store);
+      await next.emptied();
+      await next.close();
+    }
+    expect(right.taken).to.deep.equal(["1"]);
+  });
+
+  for (const [webhookForm, tries, later] of [
+    ["discord", 1, 0],
+    ["json", MOST_NOT_FOUND, 1],
+  ] as const)
+    it(`stops after ${tries} of the status 404 in the form ${webhookForm}, and keeps the alerts`, async () => {
+      const gone = await aReceiver(() => [404]);
+      const node = anOutbox({ webhook: gone.url, webhookForm });
+      node.trip("1");
+      await until(() => node.said("tripwire.unaddressed").length === 1);
+      expect(gone.heard).to.have.length(tries);
+
+      node.outbox.add("tripwire.tripped", aTrip(1), "2");
+      await until(() => node.said("tripwire.unaddressed").length === 1 + later);
+      await node.close();
+      expect(gone.heard).to.have.length(tries + later);
+
+      const right = await aReceiver();
+      await anOutbox({ webhook: right.url }, node.store).emptied();
+      expect(right.taken).to.deep.equal(["1", "2"]);
+    });
 
   it("lets others pass an alert that always fails, and drops it once they have done so three times", async () => {
     const receiver = await aReceiver(({ text }) => [text === "bad" ? 500 : 200]);

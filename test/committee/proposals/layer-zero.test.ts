@@ -117,6 +117,11 @@ const CASES: readonly (readonly [calldata: Hex, riskClass: string, words: string
     "Elevated",
     "for Base, 2,000 units in 14,400 seconds",
   ],
+  [
+    call("setRateLimits((uint32,uint192,uint64)[])", [[BASE, 1_000, 3_600]]),
+    "Elevated",
+    "for Base, 1,000 units in 3,600 seconds",
+  ],
 ];
 
 describe("A configuration call of LayerZero", () => {

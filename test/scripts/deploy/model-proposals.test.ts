@@ -37,6 +37,15 @@ describe("The text of a proposal that changes the committee", () => {
       .and.to.contain("The model 0xb2 is described in ipfs://card.");
   });
 
+  it("says which earned weights the change resets, and nothing where there are none", () => {
+    const after = { ...BEFORE, members: [SEATED, SECOND] };
+
+    expect(describeSeating(MODELS, BEFORE, after, [5_000n, 5_000n])).not.to.contain("earned");
+    expect(describeSeating(MODELS, BEFORE, after, [4_000n, 6_000n]))
+      .to.match(/^Give a new model a seat in the committee\n/)
+      .and.to.contain("- Member 1's earned weight of 6000 bps becomes 5000 bps.");
+  });
+
   it("says in its title that the same call does more, and lists it", () => {
     const cases: readonly (readonly [Partial<Seating>, string])[] = [
       [{ members: [SEATED, SECOND], minModels: 1 }, "`minModels` changes from 3 to 1."],

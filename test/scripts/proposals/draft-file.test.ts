@@ -52,6 +52,35 @@ describe("readDraftFile", () => {
   const classOf = (json: unknown): string => reviewCalls(read(json)).review.class;
   const calldataOf = (json: unknown) => read(json).actions.map(({ calldata }) => calldata);
 
+  describe("a Governor's own arguments", () => {
+    const lists = { targets: [TARGET, TOKEN], values: ["0", 5], calldatas: [HANDOVER, "0x"] };
+
+    it("are read as calls, with their description", () => {
+      const { actions, description } = read({ ...lists, description: "# A small change" });
+
+      expect(description).to.equal("# A small change");
+      expect(actions.map(({ target, value, calldata }) => [target, value, calldata])).to.deep.equal([
+        [TARGET, 0n, HANDOVER],
+        [TOKEN, 5n, "0x"],
+      ]);
+    });
+
+    it("are read with Governor Bravo's signatures", () => {
+      const signatures = ["transferOwnership(address)", ""];
+
+      expect(classOf({ ...lists, signatures, calldatas: [`0x${HANDOVER.slice(10)}`, "0x"] })).to.equal(
+        "Strict",
+      );
+    });
+
+    it("are refused if a list is short or wrong, or if another call stands beside them", () => {
+      expect(() => read({ ...lists, targets: [TARGET] })).to.throw(/calldatas.*as many entries/);
+      expect(() => read({ ...lists, values: ["0", "1.5"] })).to.throw(/values.*whole number/);
+      expect(() => read({ ...lists, calldatas: undefined })).to.throw(/calldatas/);
+      expect(() => read({ ...lists, to: TARGET, data: HARMLESS })).to.throw("not in the file's list");
+    });
+  });
+
   describe("a call", () => {
     for (const key of ["data", "input", "calldata", "callData"])
       it(`is read under "${key}", although it also sends money`, () => {

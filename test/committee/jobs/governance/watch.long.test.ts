@@ -10,7 +10,7 @@ import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
-import { closeAll } from "../../alerts/aWebhook.ts";
+import { aReceiver, closeAll } from "../../alerts/aWebhook.ts";
 import {
   FRESH_BLOCKS,
   THIEF,
@@ -71,6 +71,23 @@ describe("A node without a seat that watches a governor", () => {
       const metrics = await (await fetch(`http://${node!.httpAddress}/metrics`)).text();
       return /^breakwater_tripwire_webhook_waiting\S* 0$/m.test(metrics);
     });
+
+  it("announces an open proposal once the webhook that refused its alert is corrected, and only then", async () => {
+    const wrong = await aReceiver(() => [400, "chat not found"]);
+    const drain = await dao.proposeDrain();
+    await start({ webhook: wrong.url });
+    await eventually("the alert is refused", () => wrong.heard.length === 1);
+    await emptied();
+
+    await start();
+    await listener.hear("proposal.appeared", drain.id);
+    await emptied();
+
+    await start();
+    await drainQueue();
+    expect(listener.listEvents(drain.id)).to.deep.equal(["proposal.appeared"]);
+    expect(wrong.heard).to.have.length(1);
+  });
 
   it("says what a drain does, links to its page, and warns again when it is queued and when it is executed", async () => {
     await start();

@@ -1,0 +1,54 @@
+// Whether a governor executes the calls that a proposal lists.
+import { NOBODY } from "../../chain/logs.ts";
+import { readOptionalView } from "../../chain/views.ts";
+import { rehearse } from "../simulation/governor/rehearse.ts";
+import type { NewProposal, OpenProposal } from "../simulation/governor/rehearse.ts";
+import type { Execution, ProposalAction } from "../snapshot.ts";
+import type { Dao } from "./dao.ts";
+import { bravoAbi, dialectAbi } from "./dialects.ts";
+import type { CreatedProposal } from "./governor-log.ts";
+import { STATE, isOver, readStates } from "./under-way.ts";
+
+/** Above every fixed quorum, and within the 96 bits that many governors count votes in. */
+const LEAST_WEIGHT = 2n ** 95n;
+
+/** A proposal that has ended is rehearsed as a new one, whose text must differ. */
+export async function readExecution(
+  actions: readonly ProposalAction[],
+  { id, description, descriptionHash, voteStart, voteEnd, type = 0n }: CreatedProposal,
+  dao: Dao,
+): Promise<Execution> {
+  const [state] = await readStates([id], dao);
+  if (isOver(state)) return follow(actions, { description: `${description}\n`, type }, dao);
+
+  const hasPassed = state === STATE.succeeded || state === STATE.queued;
+  const vote = hasPassed ? null : { start: voteStart, end: voteEnd < voteStart ? voteStart : voteEnd };
+  return follow(actions, { id, descriptionHash, vote }, dao);
+}
+
+/** The same for calls that nobody has proposed yet. */
+export const foreseeExecution = (
+  actions: readonly ProposalAction[],
+  description: string,
+  dao: Dao,
+): Promise<Execution> => follow(actions, { description: `${description}\n`, type: 0n }, dao);
+
+async function follow(
+  actions: readonly ProposalAction[],
+  proposal: OpenProposal | NewProposal,
+  { config: { governor }, timelock, votesAt, token, times, at }: Dao,
+): Promise<Execution> {
+  // Agora's governor names its hooks, so this is known on an endpoint without state overrides too.
+  const hooks = await readOptionalView(dialectAbi.at(governor).hooks(), at);
+  if (hooks !== null && hooks !== NOBODY) return { verdict: "module", contract: hooks };
+
+  const supply = (token && (await readOptionalView(bravoAbi.at(token).totalSupply(), at))) ?? 0n;
+  const weight = supply < LEAST_WEIGHT ? LEAST_WEIGHT : supply;
+  const targets = [...new Set(actions.map(({ target }) => target))];
+  return rehearse(
+    actions,
+    proposal,
+    { governor, timelock, votes: votesAt, targets, clock: times.now, weight },
+    at,
+  );
+}

@@ -1,0 +1,27 @@
+import type { Execution, ProposalSnapshot } from "../snapshot.ts";
+import { ETHER } from "./called.ts";
+import type { Weighed } from "./called.ts";
+
+/** Why the listed calls may not be those that run, in words that begin with a verb; null if nothing speaks for that. */
+export function describeDoubt({ verdict, contract }: Execution): string | null {
+  switch (verdict) {
+    case "other":
+      return "makes the governor order other calls than the listed ones";
+    case "module":
+      return `may run other calls than the listed ones, because the governor relies on the hook or module ${contract ?? ""}`;
+    case "unfollowed":
+      return "may run other calls than the listed ones, because the governor could not be made to execute it in a simulation";
+    default:
+      return null;
+  }
+}
+
+/** Calls that may be replaced are as good as hidden, whatever they are. */
+export function weighExecution({ execution, accounts }: ProposalSnapshot): Weighed[] {
+  const sentence = execution && describeDoubt(execution);
+  if (sentence == null) return [];
+
+  return [
+    { kind: "unread", call: null, target: accounts?.governor ?? ETHER, to: null, severity: 1, sentence },
+  ];
+}

@@ -1,0 +1,173 @@
+// Finds out whether a governor executes the calls that a proposal lists, by letting it queue and execute them.
+import { ZeroHash, id as hashOfText, solidityPackedKeccak256 } from "ethers";
+import { governorAbi } from "../../../lib/abi.ts";
+import { Abi } from "../../../lib/calls.ts";
+import type { Hex } from "../../../lib/hex.ts";
+import { bravoAbi } from "../../chain/dialects.ts";
+import { calldataOf } from "../../decode/calls.ts";
+import { NoSimulation, decodeWord } from "../run.ts";
+import type { SimulatingReader } from "../run.ts";
+import type { Execution, ProposalAction } from "../../snapshot.ts";
+import { Stage } from "./stage.ts";
+import type { Cast, Played, Step } from "./stage.ts";
+
+const stepsAbi = new Abi([
+  "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
+  "function castVote(uint256 id, uint8 support)",
+  "function proposalSnapshot(uint256 id) view returns (uint256)",
+]);
+const venusAbi = new Abi([
+  "function propose(address[] targets, uint256[] values, string[] signatures, bytes[] calldatas, string description, uint8 proposalType) returns (uint256)",
+]);
+
+/** A proposal that the governor has, and that has not ended. Its times are in the governor's clock. */
+export interface OpenProposal {
+  readonly id: bigint;
+  readonly descriptionHash: Hex;
+  /** Null once the vote is over. */
+  readonly vote: { readonly start: bigint; readonly end: bigint } | null;
+}
+
+/** A proposal that the rehearsal has to make first. */
+export interface NewProposal {
+  readonly description: string;
+  /** Venus's. */
+  readonly type: bigint;
+}
+
+const FOR = 1;
+/** Longer than any extension of a vote whose quorum comes late: 48 days, or 4 million blocks. */
+const EXTENSION = 2n ** 22n;
+
+const UNTRIED: Execution = { verdict: "untried" };
+const UNFOLLOWED: Execution = { verdict: "unfollowed" };
+
+const atOnce = ({ data }: { readonly data: Hex }): Step => ({ wait: 0n, data });
+
+const listCalls = (actions: readonly ProposalAction[]) =>
+  [actions.map(({ target }) => target), actions.map(({ value }) => value), actions.map(calldataOf)] as const;
+
+/** Rejects where the endpoint fails or is too slow, so that no member's score depends on that. */
+export async function rehearse(
+  actions: readonly ProposalAction[],
+  proposal: OpenProposal | NewProposal,
+  cast: Cast,
+  at: SimulatingReader,
+): Promise<Execution> {
+  const stage = new Stage(cast, at);
+  const isRefusal = (error: unknown): boolean => error instanceof NoSimulation && error.code === "REFUSED";
+
+  try {
+    return "id" in proposal
+      ? judge(await stage.play(listSteps(actions, proposal, cast)), actions, cast)
+      : await rehearseNew(actions, proposal, cast, stage);
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+  }
+
+  // A proposer can make a proposal too large for the rehearsal. That must not pass for an endpoint without overrides.
+  return stage.play([]).then(
+    () => UNFOLLOWED,
+    (error: unknown) => {
+      if (isRefusal(error)) return UNTRIED;
+      throw error;
+    },
+  );
+}
+
+/** A governor has the functions of one kind, and the steps of the other kind fail. The last two steps execute. */
+function listSteps(
+  actions: readonly ProposalAction[],
+  { id, descriptionHash, vote }: OpenProposal,
+  { governor, clock }: Cast,
+): Step[] {
+  const calls = [...listCalls(actions), descriptionHash] as const;
+  const execution = [
+    bravoAbi.at(governor).queue(id),
+    governorAbi.at(governor).queue(...calls),
+    bravoAbi.at(governor).execute(id),
+    governorAbi.at(governor).execute(...calls),
+  ].map(atOnce);
+  if (vote === null) return execution;
+
+  const untilOpen = vote.start < clock ? 0n : vote.start + 1n - clock;
+  return [
+    { wait: untilOpen, data: stepsAbi.at(governor).castVote(id, FOR).data },
+    { wait: vote.end - vote.start + EXTENSION, data: governorAbi.at(governor).state(id).data },
+    ...execution,
+  ];
+}
+
+async function rehearseNew(
+  actions: readonly ProposalAction[],
+  { description, type }: NewProposal,
+  cast: Cast,
+  stage: Stage,
+): Promise<Execution> {
+  const { governor } = cast;
+  const [targets, values, calldatas] = listCalls(actions);
+  const bravoArguments = [targets, values, targets.map(() => ""), calldatas, description] as const;
+  const ways = [
+    stepsAbi.at(governor).propose(targets, values, calldatas, description),
+    bravoAbi.at(governor).propose(...bravoArguments),
+    venusAbi.at(governor).propose(...bravoArguments, type),
+  ].map(atOnce);
+
+  const proposed = await stage.play(ways);
+  if (proposed === null || proposed.outsider !== null) return judge(proposed, actions, cast);
+
+  const way = proposed.answers.findIndex((answer) => answer !== null);
+  const propose = ways[way];
+  const id = decodeWord(proposed.answers[way]);
+  // Some governors take proposals only from listed accounts.
+  if (propose === undefined || id === null) return UNTRIED;
+
+  const vote = await readVotingTimes(propose, id, governor, stage);
+  if (vote === null) return UNFOLLOWED;
+
+  const steps = listSteps(actions, { id, descriptionHash: hashOfText(description) as Hex, vote }, cast);
+  return judge(await stage.play([propose, ...steps]), actions, cast);
+}
+
+async function readVotingTimes(
+  propose: Step,
+  id: bigint,
+  governor: Hex,
+  stage: Stage,
+): Promise<OpenProposal["vote"]> {
+  const views = [
+    stepsAbi.at(governor).proposalSnapshot(id),
+    governorAbi.at(governor).proposalDeadline(id),
+    bravoAbi.at(governor).proposals(id),
+  ];
+  const [, snapshot, deadline, record] = (await stage.play([propose, ...views.map(atOnce)]))?.answers ?? [];
+
+  const start = decodeWord(snapshot) ?? decodeWord(record, 3);
+  const end = decodeWord(deadline) ?? decodeWord(record, 4);
+  return start === null || end === null || end < start ? null : { start, end };
+}
+
+function judge(played: Played | null, actions: readonly ProposalAction[], cast: Cast): Execution {
+  if (played === null) return UNFOLLOWED;
+  if (played.outsider !== null) return { verdict: "module", contract: played.outsider };
+
+  // A governor without a timelock makes the calls to itself for real, so nobody records them.
+  const listed = hashCalls(
+    actions.filter(({ target }) => cast.timelock !== null || target !== cast.governor),
+  );
+  const hasExecuted = played.answers.slice(-2).some((answer) => answer !== null);
+
+  if (played.queued !== ZeroHash && played.queued !== listed) return { verdict: "other" };
+  if (!hasExecuted) return UNFOLLOWED;
+  return { verdict: played.executed === listed ? "listed" : "other" };
+}
+
+const hashCalls = (actions: readonly ProposalAction[]): string =>
+  actions.reduce(
+    (chain, action) =>
+      solidityPackedKeccak256(
+        ["bytes32", "address", "uint256", "bytes"],
+        [chain, action.target, action.value, calldataOf(action)],
+      ),
+    ZeroHash,
+  );

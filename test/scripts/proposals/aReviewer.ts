@@ -1,0 +1,66 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { BaseContract } from "ethers";
+import type { NetworkConnection } from "hardhat/types/network";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import type { Chain } from "../../../scripts/command-line/chain.ts";
+import { choose } from "../../../scripts/proposals/choose.ts";
+import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
+import type { Review } from "../../../scripts/proposals/reviewer.ts";
+import { NEVER } from "../../committee/proposals/chain/aChainOfLogs.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import type { Action } from "../../fixtures/deployGovernance.ts";
+
+export const addressOf = ({ target }: BaseContract): Hex => lowerHex(target as string);
+
+/** What `review --governor` does, at the newest block. */
+export async function aReviewer({ ethers, provider }: NetworkConnection, itsGovernor: BaseContract) {
+  const governor = addressOf(itsGovernor);
+  const multicall = addressOf(await ethers.deployContract("Multicall3"));
+
+  async function open(tamper?: Tamper) {
+    const rpc = hardhatRpc(provider, undefined, tamper);
+    const pin: Chain["pin"] = async () => {
+      const block = await rpc.head(NEVER);
+      return { block, at: { reader: rpc, multicall, blockHash: block.hash, signal: NEVER } };
+    };
+
+    const cache = mkdtempSync(join(tmpdir(), "breakwater-reviewer-"));
+    const options = { governor, treasury: [], token: [], loans: false, json: false, cache, multicall };
+    const reviewer = await openReviewer({ chainId: 31_337, rpc, signal: NEVER, pin }, governor, {
+      ...options,
+      sourcify: undefined,
+      "from-block": undefined,
+    });
+
+    const dao = await reviewer.read();
+    rmSync(cache, { recursive: true });
+    return { reviewer, dao };
+  }
+
+  return {
+    async listUnderWay(): Promise<readonly bigint[]> {
+      const { dao } = await open();
+      return (await choose(dao, undefined, undefined)).chosen.map(({ id }) => id);
+    },
+    async reviewNewest(tamper?: Tamper): Promise<Review> {
+      const { reviewer, dao } = await open(tamper);
+      return reviewer.reviewProposal(dao.history.proposals.at(-1)!, dao);
+    },
+    async reviewDraft(calls: readonly Action[], description: string): Promise<Review> {
+      const { reviewer, dao } = await open();
+      const plain = { signature: null, encoding: "selector", delegatecall: false } as const;
+      const actions = calls.map(({ target, data, value = 0n }) => ({
+        ...plain,
+        target: lowerHex(target),
+        calldata: lowerHex(data),
+        value,
+      }));
+
+      return reviewer.reviewDraft({ actions, description }, dao);
+    },
+  };
+}
