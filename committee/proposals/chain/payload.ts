@@ -84,7 +84,7 @@ export async function readPayload(
   dao: Dao,
   { simulate, published, decides = false }: Tools,
 ): Promise<PayloadJson> {
-  const { config, history, token, timelock, block, at } = dao;
+  const { config, history, token, timelock, canceller, block, at } = dao;
   const { governor, treasury } = config;
   const accounts = { governor, executor: timelock ?? governor, treasury };
   if (actions === null) return { actions, accounts };
@@ -107,7 +107,19 @@ export async function readPayload(
     actions.some(({ delegatecall }) => delegatecall)
       ? null
       : simulate(
-          { actions, governor, timelock, treasury, tokens, estate, proposer, block, proposalId: id, decides },
+          {
+            actions,
+            governor,
+            timelock,
+            treasury,
+            tokens,
+            estate,
+            proposer,
+            canceller,
+            block,
+            proposalId: id,
+            decides,
+          },
           at,
         ),
     readCodes(namedAddresses(calls, effects), dao),

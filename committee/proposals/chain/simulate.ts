@@ -15,7 +15,14 @@ import type { BookReader, LoansEffect } from "../simulation/loans.ts";
 import { findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, Run, SimulatingReader } from "../simulation/run.ts";
-import { SLOTS, powersOf, readBalances, readChanges, readGrants } from "../simulation/watch.ts";
+import {
+  SLOTS,
+  listCancellerRoles,
+  powersOf,
+  readBalances,
+  readChanges,
+  readGrants,
+} from "../simulation/watch.ts";
 import { mapInChunks } from "./votes.ts";
 
 export type { Payload } from "../simulation/run.ts";
@@ -28,6 +35,8 @@ export interface SimulationInput extends Payload {
   /** The DAO's contracts, the most important first: they are watched whether the calls name them or not. */
   readonly estate?: readonly Hex[];
   readonly proposer?: Hex;
+  /** The canceller that gates the governor. Its roles are watched, whichever contract takes them away. */
+  readonly canceller?: Hex | null;
   /** The block whose loans are compared; without it none are. */
   readonly block?: Block;
   /** Whether this round's score can fix the proposal's class. */
@@ -165,7 +174,7 @@ async function simulate(
   readBook: BookReader,
   codeOf: (address: Hex) => Promise<Hex>,
 ): Promise<Simulation> {
-  const { actions, governor, timelock, treasury, tokens, estate = [], proposer, block } = input;
+  const { actions, governor, timelock, treasury, tokens, estate = [], proposer, canceller, block } = input;
   const plain = await openRun(input, at);
   const calls = decodeActions(actions);
   const here = flatten(calls).filter(({ isRemote }) => !isRemote);
@@ -194,7 +203,11 @@ async function simulate(
   const called = effectsOf(calls);
   const powers = contracts.flatMap((contract) => powersOf(contract, run !== plain && proxies.has(contract)));
   const changes = await readChanges(
-    [...powers, ...markets.flatMap(({ probes }) => probes)],
+    [
+      ...powers,
+      ...(canceller ? await listCancellerRoles(canceller, run) : []),
+      ...markets.flatMap(({ probes }) => probes),
+    ],
     wantedBy(called),
     run,
   );

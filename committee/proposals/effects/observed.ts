@@ -65,6 +65,9 @@ function isSaid(seen: Effect, said: Effect): boolean {
   if (said.kind !== seen.kind || said.call?.isRemote === true) return false;
   if (seen.after !== undefined) return keyOf(said) === keyOf(seen) && said.after === seen.after;
   if (seen.money !== undefined) return said.money?.token === seen.money.token && said.to === seen.to;
+  if (seen.kind === "caution" && said.subject === seen.subject && said.call?.args?.includes(seen.to ?? ""))
+    return said.target === seen.target;
+
   const isBuilt = isRebuild(said) && seen.what === "implementation";
   return said.target === seen.target && (isBuilt || said.to === seen.to);
 }

@@ -54,6 +54,7 @@ for (const protocol of ["http", "ws"] as const) {
         it(`says ${nameOf(refusal)} of too many logs, and is asked for fewer from then on`, async () => {
           const reading = await aReading(1, { protocol });
           const [provider] = reading.providers;
+          provider!.head = 44_999;
           provider!.faults = (request) => (spanOf(request) > 1_500 ? refusal : null);
           await readAllLogs(reading.rpc, FILTER, 0n, 29_999n, NEVER);
           const refused = () => provider!.asked.filter((request) => spanOf(request) > 1_500).length;

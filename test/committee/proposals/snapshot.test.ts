@@ -17,7 +17,7 @@ function keysOf(value: unknown, path = ""): string[] {
 describe("proposal.example.json", () => {
   const folder = new URL("../../../committee/proposals/", import.meta.url);
   const example: unknown = JSON.parse(readFileSync(new URL("proposal.example.json", folder), "utf8"));
-  const page = readFileSync(new URL("../../../docs/governance.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../docs/reference/proposals.md", import.meta.url), "utf8");
 
   it("is a whole proposal", () => {
     const { contracts, votes, power } = parseSnapshot(example);
@@ -25,7 +25,7 @@ describe("proposal.example.json", () => {
     expect([votes?.length, power.holders?.length]).to.deep.equal([2, 2]);
   });
 
-  it("has no key that docs/governance.md does not explain", () => {
+  it("has no key that docs/reference/proposals.md does not explain", () => {
     const missing = [...new Set(keysOf(example))].filter((key) => {
       const last = key.split(".").at(-1) ?? "";
       return !page.includes(`\`${key}\``) && !page.includes(`\`${last}\``);

@@ -67,7 +67,7 @@ describe("The commands about proposals", function () {
         for: String(parseEther("300000")),
         needed: String(parseEther("40000")),
       });
-      expect(vote?.does[0]).to.contain("(90.0 % of what the treasury holds of it)");
+      expect(vote?.does.join()).to.contain("(90.0 % of what the treasury holds of it)");
       expect(vote?.steps?.execute).to.equal(call("execute(uint256)", 2));
     });
 

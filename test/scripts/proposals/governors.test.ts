@@ -171,7 +171,7 @@ describe("A review of a governor", () => {
       2,
     );
     const [vote] = (await review(governor)).votes;
-    expect(vote?.does[0]).to.contain("(50.0 % of what the treasury holds of it)");
+    expect(vote?.does.join()).to.contain("(50.0 % of what the treasury holds of it)");
     expect([vote?.title, vote?.delaySeconds]).to.deep.equal(["VIP-1 A grant", 3_600]);
     expect(tallyInWords(vote!, 0)).to.match(/^Would fail now: 20 votes short/);
   });

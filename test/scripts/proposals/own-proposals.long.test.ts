@@ -168,6 +168,13 @@ describe("The review of a proposal while a gate is live", () => {
     ];
     for (const action of weakening) expect(await classOf(action), action.data).to.equal("Strict");
 
+    const hidden = await ethers.deployContract("PreparedCall");
+    await dao.enact([to(timelock, "grantRole(bytes32,address)", ZeroHash, addressOf(hidden))]);
+    await hidden.prepare(timelock, calls.remove[0]!.data);
+    const { review, does } = await reviewDraft([to(hidden, "poke()")], TEXT);
+    expect(review.class).to.equal("Strict");
+    expect(does.join()).to.contain("as the simulation shows");
+
     const others = [
       calls.retire[0]!,
       to(governor, "updateQuorumNumerator(uint256)", 5),

@@ -202,7 +202,12 @@ describe("Endpoints that simulate nothing", () => {
       const { events, log } = logged();
       const { snapshot, degraded } = await take(world, world.known, onOverride(answer), log);
       expect(degraded).to.equal(false);
-      expect(snapshot).to.deep.equal({ ...simulated.snapshot, simulation: null, assets: {} });
+      expect(snapshot).to.deep.equal({
+        ...simulated.snapshot,
+        simulation: null,
+        assets: {},
+        execution: { verdict: "untried" },
+      });
       expect(events).to.deep.equal([{ event: "proposals.unsimulated", reason }]);
     }
   });
