@@ -39,6 +39,8 @@ function listPages({ state, player }: Feed): Pages {
       ...(state.tripwires === undefined ? [] : [["alerts", "Alerts"] as const]),
     ];
   if (state?.committee.members === 0) return [];
+  // A committee without markets scores only proposals.
+  if (player === null && state?.markets.length === 0) return [PAGES[0]];
 
   return PAGES.filter(([path]) => path !== "loan" || player?.run.loans.length !== 0);
 }

@@ -2,21 +2,26 @@ import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "zod";
 import { modelFolder } from "./scoring/shipped-models.ts";
+import { gateSchema, isForGate } from "./config/gate.ts";
+import type { GateConfig } from "./config/gate.ts";
 import { describeHalfSeat, findSeatKeys, NO_FILE, seatlessSchema } from "./config/seatless.ts";
 import type { SeatlessConfig } from "./config/seatless.ts";
 import {
   checkGovernors,
+  checkPeers,
   checkPools,
   checkSigner,
   checkWebhooks,
+  confirmations,
   endpoints,
   feedsSchema,
   hasActingRule,
   isTrue,
-  keyAccess,
   listOf,
   logLevel,
   marketId,
+  memberIndex,
+  memberKeysSchema,
   ms,
   nodeName,
   poolSchema,
@@ -25,21 +30,12 @@ import {
   seconds,
   storeFile,
   timingSchema,
+  transportSchema,
 } from "./config/sections.ts";
 import { BreakwaterError } from "./lib/errors.ts";
 import { readJsonFile } from "./lib/json-file.ts";
 import type { JsonFile } from "./lib/json-file.ts";
-import {
-  faultsOf,
-  address,
-  hex,
-  integer,
-  keyUri,
-  rpcUrl,
-  SIGNER_SCHEME,
-  socket,
-  text,
-} from "./lib/schema.ts";
+import { faultsOf, address, integer, keyUri, rpcUrl, SIGNER_SCHEME, socket, text } from "./lib/schema.ts";
 import { hostOf } from "./lib/secrets.ts";
 import { FileError } from "./lib/text-file.ts";
 import { deleveragerSchema } from "./jobs/deleverager/settings.ts";
@@ -50,7 +46,6 @@ import { tripwiresSchema } from "./jobs/tripwires/settings.ts";
 export class ConfigError extends BreakwaterError<"CONFIG_INVALID"> {}
 
 const bps = integer(0, 10_000, "basis points");
-const member = integer(0, 30, "member indices");
 const stageMs = ms(0, 600_000).default(12_000);
 
 const due = { deviationBps: bps, maxAgeSeconds: seconds(0, 31_536_000) };
@@ -77,16 +72,14 @@ const ledgerSchema = z.strictObject({
 
 const proposalsSchema = z.strictObject({ oracle: address, ...proposalKeys });
 
-const TRANSPORT_KEY = "file://FILE, an ed25519 private key in PEM";
-
 const keysSchema = z.strictObject({
   name: nodeName,
-  member,
+  member: memberIndex,
   chain: z.strictObject({
     ...endpoints,
     committee: address,
     guardian: address.optional(),
-    confirmations: integer(0, 1_000, "blocks").default(0),
+    confirmations,
   }),
   feeds: feedsSchema,
   model: text("the folder of the model, with model.onnx and manifest.json"),
@@ -95,18 +88,8 @@ const keysSchema = z.strictObject({
       error: "must be false, or the version of the forecasters: 1 (the same as true) or 2",
     })
     .default(false),
-  keys: z.strictObject({
-    report: keyUri,
-    gas: keyUri,
-    transport: text(TRANSPORT_KEY).regex(/^file:\/\/.+$/, `must be ${TRANSPORT_KEY}`),
-    ...keyAccess,
-  }),
-  transport: z.strictObject({
-    listen: socket,
-    peers: z.array(z.strictObject({ member, address: socket, publicKey: hex(32, "an ed25519 public key") }), {
-      error: "must be the list of the other members",
-    }),
-  }),
+  keys: memberKeysSchema,
+  transport: transportSchema,
   http: z.strictObject({ listen: socket }),
   page: z.strictObject({ listen: socket }).optional(),
   store: storeFile,
@@ -134,8 +117,8 @@ const keysSchema = z.strictObject({
 export const configSchema = keysSchema.superRefine(checkTogether);
 
 export type Config = z.infer<typeof keysSchema>;
-/** Of a node with a seat in a committee, or without. */
-export type NodeConfig = Config | SeatlessConfig;
+/** Of a member that scores markets, of one that scores only proposals, or of a node without a seat. */
+export type NodeConfig = Config | GateConfig | SeatlessConfig;
 export type MirrorConfig = Config["mirrors"][number];
 export type PoolConfig = Config["pools"][number];
 export type ProposalsConfig = NonNullable<Config["proposals"]>;
@@ -162,33 +145,59 @@ export function loadConfig(file: string): NodeConfig {
 export function parseConfig(json: unknown, file: string, source?: JsonFile): NodeConfig {
   const folder = dirname(resolve(file));
   const seatKeys = findSeatKeys(json);
-  const parsed = seatKeys.length > 0 ? configSchema.safeParse(json) : seatlessSchema.safeParse(json);
-  if (parsed.success)
-    return hasSeat(parsed.data)
-      ? withAbsolutePaths(parsed.data, folder)
-      : resolveSeatlessPaths(parsed.data, folder);
+  const isGate = isForGate(seatKeys);
+  const schema = isGate ? gateSchema : seatKeys.length > 0 ? configSchema : seatlessSchema;
+
+  const parsed = schema.safeParse(json);
+  if (parsed.success) return resolvePaths(parsed.data, folder);
 
   const faults = faultsOf(parsed.error.issues, source);
+  const hint = isGate ? GATE_HINT : describeHalfSeat(seatKeys);
   throw new ConfigError(
     "CONFIG_INVALID",
-    `The configuration ${file} cannot be used: ${faults.join("; ")}.${describeHalfSeat(seatKeys)} Every key is described in docs/node-json.md.`,
+    `The configuration ${file} cannot be used: ${faults.join("; ")}.${hint} Every key is described in docs/node-json.md.`,
   );
 }
 
-export const hasSeat = (config: NodeConfig): config is Config => "member" in config;
+const GATE_HINT =
+  ' Without "model", "chain.oracle" and "feeds.panel", it is for a member that scores only proposals.';
 
-/** Throws a sentence for a node without a seat. `what` needs one. */
+/** Whether it has a seat in a committee that scores markets. */
+export const hasSeat = (config: NodeConfig): config is Config => "model" in config;
+
+/** Whether it has a seat in a committee that scores only proposals. */
+export const isGateMember = (config: NodeConfig): config is GateConfig =>
+  "member" in config && !("model" in config);
+
+/** Throws a sentence for a node that scores no markets. `what` needs one that does. */
 export function requireSeat(config: NodeConfig, what: string): Config {
   if (hasSeat(config)) return config;
   throw new ConfigError(
     "CONFIG_INVALID",
-    `${what} needs a seat in a committee, and this configuration has none.`,
+    isGateMember(config)
+      ? `${what} is for a committee that guards a lending pool, and this one scores only proposals.`
+      : `${what} needs a seat in a committee, and this configuration has none.`,
   );
+}
+
+function resolvePaths(config: NodeConfig, folder: string): NodeConfig {
+  if (hasSeat(config)) return withAbsolutePaths(config, folder);
+  if (!isGateMember(config)) return resolveSeatlessPaths(config, folder);
+
+  return { ...config, store: resolve(folder, config.store), keys: resolveMemberKeys(config.keys, folder) };
 }
 
 /** Keys are named by URIs whose path follows the scheme. */
 const resolveKey = (folder: string, key: string): string =>
   key.startsWith(SIGNER_SCHEME) ? key : key.replace(/(?<=:\/\/).*/s, (file) => resolve(folder, file));
+
+const resolveMemberKeys = (keys: Config["keys"], folder: string): Config["keys"] => ({
+  ...keys,
+  report: resolveKey(folder, keys.report),
+  gas: resolveKey(folder, keys.gas),
+  transport: resolveKey(folder, keys.transport),
+  passwordFile: keys.passwordFile && resolve(folder, keys.passwordFile),
+});
 
 function resolveSeatlessPaths(config: SeatlessConfig, folder: string): SeatlessConfig {
   const { keys, store, deleverager } = config;
@@ -218,20 +227,13 @@ function withAbsolutePaths(config: Config, folder: string): Config {
     mirrors: config.mirrors.map((mirror) => ({ ...mirror, gas: uri(mirror.gas) })),
     hooks: hooks && { ...hooks, gas: hooks.gas && uri(hooks.gas) },
     ...(deleverager?.keeper && { deleverager: { ...deleverager, keeper: uri(deleverager.keeper) } }),
-    keys: {
-      ...keys,
-      report: uri(keys.report),
-      gas: uri(keys.gas),
-      transport: uri(keys.transport),
-      passwordFile: keys.passwordFile && path(keys.passwordFile),
-    },
+    keys: resolveMemberKeys(keys, folder),
   };
 }
 
 /** What no key of node.json can say alone. */
 function checkTogether(config: Config, context: z.core.$RefinementCtx<Config>): void {
-  const { member, chain, feeds, transport, mirrors, proposals, pools, hooks, tripwires, keys, deleverager } =
-    config;
+  const { chain, feeds, mirrors, proposals, pools, hooks, tripwires, keys, deleverager } = config;
   const report = (path: string[], message: string): void => {
     context.addIssue({ code: "custom", path, message });
   };
@@ -240,10 +242,7 @@ function checkTogether(config: Config, context: z.core.$RefinementCtx<Config>): 
   // A model that reads one price twice gives a forecast all the same.
   if (feeds.panel.BTC === feeds.panel.ETH)
     report(["feeds", "panel", "ETH"], "is the feed of BTC too: name the feed of each");
-  for (const peer of repeatedIn([member, ...transport.peers.map((one) => one.member)])) {
-    const whose = peer === member ? "this node itself" : "a member that is listed twice";
-    report(["transport", "peers"], `names member ${peer}, ${whose}: list every other member once`);
-  }
+  checkPeers(config, report);
   // One account a chain and one mirror a chain: two that read the same nonce would replace each other.
   for (const chainId of repeatedIn([chain.chainId, ...mirrors.map((mirror) => mirror.chainId)])) {
     const which = chainId === chain.chainId ? "the home's own chain" : "a chain that is listed twice";

@@ -64,10 +64,12 @@ async function execute(args: Arguments): Promise<boolean> {
     return true;
   }
 
-  const { hasSeat, loadConfig, requireSeat } = await import("./config.ts");
+  const { hasSeat, isGateMember, loadConfig, requireSeat } = await import("./config.ts");
   const config = loadConfig(args.config);
   switch (args.command) {
     case "doctor":
+      if (isGateMember(config))
+        return (await import("./commands/doctor/gate.ts")).diagnoseGate(config, args.testAlert);
       return hasSeat(config)
         ? (await import("./commands/doctor/doctor.ts")).diagnose(config, args.testAlert)
         : (await import("./commands/doctor/seatless.ts")).diagnoseSeatless(config, args.testAlert);
@@ -87,12 +89,17 @@ async function execute(args: Arguments): Promise<boolean> {
   }
 }
 
-/** Only a member loads the model's runtime and the peer network. */
+/** Only a member loads the peer network, and only one that scores markets the model's runtime. */
 async function startConfigured(config: NodeConfig): Promise<RunningNode> {
-  if ("member" in config) {
+  if ("model" in config) {
     const { startNode } = await import("./node/node.ts");
     const { openParts } = await import("./node/parts.ts");
     return startNode(config, await openParts(config));
+  }
+
+  if ("member" in config) {
+    const { openGateParts, startGateNode } = await import("./node/gate.ts");
+    return startGateNode(config, await openGateParts(config));
   }
 
   const { startSeatlessNode } = await import("./node/seatless.ts");

@@ -1,5 +1,6 @@
 import { AbiCoder, keccak256 } from "ethers";
 import { committeeAbi, oracleAbi } from "../lib/abi.ts";
+import { Abi } from "../lib/calls.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
@@ -95,6 +96,24 @@ export async function readRoster(oracle: Hex, committee: Hex, at: PinnedReader):
     maxAge,
     markets: ids.map((id, index) => toMarket(id, markets[index] as MarketTuple)),
   };
+}
+
+const digestAbi = new Abi(["function digest() view returns (bytes32)"]);
+
+/** Reads a committee that scores only proposals, with its own digest. It has no members until the DAO configures it. */
+export async function readGateRoster(
+  proposalOracle: Hex,
+  committee: Hex,
+  at: PinnedReader,
+): Promise<Omit<Roster, "markets">> {
+  const views = [
+    digestAbi.at(committee).digest(),
+    oracleAbi.at(proposalOracle).roundLength(),
+    oracleAbi.at(proposalOracle).maxAge(),
+  ] as const;
+  const [digest, roundLength, maxAge] = await readViews(views, at);
+
+  return { ...(await readSeats(committee, at)), configDigest: lowerHex(digest), roundLength, maxAge };
 }
 
 /** Reads the committee alone: an emergency hangs on no other contract. */

@@ -17,5 +17,9 @@ export const deploymentSchema = z.object({
       z.object({ pool: address, protocol: z.string().optional(), assets: z.record(z.string(), z.unknown()) }),
     )
     .optional(),
+  /** Of a deployment that has only the gate: the signers, in the order in which the DAO is asked to seat them. */
+  members: z.array(address).optional(),
   secondPrices: z.record(z.string(), z.unknown()).optional(),
 });
+
+export type Deployment = z.infer<typeof deploymentSchema>;

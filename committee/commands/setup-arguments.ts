@@ -35,7 +35,8 @@ writes member.json, which is public, for the DAO and the other operators. With -
 export const config = defineCommand({
   call: `${NODE} config`,
   about: `Writes node.json. With --keys it is a member's, of a committee that is deployed, and each MEMBER is the member.json of
-another member. As long as the node has no seat, it says how to deposit the bond that the DAO asks for.
+another member. As long as the node has no seat, it says how to deposit the bond that the DAO asks for. For a gate without a
+pool, it works before the DAO's vote too.
 Without --keys it is for a node without a seat, which alerts on the pool that --deployment, --parameters, --pool or --deleverager
 names. With --keeper-key it also repays loans, and with --page it serves "My loan".`,
   options: {
@@ -57,15 +58,24 @@ names. With --keeper-key it also repays loans, and with --page it serves "My loa
     pool: { value: ADDRESS, about: "without a seat: a lending pool" },
     deleverager: { value: ADDRESS, about: "without a seat: a Deleverager, where no deployment names it" },
     "keeper-key": { value: KEY_FILE, about: "without a seat: the keeper's keystore, or a file with its key" },
-    webhook: { value: WEBHOOK, about: "without a seat: where alerts are posted" },
-    page: { value: SOCKET, about: "without a seat: where the web app is served" },
+    webhook: { value: WEBHOOK, about: "where alerts are posted" },
+    page: { value: SOCKET, about: "where the web app is served" },
     out: { value: FILE, default: "node.json", about: "a new file" },
   },
   words: "MEMBER...",
   example:
     "--deployment deployments/ethereum/deployment.json --keys keys --rpc https://one.example,https://two.example members/*.json",
-  read: ({ deployment, keys, rpc, model, out, "password-file": passwordFile, ...alone }, members) => {
-    const shared = { rpc, out, ...(passwordFile && { passwordFile }) };
+  read: (
+    { deployment, keys, rpc, model, out, "password-file": passwordFile, webhook, page, ...alone },
+    members,
+  ) => {
+    const shared = {
+      rpc,
+      out,
+      ...(webhook && { webhook }),
+      ...(page && { page }),
+      ...(passwordFile && { passwordFile }),
+    };
     if (keys === undefined) {
       if (model !== undefined || members.length > 0) throw new UsageError("--keys is missing");
 

@@ -1,8 +1,5 @@
-import { existsSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
 import { getAddress } from "ethers";
 import type { Rpc } from "../chain/rpc.ts";
-import { parseConfig } from "../config.ts";
 import type { Config } from "../config.ts";
 import { readBond, readBondsAddress } from "../jobs/ledger/bonds.ts";
 import { FORECASTER_VERSIONS } from "../scoring/inference/forecasters.ts";
@@ -12,7 +9,6 @@ import { readMemberFile } from "../scoring/inference/model.ts";
 import { bondsAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { splitSocket } from "../lib/schema.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { readSeats } from "../chain/roster.ts";
 import type { Member } from "../chain/roster.ts";
@@ -21,18 +17,17 @@ import { readView } from "../chain/views.ts";
 import { RULE_NAMES } from "../jobs/tripwires/rules.ts";
 import { deploymentSchema } from "./deployment.ts";
 import { readServedPool } from "./keeper.ts";
-import { MEMBER_FILE, PASSWORD_FILE, readForm, readMember, refuse } from "./keys.ts";
+import { readForm, refuse } from "./keys.ts";
 import { withRpc } from "./open-rpc.ts";
 import type { MemberSetup } from "./setup-arguments.ts";
+import { configureGate } from "./setup-gate.ts";
+import { CONFIRMATIONS, describeMember, readMembers, relativeTo, writeConfig } from "./setup-member.ts";
 
 /** The first members keep the ledger: one is enough, and a second stands in for it. */
 const KEEPERS = 2;
 
 /** Of Hardhat and Anvil, and of `geth --dev`. */
 const LOCAL_CHAINS = [31_337, 1_337];
-
-/** Blocks to wait before a snapshot, by chain id: docs/operators.md, "Home chains". */
-const CONFIRMATIONS: Readonly<Partial<Record<number, number>>> = { 1: 1, 137: 2 };
 
 /**
  * Chainlink's feeds in USD by chain id, as https://docs.chain.link/data-feeds/price-feeds/addresses lists them. Every model
@@ -49,10 +44,10 @@ export const PANEL_FEEDS: Readonly<Partial<Record<number, readonly [BTC: Hex, ET
 
 /** Writes node.json from what a deployment and the members' files say. Resolves with what to do next. */
 export async function configure(input: MemberSetup): Promise<string> {
-  const { chainId, multicall, markets, contracts, feeds, proposals, secondPrices, ...recorded } = readForm(
-    input.deployment,
-    deploymentSchema,
-  );
+  const deployment = readForm(input.deployment, deploymentSchema);
+  if (deployment.members !== undefined) return configureGate(input, deployment);
+
+  const { chainId, multicall, markets, contracts, feeds, proposals, secondPrices, ...recorded } = deployment;
   const addressOf = (name: string): Hex =>
     contracts[name]?.address ??
     refuse(`${input.deployment} has no contract ${name}: give the file of a whole deployment.`);
@@ -63,9 +58,8 @@ export async function configure(input: MemberSetup): Promise<string> {
     refuse(
       `${input.deployment} has no market W${asset}, whose feed every model reads: add that feed as "W${asset}" to "feeds" in that file.`,
     );
-  const own = readMember(join(input.keys, MEMBER_FILE));
-  const others = input.members.map(readMember).filter(({ signer }) => signer !== own.signer);
-  if (existsSync(input.out)) refuse(`${input.out} exists: give --out a new file, or move the old one away.`);
+  const members = readMembers(input);
+  const { own } = members;
   const seatOf = await readSeatsOf(
     { chainId, rpcUrls: input.rpc, multicall },
     addressOf("Committee"),
@@ -75,17 +69,14 @@ export async function configure(input: MemberSetup): Promise<string> {
     recorded.pools ?? (await findUnrecordedPools(contracts["Deleverager"]?.address, chainId, input.rpc));
   // The record of a protocol that no node can read lists no pool.
   const canWatch = pools?.length !== 0;
-  const folder = dirname(resolve(input.out));
-  const here = (path: string): string => relative(folder, resolve(path)) || ".";
-  const { host, port } = splitSocket(own.address);
   const uptimeFeed = UPTIME_FEEDS[chainId];
-  const isLocal = ["127.0.0.1", "localhost"].includes(host);
-  const { index: member, modelHash } = seatOf(own.signer);
+  const { modelHash } = seatOf(own.signer);
   const model = modelFolder(input.model ?? modelOf(modelHash));
   readManifest(model);
   const forecasters = findForecasters(model, modelHash);
+  const { name, member, ...sections } = describeMember(input, members, (signer) => seatOf(signer).index);
   const config = {
-    name: `breakwater-${member}`,
+    name,
     member,
     chain: {
       chainId,
@@ -100,29 +91,10 @@ export async function configure(input: MemberSetup): Promise<string> {
       panel: { BTC: feedOf("BTC"), ETH: feedOf("ETH") },
       ...(uptimeFeed === undefined ? {} : { sequencer: { feed: uptimeFeed } }),
     },
-    model: here(model),
+    model: relativeTo(input.out, model),
     // Release 0.5.0 knows version 1 only as `true`.
     ...(forecasters !== undefined && { withForecasters: forecasters === 1 || forecasters }),
-    keys: {
-      report: `keystore://${here(join(input.keys, "report.json"))}`,
-      gas: `keystore://${here(join(input.keys, "gas.json"))}`,
-      transport: `file://${here(join(input.keys, "transport.pem"))}`,
-      passwordFile:
-        input.passwordFile === undefined
-          ? here(join(input.keys, PASSWORD_FILE))
-          : resolve(input.passwordFile),
-    },
-    transport: {
-      listen: `${isLocal ? "127.0.0.1" : "0.0.0.0"}:${port}`,
-      peers: others.map(({ signer, address: reachedAt, publicKey }) => ({
-        member: seatOf(signer).index,
-        address: reachedAt,
-        publicKey,
-      })),
-    },
-    // No port is above 65535.
-    http: { listen: `127.0.0.1:${port < 65_000 ? port + 100 : port - 100}` },
-    store: `breakwater-${member}.sqlite`,
+    ...sections,
     ledger: {
       address: addressOf("SkillLedger"),
       history: addressOf("ScoreHistory"),
@@ -148,8 +120,7 @@ export async function configure(input: MemberSetup): Promise<string> {
         }
       : undefined,
   };
-  parseConfig(config, input.out);
-  writeFileSync(input.out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
+  writeConfig(input.out, config);
   const unwatched = canWatch ? "" : "It has no tripwires, since the node cannot read this protocol's pool. ";
   return `${input.out} is written. ${unwatched}Check it: npx breakwater doctor --config ${input.out}\n`;
 }

@@ -7,6 +7,7 @@ import { judge } from "../page/findings.ts";
 import type { Finding, RunModel } from "../page/findings.ts";
 import { blocksOf, readReports, refuse } from "../page/report.ts";
 import type { ReportSource } from "../page/report.ts";
+import type { MarketState, PageState } from "../page/types.ts";
 import type { InputOf } from "./arguments.ts";
 import { readGrounds, readPage, readState, withChain, withOracle } from "./evidence.ts";
 import type { OracleAt } from "./evidence.ts";
@@ -80,10 +81,19 @@ export function lineOf({ isFine, name, text }: Omit<Step, "step" | "market">): s
   return `${mark}  ${name === null ? "" : `${name}: `}${text}`;
 }
 
+/** A node's markets; the proposals of a node that has none. */
+const listScored = ({ markets, votes }: PageState): readonly Pick<MarketState, "id" | "name" | "score">[] =>
+  markets.length > 0
+    ? markets
+    : votes.map(({ marketId, title, score }) => ({ id: marketId, name: title, score }));
+
 /** The newest scores by a node's word alone. */
 async function* onPage(page: string, isAsked: (id: Hex) => boolean): AsyncGenerator<Step> {
-  const { markets } = await readState(page);
-  for (const { id: market, name, score } of markets.filter(({ id }) => isAsked(id))) {
+  const scored = listScored(await readState(page));
+  if (scored.length === 0)
+    refuse(`${page} shows no market and no proposal, so there is no score to compute again.`);
+
+  for (const { id: market, name, score } of scored.filter(({ id }) => isAsked(id))) {
     if (score === null) {
       yield { step: "report", market, name, isFine: null, text: "Nobody has scored it yet." };
       continue;
@@ -137,8 +147,7 @@ async function* ofReports(
 
 /** What a person calls the markets of a node. */
 async function readNames(page: string): Promise<ReadonlyMap<Hex, string>> {
-  const { markets } = await readState(page);
-  return new Map(markets.map(({ id, name }) => [id, name]));
+  return new Map(listScored(await readState(page)).map(({ id, name }) => [id, name]));
 }
 
 async function findRound(round: bigint, source: ReportSource): Promise<readonly Hex[]> {

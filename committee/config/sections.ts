@@ -2,7 +2,7 @@ import { z } from "zod";
 import { APP_URL_PATTERN } from "../lib/command-line/values.ts";
 import { isHex } from "../lib/hex.ts";
 import { LOG_LEVELS } from "../lib/logger.ts";
-import { address, hex, integer, rpcUrl, SIGNER_SCHEME, text } from "../lib/schema.ts";
+import { address, hex, integer, keyUri, rpcUrl, SIGNER_SCHEME, socket, text } from "../lib/schema.ts";
 import { PROTOCOL_NAMES } from "../pool/protocols.ts";
 import { fragmentOf } from "../proposals/decode/calls.ts";
 import type { WebhookConfig } from "../alerts/settings.ts";
@@ -32,6 +32,26 @@ export const keyAccess = {
     .url({ protocol: /^https?$/, error: "must be the http:// or https:// URL of a remote signer" })
     .optional(),
 };
+
+export const memberIndex = integer(0, 30, "member indices");
+export const confirmations = integer(0, 1_000, "blocks").default(0);
+
+const TRANSPORT_KEY = "file://FILE, an ed25519 private key in PEM";
+
+export const memberKeysSchema = z.strictObject({
+  report: keyUri,
+  gas: keyUri,
+  transport: text(TRANSPORT_KEY).regex(/^file:\/\/.+$/, `must be ${TRANSPORT_KEY}`),
+  ...keyAccess,
+});
+
+export const transportSchema = z.strictObject({
+  listen: socket,
+  peers: z.array(
+    z.strictObject({ member: memberIndex, address: socket, publicKey: hex(32, "an ed25519 public key") }),
+    { error: "must be the list of the other members" },
+  ),
+});
 
 export const endpoints = {
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
@@ -121,6 +141,16 @@ export function checkSigner(
 ): void {
   if (signer === undefined && uris.some((uri) => uri?.startsWith(SIGNER_SCHEME)))
     report(["keys"], 'names a key of a remote signer: give the URL of the signer in "keys.signer"');
+}
+
+export function checkPeers(
+  { member, transport }: { readonly member: number; readonly transport: z.infer<typeof transportSchema> },
+  report: ReportFault,
+): void {
+  for (const peer of repeatedIn([member, ...transport.peers.map((one) => one.member)])) {
+    const whose = peer === member ? "this node itself" : "a member that is listed twice";
+    report(["transport", "peers"], `names member ${peer}, ${whose}: list every other member once`);
+  }
 }
 
 export function checkPools(pools: readonly z.infer<typeof poolSchema>[], report: ReportFault): void {

@@ -1,5 +1,6 @@
 import { openEndpoints } from "../chain/endpoint.ts";
 import type { Endpoint } from "../chain/endpoint.ts";
+import { lendMulticall, needsMulticallLent } from "../chain/multicall.ts";
 import { openKey } from "../chain/open-key.ts";
 import { createRpc } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
@@ -53,6 +54,25 @@ export function connect(chainId: number, parts: ChainParts): Rpc {
     metrics.count("breakwater_endpoint_failures_total", { host, reason });
   };
   return createRpc({ endpoints, sendEndpoints, chainId, clock, log, onFailure });
+}
+
+/** The endpoints, which bring Multicall3 along where the chain lacks it. Closes the parts where it rejects. */
+export async function withMulticall(
+  { chain }: NodeConfig,
+  parts: ChainParts,
+): Promise<ChainParts["endpoints"]> {
+  const { signal } = new AbortController();
+  const rpc = connect(chain.chainId, parts);
+  try {
+    await rpc.assertChain(signal);
+    return (await needsMulticallLent(chain.multicall, rpc, signal))
+      ? parts.endpoints.map(lendMulticall)
+      : parts.endpoints;
+  } catch (error) {
+    rpc.close();
+    parts.store.close();
+    throw error;
+  }
 }
 
 export function assembleChain<Config extends NodeConfig>(

@@ -30,14 +30,15 @@ export interface HealthInput extends ChainHealth {
 /** A reason may be a whole sentence already. */
 const ended = (reason: string): string => reason.replace(/\.?$/, ".");
 
-/** The named checks behind /readyz, each with what to do when it fails. */
-export function healthChecks(input: HealthInput): readonly HealthCheck[] {
-  const { lastRound, quorum, connectedPeers, endpoints, healthyEndpoints } = input;
-  const { strangers = [], vitals } = input;
+type MemberHealth = ChainHealth &
+  Pick<HealthInput, "connectedPeers" | "strangers" | "vitals" | "quorum" | "membership">;
+
+/** What can be wrong with any member, whether or not it scores markets. */
+export function listMemberProblems(input: MemberHealth): Problems {
+  const { quorum, connectedPeers, endpoints, healthyEndpoints, strangers = [], vitals } = input;
   const { signerFailures = [] } = vitals ?? {};
-  const { outcome, reason } = lastRound ?? {};
-  const problems: Problems = {
-    started: !input.started && "The node is still reading the chain and the price history: wait.",
+
+  return {
     membership: input.membership ?? false,
     endpoints:
       describeNoEndpoint(input) ||
@@ -56,6 +57,16 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
       `Another transport key than "transport.peers" lists was shown for member ${strangers.join(", ")}: ask its operator for the present member.json, and whether it runs on this chain and oracle.`,
     ...(signerFailures.length > 0 && { signer: joined(signerFailures.map((failure) => failure ?? false)) }),
     gas: joined((vitals?.accounts ?? []).map(problemOfAccount)),
+  };
+}
+
+/** The named checks behind /readyz, each with what to do when it fails. */
+export function healthChecks(input: HealthInput): readonly HealthCheck[] {
+  const { lastRound, vitals } = input;
+  const { outcome, reason } = lastRound ?? {};
+  const problems: Problems = {
+    started: !input.started && "The node is still reading the chain and the price history: wait.",
+    ...listMemberProblems(input),
     quorum:
       outcome === "no-quorum" && `${reason ?? "No quorum"}: other members are down or disagree on the block.`,
     round:

@@ -8,10 +8,10 @@ import type { Config, MirrorConfig } from "../config.ts";
 import { loadModel } from "../scoring/inference/model.ts";
 import type { Model } from "../scoring/inference/model.ts";
 import { openKey } from "../chain/open-key.ts";
+import { lowerHex } from "../lib/hex.ts";
 import type { Key } from "../lib/keys/keys.ts";
-import { loadTransportKey } from "../lib/keys/keystore.ts";
-import { Mesh } from "../consensus/network/mesh.ts";
-import type { Transport } from "../consensus/network/transport.ts";
+import { createMesh, openMemberKeys } from "./member-parts.ts";
+import type { MemberParts } from "./member-parts.ts";
 import type { SigningDomain } from "../consensus/report/observation.ts";
 import { createObservationSigner } from "../consensus/report/signer.ts";
 import { createContextKeeper } from "../jobs/rounds/context.ts";
@@ -25,13 +25,10 @@ interface MirrorParts {
 }
 
 /** Everything outside the pipeline that a member runs on; tests and the simulator bring their own. */
-export interface NodeParts extends ChainParts {
-  readonly transport: Transport & { address?(): string };
+export interface NodeParts extends MemberParts {
   readonly model: Model;
   /** The candidate of `ledger.shadow`. */
   readonly shadowModel?: Model | undefined;
-  readonly reportKey: Key;
-  readonly gasKey: Key;
   /** Pays for the hooks; null where `gasKey` does. */
   readonly hooksKey: Key | null;
   readonly mirrors: readonly MirrorParts[];
@@ -55,6 +52,7 @@ export function assemble(config: Config, parts: NodeParts) {
     ...home,
     domain,
     signer,
+    modelHash: lowerHex(parts.model.sha256),
     contexts: createContextKeeper({
       ...parts,
       ...home,
@@ -74,11 +72,9 @@ export function assemble(config: Config, parts: NodeParts) {
 
 /** Opens keys, model and store as the configuration says; what was opened is closed again if one of them fails. */
 export async function openParts(config: Config): Promise<NodeParts> {
-  const { keys, chain, hooks, timing, member } = config;
+  const { hooks, timing } = config;
   const loadKey = (what: string, uri: string) => openKey(what, uri, config);
-  const transportKey = loadTransportKey(keys.transport);
-  const reportKey = await loadKey("report key", keys.report);
-  const gasKey = await loadKey("gas key", keys.gas);
+  const { transportKey, reportKey, gasKey } = await openMemberKeys(config);
   const hooksKey = hooks?.gas === undefined ? null : await loadKey("hooks' gas key", hooks.gas);
   const mirrors = await Promise.all(
     config.mirrors.map(async (mirror) => ({
@@ -98,18 +94,6 @@ export async function openParts(config: Config): Promise<NodeParts> {
     await Promise.all([model.close(), shadowModel?.close()]);
     throw error;
   }
-  const { clock, log, metrics } = chainParts;
-  const transport = new Mesh({
-    member,
-    chainId: chain.chainId,
-    oracle: chain.oracle,
-    key: transportKey,
-    clock,
-    log,
-    ...config.transport,
-    onRefused: (reason) => {
-      metrics.count("breakwater_refusals_total", { reason: `session-${reason}` });
-    },
-  });
+  const transport = createMesh(config, transportKey, chainParts);
   return { ...chainParts, transport, model, shadowModel, reportKey, gasKey, hooksKey, mirrors };
 }

@@ -1,7 +1,6 @@
 import { describeNoEndpoint, listMachineProblems, showResults, toChecks } from "./chain-health.ts";
-import { assembleChain, connect } from "./chain-parts.ts";
+import { assembleChain, withMulticall } from "./chain-parts.ts";
 import type { ChainDeps, ChainParts } from "./chain-parts.ts";
-import { lendMulticall, needsMulticallLent } from "../chain/multicall.ts";
 import { CheckAlerts } from "./check-alerts.ts";
 import type { SeatlessConfig } from "../config/seatless.ts";
 import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.ts";
@@ -43,21 +42,6 @@ export async function startSeatlessNode(config: SeatlessConfig, parts: ChainPart
   ];
 
   return RunningNode.start({ deps, openJobs });
-}
-
-async function withMulticall({ chain }: SeatlessConfig, parts: ChainParts): Promise<ChainParts["endpoints"]> {
-  const { signal } = new AbortController();
-  const rpc = connect(chain.chainId, parts);
-  try {
-    await rpc.assertChain(signal);
-    return (await needsMulticallLent(chain.multicall, rpc, signal))
-      ? parts.endpoints.map(lendMulticall)
-      : parts.endpoints;
-  } catch (error) {
-    rpc.close();
-    parts.store.close();
-    throw error;
-  }
 }
 
 function checkChain({ metrics }: SeatlessDeps, node: NodeView): NodeJob {

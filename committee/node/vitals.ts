@@ -1,24 +1,18 @@
-import { formatEther } from "ethers";
-import { DEFAULT_FEE_CAP } from "../chain/fee-cap.ts";
-import { readFees } from "../chain/fees.ts";
-import type { Rpc } from "../chain/rpc.ts";
-import { messageOf } from "../lib/errors.ts";
-import type { Hex } from "../lib/hex.ts";
 import { addressOfKey, RemoteKey } from "../lib/keys/keys.ts";
 import { Turns } from "../lib/turns.ts";
 import { pinnedAt } from "../chain/chain-reader.ts";
 import type { Block } from "../chain/chain-reader.ts";
 import type { Roster } from "../chain/roster.ts";
 import type { KeptRound } from "../store/sqlite.ts";
+import { gasOfRound, readGasAccount } from "./gas-account.ts";
+import type { GasAccount, Payer } from "./gas-account.ts";
 import type { NodeDeps } from "./parts.ts";
 import { longestHorizon } from "../jobs/ledger/cycle.ts";
 import { OUTCOME, readDueWindows, readLedgerState } from "../jobs/ledger/ledger.ts";
 import { ledgerOf } from "../jobs/ledger/ledger-keeper.ts";
 
-/** An account that pays for the node's transactions. */
-export type GasAccount = { readonly address: Hex; readonly chainId: number } & (
-  { readonly balance: string; readonly roundsLeft: number } | { readonly unread: string }
-);
+export { gasOfRound };
+export type { GasAccount };
 
 export interface VitalsState {
   /** Empty in a dry run. */
@@ -29,21 +23,9 @@ export interface VitalsState {
   readonly unkept?: string | null;
 }
 
-/** Gas of a round's report and of its record on the ledger, as `npm run bench -- report` and `-- ledger` measure them. */
-export const gasOfRound = (quorum: number, markets: number): bigint =>
-  BigInt(96_500 + 9_000 * quorum + 9_800 * markets);
-
 const EVERY_MS = 60_000;
 /** A keeper has closed an epoch within so many rounds of its end. */
 const EPOCH_GRACE_ROUNDS = 3n;
-
-interface Payer {
-  readonly address: Hex;
-  readonly chainId: number;
-  readonly rpc: Pick<Rpc, "send">;
-  /** A transaction is refused unless the account could pay for its whole gas limit. */
-  readonly largestGas: bigint;
-}
 
 /** Reads what runs out or stops without a sound: the gas accounts, the remote signer, and whether anybody keeps the ledger. */
 export class Vitals extends Turns {
@@ -93,7 +75,10 @@ export class Vitals extends Turns {
   }
 
   async readAccounts(roster: Roster, signal: AbortSignal): Promise<void> {
-    const accounts = await Promise.all(this.#payers().map((one) => this.#readAccount(one, roster, signal)));
+    const roundGas = gasOfRound(roster.quorum, roster.markets.length);
+    const accounts = await Promise.all(
+      this.#payers().map((one) => readGasAccount(one, roundGas, this.#deps.metrics, signal)),
+    );
     this.#state = { ...this.#state, accounts };
   }
 
@@ -115,37 +100,6 @@ export class Vitals extends Turns {
       largestGas: one.wallet.largestGas(),
     }));
     return dryRun ? [] : [...atHome.map((one) => ({ ...home, ...one })), ...away];
-  }
-
-  async #readAccount(
-    { address, chainId, rpc, largestGas }: Payer,
-    { quorum, markets }: Roster,
-    signal: AbortSignal,
-  ): Promise<GasAccount> {
-    const { metrics } = this.#deps;
-    const labels = { account: address, chain: String(chainId) };
-    try {
-      const [answer, fees] = await Promise.all([
-        rpc.send("eth_getBalance", [address, "latest"], signal),
-        readFees(chainId, rpc, signal),
-      ]);
-      const wei = BigInt(answer as string);
-      // The offer has room for twice the base fee, which is not paid.
-      const price = (fees.maxFeePerGas + fees.maxPriorityFeePerGas) / 2n || 1n;
-      // A transaction is fitted to the client's cap, so it needs no more than that however dear gas is.
-      const largestWei = largestGas * fees.maxFeePerGas;
-      const free = wei - (largestWei < DEFAULT_FEE_CAP ? largestWei : DEFAULT_FEE_CAP);
-      const roundsLeft = Math.max(0, Number(free / (price * gasOfRound(quorum, markets.length))));
-      const balance = formatEther(wei);
-      metrics.set("breakwater_gas_balance", Number(balance), labels);
-      metrics.set("breakwater_gas_rounds_left", roundsLeft, labels);
-      return { address, chainId, balance, roundsLeft };
-    } catch (error) {
-      signal.throwIfAborted();
-      metrics.clear("breakwater_gas_balance", labels);
-      metrics.clear("breakwater_gas_rounds_left", labels);
-      return { address, chainId, unread: messageOf(error) };
-    }
   }
 
   /** Looks at the newest round whose windows a keeper must have settled, whatever their feeds did. */

@@ -9,7 +9,7 @@ groups:
         annotations:
           summary: A node does not answer. Read the end of its log.
       - alert: BreakwaterNotReady
-        expr: breakwater_check_ok{check!~"gas|peer-keys|keeper|signer|head|sending|store|watch|canceller"} == 0
+        expr: breakwater_check_ok{check!~"gas|peer-keys|keeper|signer|head|sending|store|watch|canceller|seat"} == 0
         for: 15m
         labels: { severity: ticket }
         annotations:

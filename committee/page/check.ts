@@ -2,6 +2,7 @@ import { FAR_OUTPUT, readMemberFile } from "../scoring/inference/model.ts";
 import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Json } from "../lib/json.ts";
+import type { GateDeps } from "../node/gate-seat.ts";
 import type { NodeDeps } from "../node/parts.ts";
 import type { Grounds } from "../scoring/scorer.ts";
 import { THREE_DAYS } from "../scoring/scores/collateral.ts";
@@ -11,11 +12,15 @@ import type { ReportSource } from "./report.ts";
 
 const LONGEST_MS = 30_000;
 
+const NO_SUCH_PROPOSAL = "This node scores only proposals, and has scored none with this market id.";
+
+type CheckDeps = NodeDeps | GateDeps;
+
 /**
  * What a browser needs to compute a score again: the report as it was sent, who may sign it, and what this node read before
  * it signed. The newest answer for each market is kept, so that a report is read once, however many ask.
  */
-export function createCheckReader(deps: NodeDeps): (query: URLSearchParams) => Promise<CheckState | null> {
+export function createCheckReader(deps: CheckDeps): (query: URLSearchParams) => Promise<CheckState | null> {
   const { rpc, config, contexts, store } = deps;
   const kept = new Map<Hex, { readonly round: bigint; readonly answer: Promise<CheckState> }>();
   const read = (marketId: Hex, round: bigint, source: ReportSource): Promise<CheckState> => {
@@ -29,11 +34,15 @@ export function createCheckReader(deps: NodeDeps): (query: URLSearchParams) => P
   };
   return async (query) => {
     const marketId = lowerHex(query.get("market") ?? "");
-    if (contexts.current === null) return null;
-    const isMarket = contexts.current.roster.markets.some(({ id }) => id === marketId);
+    if (contexts.current === null)
+      return "model" in deps ? null : refuse("Nothing is scored until the DAO has configured the committee.");
+
+    const marketOracle = findMarketOracle(marketId, deps);
+    const isMarket = marketOracle !== undefined;
     const isProposal = store.proposalScore(marketId) !== null;
-    const oracle = isMarket ? config.chain.oracle : isProposal ? config.proposals?.oracle : undefined;
-    if (oracle === undefined) return refuse("This node knows no such market.");
+    const oracle = marketOracle ?? (isProposal ? config.proposals?.oracle : undefined);
+    if (oracle === undefined)
+      return refuse("model" in deps ? "This node knows no such market." : NO_SUCH_PROPOSAL);
     const { chainId } = config.chain;
     const source = { rpc, chainId, oracle, signal: AbortSignal.timeout(LONGEST_MS) };
     const round = await newestRoundOf(marketId, source);
@@ -44,8 +53,16 @@ export function createCheckReader(deps: NodeDeps): (query: URLSearchParams) => P
   };
 }
 
+/** Undefined unless the committee scores this market. */
+function findMarketOracle(marketId: Hex, deps: CheckDeps): Hex | undefined {
+  if (!("model" in deps)) return undefined;
+
+  const isListed = deps.contexts.current?.roster.markets.some(({ id }) => id === marketId) === true;
+  return isListed ? deps.config.chain.oracle : undefined;
+}
+
 /** What this node's own scores rest on, out of its store: it costs no endpoint anything, however many ask. */
-export function createGroundsReader(deps: NodeDeps): (query: URLSearchParams) => Promise<GroundsState> {
+export function createGroundsReader(deps: CheckDeps): (query: URLSearchParams) => Promise<GroundsState> {
   return (query) => {
     const [market, round] = [query.get("market"), query.get("round") ?? ""];
     return isHex(market, 32) && /^\d{1,15}$/.test(round)
@@ -54,8 +71,8 @@ export function createGroundsReader(deps: NodeDeps): (query: URLSearchParams) =>
   };
 }
 
-function readGrounds(marketId: Hex, round: bigint, deps: NodeDeps): GroundsState {
-  const { config, store, model, contexts } = deps;
+function readGrounds(marketId: Hex, round: bigint, deps: CheckDeps): GroundsState {
+  const { config, store } = deps;
   const { member } = config;
   const nothing = { member, proposal: null, prices: null, explanations: [], missing: null };
   const forgotten = `Node ${member} does not have what it signed in round ${round}, if it signed anything`;
@@ -68,6 +85,9 @@ function readGrounds(marketId: Hex, round: bigint, deps: NodeDeps): GroundsState
           missing: `${forgotten}: of a proposal it keeps the round that is on chain and the newest three.`,
         };
   }
+  if (!("model" in deps)) return { ...nothing, missing: NO_SUCH_PROPOSAL };
+
+  const { model, contexts } = deps;
   const json = store.groundsOf(round);
   if (json === null) return { ...nothing, missing: `${forgotten}: it keeps the newest 1,000 rounds.` };
   const { markets: explanations, hour, modelHash, ...read } = JSON.parse(json) as Json<Grounds>;

@@ -35,7 +35,7 @@ export async function openSeatlessPage(deps: SeatlessPageDeps): Promise<StatusSe
   return startPage({ listen: page.listen, shows: "node", routes });
 }
 
-function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {
+export function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {
   const { chain, pools, deleverager } = deps.config;
   const readBlock = createBlockReader(deps);
 

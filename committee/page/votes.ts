@@ -7,7 +7,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { Block } from "../chain/chain-reader.ts";
 import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import { readOptionalViews } from "../chain/views.ts";
-import type { NodeDeps } from "../node/parts.ts";
+import type { MemberDeps } from "../node/member-parts.ts";
 import { toScore } from "./markets.ts";
 import type { MarketState, VoteState, WatchedVotes } from "./types.ts";
 import { openFirst, readGovernor, readVote, voteOf } from "./vote.ts";
@@ -34,9 +34,10 @@ type VotesReader = (
  * Reads the proposals that this node scored: their words from its store, their votes and their class from the chain.
  * A proposal that it watches is listed before its first score too, because an alert has linked to it.
  */
-export function createVotesReader({ store, config }: NodeDeps): VotesReader {
+export function createVotesReader({ store, config }: MemberDeps): VotesReader {
   const { chain, proposals } = config;
   if (proposals === undefined) return () => Promise.resolve([]);
+  const riskOracle = "oracle" in chain ? chain.oracle : undefined;
   const known = new Map<Hex, Scored>();
 
   /** From the store, read anew where there is a newer score. */
@@ -67,7 +68,7 @@ export function createVotesReader({ store, config }: NodeDeps): VotesReader {
       governors.set(vote.governor, governor);
       const calls = watched?.findCalls(vote.governor, BigInt(vote.id));
       const [live, [score]] = await Promise.all([
-        governor.then((terms) => readVote(vote, snapshot, terms, at, chain.oracle, calls)),
+        governor.then((terms) => readVote(vote, snapshot, terms, at, riskOracle, calls)),
         readOptionalViews([proposalOracleAbi.at(proposals.oracle).score(vote.marketId)], at),
       ]);
       return live && withNewestVoters({ ...live, score: toScore(score) }, watched);

@@ -4,6 +4,9 @@ import { checkDeployment } from "./check.ts";
 import type { Finding } from "./check.ts";
 import type { checkCommand, InputOf } from "./commands.ts";
 import { checkAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
+import { checkGate } from "./gate-check.ts";
+import { isGateAlone, readGateParameters } from "./gate-parameters.ts";
+import { openGate } from "./gate.ts";
 import { openDeployment } from "./open.ts";
 import { horizonProblem } from "./parameters.ts";
 
@@ -13,6 +16,12 @@ const ofRelease = (release: string): string =>
   `, as release ${release} has it: CHANGELOG.md says what is mended since`;
 
 async function openChecked(file: string, url: string, from: string | undefined) {
+  if (isGateAlone(file)) {
+    const gate = await openGate(readGateParameters(file), url);
+    const gateNotices = await gate.listNotices();
+    return { findDifferences: () => checkGate(gate), notices: [], gateNotices, unscored: null };
+  }
+
   if (isDeleveragerAlone(file)) {
     const alone = await openAlone(file, url);
     return { findDifferences: () => checkAlone(alone), notices: [], gateNotices: [], unscored: null };

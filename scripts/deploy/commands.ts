@@ -48,7 +48,7 @@ const passwordFile = { about: "password of the keystore", value: FILE } as const
 export const deployCommand = defineCommand({
   call: "npx breakwater deploy",
   about: `Deploys Breakwater on Aave v3, Compound v3 or a Morpho vault from reviewed parameters, with a governor or a canceller if they have one.
-A file without a committee deploys a deleverager alone.
+A file without a committee deploys a deleverager alone, and one with a canceller but no market only the risk gate.
 Shows every transaction first, and sends them only with --send. Run it again after an interruption: it goes on where the chain
 stands. What takes rights that the deployer lacks is written as a proposal. deployments/README.md is the manual.`,
   options: {
@@ -61,6 +61,20 @@ stands. What takes rights that the deployer lacks is written as a proposal. depl
   },
   example: "--parameters deployments/parameters/ethereum.json --rpc https://… --key keystore://deployer.json",
   read: (values) => values,
+});
+
+export const draftCommand = defineCommand({
+  call: "npx breakwater draft",
+  about: `Drafts the parameters of a risk gate for a DAO that keeps its governor and has no lending pool. Each MEMBER is the
+member.json of a node. Sends nothing, and refuses a governor on which the gate would not work. docs/existing-dao.md is the tutorial.`,
+  options: {
+    governor: { about: "the DAO's governor", value: ADDRESS, required: true },
+    rpc,
+    out: { about: "a new file, whose name the deployment takes", value: FILE, default: "gate.json" },
+  },
+  words: "MEMBER...",
+  example: "--governor 0x7099… --rpc https://… members/*.json",
+  read: (values, memberFiles) => ({ ...values, memberFiles }),
 });
 
 export const checkCommand = defineCommand({

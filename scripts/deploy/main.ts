@@ -6,6 +6,9 @@ import type { deployCommand, InputOf } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { askParties } from "./dao-proposal.ts";
 import { deployAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
+import { deployGate } from "./gate-deploy.ts";
+import { openGate } from "./gate.ts";
+import { isGateAlone, readGateParameters } from "./gate-parameters.ts";
 import { change } from "./live-main.ts";
 import { openDeployment } from "./open.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -47,6 +50,13 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     throw new DeployError(
       `--from names ${args.from}, and --key is the key of ${signer}: leave one of the two away.`,
     );
+  }
+  if (isGateAlone(args.parameters)) {
+    await deployGate(
+      await openGate(readGateParameters(args.parameters), args.rpc),
+      args.send ? key : undefined,
+    );
+    return;
   }
   if (isDeleveragerAlone(args.parameters)) {
     await deployAlone(await openAlone(args.parameters, args.rpc), args.send ? key : undefined);

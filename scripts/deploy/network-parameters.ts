@@ -78,6 +78,8 @@ const markets = {
   ownProtocol: ownProtocolSchema.optional(),
 };
 
+export const MARKET_KEYS: readonly string[] = Object.keys(markets);
+
 /** Parameters of a deployment on a market that stands already. */
 export const schema = z.strictObject({
   ...parametersSchema.shape,
@@ -131,12 +133,12 @@ function splitOffMarkets(read: z.infer<typeof schema>) {
 /** The schema for the market that the file names. */
 function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>> {
   if (typeof json !== "object" || json === null || !("reserves" in json)) return schema;
-  const [market, other] = Object.keys(markets).filter((key) => key in json);
+  const [market, other] = MARKET_KEYS.filter((key) => key in json);
   if (market === undefined) {
     throw new ParametersError(
       `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
         'or "comet", "compoundV2", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
-        "On another protocol, take the file that deployOnMarket writes.",
+        'On another protocol, take the file that deployOnMarket writes. For the gate alone, remove "reserves", or run npx breakwater draft.',
     );
   }
   if (other !== undefined)

@@ -32,6 +32,9 @@ export const openDeployment = async (file: string, url: string, payer: string | 
   }
   const folder = join("deployments", name);
   const record = readRecord(folder, chainId);
+  if (record?.members !== undefined)
+    throw new ParametersError(`${folder}/ records a gate without a pool: give ${file} another name.`);
+
   const given = record?.deployer ?? payer;
   if (given === undefined) {
     throw new ParametersError(

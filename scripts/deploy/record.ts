@@ -19,6 +19,8 @@ const schema = z.object({
   proposals: z
     .object({ governors: z.array(z.object({ governor: z.string(), fromBlock: z.number().default(0) })) })
     .optional(),
+  /** Only a gate without a pool records its signers. */
+  members: z.array(z.string()).optional(),
 });
 
 /** What a deployment left in `deployments/NAME/deployment.json`. */

@@ -1,7 +1,7 @@
 import { gasLimit } from "../../consensus/transmit.ts";
 import { hasActingRule } from "../../config/sections.ts";
 import { CANCEL_GAS } from "../../jobs/governance/cancel.ts";
-import type { Config } from "../../config.ts";
+import type { Config, ProposalsConfig } from "../../config.ts";
 import { callOf } from "../../jobs/hooks/due.ts";
 import { hookContracts } from "../../jobs/hooks/turns.ts";
 import { REVOKE_GAS, readGuarded } from "../../jobs/hooks/vaults/due.ts";
@@ -67,16 +67,20 @@ export async function listActionsOfSeat(seat: Seat, signal: AbortSignal): Promis
   actions.push(...(await listStewardActions(seat, signal)), ...(await listGuardianActions(seat, signal)));
   if (ledger !== undefined)
     actions.push({ name: "a call of the ledger", gas: ledger.keep ? SETTLE_GAS : WITNESS_GAS });
-  if (proposals !== undefined)
-    actions.push(
-      { name: "a proposal's score", gas: reportGas },
-      { name: "fixing a proposal's class", gas: FIX_GAS },
-    );
-  if (proposals?.governors.some(({ canceller }) => canceller !== undefined) === true)
-    actions.push({ name: "cancelling a proposal", gas: CANCEL_GAS });
+  if (proposals !== undefined) actions.push(...listProposalActions(proposals, seat.roster.members.length));
   if (mirrors.length > 0)
     actions.push({ name: "a report to a mirror, on its chain", gas: reportGas, isElsewhere: true });
   return actions;
+}
+
+export function listProposalActions({ governors }: ProposalsConfig, members: number): readonly SentAction[] {
+  const cancels = governors.some(({ canceller }) => canceller !== undefined);
+
+  return [
+    { name: "a proposal's score", gas: gasLimit(members, 1) },
+    { name: "fixing a proposal's class", gas: FIX_GAS },
+    ...(cancels ? [{ name: "cancelling a proposal", gas: CANCEL_GAS }] : []),
+  ];
 }
 
 async function listStewardActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {

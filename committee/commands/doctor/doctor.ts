@@ -3,6 +3,8 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { getAddress } from "ethers";
 import type { Config } from "../../config.ts";
+import type { GateConfig } from "../../config/gate.ts";
+import { findSessionOracle } from "../../node/member-parts.ts";
 import { loadModel } from "../../scoring/inference/model.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
 import { systemClock } from "../../lib/clock.ts";
@@ -38,13 +40,9 @@ const PEER_TIMEOUT_MS = 3_000;
  */
 export async function diagnose(config: Config, sendsTestAlert = false): Promise<boolean> {
   const { check, isWell } = beginExamination();
-  const { keys, chain, timing, member, transport } = config;
+  const { chain, timing, member } = config;
   const { signal } = new AbortController();
-  const loadKey = (what: string, uri: string) => () => openCheckedKey(what, uri, config);
-  const nameOf = (key: Key) => getAddress(addressOfKey(key));
-  const report = await check("report key", loadKey("report key", keys.report), nameOf);
-  const gas = await check("gas key", loadKey("gas key", keys.gas), nameOf);
-  const transportKey = await check("transport key", () => loadTransportKey(keys.transport), publicKeyOf);
+  const { report, gas, transportKey } = await diagnoseKeys(config, check);
   const model = await check(
     "model",
     () => loadModel(config.model, config),
@@ -90,10 +88,27 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
     const ofSeat = await listActionsOfSeat({ config, rpc, roster }, signal);
     await diagnoseSending({ config, rpc, check }, [...ofSeat, ...ofKeeper], signal);
   }
-  for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));
+  await diagnosePeers(config, check);
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
   rpc.close();
   return isWell();
+}
+
+/** Opens a member's three keys; null for one that does not open. */
+export async function diagnoseKeys(config: Config | GateConfig, check: Check) {
+  const { keys } = config;
+  const loadKey = (what: string, uri: string) => () => openCheckedKey(what, uri, config);
+  const nameOf = (key: Key) => getAddress(addressOfKey(key));
+
+  return {
+    report: await check("report key", loadKey("report key", keys.report), nameOf),
+    gas: await check("gas key", loadKey("gas key", keys.gas), nameOf),
+    transportKey: await check("transport key", () => loadTransportKey(keys.transport), publicKeyOf),
+  };
+}
+
+export async function diagnosePeers({ transport }: Config | GateConfig, check: Check): Promise<void> {
+  for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));
 }
 
 async function reach(address: string): Promise<string> {
@@ -112,7 +127,7 @@ async function reach(address: string): Promise<string> {
 
 /** Checks what a node takes for itself: its store and its two ports. A node that runs already has them. */
 export async function diagnoseMachine(
-  config: Config,
+  config: Config | GateConfig,
   transportKey: KeyObject | null,
   check: Check,
 ): Promise<void> {
@@ -125,8 +140,11 @@ export async function diagnoseMachine(
   });
 }
 
-async function meetOnce({ member, chain, transport: { listen } }: Config, key: KeyObject): Promise<void> {
-  const { chainId, oracle } = chain;
+async function meetOnce(config: Config | GateConfig, key: KeyObject): Promise<void> {
+  const { member } = config;
+  const { chainId } = config.chain;
+  const { listen } = config.transport;
+  const oracle = findSessionOracle(config);
   const log = silentLogger;
   const mesh = new Mesh({ member, chainId, oracle, listen, key, peers: [], clock: systemClock, log });
   const ignore = () => undefined;

@@ -1,5 +1,6 @@
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { Config, ProposalsConfig } from "../../config.ts";
+import type { GateConfig } from "../../config/gate.ts";
 import type { SeatlessConfig } from "../../config/seatless.ts";
 import type { Doctor } from "./check.ts";
 import { readDao } from "../../proposals/chain/dao.ts";
@@ -10,10 +11,14 @@ import { governorAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { readOptionalView } from "../../chain/views.ts";
+import { bravoAbi, dialectAbi } from "../../proposals/chain/dialects.ts";
+import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
 
 /** Checks what the scoring of proposals rests on: the oracle, its committee, and every governor as the node would read it. */
-export async function diagnoseProposals({ config, rpc, check }: Doctor, signal: AbortSignal): Promise<void> {
+export async function diagnoseProposals(
+  { config, rpc, check }: Doctor<Config | GateConfig>,
+  signal: AbortSignal,
+): Promise<void> {
   const { proposals, chain } = config;
   if (proposals === undefined) return;
   const head = await rpc.head(signal);
@@ -50,7 +55,11 @@ export async function diagnoseWatch(
   }
 }
 
-async function assertFit({ chain }: Config, proposals: ProposalsConfig, at: PinnedReader): Promise<string> {
+async function assertFit(
+  { chain }: Config | GateConfig,
+  proposals: ProposalsConfig,
+  at: PinnedReader,
+): Promise<string> {
   const { registered, awaited } = await readTerms(chain, proposals, at);
   const named = proposals.governors.map(({ governor }) => governor);
   const missing = named.filter((governor) => !registered.has(governor) && !awaited.has(governor));
@@ -77,8 +86,20 @@ async function assertListens(
   );
 }
 
+/** Another voting contract may have a token too, and would then pass for a governor that has no proposals. */
+async function assertGovernor(governor: Hex, at: PinnedReader): Promise<void> {
+  const views = [dialectAbi.at(governor).COUNTING_MODE(), bravoAbi.at(governor).quorumVotes()] as const;
+  if ((await readOptionalViews(views, at)).some((answer) => answer !== null)) return;
+
+  throw new Error(
+    `${governor} is neither an OpenZeppelin Governor nor a Governor Bravo, so the node would see none of its proposals: correct "proposals.governors"`,
+  );
+}
+
 async function readGovernor(given: Omit<DaoInput, "history">): Promise<Dao> {
   const { config, block, at } = given;
+  await assertGovernor(config.governor, at);
+
   const history = await createGovernorLog(at.reader, config.governor, BigInt(config.fromBlock)).read(
     block,
     at.signal,

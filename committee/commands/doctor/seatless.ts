@@ -2,6 +2,7 @@ import type { SeatlessConfig } from "../../config/seatless.ts";
 import { openServer } from "../../lib/http-server.ts";
 import { openRpc, probeMulticall } from "../open-rpc.ts";
 import { beginExamination, say } from "./check.ts";
+import type { Check } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
 import { diagnoseStoreAndPorts } from "./machine.ts";
 import { diagnoseWatch } from "./proposals.ts";
@@ -19,12 +20,7 @@ export async function diagnoseSeatless(config: SeatlessConfig, sendsTestAlert = 
     if (page !== undefined) await check("page", () => tryPage(page.listen));
   });
 
-  const chain = await check(
-    "chain",
-    () => probeMulticall(config.chain, timing.rpcTimeoutMs),
-    ({ chainId, lacksMulticall }) =>
-      `${chainId} on every endpoint that answers${lacksMulticall ? "; it lacks Multicall3, which each call brings along" : ""}`,
-  );
+  const chain = await diagnoseChain(config, check);
   if (chain !== null) {
     const rpc = openRpc(chain, timing.rpcTimeoutMs, (line) => {
       say(`      ${line}`);
@@ -38,6 +34,16 @@ export async function diagnoseSeatless(config: SeatlessConfig, sendsTestAlert = 
 
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
   return isWell();
+}
+
+/** For a node that needs no Multicall3 on the chain. */
+export function diagnoseChain(config: SeatlessConfig, check: Check) {
+  return check(
+    "chain",
+    () => probeMulticall(config.chain, config.timing.rpcTimeoutMs),
+    ({ chainId, lacksMulticall }) =>
+      `${chainId} on every endpoint that answers${lacksMulticall ? "; it lacks Multicall3, which each call brings along" : ""}`,
+  );
 }
 
 async function tryPage(listen: string): Promise<string> {

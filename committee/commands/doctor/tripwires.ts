@@ -34,7 +34,7 @@ export async function diagnoseTripwires(
         deps,
       ).catch((error: unknown) => {
         // A member has its rounds to do all the same.
-        if (error instanceof UnknownPoolError && "member" in config) return error.message;
+        if (error instanceof UnknownPoolError && "model" in config) return error.message;
         throw error;
       });
     };
@@ -71,9 +71,9 @@ async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Ex
   const isMisnamed = secondPrices === 0 && watcher.hasLostSources(asset);
   const isUnbacked = (reserveFeed ?? escrow) !== undefined && !hasBacking;
   if (ids.length + trips.length + faults.length + secondPrices === 0 && !hasBacking) return;
-  const guardian = "member" in config ? guardianOf(config) : undefined;
+  const guardian = "model" in config ? guardianOf(config) : undefined;
   const acts =
-    "member" in config &&
+    "model" in config &&
     guardian !== undefined &&
     RULE_NAMES.some((rule) => watcher.plan.modeOf(asset, rule) === "act");
   await check(`tripwires of ${name}`, async () => {

@@ -3,7 +3,7 @@ import { createPulse, withDeadline } from "../../lib/clock.ts";
 import type { Clock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
-import type { NodeParts } from "../../node/parts.ts";
+import type { MemberParts } from "../../node/member-parts.ts";
 import { commitmentOf, observationDigest } from "../report/observation.ts";
 import type { SignedObservation } from "../report/observation.ts";
 import type { VerifyDeps } from "../report/verify.ts";
@@ -225,7 +225,7 @@ export class Exchange {
  * Puts together what members say to each other, over the node's one transport: the rounds' exchange, which starts and closes
  * it, and channels for what is said beside the rounds.
  */
-export function assembleNetwork({ member, timing }: Config, parts: NodeParts) {
+export function assembleNetwork({ member, timing }: Pick<Config, "member" | "timing">, parts: MemberParts) {
   const { transport, clock, log, metrics, store } = parts;
   const { revealDelayMs, graceMs } = timing;
   const countRefusal = (reason: string) => {

@@ -1,5 +1,4 @@
 import { withDeadline } from "../../lib/clock.ts";
-import { lowerHex } from "../../lib/hex.ts";
 import { SignerError } from "../../lib/keys/keys.ts";
 import { collect, selectReport } from "../../consensus/quorum/select.ts";
 import type { QuorumReport } from "../../consensus/quorum/select.ts";
@@ -20,7 +19,7 @@ import type { ProposalNote, ProposalTurn } from "./types.ts";
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */
 export async function observeProposal(turn: ProposalTurn): Promise<SignedObservation | null> {
   const { note, live, header, roster, deps, signal } = turn;
-  const { proposalSigner: signer, config, log } = deps;
+  const { proposalSigner: signer, modelHash, config, log } = deps;
   const { marketId, round } = note;
   const { snapshot, json, root, degraded } = await takeProposalSnapshot(
     live.proposal,
@@ -35,7 +34,6 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   note.scoreBps = scoreBps;
   note.sentences = [...speakingIn(score).map(describeContribution), ...describeSimulation(snapshot)];
   deps.metrics.set("breakwater_proposal_score_bps", scoreBps, { market: marketId });
-  const modelHash = lowerHex(deps.model.sha256);
   note.reason = membershipProblem(roster, config.member, signer.address, modelHash);
   if (note.reason !== null) return null;
   const explanationRoot = proposalLeaf({ marketId, round }, score);

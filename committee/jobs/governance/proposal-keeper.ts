@@ -8,7 +8,7 @@ import type { Block } from "../../chain/chain-reader.ts";
 import { assertCanonical, findSnapshotBlock, roundAt, waitForConfirmations } from "../../chain/rounds.ts";
 import { readView } from "../../chain/views.ts";
 import type { Channels } from "../../consensus/network/channels.ts";
-import type { NodeDeps } from "../../node/parts.ts";
+import type { MemberDeps } from "../../node/member-parts.ts";
 import { createProposalSigner } from "../../consensus/report/signer.ts";
 import { GovernanceError, readDao } from "../../proposals/chain/dao.ts";
 import type { DaoInput } from "../../proposals/chain/dao.ts";
@@ -50,7 +50,7 @@ export class ProposalKeeper {
     this.#turns = new Turns(deps, {
       counter: "breakwater_proposal_failures_total",
       event: "proposals.failed",
-      sentence: "Proposals were not all seen to; rounds of the markets go on.",
+      sentence: "Proposals were not all seen to; they are scored again in the next round.",
       longestMs: LONGEST_MS,
     });
   }
@@ -109,17 +109,15 @@ export class ProposalKeeper {
     moment: Pick<DaoInput, "block" | "at" | "freshBlocks">,
     { roster, registered, awaited }: ProposalTerms,
   ): Promise<void> {
-    const { domain, exchange, proposals } = this.#deps;
+    const { exchange, proposals } = this.#deps;
+    const { chainId } = this.#deps.config.chain;
     const { governor } = config;
     const { block, at } = moment;
     const { signal } = at;
     const isRegistered = registered.has(governor);
     const read = async () => {
       const history = await log.read(block, signal);
-      return findLive(
-        await readDao({ ...moment, chainId: Number(domain.chainId), config, history }),
-        proposals.oracle,
-      );
+      return findLive(await readDao({ ...moment, chainId, config, history }), proposals.oracle);
     };
     const found = isRegistered ? await persist(read, this.#deps, signal) : [];
     exchange.keepOnly(governor, new Set(found.map(({ marketId }) => marketId)));
@@ -222,8 +220,8 @@ export async function persist<T>(
 }
 
 /** Puts the scoring of proposals together; null where the configuration asks for none. */
-export function assembleProposals(deps: NodeDeps, channels: Channels): ProposalKeeper | null {
-  const { config, rpc, log, store, metrics, reportKey, domain } = deps;
+export function assembleProposals(deps: MemberDeps, channels: Channels): ProposalKeeper | null {
+  const { config, rpc, log, store, metrics, reportKey } = deps;
   const { proposals, member, timing } = config;
   if (proposals === undefined) return null;
   return new ProposalKeeper({
@@ -238,7 +236,7 @@ export function assembleProposals(deps: NodeDeps, channels: Channels): ProposalK
       proposals.sourcify === undefined
         ? undefined
         : createPublished(proposals.sourcify, config.chain.chainId),
-    proposalSigner: createProposalSigner(reportKey, domain.chainId, proposals.oracle, store),
+    proposalSigner: createProposalSigner(reportKey, BigInt(config.chain.chainId), proposals.oracle, store),
     exchange: createProposalExchange({
       ...deps,
       ...timing,

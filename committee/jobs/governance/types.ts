@@ -1,7 +1,7 @@
 import type { GovernorConfig, ProposalsConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Voters } from "../../chain/roster.ts";
-import type { NodeDeps } from "../../node/parts.ts";
+import type { MemberDeps } from "../../node/member-parts.ts";
 import type { MarketPreview } from "../../consensus/quorum/select.ts";
 import type { RoundHeader } from "../../consensus/report/observation.ts";
 import type { ProposalSigner } from "../../consensus/report/signer.ts";
@@ -12,7 +12,7 @@ import type { LiveProposal } from "../../proposals/chain/reader.ts";
 import type { Simulator } from "../../proposals/chain/simulate.ts";
 
 /** What every step about proposals is given. */
-export interface GovernanceDeps extends NodeDeps {
+export interface GovernanceDeps extends MemberDeps {
   readonly proposals: ProposalsConfig;
   /** With their events, which are kept between rounds. */
   readonly governors: readonly {

@@ -1,9 +1,9 @@
-import type { Config, ProposalsConfig } from "../../config.ts";
+import type { ProposalsConfig } from "../../config.ts";
 import { cancellerAbi, governorAbi, oracleAbi, proposalOracleAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { readRoster } from "../../chain/roster.ts";
+import { readGateRoster, readRoster } from "../../chain/roster.ts";
 import { readOptionalView, readViews } from "../../chain/views.ts";
 import { readRisk } from "./canceller.ts";
 import { GovernanceError } from "./dao.ts";
@@ -76,11 +76,13 @@ export type ProposalTerms = Awaited<ReturnType<typeof readTerms>>;
 
 /** Reads the committee and the oracle at a block. Rejects with ORACLE_UNFIT where the oracle is another committee's. */
 export async function readTerms(
-  { oracle: riskOracle, committee }: Config["chain"],
+  { oracle: riskOracle, committee }: { readonly oracle?: Hex; readonly committee: Hex },
   { oracle, governors }: ProposalsConfig,
   at: PinnedReader,
 ) {
-  const roster = await readRoster(riskOracle, committee, at);
+  const roster = await (riskOracle === undefined
+    ? readGateRoster(oracle, committee, at)
+    : readRoster(riskOracle, committee, at));
   const named = governors.map(({ governor }) => governor);
   const [itsCommittee, roundLength, ...registrations] = await readViews(
     [

@@ -1,0 +1,52 @@
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { getAddress } from "ethers";
+import { readMember } from "../../committee/commands/keys.ts";
+import { cancellerSchema } from "./canceller-parameters.ts";
+import { openCanceller } from "./canceller.ts";
+import { DeployError, openChain } from "./chain.ts";
+import type { draftCommand, InputOf } from "./commands.ts";
+import { readExistingDao } from "./existing-dao.ts";
+import { parseGateParameters } from "./gate-parameters.ts";
+import { findDefaultRounds } from "./gate-rounds.ts";
+import { Plan } from "./plan.ts";
+import { say } from "./stages.ts";
+
+/** Writes the parameters of a gate for this governor, unless `deploy` would refuse them. */
+export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCommand>): Promise<void> {
+  if (existsSync(out))
+    throw new DeployError(`${out} exists: give --out a new file, or move the old one away.`);
+
+  const members = memberFiles.map((file) => ({ signer: getAddress(readMember(file).signer) }));
+  const governor = getAddress(given.governor.toLowerCase());
+  const chain = await openChain(rpc);
+  const reader = new Plan(chain.provider, "draft");
+  const dao = await readExistingDao(reader, governor);
+  const oracle = await findDefaultRounds(chain, dao);
+
+  // The governor's first block is left to `deploy`, which asks for it where the endpoint cannot tell.
+  const canceller = cancellerSchema.parse({ governor, fromBlock: 0 });
+  const reviewed = { canceller, brake: undefined, parameters: { oracle } };
+  const gate = await openCanceller({ chain, reader, reviewed, record: undefined, known: {}, isLive: false });
+  const notices = (await gate?.listNotices()) ?? [];
+
+  const { risk, limits } = canceller;
+  const json = {
+    chainId: chain.chainId,
+    canceller: { governor, risk, limits },
+    oracle,
+    committee: { members },
+  };
+  if (members.length > 0) parseGateParameters(out, json);
+
+  mkdirSync(dirname(out), { recursive: true });
+  writeFileSync(out, `${JSON.stringify(json, null, 2)}\n`, { flag: "wx" });
+
+  say(`The gate fits ${dao.name}. Its committee scores proposals every ${oracle.roundLength} seconds.`);
+  for (const notice of notices) say(notice);
+  say(
+    members.length > 0
+      ? `Review ${out}, and see the plan: npx breakwater deploy --parameters ${out} --rpc URL`
+      : `${out} has no members yet: add four or more to committee.members, each as { "signer": ADDRESS } from its member.json.`,
+  );
+}

@@ -1,0 +1,140 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { AbiCoder, id, parseEther } from "ethers";
+import { network } from "hardhat";
+import type { RunningNode } from "../../../committee/node/running-node.ts";
+import { aGate } from "../../fixtures/aGate.ts";
+import type { Gate } from "../../fixtures/aGate.ts";
+import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
+import { STATE } from "../../fixtures/deployGovernance.ts";
+import { memberKey } from "../../fixtures/deployOracle.ts";
+import { aFundedDao, readPage, THIEF } from "../jobs/governance/aWatchedDao.ts";
+import type { FundedDao } from "../jobs/governance/aWatchedDao.ts";
+
+const listFailing = (node: RunningNode): string[] =>
+  node.checks().flatMap(({ name, ok }) => (ok ? [] : name));
+
+describe("A member whose committee scores only proposals", function () {
+  this.timeout(600_000);
+  let connection: Awaited<ReturnType<typeof network.create>>;
+  let dao: FundedDao;
+  let gate: Gate;
+  let node: RunningNode;
+  let page: string;
+
+  const untilFailing = (...names: string[]): Promise<void> =>
+    eventually(`exactly these checks fail: ${names.join()}`, () =>
+      gate.nodes.every((one) => listFailing(one).join() === names.join()),
+    );
+
+  /** Resolves with what `doctor` says of member 0, whether or not all is well. */
+  async function examine(change: (config: { proposals: { governors: object[] } }) => void = () => undefined) {
+    const written = (await gate.writeConfig(0)) as Parameters<typeof change>[0];
+    writeFileSync(join(gate.folder, "report.key"), memberKey(0).privateKey, { mode: 0o600 });
+    writeFileSync(join(gate.folder, "gas.key"), gasKey(0).key.privateKey, { mode: 0o600 });
+    const keys = {
+      report: "file://report.key",
+      gas: "file://gas.key",
+      transport: "file://keys0/transport.pem",
+    };
+
+    change(written);
+    gate.write("examined.json", { ...written, keys, transport: { listen: "127.0.0.1:0", peers: [] } });
+    return gate.command("doctor", "--config", "examined.json").catch(String);
+  }
+
+  before(async () => {
+    connection = await network.create();
+    dao = await aFundedDao(connection, { version: "5", clock: "seconds" });
+    gate = await aGate(connection, await dao.governor.getAddress(), { page: { listen: "127.0.0.1:0" } });
+    node = gate.nodes[0]!;
+    page = `http://${node.pageAddress ?? ""}`;
+  });
+  after(() => gate.close());
+
+  it("waits for the DAO's vote, and says so in one check", async () => {
+    await untilFailing("seat");
+
+    expect(await (await fetch(`http://${node.httpAddress}/readyz`)).text()).to.contain(
+      "Leave this node running",
+    );
+    expect((await readPage(node)).seatless).to.deep.equal({ hasLoans: false, hasVotes: true });
+    expect(await examine())
+      .to.contain("the node waits for that")
+      .and.not.contain("FAIL");
+    await expect(gate.command("verify", "--page", page)).to.be.rejectedWith("no market and no proposal");
+  });
+
+  it("takes its seat when the proposal is executed", async () => {
+    const { actions, description } = gate.readProposal();
+    await dao.enact(actions, description);
+    await untilFailing();
+
+    expect(await readPage(node))
+      .to.deep.include({ markets: [] })
+      .and.not.have.property("seatless");
+    expect(await (await fetch(`http://${node.httpAddress}/metrics`)).text()).to.match(
+      /breakwater_quorum\S* 3/,
+    );
+    expect(await examine())
+      .to.contain("member 0 of the committee")
+      .and.not.contain("FAIL");
+  });
+
+  it("does not start with the key of another member", async () => {
+    await expect(gate.startMember(0, { member: 4 })).to.be.rejectedWith("there is no member 4");
+  });
+
+  it("cancels a drain that missed its raised quorum, lets a grant through, and proves their scores", async () => {
+    const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
+    const grant = await dao.proposeGrant();
+    const drain = await dao.proposeDrain();
+    await dao.untilVote(drain);
+    await gate.beginRound();
+    for (const { id: proposalId } of [grant, drain])
+      await eventually("the class is fixed", async () => (await canceller.proposalRisk(proposalId)).isFinal);
+
+    const market = await canceller.proposalMarketId(drain.id);
+    expect(await gate.command("verify", "--page", page, "--market", market)).to.contain("applied the rules");
+    expect(await gate.command("explain", "--page", page, "--market", market)).to.contain("Node 0 said");
+    await expect(gate.command("explain", "--page", page, "--market", id("WETH"))).to.be.rejectedWith(
+      "scores only proposals",
+    );
+
+    for (const proposal of [grant, drain]) await dao.vote(proposal, dao.proposer);
+    await dao.untilDecided(drain);
+    await dao.queue(grant);
+    // The members may have cancelled it already.
+    await dao.queue(drain).catch(() => undefined);
+    await eventually("the drain is cancelled", async () => (await dao.stateOf(drain)) === STATE.canceled);
+
+    await dao.untilReady(grant);
+    await dao.execute(grant);
+    expect(await dao.token.balanceOf(THIEF)).to.equal(parseEther("100"));
+    await untilFailing();
+  });
+
+  it("is told by doctor that a voting contract with a token is no governor", async () => {
+    const voting = await connection.ethers.deployContract("ScriptedGovernor");
+    const token = AbiCoder.defaultAbiCoder().encode(["address"], [await dao.token.getAddress()]);
+    await voting.answer(id("token()").slice(0, 10), token);
+
+    const said = await examine(({ proposals }) => {
+      proposals.governors = [{ governor: voting.target, name: "Voting" }];
+    });
+    expect(said).to.match(/FAIL {2}governor Voting: .* is neither an OpenZeppelin Governor nor/);
+  });
+
+  it("tells when too few members score, and when the DAO has suspended it", async () => {
+    await Promise.all(gate.nodes.slice(2).map((one) => one.close()));
+    await dao.proposeDrain("# Another correction");
+    await gate.beginRound();
+    await eventually("the lack of a quorum is told", () => listFailing(node).join() === "peers,quorum");
+
+    const committee = await connection.ethers.getContractAt("Committee", gate.addressOf("Committee"));
+    const data = committee.interface.encodeFunctionData("suspend", [0]);
+    await dao.enact([{ target: gate.addressOf("Committee"), data }]);
+    await eventually("the suspension is told", () => listFailing(node).includes("membership"));
+  });
+});
