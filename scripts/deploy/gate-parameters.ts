@@ -30,7 +30,7 @@ const oracleSchema = z.strictObject({
   maxAge: whole(60, LONGEST_AGE),
 });
 
-const schema = z.strictObject({
+export const schema = z.strictObject({
   notes: z.record(z.string(), z.string()).optional(),
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   canceller: cancellerSchema,

@@ -19,6 +19,9 @@ import type { DeploymentRecord } from "./record.ts";
 /** The rules as the registry holds them in the place of a model: their hash, that of their input, and their description. */
 export const RULES = [RULES_HASH, hashOfText("Breakwater proposal snapshot"), "docs/governance.md"] as const;
 
+/** Nodes read such a chain whole. Hardhat shows no code in blocks that it mined in bulk, which hides a governor's creation. */
+const SHORT_CHAIN_BLOCKS = 100_000;
+
 type Known = Readonly<Record<string, KnownContract>>;
 
 const ANOTHER_NAME =
@@ -49,7 +52,13 @@ export async function openGate(reviewed: GateParameters, url: string) {
   await refuseOtherDao(reader, known, dao);
 
   const oracle = await findRounds(chain, reader, reviewed, known, dao);
-  const section = { canceller: reviewed.canceller, brake: reviewed.brake, parameters: { oracle } };
+  const isShort = (await chain.provider.getBlockNumber()) < SHORT_CHAIN_BLOCKS;
+  const fromBlock = reviewed.canceller.fromBlock ?? (isShort ? 0 : undefined);
+  const section = {
+    canceller: { ...reviewed.canceller, fromBlock },
+    brake: reviewed.brake,
+    parameters: { oracle },
+  };
   const gate = await openCanceller({ chain, reader, reviewed: section, record, known, isLive });
   if (gate === undefined) throw new Error("The parameters of a gate have a canceller.");
 

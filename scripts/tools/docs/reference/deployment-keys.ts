@@ -184,3 +184,42 @@ export const DEPLOYMENT_SECTIONS: readonly Section[] = [
     keys: BONDS,
   },
 ];
+
+export const GATE_SECTION: Section = {
+  heading: "The gate alone",
+  introduction:
+    "A file that names no lending pool deploys [only the risk gate](../../deployments/README.md#deploy-the-gate-alone). It may have these keys and no others.",
+  keys: {
+    chainId: "The id of the chain.",
+    canceller: "The section for [an existing governor](#an-existing-governor).",
+    "committee.members.signer":
+      "The address of a member's report key. List 4 to 31 members, who all have the same weight.",
+    "committee.members.operator": {
+      meaning: "An address that stands for the member's operator.",
+      fallback: "the signer",
+    },
+    "committee.faults": {
+      meaning: "How many faulty members the committee tolerates. It needs at least 3f + 1 members.",
+      unit: "members",
+      fallback: "as many as the members allow",
+    },
+    "committee.minOperators": {
+      meaning: "How many different operators a report needs.",
+      unit: "operators",
+      bounds: "1 to the number of operators",
+      fallback: "2f + 1, less one for each further member of the same operator",
+    },
+    "oracle.roundLength": {
+      meaning: "How often the members score each open proposal. It cannot be changed after the deployment.",
+      fallback: "an hour, or less, so that the score window holds four rounds",
+    },
+    "oracle.maxAge": {
+      meaning: "How long a score counts as fresh. It cannot be changed after the deployment.",
+      unit: "seconds",
+      bounds: "`roundLength` to 7 days",
+      fallback: "two rounds, without the section `oracle`",
+    },
+    brake: "The emergency multisig, which may suspend members and stop the scores at once.",
+    notes: "Free text for reviewers, which no command reads.",
+  },
+};

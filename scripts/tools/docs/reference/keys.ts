@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { configSchema } from "../../../../committee/config.ts";
+import { schema as gateSchema } from "../../../deploy/gate-parameters.ts";
 import { schema as parametersSchema } from "../../../deploy/network-parameters.ts";
 import { pageTable } from "../block.ts";
-import { DEPLOYMENT_SECTIONS } from "./deployment-keys.ts";
+import { DEPLOYMENT_SECTIONS, GATE_SECTION } from "./deployment-keys.ts";
 import { CANCELLER_SECTION, GOVERNANCE_SECTION } from "./governance-keys.ts";
 import { NODE_KEYS } from "./node-keys.ts";
 import { renderPage, requireDescribed } from "./page.ts";
@@ -103,6 +104,17 @@ const PARAMETERS_INTRODUCTION = `These are the keys of the parameters file that 
 0.01 %, so 8000 means 80 %. \`SYMBOL\` stands for a key of \`reserves\`, such as \`WETH\`. A key without a default is required
 wherever its section is present. The letter f stands for \`committee.faults\`.`;
 
+/** The gate alone has its own schema, which shares the section `canceller`. */
+function renderGateKeys(): readonly string[] {
+  const { heading, introduction, keys } = GATE_SECTION;
+  const described = Object.keys(keys);
+
+  const leaves = new Map(findLeaves(toJsonSchema(gateSchema), (path) => described.includes(path)));
+  requireDescribed([...leaves.keys()], described, "scripts/tools/docs/reference/deployment-keys.ts");
+
+  return [`## ${heading}`, introduction, renderKeys(keys, leaves)];
+}
+
 export function renderParameters(): string {
   const sections = [...POLICY_SECTIONS, GOVERNANCE_SECTION, CANCELLER_SECTION, ...DEPLOYMENT_SECTIONS];
   const described = sections.flatMap(({ keys }) => Object.keys(keys));
@@ -122,6 +134,7 @@ export function renderParameters(): string {
       introduction,
       renderKeys(keys, leaves),
     ]),
+    ...renderGateKeys(),
   ]);
 }
 
@@ -133,6 +146,9 @@ A node that is [not a member of the committee](operators.md#run-without-a-seat) 
 \`timing\`, \`alerts\`, \`tripwires\`, \`deleverager\`, \`pools\`, and \`proposals\` without its \`oracle\`. From the other sections, it may have only \`chain.chainId\`, \`chain.rpcUrls\`, \`chain.sendUrls\`,
 \`chain.multicall\`, \`keys.passwordFile\`, \`keys.signer\`, \`feeds.staleAfterSeconds\`, \`feeds.staleAfterSecondsOf\` and
 \`feeds.sequencer\`. If the file has any other key, the node takes it for a member's file, and requires all keys of a member.
+
+[A member of a gate without a pool](operators.md#a-member-of-a-gate-without-a-pool) has \`member\` and \`proposals.oracle\`, but no \`model\`, \`feeds\` or \`chain.oracle\`. It may have
+\`name\`, \`store\`, \`logLevel\`, \`dryRun\`, \`http\`, \`page\`, \`keys\`, \`transport\`, \`timing\`, \`alerts\`, \`proposals\`, and \`chain\` without its \`guardian\`. Its \`chain.multicall\` is optional.
 
 On a node that is not a member, \`chain.multicall\` defaults to Multicall3's usual address, and \`pools.assets\` is optional. Such a node cannot
 freeze a market, so it may not set a rule in \`tripwires.rules\` to \`act\`. If you set \`store\` to \`:memory:\`, the node saves nothing to disk.`;

@@ -181,7 +181,7 @@ export const NODE_KEYS: Keys = {
   "proposals.governors.governor":
     "The address of a governor. For a member, it must be registered with the oracle.",
   "proposals.governors.canceller":
-    "The `RiskCanceller` that [gates this governor](existing-dao.md#3-enforce-a-raised-quorum). A member then alerts about its proposals, and cancels those that miss their raised quorum. `config` sets it.",
+    "The `RiskCanceller` that [gates this governor](existing-dao.md#2-gate-the-votes). A member then alerts about its proposals, and cancels those that miss their raised quorum. `config` sets it.",
   "proposals.governors.name": "The DAO's name.",
   "proposals.governors.fromBlock":
     "The block in which the governor was deployed. The node reads its events from there at every start.",
