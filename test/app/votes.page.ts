@@ -82,6 +82,12 @@ describe("What a voter is told", () => {
       },
     ));
 
+  it("is, of a committee without markets, its votes and no other tab", () =>
+    visit({ path: "record", routes: stateOf(aState({ markets: [] })) }, async (page) => {
+      await says(page, "Open votes");
+      expect(await page.getByRole("navigation").getByRole("link").allTextContents()).to.deep.equal(["Votes"]);
+    }));
+
   it("is, of a draft that no committee scored, the class by the rules alone", () => {
     const review = { class: "Strict", scoreBps: 7_900 } as const;
     const vote = aVote("loan", { id: "draft", state: "pending", risk: null, score: null, review });

@@ -1,3 +1,4 @@
+import { isGateMember } from "../../config.ts";
 import type { NodeConfig } from "../../config.ts";
 import { systemClock } from "../../lib/clock.ts";
 import { hideKeysOf, hostOf } from "../../lib/secrets.ts";
@@ -16,7 +17,11 @@ export async function diagnoseWebhook(
   const { webhook, webhookForm, section } = findWebhook(config);
   if (webhook === undefined && !sendsTest) return;
   await check("webhook", async () => {
-    if (webhook === undefined) throw new Error('there is none to test: name its URL in "tripwires.webhook"');
+    if (webhook === undefined) {
+      const key = isGateMember(config) ? "alerts.webhook" : "tripwires.webhook";
+      throw new Error(`there is none to test: name its URL in "${key}"`);
+    }
+
     hideKeysOf(webhook);
     const receiver = receiverOf(webhook, webhookForm);
     const lack = lackOf(receiver);

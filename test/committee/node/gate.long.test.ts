@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { AbiCoder, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import type { RunningNode } from "../../../committee/node/running-node.ts";
+import type { CheckState } from "../../../committee/page/check-types.ts";
 import { aGate } from "../../fixtures/aGate.ts";
 import type { Gate } from "../../fixtures/aGate.ts";
 import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
@@ -96,8 +97,11 @@ describe("A member whose committee scores only proposals", function () {
       await eventually("the class is fixed", async () => (await canceller.proposalRisk(proposalId)).isFinal);
 
     const market = await canceller.proposalMarketId(drain.id);
-    expect(await gate.command("verify", "--page", page, "--market", market)).to.contain("applied the rules");
-    expect(await gate.command("explain", "--page", page, "--market", market)).to.contain("Node 0 said");
+    const { observations } = (await (await fetch(`${page}/api/check?market=${market}`)).json()) as CheckState;
+    const { member } = observations[0]!;
+    const ofSigner = ["--page", `http://${gate.nodes[member]!.pageAddress ?? ""}`, "--market", market];
+    expect(await gate.command("verify", ...ofSigner)).to.contain("applied the rules");
+    expect(await gate.command("explain", ...ofSigner)).to.contain(`Node ${member} said`);
     await expect(gate.command("explain", "--page", page, "--market", id("WETH"))).to.be.rejectedWith(
       "scores only proposals",
     );

@@ -42,7 +42,7 @@ describe("The doctor of proposals", () => {
     const { feed, oracle } = world.addresses;
     expect(await examine({ governor: feed })).to.deep.equal([
       `FAIL proposals: ${oracle} takes no reports about ${feed}: have each registered, or take it off "proposals.governors"`,
-      `FAIL governor DAO: ${feed} names no token with votes: check "proposals.governors"`,
+      `FAIL governor DAO: ${feed} is neither an OpenZeppelin Governor nor a Governor Bravo, so the node would see none of its proposals: correct "proposals.governors"`,
     ]);
   });
 
