@@ -9,7 +9,7 @@ import { ensureCreate2Factory } from "../../scripts/deploy/create2-factory.ts";
 import { readExistingDao } from "../../scripts/deploy/existing-dao.ts";
 import { findDefaultRounds } from "../../scripts/deploy/gate-rounds.ts";
 import { Plan } from "../../scripts/deploy/plan.ts";
-import { GATE_RECORD, aGateFolder } from "../fixtures/aGate.ts";
+import { GATE_RECORD, aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import type { GateFile, GateFolder } from "../fixtures/aGate.ts";
 import { FILE, SIGNERS } from "../fixtures/aTrial.ts";
 import { GREEN } from "../fixtures/anExample.ts";
@@ -34,7 +34,7 @@ describe("A gate without a lending pool", function () {
   async function findRefusal(change: (file: GateFile) => unknown): Promise<string> {
     const before = gate.read(FILE);
     gate.edit(change);
-    const said = await gate.deploy("deployer").then(() => "It was not refused.", String);
+    const said = await readRefusal(gate.deploy("deployer"));
 
     gate.write(FILE, before);
     return said;
@@ -48,7 +48,7 @@ describe("A gate without a lending pool", function () {
   after(() => gate.close());
 
   it("is not drafted for a contract that is no fit governor", async () => {
-    await expect(gate.draft(await dao.token.getAddress())).to.be.rejectedWith("canceller.governor (0x");
+    expect(await readRefusal(gate.draft(await dao.token.getAddress()))).to.contain("canceller.governor (0x");
 
     expect(existsSync(join(gate.folder, FILE))).to.equal(false);
   });
@@ -57,7 +57,7 @@ describe("A gate without a lending pool", function () {
     expect(await gate.draft(governor)).to.contain("every 3600 seconds");
     const drafted = readFileSync(join(gate.folder, FILE), "utf8");
 
-    await expect(gate.draft(governor)).to.be.rejectedWith(`${FILE} exists`);
+    expect(await readRefusal(gate.draft(governor))).to.contain(`${FILE} exists`);
     expect(readFileSync(join(gate.folder, FILE), "utf8")).to.equal(drafted);
   });
 
@@ -76,7 +76,7 @@ describe("A gate without a lending pool", function () {
     await ensureCreate2Factory(dao.deployer);
     // Enough for the first contracts, and not for all.
     await connection.networkHelpers.setBalance(dao.deployer.address, 8n * 10n ** 15n);
-    await expect(gate.deploy("deployer")).to.be.rejectedWith("done  Create ModelRegistry");
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain("done  Create ModelRegistry");
     await connection.networkHelpers.setBalance(dao.deployer.address, 10n ** 20n);
 
     expect(await gate.deploy("deployer"))
@@ -88,7 +88,7 @@ describe("A gate without a lending pool", function () {
   });
 
   it("is off until the DAO has passed one proposal, and leaves the deployer no role", async () => {
-    await expect(gate.check()).to.be.rejectedWith(
+    expect(await readRefusal(gate.check())).to.match(
       /ok {4}roles of Committee[^]*not configured it yet[^]*the gate is off/,
     );
 
@@ -103,7 +103,7 @@ describe("A gate without a lending pool", function () {
       file.canceller.risk["strictFromBps"] = 50_00;
       file["brake"] = SIGNERS[1];
     });
-    await expect(gate.check()).to.be.rejectedWith(
+    expect(await readRefusal(gate.check())).to.match(
       /does not hold REVOKER_ROLE[^]*members\.3\.signer[^]*strictFrom/,
     );
 
@@ -149,7 +149,9 @@ describe("A gate without a lending pool", function () {
       },
     ]);
 
-    await expect(gate.check()).to.be.rejectedWith(/holds WEIGHER_ROLE[^]*retired for good[^]*is suspended/);
-    await expect(gate.deploy("deployer")).to.be.rejectedWith("deploy the file under another name");
+    expect(await readRefusal(gate.check())).to.match(
+      /holds WEIGHER_ROLE[^]*retired for good[^]*is suspended/,
+    );
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain("deploy the file under another name");
   });
 });

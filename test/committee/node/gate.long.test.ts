@@ -5,7 +5,7 @@ import { AbiCoder, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import type { RunningNode } from "../../../committee/node/running-node.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
-import { aGate } from "../../fixtures/aGate.ts";
+import { aGate, readRefusal } from "../../fixtures/aGate.ts";
 import type { Gate } from "../../fixtures/aGate.ts";
 import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
 import { STATE } from "../../fixtures/deployGovernance.ts";
@@ -64,7 +64,7 @@ describe("A member whose committee scores only proposals", function () {
     expect(await examine())
       .to.contain("the node waits for that")
       .and.not.contain("FAIL");
-    await expect(gate.command("verify", "--page", page)).to.be.rejectedWith("no market and no proposal");
+    expect(await readRefusal(gate.command("verify", "--page", page))).to.contain("no market and no proposal");
   });
 
   it("takes its seat when the proposal is executed", async () => {
@@ -84,7 +84,7 @@ describe("A member whose committee scores only proposals", function () {
   });
 
   it("does not start with the key of another member", async () => {
-    await expect(gate.startMember(0, { member: 4 })).to.be.rejectedWith("there is no member 4");
+    expect(await readRefusal(gate.startMember(0, { member: 4 }))).to.contain("there is no member 4");
   });
 
   it("cancels a drain that missed its raised quorum, lets a grant through, and proves their scores", async () => {
@@ -102,7 +102,7 @@ describe("A member whose committee scores only proposals", function () {
     const ofSigner = ["--page", `http://${gate.nodes[member]!.pageAddress ?? ""}`, "--market", market];
     expect(await gate.command("verify", ...ofSigner)).to.contain("applied the rules");
     expect(await gate.command("explain", ...ofSigner)).to.contain(`Node ${member} said`);
-    await expect(gate.command("explain", "--page", page, "--market", id("WETH"))).to.be.rejectedWith(
+    expect(await readRefusal(gate.command("explain", "--page", page, "--market", id("WETH")))).to.contain(
       "scores only proposals",
     );
 
