@@ -62,7 +62,7 @@ export async function openGate(reviewed: GateParameters, url: string) {
   const gate = await openCanceller({ chain, reader, reviewed: section, record, known, isLive });
   if (gate === undefined) throw new Error("The parameters of a gate have a canceller.");
 
-  const plan = new Plan(chain.provider, `${name} ${dao.governor}`, known);
+  const plan = new Plan(chain.provider, `${name} ${dao.governor}`, { ...known, ...gate.renewed });
   const registry = plan.create("ModelRegistry", [dao.timelock, brake]);
   const committee = plan.create("Committee", [registry, ZeroAddress, dao.timelock, brake]);
   const canceller = gate.planCanceller(plan, { committee, registry });

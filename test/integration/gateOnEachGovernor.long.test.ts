@@ -1,0 +1,83 @@
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import { network } from "hardhat";
+import { THIEF, aFundedDao } from "../committee/jobs/governance/aWatchedDao.ts";
+import { describeKind } from "../fixtures/aDaoWithCanceller.ts";
+import { aGate } from "../fixtures/aGate.ts";
+import type { Gate } from "../fixtures/aGate.ts";
+import { GREEN } from "../fixtures/anExample.ts";
+import { EVERY_KIND } from "../fixtures/anExistingDao.ts";
+import type { DaoProposal } from "../fixtures/anExistingDao.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { CLASS, RISK_REASON } from "../fixtures/deployGovernance.ts";
+import { findPeriods, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
+
+interface CallsFile {
+  readonly governor: Readonly<Record<"address" | "propose" | "queue" | "execute", string>>;
+}
+
+// test/committee/node/gate.long.test.ts does the same on version 5.
+for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
+  describe(`Four nodes of a gate ${describeKind(kind)}`, function () {
+    this.timeout(600_000);
+    let gate: Gate;
+
+    after(() => gate.close());
+
+    it("cancel a short drain that nobody queued, and let a harmless proposal execute", async () => {
+      const connection = await network.create();
+      const { ethers, networkHelpers } = connection;
+      const dao = await aFundedDao(connection, kind);
+      gate = await aGate(connection, await dao.governor.getAddress());
+
+      const send = (step: "propose" | "queue" | "execute") => {
+        const { governor } = gate.read("deployments/trial/dao-proposal/calls.json") as CallsFile;
+        return dao.proposer.sendTransaction({ to: governor.address, data: governor[step] });
+      };
+      const [created] = (await (await send("propose")).wait())!.logs;
+      const installation = { id: BigInt(created!.data.slice(0, 66)) } as DaoProposal;
+      expect(await gate.deploy("deployer")).to.contain("has this proposal already");
+
+      await dao.untilVote(installation);
+      await dao.vote(installation, dao.whale);
+      await dao.untilDecided(installation);
+      await send("queue");
+      await dao.untilReady(installation);
+      await send("execute");
+      expect(await gate.check()).to.match(GREEN);
+
+      // Venus lets an account have one open proposal only.
+      const grant = await dao.proposeGrant();
+      const drain = await dao.propose(dao.pay(90_000), "# A small correction", dao.minnow);
+      await dao.untilVote(drain);
+      await gate.beginRound();
+
+      const address = gate.addressOf(hasSeat(kind) ? "SeatCanceller" : "RiskCanceller");
+      const canceller = await ethers.getContractAt("RiskCanceller", address);
+      for (const [{ id }, riskClass] of [
+        [grant, CLASS.low],
+        [drain, CLASS.strict],
+      ] as const) {
+        await eventually("its class is fixed", async () => (await canceller.proposalRisk(id)).isFinal);
+        const risk = await canceller.proposalRisk(id);
+        expect([risk.class, risk.reason]).to.deep.equal([riskClass, RISK_REASON.scored]);
+      }
+
+      for (const proposal of [grant, drain]) await dao.vote(proposal, dao.proposer);
+      await networkHelpers.mine(findPeriods(kind)[1]);
+      const cancelled = canceller.filters.ProposalCancelled(drain.id);
+      await eventually(
+        "the drain is cancelled",
+        async () => (await canceller.queryFilter(cancelled)).length > 0,
+      );
+
+      await dao.queue(grant);
+      await dao.untilReady(grant);
+      await dao.execute(grant);
+      await expect(dao.execute(drain)).to.revert(ethers);
+      expect(await dao.token.balanceOf(THIEF)).to.equal(parseEther("100"));
+      await eventually("all checks hold", () =>
+        gate.nodes.every((node) => node.checks().every(({ ok }) => ok)),
+      );
+    });
+  });

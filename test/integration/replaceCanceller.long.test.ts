@@ -1,0 +1,100 @@
+import { join } from "node:path";
+import { expect } from "chai";
+import { network } from "hardhat";
+import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
+import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
+import type { GateFolder } from "../fixtures/aGate.ts";
+import { GREEN } from "../fixtures/anExample.ts";
+import { deployExistingDao } from "../fixtures/anExistingDao.ts";
+import type { DaoKind } from "../fixtures/anExistingDao.ts";
+import { withHash } from "../fixtures/deployGovernance.ts";
+import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
+
+const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
+
+describe("npx breakwater deploy with canceller.replaces", function () {
+  this.timeout(600_000);
+  let gate: GateFolder;
+
+  afterEach(() => gate.close());
+
+  /** An active gate, and a drain that has missed its raised quorum and waits unqueued. */
+  async function setUp(kind: DaoKind, options: readonly string[] = []) {
+    const connection = await network.create();
+    const dao = await deployExistingDao(connection, kind);
+    gate = await aGateFolder(connection);
+    const enact = (): Promise<void> =>
+      dao.enact(gate.readProposal().actions, gate.readProposal().description);
+    const readCanceller = () =>
+      connection.ethers.getContractAt(
+        "RiskCanceller",
+        gate.addressOf(hasSeat(kind) ? "SeatCanceller" : "RiskCanceller"),
+      );
+
+    await gate.draft(await dao.governor.getAddress());
+    await gate.deploy("deployer", options);
+    await enact();
+    const old = await readCanceller();
+
+    const drain = await dao.propose([GATED_CALL]);
+    await dao.untilVote(drain);
+    await dao.vote(drain, dao.proposer);
+    await dao.untilDecided(drain);
+
+    const replace = (): void => {
+      gate.edit((file) => Object.assign(file.canceller, { replaces: old.target }));
+    };
+    return { dao, old, drain, enact, readCanceller, replace };
+  }
+
+  for (const version of ["4.5", "venus"] as const)
+    it(`retires the old canceller, which still cancels its drain, on ${version}`, async () => {
+      const { old, drain, enact, readCanceller, replace } = await setUp({ version, clock: "blocks" });
+      gate.edit((file) => (file.canceller.limits["quorumBps"] = 400_00));
+      expect(await readRefusal(gate.deploy("deployer"))).to.contain(
+        `add "replaces": "${await old.getAddress()}"`,
+      );
+
+      replace();
+      expect(await gate.deploy("deployer")).not.to.contain("also proposes");
+      expect(gate.readProposal().titles.at(-1)).to.equal(`Retire the canceller ${await old.getAddress()}`);
+      await enact();
+
+      expect(await gate.check()).to.match(GREEN);
+      expect((await (await readCanceller()).riskLimits()).quorumBps).to.equal(400_00);
+      await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
+    });
+
+  it("warns of a canceller of release 0.7.0, and revokes its role only when it holds no proposal", async () => {
+    const { dao, old, drain, enact, replace } = await setUp({ version: "5", clock: "seconds" }, AS_RELEASED);
+    const { governor } = dao;
+    await dao.enact([
+      {
+        target: await governor.getAddress(),
+        data: governor.interface.encodeFunctionData("setVotingDelay", [3_600]),
+      },
+    ]);
+    expect(await gate.check())
+      .to.match(GREEN)
+      .and.contain("as release 0.7.0 has it")
+      .and.contain("NOTE  The DAO's canceller is of release 0.7.0: a normal quorum can remove it");
+
+    replace();
+    await gate.deploy("deployer");
+    await enact();
+    expect(await readRefusal(gate.check())).to.contain(`must keep it until proposal ${drain.id} is over`);
+    expect(await gate.deploy("deployer")).not.to.contain("Revoke");
+
+    await dao.queue(drain);
+    await old.cancel(drain.id, ...withHash(drain.call));
+    await gate.deploy("deployer");
+    expect(gate.readProposal().titles).to.deep.equal([
+      `Revoke the role of the canceller ${await old.getAddress()}`,
+    ]);
+    await enact();
+
+    expect(await gate.check())
+      .to.match(GREEN)
+      .and.not.contain("0.7.0");
+  });
+});
