@@ -84,7 +84,7 @@ export async function readPayload(
   dao: Dao,
   { simulate, published, decides = false }: Tools,
 ): Promise<PayloadJson> {
-  const { config, history, token, timelock, canceller, block, at } = dao;
+  const { config, history, token, timelock, cancellers, block, at } = dao;
   const { governor, treasury } = config;
   const accounts = { governor, executor: timelock ?? governor, treasury };
   if (actions === null) return { actions, accounts };
@@ -115,7 +115,7 @@ export async function readPayload(
             tokens,
             estate,
             proposer,
-            canceller,
+            cancellers,
             block,
             proposalId: id,
             decides,

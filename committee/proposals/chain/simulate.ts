@@ -15,14 +15,8 @@ import type { BookReader, LoansEffect } from "../simulation/loans.ts";
 import { findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, Run, SimulatingReader } from "../simulation/run.ts";
-import {
-  SLOTS,
-  listCancellerRoles,
-  powersOf,
-  readBalances,
-  readChanges,
-  readGrants,
-} from "../simulation/watch.ts";
+import { SLOTS, roleOf, powersOf, readBalances, readChanges, readGrants } from "../simulation/watch.ts";
+import type { Canceller } from "./canceller.ts";
 import { mapInChunks } from "./votes.ts";
 
 export type { Payload } from "../simulation/run.ts";
@@ -35,8 +29,8 @@ export interface SimulationInput extends Payload {
   /** The DAO's contracts, the most important first: they are watched whether the calls name them or not. */
   readonly estate?: readonly Hex[];
   readonly proposer?: Hex;
-  /** The canceller that gates the governor. Its roles are watched, whichever contract takes them away. */
-  readonly canceller?: Hex | null;
+  /** Their roles are watched, whichever contract takes them away. */
+  readonly cancellers?: readonly Canceller[];
   /** The block whose loans are compared; without it none are. */
   readonly block?: Block;
   /** Whether this round's score can fix the proposal's class. */
@@ -174,7 +168,17 @@ async function simulate(
   readBook: BookReader,
   codeOf: (address: Hex) => Promise<Hex>,
 ): Promise<Simulation> {
-  const { actions, governor, timelock, treasury, tokens, estate = [], proposer, canceller, block } = input;
+  const {
+    actions,
+    governor,
+    timelock,
+    treasury,
+    tokens,
+    estate = [],
+    proposer,
+    cancellers = [],
+    block,
+  } = input;
   const plain = await openRun(input, at);
   const calls = decodeActions(actions);
   const here = flatten(calls).filter(({ isRemote }) => !isRemote);
@@ -205,7 +209,7 @@ async function simulate(
   const changes = await readChanges(
     [
       ...powers,
-      ...(canceller ? await listCancellerRoles(canceller, run) : []),
+      ...cancellers.map(({ roleSource, role, address }) => roleOf(roleSource, role, address)),
       ...markets.flatMap(({ probes }) => probes),
     ],
     wantedBy(called),

@@ -58,7 +58,7 @@ function listDoubts(address: Hex, words: OwnVocabulary, who = "it"): string[] {
 function conclude(address: Hex, words: OwnVocabulary, purpose: string): string {
   const doubts = listDoubts(address, words);
 
-  return doubts.length === 0 ? purpose : `, but ${doubts.join(", and ")}`;
+  return doubts.length === 0 ? purpose : `, but ${doubts.join(", and ")}: others may decide what it cancels`;
 }
 
 function describeGrant({ target, subject }: Effect, to: Hex, words: OwnVocabulary): string | null {

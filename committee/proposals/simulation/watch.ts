@@ -1,4 +1,4 @@
-import { ZeroHash, id } from "ethers";
+import { ZeroHash } from "ethers";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
@@ -6,7 +6,7 @@ import { itself, probe } from "../../pool/probes.ts";
 import type { Field, Probe, Question } from "../../pool/probes.ts";
 import { ROLES } from "../decode/functions.ts";
 import { ETHER } from "../effects/called.ts";
-import { keyOf, toAddress } from "../effects/observed.ts";
+import { keyOf } from "../effects/observed.ts";
 import type { Change, Simulation } from "../snapshot.ts";
 import { slotOf, toWord, decodeWord } from "./run.ts";
 import type { Run } from "./run.ts";
@@ -31,7 +31,6 @@ export const powersAbi = new Abi([
   "function votingPeriod() view returns (uint256)",
   "function proposalThreshold() view returns (uint256)",
   "function hasRole(bytes32 role, address holder) view returns (uint256)",
-  "function roleSource() view returns (uint256)",
 ]);
 
 const GETTERS = {
@@ -69,15 +68,8 @@ export const powersOf = (contract: Hex, isProxy: boolean): Probe[] => [
   ),
 ];
 
-/** The roles with which a canceller cancels: in the guardian's seat that it names, or else in the timelock. */
-export async function listCancellerRoles(canceller: Hex, run: Run): Promise<Probe[]> {
-  const named = decodeWord((await run.before([powersAbi.at(canceller).roleSource()]))[0]);
-  const source = named === null ? run.executor : toAddress(named);
-
-  return [id("CANCELLER_ROLE"), id("PROPOSER_ROLE")].map((role) =>
-    probe(powersAbi.at(source).hasRole(role, canceller), source, `${role} ${canceller}`, { role: itself }),
-  );
-}
+export const roleOf = (contract: Hex, role: string, holder: Hex): Probe =>
+  probe(powersAbi.at(contract).hasRole(role, holder), contract, `${role} ${holder}`, { role: itself });
 
 /** What the probes read differently after the calls, and what they read of the parameters that are wanted. */
 export async function readChanges(
@@ -130,14 +122,11 @@ export async function readGrants(
   gainers: readonly Hex[],
   run: Run,
 ): Promise<Change[]> {
-  const hasRole = (contract: Hex, role: string, holder: Hex) => powersAbi.at(contract).hasRole(role, holder);
-  const answers = await run.before(contracts.map((one) => hasRole(one, ZeroHash, ETHER)));
+  const answers = await run.before(contracts.map((one) => powersAbi.at(one).hasRole(ZeroHash, ETHER)));
   const roles = contracts
     .filter((_, i) => answers[i] != null)
     .flatMap((contract) =>
-      [...ROLES.keys()].flatMap((role) =>
-        gainers.map((to) => probe(hasRole(contract, role, to), contract, `${role} ${to}`, { role: itself })),
-      ),
+      [...ROLES.keys()].flatMap((role) => gainers.map((to) => roleOf(contract, role, to))),
     );
   const allowances = held.flatMap(([token, holder]) =>
     gainers.map((to) =>

@@ -10,7 +10,7 @@ import { call } from "../../committee/proposals/aProposal.ts";
 import { describeKind } from "../../fixtures/aDaoWithCanceller.ts";
 import { CANCELLER_ROLE, OLDER_KINDS, SEAT_KINDS, deployExistingDao } from "../../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../../fixtures/anExistingDao.ts";
-import { deployCanceller, listGateCalls } from "../../fixtures/deployCanceller.ts";
+import { deployCanceller, encodeSeating, listGateCalls } from "../../fixtures/deployCanceller.ts";
 import type { Action } from "../../fixtures/deployGovernance.ts";
 import { SCHEMA_HASH, deployOracle, modelHashOf } from "../../fixtures/deployOracle.ts";
 import { aReviewer, addressOf } from "./aReviewer.ts";
@@ -142,6 +142,19 @@ describe("The review of a proposal that seats a model", () => {
 
 describe("The review of a proposal while a gate is live", () => {
   const TEXT = "Governance: the quorum, the delay, the threshold, the timelock and a role.";
+
+  for (const kind of SEAT_KINDS)
+    it(`is Strict for a change of the guardian's seat ${describeKind(kind)}`, async () => {
+      const { dao, oracle, reviewDraft } = await aDaoWithCommittee(kind);
+      const calls = await listGateCalls(dao, await deployCanceller(connection, dao, kind, oracle));
+      await dao.enact(calls.install);
+
+      for (const action of [calls.remove[0]!, encodeSeating(dao, addressOf(dao.timelock))]) {
+        const { review, does } = await reviewDraft([action], TEXT);
+        expect(review.class).to.equal("Strict");
+        expect(does.join()).to.contain("can weaken the DAO's risk gate");
+      }
+    });
 
   it("is Strict for every call that can weaken the gate, and for no other", async () => {
     const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);

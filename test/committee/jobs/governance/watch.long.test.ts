@@ -255,16 +255,23 @@ describe("A node without a seat that watches a governor", () => {
       params: [{ address: dao.governor.target, fromBlock: "0x0" }],
     })) as { blockNumber: string }[];
     let answer = logs.filter(({ blockNumber }) => Number(blockNumber) < drainBlock);
+    let readings = 0;
+    const changed = Promise.withResolvers<undefined>();
     const tamper: Tamper = (method, [filter]) => {
       if (method !== "eth_getLogs") return undefined;
 
-      const { fromBlock } = filter as { fromBlock: string };
-      return answer.filter(({ blockNumber }) => Number(blockNumber) >= Number(fromBlock));
+      const { fromBlock, address } = filter as Record<"fromBlock" | "address", string>;
+      const list = () => answer.filter(({ blockNumber }) => Number(blockNumber) >= Number(fromBlock));
+      // On a busy machine, the one deep search of six hours would otherwise come before the endpoint has the drain.
+      const isFromStart =
+        Number(fromBlock) === 0 && BigInt(address) === BigInt(dao.governor.target as string);
+      return isFromStart && ++readings > 1 ? changed.promise.then(list) : list();
     };
     await start({ tamper });
     await shows(drain, undefined);
 
     answer = logs.filter(({ blockNumber }) => Number(blockNumber) === drainBlock);
+    changed.resolve(undefined);
     await listener.hear("proposal.appeared", drain.id);
     expect((await readPage(node!)).votes).to.have.length(2);
   });
