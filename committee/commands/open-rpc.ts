@@ -17,7 +17,7 @@ export class EndpointError extends BreakwaterError<"UNUSABLE_ENDPOINT"> {
   }
 }
 
-interface ChainAt extends ChainUrls {
+export interface ChainAt extends ChainUrls {
   readonly chainId: number;
   /** Whether the chain is lent Multicall3 for each call. */
   readonly lacksMulticall?: boolean;

@@ -1,6 +1,7 @@
 import type { SeatlessConfig } from "../../config/seatless.ts";
 import { openServer } from "../../lib/http-server.ts";
 import { openRpc, probeMulticall } from "../open-rpc.ts";
+import type { ChainAt } from "../open-rpc.ts";
 import { beginExamination, say } from "./check.ts";
 import type { Check } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
@@ -37,7 +38,7 @@ export async function diagnoseSeatless(config: SeatlessConfig, sendsTestAlert = 
 }
 
 /** For a node that needs no Multicall3 on the chain. */
-export function diagnoseChain(config: SeatlessConfig, check: Check) {
+export function diagnoseChain(config: SeatlessConfig, check: Check): Promise<ChainAt | null> {
   return check(
     "chain",
     () => probeMulticall(config.chain, config.timing.rpcTimeoutMs),
