@@ -6,7 +6,7 @@ import { hashOf, roleDifferences } from "./check-roles.ts";
 import { answered } from "./check.ts";
 import type { Finding } from "./check.ts";
 import { differencesOf } from "./differences.ts";
-import { RULES } from "./gate.ts";
+import { DEPLOY_ANEW, RULES } from "./gate.ts";
 import type { GateDeployment } from "./gate.ts";
 import { ParametersError } from "./parameters.ts";
 import { callOf, stepOf } from "./plan.ts";
@@ -20,8 +20,7 @@ const MIN_MODELS = 1;
 const WITH_ROLES = ["ModelRegistry", "Committee", "ProposalOracle"];
 const ROLES = ["DEFAULT_ADMIN_ROLE", "CONFIGURATOR_ROLE", "REVOKER_ROLE", "WEIGHER_ROLE"];
 
-const RETIRED =
-  "the scoring rules are retired for good, so every proposal is Strict: have the DAO end this gate, and deploy the file under another name";
+const RETIRED = `the scoring rules are retired for good, so every proposal is Strict: ${DEPLOY_ANEW}`;
 
 const nameRole = (hash: string): string => ROLES.find((role) => hashOf(role) === hash) ?? hash;
 

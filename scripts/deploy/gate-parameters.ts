@@ -114,8 +114,7 @@ export function parseGateParameters(file: string, json: unknown, source?: JsonFi
   const fields = toFields(json);
   if (!("canceller" in fields)) {
     throw new ParametersError(
-      `${file} has neither a market nor "canceller": add one of them. A gate without a pool keeps its canceller for good, ` +
-        "so to replace that, have the DAO end the gate, and deploy the changed file under another name.",
+      `${file} has neither a market nor "canceller": add one of them. Only a vote of the DAO ends a gate, as docs/governance.md#end-the-gate describes.`,
     );
   }
 

@@ -24,8 +24,9 @@ const SHORT_CHAIN_BLOCKS = 100_000;
 
 type Known = Readonly<Record<string, KnownContract>>;
 
-const ANOTHER_NAME =
-  "Undo that change, or have the DAO end this gate, and deploy the file under another name.";
+/** The way out of all that cannot be changed in a gate that stands. */
+export const DEPLOY_ANEW =
+  "deploy the file under another name, and name the present canceller in canceller.replaces";
 
 export type GateDeployment = Awaited<ReturnType<typeof openGate>>;
 
@@ -62,7 +63,7 @@ export async function openGate(reviewed: GateParameters, url: string) {
   const gate = await openCanceller({ chain, reader, reviewed: section, record, known, isLive });
   if (gate === undefined) throw new Error("The parameters of a gate have a canceller.");
 
-  const plan = new Plan(chain.provider, `${name} ${dao.governor}`, known);
+  const plan = new Plan(chain.provider, `${name} ${dao.governor}`, { ...known, ...gate.renewed });
   const registry = plan.create("ModelRegistry", [dao.timelock, brake]);
   const committee = plan.create("Committee", [registry, ZeroAddress, dao.timelock, brake]);
   const canceller = gate.planCanceller(plan, { committee, registry });
@@ -94,7 +95,7 @@ async function refuseOtherDao(reader: Plan, known: Known, { timelock }: Existing
     return;
 
   throw new ParametersError(
-    `canceller.governor has the timelock ${timelock}, which is not the admin of the deployed ModelRegistry ${address}. ${ANOTHER_NAME}`,
+    `canceller.governor has the timelock ${timelock}, which is not the admin of the deployed ModelRegistry ${address}. Correct the governor, or give the file another name.`,
   );
 }
 
@@ -115,6 +116,6 @@ async function findRounds(
   if (differences.length === 0) return live;
 
   throw new ParametersError(
-    `${file} changes what was fixed at the creation of the ProposalOracle ${address}: ${differences.join("; ")}. ${ANOTHER_NAME}`,
+    `${file} changes what was fixed at the creation of the ProposalOracle ${address}: ${differences.join("; ")}. Undo that change, or ${DEPLOY_ANEW}.`,
   );
 }

@@ -77,6 +77,7 @@ export const openDeployment = async (file: string, url: string, payer: string | 
     const plan = new Plan(chain.provider, `${name} ${protocol.address}`, {
       ...Object.fromEntries(pinned),
       ...revised,
+      ...gate?.renewed,
       ...renewed,
     });
     return { plan, breakwater: await planOnProtocol(plan, input, deployer) };

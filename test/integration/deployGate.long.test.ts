@@ -133,6 +133,21 @@ describe("A gate without a lending pool", function () {
     );
   });
 
+  it("replaces its canceller, and keeps its committee", async () => {
+    const [replaced, committee] = ["RiskCanceller", "Committee"].map(gate.addressOf);
+    gate.edit(({ canceller }) => {
+      canceller.replaces = replaced!;
+      canceller.limits["quorumBps"] = 250_00;
+    });
+
+    expect(await gate.deploy("deployer")).to.contain("1 of 5 transactions are open");
+    expect(gate.addressOf("RiskCanceller")).to.not.equal(replaced);
+    expect(gate.addressOf("Committee")).to.equal(committee);
+
+    await enact();
+    expect(await gate.check()).to.match(GREEN);
+  });
+
   it("reports a stranger's role, a suspended member and retired rules", async () => {
     const committee = await ethers.getContractAt("Committee", gate.addressOf("Committee"));
     const registry = await ethers.getContractAt("ModelRegistry", gate.addressOf("ModelRegistry"));

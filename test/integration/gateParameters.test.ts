@@ -57,10 +57,10 @@ describe("The parameters of a gate without a lending pool", () => {
     });
   }
 
-  it("say how to replace a canceller when they have none", () => {
+  it("are refused without a canceller", () => {
     expect(() => parseGateParameters("gate.json", { chainId: 1, committee: GATE.committee })).to.throw(
       ParametersError,
-      "under another name",
+      'has neither a market nor "canceller"',
     );
   });
 });

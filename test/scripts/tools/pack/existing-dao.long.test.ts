@@ -94,9 +94,10 @@ describe("A DAO that follows the tutorial for existing governors", function () {
 
     const grant = await dao.propose(dao.pay(7), "Transfer 7 VOTE");
     await listener.hear("proposal.appeared", grant.id);
-    await eventually("the page lists the proposal", async () =>
-      (await (await fetch(`http://127.0.0.1:${pagePort}/api/state`)).text()).includes("Transfer 7 VOTE"),
-    );
+    await eventually("the page lists the proposal", async () => {
+      const answer = await fetch(`http://127.0.0.1:${pagePort}/api/state`).catch(() => null);
+      return answer !== null && (await answer.text()).includes("Transfer 7 VOTE");
+    });
   });
 
   it("deploys the gate without a pool, and starts four nodes that wait for the vote", async () => {
