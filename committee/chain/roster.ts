@@ -5,7 +5,7 @@ import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { MarketError } from "./chain-reader.ts";
 import type { PinnedReader } from "./chain-reader.ts";
-import { readViews } from "./views.ts";
+import { readView, readViews } from "./views.ts";
 
 /** MarketKind in contracts/types/MarketId.sol. */
 export const MARKET_KIND = { Collateral: 0, Peg: 1, Liquidity: 2, Proposal: 3, Pool: 4 } as const;
@@ -99,6 +99,10 @@ export async function readRoster(oracle: Hex, committee: Hex, at: PinnedReader):
 }
 
 const digestAbi = new Abi(["function digest() view returns (bytes32)"]);
+
+/** It changes with every change of the members. */
+export const readCommitteeDigest = async (committee: Hex, at: PinnedReader): Promise<Hex> =>
+  lowerHex(await readView(digestAbi.at(committee).digest(), at));
 
 /** Reads a committee that scores only proposals, with its own digest. It has no members until the DAO configures it. */
 export async function readGateRoster(

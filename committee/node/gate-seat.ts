@@ -1,7 +1,7 @@
 import { pinnedAt } from "../chain/chain-reader.ts";
-import type { Block } from "../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import { ChainError } from "../chain/errors.ts";
-import { membershipProblem } from "../chain/roster.ts";
+import { membershipProblem, readCommitteeDigest } from "../chain/roster.ts";
 import { roundAt } from "../chain/rounds.ts";
 import type { GateConfig } from "../config/gate.ts";
 import { assembleNetwork } from "../consensus/network/exchange.ts";
@@ -9,6 +9,7 @@ import type { Exchange } from "../consensus/network/exchange.ts";
 import { assembleProposals } from "../jobs/governance/proposal-keeper.ts";
 import type { ProposalKeeper } from "../jobs/governance/proposal-keeper.ts";
 import { messageOf } from "../lib/errors.ts";
+import type { Hex } from "../lib/hex.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import { Job } from "../lib/job.ts";
 import { addressOfKey, RemoteKey } from "../lib/keys/keys.ts";
@@ -27,7 +28,7 @@ export interface GateDeps extends MemberDeps {
   readonly contexts: { current: MemberContext | null; readonly pools: readonly [] };
 }
 
-/** The committee and the gas account are read in each new round, and otherwise this often. */
+/** The gas account and the remote signer are asked this often at most. */
 const EVERY_MS = 60_000;
 /** The smallest committee's, which stands in until the DAO has configured one. */
 const LEAST_QUORUM = 3;
@@ -46,7 +47,8 @@ export class GateSeat implements NodeJob {
   readonly #job = new Job(() => this.#readAgain());
   #accounts: readonly GasAccount[] = [];
   #readAt = -Infinity;
-  #round = -1n;
+  /** Of the committee as it was read last. */
+  #digest: Hex | null = null;
   #failure: string | null = null;
 
   constructor(deps: GateDeps, node: NodeView) {
@@ -74,11 +76,7 @@ export class GateSeat implements NodeJob {
   }
 
   onHead(head: Block): void {
-    const { contexts, clock } = this.#deps;
-    const roster = contexts.current?.roster;
-    const isKnown = roster !== undefined && roundAt(head.timestamp, roster.roundLength) === this.#round;
-
-    if (!isKnown || this.#failure !== null || clock.now() - this.#readAt >= EVERY_MS) this.#job.ask();
+    this.#job.ask();
     this.#proposals?.onHead(head);
   }
 
@@ -131,11 +129,12 @@ export class GateSeat implements NodeJob {
     showChecks(this.#node.checks(), { strangers: transport.strangers?.() ?? [], lastRound: null }, metrics);
 
     const roster = contexts.current?.roster;
-    if (roster === undefined) return;
+    const { head } = this.#node;
+    if (roster === undefined || head === null) return;
 
     metrics.set("breakwater_quorum", roster.quorum);
     metrics.set("breakwater_round_length_seconds", Number(roster.roundLength));
-    metrics.set("breakwater_round", Number(this.#round));
+    metrics.set("breakwater_round", Number(roundAt(head.timestamp, roster.roundLength)));
   }
 
   async close(): Promise<void> {
@@ -158,9 +157,20 @@ export class GateSeat implements NodeJob {
   }
 
   async #read(head: Block): Promise<void> {
-    const { config, rpc, contexts, reportKey, modelHash, clock, log } = this.#deps;
-    const { signal } = this.#stop;
-    const at = pinnedAt({ rpc, contracts: config.chain, signal }, head);
+    const { config, rpc, clock } = this.#deps;
+    const at = pinnedAt({ rpc, contracts: config.chain, signal: this.#stop.signal }, head);
+
+    const isKnown =
+      this.#digest !== null && this.#digest === (await readCommitteeDigest(config.chain.committee, at));
+    if (!isKnown) await this.#readCommittee(at);
+
+    if (clock.now() - this.#readAt < EVERY_MS) return;
+    await this.#readVitals();
+    this.#readAt = clock.now();
+  }
+
+  async #readCommittee(at: PinnedReader): Promise<void> {
+    const { config, contexts, reportKey, modelHash, log } = this.#deps;
     const { roster } = await readTerms(config.chain, config.proposals, at);
 
     const isConfigured = roster.members.length > 0;
@@ -169,15 +179,12 @@ export class GateSeat implements NodeJob {
       log.info({ event: "seat.taken", member: config.member }, "This node has its seat.");
 
     contexts.current = isConfigured ? { roster, problem } : null;
-    this.#round = roundAt(head.timestamp, roster.roundLength);
-
-    if (clock.now() - this.#readAt < EVERY_MS) return;
-    await this.#readVitals(Math.max(roster.quorum, LEAST_QUORUM));
-    this.#readAt = clock.now();
+    this.#digest = roster.configDigest;
   }
 
-  async #readVitals(quorum: number): Promise<void> {
-    const { config, rpc, wallet, metrics } = this.#deps;
+  async #readVitals(): Promise<void> {
+    const { config, rpc, wallet, contexts, metrics } = this.#deps;
+    const quorum = contexts.current?.roster.quorum ?? LEAST_QUORUM;
     const { signal } = this.#stop;
     const { chainId } = config.chain;
     const payer = { address: wallet.address, chainId, rpc, largestGas: wallet.largestGas() };

@@ -87,7 +87,7 @@ describe("A member whose committee scores only proposals", function () {
     expect(await readRefusal(gate.startMember(0, { member: 4 }))).to.contain("there is no member 4");
   });
 
-  it("cancels a drain that missed its raised quorum, lets a grant through, and proves their scores", async () => {
+  it("cancels a short drain that nobody queued, lets a grant through, and proves their scores", async () => {
     const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
     const grant = await dao.proposeGrant();
     const drain = await dao.proposeDrain();
@@ -99,18 +99,18 @@ describe("A member whose committee scores only proposals", function () {
     const market = await canceller.proposalMarketId(drain.id);
     const { observations } = (await (await fetch(`${page}/api/check?market=${market}`)).json()) as CheckState;
     const { member } = observations[0]!;
-    const ofSigner = ["--page", `http://${gate.nodes[member]!.pageAddress ?? ""}`, "--market", market];
-    expect(await gate.command("verify", ...ofSigner)).to.contain("applied the rules");
-    expect(await gate.command("explain", ...ofSigner)).to.contain(`Node ${member} said`);
-    expect(await readRefusal(gate.command("explain", "--page", page, "--market", id("WETH")))).to.contain(
+    const ofSigner = `http://${gate.nodes[member]!.pageAddress ?? ""}`;
+    expect(await gate.command("verify", "--page", ofSigner, "--market", market)).to.contain(
+      "applied the rules",
+    );
+    expect(await gate.command("explain", market, "--page", ofSigner)).to.contain(`Node ${member} said`);
+    expect(await readRefusal(gate.command("explain", id("WETH"), "--page", page))).to.contain(
       "scores only proposals",
     );
 
     for (const proposal of [grant, drain]) await dao.vote(proposal, dao.proposer);
     await dao.untilDecided(drain);
     await dao.queue(grant);
-    // The members may have cancelled it already.
-    await dao.queue(drain).catch(() => undefined);
     await eventually("the drain is cancelled", async () => (await dao.stateOf(drain)) === STATE.canceled);
 
     await dao.untilReady(grant);
