@@ -70,7 +70,10 @@ const CANCELLER: Keys = {
   scoreCondition:
     "Whether to create `ScoreCondition`, with which any governor or Safe can make a change depend on a score. The sections `governance` and `canceller` always create it.",
   "canceller.governor": "The address of the DAO's OpenZeppelin Governor, of version 4.9 or 5.",
-  "canceller.treasuryFeed": "The address of an AggregatorV3 feed of the treasury's value.",
+  "canceller.treasuryFeed":
+    "The address of an AggregatorV3 feed of the treasury's value. Nothing reads it, so leave it out.",
+  "canceller.replaces":
+    "The address of the canceller that gates the governor so far, and that [the new one replaces](canceller.md#replace-a-canceller).",
   "canceller.fromBlock": {
     meaning:
       "The block from which the nodes read the governor's events. Set it if the RPC endpoint has no old state.",
@@ -110,6 +113,6 @@ const CANCELLER: Keys = {
 export const CANCELLER_SECTION: Section = {
   heading: "An existing governor",
   introduction: `These optional keys are for [a DAO that keeps its own governor](../../deployments/README.md#keep-your-own-governor). A parameter file cannot
-have both \`canceller\` and \`governance\`. Only \`risk\` and \`fromBlock\` can be changed after the deployment.`,
+have both \`canceller\` and \`governance\`. Only \`risk\` and \`fromBlock\` can be changed without replacing the canceller.`,
   keys: CANCELLER,
 };
