@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { AbiCoder, id, parseEther } from "ethers";
 import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
 import type { RunningNode } from "../../../committee/node/running-node.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
 import { aGate, readRefusal } from "../../fixtures/aGate.ts";
@@ -18,7 +19,7 @@ const listFailing = (node: RunningNode): string[] =>
 
 describe("A member whose committee scores only proposals", function () {
   this.timeout(600_000);
-  let connection: Awaited<ReturnType<typeof network.create>>;
+  let connection: NetworkConnection;
   let dao: FundedDao;
   let gate: Gate;
   let node: RunningNode;

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
 import type { HealthCheck } from "../../../../committee/lib/http-server.ts";
 import { freePorts } from "../../../../scripts/demo/stage/members.ts";
 import { serveRpc } from "../../../../scripts/demo/stage/rpc.ts";
@@ -29,7 +30,7 @@ describe("A DAO that follows the tutorial for existing governors", function () {
   const folder = mkdtempSync(join(tmpdir(), "breakwater-existing-dao-"));
   let project: Project;
   let terminal: Terminal;
-  let connection: Awaited<ReturnType<typeof network.create>>;
+  let connection: NetworkConnection;
   let dao: FundedDao;
   let listener: Awaited<ReturnType<typeof aListener>>;
   let server: Awaited<ReturnType<typeof serveRpc>>;
