@@ -42,15 +42,15 @@ export async function aReviewer({ ethers, provider }: NetworkConnection, itsGove
   }
 
   return {
-    async listUnderWay(): Promise<readonly bigint[]> {
+    listUnderWay: async (): Promise<readonly bigint[]> => {
       const { dao } = await open();
       return (await choose(dao, undefined, undefined)).chosen.map(({ id }) => id);
     },
-    async reviewNewest(tamper?: Tamper): Promise<Review> {
+    reviewNewest: async (tamper?: Tamper): Promise<Review> => {
       const { reviewer, dao } = await open(tamper);
       return reviewer.reviewProposal(dao.history.proposals.at(-1)!, dao);
     },
-    async reviewDraft(calls: readonly Action[], description: string): Promise<Review> {
+    reviewDraft: async (calls: readonly Action[], description: string): Promise<Review> => {
       const { reviewer, dao } = await open();
       const plain = { signature: null, encoding: "selector", delegatecall: false } as const;
       const actions = calls.map(({ target, data, value = 0n }) => ({

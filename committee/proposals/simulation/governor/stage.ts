@@ -106,7 +106,7 @@ export class Stage {
       [address, { code, balance: quantity(INSIDER_BALANCE) }] as const;
 
     const played = [...(timelock === null ? targets : [timelock]), ...(votes === null ? [] : [votes])];
-    const overrides: Overrides = Object.fromEntries([
+    const overrides: Overrides = Object.fromEntries<Overrides[string]>([
       ...played.map((address) => insider(address, FORWARDER)),
       ...[...this.#codes].map(([address, { changed }]) => insider(address, changed)),
       insider(DIRECTOR, GOVERNOR_REHEARSAL_CODE),
