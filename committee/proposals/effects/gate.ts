@@ -4,7 +4,12 @@ import type { DecodedCall } from "../decode/calls.ts";
 import type { Gate, ProposalSnapshot } from "../snapshot.ts";
 import type { Effect, Weighed } from "./called.ts";
 
-/** A retirement frees only later proposals. A score condition and the proposers' threshold free none. */
+const GATE = "risk gate";
+
+/** Whether the effect is what another one means for the gate, and no change of its own. */
+export const isAboutGate = ({ what, call }: Effect): boolean => what === GATE && call === null;
+
+/** A retirement frees only later proposals, and the proposers' threshold frees none. */
 const HARMLESS = /^(retire\(\)|_?setProposalThreshold\(uint256\))$/;
 
 function keepsQuorum({ signature, args }: DecodedCall, { quorumNumerator, quorum }: Gate): boolean {
@@ -49,5 +54,6 @@ export function weighGate(
   const how = path === undefined ? "as the simulation shows" : `in call ${path}`;
   const sentence = `changes ${target} ${how}, which can weaken the DAO's risk gate for other proposals`;
 
-  return [{ kind: "caution", call: null, target, to: null, severity: 1, sentence }];
+  // As a handover of control, it is not counted twice where the call is one already.
+  return [{ kind: "control", what: GATE, call: null, target, to: null, severity: 1, sentence }];
 }

@@ -1,3 +1,4 @@
+import { isAboutGate } from "../effects/gate.ts";
 import { YOUNG_DAYS, isOwnRebuild } from "../effects/list.ts";
 import { isSeating } from "../effects/seating.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
@@ -39,7 +40,7 @@ export const undisclosed: Rule = {
   judge({ snapshot, effects }) {
     const { title, description } = snapshot;
     if (description === null || effects === null) return null;
-    const told = effects.filter((effect) => !isOwnRebuild(effect, snapshot));
+    const told = effects.filter((effect) => !isOwnRebuild(effect, snapshot) && !isAboutGate(effect));
     const named = told.map((effect) => (isSeating(effect) ? "seating" : effect.kind));
     const kinds = [...new Set(named)].filter((kind): kind is Told => kind in WORDS);
     if (kinds.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
