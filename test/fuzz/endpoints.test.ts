@@ -57,7 +57,8 @@ const READERS: Record<string, readonly [unknown, (rpc: Rpc) => Promise<unknown>]
   ],
 };
 
-function rpcOf(...answers: readonly unknown[]): Rpc {
+/** Logs count only from an endpoint that shows its head, so their reader gets a sound one. */
+function rpcOf(reader: string, ...answers: readonly unknown[]): Rpc {
   const nothing = () => undefined;
   const endpoints = answers.map((answer, i): Endpoint => {
     return {
@@ -65,7 +66,7 @@ function rpcOf(...answers: readonly unknown[]): Rpc {
       pushes: false,
       onHead: nothing,
       close: nothing,
-      send: () => Promise.resolve(answer),
+      send: (method) => Promise.resolve(reader === "logs" && method !== "eth_getLogs" ? BLOCK : answer),
     };
   });
   return createRpc({ endpoints, chainId: 1, clock: systemClock, log: silentLogger, onFailure: nothing });
@@ -103,16 +104,18 @@ describe("Fuzzing what endpoints answer", function () {
 
   for (const [name, [sound, read]] of Object.entries(READERS)) {
     it(`reads ${name}, or fails with a sentence of its own`, async () => {
-      await read(rpcOf(sound));
+      await read(rpcOf(name, sound));
       await fuzz(
         (dice) => mutateValue(dice, sound),
         (answer) =>
-          read(rpcOf(answer)).catch((error: unknown) => expect(error).to.be.instanceOf(BreakwaterError)),
+          read(rpcOf(name, answer)).catch((error: unknown) =>
+            expect(error).to.be.instanceOf(BreakwaterError),
+          ),
       );
     });
 
     it(`takes ${name} from the next endpoint if one answers nonsense`, async () => {
-      expect(await read(rpcOf(0.5, sound))).to.deep.equal(await read(rpcOf(sound)));
+      expect(await read(rpcOf(name, 0.5, sound))).to.deep.equal(await read(rpcOf(name, sound)));
     });
   }
 
