@@ -127,7 +127,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       throw new ReviewError("A token of the treasury, or its feed, does not answer: check --token.");
     if (config.canceller !== undefined && dao.canceller !== config.canceller)
       throw new ReviewError(
-        `${config.canceller} does not gate ${governor} now: it needs the timelock's CANCELLER_ROLE and its activation. Correct --canceller, or leave it out.`,
+        `${config.canceller} does not gate ${governor} now: it needs its role and its activation. Correct --canceller, or leave it out.`,
       );
     return dao;
   }

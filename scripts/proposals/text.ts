@@ -1,3 +1,4 @@
+import { OUTDATED_GATE } from "../../committee/lib/gate-words.ts";
 import {
   UNKNOWN_GATE,
   conditionInWords,
@@ -11,9 +12,13 @@ import type { Review } from "./reviewer.ts";
 
 export { verdictOf };
 
-function gateOf({ risk, cancel, isGateUnknown }: Review): string[] {
+function gateOf({ risk, cancel, exemption, isGateUnknown }: Review): string[] {
   if (isGateUnknown) return [`${UNKNOWN_GATE} Name --canceller, or read all of the governor's events.`];
   if (risk === null) return [];
+  if (exemption !== undefined) {
+    const { to, data } = exemption;
+    return [`The gate exempts its calls once somebody sends this transaction: to ${to}, data ${data}`];
+  }
   if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
   return [
     `The gate has it as ${risk.class}${risk.isFinal ? "" : ", until a score fixes its class"}.`,
@@ -21,6 +26,7 @@ function gateOf({ risk, cancel, isGateUnknown }: Review): string[] {
       ? []
       : [
           "The governor shows only its normal quorum. Anybody can cancel the proposal if it misses the gate's.",
+          ...(cancel.isOutdated === true ? [OUTDATED_GATE] : []),
         ]),
   ];
 }

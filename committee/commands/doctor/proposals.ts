@@ -8,6 +8,7 @@ import type { Dao, DaoInput } from "../../proposals/chain/dao.ts";
 import { createGovernorLog } from "../../proposals/chain/governor-log.ts";
 import { readTerms } from "../../proposals/chain/reader.ts";
 import { governorAbi } from "../../lib/abi.ts";
+import { warnOfOutdatedGate } from "../../lib/gate-words.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
@@ -108,7 +109,7 @@ async function readGovernor(given: Omit<DaoInput, "history">): Promise<Dao> {
   return readDao({ ...given, history });
 }
 
-function describeGovernor({ config, history, token, treasury, canceller }: Dao): string {
+function describeGovernor({ config, history, token, treasury, canceller, cancellers }: Dao): string {
   const { governor, fromBlock, tokens } = config;
   if (token === null) throw new Error(`${governor} names no token with votes: check "proposals.governors"`);
   if (treasury === null && tokens.length > 0) {
@@ -118,5 +119,8 @@ function describeGovernor({ config, history, token, treasury, canceller }: Dao):
   const worth = usd === undefined ? "no treasury is valued" : `a treasury of ${Math.round(usd)} USD`;
   const gate =
     canceller === null ? `; ${config.canceller ?? ""} does not gate it now` : `; ${canceller} gates it`;
-  return `${history.proposals.length} proposals since block ${fromBlock}, ${worth}${(canceller ?? config.canceller) ? gate : ""}`;
+  const faults = cancellers
+    .filter(({ kind }) => kind === "0.7.0")
+    .map(({ address }) => `\nNOTE  ${warnOfOutdatedGate(address)}`);
+  return `${history.proposals.length} proposals since block ${fromBlock}, ${worth}${(canceller ?? config.canceller) ? gate : ""}${faults.join("")}`;
 }

@@ -4,7 +4,7 @@ import { turnOf } from "../../consensus/transmit.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { Job } from "../../lib/job.ts";
-import type { NodeDeps } from "../../node/parts.ts";
+import type { MemberDeps } from "../../node/member-parts.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import { findDuties } from "./duties.ts";
 import type { Duty } from "./duties.ts";
@@ -48,7 +48,7 @@ interface OpenDuty extends Duty {
 
 /** Cancels what one governor has passed without the raised quorum. It needs neither a score nor any other member. */
 export class CancelKeeper {
-  readonly #deps: NodeDeps;
+  readonly #deps: MemberDeps;
   readonly #signal: AbortSignal;
   readonly #job = new Job(() => this.#work());
   #dao: Dao | null = null;
@@ -57,7 +57,7 @@ export class CancelKeeper {
   #open = new Map<bigint, OpenDuty>();
   #readFailure: string | null = null;
 
-  constructor(deps: NodeDeps, signal: AbortSignal) {
+  constructor(deps: MemberDeps, signal: AbortSignal) {
     this.#deps = deps;
     this.#signal = signal;
   }

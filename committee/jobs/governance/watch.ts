@@ -76,10 +76,6 @@ export class GovernorWatch {
     return this.#reviews.all;
   }
 
-  get canceller(): Hex | null {
-    return this.#dao?.canceller ?? null;
-  }
-
   findProposal(governor: Hex, id: bigint): CreatedProposal | undefined {
     if (governor !== this.#deps.governor.governor) return undefined;
     return this.#dao?.history.proposals.findLast((proposal) => proposal.id === id);

@@ -73,7 +73,7 @@ export async function encodeCancel(
   at: PinnedReader,
 ): Promise<Hex | null> {
   const its = cancellerAbi.at(canceller.address);
-  if (canceller.kind === "seat") return its.cancelById(calls.id, ZeroHash as Hex).data;
+  if (canceller.kind === "seat") return its.cancelById(calls.id, ZeroHash).data;
 
   if (canceller.kind === "timelock" && isQueued && calls.targets.length > 0)
     return its.cancelById(calls.id, await findOperation(governor, canceller.roleSource, calls, at)).data;

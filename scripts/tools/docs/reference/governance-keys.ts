@@ -69,7 +69,8 @@ seconds. Only \`votes\` and \`risk\` can be changed after the deployment.`,
 const CANCELLER: Keys = {
   scoreCondition:
     "Whether to create `ScoreCondition`, with which any governor or Safe can make a change depend on a score. The sections `governance` and `canceller` always create it.",
-  "canceller.governor": "The address of the DAO's OpenZeppelin Governor, of version 4.9 or 5.",
+  "canceller.governor":
+    "The address of the DAO's governor, [of a kind that fits](../governance.md#which-governors-fit).",
   "canceller.treasuryFeed":
     "The address of an AggregatorV3 feed of the treasury's value. Nothing reads it, so leave it out.",
   "canceller.replaces":
