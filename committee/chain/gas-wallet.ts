@@ -68,7 +68,7 @@ export function createGasWallet(key: Key, chainId: number, rpc: Rpc, store: Sent
         return gas;
       } catch (error) {
         if (!mayLackGas(error)) throw error;
-        return (5n * BigInt((await rpc.send("eth_estimateGas", [call, "pending"], signal)) as string)) / 4n;
+        return addMargin(BigInt((await rpc.send("eth_estimateGas", [call, "pending"], signal)) as string));
       }
     },
     /** Signs, records and sends. Null, and nothing is sent, where the call's priority or worth says so. */
@@ -116,4 +116,14 @@ export async function readOutcome(
 ): Promise<boolean | null> {
   const receipt = await readReceipt(hash as Hex, rpc, signal);
   return receipt && receipt.outcome === "mined";
+}
+
+/** The most gas that a transaction may have under EIP-7825. */
+const GAS_CAP = 2n ** 24n;
+
+/** A quarter more than the estimate, unless that margin alone would make the chain refuse the transaction. */
+function addMargin(estimate: bigint): bigint {
+  const padded = (5n * estimate) / 4n;
+
+  return estimate <= GAS_CAP && padded > GAS_CAP ? GAS_CAP : padded;
 }

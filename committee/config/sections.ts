@@ -99,6 +99,7 @@ const governorSchema = z.strictObject({
   governor: address,
   name: text("the DAO's name"),
   canceller: address.optional(),
+  formerCancellers: listOf(address, "addresses").optional(),
   fromBlock: block.default(0),
   treasury: listOf(address, "addresses").default([]),
   tokens: listOf(z.strictObject({ address, feed: address }), "tokens with their feeds").default([]),

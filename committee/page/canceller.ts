@@ -1,6 +1,7 @@
 import { id as hashOfText } from "ethers";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { cancellerAbi, timelockAbi } from "../lib/abi.ts";
+import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import { trueOf } from "../lib/words.ts";
 import {
@@ -11,7 +12,7 @@ import {
 } from "../proposals/chain/cancel-calls.ts";
 import { listCalldatas } from "../proposals/chain/canceller.ts";
 import type { Canceller, Demand, ProposalCalls } from "../proposals/chain/canceller.ts";
-import { guardianSeatAbi } from "../proposals/chain/find-cancellers.ts";
+import { NO_EXPIRATION, guardianSeatAbi } from "../proposals/chain/find-cancellers.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
 import type { VoteState } from "./types.ts";
@@ -28,7 +29,16 @@ export function listCalls({ id, actions, description }: ProposalSnapshot): Propo
 }
 
 const SELECTOR_HEX = 10;
-const FIRST_WORD_HEX = SELECTOR_HEX + 64;
+/** What a governor stores of a call besides its data. */
+const CALL_BYTES = 160;
+const GOVERNOR = new Abi(["function updateTimelock(address timelock)"]);
+
+/** From about this size on, a proposer can make the governor's own `cancel` cost more gas than a transaction may have. */
+const LARGEST_STORED_BYTES = 160 * 1_024;
+
+const mayEscapeSeat = ({ calldatas, signatures = [] }: ProposalCalls): boolean =>
+  calldatas.join("").length / 2 + signatures.join("").length + CALL_BYTES * calldatas.length >
+  LARGEST_STORED_BYTES;
 
 /** How the proposal's own calls end this canceller's gate, if they do. Bytes behind the arguments change nothing. */
 function findGateEnd(governor: Hex, canceller: Canceller, calls: ProposalCalls): VoteState["endsGate"] {
@@ -38,16 +48,19 @@ function findGateEnd(governor: Hex, canceller: Canceller, calls: ProposalCalls):
   const hasCall = ({ target, data }: { readonly target: Hex; readonly data: Hex }): boolean =>
     listSentTo(target).some((sent) => sent.startsWith(data));
 
+  // These are all that the canceller's `isActive` depends on: its role, its seat, and the governor's timelock.
   const its = guardianSeatAbi.at(governor);
-  const seatings = [its._setGuardian(roleSource), its.setProposalGuardian([roleSource, 0n])];
-  const seatsAnother = (sent: Hex): boolean =>
-    seatings.some(
-      ({ data }) =>
-        sent.startsWith(data.slice(0, SELECTOR_HEX)) && !sent.startsWith(data.slice(0, FIRST_WORD_HEX)),
+  const keeping =
+    kind === "seat"
+      ? [its._setGuardian(roleSource), its.setProposalGuardian([roleSource, NO_EXPIRATION])]
+      : [];
+  const changes = ({ data }: { readonly data: Hex }): boolean =>
+    listSentTo(governor).some(
+      (sent) => sent.startsWith(data.slice(0, SELECTOR_HEX)) && !sent.startsWith(data),
     );
 
   if (hasCall(timelockAbi.at(roleSource).revokeRole(role, address))) return "removal";
-  if (kind === "seat" && listSentTo(governor).some(seatsAnother)) return "removal";
+  if ([...keeping, GOVERNOR.at(governor).updateTimelock(roleSource)].some(changes)) return "removal";
 
   return !isRetired && hasCall(cancellerAbi.at(address).retire()) ? "retirement" : undefined;
 }
@@ -63,6 +76,8 @@ const REMOVAL_OF_ONE =
   "It removes one of the DAO's cancellers. A proposal that only this one gates then passes at the normal quorum.";
 const TOO_LARGE =
   "It is too large for an ordinary transaction, so nodes cannot cancel it even if it misses its quorum.";
+const TOO_DEAR =
+  "It is so large that its cancellation may need more gas than a transaction can have, so it may be executed even if it misses its quorum.";
 const UNRECORDED =
   "It is exempt from the risk gate, but nobody has recorded that in the canceller yet. Until somebody does, anybody can cancel it if it is queued with fewer votes than a Strict proposal needs.";
 
@@ -94,6 +109,7 @@ export async function describeCancellers(
   const found = trueOf([
     endsGate !== undefined && (isOneOfSeveral ? REMOVAL_OF_ONE : GATE_ENDS[endsGate]),
     strictest?.kind === "0.7.0" && !fitsTransaction(strictest, calls) && TOO_LARGE,
+    strictest?.kind === "seat" && mayEscapeSeat(calls) && TOO_DEAR,
     exemption != null && UNRECORDED,
   ]);
 

@@ -29,6 +29,18 @@ contract GuardianSeat is IGuardianSeat, AccessControl {
     /// @inheritdoc IGuardianSeat
     uint96 public override guardianExpiration;
 
+    /// @dev Only Venus lets its guardian name a successor, who gets no more time than the guardian had.
+    modifier onlyAdminOrGuardian(uint96 newExpiration) {
+        bool handsOver = IS_VENUS && _isGuardian(msg.sender) && newExpiration <= guardianExpiration;
+        if (!handsOver && !hasRole(DEFAULT_ADMIN_ROLE, msg.sender)) revert NotAllowed(msg.sender);
+        _;
+    }
+
+    modifier onlyCancellerOrGuardian() {
+        if (!_isGuardian(msg.sender) && !hasRole(CANCELLER_ROLE, msg.sender)) revert NotAllowed(msg.sender);
+        _;
+    }
+
     /// @param newGovernor Its timelock becomes the admin of the roles.
     constructor(IGovernorVariants newGovernor) {
         GOVERNOR = newGovernor;
@@ -46,17 +58,15 @@ contract GuardianSeat is IGuardianSeat, AccessControl {
     }
 
     /// @inheritdoc IGuardianSeat
-    function setGuardian(address newGuardian, uint96 newExpiration) external override {
-        bool handsOver = IS_VENUS && _isGuardian(msg.sender) && newExpiration <= guardianExpiration;
-        if (!handsOver && !hasRole(DEFAULT_ADMIN_ROLE, msg.sender)) revert NotAllowed(msg.sender);
-
+    function setGuardian(
+        address newGuardian,
+        uint96 newExpiration
+    ) external override onlyAdminOrGuardian(newExpiration) {
         _setGuardian(newGuardian, newExpiration);
     }
 
     /// @inheritdoc IGuardianSeat
-    function cancel(uint256 proposalId) external override {
-        if (!_isGuardian(msg.sender) && !hasRole(CANCELLER_ROLE, msg.sender)) revert NotAllowed(msg.sender);
-
+    function cancel(uint256 proposalId) external override onlyCancellerOrGuardian {
         GOVERNOR.cancel(proposalId);
     }
 

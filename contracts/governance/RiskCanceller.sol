@@ -23,7 +23,7 @@ import {CancellerClasses} from "./CancellerClasses.sol";
 /// - X1 It never cancels a proposal that is Low, or that reached the quorum of its class. That quorum stays within limits
 ///   that are fixed at deployment.
 /// - X2 It never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. One that only calls
-///   `retire` is always exempt, and the gate ends for what is proposed a voting period after that call.
+///   `retire` is always exempt, and the gate ends for every vote that begins a voting period and a voting delay later.
 /// - X3 It never cancels a proposal from before its activation, unless that was made under a longer voting delay than the
 ///   governor had both at the deployment and at the activation.
 /// - X4 It cancels only the operation that the governor counts as the proposal's, and each proposal once at most. It

@@ -17,8 +17,11 @@ import {CancellerClasses} from "./CancellerClasses.sol";
 /// a `GuardianSeat`, and cancels in the governor itself.
 ///
 /// Its time model, its guarantees X1 to X7 and its trust are those of `RiskCanceller`. These governors store a proposal's
-/// calls, so nobody has to pass them in or to record an exemption.
+/// calls, so nobody has to pass them in or to record an exemption. Calls of more than about 20 KB are never exempt.
 contract SeatCanceller is CancellerRules {
+    /// @dev About 20 KB of calls. The cancellation of a retirement costs a twentieth of it, and no caller can raise that.
+    uint256 private constant LONG_CALLS_GAS = 2_000_000;
+
     IGuardianSeat private immutable SEAT;
 
     /// @param newSeat It names the governor. The other arguments are those of `RiskCanceller`.
@@ -67,10 +70,11 @@ contract SeatCanceller is CancellerRules {
         return IAccessControl(address(SEAT)).hasRole(CANCELLER_ROLE, address(this)) && SEAT.isHeld();
     }
 
+    /// @dev X6. The governor reads all stored calls to cancel them, which a proposer can make almost as dear as a whole
+    /// transaction. So the exemption is checked last, and only if the cancellation has shown that the calls are short.
     function _cancel(uint256 proposalId) private {
         // Check:
         _requireGated(proposalId);
-        if (_hasOnlyExemptCalls(proposalId)) revert ProposalIsExempt(proposalId);
         if (
             !_isIn(proposalId, IGovernor.ProposalState.Succeeded) && !_isIn(proposalId, IGovernor.ProposalState.Queued)
         ) {
@@ -82,7 +86,11 @@ contract SeatCanceller is CancellerRules {
         emit ProposalCancelled(proposalId, bytes32(0), votes, quorumRequired);
 
         // Interaction:
+        uint256 gasBefore = gasleft();
         SEAT.cancel(proposalId);
+
+        bool isLong = gasBefore - gasleft() > LONG_CALLS_GAS;
+        if (!isLong && _hasOnlyExemptCalls(proposalId)) revert ProposalIsExempt(proposalId);
     }
 
     function _hasOnlyExemptCalls(uint256 proposalId) private view returns (bool) {

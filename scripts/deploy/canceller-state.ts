@@ -1,5 +1,5 @@
 // How a canceller on the chain differs from its parameters, and which calls mend that.
-import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import { NO_EXPIRATION, guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type {
   GuardianSeat,
   ProposalOracle,
@@ -28,14 +28,15 @@ export interface Gate {
   /** Null in a timelock with roles. */
   readonly seat: GuardianSeat | null;
   readonly exemptTargets: readonly string[];
-  /** What is left to do about the canceller that this one replaces. */
-  readonly comparePredecessor: () => Promise<readonly Difference[]>;
+  /** The other cancellers of release 0.7.0 that still hold their role. */
+  readonly outdatedOthers: readonly string[];
+  /** What is left to do about the governor's other cancellers. */
+  readonly compareOthers: () => Promise<readonly Difference[]>;
 }
 
 /** Those of a `TimelockController` of any version. */
 const OTHER_ROLES = ["PROPOSER_ROLE", "EXECUTOR_ROLE", "TIMELOCK_ADMIN_ROLE", "DEFAULT_ADMIN_ROLE"];
 const CALL_GAS = 60_000;
-const NEVER = 2n ** 96n - 1n;
 
 /** A call of the DAO's timelock. It is listed only while it is open. */
 export const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
@@ -81,7 +82,7 @@ function listSeating(gate: Gate): readonly Step[] {
   const { data } =
     dao.kind === "venus"
       ? governor._setGuardian(addressOf(seat))
-      : governor.setProposalGuardian([addressOf(seat), NEVER]);
+      : governor.setProposalGuardian([addressOf(seat), NO_EXPIRATION]);
 
   return [
     toVotedStep(
@@ -190,7 +191,7 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
   const own = [
     ...(await compareSettings(gate)),
     ...(await compareActivation(gate)),
-    ...(await gate.comparePredecessor()),
+    ...(await gate.compareOthers()),
   ];
 
   return [...(await compareRegistration(gate)), ...own.map(({ sentence }) => sentence)];
@@ -205,9 +206,7 @@ export async function findOpenCalls(gate: Gate): Promise<readonly Step[]> {
   // A governor that was retired was somebody's decision in an emergency: no file ends it in passing.
   const isRetired = version > 0n && !registered;
 
-  const switching = isRetired
-    ? []
-    : [...(await compareActivation(gate)), ...(await gate.comparePredecessor())];
+  const switching = isRetired ? [] : [...(await compareActivation(gate)), ...(await gate.compareOthers())];
   const open = [...(await compareSettings(gate)), ...switching];
   return [...(version === 0n ? [register] : []), ...open.flatMap(({ steps }) => steps)];
 }

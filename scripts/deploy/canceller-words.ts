@@ -35,10 +35,21 @@ function describeLimit({ isOutdated }: Gate): string {
     : "Whoever can pass a proposal at the normal quorum can also retire the gate. That frees no earlier proposal, so an attacker needs two public votes, one after the other, with a voting period of notice between them. Breakwater's alerts warn of the first.";
 }
 
+/** A canceller of release 0.7.0 knows no retirement, and would cancel the proposal that retires its successor. */
+function describeBeforeEnding({ roles, outdatedOthers }: Gate): string {
+  const revocations = outdatedOthers.map((address) => {
+    const { to, data } = callOf(roles, "revokeRole", [CANCELLER_ROLE, address]);
+    return `\n\nWhile the earlier canceller ${address} of release 0.7.0 holds its role, a vote must remove that one first, with the normal quorum and only this call: to ${to}, data ${data}. That frees the proposals from before this one that it alone gates.`;
+  });
+
+  return revocations.join("");
+}
+
 function describeAfterEnding({ seat, isOutdated }: Gate): string {
   if (isOutdated) return "";
 
-  const notice = "The gate then ends for the proposals that are made one voting period after the execution.";
+  const notice =
+    "The gate then ends for the proposals that are made one voting period after the execution; gatedUntil() gives the exact end.";
   return seat === null
     ? `\n\nBefore that proposal is queued, somebody must show its calls to the canceller with recordExemption. Nodes do that, and so can anybody, also in Breakwater's web app. ${notice}`
     : `\n\n${notice} A later proposal can take the guardian's seat back.`;
@@ -78,5 +89,5 @@ ${describeLimit(gate)}
 
 ## How to remove it
 
-The normal quorum is always enough, whatever the committee does. Pass ${describeEnding(canceller, roles, isOutdated)}${describeAfterEnding(gate)}`;
+The normal quorum is always enough, whatever the committee does. Pass ${describeEnding(canceller, roles, isOutdated)}${describeAfterEnding(gate)}${describeBeforeEnding(gate)}`;
 }

@@ -4,9 +4,8 @@ import { warnOfOutdatedGate } from "../../committee/lib/gate-words.ts";
 import { toCancellerTerms } from "./canceller-parameters.ts";
 import type { CancellerParameters, CancellerTerms } from "./canceller-parameters.ts";
 import { describeEnding, describeGate } from "./canceller-words.ts";
-import { comparePredecessor, isOutdated, openPredecessor } from "./canceller-predecessor.ts";
 import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
-import type { Gate } from "./canceller-state.ts";
+import type { Difference, Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
 import type { Cancelling } from "./core.ts";
 import { findCreationBlock, findOtherProposers } from "./dao-history.ts";
@@ -17,6 +16,8 @@ import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
 import { newestAnswer, orNull } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
+import { compareOther, isOutdated, openPredecessor, readCancellers } from "./other-cancellers.ts";
+import type { Cancellers, OtherCanceller } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
@@ -44,6 +45,32 @@ function findStanding({ known, reviewed }: CancellerInput): KnownContract | unde
   return recorded?.address === reviewed.canceller?.replaces ? undefined : recorded;
 }
 
+const nameCanceller = ({ kind }: ExistingDao) => (kind === "timelock" ? "RiskCanceller" : "SeatCanceller");
+
+function refuseSecondGate(others: readonly OtherCanceller[]): void {
+  const other = others.find(({ isRetired }) => !isRetired);
+  if (other === undefined) return;
+
+  throw new ParametersError(
+    `The canceller ${other.address} gates this governor already. To replace it, add "replaces": "${other.address}" to "canceller".`,
+  );
+}
+
+/** For the `Plan`: a successor takes the place of the recorded canceller, and shares the seat that the governor has. */
+function listRenewed(
+  input: CancellerInput,
+  dao: ExistingDao,
+  { seat }: Cancellers,
+): Readonly<Record<string, KnownContract | RenewedContract>> {
+  const replaces = input.reviewed.canceller?.replaces;
+  const isSuccessor = replaces !== undefined && findStanding(input) === undefined;
+
+  return {
+    ...(isSuccessor && { [nameCanceller(dao)]: { salt: hashOfText(replaces) } }),
+    ...(seat !== null && { GuardianSeat: { address: seat, constructorArguments: "", isPinned: true } }),
+  };
+}
+
 /** Checks the section against the chain. Resolves with what plans the canceller; with undefined without the section. */
 export async function openCanceller(input: CancellerInput) {
   const { chain, reader, reviewed } = input;
@@ -63,14 +90,21 @@ export async function openCanceller(input: CancellerInput) {
   const standing = findStanding(input);
   const standsOutdated =
     standing !== undefined && (await isOutdated(reader.at("RiskCanceller", standing.address)));
-  const name = dao.kind === "timelock" ? "RiskCanceller" : "SeatCanceller";
+  const recorded = input.record?.proposals?.governors.flatMap(
+    ({ formerCancellers = [] }) => formerCancellers,
+  );
+  const cancellers = await readCancellers(chain, reader, dao, [replaces, ...(recorded ?? [])]);
+  const name = nameCanceller(dao);
 
   const planCanceller = (plan: Plan, breakwater: ExemptContracts): Cancelling => {
     const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
     // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
     const { proposalOracle, exemptTargets: own } = planProposalOracle(plan, oracleInput, dao.timelock);
     // Otherwise the two cancellers would gate each other's end, and the normal quorum could remove neither.
-    const exemptTargets = predecessor?.isOutdated === true ? [...own, addressOf(predecessor.contract)] : own;
+    const outdated = [predecessor, ...cancellers.active].flatMap((one) =>
+      one?.isOutdated === true && one.address !== standing?.address ? one.address : [],
+    );
+    const exemptTargets = [...new Set([...own, ...outdated])];
 
     const seat = dao.kind === "timelock" ? null : plan.create("GuardianSeat", [dao.governor]);
     const { settings, limits } = terms;
@@ -84,6 +118,18 @@ export async function openCanceller(input: CancellerInput) {
     ];
     const address = addressOf(plan.create(name, args));
 
+    const others = cancellers.active.filter((one) => one.address !== address);
+    const isNew = standing === undefined && others.length === cancellers.active.length;
+    if (isNew && replaces === undefined) refuseSecondGate(others);
+
+    // Only a file that replaces a canceller may end one. Any other may be the file of the canceller that was replaced.
+    const compareOthers = async (): Promise<readonly Difference[]> => {
+      const found = await Promise.all(
+        others.map((one) => compareOther(gate, one, { chain, reader, fromBlock })),
+      );
+      return found.flat().map((one) => (replaces === undefined ? { ...one, steps: [] } : one));
+    };
+
     const gate: Gate = {
       dao,
       terms,
@@ -93,24 +139,19 @@ export async function openCanceller(input: CancellerInput) {
       roles: plan.at("TimelockController", seat === null ? dao.timelock : addressOf(seat)),
       seat,
       exemptTargets,
-      comparePredecessor: async () =>
-        predecessor === null ? [] : comparePredecessor(gate, predecessor, { chain, reader, fromBlock }),
+      outdatedOthers: others.flatMap((one) => (one.isOutdated ? one.address : [])),
+      compareOthers,
     };
-    return toCancelling(gate, fromBlock, () => checkSection(input, parameters));
+    const formerCancellers = others.map((one) => one.address);
+    return { ...toCancelling(gate, fromBlock, () => checkSection(input, parameters)), formerCancellers };
   };
 
-  const isRenewed = replaces !== undefined && standing === undefined;
-  const renewed: Readonly<Record<string, RenewedContract>> = isRenewed
-    ? { [name]: { salt: hashOfText(replaces) } }
-    : {};
-  const outdated = standsOutdated ? [warnOfOutdatedGate(standing.address)] : [];
-
+  const warnings = standsOutdated ? [warnOfOutdatedGate(standing.address)] : [];
   return {
     dao,
     planCanceller,
-    /** For the `Plan`: gives a successor the place of the recorded canceller. */
-    renewed,
-    listNotices: async () => [...outdated, ...notices, ...(await listNotices(input, dao))],
+    renewed: listRenewed(input, dao, cancellers),
+    listNotices: async () => [...warnings, ...notices, ...(await listNotices(input, dao, cancellers))],
   };
 }
 
@@ -203,8 +244,12 @@ async function findFromBlock(
   );
 }
 
-async function listNotices(input: CancellerInput, dao: ExistingDao): Promise<string[]> {
-  const { chain, reader, reviewed } = input;
+async function listNotices(
+  input: CancellerInput,
+  dao: ExistingDao,
+  { active, isComplete }: Cancellers,
+): Promise<string[]> {
+  const { chain, reader } = input;
   const address = findStanding(input)?.address;
   const notices: string[] = [];
   if (dao.delaySeconds < DAY) {
@@ -214,10 +259,14 @@ async function listNotices(input: CancellerInput, dao: ExistingDao): Promise<str
     );
   }
 
-  const others = await findOtherProposers(chain, reader, dao, [address, reviewed.canceller?.replaces]);
+  const others = await findOtherProposers(chain, reader, dao, [address, ...active.map((one) => one.address)]);
   if (others === null)
     notices.push(
       "The endpoint does not list the proposers of the DAO's timelock. Any other than the governor bypasses the gate.",
+    );
+  if (!isComplete)
+    notices.push(
+      'The endpoint does not list the governor\'s cancellers. If another one gates it, name that in "canceller.replaces".',
     );
   for (const account of others ?? [])
     notices.push(`${account} also proposes to the DAO's timelock, without a vote and without the gate.`);

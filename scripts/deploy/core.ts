@@ -92,6 +92,8 @@ export interface Cancelling extends Omit<Governed, "changes" | "setup"> {
   readonly address: string;
   /** The DAO's own. */
   readonly timelock: string;
+  /** The governor's other cancellers, which still gate proposals. */
+  readonly formerCancellers?: readonly string[];
   /** Venus's governor takes proposals in Governor Bravo's form. */
   readonly isVenus?: boolean;
   /** No event of the governor is older. */

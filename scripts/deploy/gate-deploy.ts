@@ -8,7 +8,7 @@ import type { GateDeployment } from "./gate.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import { carryOut, openSteps } from "./plan.ts";
 import type { Step } from "./plan.ts";
-import { explainWith, writeRecord } from "./record.ts";
+import { explainWith, toCancellerKeys, writeRecord } from "./record.ts";
 import { say } from "./stages.ts";
 
 const NO_MARKETS = { markets: [], scoreFeeds: {} };
@@ -83,7 +83,7 @@ async function recordGate(
   key: SigningKey | undefined,
 ): Promise<void> {
   const { reviewed, chain, folder, plan, record, canceller } = gate;
-  const { governor, name, fromBlock, oracle, address } = canceller;
+  const { governor, name, oracle } = canceller;
 
   // Contracts that stand without a record may be of any age.
   const since = open.length === plan.steps.length ? await chain.provider.getBlockNumber() : 0;
@@ -93,7 +93,7 @@ async function recordGate(
     fromBlock: record?.fromBlock ?? since,
     multicall: await findOwnMulticall(chain.provider),
     members: reviewed.committee.members.map(({ signer }) => signer),
-    proposals: { oracle, governors: [{ governor, name, fromBlock, canceller: address }] },
+    proposals: { oracle, governors: [{ governor, name, ...toCancellerKeys(canceller) }] },
   };
 
   writeRecord(folder, plan, NO_MARKETS, about, record !== undefined);

@@ -6,6 +6,7 @@ import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
 import type { Artifact, BuildInfo } from "./artifacts.ts";
 import type { Breakwater } from "./breakwater-plan.ts";
+import type { Cancelling } from "./core.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
 
@@ -17,7 +18,15 @@ const schema = z.object({
   /** By their names in the plan. */
   contracts: z.record(z.string(), z.object({ address: z.string(), constructorArguments: z.string() })),
   proposals: z
-    .object({ governors: z.array(z.object({ governor: z.string(), fromBlock: z.number().default(0) })) })
+    .object({
+      governors: z.array(
+        z.object({
+          governor: z.string(),
+          fromBlock: z.number().default(0),
+          formerCancellers: z.array(z.string()).optional(),
+        }),
+      ),
+    })
     .optional(),
   /** Only a gate without a pool records its signers. */
   members: z.array(z.string()).optional(),
@@ -25,6 +34,13 @@ const schema = z.object({
 
 /** What a deployment left in `deployments/NAME/deployment.json`. */
 export type DeploymentRecord = z.infer<typeof schema>;
+
+/** What a node has to know of a governor's cancellers, in the form of node.json. */
+export const toCancellerKeys = ({ fromBlock, address, formerCancellers = [] }: Cancelling) => ({
+  fromBlock,
+  canceller: address,
+  ...(formerCancellers.length > 0 && { formerCancellers }),
+});
 
 const fileIn = (folder: string): string => join(folder, "deployment.json");
 

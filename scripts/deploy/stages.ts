@@ -9,7 +9,7 @@ import { describeModelProposal } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
-import { writeRecord } from "./record.ts";
+import { toCancellerKeys, writeRecord } from "./record.ts";
 
 // What a first deployment and a change of a live one both do.
 
@@ -58,7 +58,7 @@ function proposalsOf(
   const gated = governance ?? canceller;
   if (gated === null) return {};
   const { oracle, governor, name } = gated;
-  const ofCanceller = canceller && { fromBlock: canceller.fromBlock, canceller: canceller.address };
+  const ofCanceller = canceller && toCancellerKeys(canceller);
   const tokens = Object.entries(protocol.feeds)
     .map(([symbol, feed]) => ({ address: protocol.tokens[symbol], feed }))
     .filter(({ address }) => address !== undefined);

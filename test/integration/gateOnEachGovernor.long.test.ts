@@ -3,13 +3,14 @@ import { parseEther } from "ethers";
 import { network } from "hardhat";
 import { THIEF, aFundedDao } from "../committee/jobs/governance/aWatchedDao.ts";
 import { describeKind } from "../fixtures/aDaoWithCanceller.ts";
-import { aGate } from "../fixtures/aGate.ts";
-import type { Gate } from "../fixtures/aGate.ts";
+import { aGate, aGateFolder } from "../fixtures/aGate.ts";
+import type { Gate, GateFolder } from "../fixtures/aGate.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { EVERY_KIND } from "../fixtures/anExistingDao.ts";
 import type { DaoProposal } from "../fixtures/anExistingDao.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
-import { CLASS, RISK_REASON } from "../fixtures/deployGovernance.ts";
+import { CLASS, RISK_REASON, STATE } from "../fixtures/deployGovernance.ts";
+import type { Action } from "../fixtures/deployGovernance.ts";
 import { findPeriods, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
 interface CallsFile {
@@ -81,3 +82,29 @@ for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
       );
     });
   });
+
+describe("A member of a gate on Venus", function () {
+  this.timeout(600_000);
+  let gate: GateFolder;
+
+  after(() => gate.close());
+
+  it("warns of a drain of 165 KB, and cancels it with nearly all gas that a transaction may have", async () => {
+    const connection = await network.create();
+    const dao = await aFundedDao(connection, { version: "venus", clock: "blocks" });
+    gate = await aGateFolder(connection);
+    await gate.draft(await dao.governor.getAddress());
+    await gate.deploy("deployer");
+    await dao.enact(gate.readProposal().actions);
+
+    const [payment] = dao.pay(90_000) as [Action];
+    const drain = await dao.propose([{ ...payment, data: `${payment.data}${"00".repeat(165 * 1_024)}` }]);
+    expect(await gate.run("review", "--governor", await dao.governor.getAddress())).to.contain(
+      "may need more gas than a transaction can have",
+    );
+    await dao.voteAndQueue(drain, dao.proposer);
+    await gate.startMember(0);
+
+    await eventually("the drain is cancelled", async () => (await dao.stateOf(drain)) === STATE.canceled);
+  });
+});

@@ -1,9 +1,11 @@
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import type { GateFolder } from "../fixtures/aGate.ts";
+import { FILE } from "../fixtures/aTrial.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { deployExistingDao } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
@@ -44,7 +46,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     const replace = (): void => {
       gate.edit((file) => Object.assign(file.canceller, { replaces: old.target }));
     };
-    return { dao, old, drain, enact, readCanceller, replace };
+    return { connection, dao, old, drain, enact, readCanceller, replace };
   }
 
   for (const version of ["4.5", "venus"] as const)
@@ -65,8 +67,41 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
     });
 
+  it("shares the guardian's seat with the old canceller if the new gate has another name, and refuses to stand beside it", async () => {
+    const { connection, dao, old, drain } = await setUp({ version: "compound", clock: "blocks" });
+    const deploySecond = (): Promise<string> =>
+      gate.run("deploy", "--parameters", "second.json", "--key", "file://deployer.key", "--send");
+    gate.write("second.json", gate.read(FILE));
+    expect(await readRefusal(deploySecond())).to.contain(
+      `${await old.getAddress()} gates this governor already`,
+    );
+
+    rmSync(join(gate.folder, "second.json"));
+    await gate.run(
+      "draft",
+      "--governor",
+      await dao.governor.getAddress(),
+      "--out",
+      "second.json",
+      ...gate.memberFiles,
+    );
+    await deploySecond();
+    const { calls } = gate.read("deployments/second/dao-proposal/calls.json") as {
+      calls: { to: string; data: string }[];
+    };
+    await dao.enact(calls.map(({ to, data }) => ({ target: to, data })));
+
+    expect(await gate.run("check", "--parameters", "second.json")).to.match(GREEN);
+    const seat = await connection.ethers.getContractAt("GuardianSeat", gate.addressOf("GuardianSeat"));
+    expect([await seat.isHeld(), await seat.guardian()]).to.deep.equal([true, dao.guardian.address]);
+    await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
+  });
+
   it("warns of a canceller of release 0.7.0, and revokes its role only when it holds no proposal", async () => {
-    const { dao, old, drain, enact, replace } = await setUp({ version: "5", clock: "seconds" }, AS_RELEASED);
+    const { dao, old, drain, enact, replace, readCanceller } = await setUp(
+      { version: "5", clock: "seconds" },
+      AS_RELEASED,
+    );
     const { governor } = dao;
     await dao.enact([
       {
@@ -81,7 +116,19 @@ describe("npx breakwater deploy with canceller.replaces", function () {
 
     replace();
     await gate.deploy("deployer");
+    expect(gate.readProposal().description).to.contain("a vote must remove that one first");
     await enact();
+
+    // A second replacement must not lose sight of the first canceller.
+    const second = gate.addressOf("RiskCanceller");
+    gate.edit((file) => Object.assign(file.canceller, { replaces: second }));
+    await gate.deploy("deployer");
+    await enact();
+    const { proposals } = (await gate.writeConfig(0)) as {
+      proposals: { governors: { formerCancellers: string[] }[] };
+    };
+    expect(proposals.governors[0]?.formerCancellers).to.have.members([second, old.target]);
+    expect(await (await readCanceller()).isExemptTarget(old)).to.equal(true);
     expect(await readRefusal(gate.check())).to.contain(`must keep it until proposal ${drain.id} is over`);
     expect(await gate.deploy("deployer")).not.to.contain("Revoke");
 

@@ -117,11 +117,10 @@ async function readCancellers(
   { config, history, block, at }: DaoInput,
   timelock: Hex | null,
 ): Promise<CancellerState> {
-  const { governor, canceller: named } = config;
-  const candidates = [named, ...listActivated(history)];
+  const { governor, canceller: named, formerCancellers = [] } = config;
+  const candidates = [named, ...listActivated(history), ...formerCancellers];
 
-  const mayBeUnread = named === undefined && mayLackProposal(history);
-  const roleSource = mayBeUnread ? await findRoleSource(governor, timelock, at) : null;
+  const roleSource = mayLackProposal(history) ? await findRoleSource(governor, timelock, at) : null;
   if (roleSource === null || timelock === null)
     return toCancellerState(await findCancellers(governor, timelock, candidates, at));
 
@@ -133,7 +132,7 @@ async function readCancellers(
   }
 
   const cancellers = await findCancellers(governor, timelock, [...candidates, ...asked.holders], at);
-  return toCancellerState(cancellers, asked.hasFailed);
+  return toCancellerState(cancellers, asked.hasFailed && named === undefined);
 }
 
 /** Null for what does not answer, and for the zero address. */

@@ -26,6 +26,9 @@ export const guardianSeatAbi = new Abi([
   "function setProposalGuardian((address account, uint96 expiration) guardian)",
 ]);
 
+/** The expiration with which a `GuardianSeat` gets Compound's seat. */
+export const NO_EXPIRATION = 2n ** 96n - 1n;
+
 /** The contracts that a proposal has asked to `activate()`, the newest first. Anybody can put a contract on this list. */
 export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
   return proposals.toReversed().flatMap((proposal) => {
@@ -72,7 +75,7 @@ const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
 export async function listHolders(
   { roleSource, timelock }: Readonly<Record<"roleSource" | "timelock", Hex>>,
   head: bigint,
-  { reader, signal }: PinnedRpc,
+  { reader, signal }: Pick<PinnedRpc, "reader" | "signal">,
 ): Promise<readonly Hex[] | null> {
   const filter = { address: roleSource, topics: [ROLE_GRANTED], fromBlock: "0x0", toBlock: quantity(head) };
 

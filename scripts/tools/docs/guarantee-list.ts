@@ -285,7 +285,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`RiskCanceller.cancel`: `QuorumReached`; `RiskClasses`",
   ],
   X2: [
-    "The canceller never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. A proposal that only calls `retire` is always exempt, and the gate ends for what is proposed a voting period after that call.",
+    "The canceller never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. A proposal that only calls `retire` is always exempt, and the gate ends for every vote that begins a voting period and a voting delay later.",
     "`CancellerRules`, `RiskCanceller.recordExemption`: `ProposalIsExempt`, `TargetCarriesCalls`",
   ],
   X3: [

@@ -23,7 +23,7 @@ function withParents(file: string): readonly string[] {
 function callerOf(head: string, body: string): string | null {
   const role = /onlyRole\((\w+)_ROLE\)/.exec(head)?.[1];
   const other = /\bonly([A-Z]\w+)/.exec(head) ?? /if \(msg\.sender != .* revert Only(\w+)/.exec(body);
-  return role ?? other?.[1]?.toLowerCase() ?? null;
+  return role ?? other?.[1]?.replace(/(?<=[a-z])Or(?=[A-Z])/, " or ").toLowerCase() ?? null;
 }
 
 /** A line a contract: who may call each function that changes something. A contract's calls to itself are left out. */

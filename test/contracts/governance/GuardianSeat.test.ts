@@ -1,11 +1,11 @@
 import { expect } from "chai";
-import { Contract, ZeroHash } from "ethers";
+import { Contract, ZeroHash, toBeHex } from "ethers";
 import { network } from "hardhat";
 import { GATED_CALL, deployDaoWithCanceller, describeKind } from "../../fixtures/aDaoWithCanceller.ts";
 import { SEAT_KINDS } from "../../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../../fixtures/anExistingDao.ts";
 import { encodeSeating } from "../../fixtures/deployCanceller.ts";
-import { STATE } from "../../fixtures/deployGovernance.ts";
+import { EXEMPT_CALL, STATE } from "../../fixtures/deployGovernance.ts";
 import { GUARDIAN_EXPIRATION, findPeriods } from "../../fixtures/deployGovernorOfKind.ts";
 
 const connection = await network.create();
@@ -86,6 +86,29 @@ for (const kind of SEAT_KINDS)
       await dao.execute(again);
 
       expect([await seat.isHeld(), await canceller.isActive()]).to.deep.equal([false, false]);
+    });
+
+    it("X6 cancels a queued proposal of 160 KB within the gas that a transaction may have", async () => {
+      const { canceller, ...dao } = await load();
+      const drain = await dao.proposeAndQueue([{ ...GATED_CALL, data: `0x${"00".repeat(160 * 1_024)}` }]);
+
+      await expect(canceller.cancelById(drain.id, ZeroHash, { gasLimit: 2 ** 24 })).to.emit(
+        canceller,
+        "ProposalCancelled",
+      );
+    });
+
+    it("X2 exempts a proposal of ten calls that switch a target off", async () => {
+      const { canceller, ...dao } = await load();
+      const calls = Array.from({ length: 10 }, (_, i) => ({
+        ...EXEMPT_CALL,
+        data: `${EXEMPT_CALL.data}${toBeHex(i, 32).slice(2)}`,
+      }));
+
+      await expect(dao.cancelById(await dao.proposeAndQueue(calls))).to.be.revertedWithCustomError(
+        canceller,
+        "ProposalIsExempt",
+      );
     });
 
     it("X2 X6 goes by the calls that the governor stores, whatever the caller passes", async () => {

@@ -180,6 +180,8 @@ export const NODE_KEYS: Keys = {
   },
   "proposals.governors.governor":
     "The address of a governor. For a member, it must be registered with the oracle.",
+  "proposals.governors.formerCancellers":
+    "[Replaced cancellers](reference/canceller.md#replace-a-canceller), which still gate older proposals. `config` sets it.",
   "proposals.governors.canceller":
     "The `RiskCanceller` that [gates this governor](existing-dao.md#2-gate-the-votes). A member then alerts about its proposals, and cancels those that miss their raised quorum. `config` sets it.",
   "proposals.governors.name": "The DAO's name.",

@@ -66,6 +66,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
+    "CancellerRules._requireShort": "Compares a risk class, an enumeration.",
     "CompoundV2Interest.totalsOf": "Asks whether the market has accrued in this very block.",
     "CompoundV2Market.assetOf":
       "A native market reports its own balance as its cash, so a gift changes both sides alike.",
@@ -111,7 +112,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "IComptroller._setBorrowPaused, IComptroller._setMintPaused, IComptroller._setTransferPaused, IComptroller._setSeizePaused, IComptroller._setMarketBorrowCaps, IComptroller._setMarketSupplyCaps, CompoundV2CapAdapter._setMarketBorrowCaps, CompoundV2CapAdapter._setMarketSupplyCaps":
       "Compound's own names.",
     "IAaveDebt.ADDRESSES_PROVIDER, IMetaMorpho.MORPHO, IMetaMorphoQueue.MORPHO": "The protocol's own name.",
-    "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH, CancellerClasses.FIRST_VOTING_DELAY, CancellerClasses.GOVERNOR, CancellerClasses.MAX_QUORUM_BPS, CancellerClasses.MAX_QUORUM_SHARE, CancellerClasses.TIMELOCK":
+    "GovernorRiskTerms.MAX_EXTRA_DELAY, GovernorRiskTerms.MAX_QUORUM_BPS, GovernorRiskTerms.MAX_QUORUM_SHARE, QuorumReports.MAX_AGE, QuorumReports.ROUND_LENGTH, CancellerClasses.FIRST_VOTING_DELAY, CancellerClasses.MAX_QUORUM_BPS, CancellerClasses.MAX_QUORUM_SHARE, GovernorReader.GOVERNOR, GovernorReader.HAS_CLOCK, GovernorReader.HAS_PAST_SUPPLY, GovernorReader.HAS_PROPOSAL_VOTES, GovernorReader.IS_VENUS, GovernorReader.TIMELOCK, GuardianSeat.GOVERNOR, GuardianSeat.IS_VENUS, RiskCanceller.ROLE, SeatCanceller.SEAT":
       "An immutable, written as the constant that it is to readers.",
   },
 
@@ -145,6 +146,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "CancellerRules._isExemptCall, GovernorReader._readClock, GovernorReader._readPeriods":
+      "Views of the DAO's own governor or timelock: once for each retirement, exempt target or type of proposal.",
+    "GovernorRehearsal.rehearse": "It is never deployed, and runs only in eth_call.",
     "CompoundV2PauseAdapter._isLending, CompoundV2PauseAdapter._isTakingDeposits, CompoundV2PauseAdapter._send, CompoundV2CapAdapter.constructor":
       "Compound v2 has a switch and a cap for each market, and only the pool's admin lists markets. Tested with 50.",
     "KeeperExecutor._dispose, KeeperExecutor._runSteps, KeeperExecutor._sweep, KeeperExecutor._try, KeeperExecutor._valueAtSpot":
@@ -181,6 +185,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
   "reentrancy-events": {
+    "RiskCanceller.cancel": "The DAO's governor queues the proposal first, and all checks follow that call.",
     "Deleverager._switchOff": "The event follows the pool's change; both ways here are `nonReentrant`.",
     "KeeperExecutor.executeOrder, KeeperExecutor._try":
       "The events carry an order's gain or its failure, which only the calls know. Only the owner can begin a batch.",
@@ -221,9 +226,15 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Called for its reverts: another pool, an asset that is not listed.",
     "GovernorRiskTerms._setSettings, CancellerClasses._setSettings":
       "What stood before a setting is in the checkpoints, and the event tells of the new one.",
-    "CancellerClasses.proposalRisk":
+    "CancellerClasses._raiseQuorum":
       "The canceller adds no delay: its limits keep every class's delay at zero.",
-    "RiskCanceller.quorumVotes": "Votes against count towards no quorum that the canceller supports.",
+    "CancellerRules._setExemptTarget":
+      "What stood before is in the checkpoints, and the event tells of the new value.",
+    "GovernorReader._readPeriods, SeatCanceller._hasOnlyExemptCalls":
+      "Reads only the part of the answer that it needs.",
+    "RiskCanceller.cancel":
+      "The proposal's state afterwards shows whether the governor has queued that very one.",
+    "GovernorReader._readTally": "Votes against count towards no quorum that the canceller supports.",
     "GovernorRiskTerms._settingsAt": "Whether there is a checkpoint: the constructor wrote the first.",
     "AaveV3PauseAdapter._openEModes, StewardMoves.tightening":
       "Of the open and the closed categories one side is asked for.",
@@ -264,6 +275,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
+    "GovernorRehearsal.rehearse": "A step that fails is part of the result.",
     "CompoundV2PauseAdapter._send": "A refusal may revert or return a code, so the switch is read back.",
     "CompoundV2Interest._follows": "Asks whether a market has the getter.",
     "MorphoRoutes._ask":

@@ -138,6 +138,15 @@ describe("A node without a seat that watches a governor with a canceller", () =>
       .and.contain("No risk gate applies to it any more");
   });
 
+  it("warns of a proposal that moves the governor to another timelock, which ends the gate too", async () => {
+    await install();
+    await start();
+    const data = dao.governor.interface.encodeFunctionData("updateTimelock", [dao.stranger.address]);
+    const move = await dao.propose([{ target: await dao.governor.getAddress(), data }]);
+
+    expect((await listener.hear("proposal.appeared", move.id)).text).to.contain("It removes the risk gate.");
+  });
+
   it("finds it although it was activated before the first block that is read", async () => {
     await install();
     await start({ fromBlock: 1 + (await connection.ethers.provider.getBlockNumber()) });
