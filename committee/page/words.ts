@@ -105,6 +105,10 @@ function callsAt(paths: readonly (string | number)[]): string {
 
 function unfollowed({ execution, simulation }: ProposalSnapshot): string[] {
   if (execution === undefined || execution.verdict === "listed") return [];
+  if (execution.verdict === "queued")
+    return [
+      "the governor queues exactly the listed calls, but refused to execute them in the simulation, so what else it does then was not seen",
+    ];
   if (execution.verdict !== "untried")
     return ["the calls that will really run are not known: only the listed ones were read"];
 
@@ -148,6 +152,8 @@ function unread({ effects, calls }: Account, snapshot: ProposalSnapshot): string
       ({ call }) => call?.when === "later" && !call.isRemote,
       (which) => `what happens after the further wait (${which}) was not simulated`,
     ),
+    effects.some(({ isNft }) => isNft) &&
+      "it gives an NFT away, or lets somebody take one, and its value is not known",
     describeUnreadState(snapshot),
     code.length > 0 && "the new code and the new price sources were not read: somebody has to review them",
     remote.length > 0 &&

@@ -64,7 +64,12 @@ function isCovered(rule: RuleId, findings: Findings): boolean {
   return OF_CALLS.includes(rule) && rule !== worst && severityOf(worst) <= SERIOUS;
 }
 
-/** 10_000 (1 - product of exp(-weight x severity)) over the rules that do not abstain: a noisy-or, whole bps. */
+const HIGHEST_BPS = 10_000;
+
+/**
+ * 10_000 (1 - product of exp(-weight x severity)) over the rules that do not abstain: a noisy-or, whole bps. The first rule
+ * with a decisive finding adds all that is left to 10_000, because a DAO may let Strict begin only there.
+ */
 export function combine(findings: Findings, calibration: Calibration): ProposalScore {
   const evidence = RULES.map((rule) =>
     isCovered(rule.id, findings)
@@ -72,15 +77,18 @@ export function combine(findings: Findings, calibration: Calibration): ProposalS
       : (findings[rule.id]?.severity ?? 0) * weightOf(rule, calibration.rates[rule.id]),
   );
   const sum = evidence.reduce((total, nats) => total + nats, 0);
-  const scoreBps = Math.round(10_000 * -Math.expm1(-sum));
+  const weighedBps = Math.round(HIGHEST_BPS * -Math.expm1(-sum));
   const bps = roundToSum(
-    evidence.map((nats) => (sum === 0 ? 0 : (scoreBps * nats) / sum)),
-    scoreBps,
+    evidence.map((nats) => (sum === 0 ? 0 : (weighedBps * nats) / sum)),
+    weighedBps,
   );
+
+  const decisive = RULES.findIndex((rule) => findings[rule.id]?.isDecisive);
+  const scoreBps = decisive === -1 ? weighedBps : HIGHEST_BPS;
   const contributions = RULES.map(({ id, name }, i): Contribution => ({
     rule: id,
     name,
-    bps: bps[i] ?? 0,
+    bps: (bps[i] ?? 0) + (i === decisive ? scoreBps - weighedBps : 0),
     severity: findings[id]?.severity ?? null,
     sentence: findings[id]?.sentence ?? null,
   }));

@@ -146,16 +146,16 @@ const simulation = z.strictObject({
   unreadLoans: z.array(address, { error: "must be a list of addresses" }).optional(),
 });
 
-const VERDICTS = ["listed", "other", "module", "unfollowed", "untried"] as const;
+const VERDICTS = ["listed", "queued", "other", "module", "unfollowed", "untried"] as const;
 
 /** What the governor did when it was made to queue and execute the proposal, in a simulation. */
 const execution = z.strictObject({
   /**
    * It ordered the `listed` calls, or `other` ones. It turned to a `module`. It did not get to the execution (`unfollowed`).
-   * Or the simulation could not begin (`untried`).
+   * It `queued` the listed calls as one batch, and refused to execute them. Or the simulation could not begin (`untried`).
    */
   verdict: z.enum(VERDICTS, { error: `must be one of ${VERDICTS.join(", ")}` }),
-  /** The hook or module. */
+  /** The hook or module. With `other`, the timelock that lacks the calls of a queued proposal. */
   contract: address.optional(),
 });
 
@@ -164,10 +164,12 @@ const addresses = z.array(address, { error: "must be a list of addresses" });
 
 /** The contracts on which a live risk gate rests. */
 const gate = z.strictObject({
-  /** The governor, its timelock, and the canceller with the contract in which it holds its role. */
+  /** The governor, its timelocks, and the canceller with the contract in which it holds its role. */
   parts: addresses,
   /** The oracle of the scores, and its committee. */
   scorers: addresses,
+  /** Where past votes and quorums come from, and the proxy admins and beacons that can replace code of the gate. */
+  sources: addresses.optional(),
   /** The governor's present settings. */
   quorumNumerator: known(amount),
   quorum: known(amount),

@@ -9,6 +9,7 @@ import type { Difference, Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
 import type { Cancelling } from "./core.ts";
 import { findCreationBlock, findOtherProposers } from "./dao-history.ts";
+import { findRehearsalNotice } from "./dao-rehearsal.ts";
 import { differencesOf } from "./differences.ts";
 import { readExistingDao } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
@@ -280,7 +281,8 @@ async function listNotices(
         : `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
     );
 
-  return notices;
+  const rehearsal = await findRehearsalNotice(chain, dao);
+  return rehearsal === null ? notices : [...notices, rehearsal];
 }
 
 /** @param checkAgain `check --watch` runs for long, and the DAO may change its governor or its timelock meanwhile. */

@@ -6,6 +6,7 @@ import {TimelockController} from "@openzeppelin/contracts/governance/TimelockCon
 import {GovernorCountingSimple} from "@openzeppelin/contracts/governance/extensions/GovernorCountingSimple.sol";
 import {GovernorVotes} from "@openzeppelin/contracts/governance/extensions/GovernorVotes.sol";
 import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
+import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
 
 /// @notice Has the interface of OpenZeppelin's Governor, and departs from a proposal's calls in one way that no getter shows.
 /// Without a timelock it makes the calls itself.
@@ -17,7 +18,12 @@ contract BendingGovernor is GovernorVotes, GovernorCountingSimple {
         ReplacesACall,
         QueuesMore,
         ExecutesMore,
-        NeverExecutes
+        NeverExecutes,
+        CatchesItsModule,
+        CatchesItsToken,
+        AsksForDecimals,
+        Expires,
+        SaltsOtherwise
     }
 
     TimelockController public immutable timelock;
@@ -34,6 +40,16 @@ contract BendingGovernor is GovernorVotes, GovernorCountingSimple {
         (_bend, _module, _otherData) = (how, module, otherData);
     }
 
+    function askModule() external view {
+        IVotes(_module).getVotes(address(this));
+    }
+
+    function state(uint256 id) public view override returns (ProposalState current) {
+        current = super.state(id);
+        bool isLate = current == ProposalState.Succeeded && clock() > proposalDeadline(id) + 14 days;
+        if (_bend == Bend.Expires && isLate) return ProposalState.Expired;
+    }
+
     function votingDelay() public pure override returns (uint256) {
         return 1 days;
     }
@@ -42,8 +58,8 @@ contract BendingGovernor is GovernorVotes, GovernorCountingSimple {
         return 4 days;
     }
 
-    function quorum(uint256) public pure override returns (uint256) {
-        return 0;
+    function quorum(uint256) public view override returns (uint256) {
+        return _bend == Bend.AsksForDecimals ? 10 ** IERC20Metadata(address(token())).decimals() : 0;
     }
 
     function proposalNeedsQueuing(uint256) public view override returns (bool) {
@@ -59,6 +75,7 @@ contract BendingGovernor is GovernorVotes, GovernorCountingSimple {
     ) internal override returns (uint48) {
         if (address(timelock) == address(0)) return 0;
 
+        if (_bend == Bend.SaltsOtherwise) salt = ~salt;
         timelock.scheduleBatch(targets, values, _choose(calldatas), 0, salt, timelock.getMinDelay());
         if (_bend == Bend.QueuesMore) timelock.schedule(targets[0], 0, _otherData, 0, salt, timelock.getMinDelay());
         return uint48(block.timestamp);
@@ -75,6 +92,7 @@ contract BendingGovernor is GovernorVotes, GovernorCountingSimple {
         if (address(timelock) == address(0))
             return super._executeOperations(id, targets, values, _choose(calldatas), salt);
 
+        if (_bend == Bend.SaltsOtherwise) salt = ~salt;
         timelock.executeBatch(targets, values, _choose(calldatas), 0, salt);
         if (_bend == Bend.ExecutesMore) timelock.executeBatch(targets, values, calldatas, 0, 0);
     }
@@ -86,6 +104,9 @@ contract BendingGovernor is GovernorVotes, GovernorCountingSimple {
 
         if (_bend == Bend.AsksAModule) (ok, data) = _module.staticcall(calldatas[0]);
         if (_bend == Bend.DelegatesToAModule) (ok, data) = _module.delegatecall(calldatas[0]);
+        if (_bend == Bend.CatchesItsModule) (ok, ) = address(this).staticcall(abi.encodeCall(this.askModule, ()));
+        if (_bend == Bend.CatchesItsToken)
+            (ok, ) = address(token()).staticcall{gas: 200_000}(abi.encodeCall(IVotes.delegates, (_module)));
 
         if (ok && data.length > 0) calldatas[0] = data;
         return calldatas;

@@ -1,16 +1,30 @@
 // Whether a governor executes the calls that a proposal lists.
+import { id as hashOfText } from "ethers";
 import { NOBODY } from "../../chain/logs.ts";
-import { readOptionalView } from "../../chain/views.ts";
+import { readMany, readOptionalView } from "../../chain/views.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { rehearse } from "../simulation/governor/rehearse.ts";
-import type { NewProposal, OpenProposal } from "../simulation/governor/rehearse.ts";
+import type { NewProposal, OpenProposal, Rehearsed } from "../simulation/governor/rehearse.ts";
+import type { Cast } from "../simulation/governor/stage.ts";
 import type { Execution, ProposalAction } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
 import { bravoAbi, dialectAbi } from "./dialects.ts";
 import type { CreatedProposal } from "./governor-log.ts";
+import { compareWithTimelock } from "./queued.ts";
 import { STATE, isOver, readStates } from "./under-way.ts";
 
 /** Above every fixed quorum, and within the 96 bits that many governors count votes in. */
 const LEAST_WEIGHT = 2n ** 95n;
+
+/** What a token says of itself, whoever holds it. */
+const PLAIN_VIEWS: readonly Hex[] = ["decimals()", "name()", "symbol()", "CLOCK_MODE()"].map(
+  (signature) => hashOfText(signature).slice(0, 10) as Hex,
+);
+
+const toExecution = ({ verdict, contract }: Rehearsed): Execution => ({
+  verdict,
+  ...(contract && { contract }),
+});
 
 /** A proposal that has ended is rehearsed as a new one, whose text must differ. */
 export async function readExecution(
@@ -19,11 +33,16 @@ export async function readExecution(
   dao: Dao,
 ): Promise<Execution> {
   const [state] = await readStates([id], dao);
-  if (isOver(state)) return follow(actions, { description: `${description}\n`, type }, dao);
+  if (isOver(state))
+    return toExecution(await follow(actions, { description: `${description}\n`, type }, dao));
 
   const hasPassed = state === STATE.succeeded || state === STATE.queued;
   const vote = hasPassed ? null : { start: voteStart, end: voteEnd < voteStart ? voteStart : voteEnd };
-  return follow(actions, { id, descriptionHash, vote }, dao);
+  const rehearsed = await follow(actions, { id, descriptionHash, vote }, dao);
+
+  return toExecution(
+    state === STATE.queued ? await compareWithTimelock(rehearsed, actions, descriptionHash, dao) : rehearsed,
+  );
 }
 
 /** The same for calls that nobody has proposed yet. */
@@ -31,13 +50,14 @@ export const foreseeExecution = (
   actions: readonly ProposalAction[],
   description: string,
   dao: Dao,
-): Promise<Execution> => follow(actions, { description: `${description}\n`, type: 0n }, dao);
+): Promise<Execution> =>
+  follow(actions, { description: `${description}\n`, type: 0n }, dao).then(toExecution);
 
 async function follow(
   actions: readonly ProposalAction[],
   proposal: OpenProposal | NewProposal,
   { config: { governor }, timelock, votesAt, token, times, at }: Dao,
-): Promise<Execution> {
+): Promise<Rehearsed> {
   // Agora's governor names its hooks, so this is known on an endpoint without state overrides too.
   const hooks = await readOptionalView(dialectAbi.at(governor).hooks(), at);
   if (hooks !== null && hooks !== NOBODY) return { verdict: "module", contract: hooks };
@@ -45,10 +65,21 @@ async function follow(
   const supply = (token && (await readOptionalView(bravoAbi.at(token).totalSupply(), at))) ?? 0n;
   const weight = supply < LEAST_WEIGHT ? LEAST_WEIGHT : supply;
   const targets = [...new Set(actions.map(({ target }) => target))];
+  const tokenViews = votesAt === null ? [] : await readTokenViews(votesAt, at);
+
   return rehearse(
     actions,
     proposal,
-    { governor, timelock, votes: votesAt, targets, clock: times.now, weight },
+    { governor, timelock, votes: votesAt, tokenViews, targets, clock: times.now, weight },
     at,
   );
+}
+
+async function readTokenViews(target: Hex, at: Dao["at"]): Promise<Cast["tokenViews"]> {
+  const answers = await readMany(
+    PLAIN_VIEWS.map((data) => ({ target, data })),
+    at,
+  );
+
+  return PLAIN_VIEWS.map((selector, i) => ({ selector, answer: answers[i] ?? "0x" }));
 }

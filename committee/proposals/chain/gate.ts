@@ -1,20 +1,47 @@
+import { NOBODY } from "../../chain/logs.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
 import { governorAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { ProposalJson } from "../snapshot.ts";
+import { toAddress } from "../effects/observed.ts";
+import { SLOTS } from "../simulation/watch.ts";
+import type { Gate, ProposalJson } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
+import { dialectAbi } from "./dialects.ts";
 import { ownAbi } from "./own-contracts.ts";
+
+type GateJson = NonNullable<ProposalJson["gate"]> & Pick<Gate, "parts" | "sources">;
 
 const quorumAbi = new Abi(["function quorumNumerator() view returns (uint256)"]);
 
 const listKnown = (addresses: readonly (Hex | null)[]): Hex[] => [
-  ...new Set(addresses.filter((address) => address !== null)),
+  ...new Set(addresses.filter((address): address is Hex => address !== null && address !== NOBODY)),
 ];
 
+/** Venus has a timelock for each. */
+const PROPOSAL_TYPES = [0, 1, 2];
+
+/** ERC-1967. */
+const BEACON_SLOT = "0xa3f0ad74e5423aebfd80d3ef4346578335a9a72aeaee59ff6cb3582b35133d50";
+
+/** The proxy admins and the beacons of some contracts. Whoever gets one of them can replace that code later. */
+async function readUpgraders(
+  contracts: readonly Hex[],
+  { reader, blockHash, signal }: Dao["at"],
+): Promise<Hex[]> {
+  const read = async (contract: Hex, slot: string): Promise<Hex> =>
+    toAddress(
+      BigInt((await reader.send("eth_getStorageAt", [contract, slot, { blockHash }], signal)) as Hex),
+    );
+
+  return Promise.all(
+    contracts.flatMap((contract) => [read(contract, SLOTS.admin), read(contract, BEACON_SLOT)]),
+  );
+}
+
 /** The contracts on which the DAO's risk gate rests; undefined if it has none. A gate that may exist counts, and so does a retired one, which still holds older proposals. */
-export async function readGate(dao: Dao): Promise<ProposalJson["gate"]> {
-  const { config, timelock, canceller, cancellers, isGateUnknown, times, at } = dao;
+export async function readGate(dao: Dao): Promise<GateJson | undefined> {
+  const { config, timelock, canceller, cancellers, isGateUnknown, token, votesAt, times, at } = dao;
   const { governor } = config;
   const gate = ownAbi.at(canceller ?? governor);
 
@@ -29,13 +56,22 @@ export async function readGate(dao: Dao): Promise<ProposalJson["gate"]> {
   if (canceller === null && ownSettings === null && !isGateUnknown) return undefined;
 
   const committee = oracle && (await readOptionalView(ownAbi.at(oracle).committee(), at));
+  const timelocks = await readOptionalViews(
+    PROPOSAL_TYPES.map((type) => dialectAbi.at(governor).proposalTimelocks(type)),
+    at,
+  );
+  const executors = listKnown([governor, timelock, itsTimelock, ...timelocks]);
+  const parts = listKnown([
+    ...executors,
+    ...cancellers.flatMap(({ address, roleSource }) => [address, roleSource]),
+  ]);
+
+  const counters = listKnown([votesAt, token]);
+  const upgraders = await readUpgraders([...executors, ...counters], at);
+
   return {
-    parts: listKnown([
-      governor,
-      timelock,
-      itsTimelock,
-      ...cancellers.flatMap(({ address, roleSource }) => [address, roleSource]),
-    ]),
+    parts,
+    sources: listKnown([...counters, ...upgraders]).filter((address) => !parts.includes(address)),
     scorers: listKnown([oracle, committee]),
     quorumNumerator: numerator?.toString() ?? null,
     quorum: quorum?.toString() ?? null,

@@ -101,8 +101,17 @@ export async function readPayload(
   const functions = listedIn(config);
   const calls = flatten(decodeActions(actions, functions));
   const effects = effectsOf(calls.filter(({ path }) => !path.includes(".")));
-  const estate = [...own, ...config.verified, ...tokens, ...earlier];
-  const [simulation, codes, names, gate] = await Promise.all([
+  // A change in the contracts of a gate counts, whichever call causes it.
+  const gate = await readGate(dao);
+  const estate = [
+    ...own,
+    ...(gate?.sources ?? []),
+    ...(gate?.parts ?? []),
+    ...config.verified,
+    ...tokens,
+    ...earlier,
+  ];
+  const [simulation, codes, names] = await Promise.all([
     // The simulator makes plain calls only.
     actions.some(({ delegatecall }) => delegatecall)
       ? null
@@ -124,7 +133,6 @@ export async function readPayload(
         ),
     readCodes(namedAddresses(calls, effects), dao),
     published === undefined ? {} : lookUp(calls, (contract) => published(contract, at)),
-    readGate(dao),
   ]);
   const used = new Set(calls.map(({ target, selector }) => `${target} ${selector ?? ""}`));
   return {

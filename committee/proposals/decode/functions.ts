@@ -72,13 +72,14 @@ export const COMPOUND_CONFIGURATORS: ReadonlySet<Hex> = new Set([
   "0x8df378453ff9deffa513367cdf9b3b53726303e9", // Unichain
 ] as const);
 
-/** Roles of OpenZeppelin's timelock and tokens and of Aave's ACLManager, with what each lets its holder do. */
+/** Roles of OpenZeppelin's timelock and tokens, of Breakwater and of Aave's ACLManager, with what each lets its holder do. */
 const RIGHTS = {
   DEFAULT_ADMIN_ROLE: "grant and revoke roles",
   PROPOSER_ROLE: "schedule any call, without a vote",
   EXECUTOR_ROLE: "execute scheduled calls",
   CANCELLER_ROLE: "cancel scheduled calls",
   TIMELOCK_ADMIN_ROLE: "grant and revoke roles",
+  REVOKER_ROLE: "suspend members, and stop models or reports at once",
   MINTER_ROLE: "create tokens",
   PAUSER_ROLE: "pause it",
   UPGRADER_ROLE: "replace its code",

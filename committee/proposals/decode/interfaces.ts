@@ -121,7 +121,7 @@ export const INTERFACES = {
     _setWhitelistGuardian(address to); _setProposalGuardian((address to, uint96)); _setWhitelistAccountExpiration(address to, uint256)
     setLateQuorumVoteExtension(uint48); setLateQuorumVoteExtension(uint64); submitTimelock(uint256 delay)
     decreaseTimelock(bytes4 call, uint256 delay)
-    setRiskSettings((uint16 elevated, uint16 strict, uint16, uint16, uint32, uint32, uint32)) | makes proposals of {target} Elevated from {elevated} bps and Strict from {strict} bps, and sets their quorums and delays
+    setRiskSettings((uint16 elevated, uint16 strict, uint16 elevatedQuorum, uint16 strictQuorum, uint32 elevatedWait, uint32 strictWait, uint32 scoreWindow)) | makes proposals of {target} Elevated from {elevated} bps and Strict from {strict} bps, with {elevatedQuorum} and {strictQuorum} bps of the normal quorum, extra delays of {elevatedWait} and {strictWait} seconds, and a score window of {scoreWindow} in the governor's clock
     setExemptCall(address to, bytes4 call, bool exempt) | makes the call {call} to {to} {exempt?pass without:need} a score
     setExemptTarget(address to, bool exempt) | makes protective calls to {to} {exempt?pass without:need} a score
     configure((address,address,bytes32,uint16)[] members, uint8 faults, uint8, uint8) | replaces the members of the committee {target}, of whom {faults} may be faulty`,

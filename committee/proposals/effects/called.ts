@@ -69,6 +69,10 @@ export interface Weighed extends Effect {
   readonly sentence: string;
   /** Of money: whether its severity is that of all that leaves the valued treasury. */
   readonly isValued?: boolean;
+  /** Of money: set if it is NFTs, whose value is not known. */
+  readonly isNft?: true;
+  /** Set if it makes a proposal Strict wherever a DAO has put that boundary. */
+  readonly isDecisive?: true;
 }
 
 export const ETHER = ZeroAddress as Hex;

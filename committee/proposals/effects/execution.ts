@@ -6,7 +6,9 @@ import type { Weighed } from "./called.ts";
 export function describeDoubt({ verdict, contract }: Execution): string | null {
   switch (verdict) {
     case "other":
-      return "makes the governor order other calls than the listed ones";
+      return contract === undefined
+        ? "makes the governor order other calls than the listed ones"
+        : `is queued, but the timelock ${contract} does not hold the listed calls, so other calls may wait there`;
     case "module":
       return `may run other calls than the listed ones, because the governor relies on the hook or module ${contract ?? ""}`;
     case "unfollowed":
@@ -21,7 +23,6 @@ export function weighExecution({ execution, accounts }: ProposalSnapshot): Weigh
   const sentence = execution && describeDoubt(execution);
   if (sentence == null) return [];
 
-  return [
-    { kind: "unread", call: null, target: accounts?.governor ?? ETHER, to: null, severity: 1, sentence },
-  ];
+  const target = accounts?.governor ?? ETHER;
+  return [{ kind: "unread", call: null, target, to: null, severity: 1, isDecisive: true, sentence }];
 }

@@ -30,8 +30,13 @@ function mayWeaken(call: DecodedCall, gate: Gate): boolean {
 }
 
 /** What a call does through another contract, such as a proxy's admin, or what only the simulation shows. */
-function changesGate({ kind, call, target, what }: Effect, { parts, scorers }: Gate): boolean {
+function changesGate(
+  { kind, guess, call, target, what }: Effect,
+  { parts, scorers, sources = [] }: Gate,
+): boolean {
   if (call?.isRemote === true) return false;
+  // Whoever rules the voting token can rewrite the votes and the quorums of the past.
+  if (sources.includes(target)) return /^(control|code|destroy)$/.test(guess ?? kind);
   if (scorers.includes(target)) return kind === "control" || kind === "code";
 
   const isIndirect = call === null ? what !== "proposalThreshold" : call.storage !== target;
@@ -55,5 +60,7 @@ export function weighGate(
   const sentence = `changes ${target} ${how}, which can weaken the DAO's risk gate for other proposals`;
 
   // As a handover of control, it is not counted twice where the call is one already.
-  return [{ kind: "control", what: GATE, call: null, target, to: null, severity: 1, sentence }];
+  return [
+    { kind: "control", what: GATE, call: null, target, to: null, severity: 1, isDecisive: true, sentence },
+  ];
 }

@@ -102,6 +102,7 @@ function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapsho
   return {
     ...effect,
     ...(effect.kind === "routine" && unmeasured !== undefined && { kind: "caution" }),
+    ...(isSeating(effect) && { isDecisive: true }),
     severity,
     sentence: risk === undefined || contradiction ? sentence : `${sentence}: ${risk}`,
   };

@@ -196,6 +196,9 @@ function isContradicted(
   );
 }
 
+const isOfNfts = ({ token, payments }: Purse, { assets }: ProposalSnapshot): boolean =>
+  assets[token]?.isNft === true || payments.some(({ money }) => money.nft !== undefined);
+
 /** One entry for all that a purse pays, and one for each allowance that stays behind. */
 function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "severity">[] {
   const { token, payer, payments, seen } = purse;
@@ -205,8 +208,7 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
   const gainers = [...new Set(sent.map(({ to, target }) => to ?? target))];
   const named = gainers.length > 3 ? `${gainers.length} addresses` : gainers.join(" and ");
   const source = sent[0]?.call?.isRemote ? "an account on another chain" : (payer ?? "the treasury");
-  const isOneNft =
-    amount === 1n && (snapshot.assets[token]?.isNft === true || sent[0]?.money.nft !== undefined);
+  const isOneNft = amount === 1n && isOfNfts(purse, snapshot);
   const [leave, go] = isOneNft ? ["leaves", "goes"] : ["leave", "go"];
   const way = said < seen ? `${leave} ${source}` : `${go} from ${source} to ${named}`;
   const span = sent.some(({ call }) => call?.signature?.startsWith("_setContributor"))
@@ -255,12 +257,18 @@ export function weighMoney(
   );
   const leaving = leavingOf(purses, snapshot);
   const out = purses.flatMap((purse) => {
-    const [severity, why] =
-      purse.holding && leaving ? [leaving.severity, ""] : weighUnpriced(purse, leaving !== null, snapshot);
+    const isNft = isOfNfts(purse, snapshot);
+    const isValued = !isNft && purse.holding !== undefined && leaving !== null;
+    const [severity, why] = isValued
+      ? [leaving.severity, ""]
+      : weighUnpriced(purse, leaving !== null, snapshot);
+
     return entriesOf(purse, snapshot).map((entry) => ({
       ...entry,
-      severity,
-      isValued: purse.holding !== undefined && leaving !== null,
+      // A count is no measure of value, and anybody can raise it with gifts.
+      severity: isNft ? Math.max(NOTABLE, severity) : severity,
+      isValued,
+      ...(isNft && { isNft }),
       sentence: why === "" ? entry.sentence : `${entry.sentence}: ${why}`,
     }));
   });

@@ -10,6 +10,9 @@ import type { Finding, Rule } from "./rule.ts";
 
 /** The worst of some findings, with its sentence; `none` says what there is instead. */
 function worst(findings: readonly Finding[], none: string): Finding {
+  const decisive = findings.find(({ isDecisive }) => isDecisive);
+  if (decisive !== undefined) return decisive;
+
   return findings.reduce<Finding>((a, b) => (b.severity > a.severity ? b : a), {
     severity: 0,
     sentence: none,
@@ -20,8 +23,9 @@ function worst(findings: readonly Finding[], none: string): Finding {
 const findingsIn = (effects: readonly Weighed[], ...kinds: readonly string[]): Finding[] =>
   effects
     .filter(({ kind }) => kinds.includes(kind))
-    .map(({ kind, severity, sentence }) => ({
+    .map(({ kind, severity, sentence, isDecisive }) => ({
       severity,
+      ...(isDecisive && { isDecisive }),
       sentence: kind === "outflow" || sentence.startsWith("call ") ? sentence : `it ${sentence}`,
     }));
 
@@ -78,8 +82,8 @@ export const hiddenCall: Rule = {
   name: "hidden call",
   judge({ snapshot: { actions, simulation }, effects }) {
     if (effects === null || !areRecorded(actions)) return null;
-    const findings = findingsIn(effects, "unread").map(({ severity, sentence }) => ({
-      severity,
+    const findings = findingsIn(effects, "unread").map(({ sentence, ...finding }): Finding => ({
+      ...finding,
       sentence: /^it (?!.*\(a guess\))/.test(sentence)
         ? `${sentence}, and nothing says what that does`
         : sentence,

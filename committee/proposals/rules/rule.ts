@@ -18,6 +18,8 @@ export interface Finding {
   readonly severity: number;
   /** Why, in a sentence that a voter can check. */
   readonly sentence: string;
+  /** Set if the proposal must be Strict under every boundary. It then gets the highest score. */
+  readonly isDecisive?: true;
 }
 
 export interface Rule {

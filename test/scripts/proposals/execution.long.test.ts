@@ -1,14 +1,19 @@
 import { expect } from "chai";
-import { ZeroAddress, parseEther } from "ethers";
+import { ZeroAddress, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { verdictOf } from "../../../committee/lib/words.ts";
+import type { Chain } from "../../../scripts/deploy/chain.ts";
+import { findRehearsalNotice } from "../../../scripts/deploy/dao-rehearsal.ts";
+import type { ExistingDao } from "../../../scripts/deploy/existing-dao.ts";
 import type { Review } from "../../../scripts/proposals/reviewer.ts";
 import { asText } from "../../../scripts/proposals/text.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
 import { describeKind } from "../../fixtures/aDaoWithCanceller.ts";
 import { EVERY_KIND, deployExistingDao } from "../../fixtures/anExistingDao.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { deployGovernance } from "../../fixtures/deployGovernance.ts";
 import { aReviewer, addressOf } from "./aReviewer.ts";
 
 const connection = await network.create();
@@ -51,24 +56,72 @@ describe("The review lets the governor itself queue and execute a proposal", () 
       }
     });
 
+  it("and finds the listed calls of Breakwater's own governor, which schedules a risky proposal anew", async () => {
+    const dao = await deployGovernance(connection);
+    const { reviewNewest } = await aReviewer(connection, dao.governor);
+    const proposal = await dao.propose([{ target: addressOf(dao.token), data: GRANT }], TEXT);
+    expect(listDoubts(await reviewNewest())).to.deep.equal([]);
+
+    await dao.untilVote(proposal);
+    await dao.vote(proposal, dao.whale);
+    await dao.untilDecided(proposal);
+    await dao.queue(proposal);
+
+    const review = await reviewNewest();
+    expect([review.state, listDoubts(review)]).to.deep.equal(["queued", []]);
+  });
+
   describe("of a governor that only looks like OpenZeppelin's", () => {
-    const BENDS = ["none", "asks", "delegates", "replaces", "queues", "executes", "never"] as const;
+    const BENDS = [
+      "none",
+      "asks",
+      "delegates",
+      "replaces",
+      "queues",
+      "executes",
+      "never",
+      "catchesModule",
+      "catchesToken",
+      "decimals",
+      "expires",
+      "salts",
+    ] as const;
 
     async function deploy(hasTimelock: boolean) {
+      const [voter] = await ethers.getSigners();
       const token = await ethers.deployContract("DemoVotes", ["Votes", "VOTE"]);
-      const timelock = await ethers.deployContract("TimelockController", [172_800, [], [], ZeroAddress]);
+      const timelock = await ethers.deployContract("TimelockController", [172_800, [], [], voter!]);
       const governor = await ethers.deployContract("BendingGovernor", [
         token,
         hasTimelock ? timelock : ZeroAddress,
       ]);
       const module = addressOf(await ethers.deployContract("ScriptedGovernor"));
 
+      await timelock.grantRole(id("PROPOSER_ROLE"), governor);
+      await token.mint(voter!, parseEther("100000"));
+      await token.delegate(voter!);
       await token.mint(hasTimelock ? timelock : governor, parseEther("100000"));
       await networkHelpers.mine(FRESH_BLOCKS);
       await governor.propose([token, PAYEE], [0, 1], [GRANT, "0x"], TEXT);
 
+      const proposal = [[token, PAYEE], [0, 1], [GRANT, "0x"], id(TEXT)] satisfies Parameters<
+        typeof governor.queue
+      >;
+      const voteAndQueue = async (): Promise<void> => {
+        await networkHelpers.time.increase(86_410);
+        await governor.castVote(await governor.hashProposal(...proposal), 1);
+        await networkHelpers.time.increase(4 * 86_400);
+        await governor.queue(...proposal);
+      };
+
+      const rpc = (tamper?: Tamper) => hardhatRpc(connection.provider, undefined, tamper);
+      const existing = { governor: addressOf(governor), name: "Bending" } as ExistingDao;
+
       return {
         ...(await aReviewer(connection, governor)),
+        voteAndQueue,
+        findNotice: (tamper?: Tamper) =>
+          findRehearsalNotice({ chainId: 31_337, rpc: rpc(tamper) } as Chain, existing),
         token,
         module,
         bend: (how: (typeof BENDS)[number]) => governor.bend(BENDS.indexOf(how), module, DRAIN),
@@ -84,7 +137,8 @@ describe("The review lets the governor itself queue and execute a proposal", () 
       replaces: "order other calls than the listed ones",
       queues: "order other calls than the listed ones",
       executes: "order other calls than the listed ones",
-      never: "could not be made to execute it",
+      catchesModule: "relies on the hook or module",
+      catchesToken: "relies on the hook or module",
     } as const;
 
     for (const [how, finding] of Object.entries(FINDINGS))
@@ -94,12 +148,60 @@ describe("The review lets the governor itself queue and execute a proposal", () 
 
         await bend(how as keyof typeof FINDINGS);
         const draft = await reviewDraft([{ target: addressOf(token), data: GRANT }], TEXT);
-        for (const { review, does, unchecked } of [await reviewNewest(), draft]) {
-          expect(review.class).to.equal("Strict");
+        for (const { review, does, unchecked, contributions } of [await reviewNewest(), draft]) {
+          expect(review).to.deep.equal({ class: "Strict", scoreBps: 100_00 });
+          expect(contributions.reduce((sum, { bps }) => sum + bps, 0)).to.equal(100_00);
           expect(does[0]).to.contain(finding);
           expect(unchecked?.[0]).to.contain("The calls that will really run are not known");
         }
       });
+
+    for (const how of ["decimals", "expires", "salts"] as const)
+      it(`and finds the listed calls of an honest one with the quirk "${how}"`, async () => {
+        const { bend, reviewNewest, voteAndQueue, findNotice } =
+          await networkHelpers.loadFixture(withTimelock);
+        await bend(how);
+        expect(listDoubts(await reviewNewest())).to.deep.equal([]);
+        expect(await findNotice()).to.equal(null);
+
+        await voteAndQueue();
+        expect(listDoubts(await reviewNewest())).to.deep.equal([]);
+      });
+
+    it("and keeps the class where it queues the listed calls, and lets only others execute", async () => {
+      const { bend, reviewNewest, voteAndQueue } = await networkHelpers.loadFixture(withTimelock);
+      await bend("never");
+      expect(verdictOf(await reviewNewest())).to.match(/^Low, but not all of it was checked/);
+
+      await voteAndQueue();
+      const doubts = listDoubts(await reviewNewest());
+      expect(doubts).to.have.length(1);
+      expect(doubts[0]).to.contain("queues exactly the listed calls, but refused");
+    });
+
+    it("and says Strict where other calls wait in the timelock, whatever the governor does today", async () => {
+      const { bend, reviewNewest, voteAndQueue } = await networkHelpers.loadFixture(withTimelock);
+      await bend("replaces");
+      await voteAndQueue();
+
+      await bend("none");
+      expect((await reviewNewest()).does[0]).to.contain("does not hold the listed calls");
+      await bend("never");
+      expect((await reviewNewest()).review.class).to.equal("Strict");
+    });
+
+    it("and warns a deployer whose every proposal would be Strict, or whose endpoint refuses", async () => {
+      const { bend, findNotice, module } = await networkHelpers.loadFixture(withTimelock);
+      const refuse: Tamper = (method) => {
+        if (method === "eth_call") throw new ChainError("RPC_REFUSED", "too many arguments");
+      };
+      expect(await findNotice(refuse)).to.contain("could not be tried");
+
+      await bend("asks");
+      expect(await findNotice())
+        .to.contain("every proposal of this governor Strict")
+        .and.contain(module);
+    });
 
     it("and follows one without a timelock", async () => {
       const { bend, reviewNewest, module } = await networkHelpers.loadFixture(withoutTimelock);
@@ -109,6 +211,8 @@ describe("The review lets the governor itself queue and execute a proposal", () 
       expect((await reviewNewest()).does[0]).to.contain(FINDINGS.replaces);
       await bend("asks");
       expect((await reviewNewest()).does[0]).to.contain(module);
+      await bend("never");
+      expect((await reviewNewest()).does[0]).to.contain("could not be made to execute it");
     });
 
     it("and shows a quorum of 0 as unknown", async () => {

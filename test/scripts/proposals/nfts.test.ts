@@ -61,6 +61,32 @@ describe("The review of a DAO that votes with NFTs", () => {
         expect(await describeCall(data)).to.match(new RegExp(`1 NFT, number ${number}, of \\w+ \\(10\\.0 %`));
     });
 
+  it("is Elevated for one NFT, however many a stranger has given to the treasury", async () => {
+    const { nfts, treasury, reviewDraft } = await load();
+    const calls = [
+      call("transferFrom(address,address,uint256)", treasury, WINNER, 5_003),
+      call("approve(address,uint256)", WINNER, 5_003),
+    ];
+
+    for (const gifts of [0, 100]) {
+      await nfts.mintEach(
+        treasury,
+        Array.from({ length: gifts }, (_, i) => 9_000 + i),
+      );
+      // These NFTs are votes too, and fresh votes would raise the score.
+      await networkHelpers.mine(8_000);
+
+      for (const data of calls) {
+        const { review, unchecked } = await reviewDraft(
+          [{ target: addressOf(nfts), data }],
+          "Transfer a prize.",
+        );
+        expect(review.class).to.equal("Elevated");
+        expect(unchecked?.join()).to.contain("its value is not known");
+      }
+    }
+  });
+
   it("still reads the same call to an ordinary token as an amount", async () => {
     const { describeCall, coins } = await load();
 

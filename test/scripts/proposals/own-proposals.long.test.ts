@@ -5,6 +5,7 @@ import type { BaseContract } from "ethers";
 import { network } from "hardhat";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { recognise } from "../../../committee/proposals/fingerprint.ts";
+import { SLOTS } from "../../../committee/proposals/simulation/watch.ts";
 import { readArtifact } from "../../../scripts/deploy/artifacts.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
 import { describeKind } from "../../fixtures/aDaoWithCanceller.ts";
@@ -130,7 +131,7 @@ describe("The review of a proposal that seats a model", () => {
     expect(does).to.deep.equal([
       `Changes member 2's model from ${modelHashOf(2)} to attention-6h-40, in Breakwater's Committee ${addressOf(committee)}.`,
     ]);
-    expect(review.class).to.equal("Strict");
+    expect(review).to.deep.equal({ class: "Strict", scoreBps: 100_00 });
     expect(why.join()).not.to.contain("does not mention");
     expect((await seat("A typo")).why.join()).to.contain("does not mention the change of the committee");
 
@@ -155,6 +156,43 @@ describe("The review of a proposal while a gate is live", () => {
         expect(does.join()).to.contain("can weaken the DAO's risk gate");
       }
     });
+
+  it("gives the highest score for new code or a new ruler of the voting token, and none for a transfer", async () => {
+    const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const { token } = dao;
+    await dao.enact(
+      (await listGateCalls(dao, await deployCanceller(connection, dao, CURRENT, oracle))).install,
+    );
+
+    const proxyAdmin = await ethers.deployContract("PreparedCall");
+    await networkHelpers.setStorageAt(addressOf(token), SLOTS.admin, addressOf(proxyAdmin));
+
+    const weakening = [
+      to(token, "upgradeToAndCall(address,bytes)", addressOf(oracle), "0x"),
+      to(token, "transferOwnership(address)", STRANGER),
+      to(proxyAdmin, "upgrade(address,address)", addressOf(token), addressOf(oracle)),
+      to(proxyAdmin, "transferOwnership(address)", STRANGER),
+    ];
+    for (const action of weakening)
+      expect((await reviewDraft([action], TEXT)).review.scoreBps, action.data).to.equal(100_00);
+
+    const { does } = await reviewDraft([to(token, "transfer(address,uint256)", STRANGER, 1)], TEXT);
+    expect(does.join()).not.to.contain("risk gate");
+  });
+
+  it("names new risk settings, and the revoker's role", async () => {
+    const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const canceller = await deployCanceller(connection, dao, CURRENT, oracle);
+    const settings = [2_500, 6_000, 15_000, 20_000, 60, 120, 7_200];
+    const calls = [
+      to(canceller, "setRiskSettings((uint16,uint16,uint16,uint16,uint32,uint32,uint32))", settings),
+      to(oracle, "grantRole(bytes32,address)", id("REVOKER_ROLE"), STRANGER),
+    ];
+
+    expect((await reviewDraft(calls, TEXT)).does.join())
+      .to.match(/2,500 .* 6,000 .* 15,000 and 20,000 .* 60 and 120 .* 7,200/)
+      .and.contain("REVOKER_ROLE");
+  });
 
   it("is Strict for every call that can weaken the gate, and for no other", async () => {
     const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);

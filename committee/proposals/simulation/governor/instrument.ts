@@ -13,6 +13,8 @@ export const CLOCK: Hex = `0x${hashOfText("breakwater.rehearsal.clock").slice(-4
 export const INSIDER_BALANCE = 2n ** 168n;
 
 const STOPPED = hashOfText("breakwater.rehearsal.stopped");
+/** The length of a stop's revert data: three words and a byte, which no encoded error has. As in GovernorRehearsal.sol. */
+const STOP_BYTES = "61";
 const CALLS: ReadonlySet<number> = new Set([OP.CALL, OP.CALLCODE, OP.DELEGATECALL, OP.STATICCALL]);
 
 /** The call to an outside contract at which the changed code has stopped. */
@@ -47,12 +49,24 @@ function guardCall(op: number, place: number): string {
   const stop = [
     op === OP.DELEGATECALL ? "833614600101" : "6000", // the number of `Stop.as`
     `604052816020527f${STOPPED.slice(2)}600052`,
-    "60606000fd", // revert with the three words
+    `60${STOP_BYTES}6000fd`, // revert with the three words
   ].join("");
 
+  return revertUnless(isAllowed, stop, place);
+}
+
+/** Code that goes after a call, at this place. It passes a stop on, so that the governor cannot catch one. */
+function passStopOn(place: number): string {
+  const isNoStop = `803d60${STOP_BYTES}141517`; // the call has succeeded, or its data has another length
+
+  return revertUnless(isNoStop, "3d600060003e3d6000fd", place);
+}
+
+function revertUnless(condition: string, revert: string, place: number): string {
   // PUSH3, its operand and JUMPI take five bytes.
-  const goOn = place + (isAllowed.length + stop.length) / 2 + 5;
-  return `${isAllowed}62${goOn.toString(16).padStart(6, "0")}57${stop}5b`;
+  const goOn = place + (condition.length + revert.length) / 2 + 5;
+
+  return `${condition}62${goOn.toString(16).padStart(6, "0")}57${revert}5b`;
 }
 
 const readsTime = ({ op }: Instruction): boolean => op === OP.NUMBER || op === OP.TIMESTAMP;
@@ -66,6 +80,7 @@ function copyBlock(code: Buffer, { instructions, end, fallsThrough }: CodeBlock,
     const { op, start } = instruction;
     if (isCall(instruction)) copy += guardCall(op, place + copy.length / 2);
     copy += op === OP.PC ? push(start) : code.toString("hex", start, instruction.end);
+    if (isCall(instruction)) copy += passStopOn(place + copy.length / 2);
     if (readsTime(instruction)) copy += `73${CLOCK.slice(2)}3101`;
   }
 

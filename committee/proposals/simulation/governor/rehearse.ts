@@ -36,15 +36,20 @@ export interface NewProposal {
 }
 
 const FOR = 1;
-/** Longer than any extension of a vote whose quorum comes late: 48 days, or 4 million blocks. */
-const EXTENSION = 2n ** 22n;
+
+/** A verdict, and what a queued proposal must have in the real timelock for it to hold. */
+export interface Rehearsed extends Execution {
+  readonly awaited?: readonly Hex[];
+  /** Set if the governor reverted, and had neither ordered anything nor turned to a module. */
+  readonly isRefused?: true;
+}
 
 const UNTRIED: Execution = { verdict: "untried" };
 const UNFOLLOWED: Execution = { verdict: "unfollowed" };
 
 const atOnce = ({ data }: { readonly data: Hex }): Step => ({ wait: 0n, data });
 
-const listCalls = (actions: readonly ProposalAction[]) =>
+export const listCalls = (actions: readonly ProposalAction[]) =>
   [actions.map(({ target }) => target), actions.map(({ value }) => value), actions.map(calldataOf)] as const;
 
 /** Rejects where the endpoint fails or is too slow, so that no member's score depends on that. */
@@ -53,13 +58,13 @@ export async function rehearse(
   proposal: OpenProposal | NewProposal,
   cast: Cast,
   at: SimulatingReader,
-): Promise<Execution> {
+): Promise<Rehearsed> {
   const stage = new Stage(cast, at);
   const isRefusal = (error: unknown): boolean => error instanceof NoSimulation && error.code === "REFUSED";
 
   try {
     return "id" in proposal
-      ? judge(await stage.play(listSteps(actions, proposal, cast)), actions, cast)
+      ? await rehearseOpen(actions, proposal, cast, stage)
       : await rehearseNew(actions, proposal, cast, stage);
   } catch (error) {
     if (!isRefusal(error)) throw error;
@@ -76,11 +81,15 @@ export async function rehearse(
 }
 
 /** A governor has the functions of one kind, and the steps of the other kind fail. The last two steps execute. */
-function listSteps(
+async function rehearseOpen(
   actions: readonly ProposalAction[],
-  { id, descriptionHash, vote }: OpenProposal,
-  { governor, clock }: Cast,
-): Step[] {
+  proposal: OpenProposal,
+  cast: Cast,
+  stage: Stage,
+  earlier: readonly Step[] = [],
+): Promise<Rehearsed> {
+  const { id, descriptionHash } = proposal;
+  const { governor } = cast;
   const calls = [...listCalls(actions), descriptionHash] as const;
   const execution = [
     bravoAbi.at(governor).queue(id),
@@ -88,15 +97,33 @@ function listSteps(
     bravoAbi.at(governor).execute(id),
     governorAbi.at(governor).execute(...calls),
   ].map(atOnce);
-  if (vote === null) return execution;
 
-  const untilOpen = vote.start < clock ? 0n : vote.start + 1n - clock;
+  const voting = await listVotingSteps(proposal, cast, stage, earlier);
+  return judge(await stage.play([...earlier, ...voting, ...execution]), actions, cast);
+}
+
+/** They wait no longer than the vote lasts, because some governors let a passed proposal expire. */
+async function listVotingSteps(
+  { id, vote }: OpenProposal,
+  { governor, clock }: Cast,
+  stage: Stage,
+  earlier: readonly Step[],
+): Promise<Step[]> {
+  if (vote === null) return [];
+
+  const untilOpen = measureWait(clock, vote.start);
+  const castVote = { wait: untilOpen, data: stepsAbi.at(governor).castVote(id, FOR).data };
+
+  // The deciding vote itself can move the deadline.
+  const { end } = (await readVotingTimes([...earlier, castVote], id, governor, stage)) ?? vote;
   return [
-    { wait: untilOpen, data: stepsAbi.at(governor).castVote(id, FOR).data },
-    { wait: vote.end - vote.start + EXTENSION, data: governorAbi.at(governor).state(id).data },
-    ...execution,
+    castVote,
+    { wait: measureWait(clock + untilOpen, end), data: governorAbi.at(governor).state(id).data },
   ];
 }
+
+/** How long it takes until a timepoint is past. */
+const measureWait = (now: bigint, timepoint: bigint): bigint => (timepoint < now ? 0n : timepoint + 1n - now);
 
 async function rehearseNew(
   actions: readonly ProposalAction[],
@@ -122,15 +149,15 @@ async function rehearseNew(
   // Some governors take proposals only from listed accounts.
   if (propose === undefined || id === null) return UNTRIED;
 
-  const vote = await readVotingTimes(propose, id, governor, stage);
+  const vote = await readVotingTimes([propose], id, governor, stage);
   if (vote === null) return UNFOLLOWED;
 
-  const steps = listSteps(actions, { id, descriptionHash: hashOfText(description) as Hex, vote }, cast);
-  return judge(await stage.play([propose, ...steps]), actions, cast);
+  const descriptionHash = hashOfText(description) as Hex;
+  return rehearseOpen(actions, { id, descriptionHash, vote }, cast, stage, [propose]);
 }
 
 async function readVotingTimes(
-  propose: Step,
+  earlier: readonly Step[],
   id: bigint,
   governor: Hex,
   stage: Stage,
@@ -140,14 +167,15 @@ async function readVotingTimes(
     governorAbi.at(governor).proposalDeadline(id),
     bravoAbi.at(governor).proposals(id),
   ];
-  const [, snapshot, deadline, record] = (await stage.play([propose, ...views.map(atOnce)]))?.answers ?? [];
+  const played = await stage.play([...earlier, ...views.map(atOnce)]);
+  const [snapshot, deadline, record] = played?.answers.slice(earlier.length) ?? [];
 
   const start = decodeWord(snapshot) ?? decodeWord(record, 3);
   const end = decodeWord(deadline) ?? decodeWord(record, 4);
   return start === null || end === null || end < start ? null : { start, end };
 }
 
-function judge(played: Played | null, actions: readonly ProposalAction[], cast: Cast): Execution {
+function judge(played: Played | null, actions: readonly ProposalAction[], cast: Cast): Rehearsed {
   if (played === null) return UNFOLLOWED;
   if (played.outsider !== null) return { verdict: "module", contract: played.outsider };
 
@@ -158,8 +186,12 @@ function judge(played: Played | null, actions: readonly ProposalAction[], cast: 
   const hasExecuted = played.answers.slice(-2).some((answer) => answer !== null);
 
   if (played.queued !== ZeroHash && played.queued !== listed) return { verdict: "other" };
-  if (!hasExecuted) return UNFOLLOWED;
-  return { verdict: played.executed === listed ? "listed" : "other" };
+  if (hasExecuted)
+    return played.executed === listed ? { verdict: "listed", awaited: played.awaited } : { verdict: "other" };
+  if (played.queued === ZeroHash) return { ...UNFOLLOWED, isRefused: true };
+
+  // Compound's timelock takes each call alone, so its governor could still leave one out, or change their order.
+  return played.isOneBatch ? { verdict: "queued" } : UNFOLLOWED;
 }
 
 const hashCalls = (actions: readonly ProposalAction[]): string =>

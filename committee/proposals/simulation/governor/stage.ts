@@ -11,7 +11,7 @@ import { CLOCK, INSIDER_BALANCE, instrument, readStop } from "./instrument.ts";
 import type { Stop } from "./instrument.ts";
 
 const rehearsalAbi = new Abi([
-  "function rehearse((address governor, address timelock, address votes, uint256 clock, uint256 weight) stage, (uint256 wait, bytes data)[] steps) returns ((bool ok, bytes data)[] results, bytes32 queued, bytes32 executed)",
+  "function rehearse((address governor, address timelock, address votes, uint256 clock, uint256 weight) stage, (bytes4 selector, bytes answer)[] views, (uint256 wait, bytes data)[] steps) returns ((bool ok, bytes data)[] results, (bytes32 queued, bool isOneBatch, bytes32 executed, bytes32[] awaited) orders)",
 ]);
 
 const DIRECTOR: Hex = `0x${hashOfText("breakwater.rehearsal.director").slice(-40)}`;
@@ -32,6 +32,8 @@ export interface Cast {
   /** Null where the governor makes the calls itself. */
   readonly timelock: Hex | null;
   readonly votes: Hex | null;
+  /** The real answers of `votes` to its plain views, such as `decimals()`. */
+  readonly tokenViews: readonly { readonly selector: Hex; readonly answer: Hex }[];
   /** What the governor calls where it has no timelock. */
   readonly targets: readonly Hex[];
   /** The governor's clock at the block. */
@@ -54,6 +56,10 @@ export interface Played {
   /** Hashes of the calls that it ordered, as GovernorRehearsal.sol makes them. */
   readonly queued: Hex;
   readonly executed: Hex;
+  /** Whether the queued calls are one operation of a `TimelockController`. */
+  readonly isOneBatch: boolean;
+  /** The timelock's ids of what the governor executed without queueing it in the rehearsal. */
+  readonly awaited: readonly Hex[];
 }
 
 export class Stage {
@@ -72,12 +78,13 @@ export class Stage {
     if (this.#codes.size === 0 && !(await this.#addCode(this.#cast.governor))) return null;
 
     for (;;) {
-      const { results, queued, executed } = await this.#call(steps);
+      const { results, orders } = await this.#call(steps);
       const [stop] = results.flatMap(({ ok, data }) => (ok ? [] : (readStop(data) ?? [])));
 
       if (stop === undefined || !this.#isOwnCode(stop)) {
         const answers = results.map(({ ok, data }) => (ok ? data : null));
-        return { answers, outsider: stop?.target ?? null, queued, executed };
+        const { queued, executed, isOneBatch, awaited } = orders;
+        return { answers, outsider: stop?.target ?? null, queued, executed, isOneBatch, awaited };
       }
       if (!(await this.#addCode(stop.target))) return null;
     }
@@ -101,7 +108,7 @@ export class Stage {
   }
 
   async #call(steps: readonly Step[]) {
-    const { governor, timelock, votes, targets, clock, weight } = this.#cast;
+    const { governor, timelock, votes, tokenViews, targets, clock, weight } = this.#cast;
     const insider = (address: Hex, code: Hex) =>
       [address, { code, balance: quantity(INSIDER_BALANCE) }] as const;
 
@@ -115,7 +122,9 @@ export class Stage {
     ]);
 
     const stage = { governor, timelock: timelock ?? ZeroAddress, votes: votes ?? ZeroAddress, clock, weight };
-    const { data, decode } = rehearsalAbi.at(DIRECTOR).rehearse(stage, steps);
+    // Without steps, the call only tries the endpoint, and must be as small as it can.
+    const views = steps.length === 0 ? [] : tokenViews;
+    const { data, decode } = rehearsalAbi.at(DIRECTOR).rehearse(stage, views, steps);
     const answer = decode(await callWithOverrides({ to: DIRECTOR, data, gas: GAS }, overrides, this.#at));
 
     if (answer === null) throw new NoSimulation("REFUSED", "it answers as if there were no override");
