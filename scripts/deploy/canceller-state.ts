@@ -151,7 +151,11 @@ async function compareSettings(gate: Gate): Promise<readonly Difference[]> {
   const changed = differencesOf(terms.settings, await canceller.riskSettings(), "risk");
   if (changed.length > 0) {
     const call = callOf(canceller, "setRiskSettings", [terms.settings]);
-    add(changed.join("; "), "Change the risk classes", "they hold for votes that begin afterwards", call);
+    const { elevatedFrom, strictFrom, elevatedQuorumBps, strictQuorumBps, scoreWindow } = terms.settings;
+    const reason =
+      `in votes that begin afterwards, a risk from ${elevatedFrom / 100} % needs ${elevatedQuorumBps / 10_000} times the normal quorum, ` +
+      `one from ${strictFrom / 100} % ${strictQuorumBps / 10_000} times, and a score counts for ${scoreWindow} ${dao.unit}`;
+    add(changed.join("; "), "Change the risk classes", reason, call);
   }
 
   for (const target of exemptTargets) {

@@ -5,8 +5,8 @@ import { ParametersError } from "./parameters.ts";
 import type { Plan } from "./plan.ts";
 
 const WITHOUT_GATE =
-  'Remove "canceller". The DAO can still get alerts from npx breakwater review --watch, and make a proposal depend on a ' +
-  'score with "scoreCondition": true.';
+  "The gate does not fit it. The DAO can still get alerts from npx breakwater review --watch. With a lending pool, it can " +
+  'also make a proposal depend on a score: put "scoreCondition": true in the place of "canceller".';
 
 export const refusal = (governor: string, cause: string, wayOut = WITHOUT_GATE): ParametersError =>
   new ParametersError(`canceller.governor (${governor}) ${cause}. ${wayOut}`);

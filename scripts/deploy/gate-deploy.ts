@@ -1,9 +1,9 @@
 import { Wallet, ZeroAddress, computeAddress, formatEther } from "ethers";
 import type { SigningKey } from "ethers";
-import { createSender, waitForFinality } from "./chain.ts";
+import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { askDao } from "./dao-proposal.ts";
-import { findVotedCalls, listSeating } from "./gate-check.ts";
+import { checkGate, findVotedCalls, listSeating } from "./gate-check.ts";
 import type { GateDeployment } from "./gate.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import { carryOut, openSteps } from "./plan.ts";
@@ -12,6 +12,10 @@ import { explainWith, toCancellerKeys, writeRecord } from "./record.ts";
 import { say } from "./stages.ts";
 
 const NO_MARKETS = { markets: [], scoreFeeds: {} };
+
+const CANNOT_MEND =
+  "No proposal from here mends what differs above, because somebody may have had a reason for it. The DAO ends a suspension " +
+  "with Committee.reinstate, a retirement of its governor with ProposalOracle.register, and a stranger's role with revokeRole.";
 
 /** Shows the plan, and with a key carries it out. Ends with the proposal that the DAO has to pass, if there is one. */
 export async function deployGate(gate: GateDeployment, key: SigningKey | undefined): Promise<void> {
@@ -33,10 +37,11 @@ export async function deployGate(gate: GateDeployment, key: SigningKey | undefin
   if (open.length > 0 && key !== undefined) await send(gate, key);
 
   const voted = await findVotedCalls(gate);
+  const isAsReviewed = await showDifferences(gate, voted);
   if (voted.length === 0) {
-    say(
-      `Nothing is left to send or to propose. ${folder}/ has the addresses. Compare them: npx breakwater check.`,
-    );
+    if (!isAsReviewed) throw new DeployError(CANNOT_MEND);
+
+    say(`Nothing is left to send or to propose. ${folder}/ has the addresses.`);
     return;
   }
 
@@ -44,6 +49,18 @@ export async function deployGate(gate: GateDeployment, key: SigningKey | undefin
     `${folder}/deployment.json has the addresses, from which npx breakwater config writes each member's node.json.`,
   );
   await askDao(gate, canceller, voted);
+}
+
+/** Resolves with whether all is as reviewed. Before the first vote everything differs, and that is no news. */
+async function showDifferences(gate: GateDeployment, voted: readonly Step[]): Promise<boolean> {
+  if (voted.length > 0 && (await gate.committee.memberCount()) === 0n) return false;
+
+  let isAsReviewed = true;
+  for await (const { what, differences } of checkGate(gate)) {
+    if (differences.length > 0) say(`DIFF  ${what}: ${differences.join("; ")}`);
+    isAsReviewed &&= differences.length === 0;
+  }
+  return isAsReviewed;
 }
 
 async function showSteps(gate: GateDeployment, open: readonly Step[]): Promise<void> {

@@ -148,6 +148,16 @@ describe("A gate without a lending pool", function () {
     expect(await gate.check()).to.match(GREEN);
   });
 
+  it("does not say that nothing is left while a member is suspended", async () => {
+    const committee = await ethers.getContractAt("Committee", gate.addressOf("Committee"));
+    const target = gate.addressOf("Committee");
+    await dao.enact([{ target, data: committee.interface.encodeFunctionData("suspend", [0]) }]);
+
+    expect(await readRefusal(gate.deploy("deployer")))
+      .to.contain("is suspended")
+      .and.contain("Committee.reinstate");
+  });
+
   it("reports a stranger's role, a suspended member and retired rules", async () => {
     const committee = await ethers.getContractAt("Committee", gate.addressOf("Committee"));
     const registry = await ethers.getContractAt("ModelRegistry", gate.addressOf("ModelRegistry"));

@@ -130,7 +130,9 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(proposals.governors[0]?.formerCancellers).to.have.members([second, old.target]);
     expect(await (await readCanceller()).isExemptTarget(old)).to.equal(true);
     expect(await readRefusal(gate.check())).to.contain(`must keep it until proposal ${drain.id} is over`);
-    expect(await gate.deploy("deployer")).not.to.contain("Revoke");
+    expect(await readRefusal(gate.deploy("deployer")))
+      .to.contain("must keep it")
+      .and.not.contain("Revoke");
 
     await dao.queue(drain);
     await old.cancel(drain.id, ...withHash(drain.call));

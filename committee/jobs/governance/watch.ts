@@ -49,7 +49,7 @@ export class GovernorWatch {
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
   /** As of the start, so that a webhook which refuses everything is not sent the same alert without end. */
-  readonly #untold: Notes<boolean>;
+  readonly #untold: Notes<boolean> | null;
   readonly #gaps: GapSearch;
   #dao: Dao | null = null;
   #hasAllUnderWay = false;
@@ -68,7 +68,8 @@ export class GovernorWatch {
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
-    this.#untold = openUntoldProposals(store, governor);
+    // Only a webhook drops alerts, so telling the log makes up for none.
+    this.#untold = audience === "the log" ? null : openUntoldProposals(store, governor);
     this.#lookedAt = clock.now();
   }
 
@@ -179,7 +180,7 @@ export class GovernorWatch {
   }
 
   #isUntold({ id }: CreatedProposal): boolean {
-    return this.#untold.all.get(keyOfProposal(id)) === true;
+    return this.#untold?.all.get(keyOfProposal(id)) === true;
   }
 
   /** What was told is never forgotten, so a proposal that a reorganisation removes and brings back is no news. */
@@ -192,6 +193,6 @@ export class GovernorWatch {
     // The alert is stored first: a crash between these two lines repeats it, and does not lose it.
     if (news !== null) this.#deps.tell(news, vote);
     if (toJson(told) !== toJson(before ?? null)) this.#told.put(new Map([[key, told]]));
-    if (isUntold) this.#untold.put(new Map([[keyOfProposal(proposal.id), false]]));
+    if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), false]]));
   }
 }

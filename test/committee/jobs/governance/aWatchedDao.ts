@@ -76,7 +76,7 @@ export async function aListener() {
 export interface WatchOptions {
   readonly fromBlock?: number;
   readonly governor: string;
-  readonly webhook: string;
+  readonly webhook: string | undefined;
   readonly store?: string;
   readonly tamper?: Tamper;
 }
@@ -91,7 +91,7 @@ export function startWatcher({ provider }: NetworkConnection, options: WatchOpti
     page: { listen: "127.0.0.1:0" },
     store,
     timing: { pollMs: 200, rpcTimeoutMs: 120_000, stallMs: 86_400_000 },
-    alerts: { webhook },
+    ...(webhook !== undefined && { alerts: { webhook } }),
     proposals: { governors: [{ governor, fromBlock, name: "Harbour" }], freshBlocks: FRESH_BLOCKS },
   };
 

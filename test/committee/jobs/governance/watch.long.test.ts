@@ -79,6 +79,9 @@ describe("A node without a seat that watches a governor", () => {
     await eventually("the alert is refused", () => wrong.heard.length === 1);
     await emptied();
 
+    await start({ webhook: undefined });
+    await untilShown(node!, drain, "pending");
+
     await start();
     await listener.hear("proposal.appeared", drain.id);
     await emptied();
