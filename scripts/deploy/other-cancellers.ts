@@ -15,7 +15,7 @@ import { CANCELLER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { answerOf, orNull } from "./listings.ts";
 import { ParametersError } from "./parameters.ts";
-import { addressOf, callOf } from "./plan.ts";
+import { callOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 
 /** `IGovernor.ProposalState`: canceled, defeated, expired and executed. */

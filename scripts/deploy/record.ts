@@ -39,7 +39,7 @@ export type DeploymentRecord = z.infer<typeof schema>;
 export const toCancellerKeys = ({ fromBlock, address, formerCancellers = [] }: Cancelling) => ({
   fromBlock,
   canceller: address,
-  ...(formerCancellers.length > 0 && { formerCancellers }),
+  ...(formerCancellers.length > 0 && { formerCancellers: [...formerCancellers] }),
 });
 
 const fileIn = (folder: string): string => join(folder, "deployment.json");
