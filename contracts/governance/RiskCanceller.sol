@@ -8,9 +8,9 @@ import {IProposalOracle} from "../interfaces/IProposalOracle.sol";
 import {IRetirableCanceller} from "../interfaces/IRetirableCanceller.sol";
 import {IRiskCanceller} from "../interfaces/IRiskCanceller.sol";
 import {ITimelockGovernor} from "../interfaces/openzeppelin/ITimelockGovernor.sol";
-import {CancellerRules} from "../libraries/governance/CancellerRules.sol";
 import {answers} from "../libraries/governance/GovernorReader.sol";
 import {CancellerClasses} from "./CancellerClasses.sol";
+import {CancellerRules} from "./CancellerRules.sol";
 
 /// @title RiskCanceller
 /// @notice The risk gate for an OpenZeppelin Governor of version 4.3 or later that stays as it is. This contract holds one

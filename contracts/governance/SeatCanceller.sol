@@ -9,8 +9,8 @@ import {IProposalOracle} from "../interfaces/IProposalOracle.sol";
 import {IRetirableCanceller} from "../interfaces/IRetirableCanceller.sol";
 import {IRiskCanceller} from "../interfaces/IRiskCanceller.sol";
 import {ITimelockGovernor} from "../interfaces/openzeppelin/ITimelockGovernor.sol";
-import {CancellerRules} from "../libraries/governance/CancellerRules.sol";
 import {CancellerClasses} from "./CancellerClasses.sol";
+import {CancellerRules} from "./CancellerRules.sol";
 
 /// @title SeatCanceller
 /// @notice `RiskCanceller` for Compound's and Venus's governors, whose timelocks have no roles. It holds `CANCELLER_ROLE` in

@@ -17,7 +17,14 @@ import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
 import { newestAnswer, orNull } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
-import { compareOther, isOutdated, openPredecessor, readCancellers } from "./other-cancellers.ts";
+import {
+  compareOther,
+  findSuccessor,
+  isOutdated,
+  listUnscored,
+  openPredecessor,
+  readCancellers,
+} from "./other-cancellers.ts";
 import type { Cancellers, OtherCanceller } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
@@ -57,7 +64,10 @@ function refuseSecondGate(others: readonly OtherCanceller[]): void {
   );
 }
 
-/** For the `Plan`: a successor takes the place of the recorded canceller, and shares the seat that the governor has. */
+/**
+ * For the `Plan`: a successor takes the place of the recorded canceller, and shares the seat that the governor has. If the
+ * DAO has taken the seat back, it gets a new one, because seating the old one would switch its cancellers on again.
+ */
 function listRenewed(
   input: CancellerInput,
   dao: ExistingDao,
@@ -68,6 +78,7 @@ function listRenewed(
 
   return {
     ...(isSuccessor && { [nameCanceller(dao)]: { salt: hashOfText(replaces) } }),
+    ...(isSuccessor && { GuardianSeat: { salt: hashOfText(replaces) } }),
     ...(seat !== null && { GuardianSeat: { address: seat, constructorArguments: "", isPinned: true } }),
   };
 }
@@ -123,7 +134,7 @@ export async function openCanceller(input: CancellerInput) {
     const isNew = standing === undefined && others.length === cancellers.active.length;
     if (isNew && replaces === undefined) refuseSecondGate(others);
 
-    // Only a file that replaces a canceller may end one. Any other may be the file of the canceller that was replaced.
+    // Only a file that replaces a canceller may end one.
     const compareOthers = async (): Promise<readonly Difference[]> => {
       const found = await Promise.all(
         others.map((one) => compareOther(gate, one, { chain, reader, fromBlock })),
@@ -142,6 +153,7 @@ export async function openCanceller(input: CancellerInput) {
       exemptTargets,
       outdatedOthers: others.flatMap((one) => (one.isOutdated ? one.address : [])),
       compareOthers,
+      findSuccessor: () => findSuccessor(gate.canceller, others),
     };
     const formerCancellers = others.map((one) => one.address);
     return { ...toCancelling(gate, fromBlock, () => checkSection(input, parameters)), formerCancellers };
@@ -152,7 +164,12 @@ export async function openCanceller(input: CancellerInput) {
     dao,
     planCanceller,
     renewed: listRenewed(input, dao, cancellers),
-    listNotices: async () => [...warnings, ...notices, ...(await listNotices(input, dao, cancellers))],
+    listNotices: async () => [
+      ...warnings,
+      ...(await listUnscored(cancellers, dao, input.known["ProposalOracle"]?.address)),
+      ...notices,
+      ...(await listNotices(input, dao, cancellers)),
+    ],
   };
 }
 

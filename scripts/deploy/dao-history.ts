@@ -4,6 +4,7 @@ import { ChainError } from "../../committee/chain/errors.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { mayLackProposal } from "../../committee/proposals/chain/find-cancellers.ts";
 import { createGovernorLog } from "../../committee/proposals/chain/governor-log.ts";
 import type { Chain } from "./chain.ts";
 import { PROPOSER_ROLE } from "./existing-dao.ts";
@@ -72,14 +73,14 @@ export async function findOtherProposers(
   return others.filter((_, index) => holds[index]);
 }
 
-/** All proposals that the governor has announced from this block on. */
+/** All proposals of the governor. Null where its events from this block on are not known to be all. */
 export async function listProposalIds(
   { rpc }: Chain,
   governor: string,
   fromBlock: number,
-): Promise<readonly bigint[]> {
+): Promise<readonly bigint[] | null> {
   const log = createGovernorLog(rpc, lowerHex(governor), BigInt(fromBlock));
-  const { proposals } = await log.read(await rpc.head(SIGNAL), SIGNAL);
+  const history = await log.read(await rpc.head(SIGNAL), SIGNAL);
 
-  return proposals.map(({ id }) => id);
+  return mayLackProposal(history) ? null : history.proposals.map(({ id }) => id);
 }

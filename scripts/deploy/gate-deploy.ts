@@ -3,7 +3,7 @@ import type { SigningKey } from "ethers";
 import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { askDao } from "./dao-proposal.ts";
-import { checkGate, findVotedCalls, listSeating } from "./gate-check.ts";
+import { checkGate, findVotedCalls } from "./gate-check.ts";
 import type { GateDeployment } from "./gate.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import { carryOut, openSteps } from "./plan.ts";
@@ -73,9 +73,8 @@ async function showSteps(gate: GateDeployment, open: readonly Step[]): Promise<v
     `${total.toLocaleString("en")} gas, about ${formatEther(BigInt(total) * price)} of the chain's currency.`,
   );
 
-  const calls = listSeating(gate).length + canceller.activation.length;
   say(
-    `Anybody may send these, and gains no role by it. One proposal of ${calls} calls by the DAO's timelock ${canceller.timelock} then switches the gate on.`,
+    `Anybody may send these, and gains no role by it. One proposal for the DAO's timelock ${canceller.timelock} then switches the gate on.`,
   );
 }
 

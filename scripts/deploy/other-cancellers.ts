@@ -1,5 +1,5 @@
-// The cancellers that gate a governor beside the planned one, and the calls that end them without freeing a proposal.
-// They are read from the chain, because no file knows all of them.
+// The cancellers that gate a governor beside the planned one. They are read from the chain, because no file knows all of
+// them. A proposal that `deploy` writes frees no proposal that one of them holds, and gates none that was free.
 import { getAddress } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -21,6 +21,9 @@ import type { Plan } from "./plan.ts";
 /** `IGovernor.ProposalState`: canceled, defeated, expired and executed. */
 const ENDS: readonly (bigint | null)[] = [2n, 3n, 6n, 7n];
 const QUEUED = 5n;
+
+const UNREAD_HISTORY =
+  "may hold a proposal that was not found: name an endpoint with all logs, and as canceller.fromBlock the governor's first block";
 
 export interface OtherCanceller {
   readonly address: string;
@@ -113,6 +116,44 @@ export async function readCancellers(
   return { seat, active, isComplete: holders !== null };
 }
 
+/** The canceller that has taken over from this one; undefined if none has. */
+export async function findSuccessor(
+  canceller: RiskCanceller,
+  others: readonly OtherCanceller[],
+): Promise<string | undefined> {
+  const gatedAfter = (await orNull(canceller.gatedAfter())) ?? 0n;
+  if (gatedAfter === 0n) return undefined;
+
+  for (const { address, contract, isRetired } of others)
+    if (!isRetired && (await contract.gatedAfter()) > gatedAfter) return address;
+
+  return undefined;
+}
+
+/**
+ * A sentence for each canceller that still gates new votes, and that the nodes of this deployment do not score for.
+ * @param oracle the deployment's `ProposalOracle`; undefined while it has none
+ */
+export async function listUnscored(
+  { active }: Cancellers,
+  { now }: ExistingDao,
+  oracle: string | undefined,
+): Promise<readonly string[]> {
+  const sentences: string[] = [];
+
+  for (const { address, contract, isRetired } of active) {
+    const itsOracle = await contract.riskOracle();
+    if (itsOracle === oracle || (isRetired && (await contract.gatedUntil()) < now)) continue;
+
+    sentences.push(
+      `The canceller ${address} takes its scores from another committee's oracle, ${itsOracle}. Keep that committee's nodes ` +
+        "running beside the new ones for as long as it gates a vote, or it rates every proposal Strict, and harmless ones are cancelled. " +
+        "To keep one committee, replace the canceller in the file that deployed it.",
+    );
+  }
+  return sentences;
+}
+
 interface History {
   readonly chain: Chain;
   readonly reader: Plan;
@@ -144,6 +185,7 @@ export async function compareOther(
   if ((await orNull(gate.canceller.isActive())) !== true) return [{ sentence, steps: [] }];
 
   const held = await listHeldAlone(gate, contract, history);
+  if (held === null) return [{ sentence: `${sentence}, and ${UNREAD_HISTORY}`, steps: [] }];
   if (held.length > 0)
     return [
       { sentence: `${sentence}, and must keep it until proposal ${held.join(", ")} is over`, steps: [] },
@@ -156,16 +198,18 @@ export async function compareOther(
   ];
 }
 
-/** The proposals under way whose quorum only the predecessor raises, and that have not reached it. */
+/** The proposals under way whose quorum only the predecessor raises, and that have not reached it. Null if unknown. */
 async function listHeldAlone(
   { dao, canceller }: Gate,
   predecessor: RiskCanceller,
   { chain, reader, fromBlock }: History,
-): Promise<readonly bigint[]> {
+): Promise<readonly bigint[] | null> {
+  const ids = await listProposalIds(chain, dao.governor, fromBlock);
+  if (ids === null) return null;
+
   const governor = governorAbi.at(dao.governor);
   const held: bigint[] = [];
-
-  for (const id of await listProposalIds(chain, dao.governor, fromBlock)) {
+  for (const id of ids) {
     const state = await answerOf(reader, governor.state(id));
     const isVetoed = state === QUEUED && (await answerOf(reader, governor.proposalEta(id))) === 0n;
     if (ENDS.includes(state) || isVetoed || (await canceller.isGated(id))) continue;

@@ -9,6 +9,7 @@ import { FILE } from "../fixtures/aTrial.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { deployExistingDao } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
+import { encodeSeating } from "../fixtures/deployCanceller.ts";
 import { withHash } from "../fixtures/deployGovernance.ts";
 import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
@@ -58,7 +59,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       );
 
       replace();
-      expect(await gate.deploy("deployer")).not.to.contain("also proposes");
+      expect(await gate.deploy("deployer")).not.to.match(/also proposes|another committee/);
       expect(gate.readProposal().titles.at(-1)).to.equal(`Retire the canceller ${await old.getAddress()}`);
       await enact();
 
@@ -85,20 +86,39 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       "second.json",
       ...gate.memberFiles,
     );
-    await deploySecond();
+    expect(await deploySecond()).to.contain("Keep that committee's nodes running");
     const { calls } = gate.read("deployments/second/dao-proposal/calls.json") as {
       calls: { to: string; data: string }[];
     };
     await dao.enact(calls.map(({ to, data }) => ({ target: to, data })));
 
     expect(await gate.run("check", "--parameters", "second.json")).to.match(GREEN);
+    expect(await readRefusal(gate.deploy("deployer")))
+      .to.contain("has replaced this one")
+      .and.not.contain("Activate");
     const seat = await connection.ethers.getContractAt("GuardianSeat", gate.addressOf("GuardianSeat"));
     expect([await seat.isHeld(), await seat.guardian()]).to.deep.equal([true, dao.guardian.address]);
     await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
   });
 
+  it("leaves the old canceller off, and the time without a gate free, if the DAO had taken its seat back", async () => {
+    const { dao, old, enact, readCanceller, replace } = await setUp({ version: "compound", clock: "blocks" });
+    await dao.enact([encodeSeating(dao, dao.guardian.address)]);
+    const free = await dao.propose([GATED_CALL], "Without a gate");
+
+    replace();
+    await gate.deploy("deployer");
+    await enact();
+
+    expect(await gate.check()).to.match(GREEN);
+    expect([await old.isActive(), await (await readCanceller()).isGated(free.id)]).to.deep.equal([
+      false,
+      false,
+    ]);
+  });
+
   it("warns of a canceller of release 0.7.0, and revokes its role only when it holds no proposal", async () => {
-    const { dao, old, drain, enact, replace, readCanceller } = await setUp(
+    const { connection, dao, old, drain, enact, replace, readCanceller } = await setUp(
       { version: "5", clock: "seconds" },
       AS_RELEASED,
     );
@@ -133,6 +153,11 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(await readRefusal(gate.deploy("deployer")))
       .to.contain("must keep it")
       .and.not.contain("Revoke");
+
+    const fromBlock = await connection.networkHelpers.time.latestBlock();
+    gate.edit((file) => Object.assign(file.canceller, { fromBlock }));
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain("may hold a proposal that was not found");
+    gate.edit((file) => Object.assign(file.canceller, { fromBlock: undefined }));
 
     await dao.queue(drain);
     await old.cancel(drain.id, ...withHash(drain.call));

@@ -22,13 +22,13 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   [
     "governance",
     "scores of proposals, the gated governor",
-    "{ProposalOracle,governance/!(*Canceller|CancellerClasses|GuardianSeat),simulation/*}",
+    "{ProposalOracle,governance/!(*Canceller*|GuardianSeat),simulation/*}",
     "with `governance`",
   ],
   [
     "canceller",
     "the gate for a DAO that keeps its own governor",
-    "governance/{RiskCanceller,SeatCanceller,GuardianSeat,CancellerClasses}",
+    "governance/{*Canceller*,GuardianSeat}",
     "with `canceller`",
   ],
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],

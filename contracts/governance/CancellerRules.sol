@@ -5,11 +5,11 @@ import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol"
 import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
 import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
-import {CancellerClasses} from "../../governance/CancellerClasses.sol";
-import {IGovernorRiskGate} from "../../interfaces/IGovernorRiskGate.sol";
-import {IRetirableCanceller} from "../../interfaces/IRetirableCanceller.sol";
-import {IRiskCanceller} from "../../interfaces/IRiskCanceller.sol";
-import {ExemptCalls} from "./ExemptCalls.sol";
+import {IGovernorRiskGate} from "../interfaces/IGovernorRiskGate.sol";
+import {IRetirableCanceller} from "../interfaces/IRetirableCanceller.sol";
+import {IRiskCanceller} from "../interfaces/IRiskCanceller.sol";
+import {ExemptCalls} from "../libraries/governance/ExemptCalls.sol";
+import {CancellerClasses} from "./CancellerClasses.sol";
 
 /// @notice What both cancellers ask before they cancel: whether a proposal is exempt (X2), and whether it is short of
 /// votes (X1).
