@@ -9,6 +9,7 @@ import type { HealthCheck } from "../lib/http-server.ts";
 import { examineProposal } from "../page/review.ts";
 import type { Review } from "../page/review.ts";
 import type { WatchedVotes } from "../page/types.ts";
+import { listOutdated } from "../proposals/chain/canceller.ts";
 import type { Canceller } from "../proposals/chain/canceller.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
 import { createGovernorLog } from "../proposals/chain/governor-log.ts";
@@ -105,9 +106,7 @@ export class ProposalWatch implements NodeJob {
       return { governor, proposalId: id, state, class: findClass(vote), quorum: tally.needed };
     });
 
-    const warnings = this.#listCancellers()
-      .filter(({ kind }) => kind === "0.7.0")
-      .map(({ address }) => warnOfOutdatedGate(address));
+    const warnings = [...this.#cancellers.values()].flatMap(listOutdated).map(warnOfOutdatedGate);
 
     return { watch: { cancellers, proposals, ...(warnings.length > 0 && { warnings }) } };
   }
@@ -126,13 +125,11 @@ export class ProposalWatch implements NodeJob {
     const known = new Set(this.#cancellers.get(governor)?.map(({ address }) => address));
     this.#cancellers.set(governor, cancellers);
 
-    for (const { address, kind } of cancellers) {
-      if (kind === "0.7.0" && !known.has(address))
-        this.#deps.log.warn(
-          { event: "canceller.outdated", governor, canceller: address },
-          warnOfOutdatedGate(address),
-        );
-    }
+    for (const canceller of listOutdated(cancellers).filter((address) => !known.has(address)))
+      this.#deps.log.warn(
+        { event: "canceller.outdated", governor, canceller },
+        warnOfOutdatedGate(canceller),
+      );
   }
 
   #tell({ event, text, ...news }: News, { governor, id, marketId }: Review): void {

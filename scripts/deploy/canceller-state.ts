@@ -32,8 +32,6 @@ export interface Gate {
   readonly outdatedOthers: readonly string[];
   /** What is left to do about the governor's other cancellers. */
   readonly compareOthers: () => Promise<readonly Difference[]>;
-  /** The canceller that has replaced this one, if any has. */
-  readonly findSuccessor: () => Promise<string | undefined>;
 }
 
 /** Those of a `TimelockController` of any version. */
@@ -194,10 +192,6 @@ async function compareRegistration({ proposalOracle, dao, terms }: Gate): Promis
 }
 
 export async function findGateDifferences(gate: Gate): Promise<readonly string[]> {
-  const successor = await gate.findSuccessor();
-  if (successor !== undefined)
-    return [`the canceller ${successor} has replaced this one: use the file that deployed it`];
-
   const own = [
     ...(await compareSettings(gate)),
     ...(await compareActivation(gate)),
@@ -210,7 +204,6 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
 /** What the DAO's timelock has to do now. The gate is never switched on without scores, because all would be Strict. */
 export async function findOpenCalls(gate: Gate): Promise<readonly Step[]> {
   if ((await orNull(gate.canceller.governor())) === null) return [];
-  if ((await gate.findSuccessor()) !== undefined) return [];
 
   const { version, registered } = await gate.proposalOracle.registrationOf(gate.dao.governor);
   const [register] = listActivation(gate);

@@ -17,15 +17,8 @@ import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
 import { newestAnswer, orNull } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
-import {
-  compareOther,
-  findSuccessor,
-  isOutdated,
-  listUnscored,
-  openPredecessor,
-  readCancellers,
-} from "./other-cancellers.ts";
-import type { Cancellers, OtherCanceller } from "./other-cancellers.ts";
+import { compareOther, readCanceller, readCancellers, refuseSecondGate } from "./other-cancellers.ts";
+import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
@@ -55,19 +48,7 @@ function findStanding({ known, reviewed }: CancellerInput): KnownContract | unde
 
 const nameCanceller = ({ kind }: ExistingDao) => (kind === "timelock" ? "RiskCanceller" : "SeatCanceller");
 
-function refuseSecondGate(others: readonly OtherCanceller[]): void {
-  const other = others.find(({ isRetired }) => !isRetired);
-  if (other === undefined) return;
-
-  throw new ParametersError(
-    `The canceller ${other.address} gates this governor already. To replace it, add "replaces": "${other.address}" to "canceller".`,
-  );
-}
-
-/**
- * For the `Plan`: a successor takes the place of the recorded canceller, and shares the seat that the governor has. If the
- * DAO has taken the seat back, it gets a new one, because seating the old one would switch its cancellers on again.
- */
+/** For the `Plan`: a successor takes the place of the recorded canceller, and shares the seat that the governor has. */
 function listRenewed(
   input: CancellerInput,
   dao: ExistingDao,
@@ -78,7 +59,6 @@ function listRenewed(
 
   return {
     ...(isSuccessor && { [nameCanceller(dao)]: { salt: hashOfText(replaces) } }),
-    ...(isSuccessor && { GuardianSeat: { salt: hashOfText(replaces) } }),
     ...(seat !== null && { GuardianSeat: { address: seat, constructorArguments: "", isPinned: true } }),
   };
 }
@@ -98,25 +78,18 @@ export async function openCanceller(input: CancellerInput) {
   const fromBlock = await findFromBlock(input, parameters);
 
   const { replaces } = parameters;
-  const predecessor = replaces === undefined ? null : await openPredecessor(reader, dao, replaces);
-  const standing = findStanding(input);
-  const standsOutdated =
-    standing !== undefined && (await isOutdated(reader.at("RiskCanceller", standing.address)));
-  const recorded = input.record?.proposals?.governors.flatMap(
-    ({ formerCancellers = [] }) => formerCancellers,
-  );
-  const cancellers = await readCancellers(chain, reader, dao, [replaces, ...(recorded ?? [])]);
-  const name = nameCanceller(dao);
+  const cancellers = await openCancellers(input, dao);
+  const standing = cancellers.found.find(({ address }) => address === findStanding(input)?.address);
 
   const planCanceller = (plan: Plan, breakwater: ExemptContracts): Cancelling => {
     const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
     // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
     const { proposalOracle, exemptTargets: own } = planProposalOracle(plan, oracleInput, dao.timelock);
     // Otherwise the two cancellers would gate each other's end, and the normal quorum could remove neither.
-    const outdated = [predecessor, ...cancellers.active].flatMap((one) =>
-      one?.isOutdated === true && one.address !== standing?.address ? one.address : [],
+    const outdated = cancellers.found.flatMap((one) =>
+      one.isOutdated && one !== standing ? one.address : [],
     );
-    const exemptTargets = [...new Set([...own, ...outdated])];
+    const exemptTargets = [...own, ...outdated];
 
     const seat = dao.kind === "timelock" ? null : plan.create("GuardianSeat", [dao.governor]);
     const { settings, limits } = terms;
@@ -128,49 +101,87 @@ export async function openCanceller(input: CancellerInput) {
       limits,
       exemptTargets,
     ];
-    const address = addressOf(plan.create(name, args));
+    const address = addressOf(plan.create(nameCanceller(dao), args));
 
-    const others = cancellers.active.filter((one) => one.address !== address);
-    const isNew = standing === undefined && others.length === cancellers.active.length;
-    if (isNew && replaces === undefined) refuseSecondGate(others);
+    const planned = cancellers.found.find((one) => one.address === address);
+    const others = cancellers.found.filter((one) => one !== planned);
+    const isOn = planned?.isActive === true && !planned.isRetired;
+    if (!isOn) refuseSecondGate(others, addressOf(proposalOracle), replaces);
 
-    // Only a file that replaces a canceller may end one.
+    // Only a file that replaces a canceller may retire one.
     const compareOthers = async (): Promise<readonly Difference[]> => {
-      const found = await Promise.all(
-        others.map((one) => compareOther(gate, one, { chain, reader, fromBlock })),
-      );
-      return found.flat().map((one) => (replaces === undefined ? { ...one, steps: [] } : one));
+      const found = (await Promise.all(others.map((one) => compareOther(gate, one)))).flat();
+      return isOn && replaces === undefined ? found.map((one) => ({ ...one, steps: [] })) : found;
     };
 
     const gate: Gate = {
       dao,
       terms,
       canceller: plan.at("RiskCanceller", address),
-      isOutdated: standsOutdated && address === standing.address,
+      isOutdated: planned?.isOutdated === true,
       proposalOracle,
       roles: plan.at("TimelockController", seat === null ? dao.timelock : addressOf(seat)),
       seat,
       exemptTargets,
-      outdatedOthers: others.flatMap((one) => (one.isOutdated ? one.address : [])),
+      outdatedOthers: others.flatMap((one) => (one.isOutdated && one.isActive ? one.address : [])),
       compareOthers,
-      findSuccessor: () => findSuccessor(gate.canceller, others),
     };
-    const formerCancellers = others.map((one) => one.address);
+    const formerCancellers = others.flatMap((one) => (one.isActive ? one.address : []));
     return { ...toCancelling(gate, fromBlock, () => checkSection(input, parameters)), formerCancellers };
   };
 
-  const warnings = standsOutdated ? [warnOfOutdatedGate(standing.address)] : [];
   return {
     dao,
     planCanceller,
     renewed: listRenewed(input, dao, cancellers),
     listNotices: async () => [
-      ...warnings,
-      ...(await listUnscored(cancellers, dao, input.known["ProposalOracle"]?.address)),
+      ...listOutdated(cancellers, standing),
       ...notices,
       ...(await listNotices(input, dao, cancellers)),
     ],
   };
+}
+
+/** Reads the governor's cancellers, and refuses parameters that contradict them. */
+async function openCancellers(input: CancellerInput, dao: ExistingDao): Promise<Cancellers> {
+  const { chain, reader, reviewed, record, known } = input;
+  const replaces = reviewed.canceller?.replaces;
+  if (replaces !== undefined && (await readCanceller(reader, dao, replaces)) === null) {
+    throw new ParametersError(
+      `canceller.replaces (${replaces}) is no canceller of the governor ${dao.governor}: name the one that gates it so far, or remove the key.`,
+    );
+  }
+
+  const standing = findStanding(input)?.address;
+  const recorded =
+    record?.proposals?.governors.flatMap(({ formerCancellers = [] }) => formerCancellers) ?? [];
+  const search = { ownSeat: known["GuardianSeat"]?.address, named: [standing, replaces, ...recorded] };
+  const cancellers = await readCancellers(chain, reader, dao, search);
+
+  const { seat } = cancellers;
+  if (
+    seat === null ||
+    standing === undefined ||
+    (await reader.at("RiskCanceller", standing).roleSource()) === seat
+  )
+    return cancellers;
+  throw new ParametersError(
+    `The governor's seat is with the GuardianSeat ${seat}, which the canceller ${standing} does not use. Use the file that ` +
+      `deployed that seat, or add "replaces": "${standing}" to "canceller".`,
+  );
+}
+
+/** A canceller of release 0.7.0 keeps its role beside its successor, because only the DAO can tell that it holds nothing. */
+function listOutdated({ found }: Cancellers, standing: FoundCanceller | undefined): readonly string[] {
+  if (standing?.isOutdated === true) return [warnOfOutdatedGate(standing.address)];
+
+  return found
+    .filter(({ isOutdated, isActive }) => isOutdated && isActive)
+    .map(
+      ({ address }) =>
+        `The earlier canceller ${address} of release 0.7.0 keeps its role, and its terms apply too. The normal quorum can revoke ` +
+        "that role, which frees every proposal that only this canceller holds.",
+    );
 }
 
 /** Rejects with a `ParametersError` unless a canceller with these parameters works on the DAO as it is now. */
@@ -265,7 +276,7 @@ async function findFromBlock(
 async function listNotices(
   input: CancellerInput,
   dao: ExistingDao,
-  { active, isComplete }: Cancellers,
+  { found, isComplete }: Cancellers,
 ): Promise<string[]> {
   const { chain, reader } = input;
   const address = findStanding(input)?.address;
@@ -277,14 +288,19 @@ async function listNotices(
     );
   }
 
-  const others = await findOtherProposers(chain, reader, dao, [address, ...active.map((one) => one.address)]);
+  const others = await findOtherProposers(
+    chain,
+    reader,
+    dao,
+    found.map((one) => one.address),
+  );
   if (others === null)
     notices.push(
       "The endpoint does not list the proposers of the DAO's timelock. Any other than the governor bypasses the gate.",
     );
   if (!isComplete)
     notices.push(
-      'The endpoint does not list the governor\'s cancellers. If another one gates it, name that in "canceller.replaces".',
+      "The endpoint does not list the governor's cancellers. If one gates it already, do not install this gate beside it.",
     );
   for (const account of others ?? [])
     notices.push(`${account} also proposes to the DAO's timelock, without a vote and without the gate.`);

@@ -3,9 +3,6 @@ import { dataSlice, getAddress, id as hashOfText } from "ethers";
 import { ChainError } from "../../committee/chain/errors.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
-import { lowerHex } from "../../committee/lib/hex.ts";
-import { mayLackProposal } from "../../committee/proposals/chain/find-cancellers.ts";
-import { createGovernorLog } from "../../committee/proposals/chain/governor-log.ts";
 import type { Chain } from "./chain.ts";
 import { PROPOSER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
@@ -71,16 +68,4 @@ export async function findOtherProposers(
   const others = [...granted].filter((account) => !cancellers.includes(account));
   const holds = await Promise.all(others.map((account) => contract.hasRole(PROPOSER_ROLE, account)));
   return others.filter((_, index) => holds[index]);
-}
-
-/** All proposals of the governor. Null where its events from this block on are not known to be all. */
-export async function listProposalIds(
-  { rpc }: Chain,
-  governor: string,
-  fromBlock: number,
-): Promise<readonly bigint[] | null> {
-  const log = createGovernorLog(rpc, lowerHex(governor), BigInt(fromBlock));
-  const history = await log.read(await rpc.head(SIGNAL), SIGNAL);
-
-  return mayLackProposal(history) ? null : history.proposals.map(({ id }) => id);
 }

@@ -9,7 +9,7 @@ import type { draftCommand, InputOf } from "./commands.ts";
 import { readExistingDao } from "./existing-dao.ts";
 import { parseGateParameters } from "./gate-parameters.ts";
 import { findDefaultRounds } from "./gate-rounds.ts";
-import { readCancellers } from "./other-cancellers.ts";
+import { readCancellers, refuseSecondGate } from "./other-cancellers.ts";
 import { Plan } from "./plan.ts";
 import { say } from "./stages.ts";
 
@@ -25,8 +25,7 @@ export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof d
   const dao = await readExistingDao(reader, governor);
   const oracle = await findDefaultRounds(chain, dao);
 
-  const { active } = await readCancellers(chain, reader, dao);
-  const replaces = active.find(({ isRetired }) => !isRetired)?.address;
+  refuseSecondGate((await readCancellers(chain, reader, dao)).found, null);
 
   // The governor's first block is left to `deploy`, which asks for it where the endpoint cannot tell.
   const canceller = cancellerSchema.parse({ governor, fromBlock: 0 });
@@ -37,7 +36,7 @@ export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof d
   const { risk, limits } = canceller;
   const json = {
     chainId: chain.chainId,
-    canceller: { governor, replaces, risk, limits },
+    canceller: { governor, risk, limits },
     oracle,
     committee: { members },
   };
@@ -47,7 +46,6 @@ export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof d
   writeFileSync(out, `${JSON.stringify(json, null, 2)}\n`, { flag: "wx" });
 
   say(`The gate fits ${dao.name}. Its committee scores proposals every ${oracle.roundLength} seconds.`);
-  if (replaces !== undefined) say(`The canceller ${replaces} gates it already, so ${out} replaces that one.`);
   for (const notice of notices) say(notice);
   say(
     members.length > 0

@@ -25,8 +25,7 @@ const SHORT_CHAIN_BLOCKS = 100_000;
 type Known = Readonly<Record<string, KnownContract>>;
 
 /** The way out of all that cannot be changed in a gate that stands. */
-export const DEPLOY_ANEW =
-  "deploy the file under another name, and name the present canceller in canceller.replaces";
+export const DEPLOY_ANEW = "have the DAO end this gate, and then deploy the file under another name";
 
 export type GateDeployment = Awaited<ReturnType<typeof openGate>>;
 

@@ -1,15 +1,14 @@
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
-import type { GateFolder } from "../fixtures/aGate.ts";
+import type { GateFile, GateFolder } from "../fixtures/aGate.ts";
 import { FILE } from "../fixtures/aTrial.ts";
 import { GREEN } from "../fixtures/anExample.ts";
-import { deployExistingDao } from "../fixtures/anExistingDao.ts";
+import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
-import { encodeSeating } from "../fixtures/deployCanceller.ts";
+import { encodeSeating, listGateCalls } from "../fixtures/deployCanceller.ts";
 import { withHash } from "../fixtures/deployGovernance.ts";
 import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
@@ -59,7 +58,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       );
 
       replace();
-      expect(await gate.deploy("deployer")).not.to.match(/also proposes|another committee/);
+      expect(await gate.deploy("deployer")).not.to.contain("also proposes");
       expect(gate.readProposal().titles.at(-1)).to.equal(`Retire the canceller ${await old.getAddress()}`);
       await enact();
 
@@ -68,45 +67,44 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
     });
 
-  it("shares the guardian's seat with the old canceller if the new gate has another name, and refuses to stand beside it", async () => {
+  it("refuses a second deployment while the first gates a vote, and then lets it share the guardian's seat", async () => {
     const { connection, dao, old, drain } = await setUp({ version: "compound", clock: "blocks" });
     const deploySecond = (): Promise<string> =>
       gate.run("deploy", "--parameters", "second.json", "--key", "file://deployer.key", "--send");
-    gate.write("second.json", gate.read(FILE));
-    expect(await readRefusal(deploySecond())).to.contain(
-      `${await old.getAddress()} gates this governor already`,
-    );
+    const file = gate.read(FILE) as GateFile;
+    gate.write("second.json", { ...file, canceller: { ...file.canceller, replaces: old.target } });
 
-    rmSync(join(gate.folder, "second.json"));
-    await gate.run(
-      "draft",
-      "--governor",
-      await dao.governor.getAddress(),
-      "--out",
-      "second.json",
-      ...gate.memberFiles,
+    const refusal = `${await old.getAddress()} gates this governor already, with the scores of another deployment`;
+    expect(await readRefusal(gate.run("draft", "--governor", await dao.governor.getAddress()))).to.contain(
+      refusal,
     );
-    expect(await deploySecond()).to.contain("Keep that committee's nodes running");
+    await dao.enact((await listGateCalls(dao, old)).retire);
+    await dao.advanceTo((await old.gatedUntil()) + 1n);
+    expect(await readRefusal(deploySecond())).to.contain(refusal);
+
+    await connection.networkHelpers.mine(PERIODS.blocks[1]);
+    await deploySecond();
     const { calls } = gate.read("deployments/second/dao-proposal/calls.json") as {
       calls: { to: string; data: string }[];
     };
     await dao.enact(calls.map(({ to, data }) => ({ target: to, data })));
 
     expect(await gate.run("check", "--parameters", "second.json")).to.match(GREEN);
-    expect(await readRefusal(gate.deploy("deployer")))
-      .to.contain("has replaced this one")
-      .and.not.contain("Activate");
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain("gates this governor already");
     const seat = await connection.ethers.getContractAt("GuardianSeat", gate.addressOf("GuardianSeat"));
     expect([await seat.isHeld(), await seat.guardian()]).to.deep.equal([true, dao.guardian.address]);
     await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
   });
 
-  it("leaves the old canceller off, and the time without a gate free, if the DAO had taken its seat back", async () => {
+  it("leaves the old canceller off, and the time without a gate free, if the DAO takes its seat back meanwhile", async () => {
     const { dao, old, enact, readCanceller, replace } = await setUp({ version: "compound", clock: "blocks" });
+    replace();
+    await gate.deploy("deployer");
+    gate.edit((file) => Object.assign(file.canceller, { replaces: undefined }));
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain("gates this governor already");
+
     await dao.enact([encodeSeating(dao, dao.guardian.address)]);
     const free = await dao.propose([GATED_CALL], "Without a gate");
-
-    replace();
     await gate.deploy("deployer");
     await enact();
 
@@ -117,8 +115,8 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     ]);
   });
 
-  it("warns of a canceller of release 0.7.0, and revokes its role only when it holds no proposal", async () => {
-    const { connection, dao, old, drain, enact, replace, readCanceller } = await setUp(
+  it("warns of a canceller of release 0.7.0, and leaves it its role and its drain through two replacements", async () => {
+    const { dao, old, drain, enact, replace, readCanceller } = await setUp(
       { version: "5", clock: "seconds" },
       AS_RELEASED,
     );
@@ -139,7 +137,6 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(gate.readProposal().description).to.contain("a vote must remove that one first");
     await enact();
 
-    // A second replacement must not lose sight of the first canceller.
     const second = gate.addressOf("RiskCanceller");
     gate.edit((file) => Object.assign(file.canceller, { replaces: second }));
     await gate.deploy("deployer");
@@ -149,24 +146,13 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     };
     expect(proposals.governors[0]?.formerCancellers).to.have.members([second, old.target]);
     expect(await (await readCanceller()).isExemptTarget(old)).to.equal(true);
-    expect(await readRefusal(gate.check())).to.contain(`must keep it until proposal ${drain.id} is over`);
-    expect(await readRefusal(gate.deploy("deployer")))
-      .to.contain("must keep it")
-      .and.not.contain("Revoke");
-
-    const fromBlock = await connection.networkHelpers.time.latestBlock();
-    gate.edit((file) => Object.assign(file.canceller, { fromBlock }));
-    expect(await readRefusal(gate.deploy("deployer"))).to.contain("may hold a proposal that was not found");
-    gate.edit((file) => Object.assign(file.canceller, { fromBlock: undefined }));
+    expect(await gate.check())
+      .to.match(GREEN)
+      .and.contain("of release 0.7.0 keeps its role");
 
     await dao.queue(drain);
-    await old.cancel(drain.id, ...withHash(drain.call));
-    await gate.deploy("deployer");
-    expect(gate.readProposal().titles).to.deep.equal([
-      `Revoke the role of the canceller ${await old.getAddress()}`,
-    ]);
-    await enact();
-
+    await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
+    await dao.enact((await listGateCalls(dao, old)).remove);
     expect(await gate.check())
       .to.match(GREEN)
       .and.not.contain("0.7.0");

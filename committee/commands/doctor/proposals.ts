@@ -3,6 +3,7 @@ import type { Config, ProposalsConfig } from "../../config.ts";
 import type { GateConfig } from "../../config/gate.ts";
 import type { SeatlessConfig } from "../../config/seatless.ts";
 import type { Doctor } from "./check.ts";
+import { listOutdated } from "../../proposals/chain/canceller.ts";
 import { readDao } from "../../proposals/chain/dao.ts";
 import type { Dao, DaoInput } from "../../proposals/chain/dao.ts";
 import { createGovernorLog } from "../../proposals/chain/governor-log.ts";
@@ -119,8 +120,6 @@ function describeGovernor({ config, history, token, treasury, canceller, cancell
   const worth = usd === undefined ? "no treasury is valued" : `a treasury of ${Math.round(usd)} USD`;
   const gate =
     canceller === null ? `; ${config.canceller ?? ""} does not gate it now` : `; ${canceller} gates it`;
-  const faults = cancellers
-    .filter(({ kind }) => kind === "0.7.0")
-    .map(({ address }) => `\nNOTE  ${warnOfOutdatedGate(address)}`);
+  const faults = listOutdated(cancellers).map((address) => `\nNOTE  ${warnOfOutdatedGate(address)}`);
   return `${history.proposals.length} proposals since block ${fromBlock}, ${worth}${(canceller ?? config.canceller) ? gate : ""}${faults.join("")}`;
 }

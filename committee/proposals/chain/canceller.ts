@@ -19,6 +19,13 @@ export interface Canceller {
   readonly isRetired: boolean;
 }
 
+/** The cancellers of release 0.7.0 among those of a governor, unless a newer one gates new proposals too. */
+export function listOutdated(cancellers: readonly Canceller[]): readonly Hex[] {
+  const isReplaced = cancellers.some(({ kind, isRetired }) => kind !== "0.7.0" && !isRetired);
+
+  return isReplaced ? [] : cancellers.flatMap(({ address, kind }) => (kind === "0.7.0" ? address : []));
+}
+
 /** A proposal as `RiskCanceller.cancel` takes it. Only Governor Bravo has `signatures`. */
 export type ProposalCalls = Pick<
   CreatedProposal,
