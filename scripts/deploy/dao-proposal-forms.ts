@@ -91,7 +91,7 @@ export async function findVenusSubmission(
   for (let id = count; id > 0n && id > count - SEARCHED_PROPOSALS; id--) {
     const progress = UNDER_WAY.get(await answerOf(plan, governorAbi.at(governor).state(id)));
     const its = progress === undefined ? null : await answerOf(plan, VENUS.at(governor).getActions(id));
-    const listed = its && [its.targets, its.values, its.signatures, its.calldatas];
+    const listed = its && [...its];
     if (String(listed).toLowerCase() !== String([targets, values, signatures, calldatas]).toLowerCase())
       continue;
 

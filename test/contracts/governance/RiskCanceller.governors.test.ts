@@ -64,8 +64,8 @@ for (const kind of EVERY_KIND)
       const retirement = await dao.proposeAndQueue(dao.calls.retire);
       if (!hasSeat(kind)) await canceller.recordExemption(retirement.id, ...withHash(retirement.call));
 
-      for (const cancel of [dao.cancel, dao.cancelById])
-        await expect(cancel(retirement))
+      for (const cancel of [() => dao.cancel(retirement), () => dao.cancelById(retirement)])
+        await expect(cancel())
           .to.be.revertedWithCustomError(canceller, "ProposalIsExempt")
           .withArgs(retirement.id);
 
