@@ -1,4 +1,5 @@
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import hardhatToolboxMochaEthers from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
 import { overrideTask } from "hardhat/config";
 import type { HardhatUserConfig } from "hardhat/config";
@@ -34,10 +35,13 @@ const soljsonOfMorpho = solcOf("0.8.19", require.resolve("solc-0.8.19/soljson.js
 /** Uniswap v4's PoolManager pins this one, for its ABI: its code comes with its package. */
 const soljsonOfUniswap = solcOf("0.8.26", require.resolve("solc-0.8.26/soljson.js"));
 
-/** The last version that compiles OpenZeppelin's governors from before 4.6, on which tests run the canceller. */
+/**
+ * The last version that compiles OpenZeppelin's governors from before 4.6, on which tests run the canceller. The demo does
+ * not install it, so its path is not looked up.
+ */
 const FOR_OLD_GOVERNORS = {
   version: "0.8.13",
-  ...solcOf("0.8.13", require.resolve("solc-0.8.13/soljson.js")),
+  ...solcOf("0.8.13", join(import.meta.dirname, "node_modules/solc-0.8.13/soljson.js")),
   settings: { evmVersion: "london", optimizer: { enabled: true, runs: 200 } },
 };
 

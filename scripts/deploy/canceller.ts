@@ -65,7 +65,7 @@ function listRenewed(
 
 /** Checks the section against the chain. Resolves with what plans the canceller; with undefined without the section. */
 export async function openCanceller(input: CancellerInput) {
-  const { chain, reader, reviewed } = input;
+  const { reader, reviewed } = input;
   const { canceller: parameters, brake } = reviewed;
   if (parameters === undefined) {
     await refuseToForgetGate(input);
