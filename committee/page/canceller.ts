@@ -90,7 +90,7 @@ interface GateInput {
 
 /** How a proposal is cancelled, and what voters must know where it touches a canceller or escapes it. */
 export async function describeCancellers(
-  { governor, state, names, warnings = [] }: VoteState,
+  { governor, state, names, does, warnings = [] }: VoteState,
   { cancellers, demands, calls }: GateInput,
   at: PinnedReader,
 ): Promise<Pick<VoteState, "names" | "warnings" | "cancel" | "exemption" | "endsGate">> {
@@ -113,8 +113,13 @@ export async function describeCancellers(
     exemption != null && UNRECORDED,
   ]);
 
+  // A sentence that names a canceller by its code needs no second name for it.
+  const unnamed = cancellers.filter(
+    ({ address }) => !does.some((one) => one.includes(`Canceller ${address}`)),
+  );
+
   return {
-    names: { ...names, ...Object.fromEntries(cancellers.map(({ address }) => [address, "the risk gate"])) },
+    names: { ...names, ...Object.fromEntries(unnamed.map(({ address }) => [address, "the risk gate"])) },
     ...(found.length > 0 && { warnings: [...warnings, ...found] }),
     ...(endsGate !== undefined && { endsGate }),
     ...(exemption != null && { exemption }),
