@@ -11,6 +11,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     everywhere: "Names of parameters and returned values in an interface: nothing is computed there.",
   },
   assembly: {
+    "GovernorRehearsal._stopIfStatic": "Reverts with bytes that it has just put together.",
     "CompoundV2Market.tryRead":
       "Copies one word of a getter's answer, so that a broken market cannot use up its caller's gas.",
     "Ballot._collect, ScoreVector._wordAt, ScoreVector.entry, ScoreVector.hash, ScoreVector.position, WeightedMedian.medianAndDeviation":
@@ -291,6 +292,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The balances before are what the move is measured against, and must be old; every entry point is non-reentrant, and what the vaults do meanwhile is what is judged.",
   },
   "reentrancy-no-eth": {
+    "GovernorRehearsal.fallback": "It calls its own `touch`, which only emits an event.",
     "TrailingCaps.updateOne":
       "The borrow cap is noted after the supply cap was written; `update` is non-reentrant, and only this contract calls here.",
     "MetaMorphoLossFeed._takeStock":
