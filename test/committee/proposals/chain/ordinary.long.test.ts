@@ -112,9 +112,12 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     const grant = { target: token, data: call(TRANSFER, B, parseEther("100")) };
     const handover = { target: timelock, data: call("grantRole(bytes32,address)", ZeroHash, A) };
     const { does } = await judge([grant, handover], "A grant");
-    expect(does).to.have.length(2);
+    expect(does).to.have.length(3);
     expect(does[0]).to.equal(
       `Gives ${A} power over ${timelock} with the role DEFAULT_ADMIN_ROLE (it may grant and revoke roles).`,
+    );
+    expect(does[1]).to.equal(
+      `Changes ${timelock} in call 2, which can weaken the DAO's risk gate for other proposals.`,
     );
   });
 
