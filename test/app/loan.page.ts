@@ -66,12 +66,18 @@ const STATES = [
   },
 ];
 
+/** The states are built when the file loads, and the page would call them old after slow tests before these. */
+const readNow = (answer: BorrowerState): BorrowerState => ({
+  ...answer,
+  time: Math.floor(Date.now() / 1000),
+});
+
 describe("Is my loan safe?", () => {
   for (const { name, answer, texts } of STATES)
     for (const look of LOOKS)
       it(`answers on the first screen for ${name}, without a click, at ${look.viewport.width} px`, () =>
         visit(
-          { ...look, path: "loan", routes: routesOf(() => answer), prepare: connectBorrower },
+          { ...look, path: "loan", routes: routesOf(() => readNow(answer)), prepare: connectBorrower },
           async (page) => {
             for (const text of ["Health 1.66", "Liquidation price USD 120.48", ...texts]) {
               await says(page, text);

@@ -27,7 +27,8 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
   let running: RunningNode | undefined;
   before(async () => {
     compileFor("test/app/protection.page.ts");
-    const connection = await network.create();
+    // By default the chain starts at the time when Hardhat was loaded, which the page would call old by now.
+    const connection = await network.create({ override: { initialDate: new Date() } });
     kept = await deploySelling(connection);
     const bitcoinUsd = Number(await kept.aave.oracle.getAssetPrice(kept.tokens.WBTC)) / 1e8;
     await kept.exchange.open(kept.tokens.WBTC, kept.tokens.USDC, bitcoinUsd, 1e6);
