@@ -57,7 +57,10 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
     const stored = this.#readTo ?? (await this.#resume(survey, block, at.signal));
     const before = stored ?? block.number;
     // On the way back to an earlier block too, whoever an event between the two names has changed.
-    const [earlier, later] = before < block.number ? [before, block.number] : [block.number, before];
+    // The last reading's unsettled events are remembered: a reorganisation may have left no such blocks to ask about.
+    const lastToAsk = isFirst ? before : settledBefore(before);
+    const earlier = least(before, block.number);
+    const later = lastToAsk > block.number ? lastToAsk : block.number;
     const needsEvents = stored !== null || this.#deps.search?.isListOnly !== true;
     const events: Events = needsEvents
       ? await this.#noteChanges(survey, earlier, later, at.signal)
