@@ -7,7 +7,7 @@ import { createSeatlessStateReader } from "./seatless.ts";
 import { attendanceOf } from "./types.ts";
 import type { CommitteeState, PageState, VoteState, WatchedVotes } from "./types.ts";
 import { UNREAD_VOTES } from "./vote.ts";
-import { createVotesReader } from "./votes.ts";
+import { createVotesReader, listNews } from "./votes.ts";
 
 /** What the page shows of a member whose committee scores only proposals. */
 interface GatePageDeps extends GateDeps {
@@ -72,14 +72,7 @@ function createSeatedReader(deps: GatePageDeps): (context: MemberContext) => Pro
     const block = await rpc.head(signal);
     const watched = deps.watched();
 
-    const news = watched?.votes.map((vote) => [
-      vote.marketId,
-      vote.state,
-      vote.tally,
-      vote.risk,
-      vote.checkedAt,
-    ]);
-    const key = JSON.stringify([block.hash, news]);
+    const key = JSON.stringify([block.hash, listNews(watched)]);
     if (known?.key !== key) {
       const at = { reader: rpc, multicall, blockHash: block.hash, signal };
       known = { key, votes: await readVotes(block, [], at, watched) };

@@ -22,7 +22,7 @@ import { readShadow } from "./shadow.ts";
 import { createTrialReader } from "./trial.ts";
 import { attendanceOf } from "./types.ts";
 import type { CommitteeState, PageState, WatchedVotes } from "./types.ts";
-import { createVotesReader } from "./votes.ts";
+import { createVotesReader, listNews } from "./votes.ts";
 
 /** What the page shows of a running node. */
 interface PageDeps extends NodeDeps {
@@ -79,13 +79,7 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     if (round !== null && round.scores.length > 0) scored = round;
     const past = readPast();
     const watched = deps.watched?.();
-    const news = watched?.votes.map((vote) => [
-      vote.marketId,
-      vote.state,
-      vote.tally,
-      vote.risk,
-      vote.checkedAt,
-    ]);
+    const news = listNews(watched);
     const key = JSON.stringify([block.hash, round?.outcome, round?.members, checks, past === null, news]);
     const tripwires = deps.tripwires?.();
     const trial = readTrial(block, roster);

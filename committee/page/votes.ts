@@ -30,6 +30,16 @@ type VotesReader = (
   watched?: WatchedVotes,
 ) => Promise<readonly VoteState[]>;
 
+/** What the watch can learn about its proposals within one block. The page reads them again when this changes. */
+export const listNews = (watched: WatchedVotes | undefined): readonly unknown[] | undefined =>
+  watched?.votes.map(({ marketId, state, tally, risk, checkedAt }) => [
+    marketId,
+    state,
+    tally,
+    risk,
+    checkedAt,
+  ]);
+
 /**
  * Reads the proposals that this node scored: their words from its store, their votes and their class from the chain.
  * A proposal that it watches is listed before its first score too, because an alert has linked to it.
