@@ -104,7 +104,8 @@ export async function describeCancellers(
 
   const isUnderWay = ["pending", "active", "succeeded", "queued"].includes(state);
   const unrecorded = await Promise.all(demands.map((demand) => findExemptionCall(demand, calls, at)));
-  const exemption = unrecorded.find((call) => isUnderWay && call !== null);
+  // A proposal is exempt only if every canceller exempts it.
+  const exemption = unrecorded.find((call) => isUnderWay && strictest === undefined && call !== null);
 
   const found = trueOf([
     endsGate !== undefined && (isOneOfSeveral ? REMOVAL_OF_ONE : GATE_ENDS[endsGate]),

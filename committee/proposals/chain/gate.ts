@@ -4,6 +4,7 @@ import { governorAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { toAddress } from "../effects/observed.ts";
+import { recognise } from "../fingerprint.ts";
 import { SLOTS } from "../simulation/watch.ts";
 import type { Gate, ProposalJson } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
@@ -76,4 +77,14 @@ export async function readGate(dao: Dao): Promise<GateJson | undefined> {
     quorumNumerator: numerator?.toString() ?? null,
     quorum: quorum?.toString() ?? null,
   };
+}
+
+/**
+ * A canceller that is not active yet may take over before the proposal is executed, so it counts as a part of the gate.
+ * @param codes the code of each address that the proposal names
+ */
+export function addNamedCancellers(gate: GateJson, codes: ReadonlyMap<Hex, Hex>): GateJson {
+  const named = [...codes].filter(([, code]) => recognise(code)?.name.endsWith("Canceller") === true);
+
+  return { ...gate, parts: listKnown([...gate.parts, ...named.map(([address]) => address)]) };
 }

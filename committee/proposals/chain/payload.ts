@@ -5,7 +5,7 @@ import { isHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { readOptionalViews } from "../../chain/views.ts";
 import type { Dao } from "./dao.ts";
-import { readGate } from "./gate.ts";
+import { addNamedCancellers, readGate } from "./gate.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { decodeActions, flatten, fragmentOf } from "../decode/calls.ts";
@@ -139,7 +139,7 @@ export async function readPayload(
     actions: actions.map(({ value, ...action }) => ({ ...action, value: value.toString() })),
     accounts,
     contracts: describeContracts(codes, new Set([...own, ...earlier]), dao),
-    ...(gate && { gate }),
+    ...(gate && { gate: addNamedCancellers(gate, codes) }),
     ...(await readOwnNames(codes, calls, dao)),
     simulation,
     assets: await readAssets(effects, simulation, [accounts.executor, governor, ...treasury], dao),

@@ -102,7 +102,7 @@ export function describeOwn(effect: Effect, words: OwnVocabulary): string | null
       return `switches on the risk gate of ${nameOwn(target, words)}${conclude(target, words, ": from then on, a risky proposal needs a raised quorum")}`;
     case "retire()":
       if (!isCanceller(called) || called?.release !== undefined) return null;
-      return `retires the risk gate of ${nameOwn(target, words)}: proposals that are made after a notice of one voting period need only the normal quorum`;
+      return `retires the risk gate of ${nameOwn(target, words)}: it keeps gating earlier proposals, but none that is made after a notice of one voting period`;
     default:
       return null;
   }

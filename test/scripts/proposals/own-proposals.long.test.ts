@@ -153,7 +153,7 @@ describe("The review of a proposal while a gate is live", () => {
       for (const action of [calls.remove[0]!, encodeSeating(dao, addressOf(dao.timelock))]) {
         const { review, does } = await reviewDraft([action], TEXT);
         expect(review.class).to.equal("Strict");
-        expect(does.join()).to.contain("can weaken the DAO's risk gate");
+        expect(does.join()).to.contain("Can weaken the DAO's risk gate");
       }
     });
 

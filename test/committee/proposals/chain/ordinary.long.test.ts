@@ -116,9 +116,7 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     expect(does[0]).to.equal(
       `Gives ${A} power over ${timelock} with the role DEFAULT_ADMIN_ROLE (it may grant and revoke roles).`,
     );
-    expect(does[1]).to.equal(
-      `Changes ${timelock} in call 2, which can weaken the DAO's risk gate for other proposals.`,
-    );
+    expect(does[1]).to.equal("Can weaken the DAO's risk gate for other proposals, with call 2.");
   });
 
   it("that pays a bridge with the executor's ether shows the carried call, and is simulated here", async () => {
