@@ -8,14 +8,16 @@ import type {
 } from "../../types/ethers-contracts/index.ts";
 import type { CancellerTerms } from "./canceller-parameters.ts";
 import { hashOf } from "./check-roles.ts";
+import { requireAnswer } from "./dao-refusal.ts";
 import { differencesOf } from "./differences.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { orNull } from "./listings.ts";
 import { addressOf, callOf, stepOf } from "./plan.ts";
-import type { Call, Step } from "./plan.ts";
+import type { Call, Plan, Step } from "./plan.ts";
 
 /** A planned canceller, with everything that it works with. */
 export interface Gate {
+  readonly reader: Plan;
   readonly dao: ExistingDao;
   readonly terms: CancellerTerms;
   /** Or a `SeatCanceller`, which has the same functions. */
@@ -30,8 +32,12 @@ export interface Gate {
   readonly exemptTargets: readonly string[];
   /** The other cancellers of release 0.7.0 that still hold their role. */
   readonly outdatedOthers: readonly string[];
+  /** Whether another canceller gates the governor until the DAO switches this one on. */
+  readonly isSuccessor: boolean;
   /** What is left to do about the governor's other cancellers. */
   readonly compareOthers: () => Promise<readonly Difference[]>;
+  /** A sentence for each account that has a right in the seat, but is neither the DAO nor a canceller. */
+  readonly listSeatStrangers: () => Promise<readonly string[]>;
 }
 
 /** Those of a `TimelockController` of any version. */
@@ -115,7 +121,10 @@ async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
   const isSeatMissing = seat !== null && !(await seat.isHeld());
 
   if (!(await roles.hasRole(hashOf(dao.role), canceller))) {
-    const sentence = `the gate is off, since the canceller does not hold ${dao.role} in ${nameRoleSource(gate)}`;
+    const subject = gate.isSuccessor
+      ? "the new canceller is off, since it"
+      : "the gate is off, since the canceller";
+    const sentence = `${subject} does not hold ${dao.role} in ${nameRoleSource(gate)}`;
     return [{ sentence, steps: [activate, grant, ...(isSeatMissing ? seating : [])] }];
   }
   if (isSeatMissing)
@@ -139,6 +148,19 @@ async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
 
   const sentence = `the DAO has retired the gate, which holds only for votes that begin by ${gatedUntil} of the governor's clock`;
   return [{ sentence, steps: [activate] }];
+}
+
+/** On Compound, the gate ends without a vote when the seat expires. */
+async function compareExpiry(gate: Gate): Promise<readonly Difference[]> {
+  const { dao, seat, reader } = gate;
+  if (seat === null || dao.kind !== "compound" || !(await seat.isHeld())) return [];
+
+  const view = guardianSeatAbi.at(dao.governor).proposalGuardian();
+  const { expiration } = await requireAnswer(reader, dao.governor, view);
+  if (expiration === NO_EXPIRATION) return [];
+
+  const sentence = `the gate ends at the Unix time ${expiration}, when GuardianSeat loses the guardian's seat`;
+  return [{ sentence, steps: listSeating(gate).slice(-1) }];
 }
 
 async function compareSettings(gate: Gate): Promise<readonly Difference[]> {
@@ -195,10 +217,15 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
   const own = [
     ...(await compareSettings(gate)),
     ...(await compareActivation(gate)),
+    ...(await compareExpiry(gate)),
     ...(await gate.compareOthers()),
   ];
 
-  return [...(await compareRegistration(gate)), ...own.map(({ sentence }) => sentence)];
+  return [
+    ...(await compareRegistration(gate)),
+    ...own.map(({ sentence }) => sentence),
+    ...(await gate.listSeatStrangers()),
+  ];
 }
 
 /** What the DAO's timelock has to do now. The gate is never switched on without scores, because all would be Strict. */
@@ -211,6 +238,6 @@ export async function findOpenCalls(gate: Gate): Promise<readonly Step[]> {
   const isRetired = version > 0n && !registered;
 
   const switching = isRetired ? [] : [...(await compareActivation(gate)), ...(await gate.compareOthers())];
-  const open = [...(await compareSettings(gate)), ...switching];
+  const open = [...(await compareSettings(gate)), ...(await compareExpiry(gate)), ...switching];
   return [...(version === 0n ? [register] : []), ...open.flatMap(({ steps }) => steps)];
 }

@@ -1,31 +1,30 @@
 // The section `canceller` of the parameters: the risk gate for a DAO that keeps its own governor.
 import { id as hashOfText } from "ethers";
-import { warnOfOutdatedGate } from "../../committee/lib/gate-words.ts";
+import { listNotices } from "./canceller-notices.ts";
 import { toCancellerTerms } from "./canceller-parameters.ts";
 import type { CancellerParameters, CancellerTerms } from "./canceller-parameters.ts";
-import { describeEnding, describeGate } from "./canceller-words.ts";
+import { describeGate } from "./canceller-words.ts";
 import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
 import type { Difference, Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
 import type { Cancelling } from "./core.ts";
-import { findCreationBlock, findOtherProposers } from "./dao-history.ts";
-import { findRehearsalNotice } from "./dao-rehearsal.ts";
+import { findCreationBlock } from "./dao-history.ts";
 import { differencesOf } from "./differences.ts";
 import { readExistingDao } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
-import { newestAnswer, orNull } from "./listings.ts";
+import { listSeatStrangers } from "./guardian-seat.ts";
+import { newestAnswer } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
 import { compareOther, readCanceller, readCancellers, refuseSecondGate } from "./other-cancellers.ts";
-import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
+import type { Cancellers } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
 import type { DeploymentRecord } from "./record.ts";
+import { findStanding, listRecordedAddresses, refuseToForgetGate } from "./recorded-cancellers.ts";
 import { checkScoreWindow, findDefaultWindow } from "./score-window.ts";
-
-const DAY = 86_400n;
 
 interface CancellerInput {
   readonly chain: Chain;
@@ -39,47 +38,66 @@ interface CancellerInput {
   readonly isLive: boolean;
 }
 
-/** The canceller of the record, unless the parameters replace it. */
-function findStanding({ known, reviewed }: CancellerInput): KnownContract | undefined {
-  const recorded = known["RiskCanceller"] ?? known["SeatCanceller"];
-
-  return recorded?.address === reviewed.canceller?.replaces ? undefined : recorded;
+interface SectionInput extends CancellerInput {
+  /** The recorded canceller that the parameters mean. Undefined if there is none yet, or if they replace it. */
+  readonly standing: KnownContract | undefined;
 }
 
 const nameCanceller = ({ kind }: ExistingDao) => (kind === "timelock" ? "RiskCanceller" : "SeatCanceller");
 
-/** For the `Plan`: a successor takes the place of the recorded canceller, and shares the seat that the governor has. */
+/**
+ * For the `Plan`. A successor's address follows from its predecessor's and from its arguments, so it needs no record until
+ * the DAO activates it. It shares the seat that the governor has.
+ */
 function listRenewed(
-  input: CancellerInput,
+  { reviewed, standing, isLive }: SectionInput,
   dao: ExistingDao,
   { seat }: Cancellers,
 ): Readonly<Record<string, KnownContract | RenewedContract>> {
-  const replaces = input.reviewed.canceller?.replaces;
-  const isSuccessor = replaces !== undefined && findStanding(input) === undefined;
+  const replaces = reviewed.canceller?.replaces;
+  const name = nameCanceller(dao);
 
   return {
-    ...(isSuccessor && { [nameCanceller(dao)]: { salt: hashOfText(replaces) } }),
+    ...(replaces !== undefined && { [name]: { salt: hashOfText(replaces) } }),
+    ...(standing !== undefined && isLive && { [name]: { ...standing, isPinned: true } }),
     ...(seat !== null && { GuardianSeat: { address: seat, constructorArguments: "", isPinned: true } }),
   };
 }
 
 /** Checks the section against the chain. Resolves with what plans the canceller; with undefined without the section. */
-export async function openCanceller(input: CancellerInput) {
-  const { reader, reviewed } = input;
+export async function openCanceller(given: CancellerInput) {
+  const { chain, reader, reviewed, record, known } = given;
   const { canceller: parameters, brake } = reviewed;
   if (parameters === undefined) {
-    await refuseToForgetGate(input);
+    await refuseToForgetGate(reader, record);
     return undefined;
   }
+
+  const { replaces } = parameters;
+  const recorded = await findStanding(reader, record);
+  const input = { ...given, standing: recorded?.address === replaces ? undefined : recorded };
 
   const { dao, terms, notices } = await checkSection(input, parameters);
   if (parameters.treasuryFeed !== undefined)
     await newestAnswer(reader, parameters.treasuryFeed, "canceller.treasuryFeed");
   const fromBlock = await findFromBlock(input, parameters);
 
-  const { replaces } = parameters;
   const cancellers = await openCancellers(input, dao);
-  const standing = cancellers.found.find(({ address }) => address === findStanding(input)?.address);
+  const standing = cancellers.found.find(({ address }) => address === input.standing?.address);
+
+  const seatInput = { chain, reader, dao, deployedIn: record?.fromBlock, governorCreatedIn: fromBlock };
+  const listStrangers = (seat: string, ...planned: string[]): Promise<readonly string[]> =>
+    listSeatStrangers(seatInput, seat, [...planned, ...cancellers.found.map(({ address }) => address)]);
+
+  // Once the seat is in the record, `check` reports the same as a difference.
+  const warnOfSharedSeat = async (): Promise<readonly string[]> => {
+    const { seat } = cancellers;
+    if (seat === null || seat === known["GuardianSeat"]?.address) return [];
+
+    return (await listStrangers(seat)).map(
+      (sentence) => `The gate will share the seat ${seat}, but ${sentence}.`,
+    );
+  };
 
   const planCanceller = (plan: Plan, breakwater: ExemptContracts): Cancelling => {
     const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
@@ -115,6 +133,7 @@ export async function openCanceller(input: CancellerInput) {
     };
 
     const gate: Gate = {
+      reader,
       dao,
       terms,
       canceller: plan.at("RiskCanceller", address),
@@ -124,7 +143,9 @@ export async function openCanceller(input: CancellerInput) {
       seat,
       exemptTargets,
       outdatedOthers: others.flatMap((one) => (one.isOutdated && one.isActive ? one.address : [])),
+      isSuccessor: !isOn && others.some((one) => one.gatesVotes),
       compareOthers,
+      listSeatStrangers: async () => (seat === null ? [] : listStrangers(addressOf(seat), address)),
     };
     const formerCancellers = others.flatMap((one) => (one.isActive ? one.address : []));
     return { ...toCancelling(gate, fromBlock, () => checkSection(input, parameters)), formerCancellers };
@@ -135,27 +156,28 @@ export async function openCanceller(input: CancellerInput) {
     planCanceller,
     renewed: listRenewed(input, dao, cancellers),
     listNotices: async () => [
-      ...listOutdated(cancellers, standing),
+      ...(await listNotices({ chain, reader, dao, cancellers, standing })),
       ...notices,
-      ...(await listNotices(input, dao, cancellers)),
+      ...(await warnOfSharedSeat()),
     ],
   };
 }
 
 /** Reads the governor's cancellers, and refuses parameters that contradict them. */
-async function openCancellers(input: CancellerInput, dao: ExistingDao): Promise<Cancellers> {
+async function openCancellers(input: SectionInput, dao: ExistingDao): Promise<Cancellers> {
   const { chain, reader, reviewed, record, known } = input;
   const replaces = reviewed.canceller?.replaces;
-  if (replaces !== undefined && (await readCanceller(reader, dao, replaces)) === null) {
+  if (replaces !== undefined && (await readCanceller(reader, replaces))?.governor !== dao.governor) {
     throw new ParametersError(
       `canceller.replaces (${replaces}) is no canceller of the governor ${dao.governor}: name the one that gates it so far, or remove the key.`,
     );
   }
 
-  const standing = findStanding(input)?.address;
-  const recorded =
-    record?.proposals?.governors.flatMap(({ formerCancellers = [] }) => formerCancellers) ?? [];
-  const search = { ownSeat: known["GuardianSeat"]?.address, named: [standing, replaces, ...recorded] };
+  const standing = input.standing?.address;
+  const search = {
+    ownSeat: known["GuardianSeat"]?.address,
+    named: [replaces, ...listRecordedAddresses(record)],
+  };
   const cancellers = await readCancellers(chain, reader, dao, search);
 
   const { seat } = cancellers;
@@ -171,21 +193,8 @@ async function openCancellers(input: CancellerInput, dao: ExistingDao): Promise<
   );
 }
 
-/** A canceller of release 0.7.0 keeps its role beside its successor, because only the DAO can tell that it holds nothing. */
-function listOutdated({ found }: Cancellers, standing: FoundCanceller | undefined): readonly string[] {
-  if (standing?.isOutdated === true) return [warnOfOutdatedGate(standing.address)];
-
-  return found
-    .filter(({ isOutdated, isActive }) => isOutdated && isActive)
-    .map(
-      ({ address }) =>
-        `The earlier canceller ${address} of release 0.7.0 keeps its role, and its terms apply too. The normal quorum can revoke ` +
-        "that role, which frees every proposal that only this canceller holds.",
-    );
-}
-
 /** Rejects with a `ParametersError` unless a canceller with these parameters works on the DAO as it is now. */
-async function checkSection(input: CancellerInput, parameters: CancellerParameters) {
+async function checkSection(input: SectionInput, parameters: CancellerParameters) {
   const { chain, reader, reviewed, known } = input;
   const dao = await readExistingDao(reader, parameters.governor);
   if (dao.timelock === known["TimelockController"]?.address) {
@@ -194,7 +203,7 @@ async function checkSection(input: CancellerInput, parameters: CancellerParamete
     );
   }
 
-  const window = parameters.risk.scoreWindow ?? findDefaultWindow(dao, findStanding(input));
+  const window = parameters.risk.scoreWindow ?? findDefaultWindow(dao, input.standing);
   const terms = toCancellerTerms(parameters, window);
   await refuseToReplace(input, dao, terms);
 
@@ -204,52 +213,37 @@ async function checkSection(input: CancellerInput, parameters: CancellerParamete
 
 /** A live deployment keeps its canceller, so what is fixed in it must be what the file and the DAO say. */
 async function refuseToReplace(
-  input: CancellerInput,
+  input: SectionInput,
   { governor, timelock, countsAbstentions }: ExistingDao,
   { limits }: CancellerTerms,
 ): Promise<void> {
-  const address = findStanding(input)?.address;
+  const address = input.standing?.address;
   if (address === undefined || !input.isLive) return;
 
   const canceller = input.reader.at("RiskCanceller", address);
+  const served = { governor: await canceller.governor(), timelock: await canceller.timelock() };
+  const moves = differencesOf({ governor, timelock }, served, "");
+  if (moves.length > 0) {
+    const wayOut =
+      input.record?.members === undefined
+        ? 'run deploy without "canceller", and then add the section again'
+        : "deploy the file under another name";
+    throw new ParametersError(
+      `The canceller ${address} serves another governor or timelock: ${moves.join("; ")}. To gate the new one, have the DAO ` +
+        `end this gate, wait until its last gated vote is over, and ${wayOut}.`,
+    );
+  }
+
   const live = {
-    governor: await canceller.governor(),
-    timelock: await canceller.timelock(),
     countsAbstentions: await canceller.countsAbstentions(),
     limits: await canceller.riskLimits(),
   };
-  const differences = differencesOf({ governor, timelock, countsAbstentions, limits }, live, "");
+  const differences = differencesOf({ countsAbstentions, limits }, live, "");
   if (differences.length === 0) return;
 
   throw new ParametersError(
     `The canceller ${address} cannot change what was fixed at its creation: ${differences.join("; ")}. Undo that change, or ` +
       `replace the canceller: add "replaces": "${address}" to "canceller".`,
-  );
-}
-
-/** Without the section, the record would lose the canceller, and nodes would stop scoring while the gate is on. */
-async function refuseToForgetGate(input: CancellerInput): Promise<void> {
-  const { reader } = input;
-  const address = findStanding(input)?.address;
-  if (address === undefined) return;
-
-  const canceller = reader.at("RiskCanceller", address);
-  if (!(await canceller.isActive())) return;
-
-  const gatedUntil = await orNull(canceller.gatedUntil());
-  if (gatedUntil === null || gatedUntil === 0n) {
-    const timelock = reader.at("TimelockController", await canceller.timelock());
-    throw new ParametersError(
-      `The parameters lack "canceller", but the canceller ${address} still holds its role. Put the section back, or have the ` +
-        `DAO remove the gate first, with ${describeEnding(canceller, timelock, gatedUntil === null)}`,
-    );
-  }
-
-  const { now, votingPeriod, unit } = await readExistingDao(reader, await canceller.governor());
-  if (now > gatedUntil + votingPeriod) return;
-  throw new ParametersError(
-    `The parameters lack "canceller", but the retired canceller ${address} gates votes for ${gatedUntil + votingPeriod - now} ` +
-      `more ${unit}. Put the section back until then.`,
   );
 }
 
@@ -271,51 +265,6 @@ async function findFromBlock(
   throw new ParametersError(
     `canceller.fromBlock (${fromBlock}) is in the future: name the block in which the governor was created.`,
   );
-}
-
-async function listNotices(
-  input: CancellerInput,
-  dao: ExistingDao,
-  { found, isComplete }: Cancellers,
-): Promise<string[]> {
-  const { chain, reader } = input;
-  const address = findStanding(input)?.address;
-  const notices: string[] = [];
-  if (dao.delaySeconds < DAY) {
-    notices.push(
-      `The DAO's timelock waits only ${dao.delaySeconds} seconds. If nobody calls cancel in that time, a proposal that ` +
-        "missed its raised quorum is executed. A delay of a day leaves time to repair a node.",
-    );
-  }
-
-  const others = await findOtherProposers(
-    chain,
-    reader,
-    dao,
-    found.map((one) => one.address),
-  );
-  if (others === null)
-    notices.push(
-      "The endpoint does not list the proposers of the DAO's timelock. Any other than the governor bypasses the gate.",
-    );
-  if (!isComplete)
-    notices.push(
-      "The endpoint does not list the governor's cancellers. If one gates it already, do not install this gate beside it.",
-    );
-  for (const account of others ?? [])
-    notices.push(`${account} also proposes to the DAO's timelock, without a vote and without the gate.`);
-
-  const gatedAfter = address === undefined ? 0n : await reader.at("RiskCanceller", address).gatedAfter();
-  const ungated = gatedAfter - dao.now - dao.votingDelay;
-  if (ungated > 0n)
-    notices.push(
-      dao.kind === "venus"
-        ? `Proposals of the faster types are not gated for the next ${ungated} blocks, since their voting delay is shorter.`
-        : `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
-    );
-
-  const rehearsal = await findRehearsalNotice(chain, dao);
-  return rehearsal === null ? notices : [...notices, rehearsal];
 }
 
 /** @param checkAgain `check --watch` runs for long, and the DAO may change its governor or its timelock meanwhile. */

@@ -1,5 +1,5 @@
 // What a DAO did before Breakwater was deployed. Many endpoints do not serve that.
-import { dataSlice, getAddress, id as hashOfText } from "ethers";
+import { ZeroHash, dataSlice, getAddress, id as hashOfText } from "ethers";
 import { ChainError } from "../../committee/chain/errors.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
@@ -11,6 +11,8 @@ import type { Plan } from "./plan.ts";
 
 const SIGNAL = new AbortController().signal;
 const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
+/** Before OpenZeppelin 5, a timelock's admin role had a name of its own. */
+const ROLES = [PROPOSER_ROLE, ZeroHash, hashOfText("TIMELOCK_ADMIN_ROLE")];
 
 /** Null where the endpoint does not answer. */
 async function tryToRead<Answer>({ rpc }: Chain, method: string, params: readonly unknown[]) {
@@ -44,28 +46,48 @@ export async function findCreationBlock(chain: Chain, governor: string): Promise
   return low;
 }
 
+interface RoleHolder {
+  readonly account: string;
+  /** Otherwise it is a proposer. */
+  readonly isAdmin: boolean;
+}
+
 /**
- * Who else can schedule calls in the DAO's timelock. It takes one request; null where the endpoint refuses that.
+ * Who else can schedule calls in the DAO's timelock, or change its roles. It takes one request; null where the endpoint
+ * refuses that.
  * @param cancellers may hold the proposer's role, and cannot propose with it
  */
-export async function findOtherProposers(
+export async function findOtherHolders(
   chain: Chain,
   reader: Plan,
   { governor, timelock, kind }: ExistingDao,
-  cancellers: readonly (string | undefined)[] = [],
-): Promise<readonly string[] | null> {
+  cancellers: readonly string[],
+): Promise<readonly RoleHolder[] | null> {
   // Compound's timelock obeys only its admin.
   if (kind !== "timelock") return [];
 
-  const filter = { address: timelock, topics: [ROLE_GRANTED, PROPOSER_ROLE], fromBlock: "0x0" };
-  const logs = await tryToRead<readonly RawLog[]>(chain, "eth_getLogs", [{ ...filter, toBlock: "latest" }]);
-  const granted = new Set(logs?.map(({ topics }) => getAddress(dataSlice(topics[2] ?? "", 12))));
+  const filter = { address: timelock, topics: [ROLE_GRANTED, ROLES], fromBlock: "0x0", toBlock: "latest" };
+  const logs = await tryToRead<readonly RawLog[]>(chain, "eth_getLogs", [filter]);
+  const grants = new Map(
+    logs?.map(({ topics: [, role = "", word = ""] }) => [
+      role + word,
+      { role, account: getAddress(dataSlice(word, 12)) },
+    ]),
+  );
 
   // An answer that lacks the governor's own grant is not the whole history.
-  if (!granted.delete(governor)) return null;
+  const all = [...grants.values()];
+  if (!all.some(({ role, account }) => role === PROPOSER_ROLE && account === governor)) return null;
 
   const contract = reader.at("TimelockController", timelock);
-  const others = [...granted].filter((account) => !cancellers.includes(account));
-  const holds = await Promise.all(others.map((account) => contract.hasRole(PROPOSER_ROLE, account)));
-  return others.filter((_, index) => holds[index]);
+  const others = all.filter(({ role, account }) =>
+    role === PROPOSER_ROLE
+      ? ![governor, ...cancellers].includes(account)
+      : ![governor, timelock].includes(account),
+  );
+  const holds = await Promise.all(others.map(({ role, account }) => contract.hasRole(role, account)));
+
+  return others
+    .filter((_, index) => holds[index])
+    .map(({ role, account }) => ({ account, isAdmin: role !== PROPOSER_ROLE }));
 }

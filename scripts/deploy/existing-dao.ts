@@ -70,6 +70,30 @@ export async function readExistingDao(reader: Plan, governor: string): Promise<E
   };
 }
 
+export interface TimeSpan {
+  readonly count: bigint;
+  readonly unit: ExistingDao["unit"];
+}
+
+/** How long the longest vote that begins at `start` of the governor's clock still lasts. It is negative afterwards. */
+export async function readTimeUntilVotesEnd(
+  reader: Plan,
+  governor: string,
+  start: bigint,
+): Promise<TimeSpan> {
+  const { unit, now } = await readClock(reader, governor);
+  const configs = await Promise.all(
+    VENUS_TYPES.map((type) => answerOf(reader, VOTES.at(governor).proposalConfigs(type))),
+  );
+  const ofVenus = configs.flatMap((config) => config?.votingPeriod ?? []);
+
+  const longest =
+    ofVenus.length > 0
+      ? ofVenus.reduce((a, b) => (a > b ? a : b))
+      : await requireAnswer(reader, governor, governorAbi.at(governor).votingPeriod());
+  return { count: start + longest - now, unit };
+}
+
 async function refuseOtherKinds(reader: Plan, governor: string): Promise<void> {
   if ((await reader.provider.getCode(governor)) === "0x")
     throw refusal(governor, "is no contract on this chain", "Correct the address.");

@@ -2,16 +2,15 @@
 // One rule keeps a replacement safe: a canceller that gates anything keeps its role, and all that gate votes share one oracle.
 import { getAddress } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { guardianSeatAbi, listHolders } from "../../committee/proposals/chain/find-cancellers.ts";
-import { recognise } from "../../committee/proposals/fingerprint.ts";
+import { listHolders } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { RiskCanceller } from "../../types/ethers-contracts/index.ts";
 import { toVotedStep } from "./canceller-state.ts";
 import type { Difference, Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
-import { CANCELLER_ROLE } from "./existing-dao.ts";
-import type { ExistingDao } from "./existing-dao.ts";
-import { answerOf, orNull } from "./listings.ts";
+import { CANCELLER_ROLE, readTimeUntilVotesEnd } from "./existing-dao.ts";
+import type { ExistingDao, TimeSpan } from "./existing-dao.ts";
+import { findSeat } from "./guardian-seat.ts";
+import { orNull } from "./listings.ts";
 import { ParametersError } from "./parameters.ts";
 import { callOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
@@ -19,11 +18,14 @@ import type { Plan } from "./plan.ts";
 export interface FoundCanceller {
   readonly address: string;
   readonly contract: RiskCanceller;
+  readonly governor: string;
   readonly oracle: string;
   readonly isActive: boolean;
   /** One of release 0.7.0 cannot retire. It ends only with the revocation of its role. */
   readonly isOutdated: boolean;
   readonly isRetired: boolean;
+  /** Until the last vote that it gates is over; null unless it is retired. */
+  readonly timeLeft: TimeSpan | null;
   /** Whether it is active, and a vote that it gates may be open now or begin later. */
   readonly gatesVotes: boolean;
 }
@@ -37,47 +39,30 @@ export interface Cancellers {
   readonly isComplete: boolean;
 }
 
-/** Null for anything but a canceller of this governor. */
-export async function readCanceller(
-  reader: Plan,
-  { governor, now, votingPeriod }: ExistingDao,
-  address: string,
-): Promise<FoundCanceller | null> {
+/** Null for anything but a canceller. Its governor need not fit any more: the DAO may have moved on to another. */
+export async function readCanceller(reader: Plan, address: string): Promise<FoundCanceller | null> {
   const contract = reader.at("RiskCanceller", address);
-  if ((await orNull(contract.gatedAfter())) === null || (await orNull(contract.governor())) !== governor)
-    return null;
+  if ((await orNull(contract.gatedAfter())) === null) return null;
+
+  const governor = await orNull(contract.governor());
+  if (governor === null) return null;
 
   const isActive = await contract.isActive();
   const gatedUntil = await orNull(contract.gatedUntil());
   const isRetired = gatedUntil !== null && gatedUntil > 0n;
-  const gatesVotes = isActive && (!isRetired || now <= gatedUntil + votingPeriod);
+  const timeLeft = isRetired ? await readTimeUntilVotesEnd(reader, governor, gatedUntil) : null;
 
   return {
     address,
     contract,
+    governor,
     oracle: await contract.riskOracle(),
     isActive,
     isOutdated: gatedUntil === null,
     isRetired,
-    gatesVotes,
+    timeLeft,
+    gatesVotes: isActive && (timeLeft === null || timeLeft.count >= 0n),
   };
-}
-
-async function findSeat(reader: Plan, { governor, kind }: ExistingDao): Promise<string | null> {
-  if (kind === "timelock") return null;
-
-  const its = guardianSeatAbi.at(governor);
-  const guardian =
-    kind === "venus"
-      ? await answerOf(reader, its.guardian())
-      : (await answerOf(reader, its.proposalGuardian()))?.account;
-  if (
-    guardian == null ||
-    recognise((await reader.provider.getCode(guardian)) as Hex)?.name !== "GuardianSeat"
-  )
-    return null;
-
-  return (await reader.at("GuardianSeat", guardian).governor()) === governor ? getAddress(guardian) : null;
 }
 
 interface Search {
@@ -107,9 +92,10 @@ export async function readCancellers(
   const candidates = new Set(
     [...(holders ?? []), ...named].flatMap((one) => (one === undefined ? [] : getAddress(one))),
   );
-  const found = await Promise.all([...candidates].map((address) => readCanceller(reader, dao, address)));
+  const all = await Promise.all([...candidates].map((address) => readCanceller(reader, address)));
+  const found = all.filter((one): one is FoundCanceller => one?.governor === dao.governor);
 
-  return { seat, found: found.filter((one) => one !== null), isComplete: holders !== null };
+  return { seat, found, isComplete: holders !== null };
 }
 
 /**

@@ -10,13 +10,17 @@ import type { Cancelling } from "./core.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
 
+const contractSchema = z.object({ address: z.string(), constructorArguments: z.string() });
+
 const schema = z.object({
   chainId: z.number(),
   deployer: z.string(),
   /** No event of its contracts is older. */
   fromBlock: z.number(),
   /** By their names in the plan. */
-  contracts: z.record(z.string(), z.object({ address: z.string(), constructorArguments: z.string() })),
+  contracts: z.record(z.string(), contractSchema),
+  /** Once there has been more than one: every canceller that this deployment has created, the oldest first. */
+  cancellers: z.array(contractSchema).optional(),
   proposals: z
     .object({
       governors: z.array(
@@ -34,6 +38,21 @@ const schema = z.object({
 
 /** What a deployment left in `deployments/NAME/deployment.json`. */
 export type DeploymentRecord = z.infer<typeof schema>;
+
+type RecordedContract = z.infer<typeof contractSchema>;
+
+/** Every canceller that the deployment has created, the oldest first. */
+export function listCancellers(
+  record: Pick<DeploymentRecord, "contracts" | "cancellers"> | undefined,
+): readonly RecordedContract[] {
+  const { contracts = {}, cancellers = [] } = record ?? {};
+  const planned = contracts["RiskCanceller"] ?? contracts["SeatCanceller"];
+  if (planned === undefined) return [];
+
+  return cancellers.some(({ address }) => address === planned.address)
+    ? cancellers
+    : [...cancellers, planned];
+}
 
 /** What a node has to know of a governor's cancellers, in the form of node.json. */
 export const toCancellerKeys = ({ fromBlock, address, formerCancellers = [] }: Cancelling) => ({
@@ -72,11 +91,13 @@ export const writeRecord = (
   /** What is written of a contract that stands stays as it is: this build may be a later one. */
   keeps = false,
 ): void => {
-  const written = keeps ? (readJsonFile(fileIn(folder)).json as DeploymentRecord).contracts : {};
+  const before = keeps ? (readJsonFile(fileIn(folder)).json as DeploymentRecord) : undefined;
+  const earlierCancellers = [...listCancellers(before)];
   const libraries = contracts.filter(({ artifact }) => artifact.contractName.startsWith("Steward"));
   const entries = contracts.map((contract) => {
     const { id, artifact, address, code } = contract;
-    if (written[id]?.address === address) return [id, written[id]] as const;
+    const written = [before?.contracts[id], ...earlierCancellers].find((one) => one?.address === address);
+    if (written !== undefined) return [id, written] as const;
     const { solcLongVersion } = readBuildInfo(artifact);
     const input = `verification/${artifact.contractName}.json`;
     writeJson(join(folder, input), verificationInput(artifact, libraries));
@@ -92,11 +113,14 @@ export const writeRecord = (
     section,
     Object.fromEntries(own.map(({ symbol, marketId }) => [symbol, { marketId }])),
   ]);
+  const recorded = Object.fromEntries<RecordedContract>(entries);
+  const cancellers = listCancellers({ contracts: recorded, cancellers: earlierCancellers });
   writeJson(fileIn(folder), {
     ...about,
     markets: Object.fromEntries(scored) as object,
     ...(Object.fromEntries(sections) as object),
-    contracts: Object.fromEntries<object>(entries),
+    contracts: recorded,
+    ...(cancellers.length > 1 && { cancellers }),
   });
   const addresses = contracts.map(({ id, address }) => [`Breakwater#${id}`, address]);
   writeJson(join(folder, "deployed_addresses.json"), Object.fromEntries(addresses) as object);

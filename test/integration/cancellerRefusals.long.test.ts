@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress, id, toBeHex } from "ethers";
+import { AbiCoder, ZeroAddress, ZeroHash, id, toBeHex } from "ethers";
 import type { AddressLike } from "ethers";
 import { network } from "hardhat";
 import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
@@ -131,13 +131,17 @@ describe("the section canceller of the parameters", function () {
     expect((await open({})).gateNotices).to.deep.equal([]);
   });
 
-  it("names the timelock's other proposers, or says that it cannot", async () => {
+  it("names the timelock's other proposers and admins, or says that it cannot", async () => {
     const { stranger } = world.dao;
     const timelock = await deployTimelock([stranger]);
     const section = await describeGovernor({ "timelock()": ["address", timelock.target] });
     await timelock.grantRole(PROPOSER_ROLE, section.governor);
 
-    expect((await open(section)).gateNotices.join()).to.contain(`${stranger.address} also proposes`);
+    await timelock.grantRole(ZeroHash, stranger);
+
+    expect((await open(section)).gateNotices.join())
+      .to.contain(`${stranger.address} also proposes`)
+      .and.contain(`${stranger.address} is an admin`);
     const { gateNotices } = await open(section, { eth_getLogs: () => [] });
     expect(gateNotices.join()).to.contain("does not list the proposers");
   });

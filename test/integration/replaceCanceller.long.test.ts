@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect } from "chai";
+import type { Result } from "ethers";
 import { network } from "hardhat";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
@@ -67,6 +68,74 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
     });
 
+  it("lets the chain decide which canceller stands, whichever replacement is written, withdrawn or passed", async () => {
+    const { connection, dao, old } = await setUp({ version: "5", clock: "seconds" });
+    const oldLimit = Number((await old.riskLimits()).quorumBps);
+    const created = new Set([await old.getAddress()]);
+
+    /** Runs `deploy` on this file. Afterwards the nodes must know of every canceller that is active. */
+    async function deployWith(quorumBps: number, replaces?: unknown): Promise<string> {
+      gate.edit((file) => {
+        Object.assign(file.canceller, { replaces });
+        file.canceller.limits["quorumBps"] = quorumBps;
+      });
+      const said = await gate.deploy("deployer");
+      created.add(gate.addressOf("RiskCanceller"));
+
+      const { proposals } = (await gate.writeConfig(0)) as { proposals: object };
+      for (const address of created) {
+        const canceller = await connection.ethers.getContractAt("RiskCanceller", address);
+        if (await canceller.isActive()) expect(JSON.stringify(proposals)).to.contain(address);
+      }
+      return said;
+    }
+
+    await deployWith(400_00, old.target);
+    const first = { address: gate.addressOf("RiskCanceller"), ...gate.readProposal() };
+    expect(await readRefusal(gate.check()))
+      .to.contain("the new canceller is off")
+      .and.not.contain("the gate is off");
+
+    await deployWith(350_00, old.target);
+    expect(created.size).to.equal(3);
+    expect(await readRefusal(deployWith(350_00))).to.contain(`add "replaces": "${await old.getAddress()}"`);
+    expect(await deployWith(oldLimit)).to.contain("Nothing is left");
+    expect(gate.addressOf("RiskCanceller")).to.equal(old.target);
+
+    await dao.enact(first.actions, first.description);
+    expect(await readRefusal(deployWith(oldLimit))).to.contain(
+      `The canceller ${first.address} cannot change`,
+    );
+    expect(await deployWith(400_00)).to.contain("Nothing is left");
+    expect(await deployWith(400_00, old.target)).to.contain("Nothing is left");
+    expect(gate.addressOf("RiskCanceller")).to.equal(first.address);
+  });
+
+  it("is reviewed as no end of the gate, and a weakening of the waiting successor is Strict", async () => {
+    const { connection, dao, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
+    const governor = await dao.governor.getAddress();
+    await connection.networkHelpers.mine(7_300);
+    replace();
+    await gate.deploy("deployer");
+
+    expect(await gate.run("review", "deployments/trial/dao-proposal/calls.json", "--governor", governor))
+      .to.contain("it keeps gating earlier proposals")
+      .and.not.contain("Changes the treasury");
+
+    const next = await readCanceller();
+    const weaker = { elevatedQuorumBps: 100_00, strictQuorumBps: 100_00 };
+    const settings = { ...((await next.riskSettings()) as unknown as Result).toObject(), ...weaker };
+    gate.write("weaken.json", {
+      targets: [next.target],
+      values: ["0"],
+      calldatas: [next.interface.encodeFunctionData("setRiskSettings", [settings as never])],
+      description: "# Tune the voting rules\nSet the quorum of the risk classes in the new canceller.",
+    });
+    expect(await gate.run("review", "weaken.json", "--governor", governor)).to.contain(
+      "Strict. The rules give it 100.0 %",
+    );
+  });
+
   it("refuses a second deployment while the first gates a vote, and then lets it share the guardian's seat", async () => {
     const { connection, dao, old, drain } = await setUp({ version: "compound", clock: "blocks" });
     const deploySecond = (): Promise<string> =>
@@ -100,8 +169,6 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     const { dao, old, enact, readCanceller, replace } = await setUp({ version: "compound", clock: "blocks" });
     replace();
     await gate.deploy("deployer");
-    gate.edit((file) => Object.assign(file.canceller, { replaces: undefined }));
-    expect(await readRefusal(gate.deploy("deployer"))).to.contain("gates this governor already");
 
     await dao.enact([encodeSeating(dao, dao.guardian.address)]);
     const free = await dao.propose([GATED_CALL], "Without a gate");
@@ -149,6 +216,15 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(await gate.check())
       .to.match(GREEN)
       .and.contain("of release 0.7.0 keeps its role");
+
+    const retirement = await dao.propose(
+      (await listGateCalls(dao, await readCanceller())).retire,
+      "# Retire",
+    );
+    await dao.untilVote(retirement);
+    expect(await gate.run("review", "--governor", await governor.getAddress(), String(retirement.id)))
+      .to.contain("The gate has it as Strict")
+      .and.not.contain("exempt");
 
     await dao.queue(drain);
     await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");

@@ -1,0 +1,81 @@
+// What weakens a gate on the DAO's own governor, although `deploy` and `check` accept it.
+import { warnOfOutdatedGate } from "../../committee/lib/gate-words.ts";
+import type { Chain } from "./chain.ts";
+import { findOtherHolders } from "./dao-history.ts";
+import { findRehearsalNotice } from "./dao-rehearsal.ts";
+import type { ExistingDao } from "./existing-dao.ts";
+import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
+import type { Plan } from "./plan.ts";
+
+const DAY = 86_400n;
+
+interface NoticeInput {
+  readonly chain: Chain;
+  readonly reader: Plan;
+  readonly dao: ExistingDao;
+  readonly cancellers: Cancellers;
+  /** The canceller that the parameters mean, if it is on the chain. */
+  readonly standing: FoundCanceller | undefined;
+}
+
+export async function listNotices(input: NoticeInput): Promise<readonly string[]> {
+  const { chain, dao, cancellers } = input;
+  const notices = [...listOutdated(input)];
+
+  if (dao.delaySeconds < DAY) {
+    notices.push(
+      `The DAO's timelock waits only ${dao.delaySeconds} seconds. If nobody calls cancel in that time, a proposal that ` +
+        "missed its raised quorum is executed. A delay of a day leaves time to repair a node.",
+    );
+  }
+
+  if (!cancellers.isComplete)
+    notices.push(
+      "The endpoint does not list the governor's cancellers. If one gates it already, do not install this gate beside it.",
+    );
+
+  notices.push(...(await listBypasses(input)), ...(await listUngated(input)));
+
+  const rehearsal = await findRehearsalNotice(chain, dao);
+  return rehearsal === null ? notices : [...notices, rehearsal];
+}
+
+/** A canceller of release 0.7.0 keeps its role beside its successor, because only the DAO can tell that it holds nothing. */
+function listOutdated({ cancellers, standing }: NoticeInput): readonly string[] {
+  if (standing?.isOutdated === true) return [warnOfOutdatedGate(standing.address)];
+
+  return cancellers.found
+    .filter(({ isOutdated, isActive }) => isOutdated && isActive)
+    .map(
+      ({ address }) =>
+        `The earlier canceller ${address} of release 0.7.0 keeps its role, and its terms apply too. The normal quorum can revoke ` +
+        "that role, which frees every proposal that only this canceller holds.",
+    );
+}
+
+async function listBypasses({ chain, reader, dao, cancellers }: NoticeInput): Promise<readonly string[]> {
+  const addresses = cancellers.found.map(({ address }) => address);
+  const others = await findOtherHolders(chain, reader, dao, addresses);
+  if (others === null)
+    return [
+      "The endpoint does not list the proposers of the DAO's timelock, or its admins. Any other than the governor bypasses the gate.",
+    ];
+
+  return others.map(({ account, isAdmin }) =>
+    isAdmin
+      ? `${account} is an admin of the DAO's timelock, and can revoke the canceller's role without a vote.`
+      : `${account} also proposes to the DAO's timelock, without a vote and without the gate.`,
+  );
+}
+
+async function listUngated({ dao, standing }: NoticeInput): Promise<readonly string[]> {
+  const gatedAfter = (await standing?.contract.gatedAfter()) ?? 0n;
+  const ungated = gatedAfter - dao.now - dao.votingDelay;
+  if (ungated <= 0n) return [];
+
+  return [
+    dao.kind === "venus"
+      ? `Proposals of the faster types are not gated for the next ${ungated} blocks, since their voting delay is shorter.`
+      : `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
+  ];
+}

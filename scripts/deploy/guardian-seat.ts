@@ -1,0 +1,72 @@
+// The `GuardianSeat` of a governor, and who besides the DAO has rights in it.
+import { ZeroHash, dataSlice, getAddress } from "ethers";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import { recognise } from "../../committee/proposals/fingerprint.ts";
+import type { Chain } from "./chain.ts";
+import { eventsOf, roleDifferences } from "./check-roles.ts";
+import { CANCELLER_ROLE } from "./existing-dao.ts";
+import type { ExistingDao } from "./existing-dao.ts";
+import { answerOf } from "./listings.ts";
+import type { Plan } from "./plan.ts";
+
+/** The `GuardianSeat` that holds the governor's seat now. */
+export async function findSeat(reader: Plan, { governor, kind }: ExistingDao): Promise<string | null> {
+  if (kind === "timelock") return null;
+
+  const its = guardianSeatAbi.at(governor);
+  const guardian =
+    kind === "venus"
+      ? await answerOf(reader, its.guardian())
+      : (await answerOf(reader, its.proposalGuardian()))?.account;
+  if (
+    guardian == null ||
+    recognise((await reader.provider.getCode(guardian)) as Hex)?.name !== "GuardianSeat"
+  )
+    return null;
+
+  return (await reader.at("GuardianSeat", guardian).governor()) === governor ? getAddress(guardian) : null;
+}
+
+export interface SeatInput {
+  readonly chain: Chain;
+  readonly reader: Plan;
+  readonly dao: ExistingDao;
+  /** The first block of this deployment. A seat that another deployment created is older. */
+  readonly deployedIn: number | undefined;
+  readonly governorCreatedIn: number;
+}
+
+/** A sentence for each admin but the DAO's timelock, and for each holder of `CANCELLER_ROLE` that is none of `cancellers`. */
+export async function listSeatStrangers(
+  input: SeatInput,
+  seat: string,
+  cancellers: readonly string[],
+): Promise<readonly string[]> {
+  const { chain, reader, dao } = input;
+  const source = { rpc: chain.rpc, fromBlock: await findFirstBlock(input, seat) };
+  const holders = { DEFAULT_ADMIN_ROLE: [dao.timelock] };
+  const differences = await roleDifferences(source, reader.at("Committee", seat), holders);
+
+  return differences.flatMap(({ role, holder, holds }) => {
+    if (!holds) return `the DAO's timelock is no admin of GuardianSeat`;
+    if (role === ZeroHash)
+      return `${holder} is an admin of GuardianSeat, and can switch the gate off without a vote`;
+
+    const isStranger = role === CANCELLER_ROLE && !cancellers.includes(holder);
+    return isStranger ? `${holder} is no canceller, but can cancel any proposal through GuardianSeat` : [];
+  });
+}
+
+/** A seat's first event makes the timelock its admin. */
+async function findFirstBlock(input: SeatInput, seat: string): Promise<number> {
+  const { chain, dao, deployedIn, governorCreatedIn } = input;
+  if (deployedIn === undefined) return governorCreatedIn;
+
+  const source = { rpc: chain.rpc, fromBlock: deployedIn };
+  const [first] = await eventsOf(source, seat, "RoleGranted(bytes32,address,address)");
+  const [, role, account = ZeroHash] = first?.topics ?? [];
+
+  const isCreation = role === ZeroHash && getAddress(dataSlice(account, 12)) === dao.timelock;
+  return isCreation ? deployedIn : governorCreatedIn;
+}

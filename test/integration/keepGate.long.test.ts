@@ -1,0 +1,145 @@
+import { join } from "node:path";
+import { expect } from "chai";
+import { ZeroHash, parseEther } from "ethers";
+import { network } from "hardhat";
+import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { aDaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
+import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
+import { FILE } from "../fixtures/aTrial.ts";
+import { GREEN } from "../fixtures/anExample.ts";
+import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
+import { listGateCalls } from "../fixtures/deployCanceller.ts";
+import { DAY } from "../fixtures/deployGovernance.ts";
+import { CANCELLER_ROLE, PROPOSER_ROLE } from "../fixtures/deployGovernorOfKind.ts";
+
+const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
+
+describe("deploy and check on a gate that is on", function () {
+  this.timeout(600_000);
+  let close: () => Promise<void>;
+
+  afterEach(() => close());
+
+  async function aGatedPool(options: readonly string[] = []) {
+    const connection = await network.create();
+    const world = await aDaoWithAVault(connection, { version: "5", clock: "seconds" });
+    close = () => world.close();
+
+    world.setSection();
+    await world.deploy("deployer", options);
+    await world.voteThrough();
+    await world.sign();
+
+    const removeSection = (): void => {
+      world.edit((file) => Object.assign(file, { canceller: undefined, scoreCondition: true }));
+    };
+    return { connection, world, old: await world.getCanceller(), removeSection };
+  }
+
+  async function aSeatedGate(version: "venus" | "compound") {
+    const connection = await network.create();
+    const dao = await deployExistingDao(connection, { version, clock: "blocks" });
+    const gate = await aGateFolder(connection);
+    close = () => gate.close();
+    const enact = (): Promise<void> =>
+      dao.enact(gate.readProposal().actions, gate.readProposal().description);
+
+    await gate.draft(await dao.governor.getAddress());
+    await gate.deploy("deployer");
+    await enact();
+
+    const seat = await connection.ethers.getContractAt("GuardianSeat", gate.addressOf("GuardianSeat"));
+    return { connection, dao, gate, seat, enact };
+  }
+
+  it("keep a pool's canceller of release 0.7.0 in mind until the DAO has passed its replacement", async () => {
+    const { world, old, removeSection } = await aGatedPool(AS_RELEASED);
+    const address = await old.getAddress();
+    world.setSection({ replaces: address });
+    await world.deploy("deployer");
+
+    removeSection();
+    expect(await readRefusal(world.deploy("deployer"))).to.contain(`the canceller ${address} still holds`);
+
+    world.setSection();
+    expect(await world.check())
+      .to.match(GREEN)
+      .and.contain("The DAO's canceller is of release 0.7.0");
+
+    world.setSection({ replaces: address });
+    await world.deploy("deployer");
+    await world.voteThrough();
+    expect(await world.check())
+      .to.match(GREEN)
+      .and.contain("of release 0.7.0 keeps its role");
+  });
+
+  it("let a pool's DAO move its gate to another governor, by the steps that they name", async () => {
+    const { connection, world, old, removeSection } = await aGatedPool();
+    const { dao } = world;
+    const { token, timelock, governor } = dao;
+    const args = [token, timelock, ...PERIODS.seconds, parseEther("1000"), 4, 0];
+    const next = await (await connection.ethers.deployContract("UngatedGovernor", args)).getAddress();
+
+    const target = await timelock.getAddress();
+    const roles = timelock.interface;
+    await dao.enact([
+      ...(await listGateCalls(dao, old)).retire,
+      { target, data: roles.encodeFunctionData("grantRole", [PROPOSER_ROLE, next]) },
+      { target, data: roles.encodeFunctionData("revokeRole", [PROPOSER_ROLE, await governor.getAddress()]) },
+    ]);
+
+    world.setSection({ governor: next });
+    expect(await readRefusal(world.deploy("deployer"))).to.contain('run deploy without "canceller"');
+    removeSection();
+    expect(await readRefusal(world.deploy("deployer"))).to.contain("Put the section back until then");
+
+    await connection.networkHelpers.time.increase(60 * DAY);
+    await world.deploy("deployer");
+    expect(await world.check()).to.match(GREEN);
+
+    world.setSection({ governor: next });
+    await world.deploy("deployer");
+    expect(await (await world.getCanceller()).governor()).to.equal(next);
+    expect(world.listTitles()).to.include("Activate the canceller");
+  });
+
+  it("name a stranger with a role in the GuardianSeat, also to a later deployment that would share it", async () => {
+    const { connection, dao, gate, seat } = await aSeatedGate("venus");
+    const { stranger, minnow } = dao;
+    const target = await seat.getAddress();
+    await dao.enact([
+      { target, data: seat.interface.encodeFunctionData("grantRole", [ZeroHash, stranger.address]) },
+      { target, data: seat.interface.encodeFunctionData("grantRole", [CANCELLER_ROLE, minnow.address]) },
+    ]);
+
+    const canceller = gate.addressOf("SeatCanceller");
+    expect(await readRefusal(gate.check()))
+      .to.contain(`${stranger.address} is an admin of GuardianSeat`)
+      .and.contain(`${minnow.address} is no canceller`)
+      .and.not.contain(`${canceller} is no canceller`);
+
+    await seat.connect(stranger).revokeRole(CANCELLER_ROLE, canceller);
+    await connection.networkHelpers.mine(10);
+    gate.write("second.json", gate.read(FILE) as object);
+    const sending = ["--parameters", "second.json", "--key", "file://deployer.key", "--send"];
+    expect(await gate.run("deploy", ...sending)).to.contain(`but ${stranger.address} is an admin`);
+    expect(await readRefusal(gate.run("check", "--parameters", "second.json"))).to.contain(
+      `${stranger.address} is an admin of GuardianSeat`,
+    );
+  });
+
+  it("report a seat that expires, and write the proposal that renews it", async () => {
+    const { connection, dao, gate, seat, enact } = await aSeatedGate("compound");
+    const end = BigInt((await connection.networkHelpers.time.latest()) + 30 * DAY);
+    const governor = guardianSeatAbi.at(await dao.governor.getAddress());
+    await dao.enact([governor.setProposalGuardian([(await seat.getAddress()) as Hex, end])]);
+
+    expect(await readRefusal(gate.check())).to.contain(`the gate ends at the Unix time ${end}`);
+
+    await gate.deploy("deployer");
+    await enact();
+    expect(await gate.check()).to.match(GREEN);
+  });
+});
