@@ -2,6 +2,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { flatten } from "../decode/calls.ts";
 import { namedAddresses } from "../effects/called.ts";
 import type { EffectKind, Weighed } from "../effects/called.ts";
+import { isAboutGate } from "../effects/gate.ts";
 import { POWER, isYoung, mintedShare } from "../effects/list.ts";
 import { NOTABLE } from "../effects/parameters.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
@@ -36,8 +37,19 @@ const areRecorded = (actions: ProposalSnapshot["actions"]): boolean =>
 export const control: Rule = {
   name: "hands over control",
   isFixed: true,
-  judge: ({ effects }) =>
-    effects && worst(findingsIn(effects, ...Object.keys(POWER)), "it hands no power to anybody"),
+  judge({ effects }) {
+    if (effects === null) return null;
+
+    const changes = effects.filter((effect) => !isAboutGate(effect));
+    const handover = worst(findingsIn(changes, ...Object.keys(POWER)), "it hands no power to anybody");
+    const [ofGate] = findingsIn(effects.filter(isAboutGate), "control");
+    if (ofGate === undefined) return handover;
+
+    // The gate decides the score, but a voter first wants to know who gets which power.
+    return handover.severity > 0
+      ? { ...ofGate, sentence: `${handover.sentence}; ${ofGate.sentence}` }
+      : ofGate;
+  },
 };
 
 const SETTINGS: readonly EffectKind[] = ["setting", "loans", "caution"];
