@@ -65,7 +65,7 @@ export function describeDelegation({ token, state }: VoteState): string | null {
 export function describeAction(vote: VoteState, now: number, chainId: number): ActionView | null {
   const { steps, state, governor: to } = vote;
   if (isCancellable(vote)) return describeCancellation(vote);
-  if (vote.exemption !== undefined) return describeExemption(vote.exemption);
+  if (vote.exemption !== undefined) return describeExemption(vote.exemption, vote);
   if (steps == null || !hasPassed(vote)) return null;
 
   const heading = "Carry it out";
@@ -105,10 +105,15 @@ function findHindrance(vote: VoteState, now: number): string | null {
     : null;
 }
 
-function describeExemption(call: NonNullable<VoteState["exemption"]>): ActionView {
+function describeExemption(call: NonNullable<VoteState["exemption"]>, { cancel }: VoteState): ActionView {
+  const need =
+    cancel === undefined
+      ? "It needs only the normal quorum, but the risk gate"
+      : "One of the DAO's cancellers exempts it, but";
+
   return {
     heading: "Protect it",
-    text: "It needs only the normal quorum, but the risk gate must be shown its calls once, before it is queued. Anybody may do that.",
+    text: `${need} must be shown its calls once, before it is queued. Anybody may do that.`,
     button: "Record the exemption",
     goal: "recorded",
     transaction: { ...call, value: "0x0" },

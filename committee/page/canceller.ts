@@ -80,6 +80,8 @@ const TOO_DEAR =
   "It is so large that its cancellation may need more gas than a transaction can have, so it may be executed even if it misses its quorum.";
 const UNRECORDED =
   "It is exempt from the risk gate, but nobody has recorded that in the canceller yet. Until somebody does, anybody can cancel it if it is queued with fewer votes than a Strict proposal needs.";
+const UNRECORDED_IN_ONE =
+  "Only one of the DAO's cancellers exempts it, and nobody has recorded that there yet. Until somebody does, it needs the quorums of both.";
 
 interface GateInput {
   readonly cancellers: readonly Canceller[];
@@ -104,14 +106,13 @@ export async function describeCancellers(
 
   const isUnderWay = ["pending", "active", "succeeded", "queued"].includes(state);
   const unrecorded = await Promise.all(demands.map((demand) => findExemptionCall(demand, calls, at)));
-  // A proposal is exempt only if every canceller exempts it.
-  const exemption = unrecorded.find((call) => isUnderWay && strictest === undefined && call !== null);
+  const exemption = unrecorded.find((call) => isUnderWay && call !== null);
 
   const found = trueOf([
     endsGate !== undefined && (isOneOfSeveral ? REMOVAL_OF_ONE : GATE_ENDS[endsGate]),
     strictest?.kind === "0.7.0" && !fitsTransaction(strictest, calls) && TOO_LARGE,
     strictest?.kind === "seat" && mayEscapeSeat(calls) && TOO_DEAR,
-    exemption != null && UNRECORDED,
+    exemption != null && (strictest === undefined ? UNRECORDED : UNRECORDED_IN_ONE),
   ]);
 
   // A sentence that names a canceller by its code needs no second name for it.

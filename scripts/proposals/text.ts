@@ -15,10 +15,10 @@ export { verdictOf };
 function gateOf({ risk, cancel, exemption, isGateUnknown }: Review): string[] {
   if (isGateUnknown) return [`${UNKNOWN_GATE} Name --canceller, or read all of the governor's events.`];
   if (risk === null) return [];
-  if (exemption !== undefined) {
-    const { to, data } = exemption;
-    return [`The gate exempts its calls once somebody sends this transaction: to ${to}, data ${data}`];
-  }
+
+  const recording =
+    exemption && `once somebody sends this transaction: to ${exemption.to}, data ${exemption.data}`;
+  if (recording !== undefined && cancel === undefined) return [`The gate exempts its calls ${recording}`];
   if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
   return [
     `The gate has it as ${risk.class}${risk.isFinal ? "" : ", until a score fixes its class"}.`,
@@ -28,6 +28,7 @@ function gateOf({ risk, cancel, exemption, isGateUnknown }: Review): string[] {
           "The governor shows only its normal quorum. Anybody can cancel the proposal if it misses the gate's.",
           ...(cancel.isOutdated === true ? [OUTDATED_GATE] : []),
         ]),
+    ...(recording === undefined ? [] : [`Another canceller exempts its calls ${recording}`]),
   ];
 }
 
