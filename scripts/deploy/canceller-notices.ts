@@ -53,9 +53,8 @@ function listOutdated({ cancellers, standing }: NoticeInput): readonly string[] 
     );
 }
 
-async function listBypasses({ chain, reader, dao, cancellers }: NoticeInput): Promise<readonly string[]> {
-  const addresses = cancellers.found.map(({ address }) => address);
-  const others = await findOtherHolders(chain, reader, dao, addresses);
+async function listBypasses({ chain, reader, dao }: NoticeInput): Promise<readonly string[]> {
+  const others = await findOtherHolders(chain, reader, dao);
   if (others === null)
     return [
       "The endpoint does not list the proposers of the DAO's timelock, or its admins. Any other than the governor bypasses the gate.",

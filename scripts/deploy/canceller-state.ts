@@ -32,8 +32,8 @@ export interface Gate {
   readonly exemptTargets: readonly string[];
   /** The other cancellers of release 0.7.0 that still hold their role. */
   readonly outdatedOthers: readonly string[];
-  /** Whether another canceller gates the governor until the DAO switches this one on. */
-  readonly isSuccessor: boolean;
+  /** The state of another canceller that gates votes while this one is off. */
+  readonly predecessor: "on" | "retired" | null;
   /** What is left to do about the governor's other cancellers. */
   readonly compareOthers: () => Promise<readonly Difference[]>;
   /** A sentence for each account that has a right in the seat, but is neither the DAO nor a canceller. */
@@ -115,16 +115,19 @@ export interface Difference {
 
 const nameRoleSource = ({ seat }: Gate): string => (seat === null ? "the DAO's timelock" : "GuardianSeat");
 
+const OFF = {
+  on: "the new canceller is off, since it",
+  retired: "the DAO has retired the gate, and the new canceller",
+  none: "the gate is off, since the canceller",
+} as const;
+
 async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
   const { dao, roles, seat, canceller, isOutdated } = gate;
   const [, activate, grant, ...seating] = listActivation(gate);
   const isSeatMissing = seat !== null && !(await seat.isHeld());
 
   if (!(await roles.hasRole(hashOf(dao.role), canceller))) {
-    const subject = gate.isSuccessor
-      ? "the new canceller is off, since it"
-      : "the gate is off, since the canceller";
-    const sentence = `${subject} does not hold ${dao.role} in ${nameRoleSource(gate)}`;
+    const sentence = `${OFF[gate.predecessor ?? "none"]} does not hold ${dao.role} in ${nameRoleSource(gate)}`;
     return [{ sentence, steps: [activate, grant, ...(isSeatMissing ? seating : [])] }];
   }
   if (isSeatMissing)

@@ -17,7 +17,13 @@ import type { ExemptContracts } from "./governance.ts";
 import { listSeatStrangers } from "./guardian-seat.ts";
 import { newestAnswer } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
-import { compareOther, readCanceller, readCancellers, refuseSecondGate } from "./other-cancellers.ts";
+import {
+  compareOther,
+  describePredecessor,
+  readCanceller,
+  readCancellers,
+  refuseSecondGate,
+} from "./other-cancellers.ts";
 import type { Cancellers } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
@@ -86,15 +92,13 @@ export async function openCanceller(given: CancellerInput) {
   const standing = cancellers.found.find(({ address }) => address === input.standing?.address);
 
   const seatInput = { chain, reader, dao, deployedIn: record?.fromBlock, governorCreatedIn: fromBlock };
-  const listStrangers = (seat: string, ...planned: string[]): Promise<readonly string[]> =>
-    listSeatStrangers(seatInput, seat, [...planned, ...cancellers.found.map(({ address }) => address)]);
 
   // Once the seat is in the record, `check` reports the same as a difference.
   const warnOfSharedSeat = async (): Promise<readonly string[]> => {
     const { seat } = cancellers;
     if (seat === null || seat === known["GuardianSeat"]?.address) return [];
 
-    return (await listStrangers(seat)).map(
+    return (await listSeatStrangers(seatInput, seat)).map(
       (sentence) => `The gate will share the seat ${seat}, but ${sentence}.`,
     );
   };
@@ -127,10 +131,9 @@ export async function openCanceller(given: CancellerInput) {
     if (!isOn) refuseSecondGate(others, addressOf(proposalOracle), replaces);
 
     // Only a file that replaces a canceller may retire one.
-    const compareOthers = async (): Promise<readonly Difference[]> => {
-      const found = (await Promise.all(others.map((one) => compareOther(gate, one)))).flat();
-      return isOn && replaces === undefined ? found.map((one) => ({ ...one, steps: [] })) : found;
-    };
+    const mayRetire = !isOn || replaces !== undefined;
+    const compareOthers = async (): Promise<readonly Difference[]> =>
+      (await Promise.all(others.map((one) => compareOther(gate, one, mayRetire)))).flat();
 
     const gate: Gate = {
       reader,
@@ -143,9 +146,9 @@ export async function openCanceller(given: CancellerInput) {
       seat,
       exemptTargets,
       outdatedOthers: others.flatMap((one) => (one.isOutdated && one.isActive ? one.address : [])),
-      isSuccessor: !isOn && others.some((one) => one.gatesVotes),
+      predecessor: isOn ? null : describePredecessor(others),
       compareOthers,
-      listSeatStrangers: async () => (seat === null ? [] : listStrangers(addressOf(seat), address)),
+      listSeatStrangers: async () => (seat === null ? [] : listSeatStrangers(seatInput, addressOf(seat))),
     };
     const formerCancellers = others.flatMap((one) => (one.isActive ? one.address : []));
     return { ...toCancelling(gate, fromBlock, () => checkSection(input, parameters)), formerCancellers };

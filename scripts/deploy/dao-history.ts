@@ -6,6 +6,7 @@ import { quantity } from "../../committee/chain/rpc.ts";
 import type { Chain } from "./chain.ts";
 import { PROPOSER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
+import { isCancellerOf } from "./own-code.ts";
 import { ParametersError } from "./parameters.ts";
 import type { Plan } from "./plan.ts";
 
@@ -55,13 +56,11 @@ interface RoleHolder {
 /**
  * Who else can schedule calls in the DAO's timelock, or change its roles. It takes one request; null where the endpoint
  * refuses that.
- * @param cancellers may hold the proposer's role, and cannot propose with it
  */
 export async function findOtherHolders(
   chain: Chain,
   reader: Plan,
   { governor, timelock, kind }: ExistingDao,
-  cancellers: readonly string[],
 ): Promise<readonly RoleHolder[] | null> {
   // Compound's timelock obeys only its admin.
   if (kind !== "timelock") return [];
@@ -80,14 +79,16 @@ export async function findOtherHolders(
   if (!all.some(({ role, account }) => role === PROPOSER_ROLE && account === governor)) return null;
 
   const contract = reader.at("TimelockController", timelock);
-  const others = all.filter(({ role, account }) =>
-    role === PROPOSER_ROLE
-      ? ![governor, ...cancellers].includes(account)
-      : ![governor, timelock].includes(account),
-  );
-  const holds = await Promise.all(others.map(({ role, account }) => contract.hasRole(role, account)));
+  const others: RoleHolder[] = [];
 
-  return others
-    .filter((_, index) => holds[index])
-    .map(({ role, account }) => ({ account, isAdmin: role !== PROPOSER_ROLE }));
+  for (const { role, account } of all) {
+    const isAdmin = role !== PROPOSER_ROLE;
+    if (account === governor || !(await contract.hasRole(role, account))) continue;
+
+    // A canceller may hold the proposer's role, and cannot propose with it.
+    const isExpected = isAdmin ? account === timelock : await isCancellerOf(reader, account, governor);
+    if (!isExpected) others.push({ account, isAdmin });
+  }
+
+  return others;
 }

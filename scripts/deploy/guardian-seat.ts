@@ -1,13 +1,12 @@
 // The `GuardianSeat` of a governor, and who besides the DAO has rights in it.
 import { ZeroHash, dataSlice, getAddress } from "ethers";
-import type { Hex } from "../../committee/lib/hex.ts";
 import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
-import { recognise } from "../../committee/proposals/fingerprint.ts";
 import type { Chain } from "./chain.ts";
 import { eventsOf, roleDifferences } from "./check-roles.ts";
 import { CANCELLER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { answerOf } from "./listings.ts";
+import { isCancellerOf, isOwnContract } from "./own-code.ts";
 import type { Plan } from "./plan.ts";
 
 /** The `GuardianSeat` that holds the governor's seat now. */
@@ -19,13 +18,9 @@ export async function findSeat(reader: Plan, { governor, kind }: ExistingDao): P
     kind === "venus"
       ? await answerOf(reader, its.guardian())
       : (await answerOf(reader, its.proposalGuardian()))?.account;
-  if (
-    guardian == null ||
-    recognise((await reader.provider.getCode(guardian)) as Hex)?.name !== "GuardianSeat"
-  )
-    return null;
 
-  return (await reader.at("GuardianSeat", guardian).governor()) === governor ? getAddress(guardian) : null;
+  const isSeat = guardian != null && (await isOwnContract(reader, guardian, ["GuardianSeat"], governor));
+  return isSeat ? getAddress(guardian) : null;
 }
 
 export interface SeatInput {
@@ -37,25 +32,26 @@ export interface SeatInput {
   readonly governorCreatedIn: number;
 }
 
-/** A sentence for each admin but the DAO's timelock, and for each holder of `CANCELLER_ROLE` that is none of `cancellers`. */
-export async function listSeatStrangers(
-  input: SeatInput,
-  seat: string,
-  cancellers: readonly string[],
-): Promise<readonly string[]> {
+/** A sentence for each admin but the DAO's timelock, and for each holder of `CANCELLER_ROLE` that is no canceller. */
+export async function listSeatStrangers(input: SeatInput, seat: string): Promise<readonly string[]> {
   const { chain, reader, dao } = input;
   const source = { rpc: chain.rpc, fromBlock: await findFirstBlock(input, seat) };
   const holders = { DEFAULT_ADMIN_ROLE: [dao.timelock] };
-  const differences = await roleDifferences(source, reader.at("Committee", seat), holders);
+  const sentences: string[] = [];
 
-  return differences.flatMap(({ role, holder, holds }) => {
-    if (!holds) return `the DAO's timelock is no admin of GuardianSeat`;
-    if (role === ZeroHash)
-      return `${holder} is an admin of GuardianSeat, and can switch the gate off without a vote`;
+  for (const { role, holder, holds } of await roleDifferences(
+    source,
+    reader.at("Committee", seat),
+    holders,
+  )) {
+    if (!holds) sentences.push("the DAO's timelock is no admin of GuardianSeat");
+    else if (role === ZeroHash)
+      sentences.push(`${holder} is an admin of GuardianSeat, and can switch the gate off without a vote`);
+    else if (role === CANCELLER_ROLE && !(await isCancellerOf(reader, holder, dao.governor)))
+      sentences.push(`${holder} is no canceller, but can cancel any proposal through GuardianSeat`);
+  }
 
-    const isStranger = role === CANCELLER_ROLE && !cancellers.includes(holder);
-    return isStranger ? `${holder} is no canceller, but can cancel any proposal through GuardianSeat` : [];
-  });
+  return sentences;
 }
 
 /** A seat's first event makes the timelock its admin. */

@@ -123,14 +123,29 @@ export function refuseSecondGate(
     );
 }
 
+/** What gates the governor while the planned canceller is off. */
+export function describePredecessor(others: readonly FoundCanceller[]): Gate["predecessor"] {
+  const gating = others.filter(({ gatesVotes }) => gatesVotes);
+  if (gating.length === 0) return null;
+
+  return gating.every(({ isRetired }) => isRetired) ? "retired" : "on";
+}
+
 /** What the DAO has to do about another canceller. It is read anew, since `check --watch` runs for long. */
 export async function compareOther(
   gate: Gate,
   { address, contract, isOutdated }: FoundCanceller,
+  mayRetire: boolean,
 ): Promise<readonly Difference[]> {
   if (isOutdated || (await contract.gatedUntil()) > 0n) return [];
 
   if (await contract.isActive()) {
+    const sentence = `the canceller ${address} is not retired`;
+    if (!mayRetire)
+      return [
+        { sentence: `${sentence}: add "replaces": "${address}" to "canceller" to retire it`, steps: [] },
+      ];
+
     const reason = "it keeps its role, and goes on gating the proposals that it holds";
     const retire = toVotedStep(
       gate,
@@ -138,7 +153,7 @@ export async function compareOther(
       reason,
       callOf(contract, "retire", []),
     );
-    return [{ sentence: `the canceller ${address} is not retired`, steps: [retire] }];
+    return [{ sentence, steps: [retire] }];
   }
 
   if (gate.seat === null || !(await gate.roles.hasRole(CANCELLER_ROLE, address))) return [];
@@ -146,5 +161,10 @@ export async function compareOther(
   const reason = "it is off, and with the seat it would gate the proposals from the time without a gate";
   const call = callOf(gate.roles, "revokeRole", [CANCELLER_ROLE, address]);
   const revoke = toVotedStep(gate, `Revoke the role of the canceller ${address}`, reason, call);
-  return [{ sentence: `the canceller ${address} still holds its role in GuardianSeat`, steps: [revoke] }];
+  return [
+    {
+      sentence: `the canceller ${address} still holds its role in GuardianSeat`,
+      steps: mayRetire ? [revoke] : [],
+    },
+  ];
 }

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect } from "chai";
-import { ZeroHash, parseEther } from "ethers";
+import { ZeroHash, concat, parseEther } from "ethers";
 import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
 import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
 import { aDaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import { FILE } from "../fixtures/aTrial.ts";
@@ -14,6 +14,14 @@ import { DAY } from "../fixtures/deployGovernance.ts";
 import { CANCELLER_ROLE, PROPOSER_ROLE } from "../fixtures/deployGovernorOfKind.ts";
 
 const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
+
+/** A contract that answers every call with the governor's address, as a canceller answers `governor()`. */
+async function aLookalike({ networkHelpers }: NetworkConnection, governor: string): Promise<string> {
+  const address = "0x00000000000000000000000000000000DeaDBeef";
+  await networkHelpers.setCode(address, concat(["0x73", governor, "0x60005260206000f3"]));
+
+  return address;
+}
 
 describe("deploy and check on a gate that is on", function () {
   this.timeout(600_000);
@@ -122,7 +130,7 @@ describe("deploy and check on a gate that is on", function () {
 
     await seat.connect(stranger).revokeRole(CANCELLER_ROLE, canceller);
     await connection.networkHelpers.mine(10);
-    gate.write("second.json", gate.read(FILE) as object);
+    gate.write("second.json", gate.read(FILE));
     const sending = ["--parameters", "second.json", "--key", "file://deployer.key", "--send"];
     expect(await gate.run("deploy", ...sending)).to.contain(`but ${stranger.address} is an admin`);
     expect(await readRefusal(gate.run("check", "--parameters", "second.json"))).to.contain(
@@ -130,11 +138,30 @@ describe("deploy and check on a gate that is on", function () {
     );
   });
 
+  it("name a proposer that only answers like a canceller", async () => {
+    const { connection, world } = await aGatedPool();
+    const { timelock, governor } = world.dao;
+    const lookalike = await aLookalike(connection, await governor.getAddress());
+    const data = timelock.interface.encodeFunctionData("grantRole", [PROPOSER_ROLE, lookalike]);
+    await world.dao.enact([{ target: await timelock.getAddress(), data }]);
+
+    expect(await world.check()).to.contain(`${lookalike} also proposes`);
+  });
+
+  it("name a holder in the seat that only answers like a canceller", async () => {
+    const { connection, dao, gate, seat } = await aSeatedGate("compound");
+    const lookalike = await aLookalike(connection, await dao.governor.getAddress());
+    const data = seat.interface.encodeFunctionData("grantRole", [CANCELLER_ROLE, lookalike]);
+    await dao.enact([{ target: await seat.getAddress(), data }]);
+
+    expect(await readRefusal(gate.check())).to.contain(`${lookalike} is no canceller`);
+  });
+
   it("report a seat that expires, and write the proposal that renews it", async () => {
     const { connection, dao, gate, seat, enact } = await aSeatedGate("compound");
     const end = BigInt((await connection.networkHelpers.time.latest()) + 30 * DAY);
     const governor = guardianSeatAbi.at(await dao.governor.getAddress());
-    await dao.enact([governor.setProposalGuardian([(await seat.getAddress()) as Hex, end])]);
+    await dao.enact([governor.setProposalGuardian([await seat.getAddress(), end])]);
 
     expect(await readRefusal(gate.check())).to.contain(`the gate ends at the Unix time ${end}`);
 

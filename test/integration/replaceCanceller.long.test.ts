@@ -97,6 +97,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       .and.not.contain("the gate is off");
 
     await deployWith(350_00, old.target);
+    const second = { address: gate.addressOf("RiskCanceller"), ...gate.readProposal() };
     expect(created.size).to.equal(3);
     expect(await readRefusal(deployWith(350_00))).to.contain(`add "replaces": "${await old.getAddress()}"`);
     expect(await deployWith(oldLimit)).to.contain("Nothing is left");
@@ -109,10 +110,13 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(await deployWith(400_00)).to.contain("Nothing is left");
     expect(await deployWith(400_00, old.target)).to.contain("Nothing is left");
     expect(gate.addressOf("RiskCanceller")).to.equal(first.address);
+
+    await dao.enact(second.actions.slice(0, -1), second.description);
+    expect(await readRefusal(deployWith(350_00))).to.contain(`add "replaces": "${first.address}"`);
   });
 
   it("is reviewed as no end of the gate, and a weakening of the waiting successor is Strict", async () => {
-    const { connection, dao, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
+    const { connection, dao, old, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
     const governor = await dao.governor.getAddress();
     await connection.networkHelpers.mine(7_300);
     replace();
@@ -134,6 +138,9 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(await gate.run("review", "weaken.json", "--governor", governor)).to.contain(
       "Strict. The rules give it 100.0 %",
     );
+
+    await dao.enact((await listGateCalls(dao, old)).retire);
+    expect(await readRefusal(gate.check())).to.contain("the DAO has retired the gate");
   });
 
   it("refuses a second deployment while the first gates a vote, and then lets it share the guardian's seat", async () => {
@@ -224,7 +231,8 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     await dao.untilVote(retirement);
     expect(await gate.run("review", "--governor", await governor.getAddress(), String(retirement.id)))
       .to.contain("The gate has it as Strict")
-      .and.not.contain("exempt");
+      .and.contain("Another canceller exempts its calls once somebody sends")
+      .and.not.contain("The gate exempts");
 
     await dao.queue(drain);
     await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
