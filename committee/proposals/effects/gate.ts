@@ -56,8 +56,7 @@ export function weighGate(
   if (target === undefined) return [];
 
   const path = (call ?? effect?.call)?.path;
-  const how =
-    path === undefined ? `by a change in ${target}, which the simulation shows` : `with call ${path}`;
+  const how = path === undefined ? `by a change in ${target}, as the simulation shows` : `with call ${path}`;
   const sentence = `can weaken the DAO's risk gate for other proposals, ${how}`;
 
   // As a handover of control, it is not counted twice where the call is one already.
