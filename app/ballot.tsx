@@ -168,6 +168,7 @@ export function Action({ vote, chainId, onDone, ...action }: ActionProps & Actio
   const send = (call: Transaction) => async (sending: Sending) => {
     await (goal === "recorded" ? recordExemption(call, sending) : advance(vote, goal, call, sending));
     onDone();
+    if (goal === "recorded") return "One canceller has recorded it.";
     return `It is ${goal === "canceled" ? "cancelled" : goal}.`;
   };
 

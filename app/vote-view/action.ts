@@ -65,7 +65,7 @@ export function describeDelegation({ token, state }: VoteState): string | null {
 export function describeAction(vote: VoteState, now: number, chainId: number): ActionView | null {
   const { steps, state, governor: to } = vote;
   if (isCancellable(vote)) return describeCancellation(vote);
-  if (vote.exemption !== undefined) return describeExemption(vote.exemption, vote);
+  if (vote.exemptions !== undefined) return describeExemptions(vote.exemptions, vote);
   if (steps == null || !hasPassed(vote)) return null;
 
   const heading = "Carry it out";
@@ -105,7 +105,10 @@ function findHindrance(vote: VoteState, now: number): string | null {
     : null;
 }
 
-function describeExemption(call: NonNullable<VoteState["exemption"]>, { cancel }: VoteState): ActionView {
+function describeExemptions(calls: NonNullable<VoteState["exemptions"]>, { cancel }: VoteState): ActionView {
+  const [next] = calls;
+  const count =
+    calls.length > 1 ? ` It takes ${calls.length} transactions, one for each canceller that exempts it.` : "";
   const need =
     cancel === undefined
       ? "It needs only the normal quorum, but the risk gate"
@@ -113,10 +116,10 @@ function describeExemption(call: NonNullable<VoteState["exemption"]>, { cancel }
 
   return {
     heading: "Protect it",
-    text: `${need} must be shown its calls once, before it is queued. Anybody may do that.`,
+    text: `${need} must be shown its calls once, before it is queued. Anybody may do that.${count}`,
     button: "Record the exemption",
     goal: "recorded",
-    transaction: { ...call, value: "0x0" },
+    transaction: next === undefined ? null : { ...next, value: "0x0" },
     isPossible: true,
   };
 }

@@ -79,9 +79,9 @@ const TOO_LARGE =
 const TOO_DEAR =
   "It is so large that its cancellation may need more gas than a transaction can have, so it may be executed even if it misses its quorum.";
 const UNRECORDED =
-  "It is exempt from the risk gate, but nobody has recorded that in the canceller yet. Until somebody does, anybody can cancel it if it is queued with fewer votes than a Strict proposal needs.";
+  "It is exempt from the risk gate, but that is not yet recorded in every canceller. Until it is, anybody can cancel it if it is queued with fewer votes than a Strict proposal needs.";
 const UNRECORDED_IN_ONE =
-  "Only one of the DAO's cancellers exempts it, and nobody has recorded that there yet. Until somebody does, it needs the quorums of both.";
+  "Not all of the DAO's cancellers exempt it, and an exemption is not recorded yet. Until it is, the proposal needs the quorum of that canceller too.";
 
 interface GateInput {
   readonly cancellers: readonly Canceller[];
@@ -95,7 +95,7 @@ export async function describeCancellers(
   { governor, state, names, does, warnings = [] }: VoteState,
   { cancellers, demands, calls }: GateInput,
   at: PinnedReader,
-): Promise<Pick<VoteState, "names" | "warnings" | "cancel" | "exemption" | "endsGate">> {
+): Promise<Pick<VoteState, "names" | "warnings" | "cancel" | "exemptions" | "endsGate">> {
   const ends = cancellers.map((canceller) => findGateEnd(governor, canceller, calls));
   const endsGate = ends.includes("removal") ? "removal" : ends.find((end) => end !== undefined);
   const isOneOfSeveral = endsGate === "removal" && ends.some((end) => end !== "removal");
@@ -106,13 +106,13 @@ export async function describeCancellers(
 
   const isUnderWay = ["pending", "active", "succeeded", "queued"].includes(state);
   const unrecorded = await Promise.all(demands.map((demand) => findExemptionCall(demand, calls, at)));
-  const exemption = unrecorded.find((call) => isUnderWay && call !== null);
+  const exemptions = isUnderWay ? unrecorded.filter((call) => call !== null) : [];
 
   const found = trueOf([
     endsGate !== undefined && (isOneOfSeveral ? REMOVAL_OF_ONE : GATE_ENDS[endsGate]),
     strictest?.kind === "0.7.0" && !fitsTransaction(strictest, calls) && TOO_LARGE,
     strictest?.kind === "seat" && mayEscapeSeat(calls) && TOO_DEAR,
-    exemption != null && (strictest === undefined ? UNRECORDED : UNRECORDED_IN_ONE),
+    exemptions.length > 0 && (strictest === undefined ? UNRECORDED : UNRECORDED_IN_ONE),
   ]);
 
   // A sentence that names a canceller by its code needs no second name for it.
@@ -124,7 +124,7 @@ export async function describeCancellers(
     names: { ...names, ...Object.fromEntries(unnamed.map(({ address }) => [address, "the risk gate"])) },
     ...(found.length > 0 && { warnings: [...warnings, ...found] }),
     ...(endsGate !== undefined && { endsGate }),
-    ...(exemption != null && { exemption }),
+    ...(exemptions.length > 0 && { exemptions }),
     ...(strictest !== undefined && {
       cancel: {
         to: strictest.address,

@@ -249,8 +249,8 @@ export interface VoteState {
     /** The canceller is of release 0.7.0, so a normal quorum can remove it and thereby free the proposal. */
     readonly isOutdated?: true;
   };
-  /** Set while it is exempt from a canceller that does not know this yet: the transaction that records the exemption. */
-  readonly exemption?: { readonly to: Hex; readonly data: Hex };
+  /** Set while it is exempt from cancellers that do not know this yet: for each, the transaction that records it there. */
+  readonly exemptions?: readonly { readonly to: Hex; readonly data: Hex }[];
   /** Set where its calls retire a canceller, or take its role or its seat away. */
   readonly endsGate?: "retirement" | "removal";
   /** Set where a canceller may gate it that was not found: `risk` and `tally.needed` may then be too low. */

@@ -12,12 +12,20 @@ import type { Review } from "./reviewer.ts";
 
 export { verdictOf };
 
-function gateOf({ risk, cancel, exemption, isGateUnknown }: Review): string[] {
+/** The end of a sentence, with every record that an exempt proposal still needs. */
+function describeRecording(exemptions: NonNullable<Review["exemptions"]>): string {
+  const what =
+    exemptions.length === 1 ? "this transaction" : `all of these ${exemptions.length} transactions`;
+  const calls = exemptions.map(({ to, data }) => `to ${to}, data ${data}`);
+
+  return `once somebody sends ${what}: ${calls.join("; ")}`;
+}
+
+function gateOf({ risk, cancel, exemptions, isGateUnknown }: Review): string[] {
   if (isGateUnknown) return [`${UNKNOWN_GATE} Name --canceller, or read all of the governor's events.`];
   if (risk === null) return [];
 
-  const recording =
-    exemption && `once somebody sends this transaction: to ${exemption.to}, data ${exemption.data}`;
+  const recording = exemptions && describeRecording(exemptions);
   if (recording !== undefined && cancel === undefined) return [`The gate exempts its calls ${recording}`];
   if (risk.reason === "exempt") return ["The gate exempts its calls: it passes without a score."];
   return [

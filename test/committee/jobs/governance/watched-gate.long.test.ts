@@ -82,7 +82,7 @@ describe("A node without a seat that watches a governor with a canceller", () =>
 
     const alert = await listener.hear("proposal.appeared", retirement.id);
     expect(alert.isUrgent).to.equal(true);
-    expect(alert.text).to.contain("It retires the risk gate.").and.contain("nobody has recorded that");
+    expect(alert.text).to.contain("It retires the risk gate.").and.contain("not yet recorded");
 
     await dao.untilVote(retirement);
     await shows(retirement, "active");
@@ -93,8 +93,11 @@ describe("A node without a seat that watches a governor with a canceller", () =>
       undefined,
     ]);
 
-    await dao.stranger.sendTransaction(vote!.exemption!);
-    await eventually("the record is seen", async () => (await readVote(retirement))?.exemption === undefined);
+    await dao.stranger.sendTransaction(vote!.exemptions![0]!);
+    await eventually(
+      "the record is seen",
+      async () => (await readVote(retirement))?.exemptions === undefined,
+    );
   });
 
   it("calls a retirement exempt however often it repeats its call, and neither a longer call nor a revocation", async () => {
