@@ -1,24 +1,17 @@
 // What weakens a gate on the DAO's own governor, although `deploy` and `check` accept it.
 import { warnOfOutdatedGate } from "../../committee/lib/gate-words.ts";
-import type { Chain } from "./chain.ts";
+import type { CheckedSection } from "./canceller-plan.ts";
 import { findOtherHolders } from "./dao-history.ts";
 import { findRehearsalNotice } from "./dao-rehearsal.ts";
-import type { ExistingDao } from "./existing-dao.ts";
-import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
-import type { Plan } from "./plan.ts";
+import { listSeatStrangers } from "./guardian-seat.ts";
 
 const DAY = 86_400n;
 
-interface NoticeInput {
-  readonly chain: Chain;
-  readonly reader: Plan;
-  readonly dao: ExistingDao;
-  readonly cancellers: Cancellers;
-  /** The canceller that the parameters mean, if it is on the chain. */
-  readonly standing: FoundCanceller | undefined;
-}
-
-export async function listNotices(input: NoticeInput): Promise<readonly string[]> {
+/** @param ownSeat The `GuardianSeat` in the deployment's record. */
+export async function listNotices(
+  input: CheckedSection,
+  ownSeat: string | undefined,
+): Promise<readonly string[]> {
   const { chain, dao, cancellers } = input;
   const notices = [...listOutdated(input)];
 
@@ -36,12 +29,19 @@ export async function listNotices(input: NoticeInput): Promise<readonly string[]
 
   notices.push(...(await listBypasses(input)), ...(await listUngated(input)));
 
+  // Once the seat is in the record, `check` reports the same as a difference.
+  const { seat } = cancellers;
+  if (seat !== null && seat !== ownSeat) {
+    for (const sentence of await listSeatStrangers(input, seat))
+      notices.push(`The gate will share the seat ${seat}, but ${sentence}.`);
+  }
+
   const rehearsal = await findRehearsalNotice(chain, dao);
   return rehearsal === null ? notices : [...notices, rehearsal];
 }
 
 /** A canceller of release 0.7.0 keeps its role beside its successor, because only the DAO can tell that it holds nothing. */
-function listOutdated({ cancellers, standing }: NoticeInput): readonly string[] {
+function listOutdated({ cancellers, standing }: CheckedSection): readonly string[] {
   if (standing?.isOutdated === true) return [warnOfOutdatedGate(standing.address)];
 
   return cancellers.found
@@ -53,7 +53,7 @@ function listOutdated({ cancellers, standing }: NoticeInput): readonly string[] 
     );
 }
 
-async function listBypasses({ chain, reader, dao }: NoticeInput): Promise<readonly string[]> {
+async function listBypasses({ chain, reader, dao }: CheckedSection): Promise<readonly string[]> {
   const others = await findOtherHolders(chain, reader, dao);
   if (others === null)
     return [
@@ -67,7 +67,7 @@ async function listBypasses({ chain, reader, dao }: NoticeInput): Promise<readon
   );
 }
 
-async function listUngated({ dao, standing }: NoticeInput): Promise<readonly string[]> {
+async function listUngated({ dao, standing }: CheckedSection): Promise<readonly string[]> {
   const gatedAfter = (await standing?.contract.gatedAfter()) ?? 0n;
   const ungated = gatedAfter - dao.now - dao.votingDelay;
   if (ungated <= 0n) return [];

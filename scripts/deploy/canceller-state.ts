@@ -10,15 +10,15 @@ import type { CancellerTerms } from "./canceller-parameters.ts";
 import { hashOf } from "./check-roles.ts";
 import { requireAnswer } from "./dao-refusal.ts";
 import { differencesOf } from "./differences.ts";
-import type { ExistingDao } from "./existing-dao.ts";
+import { listSeatStrangers } from "./guardian-seat.ts";
+import type { SeatInput } from "./guardian-seat.ts";
 import { orNull } from "./listings.ts";
+import type { FoundCanceller } from "./other-cancellers.ts";
 import { addressOf, callOf, stepOf } from "./plan.ts";
-import type { Call, Plan, Step } from "./plan.ts";
+import type { Call, Step } from "./plan.ts";
 
 /** A planned canceller, with everything that it works with. */
-export interface Gate {
-  readonly reader: Plan;
-  readonly dao: ExistingDao;
+export interface Gate extends SeatInput {
   readonly terms: CancellerTerms;
   /** Or a `SeatCanceller`, which has the same functions. */
   readonly canceller: RiskCanceller;
@@ -30,14 +30,10 @@ export interface Gate {
   /** Null in a timelock with roles. */
   readonly seat: GuardianSeat | null;
   readonly exemptTargets: readonly string[];
-  /** The other cancellers of release 0.7.0 that still hold their role. */
-  readonly outdatedOthers: readonly string[];
-  /** The state of another canceller that gates votes while this one is off. */
-  readonly predecessor: "on" | "retired" | null;
-  /** What is left to do about the governor's other cancellers. */
-  readonly compareOthers: () => Promise<readonly Difference[]>;
-  /** A sentence for each account that has a right in the seat, but is neither the DAO nor a canceller. */
-  readonly listSeatStrangers: () => Promise<readonly string[]>;
+  /** The governor's other cancellers. */
+  readonly others: readonly FoundCanceller[];
+  /** The only canceller that the parameters may retire. */
+  readonly replaces: string | undefined;
 }
 
 /** Those of a `TimelockController` of any version. */
@@ -45,7 +41,7 @@ const OTHER_ROLES = ["PROPOSER_ROLE", "EXECUTOR_ROLE", "TIMELOCK_ADMIN_ROLE", "D
 const CALL_GAS = 60_000;
 
 /** A call of the DAO's timelock. It is listed only while it is open. */
-export const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
+const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
   ...stepOf(title, dao.timelock, call, CALL_GAS, () => Promise.resolve(false)),
   reason,
 });
@@ -107,7 +103,7 @@ function listSeating(gate: Gate): readonly Step[] {
 }
 
 /** One way in which the chain differs from the parameters. */
-export interface Difference {
+interface Difference {
   readonly sentence: string;
   /** The calls of the DAO's timelock that mend it. */
   readonly steps: readonly Step[];
@@ -115,11 +111,16 @@ export interface Difference {
 
 const nameRoleSource = ({ seat }: Gate): string => (seat === null ? "the DAO's timelock" : "GuardianSeat");
 
-const OFF = {
-  on: "the new canceller is off, since it",
-  retired: "the DAO has retired the gate, and the new canceller",
-  none: "the gate is off, since the canceller",
-} as const;
+const isOn = ({ isActive, isRetired }: FoundCanceller): boolean => isActive && !isRetired;
+
+/** The beginning of a sentence about a canceller without its role. It says whether another one gates the governor. */
+function describeAbsence({ others }: Gate): string {
+  if (others.some(isOn)) return "the new canceller is off, since it";
+
+  return others.some(({ gatesVotes }) => gatesVotes)
+    ? "the DAO has retired the gate, and the new canceller"
+    : "the gate is off, since the canceller";
+}
 
 async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
   const { dao, roles, seat, canceller, isOutdated } = gate;
@@ -127,7 +128,7 @@ async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
   const isSeatMissing = seat !== null && !(await seat.isHeld());
 
   if (!(await roles.hasRole(hashOf(dao.role), canceller))) {
-    const sentence = `${OFF[gate.predecessor ?? "none"]} does not hold ${dao.role} in ${nameRoleSource(gate)}`;
+    const sentence = `${describeAbsence(gate)} does not hold ${dao.role} in ${nameRoleSource(gate)}`;
     return [{ sentence, steps: [activate, grant, ...(isSeatMissing ? seating : [])] }];
   }
   if (isSeatMissing)
@@ -149,7 +150,8 @@ async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
   const gatedUntil = isOutdated ? 0n : await canceller.gatedUntil();
   if (gatedUntil === 0n) return [];
 
-  const sentence = `the DAO has retired the gate, which holds only for votes that begin by ${gatedUntil} of the governor's clock`;
+  const retired = gate.others.some(isOn) ? "this canceller" : "the gate";
+  const sentence = `the DAO has retired ${retired}, which holds only for votes that begin by ${gatedUntil} of the governor's clock`;
   return [{ sentence, steps: [activate] }];
 }
 
@@ -205,6 +207,34 @@ async function compareSettings(gate: Gate): Promise<readonly Difference[]> {
   return found;
 }
 
+async function compareOther(gate: Gate, other: FoundCanceller): Promise<readonly Difference[]> {
+  const { dao, roles, seat, replaces } = gate;
+  const { address, contract } = other;
+  if (other.isOutdated || other.isRetired) return [];
+
+  if (other.isActive) {
+    const sentence = `the canceller ${address} is not retired`;
+    if (address !== replaces)
+      return [
+        { sentence: `${sentence}: to retire it, set "replaces": "${address}" in "canceller"`, steps: [] },
+      ];
+
+    const reason = "it keeps its role, and goes on gating the proposals that it holds";
+    const call = callOf(contract, "retire", []);
+    return [{ sentence, steps: [toVotedStep(gate, `Retire the canceller ${address}`, reason, call)] }];
+  }
+
+  if (seat === null || !(await roles.hasRole(hashOf(dao.role), address))) return [];
+
+  const reason = "it is off, and with the seat it would gate the proposals from the time without a gate";
+  const call = callOf(roles, "revokeRole", [hashOf(dao.role), address]);
+  const steps = [toVotedStep(gate, `Revoke the role of the canceller ${address}`, reason, call)];
+  return [{ sentence: `the canceller ${address} still holds its role in GuardianSeat`, steps }];
+}
+
+const compareOthers = async (gate: Gate): Promise<readonly Difference[]> =>
+  (await Promise.all(gate.others.map((other) => compareOther(gate, other)))).flat();
+
 async function compareRegistration({ proposalOracle, dao, terms }: Gate): Promise<readonly string[]> {
   const { version, registered } = await proposalOracle.registrationOf(dao.governor);
   if (registered) {
@@ -221,13 +251,13 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
     ...(await compareSettings(gate)),
     ...(await compareActivation(gate)),
     ...(await compareExpiry(gate)),
-    ...(await gate.compareOthers()),
+    ...(await compareOthers(gate)),
   ];
 
   return [
     ...(await compareRegistration(gate)),
     ...own.map(({ sentence }) => sentence),
-    ...(await gate.listSeatStrangers()),
+    ...(gate.seat === null ? [] : await listSeatStrangers(gate, addressOf(gate.seat))),
   ];
 }
 
@@ -240,7 +270,7 @@ export async function findOpenCalls(gate: Gate): Promise<readonly Step[]> {
   // A governor that was retired was somebody's decision in an emergency: no file ends it in passing.
   const isRetired = version > 0n && !registered;
 
-  const switching = isRetired ? [] : [...(await compareActivation(gate)), ...(await gate.compareOthers())];
+  const switching = isRetired ? [] : [...(await compareActivation(gate)), ...(await compareOthers(gate))];
   const open = [...(await compareSettings(gate)), ...(await compareExpiry(gate)), ...switching];
   return [...(version === 0n ? [register] : []), ...open.flatMap(({ steps }) => steps)];
 }

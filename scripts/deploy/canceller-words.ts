@@ -36,8 +36,9 @@ function describeLimit({ isOutdated }: Gate): string {
 }
 
 /** A canceller of release 0.7.0 knows no retirement, and would cancel the proposal that retires its successor. */
-function describeBeforeEnding({ roles, outdatedOthers }: Gate): string {
-  const revocations = outdatedOthers.map((address) => {
+function describeBeforeEnding({ roles, others }: Gate): string {
+  const outdated = others.filter(({ isOutdated, isActive }) => isOutdated && isActive);
+  const revocations = outdated.map(({ address }) => {
     const { to, data } = callOf(roles, "revokeRole", [CANCELLER_ROLE, address]);
     return `\n\nWhile the earlier canceller ${address} of release 0.7.0 holds its role, a vote must remove that one first, with the normal quorum and only this call: to ${to}, data ${data}. That frees the proposals from before this one that it alone gates.`;
   });

@@ -3,30 +3,19 @@ import { id as hashOfText } from "ethers";
 import { listNotices } from "./canceller-notices.ts";
 import { toCancellerTerms } from "./canceller-parameters.ts";
 import type { CancellerParameters, CancellerTerms } from "./canceller-parameters.ts";
-import { describeGate } from "./canceller-words.ts";
-import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
-import type { Difference, Gate } from "./canceller-state.ts";
+import { nameCanceller, planCanceller } from "./canceller-plan.ts";
+import type { CheckedSection } from "./canceller-plan.ts";
 import type { Chain } from "./chain.ts";
-import type { Cancelling } from "./core.ts";
 import { findCreationBlock } from "./dao-history.ts";
 import { differencesOf } from "./differences.ts";
 import { readExistingDao } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
-import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
-import { listSeatStrangers } from "./guardian-seat.ts";
 import { newestAnswer } from "./listings.ts";
 import type { NetworkParameters } from "./network-parameters.ts";
-import {
-  compareOther,
-  describePredecessor,
-  readCanceller,
-  readCancellers,
-  refuseSecondGate,
-} from "./other-cancellers.ts";
+import { readCancellers } from "./other-cancellers.ts";
 import type { Cancellers } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
-import { addressOf } from "./plan.ts";
 import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
 import type { DeploymentRecord } from "./record.ts";
 import { findStanding, listRecordedAddresses, refuseToForgetGate } from "./recorded-cancellers.ts";
@@ -48,8 +37,6 @@ interface SectionInput extends CancellerInput {
   /** The recorded canceller that the parameters mean. Undefined if there is none yet, or if they replace it. */
   readonly standing: KnownContract | undefined;
 }
-
-const nameCanceller = ({ kind }: ExistingDao) => (kind === "timelock" ? "RiskCanceller" : "SeatCanceller");
 
 /**
  * For the `Plan`. A successor's address follows from its predecessor's and from its arguments, so it needs no record until
@@ -86,83 +73,27 @@ export async function openCanceller(given: CancellerInput) {
   const { dao, terms, notices } = await checkSection(input, parameters);
   if (parameters.treasuryFeed !== undefined)
     await newestAnswer(reader, parameters.treasuryFeed, "canceller.treasuryFeed");
-  const fromBlock = await findFromBlock(input, parameters);
+  const governorCreatedIn = await findFromBlock(input, parameters);
 
   const cancellers = await openCancellers(input, dao);
-  const standing = cancellers.found.find(({ address }) => address === input.standing?.address);
-
-  const seatInput = { chain, reader, dao, deployedIn: record?.fromBlock, governorCreatedIn: fromBlock };
-
-  // Once the seat is in the record, `check` reports the same as a difference.
-  const warnOfSharedSeat = async (): Promise<readonly string[]> => {
-    const { seat } = cancellers;
-    if (seat === null || seat === known["GuardianSeat"]?.address) return [];
-
-    return (await listSeatStrangers(seatInput, seat)).map(
-      (sentence) => `The gate will share the seat ${seat}, but ${sentence}.`,
-    );
-  };
-
-  const planCanceller = (plan: Plan, breakwater: ExemptContracts): Cancelling => {
-    const oracleInput = { breakwater, brake, ...reviewed.parameters.oracle };
-    // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
-    const { proposalOracle, exemptTargets: own } = planProposalOracle(plan, oracleInput, dao.timelock);
-    // Otherwise the two cancellers would gate each other's end, and the normal quorum could remove neither.
-    const outdated = cancellers.found.flatMap((one) =>
-      one.isOutdated && one !== standing ? one.address : [],
-    );
-    const exemptTargets = [...own, ...outdated];
-
-    const seat = dao.kind === "timelock" ? null : plan.create("GuardianSeat", [dao.governor]);
-    const { settings, limits } = terms;
-    const args = [
-      seat ?? dao.governor,
-      proposalOracle,
-      dao.countsAbstentions,
-      settings,
-      limits,
-      exemptTargets,
-    ];
-    const address = addressOf(plan.create(nameCanceller(dao), args));
-
-    const planned = cancellers.found.find((one) => one.address === address);
-    const others = cancellers.found.filter((one) => one !== planned);
-    const isOn = planned?.isActive === true && !planned.isRetired;
-    if (!isOn) refuseSecondGate(others, addressOf(proposalOracle), replaces);
-
-    // Only a file that replaces a canceller may retire one.
-    const mayRetire = !isOn || replaces !== undefined;
-    const compareOthers = async (): Promise<readonly Difference[]> =>
-      (await Promise.all(others.map((one) => compareOther(gate, one, mayRetire)))).flat();
-
-    const gate: Gate = {
-      reader,
-      dao,
-      terms,
-      canceller: plan.at("RiskCanceller", address),
-      isOutdated: planned?.isOutdated === true,
-      proposalOracle,
-      roles: plan.at("TimelockController", seat === null ? dao.timelock : addressOf(seat)),
-      seat,
-      exemptTargets,
-      outdatedOthers: others.flatMap((one) => (one.isOutdated && one.isActive ? one.address : [])),
-      predecessor: isOn ? null : describePredecessor(others),
-      compareOthers,
-      listSeatStrangers: async () => (seat === null ? [] : listSeatStrangers(seatInput, addressOf(seat))),
-    };
-    const formerCancellers = others.flatMap((one) => (one.isActive ? one.address : []));
-    return { ...toCancelling(gate, fromBlock, () => checkSection(input, parameters)), formerCancellers };
+  const section: CheckedSection = {
+    chain,
+    reader,
+    dao,
+    terms,
+    oracleSettings: { brake, ...reviewed.parameters.oracle },
+    replaces,
+    cancellers,
+    standing: cancellers.found.find(({ address }) => address === input.standing?.address),
+    deployedIn: record?.fromBlock,
+    governorCreatedIn,
   };
 
   return {
     dao,
-    planCanceller,
+    planCanceller: (plan: Plan, breakwater: ExemptContracts) => planCanceller(section, plan, breakwater),
     renewed: listRenewed(input, dao, cancellers),
-    listNotices: async () => [
-      ...(await listNotices({ chain, reader, dao, cancellers, standing })),
-      ...notices,
-      ...(await warnOfSharedSeat()),
-    ],
+    listNotices: async () => [...(await listNotices(section, known["GuardianSeat"]?.address)), ...notices],
   };
 }
 
@@ -170,18 +101,19 @@ export async function openCanceller(given: CancellerInput) {
 async function openCancellers(input: SectionInput, dao: ExistingDao): Promise<Cancellers> {
   const { chain, reader, reviewed, record, known } = input;
   const replaces = reviewed.canceller?.replaces;
-  if (replaces !== undefined && (await readCanceller(reader, replaces))?.governor !== dao.governor) {
+  const standing = input.standing?.address;
+
+  const search = {
+    ownSeat: known["GuardianSeat"]?.address,
+    recorded: listRecordedAddresses(record),
+    replaces,
+  };
+  const cancellers = await readCancellers(chain, reader, dao, search);
+  if (replaces !== undefined && !cancellers.found.some(({ address }) => address === replaces)) {
     throw new ParametersError(
       `canceller.replaces (${replaces}) is no canceller of the governor ${dao.governor}: name the one that gates it so far, or remove the key.`,
     );
   }
-
-  const standing = input.standing?.address;
-  const search = {
-    ownSeat: known["GuardianSeat"]?.address,
-    named: [replaces, ...listRecordedAddresses(record)],
-  };
-  const cancellers = await readCancellers(chain, reader, dao, search);
 
   const { seat } = cancellers;
   if (
@@ -268,32 +200,4 @@ async function findFromBlock(
   throw new ParametersError(
     `canceller.fromBlock (${fromBlock}) is in the future: name the block in which the governor was created.`,
   );
-}
-
-/** @param checkAgain `check --watch` runs for long, and the DAO may change its governor or its timelock meanwhile. */
-function toCancelling(gate: Gate, fromBlock: number, checkAgain: () => Promise<unknown>): Cancelling {
-  const { dao, canceller, proposalOracle } = gate;
-
-  const findRefusal = (): Promise<readonly string[]> =>
-    checkAgain().then(
-      () => [],
-      (error: unknown) => {
-        if (error instanceof ParametersError) return [error.message];
-        throw error;
-      },
-    );
-
-  return {
-    governor: dao.governor,
-    timelock: dao.timelock,
-    name: dao.name,
-    isVenus: dao.kind === "venus",
-    fromBlock,
-    oracle: addressOf(proposalOracle),
-    address: addressOf(canceller),
-    activation: listActivation(gate),
-    explanation: describeGate(gate),
-    differences: async () => [...(await findRefusal()), ...(await findGateDifferences(gate))],
-    findOpenCalls: () => findOpenCalls(gate),
-  };
 }

@@ -1,68 +1,37 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { messageOf } from "../../committee/lib/errors.ts";
-import { checkDeployment } from "./check.ts";
+import { openSubject } from "./check-subject.ts";
 import type { Finding } from "./check.ts";
 import type { checkCommand, InputOf } from "./commands.ts";
-import { checkAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
-import { checkGate } from "./gate-check.ts";
-import { isGateAlone, readGateParameters } from "./gate-parameters.ts";
-import { openGate } from "./gate.ts";
-import { openDeployment } from "./open.ts";
-import { horizonProblem } from "./parameters.ts";
 
 const WATCH_MS = 60_000;
 
 const ofRelease = (release: string): string =>
   `, as release ${release} has it: CHANGELOG.md says what is mended since`;
 
-async function openChecked(file: string, url: string, from: string | undefined) {
-  if (isGateAlone(file)) {
-    const gate = await openGate(readGateParameters(file), url);
-    const gateNotices = await gate.listNotices();
-    return { findDifferences: () => checkGate(gate), notices: [], gateNotices, unscored: null };
-  }
-
-  if (isDeleveragerAlone(file)) {
-    const alone = await openAlone(file, url);
-    return { findDifferences: () => checkAlone(alone), notices: [], gateNotices: [], unscored: null };
-  }
-
-  const { input, chain, fromBlock = 0, ...deployment } = await openDeployment(file, url, from);
-  const subject = { ...input, ...deployment, rpc: chain.rpc, fromBlock };
-  return {
-    findDifferences: () => checkDeployment(subject),
-    notices: deployment.notices,
-    gateNotices: await deployment.listGateNotices(),
-    protocolNotices: await input.protocol.listNotices?.(),
-    unscored: horizonProblem(input.parameters),
-  };
-}
-
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main({ parameters, rpc, from, watch }: InputOf<typeof checkCommand>): Promise<void> {
-  const {
-    findDifferences,
-    notices,
-    gateNotices,
-    protocolNotices = [],
-    unscored,
-  } = await openChecked(parameters, rpc, from);
   const write = (line: string): void => {
     process.stdout.write(`${line}\n`);
   };
-  for (const notice of [...notices, ...gateNotices, ...protocolNotices]) write(`NOTE  ${notice}`);
+  let mark = "";
+  const subject = await openSubject({ file: parameters, url: rpc, from }, (notice) => {
+    write(`${mark}NOTE  ${notice}`);
+  });
+  const { findDifferences, hasLoweredValues = false, unscored = null } = subject;
   const { compare, compareAgain } = tellChanges(findDifferences, write);
   const { differing, parts } = await compare();
   process.exitCode = differing === 0 ? 0 : 1;
   write(
     differing === 0
-      ? `Everything is live as it was reviewed${notices.length === 0 ? "" : ", but for the values that are lowered above"}.`
+      ? `Everything is live as it was reviewed${hasLoweredValues ? ", but for the values that are lowered above" : ""}.`
       : `${differing} of ${parts} differ from what was reviewed.`,
   );
   if (unscored !== null) write(`NOTE  ${unscored}`);
   while (watch) {
     await delay(WATCH_MS);
-    process.exitCode = (await compareAgain(`${new Date().toISOString()} `)) ? 0 : 1;
+    mark = `${new Date().toISOString()} `;
+    process.exitCode = (await compareAgain(mark)) ? 0 : 1;
   }
 }
 

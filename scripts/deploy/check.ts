@@ -187,7 +187,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       ? []
       : [["policies of the deleverager", () => deleverager.differences(events)] as const]),
     ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
-    ...(canceller === null ? [] : [["gate on the DAO's governor", canceller.differences] as const]),
+    ...(canceller === null ? [] : [[GATE_PART, canceller.differences] as const]),
   ];
   for (const contract of plan.contracts)
     yield {
@@ -196,6 +196,8 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
     };
   for (const [what, compare] of parts) yield { what, differences: await answered(compare) };
 }
+
+export const GATE_PART = "gate on the DAO's governor";
 
 /** What is not there, or refuses to answer, differs from what was reviewed. */
 export const answered = async (compare: () => Promise<readonly string[]>): Promise<readonly string[]> => {

@@ -6,7 +6,7 @@ import { quantity } from "../../committee/chain/rpc.ts";
 import type { Chain } from "./chain.ts";
 import { PROPOSER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
-import { isCancellerOf } from "./own-code.ts";
+import { hasCancellerCode } from "./own-code.ts";
 import { ParametersError } from "./parameters.ts";
 import type { Plan } from "./plan.ts";
 
@@ -86,7 +86,7 @@ export async function findOtherHolders(
     if (account === governor || !(await contract.hasRole(role, account))) continue;
 
     // A canceller may hold the proposer's role, and cannot propose with it.
-    const isExpected = isAdmin ? account === timelock : await isCancellerOf(reader, account, governor);
+    const isExpected = isAdmin ? account === timelock : await hasCancellerCode(reader, account);
     if (!isExpected) others.push({ account, isAdmin });
   }
 

@@ -3,7 +3,7 @@ import type { Committee } from "../../types/ethers-contracts/index.ts";
 import { RULES_HASH } from "../../committee/proposals/rules-hash.ts";
 import { checkCode } from "./check-code.ts";
 import { hashOf, roleDifferences } from "./check-roles.ts";
-import { answered } from "./check.ts";
+import { GATE_PART, answered } from "./check.ts";
 import type { Finding } from "./check.ts";
 import { differencesOf } from "./differences.ts";
 import { DEPLOY_ANEW, RULES } from "./gate.ts";
@@ -148,5 +148,5 @@ export async function* checkGate(gate: GateDeployment): AsyncGenerator<Finding> 
 
   yield { what: "scoring rules", differences: await answered(() => compareRules(gate)) };
   yield { what: "committee", differences: await answered(() => compareCommittee(gate)) };
-  yield { what: "gate on the DAO's governor", differences: await answered(canceller.differences) };
+  yield { what: GATE_PART, differences: await answered(canceller.differences) };
 }

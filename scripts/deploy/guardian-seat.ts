@@ -6,7 +6,7 @@ import { eventsOf, roleDifferences } from "./check-roles.ts";
 import { CANCELLER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { answerOf } from "./listings.ts";
-import { isCancellerOf, isOwnContract } from "./own-code.ts";
+import { hasCancellerCode, readOwnName } from "./own-code.ts";
 import type { Plan } from "./plan.ts";
 
 /** The `GuardianSeat` that holds the governor's seat now. */
@@ -19,8 +19,9 @@ export async function findSeat(reader: Plan, { governor, kind }: ExistingDao): P
       ? await answerOf(reader, its.guardian())
       : (await answerOf(reader, its.proposalGuardian()))?.account;
 
-  const isSeat = guardian != null && (await isOwnContract(reader, guardian, ["GuardianSeat"], governor));
-  return isSeat ? getAddress(guardian) : null;
+  if (guardian == null || (await readOwnName(reader, guardian)) !== "GuardianSeat") return null;
+
+  return (await reader.at("GuardianSeat", guardian).governor()) === governor ? getAddress(guardian) : null;
 }
 
 export interface SeatInput {
@@ -47,7 +48,7 @@ export async function listSeatStrangers(input: SeatInput, seat: string): Promise
     if (!holds) sentences.push("the DAO's timelock is no admin of GuardianSeat");
     else if (role === ZeroHash)
       sentences.push(`${holder} is an admin of GuardianSeat, and can switch the gate off without a vote`);
-    else if (role === CANCELLER_ROLE && !(await isCancellerOf(reader, holder, dao.governor)))
+    else if (role === CANCELLER_ROLE && !(await hasCancellerCode(reader, holder)))
       sentences.push(`${holder} is no canceller, but can cancel any proposal through GuardianSeat`);
   }
 

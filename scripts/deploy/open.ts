@@ -20,9 +20,14 @@ export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
 /**
  * Reads the parameters and plans their deployment on the endpoint's chain.
  * @param payer Deploys where nobody began yet.
+ * @param reviewed The file as it was read earlier.
  */
-export const openDeployment = async (file: string, url: string, payer: string | undefined) => {
-  const reviewed = readNetworkParameters(file);
+export const openDeployment = async (
+  file: string,
+  url: string,
+  payer: string | undefined,
+  reviewed = readNetworkParameters(file),
+) => {
   const chain = await openChain(url);
   const { name, chainId, parameters, members, models, proposers, brake } = reviewed;
   if (chainId !== chain.chainId) {

@@ -4,15 +4,13 @@ import { getAddress } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { listHolders } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { RiskCanceller } from "../../types/ethers-contracts/index.ts";
-import { toVotedStep } from "./canceller-state.ts";
-import type { Difference, Gate } from "./canceller-state.ts";
 import type { Chain } from "./chain.ts";
-import { CANCELLER_ROLE, readTimeUntilVotesEnd } from "./existing-dao.ts";
+import { readTimeUntilVotesEnd } from "./existing-dao.ts";
 import type { ExistingDao, TimeSpan } from "./existing-dao.ts";
 import { findSeat } from "./guardian-seat.ts";
 import { orNull } from "./listings.ts";
+import { hasCancellerCode } from "./own-code.ts";
 import { ParametersError } from "./parameters.ts";
-import { callOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 
 export interface FoundCanceller {
@@ -39,7 +37,7 @@ export interface Cancellers {
   readonly isComplete: boolean;
 }
 
-/** Null for anything but a canceller. Its governor need not fit any more: the DAO may have moved on to another. */
+/** Null if the chain has no such contract. Its governor need not fit any more: the DAO may have moved on to another. */
 export async function readCanceller(reader: Plan, address: string): Promise<FoundCanceller | null> {
   const contract = reader.at("RiskCanceller", address);
   if ((await orNull(contract.gatedAfter())) === null) return null;
@@ -68,15 +66,17 @@ export async function readCanceller(reader: Plan, address: string): Promise<Foun
 interface Search {
   /** The deployment's own `GuardianSeat`, which the DAO may have unseated. */
   readonly ownSeat?: string | undefined;
-  /** They count even if the endpoint does not list the holders of the role. */
-  readonly named?: readonly (string | undefined)[];
+  /** These and `replaces` are read even if the endpoint does not list the holders of the role. */
+  readonly recorded?: readonly string[];
+  readonly replaces?: string | undefined;
 }
 
+/** An address counts if it has a canceller's code, or if it is recorded: a fork may have changed the code since. */
 export async function readCancellers(
   { rpc }: Chain,
   reader: Plan,
   dao: ExistingDao,
-  { ownSeat, named = [] }: Search = {},
+  { ownSeat, recorded = [], replaces }: Search = {},
 ): Promise<Cancellers> {
   const seat = await findSeat(reader, dao);
   const source = dao.kind === "timelock" ? dao.timelock : (seat ?? ownSeat);
@@ -89,9 +89,11 @@ export async function readCancellers(
       ? []
       : await listHolders({ roleSource: lowerHex(source), timelock }, number, { reader: rpc, signal });
 
-  const candidates = new Set(
-    [...(holders ?? []), ...named].flatMap((one) => (one === undefined ? [] : getAddress(one))),
-  );
+  const candidates = new Set<string>();
+  for (const address of [...(holders ?? []), ...(replaces === undefined ? [] : [replaces])])
+    if (await hasCancellerCode(reader, address)) candidates.add(getAddress(address));
+  for (const address of recorded) candidates.add(getAddress(address));
+
   const all = await Promise.all([...candidates].map((address) => readCanceller(reader, address)));
   const found = all.filter((one): one is FoundCanceller => one?.governor === dao.governor);
 
@@ -121,50 +123,4 @@ export function refuseSecondGate(
     throw new ParametersError(
       `The canceller ${own.address} gates this governor already. To replace it, add "replaces": "${own.address}" to "canceller".`,
     );
-}
-
-/** What gates the governor while the planned canceller is off. */
-export function describePredecessor(others: readonly FoundCanceller[]): Gate["predecessor"] {
-  const gating = others.filter(({ gatesVotes }) => gatesVotes);
-  if (gating.length === 0) return null;
-
-  return gating.every(({ isRetired }) => isRetired) ? "retired" : "on";
-}
-
-/** What the DAO has to do about another canceller. It is read anew, since `check --watch` runs for long. */
-export async function compareOther(
-  gate: Gate,
-  { address, contract, isOutdated }: FoundCanceller,
-  mayRetire: boolean,
-): Promise<readonly Difference[]> {
-  if (isOutdated || (await contract.gatedUntil()) > 0n) return [];
-
-  if (await contract.isActive()) {
-    const sentence = `the canceller ${address} is not retired`;
-    if (!mayRetire)
-      return [
-        { sentence: `${sentence}: add "replaces": "${address}" to "canceller" to retire it`, steps: [] },
-      ];
-
-    const reason = "it keeps its role, and goes on gating the proposals that it holds";
-    const retire = toVotedStep(
-      gate,
-      `Retire the canceller ${address}`,
-      reason,
-      callOf(contract, "retire", []),
-    );
-    return [{ sentence, steps: [retire] }];
-  }
-
-  if (gate.seat === null || !(await gate.roles.hasRole(CANCELLER_ROLE, address))) return [];
-
-  const reason = "it is off, and with the seat it would gate the proposals from the time without a gate";
-  const call = callOf(gate.roles, "revokeRole", [CANCELLER_ROLE, address]);
-  const revoke = toVotedStep(gate, `Revoke the role of the canceller ${address}`, reason, call);
-  return [
-    {
-      sentence: `the canceller ${address} still holds its role in GuardianSeat`,
-      steps: mayRetire ? [revoke] : [],
-    },
-  ];
 }

@@ -3,17 +3,10 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import { recognise } from "../../committee/proposals/fingerprint.ts";
 import type { Plan } from "./plan.ts";
 
-/** Whether the address has the code of one of these contracts, in any release, and serves this governor. */
-export async function isOwnContract(
-  reader: Plan,
-  address: string,
-  names: readonly string[],
-  governor: string,
-): Promise<boolean> {
-  const { name = "" } = recognise((await reader.provider.getCode(address)) as Hex) ?? {};
+/** The name of the contract whose code the address has, in any release; undefined for other code. */
+export const readOwnName = async ({ provider }: Plan, address: string): Promise<string | undefined> =>
+  recognise((await provider.getCode(address)) as Hex)?.name;
 
-  return names.includes(name) && (await reader.at("RiskCanceller", address).governor()) === governor;
-}
-
-export const isCancellerOf = (reader: Plan, address: string, governor: string): Promise<boolean> =>
-  isOwnContract(reader, address, ["RiskCanceller", "SeatCanceller"], governor);
+/** Whichever governor it serves, such a contract proposes nothing, and cancels only what its rules allow. */
+export const hasCancellerCode = async (reader: Plan, address: string): Promise<boolean> =>
+  ["RiskCanceller", "SeatCanceller"].includes((await readOwnName(reader, address)) ?? "");

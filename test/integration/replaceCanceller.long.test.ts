@@ -2,6 +2,8 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Result } from "ethers";
 import { network } from "hardhat";
+import { tellChanges } from "../../scripts/deploy/check-main.ts";
+import { openSubject } from "../../scripts/deploy/check-subject.ts";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import type { GateFile, GateFolder } from "../fixtures/aGate.ts";
@@ -11,7 +13,7 @@ import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
 import { encodeSeating, listGateCalls } from "../fixtures/deployCanceller.ts";
 import { withHash } from "../fixtures/deployGovernance.ts";
-import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
+import { PROPOSER_ROLE, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
 const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
 
@@ -112,7 +114,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(gate.addressOf("RiskCanceller")).to.equal(first.address);
 
     await dao.enact(second.actions.slice(0, -1), second.description);
-    expect(await readRefusal(deployWith(350_00))).to.contain(`add "replaces": "${first.address}"`);
+    expect(await readRefusal(deployWith(350_00))).to.contain(`set "replaces": "${first.address}"`);
   });
 
   it("is reviewed as no end of the gate, and a weakening of the waiting successor is Strict", async () => {
@@ -141,6 +143,71 @@ describe("npx breakwater deploy with canceller.replaces", function () {
 
     await dao.enact((await listGateCalls(dao, old)).retire);
     expect(await readRefusal(gate.check())).to.contain("the DAO has retired the gate");
+  });
+
+  it("prints a record for each canceller that exempts a proposal, after which none of them can cancel it", async () => {
+    const { dao, old, enact, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
+    replace();
+    await gate.deploy("deployer");
+    await enact();
+
+    const next = await readCanceller();
+    const retirement = await dao.propose((await listGateCalls(dao, next)).retire, "# Retire");
+    await dao.voteAndQueue(retirement, dao.proposer);
+    const operation = (await dao.timelock.queryFilter(dao.timelock.filters.CallScheduled())).at(-1)!.args.id;
+    for (const canceller of [old, next]) await canceller.cancelById.staticCall(retirement.id, operation);
+
+    const said = await gate.run(
+      "review",
+      "--governor",
+      await dao.governor.getAddress(),
+      String(retirement.id),
+    );
+    for (const [, to, data] of said.matchAll(/to\s+(0x[0-9a-f]{40}),\s+data\s+(0x[0-9a-f]+)/g))
+      await dao.stranger.sendTransaction({ to: to!, data: data! });
+
+    for (const canceller of [old, next])
+      await expect(canceller.cancelById(retirement.id, operation)).to.be.revertedWithCustomError(
+        canceller,
+        "ProposalIsExempt",
+      );
+  });
+
+  it("tells a watch of a new proposer in the timelock, but not of another governor's canceller", async () => {
+    const { connection, dao, old } = await setUp({ version: "4.5", clock: "blocks" });
+    const other = await deployExistingDao(connection, dao.kind);
+    const foreign = await connection.ethers.deployContract("RiskCanceller", [
+      other.governor.target,
+      await old.riskOracle(),
+      true,
+      ((await old.riskSettings()) as unknown as Result).toObject() as never,
+      ((await old.riskLimits()) as unknown as Result).toObject() as never,
+      [],
+    ]);
+    const encodeGrant = (account: string) => ({
+      target: dao.timelock.target as string,
+      data: dao.timelock.interface.encodeFunctionData("grantRole", [PROPOSER_ROLE, account]),
+    });
+
+    const home = process.cwd();
+    process.chdir(gate.folder);
+    try {
+      const notices: string[] = [];
+      const watch = await openSubject({ file: FILE, url: gate.url }, (notice) => notices.push(notice));
+      const pass = () => tellChanges(watch.findDifferences, () => undefined).compare();
+      await pass();
+      notices.length = 0;
+
+      await dao.enact([await foreign.getAddress(), dao.stranger.address].map(encodeGrant));
+      await pass();
+      await pass();
+
+      expect(notices).to.deep.equal([
+        `${dao.stranger.address} also proposes to the DAO's timelock, without a vote and without the gate.`,
+      ]);
+    } finally {
+      process.chdir(home);
+    }
   });
 
   it("refuses a second deployment while the first gates a vote, and then lets it share the guardian's seat", async () => {

@@ -1,0 +1,86 @@
+// Adds the canceller, its oracle and its seat to a deployment's plan.
+import type { CancellerTerms } from "./canceller-parameters.ts";
+import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
+import type { Gate } from "./canceller-state.ts";
+import { describeGate } from "./canceller-words.ts";
+import type { Cancelling } from "./core.ts";
+import type { ExistingDao } from "./existing-dao.ts";
+import { planProposalOracle } from "./governance.ts";
+import type { ExemptContracts } from "./governance.ts";
+import type { SeatInput } from "./guardian-seat.ts";
+import { refuseSecondGate } from "./other-cancellers.ts";
+import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
+import { addressOf } from "./plan.ts";
+import type { Plan } from "./plan.ts";
+
+/** The section `canceller` of the parameters, with what the chain said when it was checked. */
+export interface CheckedSection extends SeatInput {
+  readonly terms: CancellerTerms;
+  readonly oracleSettings: Omit<Parameters<typeof planProposalOracle>[1], "breakwater">;
+  readonly replaces: string | undefined;
+  readonly cancellers: Cancellers;
+  /** The canceller that the parameters mean, if it is on the chain. */
+  readonly standing: FoundCanceller | undefined;
+}
+
+export const nameCanceller = ({ kind }: ExistingDao) =>
+  kind === "timelock" ? "RiskCanceller" : "SeatCanceller";
+
+function planGate(section: CheckedSection, plan: Plan, breakwater: ExemptContracts): Gate {
+  const { dao, terms, cancellers, standing, oracleSettings } = section;
+
+  // The DAO registers its governor itself, so one proposal is enough, also on a live deployment.
+  const oracle = planProposalOracle(plan, { breakwater, ...oracleSettings }, dao.timelock);
+  const { proposalOracle } = oracle;
+
+  // Otherwise the two cancellers would gate each other's end, and the normal quorum could remove neither.
+  const outdated = cancellers.found.flatMap((one) => (one.isOutdated && one !== standing ? one.address : []));
+  const exemptTargets = [...oracle.exemptTargets, ...outdated];
+
+  const seat = dao.kind === "timelock" ? null : plan.create("GuardianSeat", [dao.governor]);
+  const created = plan.create(nameCanceller(dao), [
+    seat ?? dao.governor,
+    proposalOracle,
+    dao.countsAbstentions,
+    terms.settings,
+    terms.limits,
+    exemptTargets,
+  ]);
+  const address = addressOf(created);
+
+  const planned = cancellers.found.find((one) => one.address === address);
+  const others = cancellers.found.filter((one) => one !== planned);
+  const isOn = planned?.isActive === true && !planned.isRetired;
+  if (!isOn) refuseSecondGate(others, addressOf(proposalOracle), section.replaces);
+
+  return {
+    ...section,
+    canceller: plan.at("RiskCanceller", address),
+    isOutdated: planned?.isOutdated === true,
+    proposalOracle,
+    roles: plan.at("TimelockController", seat === null ? dao.timelock : addressOf(seat)),
+    seat,
+    exemptTargets,
+    others,
+  };
+}
+
+export function planCanceller(section: CheckedSection, plan: Plan, breakwater: ExemptContracts): Cancelling {
+  const gate = planGate(section, plan, breakwater);
+  const { dao, canceller, proposalOracle, others } = gate;
+
+  return {
+    governor: dao.governor,
+    timelock: dao.timelock,
+    name: dao.name,
+    isVenus: dao.kind === "venus",
+    fromBlock: section.governorCreatedIn,
+    oracle: addressOf(proposalOracle),
+    address: addressOf(canceller),
+    formerCancellers: others.flatMap((one) => (one.isActive ? one.address : [])),
+    activation: listActivation(gate),
+    explanation: describeGate(gate),
+    differences: () => findGateDifferences(gate),
+    findOpenCalls: () => findOpenCalls(gate),
+  };
+}
