@@ -7,13 +7,20 @@ import { listSeatStrangers } from "./guardian-seat.ts";
 
 const DAY = 86_400n;
 
+const POWERS = {
+  admin: "is an admin of the DAO's timelock, and can revoke the canceller's role without a vote",
+  proposer: "also proposes to the DAO's timelock, without a vote and without the gate",
+  "foreign canceller":
+    "is the canceller of another governor. It cannot propose, but its role in the DAO's timelock lets it cancel",
+} as const;
+
 /** @param ownSeat The `GuardianSeat` in the deployment's record. */
 export async function listNotices(
   input: CheckedSection,
   ownSeat: string | undefined,
 ): Promise<readonly string[]> {
   const { chain, dao, cancellers } = input;
-  const notices = [...listOutdated(input)];
+  const notices = [...listOutdated(input), ...listRetired(input)];
 
   if (dao.delaySeconds < DAY) {
     notices.push(
@@ -53,6 +60,13 @@ function listOutdated({ cancellers, standing }: CheckedSection): readonly string
     );
 }
 
+const listRetired = ({ cancellers, standing }: CheckedSection): readonly string[] =>
+  cancellers.found.flatMap(({ address, gatesVotes, timeLeft }) =>
+    gatesVotes && timeLeft !== null && address !== standing?.address
+      ? `The retired canceller ${address} gates votes for ${timeLeft.count} more ${timeLeft.unit}.`
+      : [],
+  );
+
 async function listBypasses({ chain, reader, dao }: CheckedSection): Promise<readonly string[]> {
   const others = await findOtherHolders(chain, reader, dao);
   if (others === null)
@@ -60,11 +74,7 @@ async function listBypasses({ chain, reader, dao }: CheckedSection): Promise<rea
       "The endpoint does not list the proposers of the DAO's timelock, or its admins. Any other than the governor bypasses the gate.",
     ];
 
-  return others.map(({ account, isAdmin }) =>
-    isAdmin
-      ? `${account} is an admin of the DAO's timelock, and can revoke the canceller's role without a vote.`
-      : `${account} also proposes to the DAO's timelock, without a vote and without the gate.`,
-  );
+  return others.map(({ account, power }) => `${account} ${POWERS[power]}.`);
 }
 
 async function listUngated({ dao, standing }: CheckedSection): Promise<readonly string[]> {

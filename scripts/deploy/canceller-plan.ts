@@ -8,7 +8,7 @@ import type { ExistingDao } from "./existing-dao.ts";
 import { planProposalOracle } from "./governance.ts";
 import type { ExemptContracts } from "./governance.ts";
 import type { SeatInput } from "./guardian-seat.ts";
-import { refuseSecondGate } from "./other-cancellers.ts";
+import { describeSecondGate, isOn, readCanceller } from "./other-cancellers.ts";
 import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
@@ -21,6 +21,9 @@ export interface CheckedSection extends SeatInput {
   readonly cancellers: Cancellers;
   /** The canceller that the parameters mean, if it is on the chain. */
   readonly standing: FoundCanceller | undefined;
+  /** Throws a `ParametersError`, or for `check` adds the sentence to `refusals`. */
+  readonly refuse: (sentence: string) => void;
+  readonly refusals: ReadonlySet<string>;
 }
 
 export const nameCanceller = ({ kind }: ExistingDao) =>
@@ -50,8 +53,11 @@ function planGate(section: CheckedSection, plan: Plan, breakwater: ExemptContrac
 
   const planned = cancellers.found.find((one) => one.address === address);
   const others = cancellers.found.filter((one) => one !== planned);
-  const isOn = planned?.isActive === true && !planned.isRetired;
-  if (!isOn) refuseSecondGate(others, addressOf(proposalOracle), section.replaces);
+  const second =
+    planned !== undefined && isOn(planned)
+      ? null
+      : describeSecondGate(others, addressOf(proposalOracle), section.replaces);
+  if (second !== null) section.refuse(second);
 
   return {
     ...section,
@@ -63,6 +69,13 @@ function planGate(section: CheckedSection, plan: Plan, breakwater: ExemptContrac
     exemptTargets,
     others,
   };
+}
+
+/** A watch goes on with its last plan if the DAO has changed so much that no new one can be made. */
+async function readOthersAgain(gate: Gate): Promise<Gate> {
+  const others = await Promise.all(gate.others.map(({ address }) => readCanceller(gate.reader, address)));
+
+  return { ...gate, others: others.filter((other) => other !== null) };
 }
 
 export function planCanceller(section: CheckedSection, plan: Plan, breakwater: ExemptContracts): Cancelling {
@@ -80,7 +93,10 @@ export function planCanceller(section: CheckedSection, plan: Plan, breakwater: E
     formerCancellers: others.flatMap((one) => (one.isActive ? one.address : [])),
     activation: listActivation(gate),
     explanation: describeGate(gate),
-    differences: () => findGateDifferences(gate),
+    differences: async () => [
+      ...section.refusals,
+      ...(await findGateDifferences(await readOthersAgain(gate))),
+    ],
     findOpenCalls: () => findOpenCalls(gate),
   };
 }

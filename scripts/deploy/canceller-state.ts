@@ -13,6 +13,7 @@ import { differencesOf } from "./differences.ts";
 import { listSeatStrangers } from "./guardian-seat.ts";
 import type { SeatInput } from "./guardian-seat.ts";
 import { orNull } from "./listings.ts";
+import { isOn } from "./other-cancellers.ts";
 import type { FoundCanceller } from "./other-cancellers.ts";
 import { addressOf, callOf, stepOf } from "./plan.ts";
 import type { Call, Step } from "./plan.ts";
@@ -110,8 +111,6 @@ interface Difference {
 }
 
 const nameRoleSource = ({ seat }: Gate): string => (seat === null ? "the DAO's timelock" : "GuardianSeat");
-
-const isOn = ({ isActive, isRetired }: FoundCanceller): boolean => isActive && !isRetired;
 
 /** The beginning of a sentence about a canceller without its role. It says whether another one gates the governor. */
 function describeAbsence({ others }: Gate): string {

@@ -31,11 +31,14 @@ interface CancellerInput {
   /** The recorded contracts that are on the chain. */
   readonly known: Readonly<Record<string, KnownContract>>;
   readonly isLive: boolean;
+  /** For `check`. What the parameters and a standing gate disagree on is then a difference, so that it hides no other one. */
+  readonly isChecking?: boolean | undefined;
 }
 
 interface SectionInput extends CancellerInput {
   /** The recorded canceller that the parameters mean. Undefined if there is none yet, or if they replace it. */
   readonly standing: KnownContract | undefined;
+  readonly refuse: CheckedSection["refuse"];
 }
 
 /**
@@ -68,7 +71,12 @@ export async function openCanceller(given: CancellerInput) {
 
   const { replaces } = parameters;
   const recorded = await findStanding(reader, record);
-  const input = { ...given, standing: recorded?.address === replaces ? undefined : recorded };
+  const refusals = new Set<string>();
+  const refuse = (sentence: string): void => {
+    if (given.isChecking !== true || recorded === undefined) throw new ParametersError(sentence);
+    refusals.add(sentence);
+  };
+  const input = { ...given, standing: recorded?.address === replaces ? undefined : recorded, refuse };
 
   const { dao, terms, notices } = await checkSection(input, parameters);
   if (parameters.treasuryFeed !== undefined)
@@ -87,6 +95,8 @@ export async function openCanceller(given: CancellerInput) {
     standing: cancellers.found.find(({ address }) => address === input.standing?.address),
     deployedIn: record?.fromBlock,
     governorCreatedIn,
+    refuse,
+    refusals,
   };
 
   return {
@@ -110,25 +120,27 @@ async function openCancellers(input: SectionInput, dao: ExistingDao): Promise<Ca
   };
   const cancellers = await readCancellers(chain, reader, dao, search);
   if (replaces !== undefined && !cancellers.found.some(({ address }) => address === replaces)) {
-    throw new ParametersError(
+    input.refuse(
       `canceller.replaces (${replaces}) is no canceller of the governor ${dao.governor}: name the one that gates it so far, or remove the key.`,
     );
   }
 
   const { seat } = cancellers;
   if (
-    seat === null ||
-    standing === undefined ||
-    (await reader.at("RiskCanceller", standing).roleSource()) === seat
-  )
-    return cancellers;
-  throw new ParametersError(
-    `The governor's seat is with the GuardianSeat ${seat}, which the canceller ${standing} does not use. Use the file that ` +
-      `deployed that seat, or add "replaces": "${standing}" to "canceller".`,
-  );
+    seat !== null &&
+    standing !== undefined &&
+    (await reader.at("RiskCanceller", standing).roleSource()) !== seat
+  ) {
+    input.refuse(
+      `The governor's seat is with the GuardianSeat ${seat}, which the canceller ${standing} does not use. Use the file that ` +
+        `deployed that seat, or add "replaces": "${standing}" to "canceller".`,
+    );
+  }
+
+  return cancellers;
 }
 
-/** Rejects with a `ParametersError` unless a canceller with these parameters works on the DAO as it is now. */
+/** Refuses parameters with which no canceller works on the DAO as it is now. */
 async function checkSection(input: SectionInput, parameters: CancellerParameters) {
   const { chain, reader, reviewed, known } = input;
   const dao = await readExistingDao(reader, parameters.governor);
@@ -142,7 +154,14 @@ async function checkSection(input: SectionInput, parameters: CancellerParameters
   const terms = toCancellerTerms(parameters, window);
   await refuseToReplace(input, dao, terms);
 
-  const notices = await checkScoreWindow(chain, dao, window, reviewed.parameters.oracle.roundLength);
+  const notices = await checkScoreWindow(chain, dao, window, reviewed.parameters.oracle.roundLength).catch(
+    (error: unknown) => {
+      if (!(error instanceof ParametersError)) throw error;
+
+      input.refuse(error.message);
+      return [];
+    },
+  );
   return { dao, terms, notices };
 }
 
@@ -163,7 +182,7 @@ async function refuseToReplace(
       input.record?.members === undefined
         ? 'run deploy without "canceller", and then add the section again'
         : "deploy the file under another name";
-    throw new ParametersError(
+    input.refuse(
       `The canceller ${address} serves another governor or timelock: ${moves.join("; ")}. To gate the new one, have the DAO ` +
         `end this gate, wait until its last gated vote is over, and ${wayOut}.`,
     );
@@ -176,7 +195,7 @@ async function refuseToReplace(
   const differences = differencesOf({ countsAbstentions, limits }, live, "");
   if (differences.length === 0) return;
 
-  throw new ParametersError(
+  input.refuse(
     `The canceller ${address} cannot change what was fixed at its creation: ${differences.join("; ")}. Undo that change, or ` +
       `replace the canceller: add "replaces": "${address}" to "canceller".`,
   );

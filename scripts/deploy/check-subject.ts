@@ -1,5 +1,5 @@
 // What `check` compares with the chain, for each kind of parameters file.
-import { GATE_PART, checkDeployment } from "./check.ts";
+import { checkDeployment } from "./check.ts";
 import type { Finding } from "./check.ts";
 import { checkAlone, isDeleveragerAlone, openAlone } from "./deleverager-alone.ts";
 import { checkGate } from "./gate-check.ts";
@@ -11,7 +11,7 @@ import { ParametersError, horizonProblem } from "./parameters.ts";
 
 interface PlannedSubject {
   readonly findDifferences: () => AsyncIterable<Finding>;
-  readonly notices: readonly string[];
+  readonly listNotices: () => Promise<readonly string[]>;
   /** Whether some of the notices name values that are lower than the file says. */
   readonly hasLoweredValues?: boolean;
   /** Why nodes would score no market. */
@@ -23,8 +23,8 @@ function readSubject(file: string, url: string, from: string | undefined) {
   if (isGateAlone(file)) {
     const reviewed = readGateParameters(file);
     const plan = async (): Promise<PlannedSubject> => {
-      const gate = await openGate(reviewed, url);
-      return { findDifferences: () => checkGate(gate), notices: await gate.listNotices() };
+      const gate = await openGate(reviewed, url, { isChecking: true });
+      return { findDifferences: () => checkGate(gate), listNotices: gate.listNotices };
     };
 
     return { plan, hasGate: true };
@@ -33,7 +33,7 @@ function readSubject(file: string, url: string, from: string | undefined) {
   if (isDeleveragerAlone(file)) {
     const plan = async (): Promise<PlannedSubject> => {
       const alone = await openAlone(file, url);
-      return { findDifferences: () => checkAlone(alone), notices: [] };
+      return { findDifferences: () => checkAlone(alone), listNotices: () => Promise.resolve([]) };
     };
 
     return { plan, hasGate: false };
@@ -41,13 +41,20 @@ function readSubject(file: string, url: string, from: string | undefined) {
 
   const reviewed = readNetworkParameters(file);
   const plan = async (): Promise<PlannedSubject> => {
-    const { input, chain, fromBlock = 0, ...deployment } = await openDeployment(file, url, from, reviewed);
-    const ofGate = await deployment.listGateNotices();
-    const ofProtocol = (await input.protocol.listNotices?.()) ?? [];
+    const {
+      input,
+      chain,
+      fromBlock = 0,
+      ...deployment
+    } = await openDeployment(file, url, from, { reviewed, isChecking: true });
 
     return {
       findDifferences: () => checkDeployment({ ...input, ...deployment, rpc: chain.rpc, fromBlock }),
-      notices: [...deployment.notices, ...ofGate, ...ofProtocol],
+      listNotices: async () => [
+        ...deployment.notices,
+        ...(await deployment.listGateNotices()),
+        ...((await input.protocol.listNotices?.()) ?? []),
+      ],
       hasLoweredValues: deployment.notices.length > 0,
       unscored: horizonProblem(input.parameters),
     };
@@ -71,30 +78,30 @@ export async function openSubject(
 ) {
   const { plan, hasGate } = readSubject(file, url, from);
   let planned = await plan();
-  let isFirstPass = true;
-  planned.notices.forEach(tell);
+  let told: ReadonlySet<string> | undefined;
+  let wasRefused = false;
 
-  /** Resolves with the refusal, if the file no longer fits the chain. The last plan then serves for all but the gate. */
-  async function planAgain(): Promise<string | null> {
-    const told = new Set(planned.notices.map(dropNumbers));
+  /** If the file no longer fits the chain at all, that is one more finding, and the last plan serves for the others. */
+  async function* planAgain(): AsyncGenerator<Finding> {
     try {
       planned = await plan();
+      if (wasRefused) yield { what: "parameters", differences: [] };
     } catch (error) {
-      if (error instanceof ParametersError) return error.message;
-      throw error;
-    }
+      if (!(error instanceof ParametersError)) throw error;
 
-    planned.notices.filter((notice) => !told.has(dropNumbers(notice))).forEach(tell);
-    return null;
+      wasRefused = true;
+      yield { what: "parameters", differences: [error.message] };
+    }
   }
 
   async function* findDifferences(): AsyncGenerator<Finding> {
-    const refusal = hasGate && !isFirstPass ? await planAgain() : null;
-    isFirstPass = false;
+    if (hasGate && told !== undefined) yield* planAgain();
 
-    if (refusal !== null) yield { what: GATE_PART, differences: [refusal] };
-    for await (const finding of planned.findDifferences())
-      if (refusal === null || finding.what !== GATE_PART) yield finding;
+    const notices = await planned.listNotices();
+    for (const notice of notices) if (told?.has(dropNumbers(notice)) !== true) tell(notice);
+    told = new Set(notices.map(dropNumbers));
+
+    yield* planned.findDifferences();
   }
 
   return { ...planned, findDifferences };

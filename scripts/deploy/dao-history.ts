@@ -6,7 +6,7 @@ import { quantity } from "../../committee/chain/rpc.ts";
 import type { Chain } from "./chain.ts";
 import { PROPOSER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
-import { hasCancellerCode } from "./own-code.ts";
+import { hasCancellerCode, isCancellerOf } from "./own-code.ts";
 import { ParametersError } from "./parameters.ts";
 import type { Plan } from "./plan.ts";
 
@@ -49,8 +49,8 @@ export async function findCreationBlock(chain: Chain, governor: string): Promise
 
 interface RoleHolder {
   readonly account: string;
-  /** Otherwise it is a proposer. */
-  readonly isAdmin: boolean;
+  /** Before OpenZeppelin 4.6, a canceller holds the proposer's role, and cannot propose with it. */
+  readonly power: "admin" | "proposer" | "foreign canceller";
 }
 
 /**
@@ -82,12 +82,16 @@ export async function findOtherHolders(
   const others: RoleHolder[] = [];
 
   for (const { role, account } of all) {
-    const isAdmin = role !== PROPOSER_ROLE;
     if (account === governor || !(await contract.hasRole(role, account))) continue;
 
-    // A canceller may hold the proposer's role, and cannot propose with it.
-    const isExpected = isAdmin ? account === timelock : await hasCancellerCode(reader, account);
-    if (!isExpected) others.push({ account, isAdmin });
+    if (role !== PROPOSER_ROLE) {
+      if (account !== timelock) others.push({ account, power: "admin" });
+    } else if (!(await isCancellerOf(reader, account, governor))) {
+      others.push({
+        account,
+        power: (await hasCancellerCode(reader, account)) ? "foreign canceller" : "proposer",
+      });
+    }
   }
 
   return others;

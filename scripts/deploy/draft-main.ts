@@ -9,7 +9,8 @@ import type { draftCommand, InputOf } from "./commands.ts";
 import { readExistingDao } from "./existing-dao.ts";
 import { parseGateParameters } from "./gate-parameters.ts";
 import { findDefaultRounds } from "./gate-rounds.ts";
-import { readCancellers, refuseSecondGate } from "./other-cancellers.ts";
+import { describeSecondGate, readCancellers } from "./other-cancellers.ts";
+import { ParametersError } from "./parameters.ts";
 import { Plan } from "./plan.ts";
 import { say } from "./stages.ts";
 
@@ -25,7 +26,8 @@ export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof d
   const dao = await readExistingDao(reader, governor);
   const oracle = await findDefaultRounds(chain, dao);
 
-  refuseSecondGate((await readCancellers(chain, reader, dao)).found, null);
+  const second = describeSecondGate((await readCancellers(chain, reader, dao)).found, null);
+  if (second !== null) throw new ParametersError(second);
 
   // The governor's first block is left to `deploy`, which asks for it where the endpoint cannot tell.
   const canceller = cancellerSchema.parse({ governor, fromBlock: 0 });

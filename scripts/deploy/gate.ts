@@ -30,7 +30,7 @@ export const DEPLOY_ANEW = "have the DAO end this gate, and then deploy the file
 export type GateDeployment = Awaited<ReturnType<typeof openGate>>;
 
 /** Plans the gate on the endpoint's chain. No address depends on who deploys. */
-export async function openGate(reviewed: GateParameters, url: string) {
+export async function openGate(reviewed: GateParameters, url: string, { isChecking = false } = {}) {
   const { file, name, chainId, brake = ZeroAddress } = reviewed;
   const chain = await openChain(url);
   if (chainId !== chain.chainId)
@@ -59,7 +59,7 @@ export async function openGate(reviewed: GateParameters, url: string) {
     brake: reviewed.brake,
     parameters: { oracle },
   };
-  const gate = await openCanceller({ chain, reader, reviewed: section, record, known, isLive });
+  const gate = await openCanceller({ chain, reader, reviewed: section, record, known, isLive, isChecking });
   if (gate === undefined) throw new Error("The parameters of a gate have a canceller.");
 
   const plan = new Plan(chain.provider, `${name} ${dao.governor}`, { ...known, ...gate.renewed });

@@ -6,7 +6,7 @@ import { eventsOf, roleDifferences } from "./check-roles.ts";
 import { CANCELLER_ROLE } from "./existing-dao.ts";
 import type { ExistingDao } from "./existing-dao.ts";
 import { answerOf } from "./listings.ts";
-import { hasCancellerCode, readOwnName } from "./own-code.ts";
+import { isCancellerOf, readOwnName } from "./own-code.ts";
 import type { Plan } from "./plan.ts";
 
 /** The `GuardianSeat` that holds the governor's seat now. */
@@ -48,8 +48,10 @@ export async function listSeatStrangers(input: SeatInput, seat: string): Promise
     if (!holds) sentences.push("the DAO's timelock is no admin of GuardianSeat");
     else if (role === ZeroHash)
       sentences.push(`${holder} is an admin of GuardianSeat, and can switch the gate off without a vote`);
-    else if (role === CANCELLER_ROLE && !(await hasCancellerCode(reader, holder)))
-      sentences.push(`${holder} is no canceller, but can cancel any proposal through GuardianSeat`);
+    else if (role === CANCELLER_ROLE && !(await isCancellerOf(reader, holder, dao.governor)))
+      sentences.push(
+        `${holder} is no canceller of this governor, but can cancel any proposal through GuardianSeat`,
+      );
   }
 
   return sentences;

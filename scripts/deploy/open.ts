@@ -20,13 +20,13 @@ export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
 /**
  * Reads the parameters and plans their deployment on the endpoint's chain.
  * @param payer Deploys where nobody began yet.
- * @param reviewed The file as it was read earlier.
+ * @param options `reviewed` is the file as it was read earlier.
  */
 export const openDeployment = async (
   file: string,
   url: string,
   payer: string | undefined,
-  reviewed = readNetworkParameters(file),
+  { reviewed = readNetworkParameters(file), isChecking = false } = {},
 ) => {
   const chain = await openChain(url);
   const { name, chainId, parameters, members, models, proposers, brake } = reviewed;
@@ -61,7 +61,7 @@ export const openDeployment = async (
   /** Whether the timelock is closed: from then on the contracts stay, and only the DAO changes them. */
   const isLive =
     timelock !== undefined && (await reader.at("TimelockController", timelock).getMinDelay()) > 0n;
-  const gate = await openCanceller({ chain, reader, reviewed, record, known, isLive });
+  const gate = await openCanceller({ chain, reader, reviewed, record, known, isLive, isChecking });
   const input = {
     protocol,
     parameters,

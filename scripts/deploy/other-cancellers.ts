@@ -9,8 +9,7 @@ import { readTimeUntilVotesEnd } from "./existing-dao.ts";
 import type { ExistingDao, TimeSpan } from "./existing-dao.ts";
 import { findSeat } from "./guardian-seat.ts";
 import { orNull } from "./listings.ts";
-import { hasCancellerCode } from "./own-code.ts";
-import { ParametersError } from "./parameters.ts";
+import { isCancellerOf } from "./own-code.ts";
 import type { Plan } from "./plan.ts";
 
 export interface FoundCanceller {
@@ -27,6 +26,9 @@ export interface FoundCanceller {
   /** Whether it is active, and a vote that it gates may be open now or begin later. */
   readonly gatesVotes: boolean;
 }
+
+/** Whether it gates every new proposal. */
+export const isOn = ({ isActive, isRetired }: FoundCanceller): boolean => isActive && !isRetired;
 
 export interface Cancellers {
   /** The `GuardianSeat` that holds the governor's seat now. A successor must share it, or it would switch the others off. */
@@ -91,7 +93,7 @@ export async function readCancellers(
 
   const candidates = new Set<string>();
   for (const address of [...(holders ?? []), ...(replaces === undefined ? [] : [replaces])])
-    if (await hasCancellerCode(reader, address)) candidates.add(getAddress(address));
+    if (await isCancellerOf(reader, address, dao.governor)) candidates.add(getAddress(address));
   for (const address of recorded) candidates.add(getAddress(address));
 
   const all = await Promise.all([...candidates].map((address) => readCanceller(reader, address)));
@@ -101,26 +103,31 @@ export async function readCancellers(
 }
 
 /**
- * Throws unless a canceller of this oracle may be switched on beside the others. Nodes score in one oracle only, and a
- * canceller without scores rates every proposal Strict.
+ * Why no canceller of this oracle may be switched on beside the others; null if one may. Nodes score in one oracle only, and
+ * a canceller without scores rates every proposal Strict.
  */
-export function refuseSecondGate(
+export function describeSecondGate(
   others: readonly FoundCanceller[],
   oracle: string | null,
   replaces?: string,
-): void {
+): string | null {
   const foreign = others.find((one) => one.gatesVotes && one.oracle !== oracle);
   if (foreign !== undefined) {
-    throw new ParametersError(
+    return (
       `The canceller ${foreign.address} gates this governor already, with the scores of another deployment. To replace it, add ` +
-        `"replaces": "${foreign.address}" to "canceller" in the file that deployed it. For a new deployment, have the DAO end that gate ` +
-        "first, and wait until its last gated vote is over.",
+      `"replaces": "${foreign.address}" to "canceller" in the file that deployed it. For a new deployment, have the DAO end that gate ` +
+      "first, and wait until its last gated vote is over."
     );
   }
 
-  const own = others.find(({ isActive, isRetired }) => isActive && !isRetired);
-  if (own !== undefined && replaces === undefined)
-    throw new ParametersError(
-      `The canceller ${own.address} gates this governor already. To replace it, add "replaces": "${own.address}" to "canceller".`,
-    );
+  // One of release 0.7.0 stays beside all of its successors, and their proposals say so.
+  const staying = others.filter((one) => isOn(one) && !(one.isOutdated && replaces !== undefined));
+  const unnamed = staying.find(({ address }) => address !== replaces);
+  if (unnamed === undefined) return null;
+
+  const wayOut =
+    staying.length > 1
+      ? "Have the DAO call its retire() first"
+      : `To replace it, add "replaces": "${unnamed.address}" to "canceller"`;
+  return `The canceller ${unnamed.address} gates this governor already. ${wayOut}.`;
 }

@@ -7,6 +7,11 @@ import type { Plan } from "./plan.ts";
 export const readOwnName = async ({ provider }: Plan, address: string): Promise<string | undefined> =>
   recognise((await provider.getCode(address)) as Hex)?.name;
 
-/** Whichever governor it serves, such a contract proposes nothing, and cancels only what its rules allow. */
+/** Such a contract proposes nothing. What it may cancel depends on the governor that it reads. */
 export const hasCancellerCode = async (reader: Plan, address: string): Promise<boolean> =>
   ["RiskCanceller", "SeatCanceller"].includes((await readOwnName(reader, address)) ?? "");
+
+/** Only these are among a governor's cancellers. One that reads another governor's votes may cancel anything here. */
+export const isCancellerOf = async (reader: Plan, address: string, governor: string): Promise<boolean> =>
+  (await hasCancellerCode(reader, address)) &&
+  (await reader.at("RiskCanceller", address).governor()) === governor;

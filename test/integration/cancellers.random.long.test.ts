@@ -3,7 +3,6 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { openSubject } from "../../scripts/deploy/check-subject.ts";
 import { GATE_PART } from "../../scripts/deploy/check.ts";
-import { ParametersError } from "../../scripts/deploy/parameters.ts";
 import { createRandom } from "../../scripts/simulation/random.ts";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder } from "../fixtures/aGate.ts";
@@ -130,12 +129,7 @@ describe("check and deploy, whatever the DAO does with its cancellers", function
 
   const open = (): Promise<Subject> => openSubject({ file: FILE, url: folder.url }, () => undefined);
 
-  /** What a fresh `check` says about the gate, or why it refuses the file. */
-  const checkFresh = (): Promise<string> =>
-    open().then(readGate, (error: unknown) => {
-      if (error instanceof ParametersError) return error.message;
-      throw error;
-    });
+  const checkFresh = (): Promise<string> => open().then(readGate);
 
   async function checkFreshWith(file: unknown): Promise<string> {
     const present = folder.read(FILE);
@@ -167,9 +161,11 @@ describe("check and deploy, whatever the DAO does with its cancellers", function
         verdicts.add(said);
 
         expect(await readGate(watch), context).to.equal(await checkFreshWith(watchedFile));
-        if (said === "" || said.includes("the new canceller is off"))
-          expect(await isDrainStopped(), context).to.equal(true);
-        if (said.includes("the gate is off")) expect(await isDrainStopped(), context).to.equal(false);
+
+        const isStopped = await isDrainStopped();
+        if (said.includes("the gate is off")) expect(isStopped, context).to.equal(false);
+        if (!isStopped)
+          expect(said, context).to.match(/the gate is off|has retired the gate|has not called activate/);
       }
 
       expect(verdicts.size, "different verdicts").to.be.above(3);

@@ -2,8 +2,6 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Result } from "ethers";
 import { network } from "hardhat";
-import { tellChanges } from "../../scripts/deploy/check-main.ts";
-import { openSubject } from "../../scripts/deploy/check-subject.ts";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import type { GateFile, GateFolder } from "../fixtures/aGate.ts";
@@ -13,7 +11,7 @@ import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../fixtures/anExistingDao.ts";
 import { encodeSeating, listGateCalls } from "../fixtures/deployCanceller.ts";
 import { withHash } from "../fixtures/deployGovernance.ts";
-import { PROPOSER_ROLE, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
+import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
 const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
 
@@ -173,41 +171,20 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       );
   });
 
-  it("tells a watch of a new proposer in the timelock, but not of another governor's canceller", async () => {
-    const { connection, dao, old } = await setUp({ version: "4.5", clock: "blocks" });
-    const other = await deployExistingDao(connection, dao.kind);
-    const foreign = await connection.ethers.deployContract("RiskCanceller", [
-      other.governor.target,
-      await old.riskOracle(),
-      true,
-      ((await old.riskSettings()) as unknown as Result).toObject() as never,
-      ((await old.riskLimits()) as unknown as Result).toObject() as never,
-      [],
-    ]);
-    const encodeGrant = (account: string) => ({
-      target: dao.timelock.target as string,
-      data: dao.timelock.interface.encodeFunctionData("grantRole", [PROPOSER_ROLE, account]),
-    });
+  it("refuses a successor while a canceller that the file does not name would go on gating", async () => {
+    const { dao, old, enact, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
+    replace();
+    await gate.deploy("deployer");
+    await enact();
 
-    const home = process.cwd();
-    process.chdir(gate.folder);
-    try {
-      const notices: string[] = [];
-      const watch = await openSubject({ file: FILE, url: gate.url }, (notice) => notices.push(notice));
-      const pass = () => tellChanges(watch.findDifferences, () => undefined).compare();
-      await pass();
-      notices.length = 0;
+    const next = await readCanceller();
+    const [activation] = (await listGateCalls(dao, old)).install;
+    await dao.enact([activation!, ...(await listGateCalls(dao, next)).retire], "Back to the first");
+    gate.edit((file) => Object.assign(file.canceller, { replaces: next.target }));
 
-      await dao.enact([await foreign.getAddress(), dao.stranger.address].map(encodeGrant));
-      await pass();
-      await pass();
-
-      expect(notices).to.deep.equal([
-        `${dao.stranger.address} also proposes to the DAO's timelock, without a vote and without the gate.`,
-      ]);
-    } finally {
-      process.chdir(home);
-    }
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain(
+      `${await old.getAddress()} gates this governor already`,
+    );
   });
 
   it("refuses a second deployment while the first gates a vote, and then lets it share the guardian's seat", async () => {

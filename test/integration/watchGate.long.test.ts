@@ -1,0 +1,102 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { tellChanges } from "../../scripts/deploy/check-main.ts";
+import { openSubject } from "../../scripts/deploy/check-subject.ts";
+import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
+import type { GateFolder } from "../fixtures/aGate.ts";
+import { FILE } from "../fixtures/aTrial.ts";
+import { CANCELLER_ROLE, PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
+import type { DaoKind } from "../fixtures/anExistingDao.ts";
+import { deployCanceller, listGateCalls } from "../fixtures/deployCanceller.ts";
+import { PROPOSER_ROLE, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
+
+describe("check --watch on a gate", function () {
+  this.timeout(600_000);
+  const home = process.cwd();
+  let gate: GateFolder;
+
+  afterEach(async () => {
+    process.chdir(home);
+    await gate.close();
+  });
+
+  /** An active gate, and a watch that has made its first pass. */
+  async function setUp(kind: DaoKind) {
+    const connection = await network.create();
+    const dao = await deployExistingDao(connection, kind);
+    gate = await aGateFolder(connection);
+
+    await gate.draft(await dao.governor.getAddress());
+    await gate.deploy("deployer");
+    await dao.enact(gate.readProposal().actions);
+    const address = gate.addressOf(hasSeat(kind) ? "SeatCanceller" : "RiskCanceller");
+    const canceller = await connection.ethers.getContractAt("RiskCanceller", address);
+
+    process.chdir(gate.folder);
+    const lines: string[] = [];
+    const subject = await openSubject({ file: FILE, url: gate.url }, (notice) => lines.push(notice));
+    const { compareAgain } = tellChanges(subject.findDifferences, (line) => lines.push(line));
+
+    /** What the next pass prints. */
+    const pass = async (): Promise<string> => compareAgain("").then(() => lines.splice(0).join("\n"));
+    await pass();
+
+    const source = await canceller.roleSource();
+    const encodeGrant = (role: string, account: string) => ({
+      target: source,
+      data: dao.timelock.interface.encodeFunctionData("grantRole", [role, account]),
+    });
+    const deployForeign = async (): Promise<string> => {
+      const other = await deployExistingDao(connection, kind);
+      return (await deployCanceller(connection, other, kind, await canceller.riskOracle())).getAddress();
+    };
+
+    return { dao, canceller, pass, encodeGrant, deployForeign };
+  }
+
+  const CHANGES = [
+    ["shortened its votes", "setVotingPeriod", Math.floor((PERIODS.seconds[1] * 3) / 7), "scoreWindow"],
+    ["set its quorum to 0", "updateQuorumNumerator", 0, "DIFF  parameters"],
+  ] as const;
+
+  for (const [change, name, value, refusal] of CHANGES)
+    it(`says that the gate is off, and who else proposes, also after the DAO has ${change}`, async () => {
+      const { dao, canceller, pass, encodeGrant } = await setUp({ version: "5", clock: "seconds" });
+      const data = dao.governor.interface.encodeFunctionData(name as "setVotingPeriod", [value]);
+
+      await dao.enact([{ target: await dao.governor.getAddress(), data }]);
+      await dao.advanceTo((await dao.readClock()) + 10n);
+      expect(await pass())
+        .to.contain(refusal)
+        .and.not.contain("the gate is off");
+
+      const { remove } = await listGateCalls(dao, canceller);
+      await dao.enact([...remove, encodeGrant(PROPOSER_ROLE, dao.stranger.address)]);
+      expect(await pass())
+        .to.contain("the gate is off")
+        .and.contain(`${dao.stranger.address} also proposes`);
+      expect(await pass()).to.equal("");
+    });
+
+  it("says of another governor's canceller in an older timelock that it cancels, and not that it proposes", async () => {
+    const { dao, pass, encodeGrant, deployForeign } = await setUp({ version: "4.5", clock: "blocks" });
+    const foreign = await deployForeign();
+
+    await dao.enact([encodeGrant(PROPOSER_ROLE, foreign)]);
+
+    expect(await pass())
+      .to.contain(`${foreign} is the canceller of another governor`)
+      .and.not.contain("also proposes");
+  });
+
+  it("fails while another governor's canceller holds the role in the seat", async () => {
+    const { dao, pass, encodeGrant, deployForeign } = await setUp({ version: "venus", clock: "blocks" });
+    const foreign = await deployForeign();
+
+    await dao.enact([encodeGrant(CANCELLER_ROLE, foreign)]);
+
+    const sentence = `${foreign} is no canceller of this governor`;
+    expect(await pass()).to.contain(sentence);
+    expect(await readRefusal(gate.check())).to.contain(sentence);
+  });
+});
