@@ -1,7 +1,8 @@
 // Adds the canceller, its oracle and its seat to a deployment's plan.
+import { listActivation } from "./canceller-gate.ts";
+import type { Gate } from "./canceller-gate.ts";
 import type { CancellerTerms } from "./canceller-parameters.ts";
-import { findGateDifferences, findOpenCalls, listActivation } from "./canceller-state.ts";
-import type { Gate } from "./canceller-state.ts";
+import { findGateDifferences, findOpenCalls } from "./canceller-state.ts";
 import { describeGate } from "./canceller-words.ts";
 import type { Cancelling } from "./core.ts";
 import type { ExistingDao } from "./existing-dao.ts";

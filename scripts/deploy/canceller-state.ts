@@ -1,116 +1,17 @@
-// How a canceller on the chain differs from its parameters, and which calls mend that.
+// How a gate on the chain differs from its parameters, and which calls mend that.
 import { NO_EXPIRATION, guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
-import type {
-  GuardianSeat,
-  ProposalOracle,
-  RiskCanceller,
-  TimelockController,
-} from "../../types/ethers-contracts/index.ts";
-import type { CancellerTerms } from "./canceller-parameters.ts";
+import { listActivation, listSeating, nameRoleSource, toVotedStep } from "./canceller-gate.ts";
+import type { Difference, Gate } from "./canceller-gate.ts";
+import { compareSettings } from "./canceller-settings.ts";
 import { hashOf } from "./check-roles.ts";
 import { requireAnswer } from "./dao-refusal.ts";
 import { differencesOf } from "./differences.ts";
 import { listSeatStrangers } from "./guardian-seat.ts";
-import type { SeatInput } from "./guardian-seat.ts";
 import { orNull } from "./listings.ts";
 import { isOn } from "./other-cancellers.ts";
 import type { FoundCanceller } from "./other-cancellers.ts";
-import { addressOf, callOf, stepOf } from "./plan.ts";
-import type { Call, Step } from "./plan.ts";
-
-/** A planned canceller, with everything that it works with. */
-export interface Gate extends SeatInput {
-  readonly terms: CancellerTerms;
-  /** Or a `SeatCanceller`, which has the same functions. */
-  readonly canceller: RiskCanceller;
-  /** Whether the canceller stands already, and has the code of release 0.7.0. */
-  readonly isOutdated: boolean;
-  readonly proposalOracle: ProposalOracle;
-  /** Where the canceller holds its role: the DAO's timelock, or the seat. */
-  readonly roles: TimelockController;
-  /** Null in a timelock with roles. */
-  readonly seat: GuardianSeat | null;
-  readonly exemptTargets: readonly string[];
-  /** The governor's other cancellers. */
-  readonly others: readonly FoundCanceller[];
-  /** The only canceller that the parameters may retire. */
-  readonly replaces: string | undefined;
-}
-
-/** Those of a `TimelockController` of any version. */
-const OTHER_ROLES = ["PROPOSER_ROLE", "EXECUTOR_ROLE", "TIMELOCK_ADMIN_ROLE", "DEFAULT_ADMIN_ROLE"];
-const CALL_GAS = 60_000;
-
-/** A call of the DAO's timelock. It is listed only while it is open. */
-const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
-  ...stepOf(title, dao.timelock, call, CALL_GAS, () => Promise.resolve(false)),
-  reason,
-});
-
-/** The calls that switch the gate on. A canceller that is switched on again refuses `activate` once it has the role. */
-export function listActivation(
-  gate: Gate,
-): readonly [register: Step, activate: Step, grant: Step, ...seating: Step[]] {
-  const { dao, roles, canceller, proposalOracle } = gate;
-  const { threshold, horizon, referenceFeed } = gate.terms.event;
-
-  return [
-    toVotedStep(
-      gate,
-      "Register the governor in the ProposalOracle",
-      "the committee can then score its proposals",
-      callOf(proposalOracle, "register", [dao.governor, threshold, horizon, referenceFeed]),
-    ),
-    toVotedStep(
-      gate,
-      "Activate the canceller",
-      "the gate holds for the proposals that are made afterwards",
-      callOf(canceller, "activate", []),
-    ),
-    toVotedStep(
-      gate,
-      `Grant the canceller ${dao.role}`,
-      "it can then cancel a passed proposal that missed the quorum of its risk class",
-      callOf(roles, "grantRole", [hashOf(dao.role), addressOf(canceller)]),
-    ),
-    ...listSeating(gate),
-  ];
-}
-
-function listSeating(gate: Gate): readonly Step[] {
-  const { dao, seat } = gate;
-  if (seat === null) return [];
-
-  const governor = guardianSeatAbi.at(dao.governor);
-  const { data } =
-    dao.kind === "venus"
-      ? governor._setGuardian(addressOf(seat))
-      : governor.setProposalGuardian([addressOf(seat), NO_EXPIRATION]);
-
-  return [
-    toVotedStep(
-      gate,
-      "Copy the governor's guardian into GuardianSeat",
-      "the guardian can then go on cancelling proposals, through that contract",
-      callOf(seat, "adoptGuardian", []),
-    ),
-    toVotedStep(
-      gate,
-      "Give GuardianSeat the guardian's seat",
-      "the guardian and the canceller then share it",
-      { to: dao.governor, data },
-    ),
-  ];
-}
-
-/** One way in which the chain differs from the parameters. */
-interface Difference {
-  readonly sentence: string;
-  /** The calls of the DAO's timelock that mend it. */
-  readonly steps: readonly Step[];
-}
-
-const nameRoleSource = ({ seat }: Gate): string => (seat === null ? "the DAO's timelock" : "GuardianSeat");
+import { addressOf, callOf } from "./plan.ts";
+import type { Step } from "./plan.ts";
 
 /** The beginning of a sentence about a canceller without its role. It says whether another one gates the governor. */
 function describeAbsence({ others }: Gate): string {
@@ -146,6 +47,9 @@ async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
       },
     ];
 
+  if (!(await canceller.isActive()))
+    return [{ sentence: "the gate is off, since the governor has moved to another timelock", steps: [] }];
+
   const gatedUntil = isOutdated ? 0n : await canceller.gatedUntil();
   if (gatedUntil === 0n) return [];
 
@@ -165,45 +69,6 @@ async function compareExpiry(gate: Gate): Promise<readonly Difference[]> {
 
   const sentence = `the gate ends at the Unix time ${expiration}, when GuardianSeat loses the guardian's seat`;
   return [{ sentence, steps: listSeating(gate).slice(-1) }];
-}
-
-async function compareSettings(gate: Gate): Promise<readonly Difference[]> {
-  const { dao, canceller, roles, terms, exemptTargets } = gate;
-  const found: Difference[] = [];
-  const add = (sentence: string, title: string, reason: string, call: Call): void => {
-    found.push({ sentence, steps: [toVotedStep(gate, title, reason, call)] });
-  };
-
-  const changed = differencesOf(terms.settings, await canceller.riskSettings(), "risk");
-  if (changed.length > 0) {
-    const call = callOf(canceller, "setRiskSettings", [terms.settings]);
-    const { elevatedFrom, strictFrom, elevatedQuorumBps, strictQuorumBps, scoreWindow } = terms.settings;
-    const reason =
-      `in votes that begin afterwards, a risk from ${elevatedFrom / 100} % needs ${elevatedQuorumBps / 10_000} times the normal quorum, ` +
-      `one from ${strictFrom / 100} % ${strictQuorumBps / 10_000} times, and a score counts for ${scoreWindow} ${dao.unit}`;
-    add(changed.join("; "), "Change the risk classes", reason, call);
-  }
-
-  for (const target of exemptTargets) {
-    if (await canceller.isExemptTarget(target)) continue;
-
-    const call = callOf(canceller, "setExemptTarget", [target, true]);
-    add(`${target} is not exempt`, `Exempt ${target}`, "the normal quorum can then switch it off", call);
-  }
-
-  for (const role of OTHER_ROLES) {
-    if (role === dao.role || !(await roles.hasRole(hashOf(role), canceller))) continue;
-
-    const call = callOf(roles, "revokeRole", [hashOf(role), addressOf(canceller)]);
-    add(
-      `the canceller holds ${role} in ${nameRoleSource(gate)}`,
-      `Revoke ${role}`,
-      "the canceller needs no such role",
-      call,
-    );
-  }
-
-  return found;
 }
 
 async function compareOther(gate: Gate, other: FoundCanceller): Promise<readonly Difference[]> {
@@ -245,6 +110,22 @@ async function compareRegistration({ proposalOracle, dao, terms }: Gate): Promis
   return [`the governor ${state} the ProposalOracle, so its proposals get no score`];
 }
 
+/** While the planned canceller is off, the terms of the ones that gate in its place are what protects the DAO. */
+async function compareStandIns(gate: Gate): Promise<readonly string[]> {
+  if ((await compareActivation(gate)).length === 0) return [];
+
+  const sentences: string[] = [];
+  for (const { address, contract } of gate.others.filter(({ gatesVotes }) => gatesVotes)) {
+    // The parameters exempt a canceller of release 0.7.0 in its successor only.
+    const exemptTargets = gate.exemptTargets.filter((target) => target !== address);
+
+    for (const { sentence } of await compareSettings({ ...gate, canceller: contract, exemptTargets }))
+      sentences.push(`in the canceller ${address}, which gates now, ${sentence}`);
+  }
+
+  return sentences;
+}
+
 export async function findGateDifferences(gate: Gate): Promise<readonly string[]> {
   const own = [
     ...(await compareSettings(gate)),
@@ -256,6 +137,7 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
   return [
     ...(await compareRegistration(gate)),
     ...own.map(({ sentence }) => sentence),
+    ...(await compareStandIns(gate)),
     ...(gate.seat === null ? [] : await listSeatStrangers(gate, addressOf(gate.seat))),
   ];
 }

@@ -1,7 +1,7 @@
 // What the voters read about the canceller.
 import { OUTDATED_GATE } from "../../committee/lib/gate-words.ts";
 import type { RiskCanceller, TimelockController } from "../../types/ethers-contracts/index.ts";
-import type { Gate } from "./canceller-state.ts";
+import type { Gate } from "./canceller-gate.ts";
 import { CANCELLER_ROLE } from "./existing-dao.ts";
 import { addressOf, callOf } from "./plan.ts";
 

@@ -64,7 +64,7 @@ function readSubject(file: string, url: string, from: string | undefined) {
 }
 
 /** A notice that only counts down stays the same notice. */
-const dropNumbers = (notice: string): string => notice.replace(/\b\d+\b/g, "");
+const dropCountdown = (notice: string): string => notice.replace(/next \d+|\d+ more/, "");
 
 /**
  * Each call of `findDifferences` is one pass. The DAO's votes decide which canceller a file means, so a file with a gate is
@@ -98,8 +98,8 @@ export async function openSubject(
     if (hasGate && told !== undefined) yield* planAgain();
 
     const notices = await planned.listNotices();
-    for (const notice of notices) if (told?.has(dropNumbers(notice)) !== true) tell(notice);
-    told = new Set(notices.map(dropNumbers));
+    for (const notice of notices) if (told?.has(dropCountdown(notice)) !== true) tell(notice);
+    told = new Set(notices.map(dropCountdown));
 
     yield* planned.findDifferences();
   }

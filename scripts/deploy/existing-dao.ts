@@ -159,9 +159,9 @@ async function readVoting(reader: Plan, governor: string, now: bigint): Promise<
   if ((await answerOf(reader, VOTES.at(governor).superQuorum(past))) !== null)
     throw refusal(governor, "has a super quorum, which can end a vote before the raised quorum is reached");
 
-  // On a test chain, the votes may have been minted a moment ago.
+  // The newest quorum decides. An endpoint that is a block behind may refuse to tell it.
   const quorum = await ask(its.quorum(past));
-  refuseZeroQuorum(governor, quorum > 0n ? quorum : await answerOf(reader, its.quorum(now - 1n)));
+  refuseZeroQuorum(governor, (await answerOf(reader, its.quorum(now - 1n))) ?? quorum);
   await requireSupply(reader, governor, getAddress(await ask(its.token())), past);
 
   return { votingDelay: await ask(its.votingDelay()), votingPeriod: await ask(its.votingPeriod()) };

@@ -49,7 +49,8 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
   const isLive = Object.keys(known).length > 0;
   const reader = new Plan(chain.provider, name);
   const dao = await readExistingDao(reader, reviewed.canceller.governor);
-  await refuseOtherDao(reader, known, dao);
+  // `check` reports the same with the roles, and goes on to say that the gate is off.
+  if (!isChecking) await refuseOtherDao(reader, known, dao);
 
   const oracle = await findRounds(chain, reader, reviewed, known, dao);
   const isShort = (await chain.provider.getBlockNumber()) < SHORT_CHAIN_BLOCKS;

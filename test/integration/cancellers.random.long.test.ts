@@ -1,5 +1,6 @@
 // Several cancellers on one governor, after any order of replacements, retirements and revocations.
 import { expect } from "chai";
+import type { Result } from "ethers";
 import { network } from "hardhat";
 import { openSubject } from "../../scripts/deploy/check-subject.ts";
 import { GATE_PART } from "../../scripts/deploy/check.ts";
@@ -87,6 +88,14 @@ async function aChangingGate(kind: DaoKind, seed: number) {
     install: callAny("install"),
     retire: callAny("retire"),
     remove: callAny("remove"),
+    weaken: async () => {
+      const canceller = await connect(choose(created));
+      const live = ((await canceller.riskSettings()) as unknown as Result).toObject();
+      const settings = { ...live, elevatedQuorumBps: 100_00, strictQuorumBps: 100_00 } as never;
+      const data = canceller.interface.encodeFunctionData("setRiskSettings", [settings]);
+
+      await enact([{ target: await canceller.getAddress(), data }]);
+    },
     wait: () => connection.networkHelpers.mine(2 * PERIODS[kind.clock][1]),
     ...(hasSeat(kind) && { unseat: () => enact([encodeSeating(dao, dao.guardian.address)]) }),
   };
@@ -165,7 +174,9 @@ describe("check and deploy, whatever the DAO does with its cancellers", function
         const isStopped = await isDrainStopped();
         if (said.includes("the gate is off")) expect(isStopped, context).to.equal(false);
         if (!isStopped)
-          expect(said, context).to.match(/the gate is off|has retired the gate|has not called activate/);
+          expect(said, context).to.match(
+            /the gate is off|has retired the gate|has not called activate|risk\.strictQuorumBps/,
+          );
       }
 
       expect(verdicts.size, "different verdicts").to.be.above(3);

@@ -8,7 +8,7 @@ import type { Gate, GateFolder } from "../fixtures/aGate.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { EVERY_KIND } from "../fixtures/anExistingDao.ts";
 import type { DaoProposal } from "../fixtures/anExistingDao.ts";
-import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { LONGEST_WAIT_MS, eventually, holdsWithin } from "../fixtures/committee/aCommittee.ts";
 import { CLASS, RISK_REASON, STATE } from "../fixtures/deployGovernance.ts";
 import type { Action } from "../fixtures/deployGovernance.ts";
 import { findPeriods, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
@@ -77,9 +77,10 @@ for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
       await dao.execute(grant);
       await expect(dao.execute(drain)).to.revert(ethers);
       expect(await dao.token.balanceOf(THIEF)).to.equal(parseEther("100"));
-      await eventually("all checks hold", () =>
-        gate.nodes.every((node) => node.checks().every(({ ok }) => ok)),
-      );
+
+      const listFailing = () => gate.nodes.flatMap((node) => node.checks().filter(({ ok }) => !ok));
+      await holdsWithin(LONGEST_WAIT_MS, () => listFailing().length === 0);
+      expect(listFailing()).to.deep.equal([]);
     });
   });
 

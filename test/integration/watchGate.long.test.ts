@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
 import { tellChanges } from "../../scripts/deploy/check-main.ts";
 import { openSubject } from "../../scripts/deploy/check-subject.ts";
@@ -51,7 +52,7 @@ describe("check --watch on a gate", function () {
       return (await deployCanceller(connection, other, kind, await canceller.riskOracle())).getAddress();
     };
 
-    return { dao, canceller, pass, encodeGrant, deployForeign };
+    return { connection, dao, canceller, pass, encodeGrant, deployForeign };
   }
 
   const CHANGES = [
@@ -77,6 +78,55 @@ describe("check --watch on a gate", function () {
         .and.contain(`${dao.stranger.address} also proposes`);
       expect(await pass()).to.equal("");
     });
+
+  it("says that the gate is off once the governor has moved to another timelock, as a fresh check does", async () => {
+    const { connection, dao, pass } = await setUp({ version: "5", clock: "seconds" });
+    const governor = await dao.governor.getAddress();
+    const next = await connection.ethers.deployContract("TimelockController", [
+      172_800,
+      [governor],
+      [ZeroAddress],
+      ZeroAddress,
+    ]);
+
+    await dao.enact([
+      { target: governor, data: dao.governor.interface.encodeFunctionData("updateTimelock", [next.target]) },
+    ]);
+
+    expect(await pass()).to.contain("the gate is off");
+    expect(await readRefusal(gate.check())).to.contain("the gate is off");
+  });
+
+  it("names an exempt target that the parameters lack, also while a successor waits", async () => {
+    const { dao, canceller, pass } = await setUp({ version: "5", clock: "seconds" });
+    const target = await canceller.getAddress();
+    const sentence = `${dao.stranger.address} is exempt`;
+
+    await dao.enact([
+      {
+        target,
+        data: canceller.interface.encodeFunctionData("setExemptTarget", [dao.stranger.address, true]),
+      },
+    ]);
+    expect(await pass()).to.contain(sentence);
+
+    await gate.deploy("deployer");
+    expect(gate.readProposal().titles).to.deep.equal([`End the exemption of ${dao.stranger.address}`]);
+
+    gate.edit((file) => (file.canceller.replaces = target));
+    await gate.deploy("deployer");
+    expect(await readRefusal(gate.check())).to.contain(`${target}, which gates now, ${sentence}`);
+  });
+
+  it("tells each change of a timelock's delay that is too short", async () => {
+    const { dao, pass } = await setUp({ version: "5", clock: "seconds" });
+    const target = await dao.timelock.getAddress();
+
+    for (const delay of [82_800, 3_600]) {
+      await dao.enact([{ target, data: dao.timelock.interface.encodeFunctionData("updateDelay", [delay]) }]);
+      expect(await pass()).to.contain(`waits only ${delay} seconds`);
+    }
+  });
 
   it("says of another governor's canceller in an older timelock that it cancels, and not that it proposes", async () => {
     const { dao, pass, encodeGrant, deployForeign } = await setUp({ version: "4.5", clock: "blocks" });
