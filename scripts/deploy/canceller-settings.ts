@@ -4,7 +4,7 @@ import { nameRoleSource, toVotedStep } from "./canceller-gate.ts";
 import type { Difference, Gate } from "./canceller-gate.ts";
 import { eventsOf, hashOf } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
-import { isCancellerOf } from "./own-code.ts";
+import { hasOutdatedCode } from "./own-code.ts";
 import { addressOf, callOf } from "./plan.ts";
 
 /** Those of a `TimelockController` of any version. */
@@ -41,8 +41,9 @@ async function listSetTargets({ chain, deployedIn, canceller }: Gate): Promise<r
   return logs.map(({ topics: [, target = ""] }) => getAddress(dataSlice(target, 12)));
 }
 
+/** A successor exempts each canceller of release 0.7.0, also one that an endpoint no longer lists. No other one may be exempt. */
 async function compareExemptTargets(gate: Gate): Promise<readonly Difference[]> {
-  const { reader, dao, canceller, exemptTargets } = gate;
+  const { reader, canceller, exemptTargets } = gate;
   const found: Difference[] = [];
 
   for (const target of new Set([...exemptTargets, ...(await listSetTargets(gate))])) {
@@ -53,9 +54,17 @@ async function compareExemptTargets(gate: Gate): Promise<readonly Difference[]> 
     if (isReviewed) {
       const step = toVotedStep(gate, `Exempt ${target}`, "the normal quorum can then switch it off", call);
       found.push({ sentence: `${target} is not exempt`, steps: [step] });
-    } else if (!(await isCancellerOf(reader, target, dao.governor))) {
-      const step = toVotedStep(gate, `End the exemption of ${target}`, "the parameters do not name it", call);
-      found.push({ sentence: `${target} is exempt, but is no part of this deployment`, steps: [step] });
+    } else if (!(await hasOutdatedCode(reader, target))) {
+      const step = toVotedStep(
+        gate,
+        `End the exemption of ${target}`,
+        "the parameters do not exempt it",
+        call,
+      );
+      found.push({
+        sentence: `${target} is exempt, so the normal quorum can switch it off or revoke its role`,
+        steps: [step],
+      });
     }
   }
 

@@ -112,8 +112,6 @@ async function compareRegistration({ proposalOracle, dao, terms }: Gate): Promis
 
 /** While the planned canceller is off, the terms of the ones that gate in its place are what protects the DAO. */
 async function compareStandIns(gate: Gate): Promise<readonly string[]> {
-  if ((await compareActivation(gate)).length === 0) return [];
-
   const sentences: string[] = [];
   for (const { address, contract } of gate.others.filter(({ gatesVotes }) => gatesVotes)) {
     // The parameters exempt a canceller of release 0.7.0 in its successor only.
@@ -127,9 +125,16 @@ async function compareStandIns(gate: Gate): Promise<readonly string[]> {
 }
 
 export async function findGateDifferences(gate: Gate): Promise<readonly string[]> {
+  const isDeployed = (await orNull(gate.canceller.governor())) !== null;
+  const activation = isDeployed
+    ? await compareActivation(gate)
+    : [{ sentence: `${describeAbsence(gate)} is not deployed`, steps: [] }];
+  // Before the first deployment, the oracle and the seat are missing too.
+  if (!isDeployed && gate.others.length === 0) return activation.map(({ sentence }) => sentence);
+
   const own = [
-    ...(await compareSettings(gate)),
-    ...(await compareActivation(gate)),
+    ...(isDeployed ? await compareSettings(gate) : []),
+    ...activation,
     ...(await compareExpiry(gate)),
     ...(await compareOthers(gate)),
   ];
@@ -137,7 +142,7 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
   return [
     ...(await compareRegistration(gate)),
     ...own.map(({ sentence }) => sentence),
-    ...(await compareStandIns(gate)),
+    ...(activation.length > 0 ? await compareStandIns(gate) : []),
     ...(gate.seat === null ? [] : await listSeatStrangers(gate, addressOf(gate.seat))),
   ];
 }

@@ -3,9 +3,19 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import { recognise } from "../../committee/proposals/fingerprint.ts";
 import type { Plan } from "./plan.ts";
 
+const readFingerprint = async ({ provider }: Plan, address: string) =>
+  recognise((await provider.getCode(address)) as Hex);
+
 /** The name of the contract whose code the address has, in any release; undefined for other code. */
-export const readOwnName = async ({ provider }: Plan, address: string): Promise<string | undefined> =>
-  recognise((await provider.getCode(address)) as Hex)?.name;
+export const readOwnName = async (reader: Plan, address: string): Promise<string | undefined> =>
+  (await readFingerprint(reader, address))?.name;
+
+/** Whether it is a canceller of release 0.7.0, which cannot retire. */
+export async function hasOutdatedCode(reader: Plan, address: string): Promise<boolean> {
+  const { name, release } = (await readFingerprint(reader, address)) ?? {};
+
+  return name === "RiskCanceller" && release === "0.7.0";
+}
 
 /** Such a contract proposes nothing. What it may cancel depends on the governor that it reads. */
 export const hasCancellerCode = async (reader: Plan, address: string): Promise<boolean> =>

@@ -118,6 +118,29 @@ describe("check --watch on a gate", function () {
     expect(await readRefusal(gate.check())).to.contain(`${target}, which gates now, ${sentence}`);
   });
 
+  it("fails if the successor exempts its predecessor, whose role the normal quorum could then revoke", async () => {
+    const { dao, canceller, pass } = await setUp({ version: "5", clock: "seconds" });
+    const old = await canceller.getAddress();
+    gate.edit((file) => (file.canceller.replaces = old));
+    await gate.deploy("deployer");
+    await dao.enact(gate.readProposal().actions);
+
+    const data = canceller.interface.encodeFunctionData("setExemptTarget", [old, true]);
+    await dao.enact([{ target: gate.addressOf("RiskCanceller"), data }]);
+
+    expect(await pass()).to.contain(`${old} is exempt`);
+    expect(await readRefusal(gate.check())).to.contain(`${old} is exempt`);
+  });
+
+  it("says what gates the governor while the file names a successor that is not deployed", async () => {
+    const { dao, canceller } = await setUp({ version: "venus", clock: "blocks" });
+    gate.edit((file) => Object.assign(file.canceller, { replaces: canceller.target }));
+    expect(await readRefusal(gate.check())).to.contain("the new canceller is off, since it is not deployed");
+
+    await dao.enact((await listGateCalls(dao, canceller)).remove);
+    expect(await readRefusal(gate.check())).to.contain("the gate is off");
+  });
+
   it("tells each change of a timelock's delay that is too short", async () => {
     const { dao, pass } = await setUp({ version: "5", clock: "seconds" });
     const target = await dao.timelock.getAddress();
