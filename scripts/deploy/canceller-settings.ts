@@ -4,7 +4,7 @@ import { nameRoleSource, toVotedStep } from "./canceller-gate.ts";
 import type { Difference, Gate } from "./canceller-gate.ts";
 import { eventsOf, hashOf } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
-import { hasOutdatedCode } from "./own-code.ts";
+import { isOutdatedCancellerOf } from "./own-code.ts";
 import { addressOf, callOf } from "./plan.ts";
 
 /** Those of a `TimelockController` of any version. */
@@ -43,7 +43,7 @@ async function listSetTargets({ chain, deployedIn, canceller }: Gate): Promise<r
 
 /** A successor exempts each canceller of release 0.7.0, also one that an endpoint no longer lists. No other one may be exempt. */
 async function compareExemptTargets(gate: Gate): Promise<readonly Difference[]> {
-  const { reader, canceller, exemptTargets } = gate;
+  const { reader, dao, canceller, exemptTargets } = gate;
   const found: Difference[] = [];
 
   for (const target of new Set([...exemptTargets, ...(await listSetTargets(gate))])) {
@@ -54,7 +54,7 @@ async function compareExemptTargets(gate: Gate): Promise<readonly Difference[]> 
     if (isReviewed) {
       const step = toVotedStep(gate, `Exempt ${target}`, "the normal quorum can then switch it off", call);
       found.push({ sentence: `${target} is not exempt`, steps: [step] });
-    } else if (!(await hasOutdatedCode(reader, target))) {
+    } else if (!(await isOutdatedCancellerOf(reader, target, dao.governor))) {
       const step = toVotedStep(
         gate,
         `End the exemption of ${target}`,

@@ -130,7 +130,8 @@ export async function findGateDifferences(gate: Gate): Promise<readonly string[]
     ? await compareActivation(gate)
     : [{ sentence: `${describeAbsence(gate)} is not deployed`, steps: [] }];
   // Before the first deployment, the oracle and the seat are missing too.
-  if (!isDeployed && gate.others.length === 0) return activation.map(({ sentence }) => sentence);
+  if ((await orNull(gate.proposalOracle.roundLength())) === null)
+    return activation.map(({ sentence }) => sentence);
 
   const own = [
     ...(isDeployed ? await compareSettings(gate) : []),

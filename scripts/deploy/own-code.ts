@@ -10,13 +10,6 @@ const readFingerprint = async ({ provider }: Plan, address: string) =>
 export const readOwnName = async (reader: Plan, address: string): Promise<string | undefined> =>
   (await readFingerprint(reader, address))?.name;
 
-/** Whether it is a canceller of release 0.7.0, which cannot retire. */
-export async function hasOutdatedCode(reader: Plan, address: string): Promise<boolean> {
-  const { name, release } = (await readFingerprint(reader, address)) ?? {};
-
-  return name === "RiskCanceller" && release === "0.7.0";
-}
-
 /** Such a contract proposes nothing. What it may cancel depends on the governor that it reads. */
 export const hasCancellerCode = async (reader: Plan, address: string): Promise<boolean> =>
   ["RiskCanceller", "SeatCanceller"].includes((await readOwnName(reader, address)) ?? "");
@@ -25,3 +18,11 @@ export const hasCancellerCode = async (reader: Plan, address: string): Promise<b
 export const isCancellerOf = async (reader: Plan, address: string, governor: string): Promise<boolean> =>
   (await hasCancellerCode(reader, address)) &&
   (await reader.at("RiskCanceller", address).governor()) === governor;
+
+/** One of release 0.7.0 cannot retire. */
+export const isOutdatedCancellerOf = async (
+  reader: Plan,
+  address: string,
+  governor: string,
+): Promise<boolean> =>
+  (await readFingerprint(reader, address))?.release === "0.7.0" && isCancellerOf(reader, address, governor);
