@@ -7,6 +7,7 @@ import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {ICommitteeHolder} from "./interfaces/ICommitteeHolder.sol";
 import {Rung} from "./interfaces/IPauseAdapter.sol";
 import {IPauseGuardian} from "./interfaces/IPauseGuardian.sol";
+import {IPoolWidePauseAdapter} from "./interfaces/IPoolWidePauseAdapter.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
 import {IRoster} from "./interfaces/IRoster.sol";
 import {BreachLadder} from "./libraries/guardian/BreachLadder.sol";
@@ -34,7 +35,8 @@ import {MarketId} from "./types/MarketId.sol";
 ///   transaction has no gas left. A call with too little gas reverts: less gas never gives another result.
 /// - G4 Anyone may trigger. A round counts once; a stale score counts never; a rung that has had its effect stays spent
 ///   until the score falls below `exit`, also when the DAO lowers the ladder meanwhile. Orders that were signed before a
-///   raise are dead after it: none outlives the DAO's undoing of that raise.
+///   raise are dead after it: none outlives the DAO's undoing of that raise. Only an asset's own switch shows such a
+///   decision: while an adapter says that a shared switch has undone a freeze, the rungs up to Freeze count as armed.
 /// - G5 For each market, no stretch as long as the budget's period holds more raises on scores than the budget, nor more
 ///   emergency raises to one rung than theirs. An order for a lower rung spends nothing of a higher rung's budget. Where
 ///   no round was counted for `silence`, all authority over the market ends until the DAO sets a policy; the DAO's own
@@ -93,6 +95,10 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         // Check: the policy is of the market whose score it follows, every field is in its bound, the adapter can raise.
         policy.checkMarket(marketId, oracle.marketOf(marketId));
         policy.validate(committee);
+        bool pausesOnScore = policy.rungs[uint256(Rung.Pause) - 1].enter.toUint() != 0;
+        if (pausesOnScore && _ask(policy, abi.encodeCall(IPoolWidePauseAdapter.isPauseByOrderOnly, ()))) {
+            revert IPoolWidePauseAdapter.PauseNeedsOrder(address(policy.adapter));
+        }
         try this.rehearse(policy) {} catch (bytes memory cause) {
             if (bytes4(cause) != Rehearsed.selector) revert AdapterPowerless(address(policy.adapter), cause);
         }
@@ -128,10 +134,12 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         for (uint256 i = 0; i < marketIds.length; ++i) {
             Reason reason = reasons[i];
             bytes memory out = "";
-            if (reason == Reason.None) {
+            if (reason == Reason.None || _mayFreezeAgain(marketIds[i], reason)) {
                 bool ok;
                 (ok, out) = BoundedCall.callSelfUpTo(RAISE_GAS, abi.encodeCall(this.raiseOne, (marketIds[i])), given);
                 (reason, out) = ok ? (abi.decode(out, (Reason)), bytes("")) : (Reason.AdapterFailed, out);
+                // The freeze stands, or the DAO has lifted it.
+                if (reason == Reason.RoundAlreadyUsed && reasons[i] != Reason.None) reason = reasons[i];
             }
             if (reason != Reason.None) emit MarketSkipped(marketIds[i], reason, out);
         }
@@ -157,7 +165,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         if (msg.sender != address(this)) revert OnlySelf(msg.sender);
         Policy memory policy = policyOf(marketId);
         BreachLadder.State memory state = _states[marketId];
-        Rung wanted = state.due(policy.rungs);
+        Rung wanted = _armIfUndone(policy, state).due(policy.rungs);
         // The market stands twice in the batch.
         if (wanted == Rung.None) return Reason.RoundAlreadyUsed;
         Rung from = policy.adapter.rungOf(policy.target, policy.asset);
@@ -231,7 +239,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         Policy memory policy = policyOf(marketId);
         if (address(policy.adapter) == address(0)) return (Rung.None, Rung.None, Reason.NoPolicy);
         current = policy.adapter.rungOf(policy.target, policy.asset);
-        BreachLadder.State memory state = _states[marketId];
+        BreachLadder.State memory state = _armIfUndone(policy, _states[marketId]);
         (, reason) = state.follow(policy, marketId, oracle);
         if (reason != Reason.None) return (current, current, reason);
         Rung wanted = state.due(policy.rungs);
@@ -301,6 +309,32 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         policy.adapter.raise(policy.target, policy.asset, wanted);
         to = policy.adapter.rungOf(policy.target, policy.asset);
         if (to < wanted) revert RungNotReached(to, wanted);
+    }
+
+    /// @dev Whether a rung would be due if the market's freeze had been undone. Only `raiseOne` may ask the adapter.
+    function _mayFreezeAgain(MarketId marketId, Reason reason) internal view returns (bool) {
+        if (reason != Reason.NoBreach && reason != Reason.Dwelling && reason != Reason.RoundAlreadyUsed) return false;
+
+        BreachLadder.State memory state = _states[marketId];
+        return state.isFreezeSpent() && state.withFreezeArmed().due(policyOf(marketId).rungs) != Rung.None;
+    }
+
+    /// @dev The result is never stored, so the rungs are spent again once the DAO opens the asset's own switch.
+    function _armIfUndone(
+        Policy memory policy,
+        BreachLadder.State memory state
+    ) internal view returns (BreachLadder.State memory) {
+        if (!state.isFreezeSpent()) return state;
+
+        bytes memory question = abi.encodeCall(IPoolWidePauseAdapter.isFreezeUndone, (policy.target, policy.asset));
+        return _ask(policy, question) ? state.withFreezeArmed() : state;
+    }
+
+    /// @dev False where the adapter lacks the function.
+    function _ask(Policy memory policy, bytes memory question) internal view returns (bool) {
+        (bool hasAnswered, bytes memory answer) = address(policy.adapter).staticcall(question);
+
+        return hasAnswered && answer.length == 32 && bytes32(answer) == bytes32(uint256(1));
     }
 
     function _raisesLeft(MarketId marketId, Policy memory policy) internal view returns (uint256) {

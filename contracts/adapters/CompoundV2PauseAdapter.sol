@@ -2,8 +2,11 @@
 pragma solidity 0.8.37;
 
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
-import {Rung} from "../interfaces/IPauseAdapter.sol";
+import {IPauseAdapter, Rung} from "../interfaces/IPauseAdapter.sol";
+import {IPoolWidePauseAdapter} from "../interfaces/IPoolWidePauseAdapter.sol";
+import {ICToken} from "../interfaces/compound-v2/ICToken.sol";
 import {IComptroller} from "../interfaces/compound-v2/IComptroller.sol";
+import {IDeprecatingComptroller} from "../interfaces/compound-v2/IDeprecatingComptroller.sol";
 import {CompoundV2Market} from "../libraries/adapters/CompoundV2Market.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 
@@ -18,13 +21,17 @@ import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 /// - Pause also stops transfers of shares and liquidations, in every market. Not always the safe side.
 /// No rung stops a borrower from withdrawing sound collateral while an overpriced one covers the debt.
 ///
+/// No rung makes a loan liquidatable. Compound lets anybody liquidate all loans of a market whose collateral factor is 0, whose
+/// reserve factor is 100 % and whose borrowing is paused. A market with the first two is therefore left open, and `rungOf`
+/// does not count it. `breakwater deploy` and `breakwater check` refuse a pool with such a market.
+///
 /// The markets are read at every call. A market that is listed or reopened later therefore lowers `rungOf` to None, and the
 /// next raise closes it. A market that does not tell its asset blocks no raise, and is frozen with every asset.
 ///
 /// The former pause guardian keeps its powers: it calls this contract as it called the comptroller.
 ///
 /// Trusts: the comptroller to obey its own switches, and to lend nothing from a market that it has unlisted.
-contract CompoundV2PauseAdapter is GuardedPause {
+contract CompoundV2PauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     /// @notice Only the former pause guardian may call the comptroller through this contract.
     error OnlyFormerGuardian(address caller, address formerGuardian);
     /// @notice The comptroller did not set a switch, whether it reverted or returned an error code. The whole raise fails.
@@ -53,18 +60,27 @@ contract CompoundV2PauseAdapter is GuardedPause {
         return Address.functionCall(address(comptroller), data);
     }
 
-    function rungOf(address target, address asset) public view override returns (Rung) {
-        if (target != address(comptroller)) revert CompoundV2Market.AnotherComptroller(target, address(comptroller));
-        address[] memory markets = comptroller.getAllMarkets();
-        uint256 first = _findMarket(markets, asset, 0);
-        if (first == markets.length) revert CompoundV2Market.AssetNotListed(target, asset);
+    /// @inheritdoc IPoolWidePauseAdapter
+    function isFreezeUndone(address target, address asset) external view override returns (bool) {
+        (address[] memory markets, uint256 first) = _listMarkets(target, asset);
+        if (_isAnyTakingDeposits(markets, asset, first) || !_isAnyLending(markets)) return false;
 
-        for (uint256 i = 0; i < markets.length; ++i) {
-            if (_isLending(markets[i])) return Rung.None;
-        }
         for (uint256 i = first; i < markets.length; i = _findMarket(markets, asset, i + 1)) {
-            if (_isTakingDeposits(markets[i])) return Rung.BorrowOff;
+            (, uint256 collateralFactor) = IDeprecatingComptroller(target).markets(markets[i]);
+            if (collateralFactor != 0 || _isLending(markets[i])) return true;
         }
+        return false;
+    }
+
+    /// @inheritdoc IPoolWidePauseAdapter
+    function isPauseByOrderOnly() external pure override returns (bool) {
+        return false;
+    }
+
+    function rungOf(address target, address asset) public view override(GuardedPause, IPauseAdapter) returns (Rung) {
+        (address[] memory markets, uint256 first) = _listMarkets(target, asset);
+        if (_isAnyLending(markets)) return Rung.None;
+        if (_isAnyTakingDeposits(markets, asset, first)) return Rung.BorrowOff;
 
         return comptroller.transferGuardianPaused() && comptroller.seizeGuardianPaused() ? Rung.Pause : Rung.Freeze;
     }
@@ -114,9 +130,48 @@ contract CompoundV2PauseAdapter is GuardedPause {
         (, answer) = address(comptroller).call(data);
     }
 
+    /// @dev All markets, and the index of the asset's first one.
+    function _listMarkets(
+        address target,
+        address asset
+    ) private view returns (address[] memory markets, uint256 first) {
+        if (target != address(comptroller)) revert CompoundV2Market.AnotherComptroller(target, address(comptroller));
+
+        markets = comptroller.getAllMarkets();
+        first = _findMarket(markets, asset, 0);
+        if (first == markets.length) revert CompoundV2Market.AssetNotListed(target, asset);
+    }
+
+    function _isAnyLending(address[] memory markets) private view returns (bool) {
+        for (uint256 i = 0; i < markets.length; ++i) {
+            if (_isLending(markets[i])) return true;
+        }
+        return false;
+    }
+
+    function _isAnyTakingDeposits(address[] memory markets, address asset, uint256 first) private view returns (bool) {
+        for (uint256 i = first; i < markets.length; i = _findMarket(markets, asset, i + 1)) {
+            if (_isTakingDeposits(markets[i])) return true;
+        }
+        return false;
+    }
+
+    /// @dev Whether pausing the market's borrowing would make it deprecated.
+    function _isWoundDown(address market) private view returns (bool) {
+        IDeprecatingComptroller pool = IDeprecatingComptroller(address(comptroller));
+        (, uint256 collateralFactor) = pool.markets(market);
+        if (collateralFactor != 0) return false;
+
+        (, uint256 reserveFactor) = CompoundV2Market.tryRead(market, ICToken.reserveFactorMantissa.selector);
+        if (reserveFactor != 1e18) return false;
+
+        (bool hasRule, bytes memory answer) = address(pool).staticcall(abi.encodeCall(pool.isDeprecated, (market)));
+        return hasRule && answer.length != 0;
+    }
+
     /// @dev An unlisted market is closed already, and the comptroller refuses to pause it.
     function _isLending(address market) private view returns (bool) {
-        return !comptroller.borrowGuardianPaused(market) && comptroller.markets(market);
+        return !comptroller.borrowGuardianPaused(market) && comptroller.markets(market) && !_isWoundDown(market);
     }
 
     function _isTakingDeposits(address market) private view returns (bool) {

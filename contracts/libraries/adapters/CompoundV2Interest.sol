@@ -7,8 +7,8 @@ import {CompoundV2Market} from "./CompoundV2Market.sol";
 
 /// @notice A Compound v2 market's totals with the interest up to now, as its next accrual will compute them.
 library CompoundV2Interest {
-    /// @notice After an accrual, the market's `accrualBlockNumber` is not the block's number and its `accrualBlockTimestamp`
-    /// is not the block's time, or it lacks the borrow rate that goes with them.
+    /// @notice After an accrual, the market's `accrualBlockNumber` is neither the block's number nor its time, and its
+    /// `accrualBlockTimestamp` is not the block's time, or it lacks the borrow rate that goes with them.
     error ClockUnknown(address market);
 
     uint256 private constant ONE = 1e18;
@@ -22,7 +22,13 @@ library CompoundV2Interest {
             return false;
         }
         bytes4 stampGetter = ICToken.accrualBlockTimestamp.selector;
-        if (_follows(market, stampGetter, ICToken.borrowRatePerTimestamp.selector, block.timestamp)) return true;
+        bytes4 rateGetter = ICToken.borrowRatePerTimestamp.selector;
+        if (!_hasTimestamp(market)) {
+            // Mendi, and Venus on chains with irregular blocks, keep seconds under the names of blocks.
+            stampGetter = ICToken.accrualBlockNumber.selector;
+            rateGetter = ICToken.borrowRatePerBlock.selector;
+        }
+        if (_follows(market, stampGetter, rateGetter, block.timestamp)) return true;
 
         revert ClockUnknown(address(market));
     }
@@ -34,9 +40,10 @@ library CompoundV2Interest {
         ICToken market,
         bool isBySecond
     ) internal view returns (uint256 supplied, uint256 borrowed, bool hasAccrued) {
-        uint256 elapsed =
-            isBySecond ? block.timestamp - market.accrualBlockTimestamp() : block.number - market.accrualBlockNumber();
-        uint256 rate = isBySecond ? market.borrowRatePerTimestamp() : market.borrowRatePerBlock();
+        bool hasTimestamp = isBySecond && _hasTimestamp(market);
+        uint256 stamp = hasTimestamp ? market.accrualBlockTimestamp() : market.accrualBlockNumber();
+        uint256 elapsed = (isBySecond ? block.timestamp : block.number) - stamp;
+        uint256 rate = hasTimestamp ? market.borrowRatePerTimestamp() : market.borrowRatePerBlock();
 
         uint256 stored = market.totalBorrows();
         uint256 interest = (rate * elapsed * stored) / ONE;
@@ -45,6 +52,10 @@ library CompoundV2Interest {
         borrowed = stored + interest;
         supplied = Math.saturatingSub(market.getCash() + borrowed, reserves);
         hasAccrued = elapsed == 0;
+    }
+
+    function _hasTimestamp(ICToken market) private view returns (bool isAnswered) {
+        (isAnswered, ) = CompoundV2Market.tryRead(address(market), ICToken.accrualBlockTimestamp.selector);
     }
 
     function _follows(

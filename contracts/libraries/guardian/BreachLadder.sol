@@ -87,6 +87,18 @@ library BreachLadder {
         return Rung.None;
     }
 
+    /// @notice Whether the guardian has frozen the market, and no score has armed that rung again.
+    function isFreezeSpent(State memory state) internal pure returns (bool) {
+        return state.spent & _bit(uint256(Rung.Freeze) - 1) != 0;
+    }
+
+    /// @notice A copy in which Freeze and the lower rungs are armed.
+    function withFreezeArmed(State memory state) internal pure returns (State memory) {
+        uint8 spent = state.spent & _bit(uint256(Rung.Pause) - 1);
+
+        return State(state.enabled, state.lastRound, state.counts, spent, state.heardAt);
+    }
+
     /// @notice Marks a rung and every lower one as having had its effect.
     function spend(State memory state, Rung rung) internal pure {
         // Safe cast: rung is at most 4, so the mask is at most 15.

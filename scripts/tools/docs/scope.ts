@@ -34,7 +34,7 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],
   [
     "other protocols",
-    "steward, guardian and losses on Compound v3 and Morpho's vaults; guardian and caps on Compound v2; Safes and pausable contracts",
+    "steward, guardian and losses on Compound v3 and Morpho's vaults; guardian and caps on Compound v2; those and the steward on Venus; Safes and pausable contracts",
     "{adapters,feeds}/*",
     "on their protocol",
   ],

@@ -8,7 +8,7 @@ const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
 const NAME = /"([A-Z]\w+)"/g;
 
 const GOVERNANCE = "RiskGatedGovernor|RiskCanceller|SeatCanceller|GuardianSeat|ProposalOracle|ScoreCondition";
-const OTHER_PROTOCOLS = "Comet.*|CompoundV2.*|.*Morpho.*";
+const OTHER_PROTOCOLS = "Comet.*|CompoundV2.*|Venus.*|.*Morpho.*";
 const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer";
 
 /**

@@ -227,7 +227,23 @@ describe("CompoundV2CapAdapter on a fork that counts by second and has a supply 
     expect(await comptroller.supplyCaps(market)).to.equal(7n);
   });
 
-  it("reverts with ClockUnknown for a market that keeps seconds under the name of blocks", async () => {
+  it("counts interest by second in a market that keeps seconds under the name of blocks", async () => {
+    const { comptroller, token, deploy } = await load();
+    const market = await ethers.deployContract("MarketWithSecondsAsBlocks", [token]);
+    await comptroller.list(market);
+    const adapter = await deploy(market);
+    await networkHelpers.time.setNextBlockTimestamp((await networkHelpers.time.latest()) + 86_400);
+
+    const { used, settled } = await adapter.usageOf(comptroller, token, PENDING);
+    await market.accrueInterest();
+
+    expect(used[1])
+      .to.equal(await market.totalBorrows())
+      .and.be.above(400e6);
+    expect([settled, (await adapter.usageOf(comptroller, token)).settled]).to.deep.equal([true, false]);
+  });
+
+  it("reverts with ClockUnknown for a market that counts another chain's blocks", async () => {
     const { comptroller, token, adapter, deploy } = await load();
     const market = await ethers.deployContract("MarketWithAnotherClock", [token]);
     await comptroller.list(market);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { AbiCoder, keccak256, ZeroAddress, zeroPadValue } from "ethers";
+import { AbiCoder, keccak256, parseEther, ZeroAddress, zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import { testPauseAdapter } from "../../../contracts/testing/pauseAdapter.ts";
 import { aScore, STATUS } from "../../fixtures/aScore.ts";
@@ -12,6 +12,7 @@ import {
   listPauses,
 } from "../../fixtures/adapters/compoundV2World.ts";
 import { NATIVE, sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
+import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
 import { aGuardianPolicy, aRung, deployHooks, RUNG, UNUSED_RUNG } from "../../fixtures/deployHooks.ts";
 
 const connection = await network.create();
@@ -184,6 +185,54 @@ describe("CompoundV2PauseAdapter", () => {
 
     expect(await listPauses(world)).to.deep.equal(["borrow USDC"]);
     await expect(pause(multisig, false)).to.be.revertedWith("only admin can unpause");
+  });
+
+  it("leaves a market open whose loans a pause of borrowing would make liquidatable, and closes all others", async () => {
+    const world = await load();
+    const { pool, weth, usdc, borrower, lender, govern, raise } = world;
+    const liquidate = () => usdc.liquidate(lender, borrower.address, 10_000, weth.address);
+    await pool.upgradeTo("deprecating");
+    await govern("_setCollateralFactor", usdc.address, 0);
+    await sendChecked(usdc.shares, pool.admin, "_setReserveFactor", parseEther("1"));
+
+    await raise(RUNG.freeze);
+    expect(await listPauses(world)).to.have.members([
+      "borrow WETH",
+      "borrow WBTC",
+      "borrow BNB",
+      "mint WETH",
+    ]);
+    expect(await liquidate().catch(String)).to.contain("error code");
+
+    await govern("_setBorrowPaused", usdc.address, true);
+    await liquidate();
+  });
+
+  it("G4 lets a high score restore a freeze that a shared switch has undone, but not one that the DAO has lifted", async () => {
+    const world = await aPoolWithALoan(connection);
+    const { pool, wbtc, multisig, govern } = world;
+    const subject = { target: pool.address, asset: wbtc.asset, admin: pool.admin.address };
+    const { guardian, id, rounds } = await deployHooksOn(connection, subject);
+    const adapter = await ethers.deployContract("CompoundV2PauseAdapter", [pool.address, guardian, multisig]);
+    await govern("_setPauseGuardian", adapter);
+    await guardian.setPolicy(id, { ...freezeOnly(subject, await adapter.getAddress()), budget: 3 });
+    const reopenBorrowing = async (): Promise<void> => {
+      for (const { address } of pool.markets) await govern("_setBorrowPaused", address, false);
+    };
+
+    await rounds(70_00, 3);
+    const frozen = await listPauses(world);
+    await reopenBorrowing();
+    expect((await guardian.preview(id)).next).to.equal(RUNG.freeze);
+    await guardian.trigger([id]);
+    expect(await listPauses(world))
+      .to.deep.equal(frozen)
+      .and.include("borrow USDC");
+
+    await reopenBorrowing();
+    await govern("_setMintPaused", wbtc.address, false);
+    await rounds(70_00, 3);
+    expect(await listPauses(world)).to.deep.equal([]);
   });
 
   it("G3 lets the guardian pause 50 markets with half of its gas for a raise to spare", async () => {

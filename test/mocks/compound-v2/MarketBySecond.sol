@@ -35,7 +35,29 @@ contract MarketBySecond {
     }
 }
 
-/// @notice A market that keeps seconds under the name of blocks.
+/// @notice A market that keeps seconds under the names of blocks, as Mendi's do. It has 600 units of cash, and 400 of debt.
+contract MarketWithSecondsAsBlocks {
+    uint256 public constant borrowRatePerBlock = 1e9;
+    uint256 public constant reserveFactorMantissa = 0;
+    uint256 public constant getCash = 600e6;
+    uint256 public constant totalReserves = 0;
+
+    address public immutable underlying;
+
+    uint256 public totalBorrows = 400e6;
+    uint256 public accrualBlockNumber = block.timestamp;
+
+    constructor(address token) {
+        underlying = token;
+    }
+
+    function accrueInterest() external {
+        totalBorrows += (borrowRatePerBlock * (block.timestamp - accrualBlockNumber) * totalBorrows) / 1e18;
+        accrualBlockNumber = block.timestamp;
+    }
+}
+
+/// @notice A market that counts another chain's blocks.
 contract MarketWithAnotherClock {
     uint256 public constant borrowRatePerBlock = 1e9;
 
@@ -48,6 +70,6 @@ contract MarketWithAnotherClock {
     }
 
     function accrueInterest() external {
-        accrualBlockNumber = block.timestamp;
+        accrualBlockNumber = block.number + 1_000_000;
     }
 }

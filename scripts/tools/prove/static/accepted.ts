@@ -110,6 +110,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Interfaces and types, which other projects import from 0.8.19 on; whatever is deployed is built with 0.8.37.",
   },
   "naming-convention": {
+    "IVenusComptroller._setActionsPaused, IVenusComptroller._setMarketBorrowCaps, IVenusComptroller._setMarketSupplyCaps":
+      "Venus's own names.",
     "IComptroller._setBorrowPaused, IComptroller._setMintPaused, IComptroller._setTransferPaused, IComptroller._setSeizePaused, IComptroller._setMarketBorrowCaps, IComptroller._setMarketSupplyCaps, CompoundV2CapAdapter._setMarketBorrowCaps, CompoundV2CapAdapter._setMarketSupplyCaps":
       "Compound's own names.",
     "IAaveDebt.ADDRESSES_PROVIDER, IMetaMorpho.MORPHO, IMetaMorphoQueue.MORPHO": "The protocol's own name.",
@@ -147,6 +149,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "CompoundV2PauseAdapter._isWoundDown, VenusCollateralAdapter.eModesOf, CompoundV2PauseAdapter.isFreezeUndone, VenusMarkets.constructor":
+      "Once for each market or e-mode, which only the pool's admin lists. Tested with 50 markets.",
     "CancellerRules._isExemptCall, GovernorReader._readClock, GovernorReader._readPeriods":
       "Views of the DAO's own governor or timelock: once for each retirement, exempt target or type of proposal.",
     "GovernorRehearsal.rehearse": "It is never deployed, and runs only in eth_call.",
@@ -204,6 +208,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "CompoundV2Interest._hasTimestamp, CompoundV2PauseAdapter._isWoundDown, CompoundV2PauseAdapter.isFreezeUndone, VenusCollateralAdapter._readRatios, VenusCollateralAdapter.eModesOf, VenusSwitches.backsLoans":
+      "Takes some members of a tuple. A reserve factor that is not answered reads as 0, and such a market cannot be deprecated.",
     "CompoundV2CapAdapter._forward": "Compound's setters of caps return nothing.",
     "CompoundV2Interest._follows": "A getter without an answer reads as 0, which is no clock.",
     "KeeperExecutor._dispose, KeeperExecutor._runSteps":
@@ -276,6 +282,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
+    "CompoundV2PauseAdapter._isWoundDown, PauseGuardian._ask": "Asks whether a contract has the function.",
     "GovernorRehearsal.rehearse": "A step that fails is part of the result.",
     "CompoundV2PauseAdapter._send": "A refusal may revert or return a code, so the switch is read back.",
     "CompoundV2Interest._follows": "Asks whether a market has the getter.",
