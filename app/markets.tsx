@@ -17,7 +17,8 @@ const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>>
   "borrowing-off": "New loans of it are stopped. Adding collateral, repaying and withdrawing go on.",
   "ltv-zero": "New loans against it are stopped. Repaying and liquidations go on.",
   frozen: "It is frozen: no new loans. Repaying and liquidations go on.",
-  paused: "It is paused. On most protocols, nobody can then repay or withdraw; on Compound v2, both go on.",
+  paused:
+    "It is paused. On most protocols, nobody can then repay or withdraw; on Compound v2, both go on, and on Venus, repaying does.",
 };
 
 const MEANINGS = {

@@ -24,6 +24,7 @@ const TIMEOUT_MS = 10_000;
 const POOL_KEYS = {
   comet: z.object({ market: address }).transform(({ market }) => market),
   compoundV2: z.object({ comptroller: address }).transform(({ comptroller }) => comptroller),
+  venus: z.object({ comptroller: address }).transform(({ comptroller }) => comptroller),
   metaMorpho: z.object({ vault: address }).transform(({ vault }) => vault),
   morphoVaultV2: z.object({ vault: address }).transform(({ vault }) => vault),
 };

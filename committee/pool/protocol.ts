@@ -70,14 +70,28 @@ export interface Listings {
   readonly findRaise?:
     | ((after: bigint, rpc: Pick<Rpc, "send" | "head">, at: PinnedReader) => Promise<bigint | null>)
     | undefined;
+  /**
+   * Where all freezes of a pool share a switch: whether the one that belongs to this asset alone is set. Only that one shows
+   * a decision about the asset.
+   */
+  readonly isOwnSwitchSet?: ((asset: Hex, at: PinnedReader) => Promise<boolean>) | undefined;
   /** Why the pool may have assets that are not listed here, a sentence each. */
   readonly problems?: readonly string[];
   /** Dangers in the pool's own settings, a sentence each. `assess` flags them. */
   readonly warnings?: readonly string[];
+  /** Debt that is in no loan any more, and that nobody has covered. `assess` counts it as old bad debt. */
+  readonly writeOffs?: readonly WriteOff[];
   /** A contract that is older than every loan, if not the pool. */
   readonly root?: Hex;
   /** Before this moment the protocol was on no public chain, unix seconds. */
   readonly notBefore?: number;
+}
+
+export interface WriteOff {
+  readonly market: Hex;
+  readonly asset: Hex;
+  /** NaN where it cannot be valued. */
+  readonly usd: number;
 }
 
 export interface Listing {

@@ -2,7 +2,7 @@ import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { aave } from "./aave/protocol.ts";
 import { comet } from "./comet/protocol.ts";
-import { compoundV2 } from "./compound-v2/protocol.ts";
+import { compoundV2, venus } from "./compound-v2/protocol.ts";
 import { morpho } from "./morpho/protocol.ts";
 import type { Listings, Protocol } from "./protocol.ts";
 
@@ -10,6 +10,7 @@ const TABLE = {
   aave,
   comet,
   compoundV2,
+  venus,
   morpho,
 };
 

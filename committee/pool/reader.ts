@@ -97,5 +97,9 @@ export interface Progress {
   readonly accountsLeft: number;
 }
 
+/** The borrowers of the sample for whom the pool gives other figures. If there is one, any loan may be misread. */
+export const listDisputed = ({ disagreeing, sources }: PoolBook): readonly Hex[] =>
+  disagreeing.filter((one) => !sources.has(one));
+
 export const usdOf = (amount: bigint, { price, unit }: Priced): number =>
   Number((amount * price) / unit) / 1e8;

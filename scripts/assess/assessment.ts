@@ -9,6 +9,7 @@ import { caseOf, debtOf, LIMIT_SHARE } from "./case.ts";
 import type { AssessOptions } from "./command.ts";
 import { settingOf } from "./links.ts";
 import type { Prices } from "./prices.ts";
+import { isDisputed } from "./subject.ts";
 import type { Subject } from "./subject.ts";
 import type { Assessment, Case } from "./types.ts";
 import { verdictOf } from "./verdict.ts";
@@ -62,6 +63,15 @@ export interface Committee {
   readonly onJudged: () => void;
 }
 
+const NO_SCORE = { scoreBps: null, spreadBps: null };
+
+/** Loans whose rules are misread give no score, not even a high one. */
+const withoutScores = (judged: Case): Case => ({
+  ...judged,
+  ...NO_SCORE,
+  collaterals: judged.collaterals.map((collateral) => ({ ...collateral, ...NO_SCORE })),
+});
+
 async function hear(
   subject: Subject,
   depth: Case["depth"],
@@ -80,7 +90,8 @@ async function hear(
     ...asset,
     priceUsd: (asset.priceUsd ?? 0) * (1 - (settingOf(options.shock, asset) ?? 0) / 100) || undefined,
   }));
-  const result = await caseOf({ depth, pool, assets, forecasters, judgements });
+  const judged = await caseOf({ depth, pool, assets, forecasters, judgements });
+  const result = isDisputed(subject.flags) ? withoutScores(judged) : judged;
   // The pool is not kept: after a shock it is a copy of all loans.
   return { byHealth: debtByHealth(pool), judgements, result };
 }
@@ -101,7 +112,7 @@ export async function assess(subject: Subject, options: Options, committee: Comm
     loans: subject.loans.length,
     debtUsd,
     // A pool rounds its total otherwise than its loans.
-    judgedShare: judgedShare > 1 - 1e-8 ? 1 : judgedShare,
+    judgedShare: isDisputed(subject.flags) ? 0 : judgedShare > 1 - 1e-8 ? 1 : judgedShare,
     flags: [...new Set([...flagsOf(judgements, committee), ...subject.flags, ...prices.flags])],
     unjudged,
     standingBadDebtUsd,

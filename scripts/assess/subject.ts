@@ -28,6 +28,12 @@ export interface Asset extends Link, Pick<PoolAsset, "name" | "hasPrice"> {
   readonly isOracleUnknown?: boolean | undefined;
 }
 
+/** How the flag of a misread pool begins. A saved book keeps its flags, and so stays unjudged too. */
+export const DISPUTE = "In a sample of loans, the pool gives other figures";
+
+export const isDisputed = (flags: readonly string[]): boolean =>
+  flags.some((flag) => flag.startsWith(DISPUTE));
+
 /** A pool as it was read from a chain or a book, before depths and shocks. */
 export interface Subject {
   readonly name: string;

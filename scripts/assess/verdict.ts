@@ -1,6 +1,7 @@
 import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
 import { PATHS } from "../../committee/scoring/scores/pool/paths.ts";
 import type { Fall } from "../../committee/scoring/scores/pool/types.ts";
+import { isDisputed } from "./subject.ts";
 import type { Assessment, Case } from "./types.ts";
 import { listed, several, share, usd } from "./words.ts";
 
@@ -14,7 +15,8 @@ type Findings = Omit<Assessment, "verdict">;
 export type Level = "danger" | "warning" | "unknown" | "low";
 
 /** Never "low" where much was not judged, or where bad debt stands. */
-export function levelOf({ scoreBps, judgedShare, standingBadDebtUsd, limitUsd }: Findings): Level {
+export function levelOf({ scoreBps, judgedShare, standingBadDebtUsd, limitUsd, flags }: Findings): Level {
+  if (isDisputed(flags)) return "unknown";
   if ((scoreBps ?? 0) >= DANGER_BPS) return "danger";
   if ((scoreBps ?? 0) >= WARNING_BPS || standingBadDebtUsd > limitUsd) return "warning";
   return scoreBps === null || judgedShare < MOSTLY ? "unknown" : "low";
@@ -38,6 +40,8 @@ export function verdictOf(findings: Findings): string {
   const fallen = shocks.map(({ asset, fallBps }) => `${asset} had just lost ${fallBps / 100} %`);
   const given = fallen.length === 0 ? "" : `if ${listed(fallen)}, `;
   const judged = `${share(judgedShare)} of its ${usd(debtUsd)} of debt`;
+  if (isDisputed(flags))
+    return `No verdict: ${pool} gives other figures than ours for a sample of its loans, so none of its debt (${usd(debtUsd)}) was judged.`;
   if (scoreBps === null)
     return `No verdict: none of the debt of ${pool} (${usd(debtUsd)}) could be judged, so it must not be taken for safe.`;
   const clauses = trueOf([

@@ -99,7 +99,7 @@ async function listStewardActions(seat: Seat, signal: AbortSignal): Promise<Sent
 
 async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {
   const { hooks, tripwires, pools } = seat.config;
-  const raiseGas = pools.some(({ protocol }) => protocol === "compoundV2")
+  const raiseGas = pools.some(({ protocol }) => protocol === "compoundV2" || protocol === "venus")
     ? COMPOUND_V2_RAISE_GAS
     : RAISE_GAS;
   const guardian = findGuardian(seat.config);

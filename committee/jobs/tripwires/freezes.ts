@@ -40,6 +40,12 @@ const UNDONE: Outcome = {
     "A call that is older than the freeze has ended it. Nobody has accepted the gap, so the rules act again.",
 };
 
+const REOPENED: Outcome = {
+  kind: "lifted",
+  sentence:
+    "Borrowing has reopened while this asset's supply is still paused, so nobody has lifted this freeze. The rules order it again if they still trip. Otherwise order it by hand.",
+};
+
 type Reader = Pick<Rpc, "send" | "head" | "block">;
 
 /** Follows each freeze until it is lifted or reorganised away, and remembers what the DAO accepted by lifting it (W6). */
@@ -112,14 +118,17 @@ export class Freezes {
       }
 
       const lifting = { asset, guardian, frozen: frozen.block, head };
-      const decidedAt = isGone ? null : await findDecision(lifting, watcher.survey, this.#rpc, at);
+      const isReopened = !isGone && (await watcher.survey.isOwnSwitchSet?.(asset, at)) === true;
+      const decidedAt =
+        isGone || isReopened ? null : await findDecision(lifting, watcher.survey, this.#rpc, at);
       this.#put(watcher, asset, {
         frozen: null,
         accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
       });
 
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
-      ended.set(asset, isGone ? { kind: "reorganised", sentence } : decidedAt === null ? UNDONE : LIFTED);
+      const undone = isReopened ? REOPENED : UNDONE;
+      ended.set(asset, isGone ? { kind: "reorganised", sentence } : decidedAt === null ? undone : LIFTED);
     };
     if (this.#notes.all.size > 0)
       await Promise.all(watcher.survey.assets.map(({ asset }) => followOne(asset)));

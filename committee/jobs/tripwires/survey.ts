@@ -60,7 +60,7 @@ export interface Watched extends Pick<Listing, "shares" | "cash"> {
 }
 
 /** All that a look at one pool needs. */
-export interface Survey extends Pick<Listings, "liftOf" | "findRaise" | "problems"> {
+export interface Survey extends Pick<Listings, "liftOf" | "findRaise" | "isOwnSwitchSet" | "problems"> {
   readonly plan: Plan;
   readonly protocol?: ProtocolName;
   readonly assets: readonly Watched[];
@@ -99,8 +99,20 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
   const requests = [...(await setFailingApart([...new Set([...calls, ...sound])], at)), ...failing];
-  const { protocol, liftOf, findRaise, problems = [] } = listings;
-  return { plan, protocol, assets, tokens, lentFeed, sequencer, requests, liftOf, findRaise, problems };
+  const { protocol, liftOf, findRaise, isOwnSwitchSet, problems = [] } = listings;
+  return {
+    plan,
+    protocol,
+    assets,
+    tokens,
+    lentFeed,
+    sequencer,
+    requests,
+    liftOf,
+    findRaise,
+    isOwnSwitchSet,
+    problems,
+  };
 }
 
 /** The calls that are answered now as one request, and a request for each contract that fails. */

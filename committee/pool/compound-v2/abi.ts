@@ -10,6 +10,7 @@ export const comptrollerAbi = new Abi([
   "function getAccountLiquidity(address account) view returns (uint256 code, uint256 liquidity, uint256 shortfall)",
   "function getAllMarkets() view returns (address[])",
   "function getAssetsIn(address account) view returns (address[])",
+  "function isDeprecated(address market) view returns (bool)",
   "function liquidationIncentiveMantissa() view returns (uint256)",
   "function markets(address market) view returns (bool isListed, uint256 collateralFactor)",
   "function mintGuardianPaused(address market) view returns (bool)",
@@ -46,12 +47,50 @@ export const oracleAbi = new Abi([
   "function getUnderlyingPrice(address market) view returns (uint256)",
 ]);
 
-/** What only Venus has. Its comptroller counts the stablecoin that an account has minted as debt, at one dollar. */
+/** A fork with a liquidation threshold of its own gives it third, where Compound has a flag. */
+export const thresholdAbi = new Abi([
+  "function markets(address market) view returns (bool isListed, uint256 collateralFactor, uint256 threshold)",
+]);
+
+/** What only Venus has. Its core pool calls an e-mode a pool, and counts minted VAI as debt, at one dollar. */
 export const venusAbi = new Abi([
+  "event PoolSelected(address indexed account, uint96 previousPoolId, uint96 indexed newPoolId)",
+  "function actionPaused(address market, uint8 action) view returns (bool)",
   "function getVAIAddress() view returns (address)",
+  "function getVAIRepayAmount(address account) view returns (uint256)",
+  "function isForcedLiquidationEnabled(address market) view returns (bool)",
+  "function lastPoolId() view returns (uint96)",
   "function mintedVAIs(address account) view returns (uint256)",
+  "function poolMarkets(uint96 id, address market) view returns (bool isListed, uint256 collateralFactor, bool earnsXvs, uint256 threshold, uint256 incentive)",
+  "function poolRegistry() view returns (address)",
+  "function pools(uint96 id) view returns (string label, bool isActive, bool hasFallback)",
   "function protocolPaused() view returns (bool)",
+  "function userPoolId(address account) view returns (uint96)",
   "function vaiController() view returns (address)",
+]);
+
+/** The numbers of the actions that Venus can pause. */
+export const ACTION = {
+  mint: 0,
+  redeem: 1,
+  borrow: 2,
+  repay: 3,
+  seize: 4,
+  liquidate: 5,
+  transfer: 6,
+} as const;
+
+/** Venus's markets add the account's balance to these two events. Those of an isolated pool write bad debt off. */
+export const venusMarketAbi = new Abi([
+  "function badDebt() view returns (uint256)",
+  "event Mint(address minter, uint256 amount, uint256 shares, uint256 balance)",
+  "event Redeem(address redeemer, uint256 amount, uint256 shares, uint256 balance)",
+]);
+
+/** The first words of the answers of Venus's `ResilientOracle` and of its `ChainlinkOracle`. */
+export const venusOracleAbi = new Abi([
+  "function getTokenConfig(address asset) view returns (address asset, address main)",
+  "function tokenConfigs(address asset) view returns (address asset, address feed)",
 ]);
 
 export const WAD = 10n ** 18n;

@@ -10,6 +10,7 @@ import { nameOf } from "../symbols.ts";
 import { WAD } from "./abi.ts";
 import { findCheapDollar, groupByAsset } from "./markets.ts";
 import type { Market } from "./markets.ts";
+import type { EMode, Terms } from "./venus.ts";
 
 /** By borrower, in base units and with interest. */
 export type Debts = ReadonlyMap<Hex, bigint>;
@@ -26,12 +27,19 @@ export interface LentMarket extends Market {
   readonly debts: Debts;
   /** Whether accruing interest or the exchange rate reverts. Repayments and liquidations then revert too. */
   readonly isStuck: boolean;
+  /** Venus lets anybody liquidate its loans in full, however healthy they are. */
+  readonly isForced?: true;
 }
 
 export interface Pool {
   readonly markets: readonly LentMarket[];
   readonly closeFactor: bigint;
+  /** Of the markets that have none of their own. */
   readonly incentive: bigint;
+  /** Venus's isolated pools round in another order, and measure the protocol's share of a seizure by the repaid debt. */
+  readonly isIsolated?: true;
+  /** Those that the accounts are in, by their numbers. */
+  readonly eModes?: ReadonlyMap<number, EMode>;
   /** The pool's own stablecoin, which has no market. */
   readonly minted: { readonly asset: Hex; readonly debts: Debts } | null;
 }
@@ -39,6 +47,8 @@ export interface Pool {
 export interface Account {
   /** In the markets that the account has entered. Other shares back no debt. */
   readonly positions: readonly { readonly market: Hex; readonly shares: bigint; readonly owes: boolean }[];
+  /** In Venus's core pool; absent outside of e-modes. */
+  readonly eMode?: number;
 }
 
 /** No loan may ever be taken whole, however small or unhealthy it is. */
@@ -60,13 +70,22 @@ function listHoldings({ markets }: Pool, { positions }: Account): { market: Lent
   });
 }
 
+function findTerms(pool: Pool, { eMode = 0 }: Account, market: LentMarket): Terms {
+  const { address, collateralFactor, threshold = collateralFactor, incentive = pool.incentive } = market;
+
+  return pool.eModes?.get(eMode)?.get(address) ?? { threshold, incentive };
+}
+
 /** What `getAccountLiquidity` gives, with its rounding: in dollars with 18 decimals, and negative for a shortfall. */
 export function computeLiquidity(pool: Pool, user: Hex, account: Account): bigint {
   let liquidity = -(pool.minted?.debts.get(user) ?? 0n);
 
   for (const { market, shares } of listHoldings(pool, account)) {
-    const { collateralFactor, exchangeRate, price, debts } = market;
-    const perShare = (((collateralFactor * exchangeRate) / WAD) * price) / WAD;
+    const { exchangeRate, price, debts } = market;
+    const { threshold } = findTerms(pool, account, market);
+    const perShare = pool.isIsolated
+      ? (threshold * ((exchangeRate * price) / WAD)) / WAD
+      : (((threshold * exchangeRate) / WAD) * price) / WAD;
 
     liquidity += (perShare * shares) / WAD - (price * (debts.get(user) ?? 0n)) / WAD;
   }
@@ -100,8 +119,20 @@ function joinCollateral(same: readonly Held[]): Held {
   return { ...first, usd, threshold: same.reduce((sum, one) => sum + one.usd * one.threshold, 0) / usd };
 }
 
+function describeTerms(pool: Pool, account: Account, market: LentMarket): Omit<Held, keyof Balance> {
+  const { threshold, incentive } = findTerms(pool, account, market);
+  const bonus = ratioOf(incentive);
+  const share = ratioOf(market.seizeShare);
+
+  return {
+    threshold: ratioOf(threshold),
+    bonus,
+    gain: pool.isIsolated ? bonus - share : bonus * (1 - share),
+  };
+}
+
 export function toPoolBook(id: Hex, book: Book<Pool, Account>, priceOf: PriceOf): ValuedBook {
-  const { markets, minted, incentive, closeFactor } = book.pool;
+  const { markets, minted, closeFactor } = book.pool;
   const assets = groupByAsset(markets).map((same) => priceAsset(same, priceOf));
   if (minted !== null && assets.every(({ asset }) => asset !== minted.asset))
     assets.push({ asset: minted.asset, unit: WAD, price: ONE_DOLLAR });
@@ -111,7 +142,6 @@ export function toPoolBook(id: Hex, book: Book<Pool, Account>, priceOf: PriceOf)
     const asset = places.get(token) as number;
     return { asset, usd: usdOf(amount, assets[asset] as Priced) };
   };
-  const bonus = ratioOf(incentive);
 
   const loanOf = (borrower: Hex, account: Account): Loan => {
     const holdings = listHoldings(book.pool, account);
@@ -119,9 +149,7 @@ export function toPoolBook(id: Hex, book: Book<Pool, Account>, priceOf: PriceOf)
       .filter(({ shares }) => shares > 0n)
       .map(({ market, shares }) => ({
         ...balanceOf(market.asset, (shares * market.exchangeRate) / WAD),
-        threshold: ratioOf(market.collateralFactor),
-        bonus,
-        gain: bonus * (1 - ratioOf(market.seizeShare)),
+        ...describeTerms(book.pool, account, market),
       }));
     const debt = [...holdings.map(({ market }) => market), ...(minted ? [minted] : [])].flatMap(
       ({ asset, debts }) => {
@@ -143,7 +171,11 @@ export function toPoolBook(id: Hex, book: Book<Pool, Account>, priceOf: PriceOf)
     loans: [...book.accounts].map(([borrower, account]) => loanOf(borrower, account)),
     totalDebtUsd: usdIn(totals),
     calls: callsWith(ratioOf(closeFactor)),
-    doubts: [...describeStuckMarkets(markets), ...describeUnitOfPrices(assets)],
+    doubts: [
+      ...describeStuckMarkets(markets),
+      ...describeForcedMarkets(markets),
+      ...describeUnitOfPrices(assets),
+    ],
     disagreeing: book.disagreeing,
     sources: new Map([[id, book]]),
   };
@@ -155,6 +187,14 @@ const describeStuckMarkets = (markets: readonly LentMarket[]): string[] =>
     .map(
       ({ address }) =>
         `The market ${address} cannot accrue interest or value its shares, so its loans cannot be repaid or liquidated.`,
+    );
+
+const describeForcedMarkets = (markets: readonly LentMarket[]): string[] =>
+  markets
+    .filter(({ isForced, totalBorrows }) => isForced && totalBorrows > 0n)
+    .map(
+      ({ address }) =>
+        `Anybody can liquidate the loans of the market ${address} in full, however healthy they are.`,
     );
 
 function describeUnitOfPrices(assets: readonly Priced[]): string[] {

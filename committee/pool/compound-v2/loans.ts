@@ -1,7 +1,14 @@
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { NOBODY, topicOf } from "../../chain/logs.ts";
 import type { RawLog } from "../../chain/logs.ts";
-import { readEach, readOptionalView, readOptionalViews, readViews, silence } from "../../chain/views.ts";
+import {
+  readEach,
+  readOptionalView,
+  readOptionalViews,
+  readView,
+  readViews,
+  silence,
+} from "../../chain/views.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { addressAt } from "../gauge.ts";
 import { askOracle } from "../oracle-views.ts";
@@ -12,11 +19,13 @@ import { computeLiquidity, toPoolBook } from "./book.ts";
 import type { Account, Debts, LentMarket, Pool } from "./book.ts";
 import { readComptroller, refuseFork, requireViews } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
+import { readEMode } from "./venus.ts";
 
 const BORROW = topicOf(marketAbi, "Borrow");
 const CHANGES = [
   ...["RepayBorrow", "Transfer"].map((event) => topicOf(marketAbi, event)),
   ...["MarketEntered", "MarketExited"].map((event) => topicOf(comptrollerAbi, event)),
+  topicOf(venusAbi, "PoolSelected"),
 ];
 
 /** With the call that accrues interest, they fit into one request. */
@@ -48,7 +57,7 @@ async function surveyPool(pool: Hex, at: PinnedReader): Promise<Survey<Pool, Acc
     borrowing: { address: markets, topics: [[BORROW]] },
     changing: { address: [pool, ...markets], topics: [[BORROW, ...CHANGES]] },
     namedIn: listAccountsIn,
-    readAccount: (account) => readAccount(pool, account, at),
+    readAccount: (account) => readAccount(pool, comptroller, account, at),
     readPool: (accounts) => readPool(pool, comptroller, accounts, at),
     agrees: (state, user, account) => checkAccount(pool, state, user, account, at),
     unnamed: (state) => state.markets.map(findUnnamedDebt),
@@ -65,7 +74,12 @@ function listAccountsIn({ topics: [event, ...indexed], data }: RawLog): Hex[] {
     .filter((account) => account !== NOBODY);
 }
 
-async function readAccount(pool: Hex, user: Hex, at: PinnedReader): Promise<Account | null> {
+async function readAccount(
+  pool: Hex,
+  { venus }: Comptroller,
+  user: Hex,
+  at: PinnedReader,
+): Promise<Account | null> {
   const [entered] = await requireViews([comptrollerAbi.at(pool).getAssetsIn(user)], pool, at);
 
   // Neither call asks the token, so a broken token in a market that anybody may enter stops no reading.
@@ -83,12 +97,16 @@ async function readAccount(pool: Hex, user: Hex, at: PinnedReader): Promise<Acco
   const positions = await Promise.all(entered.map(readPosition));
   if (!positions.some(({ owes }) => owes)) return null;
 
-  return { positions: positions.filter(({ shares, owes }) => shares > 0n || owes) };
+  const eMode = venus === "core" ? Number(await readView(venusAbi.at(pool).userPoolId(user), at)) : 0;
+  return {
+    positions: positions.filter(({ shares, owes }) => shares > 0n || owes),
+    ...(eMode > 0 && { eMode }),
+  };
 }
 
 async function readPool(
   pool: Hex,
-  { oracle, markets }: Comptroller,
+  { oracle, markets, venus }: Comptroller,
   accounts: ReadonlyMap<Hex, Account>,
   at: PinnedReader,
 ): Promise<Pool> {
@@ -99,13 +117,47 @@ async function readPool(
   const loansIn = Map.groupBy(loans, ({ market }) => market);
   const listBorrowers = ({ address }: Market): Hex[] => (loansIn.get(address) ?? []).map(({ user }) => user);
 
-  const [[closeFactor, incentive], minted, lent] = await Promise.all([
-    readViews([comptroller.closeFactorMantissa(), comptroller.liquidationIncentiveMantissa()], at),
-    readMinted(pool, [...accounts.keys()], at),
-    Promise.all(markets.map((market) => readLending(pool, oracle, market, listBorrowers(market), at))),
+  const readMarket = async (market: Market): Promise<LentMarket> => {
+    const [lent, isForced] = await Promise.all([
+      readLending(pool, oracle, market, listBorrowers(market), at),
+      venus !== null && readView(venusAbi.at(pool).isForcedLiquidationEnabled(market.address), at),
+    ]);
+
+    return isForced ? { ...lent, isForced } : lent;
+  };
+
+  const [closeFactor, incentive, minted, lent, eModes] = await Promise.all([
+    readView(comptroller.closeFactorMantissa(), at),
+    venus === "core" ? WAD : readView(comptroller.liquidationIncentiveMantissa(), at),
+    readMinted(pool, venus === "core", [...accounts.keys()], at),
+    Promise.all(markets.map(readMarket)),
+    readEModes(pool, markets, [...accounts.values()], at),
   ]);
 
-  return { closeFactor, incentive, minted, markets: lent };
+  return {
+    closeFactor,
+    incentive,
+    minted,
+    markets: lent,
+    ...(venus === "isolated" && { isIsolated: true }),
+    ...(eModes.size > 0 && { eModes }),
+  };
+}
+
+async function readEModes(
+  pool: Hex,
+  markets: readonly Market[],
+  accounts: readonly Account[],
+  at: PinnedReader,
+) {
+  const used = [...new Set(accounts.flatMap(({ eMode }) => eMode ?? []))].sort((a, b) => a - b);
+  const addresses = markets.map(({ address }) => address);
+
+  return new Map(
+    await Promise.all(
+      used.map(async (id) => [id, await readEMode(pool, BigInt(id), addresses, at)] as const),
+    ),
+  );
 }
 
 /** Interest accrues in the same request first. So the figures are those of the block, whether it accrues by block or by second. */
@@ -164,13 +216,22 @@ async function readDebts(market: Hex, borrowers: readonly Hex[], at: PinnedReade
   return debts;
 }
 
-/** Null where the pool mints no stablecoin. */
-async function readMinted(pool: Hex, users: readonly Hex[], at: PinnedReader): Promise<Pool["minted"]> {
+/** Null where the pool mints no stablecoin. Today's core pool of Venus charges interest on it. */
+async function readMinted(
+  pool: Hex,
+  hasInterest: boolean,
+  users: readonly Hex[],
+  at: PinnedReader,
+): Promise<Pool["minted"]> {
   const controller = await addressAt(venusAbi.at(pool).vaiController(), at);
   if (controller === null) return null;
 
   const asset = (await addressAt(venusAbi.at(controller).getVAIAddress(), at)) ?? controller;
-  const debts = await readViews(users.map(venusAbi.at(pool).mintedVAIs), at);
+  const askDebt = hasInterest ? venusAbi.at(controller).getVAIRepayAmount : venusAbi.at(pool).mintedVAIs;
+  const debts = await readViews(
+    users.map((user) => askDebt(user)),
+    at,
+  );
 
   return { asset, debts: new Map(users.map((user, place) => [user, debts[place] as bigint])) };
 }

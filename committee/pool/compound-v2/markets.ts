@@ -7,7 +7,9 @@ import { NATIVE, tokenAbi } from "../../lib/token.ts";
 import { addressAt, answerAt, numberOf } from "../gauge.ts";
 import { askOracle } from "../oracle-views.ts";
 import { readSymbol } from "../symbols.ts";
-import { comptrollerAbi, marketAbi, oracleAbi } from "./abi.ts";
+import { comptrollerAbi, marketAbi, oracleAbi, thresholdAbi, venusAbi, WAD } from "./abi.ts";
+import { findVenusKind } from "./venus.ts";
+import type { VenusKind } from "./venus.ts";
 
 /** One market of a pool. Several may lend the same asset. */
 export interface Market {
@@ -17,13 +19,17 @@ export interface Market {
   readonly symbol: string | undefined;
   /** Null for a token that does not say. Its price cannot be read then. */
   readonly decimals: bigint | null;
-  /** With 18 decimals. It is both the LTV and the liquidation threshold. */
+  /** With 18 decimals. It is the LTV, and also the liquidation threshold unless the market has a `threshold`. */
   readonly collateralFactor: bigint;
+  readonly threshold?: bigint;
+  /** In Venus's core pool. Elsewhere, all markets have the pool's. */
+  readonly incentive?: bigint;
   readonly isListed: boolean;
 }
 
 export interface Comptroller {
   readonly oracle: Hex;
+  readonly venus: VenusKind | null;
   readonly markets: readonly Market[];
 }
 
@@ -51,15 +57,17 @@ async function readAnew(pool: Hex, at: PinnedReader): Promise<Comptroller | null
   const addresses = await answerAt(comptroller.getAllMarkets(), at);
   if (addresses === null) return null;
 
+  const venus = await findVenusKind(pool, at);
+  const incentive = venus === "core" ? [] : [comptroller.liquidationIncentiveMantissa()];
   const [oracle] = await requireViews(
-    [comptroller.oracle(), comptroller.closeFactorMantissa(), comptroller.liquidationIncentiveMantissa()],
+    [comptroller.oracle(), comptroller.closeFactorMantissa(), ...incentive],
     pool,
     at,
   );
-  const markets = await Promise.all(addresses.map((address) => readMarket(pool, address, at)));
+  const markets = await Promise.all(addresses.map((address) => readMarket(pool, venus, address, at)));
   await requireDollars(pool, oracle, markets, at);
 
-  return { oracle, markets };
+  return { oracle, venus, markets };
 }
 
 /** NaN where the oracle gives no price. */
@@ -132,12 +140,34 @@ export function refuseFork(pool: Hex, missing: readonly View[]): MarketError {
   );
 }
 
-async function readMarket(pool: Hex, address: Hex, at: PinnedReader): Promise<Market> {
-  const [[{ isListed, collateralFactor }], underlying] = await Promise.all([
+/** Members sign a hash of the markets, so one without terms of its own has no such fields. */
+async function readTerms(pool: Hex, venus: VenusKind | null, address: Hex, at: PinnedReader) {
+  if (venus === "core") {
+    const [terms] = await requireViews([venusAbi.at(pool).poolMarkets(0, address)], pool, at);
+    const { isListed, collateralFactor, threshold, incentive } = terms;
+    return { address, isListed, collateralFactor, threshold, incentive };
+  }
+
+  const [[{ isListed, collateralFactor }], longer] = await Promise.all([
     requireViews([comptrollerAbi.at(pool).markets(address)], pool, at),
+    answerAt(thresholdAbi.at(pool).markets(address), at),
+  ]);
+  const threshold = longer?.threshold ?? 0n;
+  const hasThreshold = threshold > 1n && threshold >= collateralFactor && threshold <= WAD;
+
+  return { address, isListed, collateralFactor, ...(hasThreshold && { threshold }) };
+}
+
+async function readMarket(
+  pool: Hex,
+  venus: VenusKind | null,
+  address: Hex,
+  at: PinnedReader,
+): Promise<Market> {
+  const [terms, underlying] = await Promise.all([
+    readTerms(pool, venus, address, at),
     readUnderlying(address, at),
   ]);
-  const terms = { address, isListed, collateralFactor };
 
   if (underlying === null) {
     const [cash, name] = await Promise.all([

@@ -3,7 +3,7 @@ import { tokenAbi } from "../../lib/token.ts";
 import { answersOf, bothAnswersOf, inBps, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
 import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
 import { somebody } from "../protocol.ts";
-import { comptrollerAbi, marketAbi, oracleAbi } from "./abi.ts";
+import { ACTION, comptrollerAbi, marketAbi, oracleAbi, thresholdAbi, venusAbi } from "./abi.ts";
 
 export const findCompoundV2Terms: FindTerms = async (contracts, sides) => {
   const owners = await answersOf(
@@ -25,10 +25,16 @@ async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
   const markets = [...new Set(lists.flatMap(([list]) => list ?? []))];
   const [[oracle = null], [nextOracle = null]] = await bothAnswersOf([comptroller.oracle()], sides);
 
+  const its = venusAbi.at(pool);
+  const [[lastEMode], [registry]] = await Promise.all([
+    answersOf([its.lastPoolId()], sides.before),
+    answersOf([its.poolRegistry()], sides.before),
+  ]);
+  const isVenus = lastEMode != null || registry != null;
+
   const ofMarket = (market: Hex): Probe[] => [
-    probe(comptroller.markets(market), pool, market, {
-      collateralFactor: ({ collateralFactor }) => inBps(collateralFactor),
-    }),
+    ...(isVenus ? probeVenus(pool, market, lastEMode != null) : [probeFactor(pool, market)]),
+    probe(comptroller.isDeprecated(market), pool, market, { forcedLiquidation: itself }),
     probe(comptroller.borrowCaps(market), pool, market, { borrowLimit: itself }),
     probe(comptroller.supplyCaps(market), pool, market, { marketSupplyCap: itself }),
     probe(comptroller.mintGuardianPaused(market), pool, market, { depositsStopped: itself }),
@@ -48,6 +54,38 @@ async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
   ];
 
   return { pool, probes, parts: [pool, ...markets, ...(kept === null ? [] : [kept])] };
+}
+
+const probeFactor = (pool: Hex, market: Hex): Probe =>
+  probe(comptrollerAbi.at(pool).markets(market), pool, market, {
+    collateralFactor: ({ collateralFactor }) => inBps(collateralFactor),
+  });
+
+/** Venus's collateral factor is only an LTV, and it pauses each action in each market. */
+function probeVenus(pool: Hex, market: Hex, isCore: boolean): Probe[] {
+  const ratios = {
+    ltv: ({ collateralFactor }: { readonly collateralFactor: bigint }) => inBps(collateralFactor),
+    threshold: ({ threshold }: { readonly threshold: bigint }) => inBps(threshold),
+  };
+  const probeAction = (action: keyof typeof ACTION, what: string): Probe =>
+    probe(venusAbi.at(pool).actionPaused(market, ACTION[action]), pool, market, { [what]: itself });
+
+  return [
+    isCore
+      ? probe(venusAbi.at(pool).poolMarkets(0, market), pool, market, {
+          ...ratios,
+          bonus: ({ incentive }) => inBps(incentive),
+        })
+      : probe(thresholdAbi.at(pool).markets(market), pool, market, ratios),
+    probeAction("mint", "depositsStopped"),
+    probeAction("borrow", "loansStopped"),
+    probeAction("redeem", "redemptionsStopped"),
+    probeAction("repay", "repaymentsStopped"),
+    probeAction("liquidate", "debtLiquidationsStopped"),
+    probe(venusAbi.at(pool).isForcedLiquidationEnabled(market), pool, market, { forcedLiquidation: itself }),
+    probeAction("transfer", "transfersStopped"),
+    probeAction("seize", "liquidationsStopped"),
+  ];
 }
 
 /** In dollars with eight decimals. The native market has no token, and 18 decimals. */

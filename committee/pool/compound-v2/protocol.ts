@@ -7,17 +7,20 @@ import { NATIVE } from "../../lib/token.ts";
 import { dollars } from "../../lib/words.ts";
 import { cashAt, numberIn, sumCash } from "../cash.ts";
 import type { Cash } from "../cash.ts";
-import { addressAt, answerAt, gaugeOf, numberOf } from "../gauge.ts";
+import { addressAt, gaugeOf, numberOf } from "../gauge.ts";
 import type { Gauge } from "../gauge.ts";
 import { readPrice } from "../oracle-views.ts";
-import type { Health, Listing, Listings, Protocol, Shares } from "../protocol.ts";
+import { bufferOf } from "../protocol.ts";
+import type { Health, Listing, Listings, Protocol, Shares, WriteOff } from "../protocol.ts";
 import { readSymbol } from "../symbols.ts";
-import { comptrollerAbi, marketAbi, oracleAbi, venusAbi } from "./abi.ts";
+import { comptrollerAbi, marketAbi, oracleAbi, venusMarketAbi } from "./abi.ts";
 import { callsWith } from "./book.ts";
 import { openCompoundV2 } from "./loans.ts";
 import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
-import type { Market } from "./markets.ts";
+import type { Comptroller, Market } from "./markets.ts";
 import { findCompoundV2Terms } from "./probes.ts";
+import { isOwnSwitchSet, stopOf } from "./switches.ts";
+import { findVenusFeed } from "./venus.ts";
 
 /** A collateral market that holds less can be taken over with a small gift. */
 const NEARLY_EMPTY_USD = 10_000;
@@ -41,43 +44,91 @@ export const compoundV2: Protocol = {
     },
     isPauseOfLiquidations: true,
   },
-  list,
+  list: (pool, at) => list(pool, false, at),
   openLoans: openCompoundV2,
   calls: callsWith(0.5),
   loans: "shared",
-  otherNames: /compound.?(?:v?2|ii(?!i))|venus|moonwell|benqi/i,
+  otherNames: /compound.?(?:v?2|ii(?!i))|moonwell|benqi/i,
   countsInUsd: true,
   stopOf,
   healthOf,
   findTerms: findCompoundV2Terms,
 };
 
-async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
+/** Today's core pool and isolated pools of Venus. `compoundV2.findTerms` finds their terms too. */
+export const venus: Protocol = {
+  words: {
+    title: "Venus pool",
+    stops: {
+      frozen:
+        "You can repay, and withdraw what the loan does not need. You cannot add or borrow that asset. Liquidations go on.",
+      paused:
+        "You can repay, but not withdraw. That collateral cannot be liquidated until the pause ends. Interest goes on.",
+    },
+    orders: {
+      "borrow-off": "no new borrowing in any market of the pool, and no minting of VAI",
+      freeze: "no new borrowing in any market of the pool, no minting of VAI, and no new supply of the asset",
+      pause:
+        "no borrowing, withdrawal, liquidation or transfer of shares in any market, and no new supply of the asset; repayments go on",
+    },
+  },
+  list: (pool, at) => list(pool, true, at),
+  openLoans: openCompoundV2,
+  calls: compoundV2.calls,
+  loans: "shared",
+  otherNames: /venus/i,
+  countsInUsd: true,
+  stopOf,
+  healthOf,
+};
+
+/** All freezes share the switches of borrowing, so those stay set while another asset is frozen. */
+function describeLifting(pool: Hex, { markets, venus: kind }: Comptroller, asset: Hex): readonly string[] {
+  const own = markets.filter((market) => market.asset === asset).map(({ address }) => address);
+  const condition = "unless another asset is still restricted";
+  if (kind === null) {
+    return [
+      ...own.map((address) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
+      `_setBorrowPaused(MARKET, false) for each market that the freeze's ActionPaused events name, ${condition}`,
+    ];
+  }
+
+  const setter = kind === "core" ? "_setActionsPaused" : "setActionsPaused";
+  return [
+    `${setter}([${own.join(", ")}], [0], false) on the comptroller ${pool}`,
+    `${setter}(MARKETS, [2], false) with the markets that the freeze's ActionPausedMarket events name, ${condition}`,
+    ...(kind === "core"
+      ? ["with that call, setMintCap on the VAI controller, if the freeze has a NewVAIMintCap event"]
+      : []),
+  ];
+}
+
+async function list(pool: Hex, isVenus: boolean, at: PinnedReader): Promise<Listings | null> {
   const comptroller = await readComptroller(pool, at);
-  if (comptroller === null) return null;
+  if (comptroller === null || (comptroller.venus !== null) !== isVenus) return null;
 
   const { oracle, markets } = comptroller;
   const groups = groupByAsset(markets);
-  const [assets, warnings] = await Promise.all([
-    Promise.all(groups.map((same) => listAsset(oracle, same, at))),
+  const [assets, warnings, writeOffs] = await Promise.all([
+    Promise.all(groups.map((same) => listAsset(comptroller, same, at))),
     Promise.all(markets.map((market) => warnIfEmpty(oracle, market, at))),
+    Promise.all(
+      comptroller.venus === "isolated" ? markets.map((market) => readWriteOff(oracle, market, at)) : [],
+    ),
   ]);
 
   return {
     assets,
-    warnings: warnings.flat(),
+    warnings: [...warnings.flat(), ...writeOffs.flat().map(describeWriteOff)],
+    writeOffs: writeOffs.flat(),
     notBefore: Date.UTC(2019, 3) / 1_000,
-    liftOf: (asset) => [
-      ...markets
-        .filter((market) => market.asset === asset)
-        .map(({ address }) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
-      "_setBorrowPaused(MARKET, false) for each market that the freeze's ActionPaused events name",
-    ],
+    liftOf: (asset) => describeLifting(pool, comptroller, asset),
+    isOwnSwitchSet: (asset, now) => isOwnSwitchSet(pool, asset, now),
   };
 }
 
 async function listAsset(
-  oracle: Hex,
+  { oracle, venus: kind }: Comptroller,
   markets: readonly [Market, ...Market[]],
   at: PinnedReader,
 ): Promise<Listing> {
@@ -91,7 +142,8 @@ async function listAsset(
     symbol: main.symbol,
     feed: await findFeed(oracle, main, at),
     price,
-    cash: sumCash(markets.map(gaugeCash)),
+    ...(main.threshold !== undefined && { bufferBps: bufferOf(main.collateralFactor, main.threshold) }),
+    cash: sumCash(markets.map((market) => gaugeCash(market, kind !== null))),
     shares: collateral.map((market) =>
       gaugeShares(market, market === main ? price : gaugePrice(oracle, market)),
     ),
@@ -104,7 +156,8 @@ const gaugePrice = (oracle: Hex, market: Market): Gauge =>
 /** An oracle may also have a price that somebody has set, so a feed counts only while it gives the oracle's price. */
 async function findFeed(oracle: Hex, market: Market, at: PinnedReader): Promise<Hex | null> {
   const name = market.asset === NATIVE ? await readSymbol(market.address, at) : market.symbol;
-  const feed = name === undefined ? null : await addressAt(oracleAbi.at(oracle).getFeed(name), at);
+  const named = name === undefined ? null : await addressAt(oracleAbi.at(oracle).getFeed(name), at);
+  const feed = named ?? (await findVenusFeed(oracle, market.asset, at));
   if (feed === null) return null;
 
   const [said, price] = await Promise.all([readPrice(feed, at), readUsd(oracle, market, at)]);
@@ -114,22 +167,28 @@ async function findFeed(oracle: Hex, market: Market, at: PinnedReader): Promise<
 
 /** The events in which a native market moves its currency, with the amount's place and sign. Forks index the addresses before it. */
 const NATIVE_MOVES = [
-  ["Borrow", -3, 1],
-  ["Redeem", -2, 1],
-  ["Mint", -2, -1],
-  ["RepayBorrow", -3, -1],
+  [topicOf(marketAbi, "Borrow"), -3, 1],
+  [topicOf(marketAbi, "Redeem"), -2, 1],
+  [topicOf(marketAbi, "Mint"), -2, -1],
+  [topicOf(marketAbi, "RepayBorrow"), -3, -1],
+] as const;
+
+/** Venus's native market cannot be upgraded, so it has either these events or Compound's. */
+const VENUS_MOVES = [
+  [topicOf(venusMarketAbi, "Redeem"), -3, 1],
+  [topicOf(venusMarketAbi, "Mint"), -3, -1],
 ] as const;
 
 /** A chain's own currency has no event for a transfer, so the market's events stand in. */
-function gaugeCash(market: Market): Cash {
+function gaugeCash(market: Market, isVenus: boolean): Cash {
   const { address, asset } = market;
   const unit = unitOf(market);
   if (asset !== NATIVE) return cashAt(asset, address, unit);
 
   return {
     ...gaugeOf(marketAbi.at(address).getCash(), unit),
-    moves: NATIVE_MOVES.map(([event, place, sign]) => ({
-      query: { address, topics: [topicOf(marketAbi, event)] },
+    moves: [...NATIVE_MOVES, ...(isVenus ? VENUS_MOVES : [])].map(([topic, place, sign]) => ({
+      query: { address, topics: [topic] },
       outflowOf: (log) => (sign * numberIn(log, place)) / unit,
     })),
   };
@@ -180,30 +239,21 @@ async function warnIfEmpty(oracle: Hex, market: Market, at: PinnedReader): Promi
   ];
 }
 
-/** An asset is frozen when none of its markets takes deposits or lends. */
-async function stopOf(pool: Hex, asset: Hex, at: PinnedReader): ReturnType<Protocol["stopOf"]> {
-  const comptroller = comptrollerAbi.at(pool);
-  const markets = (await readComptroller(pool, at))?.markets.filter(
-    (market) => market.asset === asset && market.isListed,
-  );
-  if (markets === undefined) return null;
-
-  const switches = markets.flatMap(({ address }) => [
-    comptroller.mintGuardianPaused(address),
-    comptroller.borrowGuardianPaused(address),
+/** What was written off is in no loan any more, but the market's shares still count it as an asset. */
+async function readWriteOff(oracle: Hex, market: Market, at: PinnedReader): Promise<WriteOff[]> {
+  const { address, asset } = market;
+  const [[badDebt], price] = await Promise.all([
+    readOptionalViews([venusMarketAbi.at(address).badDebt()], at),
+    readUsd(oracle, market, at),
   ]);
-  const [isSeizingPaused, ...paused] = await readOptionalViews(
-    [comptroller.seizeGuardianPaused(), ...switches],
-    at,
-  );
 
-  // Venus has one more switch, which also stops repayments. No stop of ours describes that.
-  if ((await answerAt(venusAbi.at(pool).protocolPaused(), at)) === true) return null;
-  if (isSeizingPaused === null || paused.includes(null)) return null;
-  if (isSeizingPaused) return "paused";
-
-  return paused.length > 0 && paused.every(Boolean) ? "frozen" : "none";
+  return badDebt === 0n
+    ? []
+    : [{ market: address, asset, usd: (numberOf(badDebt) * price) / unitOf(market) }];
 }
+
+const describeWriteOff = ({ market, usd }: WriteOff): string =>
+  `The market ${market} has written off ${Number.isNaN(usd) ? "an unknown amount" : dollars(usd)} of bad debt, which nobody has covered yet.`;
 
 /** The pool answers with a code where it cannot value the account, and then with no shortfall. */
 function healthOf(pool: Hex, borrower: Hex): View<Health> {

@@ -228,6 +228,11 @@ export const INTERFACES = {
     _setProtocolSeizeShare(uint256 liquidationFeeWad); _setMarketSupplyCaps(address[] asset, uint256[] marketSupplyCap)
     setMarketSupplyCaps(address[] asset, uint256[] marketSupplyCap); setMarketBorrowCaps(address[] asset, uint256[] marketBorrowCap)
     setCollateralFactor(address asset, uint256 ltvWad, uint256 thresholdWad)
+    setCollateralFactor(uint96 eMode, address asset, uint256 ltvWad, uint256 thresholdWad)
+    setLiquidationIncentive(uint256 bonusWad); setLiquidationIncentive(address asset, uint256 bonusWad)
+    setForcedLiquidation(address asset, bool forcedLiquidation); _setForcedLiquidation(address asset, bool forcedLiquidation)
+    setActionsPaused(address[] markets, uint8[] actions, bool actionsStopped)
+    _setActionsPaused(address[] markets, uint8[] actions, bool actionsStopped)
     mint(uint256 units) | deposits or creates {units} units in {target} for the caller
     redeem(uint256 n) | redeems {n} units of {target} for the caller
     redeemUnderlying(uint256 n) | withdraws {n} units from {target} for the caller

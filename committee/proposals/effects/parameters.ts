@@ -200,6 +200,19 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     NOTABLE,
   ),
   liquidationsStopped: flag("stops liquidations in {}", "allows liquidations in {}", 0.6),
+  debtLiquidationsStopped: flag(
+    "stops liquidations of loans of {}",
+    "allows liquidations of loans of {}",
+    0.6,
+  ),
+  redemptionsStopped: flag("stops withdrawals from {}", "allows withdrawals from {}", NOTABLE),
+  repaymentsStopped: flag("stops repayments to {}", "allows repayments to {}", 0.6),
+  actionsStopped: flag("pauses actions in {}", "allows actions in {} again", NOTABLE),
+  forcedLiquidation: flag(
+    "lets anybody liquidate the loans of {} in full, however healthy they are",
+    "ends the forced liquidation of loans of {}",
+    GRAVE,
+  ),
   salesStopped: flag(
     "stops sales of the collateral that {} has seized",
     "allows sales of the collateral that {} has seized",

@@ -5,6 +5,7 @@ import { merkleLeaf } from "../../lib/merkle.ts";
 import { dollars, percent } from "../../lib/words.ts";
 import { ALL_COLLATERAL, WRITE_OFFS } from "../../chain/roster.ts";
 import type { Market } from "../../chain/roster.ts";
+import { listDisputed } from "../../pool/reader.ts";
 import { abstain } from "./kind.ts";
 import type { Forecaster, Scored, ScoreKind, ScoringRound } from "./kind.ts";
 import { toPool } from "./pool/configured.ts";
@@ -91,6 +92,8 @@ async function outcomeOf(target: Hex, round: PoolRound) {
   if (reading === undefined) return `"pools" in the configuration does not name ${target}`;
   const { config, book, depthsUsd, problem } = reading;
   if (book === null) return `the pool could not be read: ${problem}`;
+  if (listDisputed(book).length > 0)
+    return "the pool gives other figures than this node for a sample of its loans";
   const priceOf = (feed: string): number => round.closesOf(feed).findLast((close) => close !== null) ?? 0;
   const pool = toPool(book, config, depthsUsd, priceOf);
   const inputs = pool.loans.length <= MOST_SHOWN ? JSON.stringify(pool) : undefined;

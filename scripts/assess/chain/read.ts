@@ -4,8 +4,9 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
 import type { Block, PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import type { Account } from "../../../committee/pool/aave/accounts.ts";
-import { usedBy } from "../../../committee/pool/loan.ts";
+import { usdIn, usedBy } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
+import { listDisputed } from "../../../committee/pool/reader.ts";
 import { DOLLAR } from "../../../committee/scoring/scores/pool/types.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";
@@ -15,7 +16,7 @@ import type { AssessOptions } from "../command.ts";
 import { checkSettings, seriesIn, withOptions } from "../links.ts";
 import { panelOf, readPrices } from "../prices.ts";
 import type { Prices } from "../prices.ts";
-import { AssessError, inOrder } from "../subject.ts";
+import { AssessError, DISPUTE, inOrder } from "../subject.ts";
 import type { Asset, Subject } from "../subject.ts";
 import { familyOf, seriesOf } from "../symbols.ts";
 import { count, listed, moment } from "../words.ts";
@@ -165,7 +166,7 @@ function subjectOf(
   const {
     chain,
     pool,
-    found: { protocol, title },
+    found: { protocol, title, writeOffs = [] },
     known,
     options,
   } = survey;
@@ -191,21 +192,24 @@ function subjectOf(
     const { eMode } = account as Partial<Account>;
     return eMode === undefined ? [] : [[borrower, eMode] as const];
   });
-  const differing = book.disagreeing.filter((one) => !book.sources.has(one));
+  const differing = listDisputed(book);
   const used = usedBy(book.loans, ["collateral", "debt"]);
   const unknown = assets.filter((asset, i) => used.has(i) && asset.isOracleUnknown).map(({ name }) => name);
+  const writtenOff = writeOffs.flatMap(({ market, asset: token, usd }): Loan[] => {
+    const asset = book.assets.findIndex((one) => one.asset === token);
+    return usd > 0 ? [{ borrower: market, collateral: [], debt: [{ asset, usd }], oldBadDebtUsd: usd }] : [];
+  });
   return inOrder({
     name: `${protocol}_${pool.slice(0, 8)}`,
     origin: `The loans are those of the ${title} ${pool} on chain ${chain.chainId} at block ${count(Number(block.number))}, ${moment(Number(block.timestamp))}.`,
     assets,
-    loans: asSaved(book.loans),
+    loans: asSaved([...book.loans, ...writtenOff]),
     calls: book.calls,
-    totalDebtUsd: book.totalDebtUsd,
+    totalDebtUsd: book.totalDebtUsd && book.totalDebtUsd + usdIn(writtenOff.flatMap(({ debt }) => debt)),
     eModes: new Map(eModes),
     flags: trueOf([
       ...doubts,
-      differing.length > 0 &&
-        `In a sample of loans, the pool gives other figures for ${listed(differing, 3)}.`,
+      differing.length > 0 && `${DISPUTE} for ${listed(differing, 3)}.`,
       book.disagreeing.length > differing.length &&
         doubts.length === 0 &&
         "The loans do not add up to the pool's own total.",

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import { network } from "hardhat";
-import { deployCompoundV2 } from "../../../fixtures/adapters/deployCompoundV2.ts";
+import { deployCompoundV2, sendChecked } from "../../../fixtures/adapters/deployCompoundV2.ts";
 import { call } from "../aProposal.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 
@@ -36,6 +36,23 @@ describe("A proposal on a pool of Compound v2", () => {
 
     expect(simulation.reverts).to.equal(null);
     expect(does.join()).to.match(/95\.0 %.*80\.0 %/);
+  });
+
+  it("is Strict where it completes a market's deprecation, and not while that market lends", async () => {
+    const { address, comptroller, admin, usdc, upgradeTo } = await load();
+    await upgradeTo("deprecating");
+    await sendChecked(comptroller, admin, "_setCollateralFactor", usdc.address, 0);
+    const review = () =>
+      simulated(connection, [[usdc.address, call("_setReserveFactor(uint256)", parseEther("1"))]], {
+        estate: [address],
+      });
+    expect((await review()).class).to.equal("Low");
+
+    await sendChecked(comptroller, admin, "_setBorrowPaused", usdc.address, true);
+    const told = await review();
+
+    expect(told.class).to.equal("Strict");
+    expect(told.does.join()).to.contain("however healthy");
   });
 
   it("is Strict where it triples a price in the pool's oracle, with the price in dollars", async () => {

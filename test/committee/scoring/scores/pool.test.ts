@@ -98,6 +98,17 @@ describe("A pool's assets in node.json", () => {
 describe("A pool's score", () => {
   const book = aBook(aLoan("WETH", "USDC", 1.15), aLoan("wstETH", "WETH", 2));
 
+  it("is withheld where the pool gives other figures for a loan, but not where only its total differs", async () => {
+    const sources = new Map([[POOL, { pool: {}, accounts: new Map(), disagreeing: [] }]]);
+    const scoreWith = async (differing: Hex) =>
+      (await scoresOf({ ...book, sources, disagreeing: [differing] }, [ALL_COLLATERAL]))[0]!;
+
+    const disputed = await scoreWith(addressOf("LINK"));
+    expect(disputed.scoreBps).to.equal(null);
+    expect(disputed.explanation).to.contain("other figures");
+    expect((await scoreWith(POOL)).scoreBps).to.be.above(0);
+  });
+
   it("says how likely the pool loses more than its threshold, and why", async () => {
     const subjects = [ALL_COLLATERAL, addressOf("WETH"), addressOf("LINK"), WRITE_OFFS];
     const scores = await scoresOf(book, subjects);

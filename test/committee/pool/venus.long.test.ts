@@ -1,0 +1,233 @@
+import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/types";
+import { expect } from "chai";
+import { dataSlice, id, parseEther } from "ethers";
+import { network } from "hardhat";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../committee/lib/logger.ts";
+import { healthOf, usdIn } from "../../../committee/pool/loan.ts";
+import { createPoolReaders } from "../../../committee/pool/pools.ts";
+import { findPool, PROTOCOLS } from "../../../committee/pool/protocols.ts";
+import type { PoolBook } from "../../../committee/pool/reader.ts";
+import { sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
+import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../fixtures/adapters/deployVenus.ts";
+import { aVenusWithALoan, SET_FACTOR } from "../../fixtures/adapters/venusWorld.ts";
+import type { VenusWithALoan } from "../../fixtures/adapters/venusWorld.ts";
+import { aConfig } from "../../fixtures/committee/aConfig.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
+import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
+
+const connection = await network.create(VENUS_NETWORK);
+const { ethers, networkHelpers } = connection;
+const rpc = hardhatRpc(connection.provider);
+
+const LOANS = 200;
+const PRICES = [2_000, 40_000, 1, 300];
+
+/** A share from 0 to 1 that is the same in every run. */
+const draw = (name: string): number => Number(dataSlice(id(name), 0, 4)) / 2 ** 32;
+
+async function aBorrower(number: number): Promise<HardhatEthersSigner> {
+  const address = dataSlice(id(`borrower ${number}`), 12);
+  await networkHelpers.setBalance(address, parseEther("10"));
+
+  return ethers.getImpersonatedSigner(address);
+}
+
+/** Three e-modes in which WETH counts more. WBTC falls back to its usual terms in the first, and backs nothing in the others. */
+async function addEModes({ pool, weth, wbtc, govern }: VenusWithALoan): Promise<void> {
+  for (const eMode of [1, 2, 3]) {
+    const listed = pool.markets.filter((market) => market !== wbtc).map(({ address }) => address);
+    await pool.comptroller.getFunction("createPool")(`Mode ${eMode}`);
+    await govern(
+      "addPoolMarkets",
+      listed.map(() => eMode),
+      listed,
+    );
+
+    for (const market of listed) {
+      const factor = market === weth.address ? 0.9 : 0.7;
+      await govern("setLiquidationIncentive(uint96,address,uint256)", eMode, market, toRatio(1.02));
+      await govern(
+        "setCollateralFactor(uint96,address,uint256,uint256)",
+        eMode,
+        market,
+        toRatio(factor),
+        toRatio(factor + 0.03),
+      );
+      await govern("setIsBorrowAllowed", eMode, market, true);
+    }
+  }
+  await govern("setAllowCorePoolFallback", 1, true);
+}
+
+for (const kind of VENUS_KINDS)
+  describe(`The loans of Venus's ${kind} pool`, function () {
+    this.timeout(900_000);
+
+    async function aReadPool() {
+      const world = await aVenusWithALoan(connection, kind);
+      const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
+      const pin = async () => ({
+        reader: rpc,
+        multicall,
+        blockHash: (await rpc.head(NEVER)).hash,
+        signal: NEVER,
+      });
+      const pools = [{ pool: lowerHex(world.pool.address), protocol: "venus" as const, assets: {} }];
+
+      function startNode(): () => Promise<PoolBook> {
+        const config = aConfig({ chain: { multicall }, pools });
+        const [reader] = createPoolReaders({ config, rpc, store: aBorrowerStore(), log: silentLogger });
+
+        return async () => {
+          const { book, problem } = await reader!.read(await rpc.head(NEVER), NEVER);
+          if (book === null) throw new Error(problem);
+          return book;
+        };
+      }
+
+      return { ...world, pin, startNode };
+    }
+    const load = () => networkHelpers.loadFixture(aReadPool);
+
+    it(`match getAccountLiquidity on ${LOANS} loans, after interest and a fall`, async () => {
+      const world = await load();
+      const { pool, weth, wbtc, lender, govern, read, startNode } = world;
+      const { markets, comptroller, vaiController } = pool;
+      for (const [place, market] of markets.entries()) await market.supply(lender, 2e7 / PRICES[place]!);
+      if (kind === "core") await addEModes(world);
+      if (vaiController !== null) await sendChecked(vaiController, pool.admin, "setBaseRate", toRatio(0.05));
+
+      for (let number = 1; number < LOANS; number++) {
+        const borrower = await aBorrower(number);
+        const pick = (name: string): number => Math.floor(4 * draw(`${name} ${number}`));
+        const usd = 10 ** (1 + 4 * draw(`size ${number}`));
+        const eMode = kind === "core" ? pick("mode") : 0;
+        const avoidWbtc = (place: number): number => (eMode > 0 && place === 1 ? 0 : place);
+
+        if (eMode > 0) await sendChecked(comptroller, borrower, "enterPool", eMode);
+        for (const place of new Set([avoidWbtc(pick("first")), pick("second")]))
+          await markets[place]!.supply(borrower, usd / PRICES[place]!);
+        for (const place of new Set([pick("owed"), pick("also owed")].map(avoidWbtc)))
+          await markets[place]!.borrow(borrower, (0.25 * usd) / PRICES[place]!);
+        if (vaiController !== null && eMode === 0)
+          await sendChecked(vaiController, borrower, "mintVAI", toRatio(0.05 * usd));
+      }
+      if (kind === "core") await govern("setPoolActive", 3, false);
+      await networkHelpers.mine(1_000_000);
+      await vaiController?.getFunction("accrueVAIInterest")();
+      await weth.setPrice(1_234.56789012);
+      await wbtc.setPrice(21_987.65);
+
+      // The reader must add the interest itself. The pool counts it only once each market has accrued it.
+      const book = await startNode()();
+      for (const { shares } of markets) await sendChecked(shares, pool.admin, "accrueInterest");
+
+      expect([book.loans.length, book.disagreeing, book.doubts]).to.deep.equal([LOANS, [], []]);
+      for (const { borrower, collateral, debt } of book.loans) {
+        const [, free, short] = await read<bigint[]>("getAccountLiquidity", borrower);
+        const limitUsd = collateral.reduce((sum, { usd, threshold }) => sum + usd * threshold, 0);
+        const fewBlocksOfInterest = 1e-8 * (usdIn(collateral) + usdIn(debt));
+
+        expectNearly(limitUsd - usdIn(debt), Number(free! - short!) / 1e18, 1e-3 + fewBlocksOfInterest);
+      }
+    });
+
+    it("keep their health when the collateral factor falls to 0", async () => {
+      const { weth, govern, startNode } = await load();
+      await govern(SET_FACTOR, weth.address, 0, toRatio(0.8));
+
+      const { loans, disagreeing } = await startNode()();
+
+      expect(disagreeing).to.deep.equal([]);
+      expectNearly(healthOf(loans[0]!), 1.6, 1e-4);
+    });
+
+    it("give the liquidator what the pool gives", async () => {
+      const { weth, usdc, borrower, stranger, startNode } = await load();
+      await weth.setPrice(1_100);
+      const { gain } = (await startNode()()).loans[0]!.collateral[0]!;
+
+      await usdc.liquidate(stranger, borrower.address, 1_100, weth.address);
+
+      const seized = (await weth.shares.getFunction("balanceOfUnderlying").staticCall(stranger)) as bigint;
+      expectNearly(gain, Number(seized) / 1e18, 1e-6);
+    });
+
+    it("are doubted while the pool forces their liquidation", async () => {
+      const { usdc, govern, startNode } = await load();
+      await govern("setForcedLiquidation", usdc.address, true);
+
+      expect((await startNode()()).doubts?.join()).to.contain("however healthy");
+    });
+
+    it("belong to a pool whose feeds and switches are found", async () => {
+      const { pool, weth, setPaused, pin } = await load();
+      const address = lowerHex(pool.address);
+      const asset = lowerHex(weth.asset);
+      const found = await findPool(address, await pin());
+      const readState = async () => [
+        await PROTOCOLS.venus.stopOf(address, asset, await pin()),
+        await found?.isOwnSwitchSet?.(asset, await pin()),
+      ];
+
+      expect(found?.protocol).to.equal("venus");
+      expect(found?.assets.map(({ feed }) => feed)).to.deep.equal(
+        pool.markets.map(({ feed }) => lowerHex(feed.target as string)),
+      );
+      expect(await readState()).to.deep.equal(["none", false]);
+
+      for (const action of ["mint", "borrow"] as const) await setPaused([weth], action, true);
+      expect(await readState()).to.deep.equal(["frozen", true]);
+
+      await setPaused([weth], "seize", true);
+      expect(await readState()).to.deep.equal(["paused", true]);
+    });
+
+    it("no longer count an asset's switch once it is retired, in e-modes too", async () => {
+      const world = await load();
+      const { pool, weth, setPaused, govern, pin } = world;
+      const isSet = async () =>
+        (await findPool(lowerHex(pool.address), await pin()))?.isOwnSwitchSet?.(
+          lowerHex(weth.asset),
+          await pin(),
+        );
+
+      for (const action of ["mint", "borrow"] as const) await setPaused([weth], action, true);
+      await govern(SET_FACTOR, weth.address, 0, toRatio(0.8));
+      expect(await isSet()).to.equal(false);
+
+      await (kind === "core" ? addEModes(world) : setPaused([weth], "borrow", false));
+      expect(await isSet()).to.equal(true);
+    });
+
+    if (kind === "isolated")
+      it("leave a warning when they are written off", async () => {
+        const { pool, weth, usdc, borrower, lender, stranger, govern, pin } = await load();
+        const listWarnings = async () =>
+          (await findPool(lowerHex(pool.address), await pin()))?.warnings?.join();
+        await govern("setMinLiquidatableCollateral", toRatio(100));
+        // The total of a market with one loan can be rounded below that loan.
+        await usdc.borrow(lender, 1_000);
+        await weth.setPrice(5);
+        expect(await listWarnings()).not.to.contain("written off");
+
+        await usdc.supply(stranger, 1);
+        await usdc.token!.mint(stranger, usdc.units(100));
+        await sendChecked(pool.comptroller, stranger, "healAccount", borrower);
+        expect(await listWarnings()).to.contain("has written off $9,955");
+      });
+
+    if (kind === "core")
+      it("follow a borrower who changes the e-mode", async () => {
+        const world = await load();
+        await addEModes(world);
+        const readBook = world.startNode();
+        const readThreshold = async () => (await readBook()).loans[0]!.collateral[0]!.threshold;
+        expect(await readThreshold()).to.equal(0.85);
+
+        await sendChecked(world.pool.comptroller, world.borrower, "enterPool", 2);
+        expect(await readThreshold()).to.equal(0.93);
+      });
+  });
