@@ -2,8 +2,15 @@
 import { formatUnits } from "ethers";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { Abi } from "../../committee/lib/calls.ts";
+import { ACTION, comptrollerAbi, venusAbi, WAD } from "../../committee/pool/compound-v2/abi.ts";
 import { DeployError } from "./chain.ts";
-import { chooseCappedMarket, describeListedMarket, listMarketsOf, NATIVE } from "./compound-v2-pool.ts";
+import {
+  chooseCappedMarket,
+  describeListedMarket,
+  listMarketsOf,
+  MARKET,
+  NATIVE,
+} from "./compound-v2-pool.ts";
 import type { Pool } from "./compound-v2-pool.ts";
 import { answerOf, checkDecimals, checkPrice, MOST_APART, newestAnswer } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
@@ -73,8 +80,59 @@ async function readPrice(pool: Pool, symbol: string): Promise<number> {
   return Number(price) * 10 ** (reviewed.parameters.reserves[symbol]?.decimals ?? 0);
 }
 
+/**
+ * The markets that lend, and lack only a pause of borrowing to be deprecated. Compound lets anybody liquidate all loans of a
+ * deprecated market. `hasRule` says whether this comptroller has Compound's function for that.
+ */
+async function findWoundDown({ reader, reviewed, markets, comptroller, calls, addresses }: Pool) {
+  const found: { readonly name: string; readonly hasRule: boolean }[] = [];
+  if (guardiansIn(reviewed.parameters).length === 0) return found;
+
+  for (const { address } of markets) {
+    const { collateralFactor } = await comptroller.ask(
+      comptrollerAbi.at(addresses.comptroller).markets(address),
+    );
+    if (
+      collateralFactor !== 0n ||
+      (await answerOf(reader, MARKET.at(address).reserveFactorMantissa())) !== WAD
+    )
+      continue;
+    if (await comptroller.ask(calls.borrowGuardianPaused(address))) continue;
+
+    const hasRule = (await answerOf(reader, calls.isDeprecated(address))) !== null;
+    found.push({ name: await describeListedMarket(reader, address), hasRule });
+  }
+
+  return found;
+}
+
+const WOUND_DOWN = "has a collateral factor of 0 and a reserve factor of 100 %";
+const LOWER_RESERVE_FACTOR = "set its reserve factor just below 100 %";
+
+/** A sentence for each market that no restriction can close without making its loans liquidatable. */
+export const describeUnpausable = async (pool: Pool): Promise<readonly string[]> =>
+  (await findWoundDown(pool))
+    .filter(({ hasRule }) => hasRule)
+    .map(
+      ({ name }) =>
+        `the market ${name} ${WOUND_DOWN}, so pausing its borrowing would let anybody liquidate all its loans: ${LOWER_RESERVE_FACTOR}`,
+    );
+
+/** What `check` repeats of the advice. */
+export async function listNotices(pool: Pool): Promise<readonly string[]> {
+  const woundDown = (await findWoundDown(pool))
+    .filter(({ hasRule }) => !hasRule)
+    .map(
+      ({ name }) =>
+        `The market ${name} ${WOUND_DOWN}. On Compound, pausing its borrowing would let anybody liquidate all its loans. This ` +
+        `comptroller has no isDeprecated(), so the guardian pauses it. If the fork has that rule under another name, ${LOWER_RESERVE_FACTOR}.`,
+    );
+
+  return [...(await describeUncapped(pool)), ...woundDown];
+}
+
 export async function listAdvice(pool: Pool): Promise<readonly string[]> {
-  return [...describeRungs(pool), ...(await describeUncapped(pool)), ...(await describeLimitingCaps(pool))];
+  return [...describeRungs(pool), ...(await listNotices(pool)), ...(await describeLimitingCaps(pool))];
 }
 
 function describeRungs({ reviewed: { parameters }, markets }: Pool): readonly string[] {
@@ -99,7 +157,11 @@ export async function describeUncapped(pool: Pool): Promise<readonly string[]> {
 
   const open: string[] = [];
   for (const { address } of pool.markets) {
-    if (capped.includes(address) || (await answerOf(reader, calls.borrowGuardianPaused(address)))) continue;
+    const isPaused =
+      pool.section === "venus"
+        ? venusAbi.at(pool.addresses.comptroller).actionPaused(address, ACTION.borrow)
+        : calls.borrowGuardianPaused(address);
+    if (capped.includes(address) || (await answerOf(reader, isPaused))) continue;
     open.push(await describeListedMarket(reader, address));
   }
   if (open.length === 0) return [];

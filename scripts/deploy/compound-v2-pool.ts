@@ -4,7 +4,7 @@ import { z } from "zod";
 import { Abi } from "../../committee/lib/calls.ts";
 import { address as anyAddress } from "../../committee/lib/schema.ts";
 import { NATIVE as LOWER_CASE_NATIVE, tokenAbi } from "../../committee/lib/token.ts";
-import { answerOf, named } from "./listings.ts";
+import { addressFrom, answerOf, named } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
 import { ParametersError } from "./parameters.ts";
 import type { Plan } from "./plan.ts";
@@ -24,11 +24,13 @@ export const COMPTROLLER = new Abi([
   "function borrowCaps(address market) view returns (uint256)",
   "function borrowGuardianPaused(address market) view returns (bool)",
   "function getAllMarkets() view returns (address[])",
+  "function isDeprecated(address market) view returns (bool)",
   // The first word of a longer answer.
   "function markets(address market) view returns (bool)",
   "function mintAllowed(address market, address minter, uint256 amount) returns (uint256)",
   "function mintGuardianPaused(address market) view returns (bool)",
   "function oracle() view returns (address)",
+  "function owner() view returns (address)",
   "function pauseGuardian() view returns (address)",
   "function seizeGuardianPaused() view returns (bool)",
   "function supplyCapGuardian() view returns (address)",
@@ -71,8 +73,13 @@ export interface ListedMarket {
 export type Pool = Awaited<ReturnType<typeof openPool>>;
 
 /** The comptroller, its admin and the markets that it lists now. */
-export async function openPool(reader: Plan, addresses: CompoundV2Addresses, reviewed: Reviewed) {
-  const key = "compoundV2.comptroller";
+export async function openPool(
+  reader: Plan,
+  addresses: CompoundV2Addresses,
+  reviewed: Reviewed,
+  section = "compoundV2",
+) {
+  const key = `${section}.comptroller`;
   const comptroller = named(reader, addresses.comptroller, COMPTROLLER, key, "comptroller of Compound v2");
   const calls = COMPTROLLER.at(addresses.comptroller);
 
@@ -83,9 +90,10 @@ export async function openPool(reader: Plan, addresses: CompoundV2Addresses, rev
       return [{ address: getAddress(market), asset: await readAsset(reader, market) }];
     }),
   );
-  const admin = await comptroller.askAddress(calls.admin());
+  const owner = section === "venus" ? await addressFrom(reader, calls.owner()) : null;
+  const admin = owner ?? (await comptroller.askAddress(calls.admin()));
 
-  return { reader, addresses, reviewed, comptroller, calls, admin, markets: found.flat() };
+  return { reader, section, addresses, reviewed, comptroller, calls, admin, markets: found.flat() };
 }
 
 /** As the adapters decide it. */
@@ -116,7 +124,7 @@ export function chooseCappedMarket(pool: Pool, symbol: string): string {
   if (chosen !== undefined && own.includes(chosen)) return chosen;
 
   throw new ParametersError(
-    `compoundV2.markets.${symbol} must name the market of ${symbol} whose caps trail: name ${own.join(" or ")}.`,
+    `${pool.section}.markets.${symbol} must name the market of ${symbol} whose caps trail: name ${own.join(" or ")}.`,
   );
 }
 

@@ -87,7 +87,7 @@ export async function requireUsage(pool: Pool, symbol: string, market: string): 
   const args = [addresses.comptroller, ZeroAddress, [market], false, ZeroAddress, ZeroAddress];
   if ((await orNull(reader.provider.call({ data: creationCode(artifact, args, new Map()) }))) === null)
     missing.push(
-      "a working accrueInterest() that sets accrualBlockNumber() to the block's number (with borrowRatePerBlock()) " +
+      "a working accrueInterest() that sets accrualBlockNumber() to the block's number or time (with borrowRatePerBlock()) " +
         "or accrualBlockTimestamp() to its time (with borrowRatePerTimestamp())",
     );
 

@@ -1,7 +1,8 @@
 import { ZeroAddress } from "ethers";
 import type { BaseContract } from "ethers";
+import { DeployError } from "./chain.ts";
 import type { Chain } from "./chain.ts";
-import { checkMarkets, describeUncapped, listAdvice } from "./compound-v2-checks.ts";
+import { checkMarkets, describeUnpausable, listAdvice, listNotices } from "./compound-v2-checks.ts";
 import { chooseCappedMarket, listMarketsOf, NATIVE, openPool } from "./compound-v2-pool.ts";
 import type { CompoundV2Addresses, Pool } from "./compound-v2-pool.ts";
 import { requireKnownSupplyCaps } from "./compound-v2-supply-caps.ts";
@@ -14,6 +15,7 @@ import { guardiansIn, ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan, Step } from "./plan.ts";
 import type { Deployed, Protocol } from "./protocol.ts";
+import { findKind } from "./venus-pool.ts";
 
 const NAME = "Compound v2";
 const PAUSE_ADAPTER = "CompoundV2PauseAdapter";
@@ -58,6 +60,11 @@ export async function onCompoundV2(
 ): Promise<Protocol> {
   checkParameters(addresses, reviewed);
 
+  if ((await findKind(reader, addresses.comptroller)) !== null)
+    throw new ParametersError(
+      `compoundV2.comptroller is a pool of today's Venus: name it as "venus": { "comptroller": "${addresses.comptroller}" }.`,
+    );
+
   const pool = await openPool(reader, addresses, reviewed);
   const roles = listUsedRoles(reviewed);
   await requireVariant(pool, roles, rpc);
@@ -85,10 +92,19 @@ export async function onCompoundV2(
       }),
     createAdapters: (plan, { guardian }) => createPauseAdapter(plan, pool, masters, guardian),
     createCapAdapter: (plan, caps) => createCapAdapter(plan, pool, masters, caps),
-    checkMarkets: (markets) => checkMarkets(pool, markets),
-    checkRoles: (deployed) => checkRoles(pool, roles, deployed),
+    checkMarkets: async (markets) => {
+      const [unpausable] = await describeUnpausable(pool);
+      if (unpausable !== undefined)
+        throw new DeployError(`The guardian cannot work on this pool, because ${unpausable}.`);
+
+      await checkMarkets(pool, markets);
+    },
+    checkRoles: async (deployed) => [
+      ...(await checkRoles(pool, roles, deployed)),
+      ...(await describeUnpausable(pool)),
+    ],
     advice: () => listAdvice(pool),
-    listNotices: () => describeUncapped(pool),
+    listNotices: () => listNotices(pool),
   };
 }
 

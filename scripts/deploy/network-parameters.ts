@@ -67,6 +67,7 @@ const markets = {
     .strictObject({ market: address, configurator: address, proxyAdmin: address, pauseGuardian: address })
     .optional(),
   compoundV2: compoundV2Schema.optional(),
+  venus: compoundV2Schema.pick({ comptroller: true, markets: true }).optional(),
   metaMorpho: z
     .strictObject({
       vault: address,
@@ -137,7 +138,7 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
   if (market === undefined) {
     throw new ParametersError(
       `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
-        'or "comet", "compoundV2", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
+        'or "comet", "compoundV2", "venus", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
         'On another protocol, take the file that deployOnMarket writes. For the gate alone, remove "reserves", or run npx breakwater draft.',
     );
   }

@@ -8,6 +8,7 @@ import type { NetworkParameters } from "./network-parameters.ts";
 import { onOwnProtocol } from "./own-protocol.ts";
 import type { Plan } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
+import { onVenus } from "./venus.ts";
 
 /**
  * The protocol that the parameters name, as it stands on the chain that `reader` reads.
@@ -23,6 +24,7 @@ export async function openProtocol(
   if (ownProtocol !== undefined) return onOwnProtocol(reader, ownProtocol, reviewed, deployer);
   if (comet !== undefined) return onComet(reader, comet, reviewed);
   if (reviewed.compoundV2 !== undefined) return onCompoundV2(reader, reviewed.compoundV2, reviewed, rpc);
+  if (reviewed.venus !== undefined) return onVenus(reader, reviewed.venus, reviewed);
   if (metaMorpho !== undefined) return onMetaMorpho(reader, metaMorpho, reviewed);
   if (morphoVaultV2 !== undefined) return onVaultV2(reader, morphoVaultV2.vault, reviewed);
 

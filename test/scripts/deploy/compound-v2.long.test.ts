@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { ZeroAddress } from "ethers";
+import { BaseContract, ZeroAddress } from "ethers";
 import { network } from "hardhat";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import { openChain } from "../../../scripts/deploy/chain.ts";
@@ -164,6 +164,32 @@ describe("onCompoundV2", () => {
     expect(await check({}).catch(String)).to.contain("lacks prices in dollars");
   });
 
+  it("refuses a market that a pause of borrowing would deprecate, and only warns where the comptroller lacks that rule", async () => {
+    const pool = await deployCompoundV2(connection);
+    const usdc = pool.markets[2]!;
+    const open = () => openOn(pool, { guardian: { WETH: LADDER } });
+    const adapter = new BaseContract(ZeroAddress, []);
+    const check = async () =>
+      (await open()).checkRoles({ pauseAdapter: adapter, collateralAdapter: adapter, caps: null }, () =>
+        Promise.resolve([]),
+      );
+    const setReserveFactor = (factor: string) =>
+      sendChecked(usdc.shares, pool.admin, "_setReserveFactor", ethers.parseEther(factor));
+
+    await sendChecked(pool.comptroller, pool.admin, "_setCollateralFactor", usdc.address, 0);
+    await setReserveFactor("1");
+    expect((await (await open()).listNotices!()).join()).to.contain("no isDeprecated()");
+    await (await open()).checkMarkets([]);
+
+    await pool.upgradeTo("deprecating");
+    const refusal = "would let anybody liquidate all its loans";
+    expect(await (await open()).checkMarkets([]).catch(String)).to.contain(refusal);
+    expect((await check()).join()).to.contain(refusal);
+
+    await setReserveFactor("0.9999");
+    expect((await check()).join()).not.to.contain(refusal);
+  });
+
   it("asks which of a token's two markets gets the cap, and names the other while it lends", async () => {
     const pool = await deployCompoundV2(connection, {
       markets: [{ symbol: "USDC", decimals: 6, usd: 1, factor: 0.8 }],
@@ -225,7 +251,7 @@ describe("onCompoundV2", () => {
     });
 
     expect(await opened.catch(String)).to.match(
-      /caps\.DAI cannot work .* sets accrualBlockNumber\(\) to the block's number/,
+      /caps\.DAI cannot work .* sets accrualBlockNumber\(\) to the block's number or time/,
     );
   });
 });

@@ -32,7 +32,7 @@ describe("The examples for Compound and Morpho's vaults", () => {
     return readNetworkParameters(file);
   };
 
-  for (const name of ["compound", "metamorpho", "morpho-vault-v2"]) {
+  for (const name of ["compound", "venus", "metamorpho", "morpho-vault-v2"]) {
     it(`${name}.json is within the contracts' bounds`, () => {
       const { parameters, members, notices } = read(name);
       checkBounds(parameters, members, 1);

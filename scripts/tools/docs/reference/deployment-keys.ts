@@ -16,6 +16,10 @@ const PROTOCOL: Keys = {
   "compoundV2.supplyCapGuardian": "The same for supply caps.",
   "compoundV2.markets":
     "By symbol, the market whose caps trail. It is needed only for a token that has several markets.",
+  "venus.comptroller":
+    "For Venus's core pool or one of its isolated pools, the address of the comptroller's proxy.",
+  "venus.markets":
+    "By symbol, the market that the steward and the caps act on. It is needed only for a token that has several markets.",
   "metaMorpho.vault": "For MetaMorpho, the address of the vault.",
   "metaMorpho.markets": "The id of each collateral's Blue market, by symbol.",
   "morphoVaultV2.vault": "For a Morpho Vault V2, the address of the vault.",
@@ -164,7 +168,7 @@ export const DEPLOYMENT_SECTIONS: readonly Section[] = [
   {
     heading: "Protocol",
     introduction:
-      "A file names its lending pool with exactly one of `addressesProvider`, `comet`, `compoundV2`, `metaMorpho`, `morphoVaultV2` and `ownProtocol`.",
+      "A file names its lending pool with exactly one of `addressesProvider`, `comet`, `compoundV2`, `venus`, `metaMorpho`, `morphoVaultV2` and `ownProtocol`.",
     keys: PROTOCOL,
   },
   {

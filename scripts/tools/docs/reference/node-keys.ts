@@ -161,7 +161,7 @@ export const NODE_KEYS: Keys = {
   "pools.pool":
     "The address of a lending pool that the node reads, for example for [its score](pool-score.md).",
   "pools.protocol":
-    "`aave`, `comet` (Compound v3), `compoundV2`, `morpho`, or [your own](your-own-market.md#6-let-nodes-read-its-loans).",
+    "`aave`, `comet` (Compound v3), `compoundV2`, `venus`, `morpho`, or [your own](your-own-market.md#6-let-nodes-read-its-loans).",
   "pools.fromBlock": "The search for borrowers goes back no further than this block.",
   "pools.assets":
     "Each asset's [`feed` and `pricedBy`](pool-score.md#assets), and its [`depthUsd` and `soldIn`](pool-score.md#what-sells), by address.",

@@ -1,0 +1,242 @@
+// Plans Breakwater's adapters on Venus's core pool or on an isolated pool.
+import type { BaseContract } from "ethers";
+import { ZeroAddress } from "ethers";
+import { inBps } from "../../committee/pool/probes.ts";
+import { thresholdAbi, venusAbi } from "../../committee/pool/compound-v2/abi.ts";
+import { DeployError } from "./chain.ts";
+import { checkMarkets, describeUncapped } from "./compound-v2-checks.ts";
+import { chooseCappedMarket, listMarketsOf, NATIVE } from "./compound-v2-pool.ts";
+import type { Adapters, CoreContracts } from "./core.ts";
+import { grantOf } from "./listings.ts";
+import type { Reviewed } from "./listings.ts";
+import type { CollateralMarket } from "./markets.ts";
+import { guardiansIn, ParametersError } from "./parameters.ts";
+import type { GuardianParameters } from "./policies.ts";
+import { addressOf } from "./plan.ts";
+import type { Plan, Step } from "./plan.ts";
+import type { Deployed, Protocol } from "./protocol.ts";
+import { ACCESS_CONTROL, hasPermission, listPermissions, openVenusPool, POWERS } from "./venus-pool.ts";
+import type { Power, VenusAddresses, VenusPool } from "./venus-pool.ts";
+
+/** What each market adds to a guardian's policy, which tries every rung before it is set. */
+const REHEARSAL_GAS_PER_MARKET = 220_000;
+const PERMISSION_GAS = 80_000;
+
+const ADAPTERS = {
+  pause: {
+    name: "pause adapter",
+    use: "the guardian stops borrowing in all markets when its policy asks for it",
+  },
+  collateral: { name: "collateral adapter", use: "the steward moves that parameter within its policies" },
+  caps: { name: "cap adapter", use: "those caps trail usage within their policies" },
+} as const;
+
+type Adapter = keyof typeof ADAPTERS;
+
+export async function onVenus(
+  reader: Plan,
+  addresses: VenusAddresses,
+  reviewed: Reviewed,
+): Promise<Protocol> {
+  checkParameters(reviewed);
+
+  const pool = await openVenusPool(reader, addresses, reviewed);
+  for (const symbol of Object.keys(reviewed.parameters.guardian)) listMarketsOf(pool, symbol);
+
+  return {
+    name: "Venus",
+    address: addresses.comptroller,
+    admin: pool.admin,
+    contracts: { Comptroller: pool.comptroller.contract, AccessControlManager: pool.accessControl.contract },
+    target: addresses.comptroller,
+    tokens: reviewed.tokens,
+    feeds: reviewed.feeds,
+    pools: [addresses.comptroller],
+    reader: "venus",
+    writesNothingOff: true,
+    rehearsalGas: REHEARSAL_GAS_PER_MARKET * pool.markets.length,
+    // These adapters know their markets for good.
+    revise: ({ VenusCollateralAdapter: ofSteward, VenusCapAdapter: ofCaps }) =>
+      Promise.resolve({
+        ...(ofSteward && { VenusCollateralAdapter: { ...ofSteward, isPinned: false } }),
+        ...(ofCaps && { VenusCapAdapter: { ...ofCaps, isPinned: false } }),
+      }),
+    createAdapters: (plan, masters) => createAdapters(plan, pool, masters),
+    createCapAdapter: (plan, caps) => {
+      const adapter = plan.create(
+        "VenusCapAdapter",
+        listArguments(pool, reviewed.parameters.caps ?? {}, caps),
+      );
+      return { adapter, grants: listGrants(pool, "caps", adapter) };
+    },
+    checkMarkets: async (markets) => {
+      await checkMarkets(pool, markets);
+      for (const market of markets) await checkRatios(pool, market);
+    },
+    checkRoles: (deployed) => checkPermissions(pool, deployed),
+    advice: async () => [...listAdvice(pool), ...(await describeUncapped(pool))],
+    listNotices: () => describeUncapped(pool),
+  };
+}
+
+/** Refuses what Venus or its adapters do not offer. */
+function checkParameters({ parameters, tokens }: Reviewed): void {
+  const refuse = (key: string, why: string): never => {
+    throw new ParametersError(`${key} is not possible on Venus: ${why}.`);
+  };
+
+  if (tokens[parameters.bonds.token] === NATIVE)
+    refuse("bonds.token", "name a reserve that is an ERC-20 token");
+  if (Object.keys(parameters.liquidity ?? {}).length > 0) refuse('"liquidity"', "remove it");
+
+  for (const [symbol, { liquidationThreshold, eModes }] of Object.entries(parameters.steward)) {
+    if (liquidationThreshold !== null) refuse(`steward.${symbol}.liquidationThreshold`, "set it to null");
+    if ((eModes?.followed.length ?? 0) > 0)
+      refuse(`steward.${symbol}.eModes.followed`, 'move them to "left"');
+  }
+
+  for (const [symbol, { minGapBps }] of Object.entries(parameters.steward)) {
+    const { ltvBps = 0, liquidationThresholdBps = 0 } = parameters.reserves[symbol] ?? {};
+    if (ltvBps + minGapBps <= liquidationThresholdBps) continue;
+
+    refuse(
+      `steward.${symbol}`,
+      "the steward keeps the collateral factor minGapBps below the liquidation threshold. Set minGapBps to 1, and if the two " +
+        "ratios are equal, have the DAO lower the factor by 0.01 percentage points, which liquidates nobody",
+    );
+  }
+
+  const policies = Object.entries(parameters.guardian).map<readonly [string, GuardianParameters]>(
+    ([symbol, one]) => [`guardian.${symbol}`, one] as const,
+  );
+  if (parameters.pool) policies.push(["pool.guardian", parameters.pool.guardian]);
+  for (const [key, { rungs, emergency }] of policies) {
+    if (rungs.ltvZero !== null) refuse(`${key}.rungs.ltvZero`, "set it to null");
+    if (rungs.pause !== null)
+      refuse(`${key}.rungs.pause`, "a pause stops withdrawals, which no score may do, so set it to null");
+    if (emergency?.ceiling === "ltvZero")
+      refuse(`${key}.emergency.ceiling`, "name borrowOff, freeze or pause");
+  }
+}
+
+/** What an adapter needs for the policies, and no more. */
+function listUsedPowers({ reviewed: { parameters } }: VenusPool, adapter: Adapter): readonly Power[] {
+  if (adapter === "pause") return guardiansIn(parameters).length > 0 ? ["pause"] : [];
+
+  const policies =
+    adapter === "collateral"
+      ? Object.values(parameters.steward)
+      : Object.values(parameters.caps ?? {}).map(({ supply, borrow }) => ({
+          ltv: null,
+          supplyCap: supply,
+          borrowCap: borrow,
+        }));
+  return (["ltv", "supplyCap", "borrowCap"] as const).filter((power) =>
+    policies.some((policy) => policy[power] !== null),
+  );
+}
+
+function listArguments(pool: VenusPool, policies: object, master: BaseContract): unknown[] {
+  const markets = Object.keys(policies).map((symbol) => chooseCappedMarket(pool, symbol));
+
+  return [pool.addresses.comptroller, pool.manager, pool.kind === "core", markets.sort(), master];
+}
+
+function createAdapters(
+  plan: Plan,
+  pool: VenusPool,
+  masters: Pick<CoreContracts, "steward" | "guardian">,
+): Adapters {
+  const { steward } = pool.reviewed.parameters;
+  const pauseAdapter = plan.create("VenusPauseAdapter", [
+    pool.addresses.comptroller,
+    pool.kind === "core",
+    masters.guardian,
+  ]);
+  const collateralAdapter =
+    Object.keys(steward).length === 0
+      ? plan.at("ICollateralAdapter", ZeroAddress)
+      : plan.create("VenusCollateralAdapter", listArguments(pool, steward, masters.steward));
+
+  const grants = [
+    ...listGrants(pool, "pause", pauseAdapter),
+    ...listGrants(pool, "collateral", collateralAdapter),
+  ];
+  return { collateralAdapter, pauseAdapter, grants };
+}
+
+function listGrants(pool: VenusPool, adapter: Adapter, contract: BaseContract): readonly Step[] {
+  const { name, use } = ADAPTERS[adapter];
+  const account = addressOf(contract);
+
+  return listUsedPowers(pool, adapter)
+    .flatMap((power) => listPermissions(pool, power))
+    .map((permission) => {
+      const { manager, target, signature } = permission;
+      const call = ACCESS_CONTROL.at(manager).giveCallPermission(target, signature, account);
+      const isDone = (): Promise<boolean> => hasPermission(pool.reader, permission, account);
+
+      return grantOf([`Let the ${name} call ${signature}`, use], pool.admin, call, isDone, PERMISSION_GAS);
+    });
+}
+
+async function checkPermissions(pool: VenusPool, deployed: Deployed<Adapters>): Promise<readonly string[]> {
+  const contracts = {
+    pause: deployed.pauseAdapter,
+    collateral: deployed.collateralAdapter,
+    caps: deployed.caps?.adapter,
+  };
+  const differences: string[] = [];
+
+  for (const adapter of Object.keys(ADAPTERS) as Adapter[]) {
+    const contract = contracts[adapter];
+    if (contract === undefined) continue;
+
+    for (const power of POWERS) {
+      const isUsed = listUsedPowers(pool, adapter).includes(power);
+      for (const permission of listPermissions(pool, power)) {
+        if ((await hasPermission(pool.reader, permission, addressOf(contract))) === isUsed) continue;
+
+        const state = isUsed ? "may not call" : "needs no permission to call";
+        differences.push(`the ${ADAPTERS[adapter].name} ${state} ${permission.signature}`);
+      }
+    }
+  }
+
+  return differences;
+}
+
+/** Refuses a steward's policy that was reviewed for other ratios than the market has. */
+async function checkRatios(pool: VenusPool, { symbol, steward }: CollateralMarket): Promise<void> {
+  if (steward === null) return;
+
+  const { comptroller, addresses, reviewed } = pool;
+  const market = chooseCappedMarket(pool, symbol);
+  const live = await (pool.kind === "core"
+    ? comptroller.ask(venusAbi.at(addresses.comptroller).poolMarkets(0, market))
+    : comptroller.ask(thresholdAbi.at(addresses.comptroller).markets(market)));
+
+  const factorBps = Number(inBps(live.collateralFactor));
+  const thresholdBps = Number(inBps(live.threshold));
+  const { ltvBps, liquidationThresholdBps } = reviewed.parameters.reserves[symbol] ?? {};
+  if (factorBps === ltvBps && thresholdBps === liquidationThresholdBps) return;
+
+  throw new DeployError(
+    `${symbol} has a collateral factor of ${factorBps} and a liquidation threshold of ${thresholdBps} bps in this pool, but the ` +
+      `parameters say ${String(ltvBps)} and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
+  );
+}
+
+function listAdvice(pool: VenusPool): readonly string[] {
+  const ofGuardian =
+    "Every rung stops borrowing in all markets. Only a pause, which takes an emergency order, stops a borrower from " +
+    "withdrawing sound collateral while an overpriced one covers the debt.";
+  const ofSteward =
+    "A lower collateral factor liquidates nobody, but a loan above it cannot withdraw or transfer any collateral until it is " +
+    `partly repaid.${pool.kind === "core" ? " Loans in an e-mode keep that e-mode's factor." : ""}`;
+
+  return [
+    ...(listUsedPowers(pool, "pause").length > 0 ? [ofGuardian] : []),
+    ...(listUsedPowers(pool, "collateral").includes("ltv") ? [ofSteward] : []),
+  ];
+}

@@ -1,0 +1,200 @@
+import { expect } from "chai";
+import { Contract, MaxUint256, ZeroAddress, ZeroHash } from "ethers";
+import { network } from "hardhat";
+import { sendChecked, USUAL_MARKETS } from "../fixtures/adapters/deployCompoundV2.ts";
+import type { CompoundV2Market, MarketTerms } from "../fixtures/adapters/deployCompoundV2.ts";
+import { SET_FACTOR, ACTIONS, aVenusWithALoan, listVenusPauses } from "../fixtures/adapters/venusWorld.ts";
+import type { VenusWithALoan } from "../fixtures/adapters/venusWorld.ts";
+import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../fixtures/adapters/deployVenus.ts";
+import { deployCompoundTimelock } from "../fixtures/adapters/compoundTimelock.ts";
+import { readRefusal } from "../fixtures/aGate.ts";
+import { DAO } from "../fixtures/anExample.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
+import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
+
+for (const kind of VENUS_KINDS) {
+  const connection = await network.create(VENUS_NETWORK);
+  const { ethers, networkHelpers } = connection;
+
+  describe(`Five of seven real nodes on Venus's ${kind} pool, set up as the manual says`, function () {
+    this.timeout(1_800_000);
+    let world: VenusWithALoan;
+    let committee: FiveOfSeven;
+    let liftWbtc: () => Promise<void>;
+
+    async function handOverToDao(): Promise<void> {
+      const { comptroller, accessControl, admin } = world.pool;
+      const [offer, accept] =
+        kind === "core" ? ["_setPendingAdmin", "_acceptAdmin"] : ["transferOwnership", "acceptOwnership"];
+      const abi = [`function ${offer}(address)`, `function ${accept}()`];
+
+      await sendChecked(accessControl, admin, "grantRole", ZeroHash, DAO);
+      await new Contract(comptroller.target, abi, admin).getFunction(offer)(DAO);
+      await new Contract(comptroller.target, abi, await ethers.getSigner(DAO)).getFunction(accept)();
+    }
+
+    /** Queues the calls that lift a first freeze of WBTC. Resolves with what executes them, an hour later at the earliest. */
+    async function queueLifting(): Promise<() => Promise<void>> {
+      const { pool, wbtc } = world;
+      const { comptroller, vaiController, accessControl, admin } = pool;
+      const timelock = await deployCompoundTimelock(connection);
+      for (const signature of [
+        "_setActionsPaused(address[],uint8[],bool)",
+        "setActionsPaused(address[],uint256[],bool)",
+        "setMintCap(uint256)",
+      ])
+        await sendChecked(
+          accessControl,
+          admin,
+          "giveCallPermission",
+          ZeroAddress,
+          signature,
+          timelock.address,
+        );
+
+      const encodeOpening = (markets: readonly CompoundV2Market[], action: "mint" | "borrow") =>
+        comptroller.getFunction("setActionsPaused").populateTransaction(
+          markets.map(({ address }) => address),
+          [ACTIONS.indexOf(action)],
+          false,
+        );
+      const calls = [await encodeOpening([wbtc], "mint"), await encodeOpening(pool.markets, "borrow")];
+      if (vaiController !== null)
+        calls.push(await vaiController.getFunction("setMintCap").populateTransaction(MaxUint256));
+
+      return timelock.queue(calls);
+    }
+
+    before(async () => {
+      const markets: MarketTerms[] = [];
+      for (const terms of USUAL_MARKETS) markets.push(await withHistory(connection, terms));
+      world = await aVenusWithALoan(connection, kind, markets);
+
+      const { pool, weth, wbtc, usdc, bnb } = world;
+      await usdc.token!.mint(pool.admin, usdc.units(10_000));
+      await world.govern(SET_FACTOR, weth.address, toRatio(0.805), toRatio(0.83));
+      liftWbtc = await queueLifting();
+      await handOverToDao();
+
+      committee = await startFiveOfSeven(connection, "venus", ({ guardian }) => ({
+        venus: { comptroller: pool.address },
+        reserves: {
+          WETH: { ...describeReserve(weth), ltvBps: 80_50, liquidationThresholdBps: 83_00 },
+          WBTC: describeReserve(wbtc),
+          BNB: describeReserve(bnb),
+          USDC: describeReserve(usdc),
+        },
+        guardian: { ...guardian, WBTC: guardian["WETH"], BNB: guardian["WETH"] },
+      }));
+    });
+
+    after(() => committee.close());
+
+    const listBorrowPauses = (): string[] => [
+      ...world.pool.markets.map(({ symbol }) => `borrow ${symbol}`),
+      ...(kind === "core" ? ["borrow VAI"] : []),
+    ];
+    const expectFrozen = async (...frozen: CompoundV2Market[]) =>
+      expect(await listVenusPauses(world)).to.have.members([
+        ...listBorrowPauses(),
+        ...frozen.map(({ symbol }) => `mint ${symbol}`),
+      ]);
+
+    async function triple({ feed }: CompoundV2Market): Promise<void> {
+      const before = await listVenusPauses(world);
+      const [, price] = await feed.latestRoundData();
+
+      await committee.awaitOrderAfter(
+        async () => feed.push([3n * price], [await networkHelpers.time.latest()], { gasLimit: 200_000 }),
+        async () => expect(await listVenusPauses(world)).to.deep.equal(before),
+      );
+    }
+
+    it("lower a collateral factor after a fall, and leave its liquidation threshold", async () => {
+      const { weth, read } = world;
+      const readRatios = async () =>
+        [...(await read<unknown[]>("markets", weth.address))]
+          .filter((word) => typeof word === "bigint")
+          .slice(0, 2);
+      const oracle = await ethers.getContractAt("RiskOracle", committee.contractOf("RiskOracle"));
+      const { markets } = committee.place.read(RECORD) as { markets: Record<string, { marketId: string }> };
+      const beginRound = async () =>
+        networkHelpers.time.increaseTo(HOUR * (Math.floor((await networkHelpers.time.latest()) / HOUR) + 1));
+
+      await committee.mine();
+      await beginRound();
+      await eventually(
+        "a calm score",
+        async () => (await oracle.score(markets["WETH"]!.marketId)).record.contributors === 5n,
+      );
+      await committee.mine();
+      expect((await readRatios())[0]).to.equal(toRatio(0.805));
+
+      await weth.setPrice(1_600);
+      await beginRound();
+      await eventually("a lower factor", async () => (await readRatios())[0]! < toRatio(0.805));
+
+      expect((await readRatios())[1]).to.equal(toRatio(0.83));
+    });
+
+    it("stop all borrowing two blocks after a price triples", async () => {
+      await triple(world.wbtc);
+
+      await expectFrozen(world.wbtc);
+      for (const market of world.pool.markets)
+        expect(await readRefusal(market.borrow(world.lender, 0.001))).to.contain("revert");
+    });
+
+    it("order a second freeze again when Compound's timelock lifts the first, with calls that are older than both", async () => {
+      const { wbtc, bnb } = world;
+      await triple(bnb);
+      await expectFrozen(wbtc, bnb);
+      await wbtc.setPrice(40_000);
+
+      await ethers.provider.send("evm_setAutomine", [false]);
+      await liftWbtc();
+      await committee.mine();
+      await ethers.provider.send("evm_setAutomine", [true]);
+      await eventually("the freeze is restored", async () => {
+        await committee.mine();
+        return (await listVenusPauses(world)).includes("borrow USDC");
+      });
+
+      await expectFrozen(bnb);
+    });
+
+    it("leave the older freeze in force when the DAO lifts a newer one", async () => {
+      const { weth, bnb, setPaused } = world;
+      await triple(weth);
+      await expectFrozen(bnb, weth);
+
+      await weth.setPrice(1_600);
+      await setPaused([weth], "mint", false);
+      for (let block = 0; block < 3; block++) await committee.mine();
+
+      await expectFrozen(bnb);
+    });
+
+    it("leave repaying and liquidating open", async () => {
+      const { weth, usdc, borrower, stranger } = world;
+      await weth.setPrice(1_000);
+
+      await usdc.repay(borrower, 1_000);
+      await usdc.liquidate(stranger, borrower.address, 1_000, weth.address);
+
+      expect(await weth.shares.getFunction("balanceOf")(stranger)).to.be.greaterThan(0n);
+    });
+
+    it("have adapters with just the permissions that they use, as check sees to", async () => {
+      const { permit, capSetters } = world;
+      await permit(committee.contractOf("VenusCapAdapter"), capSetters);
+      await permit(committee.contractOf("VenusCollateralAdapter"), [SET_FACTOR], "revokeCallPermission");
+
+      expect(await readRefusal(committee.place.check()))
+        .to.contain("lend without a trailing borrow cap")
+        .and.contain(`the cap adapter needs no permission to call ${capSetters[0]}`)
+        .and.contain(`the collateral adapter may not call ${SET_FACTOR}`);
+    });
+  });
+}
