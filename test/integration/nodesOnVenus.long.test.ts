@@ -111,6 +111,10 @@ for (const kind of VENUS_KINDS) {
       );
     }
 
+    it("are told by check which markets lend without a trailing cap", async () => {
+      expect(await committee.place.check()).to.match(/without a trailing borrow cap.*: vWBTC /);
+    });
+
     it("lower a collateral factor after a fall, and leave its liquidation threshold", async () => {
       const { weth, read } = world;
       const readRatios = async () =>
@@ -192,8 +196,7 @@ for (const kind of VENUS_KINDS) {
       await permit(committee.contractOf("VenusCollateralAdapter"), [SET_FACTOR], "revokeCallPermission");
 
       expect(await readRefusal(committee.place.check()))
-        .to.contain("lend without a trailing borrow cap")
-        .and.contain(`the cap adapter needs no permission to call ${capSetters[0]}`)
+        .to.contain(`the cap adapter needs no permission to call ${capSetters[0]}`)
         .and.contain(`the collateral adapter may not call ${SET_FACTOR}`);
     });
   });
