@@ -29,7 +29,9 @@ describe("A fork's own protocol", function () {
     const { target } = await deploySimpleLender(connection);
     const endpoint = await anEndpoint(connection.provider);
     const refusal = await refusalOf("--rpc", endpoint.url, "--pool", target).finally(endpoint.close);
-    expect(refusal).to.include("is no Aave v3 pool, Compound v3 market, Compound v2 pool or Morpho vault");
+    expect(refusal).to.include(
+      "is no Aave v3 pool, Compound v3 market, Compound v2 pool, Venus pool or Morpho vault",
+    );
   });
 
   it("gets a score, tripwires and assess by one folder and one row, as the manual says", () => {

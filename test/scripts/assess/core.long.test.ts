@@ -106,7 +106,7 @@ describe("npx breakwater assess on an Aave with the reserves of Ethereum Core", 
       /^There is no contract at 0x1212.* on chain 31337/,
     );
     expect(await refusalOf(...on(core.tokens["WETH"]!))).to.match(
-      /is no Aave v3 pool, Compound v3 market, Compound v2 pool or Morpho vault/,
+      /is no Aave v3 pool, Compound v3 market, Compound v2 pool, Venus pool or Morpho vault/,
     );
     expect((await refusalOf(...on(core.aave.providerAddress))).toLowerCase()).to.include(
       `it belongs to the pool at ${core.pool}`,
