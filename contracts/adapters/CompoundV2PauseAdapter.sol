@@ -62,12 +62,12 @@ contract CompoundV2PauseAdapter is GuardedPause, IPoolWidePauseAdapter {
 
     /// @inheritdoc IPoolWidePauseAdapter
     function isFreezeUndone(address target, address asset) external view override returns (bool) {
-        (address[] memory markets, uint256 first) = _listMarkets(target, asset);
-        if (_isAnyTakingDeposits(markets, asset, first) || !_isAnyLending(markets)) return false;
+        (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
+        if (_isAnyTakingDeposits(own) || !_isAnyLending(all)) return false;
 
-        for (uint256 i = first; i < markets.length; i = _findMarket(markets, asset, i + 1)) {
-            (, uint256 collateralFactor) = IDeprecatingComptroller(target).markets(markets[i]);
-            if (collateralFactor != 0 || _isLending(markets[i])) return true;
+        for (uint256 i = 0; i < own.length; ++i) {
+            (, uint256 collateralFactor) = IDeprecatingComptroller(target).markets(own[i]);
+            if (collateralFactor != 0 || _isLending(own[i])) return true;
         }
         return false;
     }
@@ -78,22 +78,20 @@ contract CompoundV2PauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     }
 
     function rungOf(address target, address asset) public view override(GuardedPause, IPauseAdapter) returns (Rung) {
-        (address[] memory markets, uint256 first) = _listMarkets(target, asset);
-        if (_isAnyLending(markets)) return Rung.None;
-        if (_isAnyTakingDeposits(markets, asset, first)) return Rung.BorrowOff;
+        (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
+        if (_isAnyLending(all)) return Rung.None;
+        if (_isAnyTakingDeposits(own)) return Rung.BorrowOff;
 
         return comptroller.transferGuardianPaused() && comptroller.seizeGuardianPaused() ? Rung.Pause : Rung.Freeze;
     }
 
-    function _raise(address, address asset, Rung rung) internal override {
-        address[] memory markets = comptroller.getAllMarkets();
+    function _raise(address target, address asset, Rung rung) internal override {
+        (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
 
-        for (uint256 i = 0; i < markets.length; ++i) _stopLending(markets[i]);
+        for (uint256 i = 0; i < all.length; ++i) _stopLending(all[i]);
         if (rung == Rung.BorrowOff) return;
 
-        for (uint256 i = _findMarket(markets, asset, 0); i < markets.length; i = _findMarket(markets, asset, i + 1)) {
-            _stopDeposits(markets[i]);
-        }
+        for (uint256 i = 0; i < own.length; ++i) _stopDeposits(own[i]);
         if (rung == Rung.Freeze) return;
 
         _stopEverywhere(IComptroller._setTransferPaused.selector, comptroller.transferGuardianPaused);
@@ -130,18 +128,6 @@ contract CompoundV2PauseAdapter is GuardedPause, IPoolWidePauseAdapter {
         (, answer) = address(comptroller).call(data);
     }
 
-    /// @dev All markets, and the index of the asset's first one.
-    function _listMarkets(
-        address target,
-        address asset
-    ) private view returns (address[] memory markets, uint256 first) {
-        if (target != address(comptroller)) revert CompoundV2Market.AnotherComptroller(target, address(comptroller));
-
-        markets = comptroller.getAllMarkets();
-        first = _findMarket(markets, asset, 0);
-        if (first == markets.length) revert CompoundV2Market.AssetNotListed(target, asset);
-    }
-
     function _isAnyLending(address[] memory markets) private view returns (bool) {
         for (uint256 i = 0; i < markets.length; ++i) {
             if (_isLending(markets[i])) return true;
@@ -149,8 +135,8 @@ contract CompoundV2PauseAdapter is GuardedPause, IPoolWidePauseAdapter {
         return false;
     }
 
-    function _isAnyTakingDeposits(address[] memory markets, address asset, uint256 first) private view returns (bool) {
-        for (uint256 i = first; i < markets.length; i = _findMarket(markets, asset, i + 1)) {
+    function _isAnyTakingDeposits(address[] memory markets) private view returns (bool) {
+        for (uint256 i = 0; i < markets.length; ++i) {
             if (_isTakingDeposits(markets[i])) return true;
         }
         return false;
@@ -176,13 +162,5 @@ contract CompoundV2PauseAdapter is GuardedPause, IPoolWidePauseAdapter {
 
     function _isTakingDeposits(address market) private view returns (bool) {
         return !comptroller.mintGuardianPaused(market) && comptroller.markets(market);
-    }
-
-    /// @dev The first market from index `from` on that has the asset, or may have it; the list's length where none does.
-    function _findMarket(address[] memory markets, address asset, uint256 from) private view returns (uint256 index) {
-        for (index = from; index < markets.length; ++index) {
-            address own = CompoundV2Market.assetOf(markets[index]);
-            if (own == asset || own == CompoundV2Market.UNKNOWN) break;
-        }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
 import {IPauseAdapter, Rung} from "../interfaces/IPauseAdapter.sol";
 import {IPoolWidePauseAdapter} from "../interfaces/IPoolWidePauseAdapter.sol";
 import {IVaiController, IVenusComptroller, VenusAction} from "../interfaces/venus/IVenusComptroller.sol";
@@ -43,7 +44,7 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
 
     /// @inheritdoc IPoolWidePauseAdapter
     function isFreezeUndone(address target, address asset) external view override returns (bool) {
-        (, address[] memory own) = _listMarkets(target, asset);
+        (, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
         if (comptroller.isOpenInAny(own, VenusAction.Mint) || !comptroller.isLending(isCorePool)) return false;
 
         for (uint256 i = 0; i < own.length; ++i) {
@@ -59,7 +60,7 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
 
     /// @inheritdoc IPauseAdapter
     function rungOf(address target, address asset) public view override(GuardedPause, IPauseAdapter) returns (Rung) {
-        (address[] memory all, address[] memory own) = _listMarkets(target, asset);
+        (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
         if (comptroller.isLending(isCorePool)) return Rung.None;
         if (comptroller.isOpenInAny(own, VenusAction.Mint)) return Rung.BorrowOff;
 
@@ -71,7 +72,7 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     }
 
     function _raise(address target, address asset, Rung rung) internal override {
-        (address[] memory all, address[] memory own) = _listMarkets(target, asset);
+        (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
 
         _pause(all, VenusAction.Borrow);
         IVaiController minter = comptroller.findOpenMinter(isCorePool);
@@ -101,36 +102,12 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
 
         VenusAction[] memory actions = new VenusAction[](1);
         actions[0] = action;
-        if (isCorePool) comptroller._setActionsPaused(_shorten(open, count), actions, true);
-        else comptroller.setActionsPaused(_shorten(open, count), actions, true);
-    }
-
-    /// @dev All markets, and those that have the asset or may have it.
-    function _listMarkets(
-        address target,
-        address asset
-    ) private view returns (address[] memory all, address[] memory own) {
-        if (target != address(comptroller)) revert CompoundV2Market.AnotherComptroller(target, address(comptroller));
-
-        all = comptroller.getAllMarkets();
-        own = new address[](all.length);
-        uint256 count = 0;
-        for (uint256 i = 0; i < all.length; ++i) {
-            address its = CompoundV2Market.assetOf(all[i]);
-            if (its == asset || its == CompoundV2Market.UNKNOWN) own[count++] = all[i];
-        }
-        if (count == 0) revert CompoundV2Market.AssetNotListed(target, asset);
-
-        own = _shorten(own, count);
+        if (isCorePool) comptroller._setActionsPaused(Arrays.slice(open, 0, count), actions, true);
+        else comptroller.setActionsPaused(Arrays.slice(open, 0, count), actions, true);
     }
 
     /// @dev Collateral in a market that its owner has left cannot be seized.
     function _listExits() private pure returns (VenusAction[4] memory) {
         return [VenusAction.Redeem, VenusAction.Transfer, VenusAction.ExitMarket, VenusAction.Seize];
-    }
-
-    function _shorten(address[] memory list, uint256 length) private pure returns (address[] memory first) {
-        first = new address[](length);
-        for (uint256 i = 0; i < length; ++i) first[i] = list[i];
     }
 }

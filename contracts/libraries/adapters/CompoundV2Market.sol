@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
 import {ICToken} from "../../interfaces/compound-v2/ICToken.sol";
+import {IComptroller} from "../../interfaces/compound-v2/IComptroller.sol";
 import {BoundedCall} from "../shared/BoundedCall.sol";
 
 /// @notice Reads a market of Compound v2, whichever fork it belongs to.
@@ -21,6 +23,27 @@ library CompoundV2Market {
     uint256 private constant GETTER_GAS = 50_000;
     /// @dev With this much left, the getter receives the whole of `GETTER_GAS` (EIP-150, EIP-2929).
     uint256 private constant GAS_BEFORE_GETTER = GETTER_GAS + 10_000;
+
+    /// @notice All markets of a policy's target, and those that have its asset or do not tell theirs. Reverts unless the
+    /// target is the adapter's comptroller and may have the asset.
+    function list(
+        address comptroller,
+        address target,
+        address asset
+    ) internal view returns (address[] memory all, address[] memory own) {
+        if (target != comptroller) revert AnotherComptroller(target, comptroller);
+
+        all = IComptroller(comptroller).getAllMarkets();
+        own = new address[](all.length);
+        uint256 count = 0;
+        for (uint256 i = 0; i < all.length; ++i) {
+            address its = assetOf(all[i]);
+            if (its == asset || its == UNKNOWN) own[count++] = all[i];
+        }
+        if (count == 0) revert AssetNotListed(target, asset);
+
+        own = Arrays.slice(own, 0, count);
+    }
 
     /// @notice The market's token, `NATIVE` or `UNKNOWN`. A market is native only if it names no token and counts its own
     /// balance as its cash, so a broken market does not pass for a native one.
