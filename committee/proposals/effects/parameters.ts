@@ -102,9 +102,12 @@ const cap = (name: string, unit: string, isNoneAt0: boolean): Parameter => ({
 /** Forks of Compound v2 differ on what a cap of 0 means. */
 const forkCap = (name: string): Parameter => ({
   ...cap(name, " units", false),
+  show: (value) =>
+    value === 0n
+      ? "0 (that allows nothing on Venus, and lifts the cap on Compound v2)"
+      : `${count(value)} units`,
   danger: (before, after) => (after === 0 ? NOTABLE : growsTenfold(before, after)),
   risk: "the cap may no longer bound a loss as it did",
-  unconfirmedZero: "0 (that allows nothing on Venus, and lifts the cap on Compound v2)",
 });
 
 /** A rate that nobody would pay or earn drives loans into liquidation, or empties the reserves. */
@@ -167,7 +170,6 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
   borrowLimit: forkCap("the borrow cap"),
   supplyLimit: { ...cap("the supply cap", " units", false), isOfAsset: true },
   marketSupplyCap: forkCap("the supply cap"),
-  marketBorrowCap: forkCap("the borrow cap"),
   debtCeiling: cap("the ceiling of isolated debt", " cents", true),
   optimalUse: part("the utilisation from which the borrow rate rises steeply"),
   supplyKink: part("the utilisation from which the supply rate rises steeply"),
@@ -234,6 +236,18 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     "counts {} no more at the mode's ratios",
     NOTABLE,
     0.6,
+  ),
+  eModeActive: flag(
+    "switches {} on",
+    "switches {} off, so that its loans can be liquidated at the ordinary thresholds",
+    NOTABLE,
+    GRAVE,
+  ),
+  eModeFallback: flag(
+    "counts other collateral in {} too",
+    "counts no other collateral in {}, so that loans against it can be liquidated",
+    NOTABLE,
+    GRAVE,
   ),
   eModeBorrowable: flag("lets {} be borrowed", "stops new loans of {}", NOTABLE),
   eModeLtvZero: flag("stops new loans against {}", "allows loans against {} again"),

@@ -10,8 +10,7 @@ import { findPool, PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { PoolBook } from "../../../committee/pool/reader.ts";
 import { sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../fixtures/adapters/deployVenus.ts";
-import { aVenusWithALoan, SET_FACTOR } from "../../fixtures/adapters/venusWorld.ts";
-import type { VenusWithALoan } from "../../fixtures/adapters/venusWorld.ts";
+import { addEModes, aVenusWithALoan, SET_FACTOR } from "../../fixtures/adapters/venusWorld.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
@@ -32,33 +31,6 @@ async function aBorrower(number: number): Promise<HardhatEthersSigner> {
   await networkHelpers.setBalance(address, parseEther("10"));
 
   return ethers.getImpersonatedSigner(address);
-}
-
-/** Three e-modes in which WETH counts more. WBTC falls back to its usual terms in the first, and backs nothing in the others. */
-async function addEModes({ pool, weth, wbtc, govern }: VenusWithALoan): Promise<void> {
-  for (const eMode of [1, 2, 3]) {
-    const listed = pool.markets.filter((market) => market !== wbtc).map(({ address }) => address);
-    await pool.comptroller.getFunction("createPool")(`Mode ${eMode}`);
-    await govern(
-      "addPoolMarkets",
-      listed.map(() => eMode),
-      listed,
-    );
-
-    for (const market of listed) {
-      const factor = market === weth.address ? 0.9 : 0.7;
-      await govern("setLiquidationIncentive(uint96,address,uint256)", eMode, market, toRatio(1.02));
-      await govern(
-        "setCollateralFactor(uint96,address,uint256,uint256)",
-        eMode,
-        market,
-        toRatio(factor),
-        toRatio(factor + 0.03),
-      );
-      await govern("setIsBorrowAllowed", eMode, market, true);
-    }
-  }
-  await govern("setAllowCorePoolFallback", 1, true);
 }
 
 for (const kind of VENUS_KINDS)

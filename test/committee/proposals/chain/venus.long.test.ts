@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { deployVenus, toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../../fixtures/adapters/deployVenus.ts";
-import { SET_FACTOR } from "../../../fixtures/adapters/venusWorld.ts";
+import { addEModes, aVenusWithALoan, SET_FACTOR } from "../../../fixtures/adapters/venusWorld.ts";
 import { call } from "../aProposal.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 
@@ -36,6 +36,12 @@ for (const kind of VENUS_KINDS)
       expect(told.does).to.contain("Stops repayments");
     });
 
+    it("says what a cap was, and that 0 allows nothing", async () => {
+      const told = await review((market) => call("setMarketBorrowCaps(address[],uint256[])", [market], [0]));
+
+      expect(told.does).to.match(/^Changes the borrow cap .* to 0 \(that allows nothing on Venus/);
+    });
+
     it("is Strict where it forces the liquidation of healthy loans", async () => {
       const told = await review((market) => call("setForcedLiquidation(address,bool)", market, true));
 
@@ -43,3 +49,55 @@ for (const kind of VENUS_KINDS)
       expect(told.does).to.contain("however healthy");
     });
   });
+
+describe("A proposal on an e-mode of Venus's core pool", () => {
+  async function aPoolWithEModes() {
+    const world = await aVenusWithALoan(connection, "core");
+    await addEModes(world);
+    await world.permit(world.pool.admin, ["removePoolMarket(uint96,address)"]);
+
+    return world;
+  }
+
+  /** The first e-mode has WETH at a factor of 90 % and a threshold of 93 %. */
+  async function review(encode: (market: string) => ReturnType<typeof call>) {
+    const { pool, weth } = await connection.networkHelpers.loadFixture(aPoolWithEModes);
+    const told = await simulated(connection, [[pool.address, encode(weth.address)]]);
+
+    return { class: told.class, does: told.does.join(" ") };
+  }
+
+  const reviewRatios = (factor: number, threshold: number) =>
+    review((market) =>
+      call(
+        "setCollateralFactor(uint96,address,uint256,uint256)",
+        1,
+        market,
+        toRatio(factor),
+        toRatio(threshold),
+      ),
+    );
+
+  it("is Low for a deep cut of its factor, and Strict for the same cut of its threshold", async () => {
+    const ofFactor = await reviewRatios(0.6, 0.93);
+    const ofBoth = await reviewRatios(0.6, 0.63);
+
+    expect([ofFactor.class, ofBoth.class]).to.deep.equal(["Low", "Strict"]);
+    expect(ofBoth.does).to.contain("in eMode 1 from 93.0 % to 63.0 %");
+  });
+
+  for (const setter of ["setPoolActive", "setAllowCorePoolFallback"])
+    it(`is Strict where ${setter} takes collateral from its loans`, async () => {
+      const told = await review(() => call(`${setter}(uint96,bool)`, 1, false));
+
+      expect(told.class).to.equal("Strict");
+      expect(told.does).to.match(/eMode 1.* can be liquidated/);
+    });
+
+  it("is not Low where it takes a market out, although no table knows that function", async () => {
+    const told = await review((market) => call("removePoolMarket(uint96,address)", 1, market));
+
+    expect(told.class).not.to.equal("Low");
+    expect(told.does).to.contain("in eMode 1 no more at the mode's ratios");
+  });
+});
