@@ -16,8 +16,9 @@ import {CancellerRules} from "./CancellerRules.sol";
 /// @notice `RiskCanceller` for Compound's and Venus's governors, whose timelocks have no roles. It holds `CANCELLER_ROLE` in
 /// a `GuardianSeat`, and cancels in the governor itself.
 ///
-/// Anybody can have it cancel a passed proposal that missed the quorum of its risk class, until that is executed. The terms
-/// at the proposal's snapshot decide, and the normal quorum can always retire it. `RiskCanceller`'s header has the details.
+/// If a proposal has passed but missed the quorum of its risk class, anybody can cancel it through this contract, at any
+/// time before its execution. The terms at the proposal's snapshot decide. The DAO can always retire this contract with its
+/// normal quorum. `RiskCanceller`'s header has the details.
 /// These governors store a proposal's calls, so nobody records an exemption. Calls above about 20 KB are never exempt.
 contract SeatCanceller is CancellerRules {
     /// @dev About 20 KB of calls. The cancellation of a retirement costs a twentieth of it, and no caller can raise that.

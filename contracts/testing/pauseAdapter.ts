@@ -168,6 +168,21 @@ export const testPauseAdapter = (
           await liquidate();
         }
       });
+
+      it("makes no sound loan liquidatable on any rung", async function () {
+        for (const rung of await supportedOf(await load())) {
+          const { adapter, target, asset, liquidateWithoutFall } = await load();
+          if (liquidateWithoutFall === undefined) this.skip();
+
+          await adapter.raise(target, asset, rung);
+          const isLiquidated = await liquidateWithoutFall().then(
+            () => true,
+            () => false,
+          );
+
+          expect(isLiquidated, `at rung ${rung}`).to.equal(false);
+        }
+      });
     }
 
     if (pauseStopsLiquidations) {

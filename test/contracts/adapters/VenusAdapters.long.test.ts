@@ -78,9 +78,6 @@ for (const kind of VENUS_KINDS) {
 
         expect(await readRefusal(usdc.borrow(lender, 1))).to.match(/paused/i);
         expect((await read<bigint[]>("getAccountLiquidity", borrower))[2]).to.equal(0n);
-        expect(await readRefusal(usdc.liquidate(lender, borrower.address, 100, weth.address))).not.to.equal(
-          "",
-        );
         expect(await withdraw()).to.match(rung === RUNG.pause ? /paused/i : /^$/);
         await usdc.repay(borrower, 1);
       }

@@ -26,7 +26,7 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
   });
 
   it("passes under Hardhat", () => {
-    expect(project.run("Test", "hardhat", "test")).to.contain("25 passing (2 solidity, 23 mocha)");
+    expect(project.run("Test", "hardhat", "test")).to.contain("26 passing (2 solidity, 24 mocha)");
   });
 
   it("has types that refuse a wrong name", () => {

@@ -1,0 +1,114 @@
+// What users can still do on each rung, as docs/reference/protocols.md lists it. Compound v2 and Venus have their own tests.
+import { expect } from "chai";
+import { MaxUint256, parseEther } from "ethers";
+import { network } from "hardhat";
+import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
+import { RUNG } from "../../fixtures/deployHooks.ts";
+
+const connection = await network.create();
+const { ethers, networkHelpers } = connection;
+
+const USDC = 10n ** 6n;
+
+type Actions = Readonly<Record<string, () => Promise<unknown>>>;
+
+/** Tries each action on the same state. */
+async function listRefused(actions: Actions): Promise<readonly string[]> {
+  const before = await networkHelpers.takeSnapshot();
+  const refused: string[] = [];
+
+  for (const [name, act] of Object.entries(actions)) {
+    await act().catch(() => refused.push(name));
+    await before.restore();
+  }
+
+  return refused;
+}
+
+/** WETH is restricted. The borrower has WETH and LINK as collateral, and owes USDC and a little WETH. */
+async function anAave() {
+  const { aave, dao, borrower, stranger, tokens, supply, borrow } = await deployDeleverager(connection);
+  const adapter = await ethers.deployContract("AaveV3PauseAdapter", [aave.providerAddress, dao]);
+  await aave.acl.addRiskAdmin(adapter);
+  await aave.acl.addEmergencyAdmin(adapter);
+
+  await supply(borrower, "LINK", 10);
+  await borrow(borrower, "WETH", 1);
+  await (await ethers.getContractAt("DemoToken", tokens.USDC, borrower)).approve(aave.pool, MaxUint256);
+
+  const pool = aave.pool.connect(borrower);
+  const shares = await ethers.getContractAt("DemoToken", await pool.getReserveAToken(tokens.WETH), borrower);
+  const actions = {
+    "borrow it": () => borrow(borrower, "WETH", 0.1),
+    "borrow against it": () => borrow(borrower, "USDC", 1),
+    "withdraw other collateral": () => pool.withdraw(tokens.LINK, 1_000_000, borrower),
+    "supply it": () => supply(borrower, "WETH", 1),
+    "withdraw it": () => pool.withdraw(tokens.WETH, 1_000_000, borrower),
+    "transfer it": () => shares.transfer(stranger, 1_000_000),
+    "repay it": () => pool.repay(tokens.WETH, parseEther("0.1"), 2, borrower),
+    "repay another debt": () => pool.repay(tokens.USDC, USDC, 2, borrower),
+  };
+
+  return { actions, raise: (rung: bigint) => adapter.raise(aave.pool, tokens.WETH, rung) };
+}
+
+async function aComet() {
+  const market = await deployComet(connection);
+  const { address, weth, base, dao, deployer } = market;
+  const adapter = await ethers.deployContract("CometV3PauseAdapter", [address, deployer]);
+  await market.configurator.setPauseGuardian(address, adapter);
+  await market.upgrade();
+  await market.lend(100_000n * USDC);
+
+  const comet = market.comet.connect(dao);
+  await weth.token.mint(dao, parseEther("11"));
+  for (const { token } of [weth, base]) await token.connect(dao).approve(address, MaxUint256);
+  await comet.supply(weth.address, parseEther("10"));
+  await comet.withdraw(base.address, 100n * USDC);
+
+  const actions = {
+    borrow: () => comet.withdraw(base.address, 100n * USDC),
+    withdraw: () => comet.withdraw(weth.address, 1),
+    transfer: () => comet.transferAsset(deployer, weth.address, 1),
+    supply: () => comet.supply(weth.address, 1),
+    repay: () => comet.supply(base.address, USDC),
+  };
+
+  return { actions, raise: (rung: bigint) => adapter.connect(deployer).raise(address, weth.address, rung) };
+}
+
+/** For each rung, what it refuses beyond the rung below it. */
+const PROTOCOLS = [
+  {
+    name: "Aave v3.6",
+    build: anAave,
+    ladder: {
+      none: [],
+      borrowOff: ["borrow it"],
+      ltvZero: ["borrow against it", "withdraw other collateral"],
+      freeze: ["supply it"],
+      pause: ["withdraw it", "transfer it", "repay it"],
+    },
+  },
+  {
+    name: "a double of Compound v3",
+    build: aComet,
+    ladder: { none: [], freeze: ["borrow", "withdraw", "transfer"], pause: ["supply", "repay"] },
+  },
+] as const;
+
+for (const { name, build, ladder } of PROTOCOLS)
+  describe(`The guardian's switches on ${name}`, () => {
+    it("refuse on each rung what the manual says, and nothing else", async () => {
+      const { actions, raise } = await build();
+      const expected: string[] = [];
+
+      for (const [rung, refused] of Object.entries<readonly string[]>(ladder)) {
+        await raise(RUNG[rung as keyof typeof RUNG]);
+        expected.push(...refused);
+
+        expect(await listRefused(actions), rung).to.deep.equal(expected);
+      }
+    });
+  });
