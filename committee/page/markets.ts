@@ -2,7 +2,9 @@ import { NOBODY } from "../chain/logs.ts";
 import type { Config } from "../config.ts";
 import { feedAbi, guardianAbi, lendingPauseAbi, oracleAbi, stewardAbi, votesAbi } from "../lib/abi.ts";
 import type { Said } from "../lib/calls.ts";
+import { currencySymbolOf } from "../lib/currency.ts";
 import type { Hex } from "../lib/hex.ts";
+import { NATIVE } from "../lib/token.ts";
 import { sentence } from "../lib/words.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { toPrice } from "../chain/feeds/closes.ts";
@@ -80,7 +82,7 @@ export async function readMarkets(
       fallBps,
       horizonSeconds,
       ...eventOf(market),
-      name: symbol ?? target,
+      name: symbol ?? (subject === NATIVE ? (currencySymbolOf(chain.chainId) ?? "Native coin") : target),
       pool: pool ? await toPool(pool, at) : null,
       score: toScore(score),
       members: said.map(({ member, scores }) => ({ member, scoreBps: scores[i]?.scoreBps ?? null })),

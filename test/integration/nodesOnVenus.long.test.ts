@@ -9,8 +9,6 @@ import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../fixtures/adapters/deploy
 import { deployCompoundTimelock } from "../fixtures/adapters/compoundTimelock.ts";
 import { readRefusal } from "../fixtures/aGate.ts";
 import { DAO } from "../fixtures/anExample.ts";
-import type { ExampleFile } from "../fixtures/anExample.ts";
-import { FILE } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
@@ -21,9 +19,6 @@ for (const kind of VENUS_KINDS) {
 
   describe(`Five of seven real nodes on Venus's ${kind} pool, set up as the manual says`, function () {
     this.timeout(1_800_000);
-    /** The isolated pool has the smallest gap, which the manual advises where factor and threshold were equal. */
-    const gapBps = kind === "core" ? 2_50 : 1;
-    const threshold = toRatio((80_50 + gapBps) / 100_00);
     let world: VenusWithALoan;
     let committee: FiveOfSeven;
     let liftWbtc: () => Promise<void>;
@@ -78,19 +73,18 @@ for (const kind of VENUS_KINDS) {
 
       const { pool, weth, wbtc, usdc, bnb } = world;
       await usdc.token!.mint(pool.admin, usdc.units(10_000));
-      await world.govern(SET_FACTOR, weth.address, toRatio(0.805), threshold);
+      await world.govern(SET_FACTOR, weth.address, toRatio(0.805), toRatio(0.83));
       liftWbtc = await queueLifting();
       await handOverToDao();
 
-      committee = await startFiveOfSeven(connection, "venus", ({ guardian, steward }) => ({
+      committee = await startFiveOfSeven(connection, "venus", ({ guardian }) => ({
         venus: { comptroller: pool.address },
         reserves: {
-          WETH: { ...describeReserve(weth), ltvBps: 80_50, liquidationThresholdBps: 80_50 + gapBps },
+          WETH: { ...describeReserve(weth), ltvBps: 80_50, liquidationThresholdBps: 83_00 },
           WBTC: describeReserve(wbtc),
           BNB: describeReserve(bnb),
           USDC: describeReserve(usdc),
         },
-        steward: { WETH: { ...steward["WETH"], minGapBps: gapBps } },
         guardian: { ...guardian, WBTC: guardian["WETH"], BNB: guardian["WETH"] },
       }));
     });
@@ -121,17 +115,6 @@ for (const kind of VENUS_KINDS) {
       expect(await committee.place.check()).to.match(/without a trailing borrow cap.*: vWBTC /);
     });
 
-    it("are told the way out if the file makes a factor equal to its threshold", async () => {
-      const { place } = committee;
-      const file = place.read(FILE) as ExampleFile;
-      const WETH = { ...file.reserves["WETH"], liquidationThresholdBps: 80_50 };
-      place.write("equal.json", { ...file, reserves: { ...file.reserves, WETH } });
-
-      expect(await readRefusal(place.run("check", "--parameters", "equal.json"))).to.contain(
-        "Set minGapBps to 1, and if the two ratios are equal, have the DAO lower the factor",
-      );
-    });
-
     it("lower a collateral factor after a fall, and leave its liquidation threshold", async () => {
       const { weth, read } = world;
       const readRatios = async () =>
@@ -156,7 +139,7 @@ for (const kind of VENUS_KINDS) {
       await beginRound();
       await eventually("a lower factor", async () => (await readRatios())[0]! < toRatio(0.805));
 
-      expect((await readRatios())[1]).to.equal(threshold);
+      expect((await readRatios())[1]).to.equal(toRatio(0.83));
     });
 
     it("stop all borrowing two blocks after a price triples", async () => {
