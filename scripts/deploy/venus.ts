@@ -101,8 +101,8 @@ function checkParameters({ parameters, tokens }: Reviewed): void {
 
     refuse(
       `steward.${symbol}`,
-      "the steward keeps the collateral factor minGapBps below the liquidation threshold. Set minGapBps to 1, and if the two " +
-        "ratios are equal, have the DAO lower the factor by 0.01 percentage points, which liquidates nobody",
+      "the steward keeps the collateral factor minGapBps below the liquidation threshold. If the two are equal or nearly so, have " +
+        "the DAO first lower the factor by 2 percentage points, which liquidates nobody, and draft the policy anew. Otherwise lower minGapBps",
     );
   }
 

@@ -9,6 +9,8 @@ import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../fixtures/adapters/deploy
 import { deployCompoundTimelock } from "../fixtures/adapters/compoundTimelock.ts";
 import { readRefusal } from "../fixtures/aGate.ts";
 import { DAO } from "../fixtures/anExample.ts";
+import type { ExampleFile } from "../fixtures/anExample.ts";
+import { FILE } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
@@ -113,6 +115,17 @@ for (const kind of VENUS_KINDS) {
 
     it("are told by check which markets lend without a trailing cap", async () => {
       expect(await committee.place.check()).to.match(/without a trailing borrow cap.*: vWBTC /);
+    });
+
+    it("are told the way out if the file makes a factor equal to its threshold", async () => {
+      const { place } = committee;
+      const file = place.read(FILE) as ExampleFile;
+      const WETH = { ...file.reserves["WETH"], liquidationThresholdBps: 80_50 };
+      place.write("equal.json", { ...file, reserves: { ...file.reserves, WETH } });
+
+      expect(await readRefusal(place.run("deploy", "--parameters", "equal.json", "--from", DAO))).to.contain(
+        "have the DAO first lower the factor",
+      );
     });
 
     it("lower a collateral factor after a fall, and leave its liquidation threshold", async () => {
