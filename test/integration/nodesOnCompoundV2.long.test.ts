@@ -146,6 +146,10 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
     );
     expect(await listPauses(world)).to.include.members(["mint WETH", "mint BNB"]);
 
+    // By now the jump is too old for any rule to trip.
+    await networkHelpers.time.increase(3 * HOUR);
+    await committee.mine();
+
     await ethers.provider.send("evm_setAutomine", [false]);
     await lift();
     await committee.mine();
@@ -159,6 +163,41 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
       ...pool.markets.map(({ symbol }) => `borrow ${symbol}`),
       "mint BNB",
     ]);
+  });
+
+  it("restore a freeze that members have ordered by hand", async () => {
+    const { pool } = world;
+    const { place } = committee;
+    const { markets } = place.read(RECORD) as { markets: Record<string, { marketId: string }> };
+    const { marketId } = markets["USDC"]!;
+    const guardian = await ethers.getContractAt("PauseGuardian", committee.contractOf("PauseGuardian"));
+    const countOrders = async () =>
+      (await guardian.queryFilter(guardian.filters.EmergencyRaised(marketId))).length;
+
+    const files = [0, 1, 2, 3, 4].map((seat) => `order${seat}.json`);
+    for (const [seat, file] of files.entries()) {
+      const order =
+        seat === 0
+          ? ["--market", marketId, "--rung", "freeze", "--reason", "A drain."]
+          : ["--order", files[0]!];
+      await place.command("sign-pause", "--config", `node${seat}.json`, ...order, "--yes", "--out", file);
+    }
+    await place.command("send-pause", "--config", "node0.json", ...files);
+    await networkHelpers.time.increase(HOUR / 4);
+    await committee.mine();
+    expect(await countOrders()).to.equal(1);
+
+    const admin = await ethers.getImpersonatedSigner(
+      (await pool.comptroller.getFunction("admin")()) as string,
+    );
+    await networkHelpers.setBalance(admin.address, 10n ** 18n);
+    await pool.comptroller.connect(admin).getFunction("_setBorrowPaused")(world.weth.address, false);
+    await eventually("the freeze is restored", async () => {
+      await committee.mine();
+      return (await countOrders()) === 2;
+    });
+
+    expect(await listPauses(world)).to.include.members(["mint USDC", "borrow WETH"]);
   });
 
   it("leave repaying and liquidating open", async () => {

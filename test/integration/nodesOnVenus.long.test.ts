@@ -169,6 +169,10 @@ for (const kind of VENUS_KINDS) {
       await expectFrozen(wbtc, bnb);
       await wbtc.setPrice(40_000);
 
+      // By now the jump is too old for any rule to trip.
+      await networkHelpers.time.increase(3 * HOUR);
+      await committee.mine();
+
       await ethers.provider.send("evm_setAutomine", [false]);
       await liftWbtc();
       await committee.mine();

@@ -9,8 +9,10 @@ import { Freezer } from "./freezer.ts";
 import type { Findings } from "./freezer.ts";
 import { Freezes } from "./freezes.ts";
 import { guardianOf } from "./plans.ts";
+import { RULE_NAMES } from "./rules.ts";
 import { SignatureBook } from "./signatures.ts";
 import { TRIPWIRES_SUBJECT } from "./subject.ts";
+import type { Undone } from "./undone.ts";
 import { pin } from "./watcher.ts";
 import type { Watcher } from "./watcher.ts";
 
@@ -67,15 +69,25 @@ export class Actor {
     const guardian = guardianOf(config);
     const at = pin(head, { rpc, multicall: config.chain.multicall, signal });
 
+    // The next look searches the same blocks again.
+    if (guardian !== undefined)
+      await this.#freezes.findOrdered(watcher, guardian, this.markets, head, at).catch(() => undefined);
+
     const ended = guardian && (await this.#freezes.follow(watcher, guardian, head, at));
     for (const [asset, outcome] of ended ?? []) alerts.conclude(watcher.plan.pool, asset, outcome);
 
     return watcher.findings().map((finding) => ({ ...finding, answer: this.#freezes.answerTo(finding) }));
   }
 
-  act(pool: Hex, findings: readonly Answered[], head: Block): void {
+  act(watcher: Watcher, findings: readonly Answered[], head: Block): void {
+    const { pool, modeOf } = watcher.plan;
+    const mayAct = ({ asset }: Undone): boolean => RULE_NAMES.some((rule) => modeOf(asset, rule) === "act");
+    const undone = this.#freezes.listUndone(watcher, head);
+    this.#parts.alerts.followUndone(pool, undone, mayAct);
+
     const unanswered = findings.filter(({ mode, answer }) => mode === "act" && answer === null);
-    const due = Map.groupBy(unanswered, ({ asset }) => asset) as unknown as PoolOrders["due"];
+    const grounds = [...undone.filter(mayAct), ...unanswered];
+    const due = Map.groupBy(grounds, ({ asset }) => asset) as unknown as PoolOrders["due"];
     const orders = { due, head, freezers: this.#pools.get(pool)?.freezers ?? new Map<Hex, Freezer>() };
 
     this.#pools.set(pool, orders);

@@ -8,6 +8,7 @@ import { OpenGaps } from "./open-gaps.ts";
 import { GAP_RULES } from "./rules.ts";
 import type { Watched } from "./survey.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
+import type { Undone } from "./undone.ts";
 import type { Finding, Watcher } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
 
@@ -53,6 +54,8 @@ export class Alerts {
   /** By pool, the time of this run's first look. */
   readonly #firstLooks = new Map<Hex, number>();
   readonly #gaps: OpenGaps;
+  /** By pool, the undone freezes that have been told. */
+  readonly #undone = new Map<Hex, readonly Undone[]>();
   #ended: readonly AlertState[] = [];
 
   constructor(deps: AlertDeps) {
@@ -127,7 +130,9 @@ export class Alerts {
     this.#firstLooks.set(pool, since);
     for (const fields of this.#inherited) {
       const { asset, rule = "" } = fields;
-      const goesOn = findings.some((one) => one.asset === asset && one.rule === rule);
+      const goesOn = [...findings, ...(this.#undone.get(pool) ?? [])].some(
+        (one) => one.asset === asset && one.rule === rule,
+      );
       if (fields.pool !== pool || !(goesOn || now - since > QUIET_SECONDS)) continue;
       this.#inherited.delete(fields);
       const about = { pool, asset, rule, isActive: false };
@@ -151,6 +156,28 @@ export class Alerts {
         this.#deps.metrics.count("breakwater_tripwire_orders_total", { step: kind });
       const lift = kind === "frozen" ? liftOf(alert) : "It is not frozen.";
       this.#tell(`tripwire.${kind}`, alert, `${alert.sentence} ${outcome} ${lift}`);
+    }
+  }
+
+  /** Tells once that a shared switch has undone a freeze, and once that this is over. */
+  followUndone(pool: Hex, undone: readonly Undone[], mayAct: (one: Undone) => boolean): void {
+    const told = this.#undone.get(pool) ?? [];
+    const isNotIn = (list: readonly Undone[]) => (one: Undone) =>
+      list.every(({ asset }) => asset !== one.asset);
+    this.#undone.set(pool, undone);
+
+    for (const one of undone.filter(isNotIn(told))) {
+      const { asset, name, rule } = one;
+      const next = mayAct(one)
+        ? "The members are asked to freeze it again. Unless the next alert says that this is over, order it with sign-pause."
+        : "No rule is set to act on it here, so order the freeze again with sign-pause.";
+      const text = `Borrowing has reopened while the supply of ${name} is still paused, so its freeze is undone. ${next}`;
+      this.#tell("tripwire.tripped", { pool, asset, name, rule, isActive: true }, text);
+    }
+
+    for (const { asset, name, rule } of told.filter(isNotIn(undone))) {
+      const text = `The freeze of ${name} is no longer undone: it stands again, or the DAO has lifted it.`;
+      this.#tell("tripwire.cleared", { pool, asset, name, rule, isActive: false }, text);
     }
   }
 

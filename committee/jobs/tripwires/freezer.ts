@@ -18,16 +18,24 @@ import { marketsOf } from "./plans.ts";
 import { sendInTurn } from "./send.ts";
 import type { SendDeps } from "./send.ts";
 import type { Proposal, SignatureBook } from "./signatures.ts";
+import { describeUndone, readUndoneTime } from "./undone.ts";
+import type { Undone } from "./undone.ts";
 import type { Finding } from "./watcher.ts";
 
 export interface FreezerDeps extends SendDeps, Pick<NodeDeps, "reportKey" | "metrics" | "dryRun"> {
   readonly contracts: OrderContracts;
   readonly book: SignatureBook;
-  readonly onOutcome: (finding: Finding, outcome: Outcome) => void;
+  readonly onOutcome: (ground: Ground, outcome: Outcome) => void;
 }
 
-/** The rules in the mode `act` that trip on one asset; the first is the one that this member proposes. */
-export type Findings = readonly [Finding, ...Finding[]];
+/** Why an asset is to be frozen: a rule in the mode `act` trips, or its freeze was undone. */
+export type Ground = Finding | Undone;
+
+/** All grounds for one asset; the first is the one that this member proposes. */
+export type Findings = readonly [Ground, ...Ground[]];
+
+const timeOf = (ground: Ground): number =>
+  ground.rule === "undone" ? ground.at : (ground.trip.evidence.at(-1)?.at ?? 0);
 
 /** A market, and the block at which it was found frozen. */
 export interface Frozen {
@@ -45,6 +53,8 @@ export interface Outcome {
 
 /** Of one peer: the proposal that it had before the block, and the one that replaces it. */
 const CHECKS_A_BLOCK = 2;
+/** A peer's endpoint may be this far ahead. A later time would make a signature valid for longer. */
+const AHEAD_SECONDS = 60n;
 
 interface Case {
   readonly findings: Findings;
@@ -55,7 +65,7 @@ interface Case {
 }
 
 /**
- * Gets one asset frozen. It signs only while a rule trips on this node's own readings, whatever its peers say.
+ * Gets one asset frozen. It signs only while this node's own readings give it a ground, whatever its peers say.
  *
  * - W6 Rules never spend the last order that people have.
  * - W7 Nothing that a peer says is waited for before an order is signed or sent.
@@ -85,7 +95,7 @@ export class Freezer {
   /** Returns at once. Without findings it only follows what becomes of an order that may still be valid. */
   see(findings: Findings | undefined, head: Block, roster: Roster): void {
     const last = findings ?? this.#case?.findings;
-    const at = last?.[0].trip.evidence.at(-1)?.at ?? 0;
+    const at = last === undefined ? 0 : timeOf(last[0]);
     const isOver = last === undefined || Number(head.timestamp) - at > LONGEST_VALID_SECONDS;
     this.#case = isOver ? null : { findings: last, isTripped: findings !== undefined, head, roster };
     if (isOver) this.#awaited = null;
@@ -148,7 +158,7 @@ export class Freezer {
     };
   }
 
-  async #propose(finding: Finding, view: MarketView): Promise<void> {
+  async #propose(ground: Ground, view: MarketView): Promise<void> {
     const { member, book, contracts, reportKey, clock, turnMs, log, metrics, signal } = this.#deps;
     const own = book.proposalsOf(view.marketId).get(member);
     const isLive = own !== undefined && faultsOf(own.order, view).length === 0;
@@ -157,10 +167,10 @@ export class Freezer {
       book.repeat(view.marketId);
     } else {
       const [reason, domain] = [
-        reasonOf(finding),
+        ground.rule === "undone" ? describeUndone(ground) : reasonOf(ground),
         { chainId: contracts.chainId, guardian: contracts.guardian },
       ];
-      const order = freezeOrder(view, finding.trip.evidence.at(-1)?.at ?? 0, reason);
+      const order = freezeOrder(view, timeOf(ground), reason);
       book.propose({
         domain,
         order,
@@ -207,6 +217,20 @@ export class Freezer {
   ): Promise<readonly string[]> {
     const [{ watcher, asset }] = findings;
     const { rpc, contracts, signal } = this.#deps;
+    const checkTerms = (at: number): readonly string[] => {
+      const due = freezeOrder(view, at, reason);
+      if (Object.entries(due).some(([name, value]) => order[name as keyof Order] !== value))
+        return ["Its terms are not those of a freeze now."];
+      return [...faultsOfDomain("It", domain, contracts), ...faultsOf(order, view)];
+    };
+
+    const undone = findings.find((ground) => ground.rule === "undone");
+    const undoneAt = undone === undefined ? null : readUndoneTime(reason, undone);
+    if (undoneAt !== null)
+      return undoneAt > view.block.timestamp + AHEAD_SECONDS
+        ? ["Its time is in the future."]
+        : checkTerms(undoneAt);
+
     const evidence = evidenceIn(reason);
     if (evidence?.pool !== watcher.plan.pool || evidence.asset !== asset || tripOf(evidence) === null)
       return ["Its reason is no evidence against this asset."];
@@ -215,10 +239,7 @@ export class Freezer {
       return ["Its reason is padded."];
     if (findings.every(({ rule }) => rule !== evidence.tripwire))
       return [`The rule ${evidence.tripwire} does not ask for a freeze on this node.`];
-    const due = freezeOrder(view, evidence.readings.at(-1)?.at ?? 0, reason);
-    if (Object.entries(due).some(([name, value]) => order[name as keyof Order] !== value))
-      return ["Its terms are not those of a freeze now."];
-    const faults = [...faultsOfDomain("It", domain, contracts), ...faultsOf(order, view)];
+    const faults = checkTerms(evidence.readings.at(-1)?.at ?? 0);
     return faults.length > 0
       ? faults
       : checkReadings(evidence, { rpc: rationed(rpc), multicall: contracts.multicall, signal }, watcher);

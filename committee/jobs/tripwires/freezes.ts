@@ -1,4 +1,7 @@
 import { id } from "ethers";
+import { settledBefore } from "../../chain/log-cursor.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import type { Market } from "../../chain/roster.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { guardianAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -11,6 +14,7 @@ import { areAlike, isBeyond, narrowed, NOTHING, standing, stoodSince, updateStoo
 import type { Accepted, Stood } from "./accepted.ts";
 import { findDecision } from "./decision.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
+import type { Undone } from "./undone.ts";
 import type { Finding, Watcher } from "./watcher.ts";
 
 /** One asset's last freeze. */
@@ -25,6 +29,9 @@ interface Note {
 const FINAL_SECONDS = 3_600n;
 /** How long a note of an earlier release says that a trip has had its freeze. */
 const ANSWERED_SECONDS = 600;
+/** The guardian's orders are searched for this often, and after a start this far back. */
+const SEARCH_SECONDS = 60n;
+const FIRST_SEARCH_BLOCKS = 1_000n;
 
 const keyOf = ({ plan }: Watcher, asset: Hex) => id(`${plan.pool} ${asset}`) as Hex;
 
@@ -40,12 +47,6 @@ const UNDONE: Outcome = {
     "A call that is older than the freeze has ended it. Nobody has accepted the gap, so the rules act again.",
 };
 
-const REOPENED: Outcome = {
-  kind: "lifted",
-  sentence:
-    "Borrowing has reopened while this asset's supply is still paused, so nobody has lifted this freeze. The rules order it again if they still trip. Otherwise order it by hand.",
-};
-
 type Reader = Pick<Rpc, "send" | "head" | "block">;
 
 /** Follows each freeze until it is lifted or reorganised away, and remembers what the DAO accepted by lifting it (W6). */
@@ -54,6 +55,10 @@ export class Freezes {
   /** Earlier releases stored only when a rule last tripped on a market that had been frozen for it. */
   readonly #answered: Notes<number>;
   readonly #rpc: Reader;
+  /** The keys of the freezes that were undone at the newest look. */
+  readonly #undone = new Set<Hex>();
+  /** By pool, the block up to which the guardian's orders are known. */
+  readonly #searched = new Map<Hex, Block>();
 
   constructor(oracle: Hex, rpc: Reader, store: BorrowerStore) {
     this.#notes = openNotes(store, oracle, "freezes");
@@ -65,7 +70,7 @@ export class Freezes {
   answerTo(finding: Finding): Outcome | null {
     const { watcher, asset, rule } = finding;
     const note = this.#notes.all.get(keyOf(watcher, asset)) ?? this.#adopt(finding);
-    if (note === undefined) return null;
+    if (note === undefined || this.#undone.has(keyOf(watcher, asset))) return null;
     if (note.frozen !== null)
       return { kind: "frozen", sentence: `The market is frozen at block ${note.frozen.block.number}.` };
     const isNew = isBeyond(
@@ -77,7 +82,45 @@ export class Freezes {
     return isNew || note.accepted.at === 0 ? null : LIFTED;
   }
 
-  begin({ watcher, asset }: Finding, { marketId, block: { number, hash, timestamp } }: Frozen): void {
+  /** The freezes of a pool that a shared switch had undone at the last `follow`. */
+  listUndone(watcher: Watcher, { timestamp }: Block): readonly Undone[] {
+    return watcher.survey.assets
+      .filter(({ asset }) => this.#undone.has(keyOf(watcher, asset)))
+      .map(({ asset, name }) => ({ watcher, asset, name, rule: "undone", at: Number(timestamp) }));
+  }
+
+  /** Where freezes share a switch, also follows those that members have ordered by hand, or while this node was down. */
+  async findOrdered(
+    watcher: Watcher,
+    guardian: Hex,
+    markets: readonly Market[],
+    head: Block,
+    at: PinnedReader,
+  ): Promise<void> {
+    const { plan, survey } = watcher;
+    const last = this.#searched.get(plan.pool);
+    const isDue = last === undefined || head.timestamp - last.timestamp >= SEARCH_SECONDS;
+    if (survey.isOwnSwitchSet === undefined || markets.length === 0 || !isDue) return;
+
+    const from = last === undefined ? head.number - FIRST_SEARCH_BLOCKS : settledBefore(last.number);
+    const query = { address: guardian, topics: [topicOf(guardianAbi, "EmergencyRaised")] };
+    for (const log of await readAllLogs(this.#rpc, query, from > 0n ? from : 0n, head.number, at.signal)) {
+      const market = markets.find(
+        ({ id: marketId, target }) => marketId === log.topics[1] && target === plan.pool,
+      );
+      const isFreeze = Number(guardianAbi.parseLog(log)?.args["to"]) >= RUNGS.indexOf("freeze");
+
+      if (market !== undefined && isFreeze && (await survey.isOwnSwitchSet(market.subject, at)))
+        this.begin({ watcher, asset: market.subject }, { marketId: market.id, block: head });
+    }
+
+    this.#searched.set(plan.pool, head);
+  }
+
+  begin(
+    { watcher, asset }: Pick<Finding, "watcher" | "asset">,
+    { marketId, block: { number, hash, timestamp } }: Frozen,
+  ): void {
     const { frozen = null, accepted = NOTHING } = this.#notes.all.get(keyOf(watcher, asset)) ?? {};
     if (frozen !== null) return;
     const now = standingIn(watcher, asset, accepted);
@@ -106,7 +149,17 @@ export class Freezes {
         this.#isReorganised(frozen.block, head, at.signal),
       ]);
       const stood: Stood = [frozen.standing, ...(frozen.later ?? [])];
-      if (Number(rung) >= RUNGS.indexOf("freeze")) {
+      const isStanding = Number(rung) >= RUNGS.indexOf("freeze");
+      const isUndone = !isStanding && !isGone && (await watcher.survey.isOwnSwitchSet?.(asset, at)) === true;
+
+      // Only the asset's own switch shows a decision about it, so the note stays until that opens.
+      if (isUndone) {
+        this.#undone.add(keyOf(watcher, asset));
+        return;
+      }
+      this.#undone.delete(keyOf(watcher, asset));
+
+      if (isStanding) {
         const now = updateStood(stood, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
         const [first, ...later] = now;
         const block = isGone
@@ -118,17 +171,14 @@ export class Freezes {
       }
 
       const lifting = { asset, guardian, frozen: frozen.block, head };
-      const isReopened = !isGone && (await watcher.survey.isOwnSwitchSet?.(asset, at)) === true;
-      const decidedAt =
-        isGone || isReopened ? null : await findDecision(lifting, watcher.survey, this.#rpc, at);
+      const decidedAt = isGone ? null : await findDecision(lifting, watcher.survey, this.#rpc, at);
       this.#put(watcher, asset, {
         frozen: null,
         accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
       });
 
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
-      const undone = isReopened ? REOPENED : UNDONE;
-      ended.set(asset, isGone ? { kind: "reorganised", sentence } : decidedAt === null ? undone : LIFTED);
+      ended.set(asset, isGone ? { kind: "reorganised", sentence } : decidedAt === null ? UNDONE : LIFTED);
     };
     if (this.#notes.all.size > 0)
       await Promise.all(watcher.survey.assets.map(({ asset }) => followOne(asset)));

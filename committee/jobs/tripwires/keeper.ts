@@ -266,7 +266,7 @@ export class TripwireKeeper {
     post.isUnsupported = false;
     metrics.count("breakwater_tripwire_looks_total", { outcome: "done" });
     metrics.set("breakwater_tripwire_block", Number(head.number), { pool });
-    this.#actor?.act(pool, findings, head);
+    this.#actor?.act(watcher, findings, head);
     post.weighingOutflow.ask();
   }
 

@@ -1,0 +1,24 @@
+// A freeze that a shared switch has undone. It is the ground for a new order, whether or not a rule still trips.
+import type { Hex } from "../../lib/hex.ts";
+import type { Watcher } from "./watcher.ts";
+
+/** At the newest block, the asset's own switch is still set, and borrowing is open. */
+export interface Undone {
+  readonly watcher: Watcher;
+  readonly asset: Hex;
+  readonly name: string;
+  readonly rule: "undone";
+  /** The time of that block, in unix seconds. */
+  readonly at: number;
+}
+
+/** The reason of the order. It cites no figures, because each member reads the switches by itself. */
+export const describeUndone = ({ watcher, asset, at }: Undone): string =>
+  JSON.stringify({ undoneFreeze: asset, pool: watcher.plan.pool, at });
+
+/** The time in a peer's reason; null unless that reason is exactly the one of this undone freeze. */
+export function readUndoneTime(reason: string, undone: Undone): number | null {
+  const at = Number(/"at":(\d{1,12})\}$/.exec(reason)?.[1]);
+
+  return reason === describeUndone({ ...undone, at }) && Number.isInteger(at) ? at : null;
+}
