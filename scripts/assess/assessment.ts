@@ -63,13 +63,22 @@ export interface Committee {
   readonly onJudged: () => void;
 }
 
-const NO_SCORE = { scoreBps: null, spreadBps: null };
+/** JSON shows these as null. */
+const UNKNOWN_AMOUNTS = { expected: NaN, worst: NaN };
 
-/** Loans whose rules are misread give no score, not even a high one. */
-const withoutScores = (judged: Case): Case => ({
-  ...judged,
-  ...NO_SCORE,
-  collaterals: judged.collaterals.map((collateral) => ({ ...collateral, ...NO_SCORE })),
+/** Loans whose rules are misread give no figure, not even a high one. */
+const createUnjudgedCase = (depth: Case["depth"]): Case => ({
+  depth,
+  scoreBps: null,
+  spreadBps: null,
+  writeOffBps: null,
+  liquidatedUsd: UNKNOWN_AMOUNTS,
+  badDebtUsd: UNKNOWN_AMOUNTS,
+  members: [],
+  lossCurve: [],
+  collaterals: [],
+  falls: [],
+  loansThatMatter: [],
 });
 
 async function hear(
@@ -90,8 +99,9 @@ async function hear(
     ...asset,
     priceUsd: (asset.priceUsd ?? 0) * (1 - (settingOf(options.shock, asset) ?? 0) / 100) || undefined,
   }));
-  const judged = await caseOf({ depth, pool, assets, forecasters, judgements });
-  const result = isDisputed(subject.flags) ? withoutScores(judged) : judged;
+  if (isDisputed(subject.flags)) return { byHealth: [], judgements, result: createUnjudgedCase(depth) };
+
+  const result = await caseOf({ depth, pool, assets, forecasters, judgements });
   // The pool is not kept: after a shock it is a copy of all loans.
   return { byHealth: debtByHealth(pool), judgements, result };
 }
@@ -115,8 +125,8 @@ export async function assess(subject: Subject, options: Options, committee: Comm
     judgedShare: isDisputed(subject.flags) ? 0 : judgedShare > 1 - 1e-8 ? 1 : judgedShare,
     flags: [...new Set([...flagsOf(judgements, committee), ...subject.flags, ...prices.flags])],
     unjudged,
-    standingBadDebtUsd,
-    oldBadDebtUsd,
+    standingBadDebtUsd: isDisputed(subject.flags) ? NaN : standingBadDebtUsd,
+    oldBadDebtUsd: isDisputed(subject.flags) ? NaN : oldBadDebtUsd,
     limitUsd: LIMIT_SHARE * debtUsd,
     shocks: subject.assets.flatMap((asset) => {
       const fall = settingOf(options.shock, asset);

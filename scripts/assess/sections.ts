@@ -2,6 +2,7 @@ import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
 import { duration } from "../command-line/terminal.ts";
 import { UNKNOWN_DEPTHS_USD } from "./assessment.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
+import { isDisputed } from "./subject.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
 import { chance, fallInWords, sameFallIn } from "./verdict.ts";
 import { count, listed, moment, several, share, tokens, usd } from "./words.ts";
@@ -29,16 +30,17 @@ export function depthsOf(assessments: readonly Assessment[]): string[] {
   ]);
 }
 
-export const sectionsOf = (assessment: Assessment): Section[] =>
-  [flags, score, collaterals, falls, loans, caps, tripwires, assets, assumptions].flatMap((section) =>
-    section(assessment),
-  );
+export function sectionsOf(assessment: Assessment): Section[] {
+  const ofLoans = isDisputed(assessment.flags) ? [] : [score, collaterals, falls, loans, caps];
+
+  return [flags, ...ofLoans, tripwires, assets, assumptions].flatMap((section) => section(assessment));
+}
 
 /** A column's title, with the case if there are several. */
 const titled = (title: string, { depth }: Case): string => (depth === "given" ? title : `${title}, ${depth}`);
 
 function flags({ flags: points, judgedShare, debtUsd }: Assessment): Section {
-  const missing = `${usd((1 - judgedShare) * debtUsd)} of the debt was not judged. The figures below can be too low or too high for it.`;
+  const missing = `${usd((1 - judgedShare) * debtUsd)} of the debt was not judged. ${isDisputed(points) ? "So this report gives no figure on the loans." : "The figures below can be too low or too high for it."}`;
   return {
     id: "flags",
     title: "Flags, and what was not judged",

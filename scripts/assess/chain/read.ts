@@ -171,7 +171,7 @@ function subjectOf(
     options,
   } = survey;
   const doubts = trueOf([...(book.doubts ?? []), whyNoSearch ?? false]);
-  if (book.loans.length === 0) {
+  if (book.loans.length === 0 && !writeOffs.some(({ usd }) => usd > 0)) {
     const none = `No loan of the ${title} at ${pool} was found`;
     throw new AssessError(
       doubts.length === 0 ? `${none}, and it counts no debt: check --pool.` : `${none}. ${doubts.join(" ")}`,

@@ -1,6 +1,8 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { MULTICALL } from "../../../committee/chain/multicall.ts";
+import { asHtml } from "../../../scripts/assess/html.ts";
+import { asText } from "../../../scripts/assess/text.ts";
 import { sendChecked, USUAL_MARKETS } from "../../fixtures/adapters/deployCompoundV2.ts";
 import type { MarketTerms } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../fixtures/adapters/deployVenus.ts";
@@ -86,9 +88,13 @@ describe("npx breakwater assess on Venus", () => {
     const live = await assessOne(...options, "--save-book", book, "--save-data", data);
     const saved = await assessOne("--book", book, "--data", data);
 
-    for (const { verdict, scoreBps, judgedShare } of [live, saved]) {
+    for (const assessment of [live, saved]) {
+      const { verdict, scoreBps, judgedShare, writeOffBps, members, falls } = assessment;
+
       expect(verdict).to.match(/^No verdict: .* gives other figures/);
-      expect([scoreBps, judgedShare]).to.deep.equal([null, 0]);
+      expect([scoreBps, judgedShare, writeOffBps, members, falls]).to.deep.equal([null, 0, null, [], []]);
+      for (const report of [asText([assessment]), asHtml([assessment])])
+        expect(report).not.to.match(/NaN|under 0|If prices fall|\$0\b/);
     }
   });
 });
