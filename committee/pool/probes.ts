@@ -21,7 +21,7 @@ export interface Field {
   readonly target: Hex;
   readonly what: string;
   readonly subject: string | null;
-  readonly read: (answer: Hex | null) => bigint | null;
+  readonly read: (answer: Hex | null, side?: "before" | "after") => bigint | null;
 }
 
 export interface Probe extends Question {

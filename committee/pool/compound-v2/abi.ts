@@ -56,7 +56,6 @@ export const thresholdAbi = new Abi([
 export const venusAbi = new Abi([
   "event PoolSelected(address indexed account, uint96 previousPoolId, uint96 indexed newPoolId)",
   "function actionPaused(address market, uint8 action) view returns (bool)",
-  "function getPoolVTokens(uint96 id) view returns (address[])",
   "function getVAIAddress() view returns (address)",
   "function getVAIRepayAmount(address account) view returns (uint256)",
   "function isForcedLiquidationEnabled(address market) view returns (bool)",

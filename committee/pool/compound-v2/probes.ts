@@ -3,10 +3,8 @@ import { tokenAbi } from "../../lib/token.ts";
 import { answersOf, bothAnswersOf, inBps, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
 import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
 import { somebody } from "../protocol.ts";
-import { ACTION, comptrollerAbi, marketAbi, oracleAbi, thresholdAbi, venusAbi } from "./abi.ts";
-
-/** The e-modes of Venus's core pool that a simulation reads. */
-const MOST_E_MODES = 255n;
+import { comptrollerAbi, marketAbi, oracleAbi, venusAbi } from "./abi.ts";
+import { probeCorePool, probeVenus } from "./venus-probes.ts";
 
 export const findCompoundV2Terms: FindTerms = async (contracts, sides) => {
   const owners = await answersOf(
@@ -53,7 +51,7 @@ async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
     probe(comptroller.transferGuardianPaused(), pool, null, { transfersStopped: itself }),
     probe(comptroller.seizeGuardianPaused(), pool, null, { liquidationsStopped: itself }),
     ...markets.flatMap(ofMarket),
-    ...(lastEMode == null ? [] : await probeEModes(pool, sides)),
+    ...(lastEMode == null ? [] : await probeCorePool(pool, markets, sides)),
     ...(kept === null ? [] : await probePrices(kept, markets, sides)),
   ];
 
@@ -64,70 +62,6 @@ const probeFactor = (pool: Hex, market: Hex): Probe =>
   probe(comptrollerAbi.at(pool).markets(market), pool, market, {
     collateralFactor: ({ collateralFactor }) => inBps(collateralFactor),
   });
-
-/** Venus's collateral factor is only an LTV. */
-const VENUS_RATIOS = {
-  ltv: ({ collateralFactor }: { readonly collateralFactor: bigint }) => inBps(collateralFactor),
-  threshold: ({ threshold }: { readonly threshold: bigint }) => inBps(threshold),
-};
-
-/** In the core pool, whose e-mode 0 holds the terms of all other loans. */
-const probeCoreTerms = (pool: Hex, eMode: number, market: Hex, subject: string): Probe =>
-  probe(venusAbi.at(pool).poolMarkets(eMode, market), pool, subject, {
-    ...VENUS_RATIOS,
-    bonus: ({ incentive }) => inBps(incentive),
-  });
-
-/** Venus pauses each action in each market. */
-function probeVenus(pool: Hex, market: Hex, isCore: boolean): Probe[] {
-  const probeAction = (action: keyof typeof ACTION, what: string): Probe =>
-    probe(venusAbi.at(pool).actionPaused(market, ACTION[action]), pool, market, { [what]: itself });
-
-  return [
-    isCore
-      ? probeCoreTerms(pool, 0, market, market)
-      : probe(thresholdAbi.at(pool).markets(market), pool, market, VENUS_RATIOS),
-    probeAction("mint", "depositsStopped"),
-    probeAction("borrow", "loansStopped"),
-    probeAction("redeem", "redemptionsStopped"),
-    probeAction("repay", "repaymentsStopped"),
-    probeAction("liquidate", "debtLiquidationsStopped"),
-    probe(venusAbi.at(pool).isForcedLiquidationEnabled(market), pool, market, { forcedLiquidation: itself }),
-    probeAction("transfer", "transfersStopped"),
-    probeAction("seize", "liquidationsStopped"),
-  ];
-}
-
-/** An e-mode that the calls create has no loans yet, so only its markets are read, and not its switches. */
-async function probeEModes(pool: Hex, sides: Sides): Promise<Probe[]> {
-  const its = venusAbi.at(pool);
-  const [[lastBefore], [last]] = await bothAnswersOf([its.lastPoolId()], sides);
-  const count = last == null || last > MOST_E_MODES ? MOST_E_MODES : last;
-  const eModes = Array.from({ length: Number(count) }, (_, place) => place + 1);
-  const [before, after] = await bothAnswersOf(
-    eModes.map((eMode) => withMuchGas(its.getPoolVTokens(eMode))),
-    sides,
-  );
-
-  return eModes.flatMap((eMode, place) => {
-    const kept = after[place] ?? [];
-    const nameOf = (market: Hex): string => `${market} in eMode ${eMode}`;
-    const switches = probe(its.pools(eMode), pool, `eMode ${eMode}`, {
-      eModeActive: ({ isActive }) => isActive,
-      eModeFallback: ({ hasFallback }) => hasFallback,
-    });
-
-    return [
-      ...(eMode <= (lastBefore ?? 0n) ? [switches] : []),
-      ...[...new Set([...(before[place] ?? []), ...kept])].map((market) =>
-        probe(its.poolMarkets(eMode, market), pool, nameOf(market), {
-          eModeCollateral: ({ isListed }) => isListed,
-        }),
-      ),
-      ...kept.map((market) => probeCoreTerms(pool, eMode, market, nameOf(market))),
-    ];
-  });
-}
 
 /** In dollars with eight decimals. The native market has no token, and 18 decimals. */
 async function probePrices(oracle: Hex, markets: readonly Hex[], { before }: Sides): Promise<Probe[]> {

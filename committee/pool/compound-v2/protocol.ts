@@ -19,7 +19,7 @@ import { openCompoundV2 } from "./loans.ts";
 import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
 import { findCompoundV2Terms } from "./probes.ts";
-import { isOwnSwitchSet, stopOf } from "./switches.ts";
+import { isCollateral, isOwnSwitchSet, stopOf } from "./switches.ts";
 import { findVenusFeed } from "./venus.ts";
 
 /** A collateral market that holds less can be taken over with a small gift. */
@@ -89,16 +89,16 @@ function describeLifting(pool: Hex, { markets, venus: kind }: Comptroller, asset
   if (kind === null) {
     return [
       ...own.map((address) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
-      `_setBorrowPaused(MARKET, false) for each market that the freeze's ActionPaused events name, ${condition}`,
+      `_setBorrowPaused(MARKET, false) for each market that the first freeze's ActionPaused events name, ${condition}`,
     ];
   }
 
   const setter = kind === "core" ? "_setActionsPaused" : "setActionsPaused";
   return [
     `${setter}([${own.join(", ")}], [0], false) on the comptroller ${pool}`,
-    `${setter}(MARKETS, [2], false) with the markets that the freeze's ActionPausedMarket events name, ${condition}`,
+    `${setter}(MARKETS, [2], false) with the markets that the first freeze's ActionPausedMarket events name, ${condition}`,
     ...(kind === "core"
-      ? ["with that call, setMintCap on the VAI controller, if the freeze has a NewVAIMintCap event"]
+      ? ["with that call, setMintCap on the VAI controller, if that freeze has a NewVAIMintCap event"]
       : []),
   ];
 }
@@ -109,9 +109,14 @@ async function list(pool: Hex, isVenus: boolean, at: PinnedReader): Promise<List
 
   const { oracle, markets } = comptroller;
   const groups = groupByAsset(markets);
+  const backsLoans = await Promise.all(
+    markets.map((market) => isCollateral(pool, comptroller, [market], at)),
+  );
+  const collaterals = markets.filter((_, place) => backsLoans[place]);
+
   const [assets, warnings, writeOffs] = await Promise.all([
-    Promise.all(groups.map((same) => listAsset(comptroller, same, at))),
-    Promise.all(markets.map((market) => warnIfEmpty(oracle, market, at))),
+    Promise.all(groups.map((same) => listAsset(comptroller, same, collaterals, at))),
+    Promise.all(collaterals.map((market) => warnIfEmpty(oracle, market, at))),
     Promise.all(
       comptroller.venus === "isolated" ? markets.map((market) => readWriteOff(oracle, market, at)) : [],
     ),
@@ -130,11 +135,12 @@ async function list(pool: Hex, isVenus: boolean, at: PinnedReader): Promise<List
 async function listAsset(
   { oracle, venus: kind }: Comptroller,
   markets: readonly [Market, ...Market[]],
+  collaterals: readonly Market[],
   at: PinnedReader,
 ): Promise<Listing> {
   // A market that is being phased out may have a price of its own. The one that backs most loans counts.
   const [main = markets[0]] = markets.toSorted((a, b) => Number(b.collateralFactor - a.collateralFactor));
-  const collateral = markets.filter(({ collateralFactor }) => collateralFactor > 0n);
+  const collateral = markets.filter((market) => collaterals.includes(market));
   const price = gaugePrice(oracle, main);
 
   return {
@@ -214,9 +220,7 @@ function gaugeShares(market: Market, price: Gauge): Shares {
 }
 
 async function warnIfEmpty(oracle: Hex, market: Market, at: PinnedReader): Promise<string[]> {
-  const { address, symbol = market.asset, collateralFactor } = market;
-  if (collateralFactor === 0n) return [];
-
+  const { address, symbol = market.asset } = market;
   const shares = marketAbi.at(address);
   const [[count, rate], price] = await Promise.all([
     readOptionalViews([shares.totalSupply(), shares.exchangeRateStored()], at),

@@ -6,6 +6,7 @@ import { answerAt } from "../gauge.ts";
 import type { Protocol } from "../protocol.ts";
 import { ACTION, comptrollerAbi, venusAbi } from "./abi.ts";
 import { readComptroller } from "./markets.ts";
+import type { Comptroller, Market } from "./markets.ts";
 import { hasEModeFactor } from "./venus.ts";
 
 type Action = "mint" | "borrow" | "seize";
@@ -49,16 +50,20 @@ export async function isOwnSwitchSet(pool: Hex, asset: Hex, at: PinnedReader): P
   if (!areAllSet(mint)) return false;
 
   const own = comptroller.markets.filter((market) => market.asset === asset);
-  if (!areAllSet(borrow) || own.some(({ collateralFactor }) => collateralFactor > 0n)) return true;
+  return !areAllSet(borrow) || isCollateral(pool, comptroller, own, at);
+}
 
-  return (
-    comptroller.venus === "core" &&
-    hasEModeFactor(
-      pool,
-      own.map(({ address }) => address),
-      at,
-    )
-  );
+/** Whether one of the markets has a collateral factor, in an e-mode or outside of them. */
+export async function isCollateral(
+  pool: Hex,
+  { venus }: Comptroller,
+  markets: readonly Market[],
+  at: PinnedReader,
+): Promise<boolean> {
+  if (markets.some(({ collateralFactor }) => collateralFactor > 0n)) return true;
+
+  const addresses = markets.map(({ address }) => address);
+  return venus === "core" && hasEModeFactor(pool, addresses, at);
 }
 
 /** An asset is frozen when none of its markets takes deposits or lends. */

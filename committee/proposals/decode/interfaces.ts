@@ -234,6 +234,7 @@ export const INTERFACES = {
     setIsBorrowAllowed(uint96 eMode, address asset, bool eModeBorrowable)
     setLiquidationIncentive(uint256 bonusWad); setLiquidationIncentive(address asset, uint256 bonusWad)
     setForcedLiquidation(address asset, bool forcedLiquidation); _setForcedLiquidation(address asset, bool forcedLiquidation)
+    _setForcedLiquidationForUser(address, address asset, bool forcedLiquidationOfOne); _setProtocolPaused(bool protocolPaused)
     setActionsPaused(address[] markets, uint8[] actions, bool actionsStopped)
     _setActionsPaused(address[] markets, uint8[] actions, bool actionsStopped)
     mint(uint256 units) | deposits or creates {units} units in {target} for the caller

@@ -215,6 +215,12 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     "ends the forced liquidation of loans of {}",
     GRAVE,
   ),
+  forcedLiquidationOfOne: flag(
+    "lets anybody liquidate one borrower's loan of {} in full, however healthy it is",
+    "ends the forced liquidation of one borrower's loan of {}",
+    GRAVE,
+  ),
+  protocolPaused: flag("stops everything in {}, repayments too", "ends the stop of {}", 0.6),
   salesStopped: flag(
     "stops sales of the collateral that {} has seized",
     "allows sales of the collateral that {} has seized",

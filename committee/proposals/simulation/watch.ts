@@ -81,7 +81,7 @@ export async function readChanges(
   const next = run.reverts === null ? await run.after(probes) : old;
   const changes = probes.flatMap(({ fields }, i) =>
     fields.flatMap(({ read, ...field }) => {
-      const [before, after] = [read(old[i] ?? null), read(next[i] ?? null)];
+      const [before, after] = [read(old[i] ?? null, "before"), read(next[i] ?? null, "after")];
       // What did not exist and is zero now has not changed.
       const isNews = (before ?? 0n) !== (after ?? 0n);
       return isNews || (before !== null && isWanted(field)) ? { ...field, before, after } : [];

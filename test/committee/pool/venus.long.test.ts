@@ -192,6 +192,22 @@ for (const kind of VENUS_KINDS)
       });
 
     if (kind === "core")
+      it("have their shares watched where a market backs loans only in an e-mode", async () => {
+        const world = await load();
+        const { pool, bnb, govern, pin } = world;
+        const countWatched = async () =>
+          (await findPool(lowerHex(pool.address), await pin()))?.assets.find(
+            ({ asset }) => asset === lowerHex(bnb.asset),
+          )?.shares?.length;
+
+        await govern(SET_FACTOR, bnb.address, 0, 0);
+        expect(await countWatched()).to.equal(0);
+
+        await addEModes(world);
+        expect(await countWatched()).to.equal(1);
+      });
+
+    if (kind === "core")
       it("follow a borrower who changes the e-mode", async () => {
         const world = await load();
         await addEModes(world);

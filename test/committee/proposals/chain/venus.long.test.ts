@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { deployVenus, toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../../fixtures/adapters/deployVenus.ts";
-import { addEModes, aVenusWithALoan, SET_FACTOR } from "../../../fixtures/adapters/venusWorld.ts";
+import { ACTIONS, addEModes, aVenusWithALoan, SET_FACTOR } from "../../../fixtures/adapters/venusWorld.ts";
 import { call } from "../aProposal.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 
@@ -42,6 +42,19 @@ for (const kind of VENUS_KINDS)
       expect(told.does).to.match(/^Changes the borrow cap .* to 0 \(that allows nothing on Venus/);
     });
 
+    it("is Strict where it unlists a market whose threshold still backs loans", async () => {
+      const world = await aVenusWithALoan(connection, kind);
+      const { pool, weth, govern } = world;
+      await world.permit(pool.admin, ["unlistMarket(address)"]);
+      for (const action of ACTIONS) await world.setPaused([weth], action, true);
+      for (const side of ["Supply", "Borrow"]) await govern(`setMarket${side}Caps`, [weth.address], [0]);
+      await govern(SET_FACTOR, weth.address, 0, toRatio(0.8));
+
+      const told = await simulated(connection, [[pool.address, call("unlistMarket(address)", weth.address)]]);
+
+      expect(told.class).to.equal("Strict");
+    });
+
     it("is Strict where it forces the liquidation of healthy loans", async () => {
       const told = await review((market) => call("setForcedLiquidation(address,bool)", market, true));
 
@@ -50,19 +63,24 @@ for (const kind of VENUS_KINDS)
     });
   });
 
-describe("A proposal on an e-mode of Venus's core pool", () => {
+describe("A proposal on what only Venus's core pool has", () => {
   async function aPoolWithEModes() {
     const world = await aVenusWithALoan(connection, "core");
     await addEModes(world);
-    await world.permit(world.pool.admin, ["removePoolMarket(uint96,address)"]);
+    await world.govern("setPoolActive", 3, false);
+    await world.permit(world.pool.admin, [
+      "removePoolMarket(uint96,address)",
+      "_setProtocolPaused(bool)",
+      "_setForcedLiquidationForUser(address,address,bool)",
+    ]);
 
     return world;
   }
 
-  /** The first e-mode has WETH at a factor of 90 % and a threshold of 93 %. */
-  async function review(encode: (market: string) => ReturnType<typeof call>) {
-    const { pool, weth } = await connection.networkHelpers.loadFixture(aPoolWithEModes);
-    const told = await simulated(connection, [[pool.address, encode(weth.address)]]);
+  /** The first e-mode has WETH at a factor of 90 % and a threshold of 93 %, and only it falls back on the ordinary terms for WBTC. */
+  async function review(encode: (weth: string, wbtc: string) => ReturnType<typeof call>) {
+    const { pool, weth, wbtc } = await connection.networkHelpers.loadFixture(aPoolWithEModes);
+    const told = await simulated(connection, [[pool.address, encode(weth.address, wbtc.address)]]);
 
     return { class: told.class, does: told.does.join(" ") };
   }
@@ -94,10 +112,29 @@ describe("A proposal on an e-mode of Venus's core pool", () => {
       expect(told.does).to.match(/eMode 1.* can be liquidated/);
     });
 
-  it("is not Low where it takes a market out, although no table knows that function", async () => {
-    const told = await review((market) => call("removePoolMarket(uint96,address)", 1, market));
+  const CUTS: Readonly<Record<string, Parameters<typeof review>[0]>> = {
+    "adds a market to an e-mode that fell back on its ordinary terms": (_, wbtc) =>
+      call("addPoolMarkets(uint96[],address[])", [1], [wbtc]),
+    "takes a market out of an e-mode without a fallback": (weth) =>
+      call("removePoolMarket(uint96,address)", 2, weth),
+    "switches on an e-mode without a fallback": () => call("setPoolActive(uint96,bool)", 3, true),
+  };
 
-    expect(told.class).not.to.equal("Low");
-    expect(told.does).to.contain("in eMode 1 no more at the mode's ratios");
+  for (const [act, encode] of Object.entries(CUTS))
+    it(`is Strict, and tells the cut that loans really get, where it ${act}`, async () => {
+      const told = await review(encode);
+
+      expect(told.class).to.equal("Strict");
+      expect(told.does).to.match(/liquidation threshold of .* in eMode \d from (75|93)\.0 % to 0\.0 %/);
+    });
+
+  it("tells a stop of the whole pool, and the forced liquidation of one borrower", async () => {
+    const stop = await review(() => call("_setProtocolPaused(bool)", true));
+    const forced = await review((weth, wbtc) =>
+      call("_setForcedLiquidationForUser(address,address,bool)", wbtc, weth, true),
+    );
+
+    expect(stop.does).to.contain("repayments too");
+    expect(forced.class).to.equal("Strict");
   });
 });
