@@ -1,6 +1,6 @@
 // What a simulation reads of Venus. Its collateral factor is only an LTV, and it pauses each action in each market.
 import type { Hex } from "../../lib/hex.ts";
-import { answersOf, bothAnswersOf, inBps, itself, probe } from "../probes.ts";
+import { answersOf, bothAnswersOf, inBps, itself, probe, withMuchGas } from "../probes.ts";
 import type { Ask, Probe, Sides } from "../probes.ts";
 import { ACTION, thresholdAbi, venusAbi } from "./abi.ts";
 
@@ -55,7 +55,13 @@ export async function probeCorePool(pool: Hex, markets: readonly Hex[], sides: S
   return probes;
 }
 
-/** For each market, the terms that a loan in the e-mode really gets, and whether they are the ordinary ones. */
+/** The answer includes the e-mode's label, which may be long. */
+const askSwitches = (pool: Hex, eMode: number) => withMuchGas(venusAbi.at(pool).pools(eMode));
+
+/**
+ * For each market, the terms that a loan in the e-mode really gets, and whether they are the ordinary ones. Null if the e-mode's
+ * switches cannot be read.
+ */
 async function readEffectiveTerms(pool: Hex, markets: readonly Hex[], eMode: number, ask: Ask) {
   const its = venusAbi.at(pool);
   const readTerms = (id: number) =>
@@ -64,14 +70,15 @@ async function readEffectiveTerms(pool: Hex, markets: readonly Hex[], eMode: num
       ask,
     );
   const [[mode], own, ordinary] = await Promise.all([
-    answersOf([its.pools(eMode)], ask),
+    answersOf([askSwitches(pool, eMode)], ask),
     readTerms(eMode),
     readTerms(0),
   ]);
+  if (mode == null) return null;
 
   return markets.map((_, place) => {
     const isMember = own[place]?.isListed === true;
-    const isOrdinary = mode?.isActive !== true || (!isMember && mode.hasFallback);
+    const isOrdinary = !mode.isActive || (!isMember && mode.hasFallback);
     const terms = isOrdinary || ordinary[place]?.isListed === false ? ordinary[place] : own[place];
 
     return { isMember, isOrdinary, terms: terms ?? null };
@@ -89,6 +96,12 @@ async function probeEMode(
   const before = await readEffectiveTerms(pool, markets, eMode, sides.before);
   const after = sides.reverts === null ? await readEffectiveTerms(pool, markets, eMode, sides.after) : before;
 
+  const subject = `eMode ${eMode}`;
+  if (before === null || after === null) {
+    const read = (_: unknown, side?: "before" | "after"): bigint => (side === "after" ? 1n : 0n);
+    return [{ ...askSwitches(pool, eMode), fields: [{ target: pool, what: "eModeUnread", subject, read }] }];
+  }
+
   const ofMarkets = markets.flatMap((market, place) => {
     const both = { before: before[place], after: after[place] };
     const hasOwnTerms = isNew ? both.after?.isMember : !(both.before?.isOrdinary && both.after?.isOrdinary);
@@ -104,7 +117,7 @@ async function probeEMode(
     }));
   });
 
-  const switches = probe(venusAbi.at(pool).pools(eMode), pool, `eMode ${eMode}`, {
+  const switches = probe(askSwitches(pool, eMode), pool, subject, {
     eModeActive: ({ isActive }) => isActive,
     eModeFallback: ({ hasFallback }) => hasFallback,
   });

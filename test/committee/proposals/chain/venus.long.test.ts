@@ -70,6 +70,7 @@ describe("A proposal on what only Venus's core pool has", () => {
     await world.govern("setPoolActive", 3, false);
     await world.permit(world.pool.admin, [
       "removePoolMarket(uint96,address)",
+      "setPoolLabel(uint96,string)",
       "_setProtocolPaused(bool)",
       "_setForcedLiquidationForUser(address,address,bool)",
     ]);
@@ -126,6 +127,21 @@ describe("A proposal on what only Venus's core pool has", () => {
 
       expect(told.class).to.equal("Strict");
       expect(told.does).to.match(/liquidation threshold of .* in eMode \d from (75|93)\.0 % to 0\.0 %/);
+    });
+
+  for (const [bytes, words] of [
+    [4_000, "from 93.0 % to 0.0 %"],
+    [20_000, "eMode 2, whose terms cannot be read"],
+  ] as const)
+    it(`is Strict where a label of ${bytes} bytes is meant to hide a cut`, async () => {
+      const world = await connection.networkHelpers.loadFixture(aPoolWithEModes);
+      await world.govern("setPoolLabel", 2, "x".repeat(bytes));
+
+      const cut = call("removePoolMarket(uint96,address)", 2, world.weth.address);
+      const told = await simulated(connection, [[world.pool.address, cut]]);
+
+      expect(told.class).to.equal("Strict");
+      expect(told.does.join(" ")).to.contain(words);
     });
 
   it("tells a stop of the whole pool, and the forced liquidation of one borrower", async () => {
