@@ -208,7 +208,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
-    "CompoundV2Interest._hasTimestamp, CompoundV2PauseAdapter._isWoundDown, CompoundV2PauseAdapter.isFreezeUndone, VenusCollateralAdapter._readRatios, VenusCollateralAdapter.eModesOf, VenusSwitches.backsLoans":
+    "CompoundV2Interest._hasTimestamp, CompoundV2PauseAdapter._isWoundDown, CompoundV2PauseAdapter.isFreezeUndone, VenusCollateralAdapter._readRatios, VenusCollateralAdapter.eModesOf, VenusPauseAdapter.isFreezeUndone, VenusSwitches.backsLoans":
       "Takes some members of a tuple. A reserve factor that is not answered reads as 0, and such a market cannot be deprecated.",
     "CompoundV2CapAdapter._forward": "Compound's setters of caps return nothing.",
     "CompoundV2Interest._follows": "A getter without an answer reads as 0, which is no clock.",
