@@ -1,4 +1,4 @@
-import { isInDoubt } from "../committee/jobs/tripwires/types.ts";
+import { isOpen } from "../committee/jobs/tripwires/types.ts";
 import type { AlertState, OutflowAlert, TripwiresState } from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
@@ -16,8 +16,8 @@ function Alert(alert: AlertState) {
 
   return (
     <div
-      class={isInDoubt(alert) ? "trouble" : undefined}
-      role={isInDoubt(alert) ? "alert" : undefined}
+      class={isOpen(alert) ? "trouble" : undefined}
+      role={isOpen(alert) ? "alert" : undefined}
       style="overflow-wrap: anywhere"
     >
       <p>
@@ -48,7 +48,7 @@ const nameAmong = (all: readonly Named[], { name, pool }: Named): string =>
 const bannersOf = (alerts: readonly AlertState[]) =>
   alerts.filter(
     (alert) =>
-      alert === alerts.find((one) => isInDoubt(one) && one.pool === alert.pool && one.asset === alert.asset),
+      alert === alerts.find((one) => isOpen(one) && one.pool === alert.pool && one.asset === alert.asset),
   );
 
 const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) => (

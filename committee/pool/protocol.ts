@@ -72,9 +72,9 @@ export interface Listings {
     | undefined;
   /**
    * Where all freezes of a pool share a switch: whether the one that belongs to this asset alone is set. Only that one shows
-   * a decision about the asset.
+   * a decision about the asset. Null where the pool does not say.
    */
-  readonly isOwnSwitchSet?: ((asset: Hex, at: PinnedReader) => Promise<boolean>) | undefined;
+  readonly isOwnSwitchSet?: ((asset: Hex, at: PinnedReader) => Promise<boolean | null>) | undefined;
   /** Why the pool may have assets that are not listed here, a sentence each. */
   readonly problems?: readonly string[];
   /** Dangers in the pool's own settings, a sentence each. `assess` flags them. */

@@ -165,39 +165,99 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
     ]);
   });
 
-  it("restore a freeze that members have ordered by hand", async () => {
-    const { pool } = world;
-    const { place } = committee;
-    const { markets } = place.read(RECORD) as { markets: Record<string, { marketId: string }> };
-    const { marketId } = markets["USDC"]!;
-    const guardian = await ethers.getContractAt("PauseGuardian", committee.contractOf("PauseGuardian"));
-    const countOrders = async () =>
-      (await guardian.queryFilter(guardian.filters.EmergencyRaised(marketId))).length;
+  describe("after members have frozen USDC by hand", () => {
+    const findMarketId = (): string =>
+      (committee.place.read(RECORD) as { markets: Record<string, { marketId: string }> }).markets["USDC"]!
+        .marketId;
 
-    const files = [0, 1, 2, 3, 4].map((seat) => `order${seat}.json`);
-    for (const [seat, file] of files.entries()) {
-      const order =
-        seat === 0
-          ? ["--market", marketId, "--rung", "freeze", "--reason", "A drain."]
-          : ["--order", files[0]!];
-      await place.command("sign-pause", "--config", `node${seat}.json`, ...order, "--yes", "--out", file);
+    async function countOrders(): Promise<number> {
+      const guardian = await ethers.getContractAt("PauseGuardian", committee.contractOf("PauseGuardian"));
+
+      return (await guardian.queryFilter(guardian.filters.EmergencyRaised(findMarketId()))).length;
     }
-    await place.command("send-pause", "--config", "node0.json", ...files);
-    await networkHelpers.time.increase(HOUR / 4);
-    await committee.mine();
-    expect(await countOrders()).to.equal(1);
 
-    const admin = await ethers.getImpersonatedSigner(
-      (await pool.comptroller.getFunction("admin")()) as string,
-    );
-    await networkHelpers.setBalance(admin.address, 10n ** 18n);
-    await pool.comptroller.connect(admin).getFunction("_setBorrowPaused")(world.weth.address, false);
-    await eventually("the freeze is restored", async () => {
+    async function freezeByHand(): Promise<void> {
+      const { place } = committee;
+      const first = await countOrders();
+      const files = [0, 1, 2, 3, 4].map((seat) => `order${first}-${seat}.json`);
+
+      for (const [seat, file] of files.entries()) {
+        const order =
+          seat === 0
+            ? ["--market", findMarketId(), "--rung", "freeze", "--reason", "A drain."]
+            : ["--order", files[0]!];
+        await place.command("sign-pause", "--config", `node${seat}.json`, ...order, "--yes", "--out", file);
+      }
+      await place.command("send-pause", "--config", "node0.json", ...files);
+    }
+
+    async function govern(name: string, ...args: unknown[]): Promise<void> {
+      const { comptroller } = world.pool;
+      const admin = await ethers.getImpersonatedSigner((await comptroller.getFunction("admin")()) as string);
+
+      await networkHelpers.setBalance(admin.address, 10n ** 18n);
+      await comptroller.connect(admin).getFunction(name)(...args);
+    }
+
+    async function mineBlocks(count: number): Promise<void> {
+      for (let block = 0; block < count; block++) await committee.mine();
+    }
+
+    async function expectRestored(): Promise<void> {
+      const before = await countOrders();
+      await govern("_setBorrowPaused", world.weth.address, false);
+      await eventually("the freeze is restored", async () => {
+        await committee.mine();
+        return (await countOrders()) === before + 1;
+      });
+
+      expect(await listPauses(world)).to.include.members(["mint USDC", "borrow WETH"]);
+    }
+
+    async function lift(): Promise<void> {
+      await govern("_setMintPaused", world.usdc.address, false);
+      await mineBlocks(2);
+    }
+
+    it("restore that freeze, and show on /status that it was undone", async () => {
+      await freezeByHand();
+      await networkHelpers.time.increase(HOUR / 4);
       await committee.mine();
-      return (await countOrders()) === 2;
+
+      await expectRestored();
+
+      const { alerts = [] } = (await committee.readTripwires(0)) ?? {};
+      expect(alerts.map(({ name, rule, mode }) => `${name} ${rule} ${mode}`)).to.include("USDC undone act");
     });
 
-    expect(await listPauses(world)).to.include.members(["mint USDC", "borrow WETH"]);
+    it("leave it lifted after a restart, although the DAO has paused the supply again", async () => {
+      await lift();
+      await govern("_setMintPaused", world.bnb.address, false);
+      for (const { address } of world.pool.markets) await govern("_setBorrowPaused", address, false);
+      await networkHelpers.mine(300, { interval: 12 });
+      await mineBlocks(6);
+      const before = await countOrders();
+
+      await committee.restartAfter(() => govern("_setMintPaused", world.usdc.address, true));
+      await mineBlocks(12);
+
+      const { alerts = [] } = (await committee.readTripwires(0)) ?? {};
+      expect(alerts.filter(({ rule }) => rule === "undone")).to.deep.equal([]);
+      expect(await countOrders()).to.equal(before);
+    });
+
+    it("restore one that was ordered 1,100 blocks before they started", async () => {
+      // A week renews the budget of orders.
+      await committee.restartAfter(async () => {
+        await networkHelpers.time.increase(8 * 24 * HOUR);
+        await freezeByHand();
+        await networkHelpers.mine(1_100);
+      });
+      await mineBlocks(3);
+
+      await expectRestored();
+      await lift();
+    });
   });
 
   it("leave repaying and liquidating open", async () => {

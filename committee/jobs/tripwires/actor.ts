@@ -1,3 +1,4 @@
+import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Market } from "../../chain/roster.ts";
@@ -64,14 +65,16 @@ export class Actor {
 
   /** Follows the pool's freezes. Resolves with what trips, each with the reason why it needs no order, if there is one. */
   async answer(watcher: Watcher, head: Block): Promise<readonly Answered[]> {
-    const { config, rpc } = this.#deps;
+    const { config, rpc, log } = this.#deps;
     const { alerts, signal } = this.#parts;
     const guardian = guardianOf(config);
     const at = pin(head, { rpc, multicall: config.chain.multicall, signal });
 
-    // The next look searches the same blocks again.
     if (guardian !== undefined)
-      await this.#freezes.findOrdered(watcher, guardian, this.markets, head, at).catch(() => undefined);
+      await this.#freezes.findOrdered(watcher, guardian, this.markets, head, at).catch((error: unknown) => {
+        const text = `The guardian's orders cannot be read, so the next look tries again: ${messageOf(error)}`;
+        log.warn({ event: "tripwire.orders-unread", pool: watcher.plan.pool }, text);
+      });
 
     const ended = guardian && (await this.#freezes.follow(watcher, guardian, head, at));
     for (const [asset, outcome] of ended ?? []) alerts.conclude(watcher.plan.pool, asset, outcome);
@@ -83,7 +86,7 @@ export class Actor {
     const { pool, modeOf } = watcher.plan;
     const mayAct = ({ asset }: Undone): boolean => RULE_NAMES.some((rule) => modeOf(asset, rule) === "act");
     const undone = this.#freezes.listUndone(watcher, head);
-    this.#parts.alerts.followUndone(pool, undone, mayAct);
+    this.#parts.alerts.followUndone(pool, undone, head, mayAct);
 
     const unanswered = findings.filter(({ mode, answer }) => mode === "act" && answer === null);
     const grounds = [...undone.filter(mayAct), ...unanswered];

@@ -1,13 +1,15 @@
 import { id } from "ethers";
+import type { Block } from "../../chain/chain-reader.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
 import { OpenGaps } from "./open-gaps.ts";
-import { GAP_RULES } from "./rules.ts";
+import { isGapRule } from "./rules.ts";
 import type { Watched } from "./survey.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
+import { toUndoneAlert } from "./undone.ts";
 import type { Undone } from "./undone.ts";
 import type { Finding, Watcher } from "./watcher.ts";
 import { sentenceOf } from "./words.ts";
@@ -54,8 +56,8 @@ export class Alerts {
   /** By pool, the time of this run's first look. */
   readonly #firstLooks = new Map<Hex, number>();
   readonly #gaps: OpenGaps;
-  /** By pool, the undone freezes that have been told. */
-  readonly #undone = new Map<Hex, readonly Undone[]>();
+  /** By pool and asset, the undone freezes that have been told. */
+  readonly #undone = new Map<string, Pick<Episode, "alert" | "told">>();
   #ended: readonly AlertState[] = [];
 
   constructor(deps: AlertDeps) {
@@ -69,7 +71,7 @@ export class Alerts {
 
   get all(): readonly AlertState[] {
     const active = [...this.#active.values()].map(({ alert, finding }) => {
-      const prices = GAP_RULES.includes(alert.rule) ? this.#gaps.readPrices(alert) : readJumpPrices(finding);
+      const prices = isGapRule(alert.rule) ? this.#gaps.readPrices(alert) : readJumpPrices(finding);
       return { ...addBlindAssets(alert, finding), ...(prices && { prices }) };
     });
     const unresolved = this.#gaps.listUnresolved(active);
@@ -79,7 +81,8 @@ export class Alerts {
           subjectKeyOf(one) === subjectKeyOf(alert) && one.rule === alert.rule && one.block === alert.block,
       );
 
-    return [...this.#ended.filter((alert) => !isUnresolved(alert)), ...unresolved, ...active];
+    const undone = [...this.#undone.values()].map(({ alert }) => alert);
+    return [...this.#ended.filter((alert) => !isUnresolved(alert)), ...unresolved, ...active, ...undone];
   }
 
   /** After `see`, with the same findings: keeps a price in doubt until a working source agrees with the pool again. */
@@ -112,7 +115,7 @@ export class Alerts {
     this.#endInherited(pool, findings, now);
     for (const [key, { alert, lastAt }] of this.#active) {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
-      const isUnseen = GAP_RULES.includes(alert.rule) && this.#gaps.isOpen(alert);
+      const isUnseen = isGapRule(alert.rule) && this.#gaps.isOpen(alert);
       this.#active.delete(key);
       this.#ended = [...this.#ended, { ...alert, isActive: false }].slice(-KEPT_ALERTS);
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
@@ -130,9 +133,10 @@ export class Alerts {
     this.#firstLooks.set(pool, since);
     for (const fields of this.#inherited) {
       const { asset, rule = "" } = fields;
-      const goesOn = [...findings, ...(this.#undone.get(pool) ?? [])].some(
-        (one) => one.asset === asset && one.rule === rule,
-      );
+      const goesOn =
+        rule === "undone"
+          ? this.#undone.has(subjectKeyOf(fields))
+          : findings.some((one) => one.asset === asset && one.rule === rule);
       if (fields.pool !== pool || !(goesOn || now - since > QUIET_SECONDS)) continue;
       this.#inherited.delete(fields);
       const about = { pool, asset, rule, isActive: false };
@@ -143,7 +147,7 @@ export class Alerts {
 
   /** Notes what has come of the trips of an asset, and tells it once. */
   conclude(pool: Hex, asset: Hex, { kind, sentence: outcome }: Outcome): void {
-    const episodes = [...this.#active.values()].filter(
+    const episodes = [...this.#active.values(), ...this.#undone.values()].filter(
       ({ alert }) => alert.pool === pool && alert.asset === asset && alert.mode === "act",
     );
     for (const episode of episodes) {
@@ -160,24 +164,30 @@ export class Alerts {
   }
 
   /** Tells once that a shared switch has undone a freeze, and once that this is over. */
-  followUndone(pool: Hex, undone: readonly Undone[], mayAct: (one: Undone) => boolean): void {
-    const told = this.#undone.get(pool) ?? [];
-    const isNotIn = (list: readonly Undone[]) => (one: Undone) =>
-      list.every(({ asset }) => asset !== one.asset);
-    this.#undone.set(pool, undone);
+  followUndone(pool: Hex, undone: readonly Undone[], head: Block, mayAct: (one: Undone) => boolean): void {
+    const { metrics } = this.#deps;
 
-    for (const one of undone.filter(isNotIn(told))) {
-      const { asset, name, rule } = one;
-      const next = mayAct(one)
-        ? "The members are asked to freeze it again. Unless the next alert says that this is over, order it with sign-pause."
-        : "No rule is set to act on it here, so order the freeze again with sign-pause.";
-      const text = `Borrowing has reopened while the supply of ${name} is still paused, so its freeze is undone. ${next}`;
-      this.#tell("tripwire.tripped", { pool, asset, name, rule, isActive: true }, text);
+    for (const one of undone) {
+      const key = subjectKeyOf({ pool, asset: one.asset });
+      if (this.#undone.has(key)) continue;
+
+      const alert = toUndoneAlert(one, head, mayAct(one));
+      this.#undone.set(key, { alert, told: new Set() });
+      metrics.count("breakwater_tripwire_alerts_total", { rule: alert.rule, mode: alert.mode });
+      metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
+      this.#tell("tripwire.tripped", alert, `${alert.sentence} ${alert.outcome}`);
     }
 
-    for (const { asset, name, rule } of told.filter(isNotIn(undone))) {
-      const text = `The freeze of ${name} is no longer undone: it stands again, or the DAO has lifted it.`;
-      this.#tell("tripwire.cleared", { pool, asset, name, rule, isActive: false }, text);
+    for (const [key, { alert }] of this.#undone) {
+      if (alert.pool !== pool || undone.some(({ asset }) => asset === alert.asset)) continue;
+
+      const ended = { ...alert, isActive: false };
+      this.#undone.delete(key);
+      this.#ended = [...this.#ended, ended].slice(-KEPT_ALERTS);
+      metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
+
+      const text = `The freeze of ${alert.name} is no longer undone: it stands again, or the DAO has lifted it.`;
+      this.#tell("tripwire.cleared", ended, text);
     }
   }
 
@@ -239,7 +249,7 @@ const describeDoubt = ({ name, rivals }: Finding): string =>
 
 /** If the gap comes from a feed, the blind assets on that feed are mispriced too, and no rule will say so. */
 function listBlindNeighbours({ watcher, asset, rule, rivals }: Finding): readonly Watched[] {
-  if (!GAP_RULES.includes(rule) || rivals.length > 0) return [];
+  if (!isGapRule(rule) || rivals.length > 0) return [];
 
   const feeds = watcher.feedsOf(asset);
 

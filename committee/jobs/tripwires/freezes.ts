@@ -6,7 +6,7 @@ import type { Rpc } from "../../chain/rpc.ts";
 import { guardianAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
-import { readView } from "../../chain/views.ts";
+import { readOptionalView, readView } from "../../chain/views.ts";
 import { RUNGS } from "../../consensus/orders/order.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
@@ -29,9 +29,9 @@ interface Note {
 const FINAL_SECONDS = 3_600n;
 /** How long a note of an earlier release says that a trip has had its freeze. */
 const ANSWERED_SECONDS = 600;
-/** The guardian's orders are searched for this often, and after a start this far back. */
+/** The guardian's orders are searched for this often. */
 const SEARCH_SECONDS = 60n;
-const FIRST_SEARCH_BLOCKS = 1_000n;
+const FREEZE = RUNGS.indexOf("freeze");
 
 const keyOf = ({ plan }: Watcher, asset: Hex) => id(`${plan.pool} ${asset}`) as Hex;
 
@@ -89,7 +89,10 @@ export class Freezes {
       .map(({ asset, name }) => ({ watcher, asset, name, rule: "undone", at: Number(timestamp) }));
   }
 
-  /** Where freezes share a switch, also follows those that members have ordered by hand, or while this node was down. */
+  /**
+   * Where freezes share a switch, also follows those that members have ordered by hand. After a start it takes only those that
+   * are in force, because an old order does not show whether the DAO has lifted its freeze since.
+   */
   async findOrdered(
     watcher: Watcher,
     guardian: Hex,
@@ -98,23 +101,32 @@ export class Freezes {
     at: PinnedReader,
   ): Promise<void> {
     const { plan, survey } = watcher;
+    const own = markets.filter(({ target }) => target === plan.pool);
     const last = this.#searched.get(plan.pool);
     const isDue = last === undefined || head.timestamp - last.timestamp >= SEARCH_SECONDS;
-    if (survey.isOwnSwitchSet === undefined || markets.length === 0 || !isDue) return;
+    if (survey.isOwnSwitchSet === undefined || own.length === 0 || !isDue) return;
 
-    const from = last === undefined ? head.number - FIRST_SEARCH_BLOCKS : settledBefore(last.number);
-    const query = { address: guardian, topics: [topicOf(guardianAbi, "EmergencyRaised")] };
-    for (const log of await readAllLogs(this.#rpc, query, from > 0n ? from : 0n, head.number, at.signal)) {
-      const market = markets.find(
-        ({ id: marketId, target }) => marketId === log.topics[1] && target === plan.pool,
-      );
-      const isFreeze = Number(guardianAbi.parseLog(log)?.args["to"]) >= RUNGS.indexOf("freeze");
-
-      if (market !== undefined && isFreeze && (await survey.isOwnSwitchSet(market.subject, at)))
-        this.begin({ watcher, asset: market.subject }, { marketId: market.id, block: head });
-    }
+    const ordered = await (last === undefined
+      ? listStandingOrders(guardian, own, at)
+      : this.#listNewOrders(guardian, own, [settledBefore(last.number), head.number], at));
+    for (const { id: marketId, subject: asset } of ordered)
+      if ((await survey.isOwnSwitchSet(asset, at)) !== false)
+        this.begin({ watcher, asset }, { marketId, block: head });
 
     this.#searched.set(plan.pool, head);
+  }
+
+  async #listNewOrders(
+    guardian: Hex,
+    markets: readonly Market[],
+    [from, to]: readonly [bigint, bigint],
+    { signal }: PinnedReader,
+  ): Promise<readonly Market[]> {
+    const query = { address: guardian, topics: [topicOf(guardianAbi, "EmergencyRaised")] };
+    const logs = await readAllLogs(this.#rpc, query, from > 0n ? from : 0n, to, signal);
+    const freezes = logs.filter((log) => Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE);
+
+    return markets.filter((market) => freezes.some(({ topics }) => topics[1] === market.id));
   }
 
   begin(
@@ -149,15 +161,18 @@ export class Freezes {
         this.#isReorganised(frozen.block, head, at.signal),
       ]);
       const stood: Stood = [frozen.standing, ...(frozen.later ?? [])];
-      const isStanding = Number(rung) >= RUNGS.indexOf("freeze");
-      const isUndone = !isStanding && !isGone && (await watcher.survey.isOwnSwitchSet?.(asset, at)) === true;
+      const isStanding = Number(rung) >= FREEZE;
+      const isSwitchSet = !isStanding && !isGone && (await watcher.survey.isOwnSwitchSet?.(asset, at));
 
       // Only the asset's own switch shows a decision about it, so the note stays until that opens.
-      if (isUndone) {
+      if (isSwitchSet === true) {
         this.#undone.add(keyOf(watcher, asset));
         return;
       }
       this.#undone.delete(keyOf(watcher, asset));
+
+      // A switch that cannot be read ends no freeze, and is no ground for an order.
+      if (isSwitchSet === null) return;
 
       if (isStanding) {
         const now = updateStood(stood, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
@@ -202,6 +217,22 @@ export class Freezes {
   #put(watcher: Watcher, asset: Hex, note: Note): void {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
+}
+
+/** The markets that are frozen now, and that have spent an order to freeze within their budget's period. */
+async function listStandingOrders(guardian: Hex, markets: readonly Market[], at: PinnedReader) {
+  const its = guardianAbi.at(guardian);
+  const found = markets.map(async (market) => {
+    const [[rung], { emergency }, left] = await Promise.all([
+      readView(its.preview(market.id), at),
+      readView(its.policyOf(market.id), at),
+      readOptionalView(its.ordersLeft(market.id, FREEZE), at),
+    ]);
+
+    return Number(rung) >= FREEZE && left !== emergency.budget ? [market] : [];
+  });
+
+  return (await Promise.all(found)).flat();
 }
 
 const standingIn = (watcher: Watcher, asset: Hex, before: Accepted): Accepted =>

@@ -2,7 +2,7 @@ import { id } from "ethers";
 import type { Hex } from "../../lib/hex.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
-import { GAP_RULES, gapOf, highOf, lowOf, marketOf } from "./rules.ts";
+import { gapOf, highOf, isGapRule, lowOf, marketOf } from "./rules.ts";
 import type { Counted } from "./sources.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
 import type { Watcher } from "./watcher.ts";
@@ -26,7 +26,7 @@ type Subject = Pick<AlertState, "pool" | "asset">;
 
 const keyOf = ({ pool, asset }: Subject): Hex => id(`${pool} ${asset}`) as Hex;
 
-const isOfGap = ({ rule }: AlertState): boolean => GAP_RULES.includes(rule);
+const isOfGap = ({ rule }: AlertState): boolean => isGapRule(rule);
 
 /** Whether the sources that are named for an asset work, if it has any. The modes of its rules do not matter for that. */
 function isChecked(watcher: Watcher, asset: Hex): boolean {

@@ -202,6 +202,8 @@ export const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
 /** The rules that compare the pool's price with the market's. */
 export const GAP_RULES: readonly RuleName[] = ["stuck-price", "price-gap"];
 
+export const isGapRule = (rule: string): boolean => GAP_RULES.some((one) => one === rule);
+
 export const lowOf = ({ price, range }: SecondPrice): number => range?.[0] ?? price;
 export const highOf = ({ price, range }: SecondPrice): number => (range ? (range[1] ?? Infinity) : price);
 

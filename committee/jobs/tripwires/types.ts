@@ -55,7 +55,8 @@ export interface WatchedState {
 }
 
 export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"> {
-  readonly rule: RuleName;
+  /** `undone` is about a freeze that a shared switch has undone, and says nothing of the price. */
+  readonly rule: RuleName | "undone";
   readonly mode: "alert" | "act";
   /** The block at which the rule tripped, and its time in unix seconds. */
   readonly block: number;
@@ -85,9 +86,12 @@ export interface AlertPrices {
   readonly at: number;
 }
 
-/** Whether an alert holds against its asset now. */
-export const isInDoubt = ({ isActive, isUnresolved }: AlertState): boolean =>
-  isActive || isUnresolved === true;
+/** Whether an alert still needs attention. */
+export const isOpen = ({ isActive, isUnresolved }: AlertState): boolean => isActive || isUnresolved === true;
+
+/** Whether an alert holds against its asset's price now. */
+export const isInDoubt = (alert: AlertState): alert is AlertState & { readonly rule: RuleName } =>
+  alert.rule !== "undone" && isOpen(alert);
 
 /** A reason not to rely on a pool's price of an asset. `rule` is null where none has tripped yet. */
 export interface Doubt extends Pick<AlertState, "pool" | "asset" | "prices" | "blindAssets"> {

@@ -1,5 +1,7 @@
 // A freeze that a shared switch has undone. It is the ground for a new order, whether or not a rule still trips.
+import type { Block } from "../../chain/chain-reader.ts";
 import type { Hex } from "../../lib/hex.ts";
+import type { AlertState } from "./types.ts";
 import type { Watcher } from "./watcher.ts";
 
 /** At the newest block, the asset's own switch is still set, and borrowing is open. */
@@ -11,6 +13,27 @@ export interface Undone {
   /** The time of that block, in unix seconds. */
   readonly at: number;
 }
+
+export const toUndoneAlert = (
+  { watcher, asset, name, rule, at }: Undone,
+  head: Block,
+  mayAct: boolean,
+): AlertState => ({
+  pool: watcher.plan.pool,
+  asset,
+  name,
+  rule,
+  mode: mayAct ? "act" : "alert",
+  block: Number(head.number),
+  time: at,
+  isActive: true,
+  sentence: `Borrowing has reopened while the supply of ${name} is still paused, so its freeze is undone.`,
+  outcome: mayAct
+    ? "The members are asked to freeze it again."
+    : "No rule is set to act on it here, so order the freeze again with sign-pause.",
+  isFrozen: false,
+  lift: watcher.survey.liftOf(asset),
+});
 
 /** The reason of the order. It cites no figures, because each member reads the switches by itself. */
 export const describeUndone = ({ watcher, asset, at }: Undone): string =>

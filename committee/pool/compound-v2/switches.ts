@@ -38,15 +38,15 @@ const areAllSet = (switches: readonly boolean[]): boolean => switches.length > 0
 
 /**
  * Whether the asset's supply is paused although it still backs loans or is lent, so that the DAO has neither reopened nor
- * retired it. An unread switch ends no freeze.
+ * retired it. Null where the pool does not say.
  */
-export async function isOwnSwitchSet(pool: Hex, asset: Hex, at: PinnedReader): Promise<boolean> {
+export async function isOwnSwitchSet(pool: Hex, asset: Hex, at: PinnedReader): Promise<boolean | null> {
   const [mint, borrow, comptroller] = await Promise.all([
     readSwitches(pool, asset, "mint", at),
     readSwitches(pool, asset, "borrow", at),
     readComptroller(pool, at),
   ]);
-  if (mint === null || borrow === null || comptroller === null) return true;
+  if (mint === null || borrow === null || comptroller === null) return null;
   if (!areAllSet(mint)) return false;
 
   const own = comptroller.markets.filter((market) => market.asset === asset);

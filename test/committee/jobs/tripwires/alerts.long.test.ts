@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { readRoster } from "../../../../committee/chain/roster.ts";
 import { Alerts } from "../../../../committee/jobs/tripwires/alerts.ts";
-import { GAP_RULES } from "../../../../committee/jobs/tripwires/rules.ts";
+import { isGapRule } from "../../../../committee/jobs/tripwires/rules.ts";
 import { isInDoubt } from "../../../../committee/jobs/tripwires/types.ts";
 import { pin } from "../../../../committee/jobs/tripwires/watcher.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
@@ -67,8 +67,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
       alerts.see(watcher.plan.pool, watcher.findings(), await time.latest(), () => undefined);
       alerts.followGaps(watcher, watcher.findings());
 
-      const { isActive, isUnresolved, prices } =
-        alerts.all.findLast(({ rule }) => GAP_RULES.includes(rule)) ?? {};
+      const { isActive, isUnresolved, prices } = alerts.all.findLast(({ rule }) => isGapRule(rule)) ?? {};
       return [isActive, isUnresolved, prices?.referenceUsd];
     };
 
