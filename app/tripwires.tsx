@@ -44,12 +44,16 @@ const keyOf = ({ pool, asset, rule, block }: AlertState): string => `${pool} ${a
 const nameAmong = (all: readonly Named[], { name, pool }: Named): string =>
   all.some((one) => one.name === name && one.pool !== pool) ? `${name} in ${pool.slice(0, 6)}…` : name;
 
-/** The first alert that holds now against each asset. */
-const bannersOf = (alerts: readonly AlertState[]) =>
-  alerts.filter(
-    (alert) =>
-      alert === alerts.find((one) => isOpen(one) && one.pool === alert.pool && one.asset === alert.asset),
+/** For each asset, the first alert that holds now. An undone freeze comes first, because an older alert may still say "frozen". */
+function bannersOf(alerts: readonly AlertState[]): readonly AlertState[] {
+  const open = alerts
+    .filter(isOpen)
+    .toSorted((a, b) => Number(b.rule === "undone") - Number(a.rule === "undone"));
+
+  return open.filter(
+    (alert) => alert === open.find((one) => one.pool === alert.pool && one.asset === alert.asset),
   );
+}
 
 const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) => (
   <>

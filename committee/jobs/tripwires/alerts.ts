@@ -181,13 +181,12 @@ export class Alerts {
     for (const [key, { alert }] of this.#undone) {
       if (alert.pool !== pool || undone.some(({ asset }) => asset === alert.asset)) continue;
 
-      const ended = { ...alert, isActive: false };
+      const outcome = `The freeze of ${alert.name} is no longer undone: it stands again, or the DAO has lifted it.`;
+      const ended = { ...alert, isActive: false, outcome };
       this.#undone.delete(key);
       this.#ended = [...this.#ended, ended].slice(-KEPT_ALERTS);
       metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
-
-      const text = `The freeze of ${alert.name} is no longer undone: it stands again, or the DAO has lifted it.`;
-      this.#tell("tripwire.cleared", ended, text);
+      this.#tell("tripwire.cleared", ended, outcome);
     }
   }
 

@@ -23,6 +23,8 @@ interface Note {
   readonly frozen: (Frozen & { readonly standing: Accepted; readonly later?: readonly Accepted[] }) | null;
   /** By the last lifting. */
   readonly accepted: Accepted;
+  /** The guardian's nonce when the freeze ended. Each later order raises it. Releases up to 0.7.0 stored none. */
+  readonly endNonce?: number;
 }
 
 /** A freeze of this age is taken to be final. */
@@ -109,9 +111,14 @@ export class Freezes {
     const ordered = await (last === undefined
       ? listStandingOrders(guardian, own, at)
       : this.#listNewOrders(guardian, own, [settledBefore(last.number), head.number], at));
-    for (const { id: marketId, subject: asset } of ordered)
-      if ((await survey.isOwnSwitchSet(asset, at)) !== false)
+    for (const { id: marketId, subject: asset } of ordered) {
+      // An order whose lifting this node has seen is never followed again.
+      const { endNonce = -1 } = this.#notes.all.get(keyOf(watcher, asset)) ?? {};
+      const isNew = (await readNonce(guardian, marketId, at)) > endNonce;
+
+      if (isNew && (await survey.isOwnSwitchSet(asset, at)) !== false)
         this.begin({ watcher, asset }, { marketId, block: head });
+    }
 
     this.#searched.set(plan.pool, head);
   }
@@ -151,7 +158,7 @@ export class Freezes {
       const { frozen, accepted } = note;
       if (frozen === null) {
         const left = narrowed(accepted, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
-        if (!areAlike(left, accepted)) this.#put(watcher, asset, { frozen, accepted: left });
+        if (!areAlike(left, accepted)) this.#put(watcher, asset, { ...note, accepted: left });
         return;
       }
       // The order was confirmed at a newer block than this look's.
@@ -169,10 +176,10 @@ export class Freezes {
         this.#undone.add(keyOf(watcher, asset));
         return;
       }
-      this.#undone.delete(keyOf(watcher, asset));
 
-      // A switch that cannot be read ends no freeze, and is no ground for an order.
+      // A switch that cannot be read changes nothing.
       if (isSwitchSet === null) return;
+      this.#undone.delete(keyOf(watcher, asset));
 
       if (isStanding) {
         const now = updateStood(stood, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
@@ -190,6 +197,7 @@ export class Freezes {
       this.#put(watcher, asset, {
         frozen: null,
         accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
+        endNonce: await readNonce(guardian, frozen.marketId, at),
       });
 
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
@@ -218,6 +226,9 @@ export class Freezes {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
 }
+
+const readNonce = async (guardian: Hex, marketId: Hex, at: PinnedReader): Promise<number> =>
+  Number((await readView(guardianAbi.at(guardian).emergencyStateOf(marketId), at)).nonce);
 
 /** The markets that are frozen now, and that have spent an order to freeze within their budget's period. */
 async function listStandingOrders(guardian: Hex, markets: readonly Market[], at: PinnedReader) {

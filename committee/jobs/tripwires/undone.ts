@@ -29,7 +29,7 @@ export const toUndoneAlert = (
   isActive: true,
   sentence: `Borrowing has reopened while the supply of ${name} is still paused, so its freeze is undone.`,
   outcome: mayAct
-    ? "The members are asked to freeze it again."
+    ? "The members are asked to freeze it again. If borrowing stays open for more than a few blocks, order the freeze with sign-pause."
     : "No rule is set to act on it here, so order the freeze again with sign-pause.",
   isFrozen: false,
   lift: watcher.survey.liftOf(asset),
