@@ -1,6 +1,6 @@
 import { id } from "ethers";
 import { settledBefore } from "../../chain/log-cursor.ts";
-import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import { readStretchesBack, topicOf } from "../../chain/logs.ts";
 import type { Market } from "../../chain/roster.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { guardianAbi } from "../../lib/abi.ts";
@@ -23,8 +23,8 @@ interface Note {
   readonly frozen: (Frozen & { readonly standing: Accepted; readonly later?: readonly Accepted[] }) | null;
   /** By the last lifting. */
   readonly accepted: Accepted;
-  /** The guardian's nonce when the freeze ended. Each later order raises it. Releases up to 0.7.0 stored none. */
-  readonly endNonce?: number;
+  /** The block at which this node saw the freeze end. Releases up to 0.7.0 stored none. */
+  readonly endBlock?: number;
 }
 
 /** A freeze of this age is taken to be final. */
@@ -92,8 +92,8 @@ export class Freezes {
   }
 
   /**
-   * Where freezes share a switch, also follows those that members have ordered by hand. After a start it takes only those that
-   * are in force, because an old order does not show whether the DAO has lifted its freeze since.
+   * Where freezes share a switch, follows every order to freeze that was mined after the last lifting that this node has seen.
+   * After a start it takes only those that are in force, because it may have missed their lifting.
    */
   async findOrdered(
     watcher: Watcher,
@@ -108,32 +108,41 @@ export class Freezes {
     const isDue = last === undefined || head.timestamp - last.timestamp >= SEARCH_SECONDS;
     if (survey.isOwnSwitchSet === undefined || own.length === 0 || !isDue) return;
 
-    const ordered = await (last === undefined
+    const candidates = await (last === undefined
       ? listStandingOrders(guardian, own, at)
-      : this.#listNewOrders(guardian, own, [settledBefore(last.number), head.number], at));
-    for (const { id: marketId, subject: asset } of ordered) {
-      // An order whose lifting this node has seen is never followed again.
-      const { endNonce = -1 } = this.#notes.all.get(keyOf(watcher, asset)) ?? {};
-      const isNew = (await readNonce(guardian, marketId, at)) > endNonce;
+      : this.#listOrdered(guardian, own, [settledBefore(last.number), head.number], at));
 
-      if (isNew && (await survey.isOwnSwitchSet(asset, at)) !== false)
-        this.begin({ watcher, asset }, { marketId, block: head });
+    for (const market of candidates) {
+      const { endBlock } = this.#notes.all.get(keyOf(watcher, market.subject)) ?? {};
+      const isNew =
+        endBlock === undefined ||
+        (await this.#listOrdered(guardian, [market], [BigInt(endBlock + 1), head.number], at)).length > 0;
+
+      if (isNew && (await survey.isOwnSwitchSet(market.subject, at)) !== false)
+        this.begin({ watcher, asset: market.subject }, { marketId: market.id, block: head });
     }
 
     this.#searched.set(plan.pool, head);
   }
 
-  async #listNewOrders(
+  /** Those of the markets that an order has frozen in these blocks. It reads the newest first, and stops once it has all. */
+  async #listOrdered(
     guardian: Hex,
     markets: readonly Market[],
     [from, to]: readonly [bigint, bigint],
     { signal }: PinnedReader,
   ): Promise<readonly Market[]> {
     const query = { address: guardian, topics: [topicOf(guardianAbi, "EmergencyRaised")] };
-    const logs = await readAllLogs(this.#rpc, query, from > 0n ? from : 0n, to, signal);
-    const freezes = logs.filter((log) => Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE);
+    const found = new Set<Market>();
 
-    return markets.filter((market) => freezes.some(({ topics }) => topics[1] === market.id));
+    for await (const { logs } of readStretchesBack(this.#rpc, query, from > 0n ? from : 0n, to, signal)) {
+      const freezes = logs.filter((log) => Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE);
+      for (const market of markets)
+        if (freezes.some(({ topics }) => topics[1] === market.id)) found.add(market);
+      if (found.size === markets.length) break;
+    }
+
+    return [...found];
   }
 
   begin(
@@ -197,7 +206,7 @@ export class Freezes {
       this.#put(watcher, asset, {
         frozen: null,
         accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
-        endNonce: await readNonce(guardian, frozen.marketId, at),
+        endBlock: Number(head.number),
       });
 
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
@@ -226,9 +235,6 @@ export class Freezes {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
 }
-
-const readNonce = async (guardian: Hex, marketId: Hex, at: PinnedReader): Promise<number> =>
-  Number((await readView(guardianAbi.at(guardian).emergencyStateOf(marketId), at)).nonce);
 
 /** The markets that are frozen now, and that have spent an order to freeze within their budget's period. */
 async function listStandingOrders(guardian: Hex, markets: readonly Market[], at: PinnedReader) {

@@ -112,7 +112,7 @@ async function probeEMode(
       subject: `${market} in eMode ${eMode}`,
       read: (_: unknown, side: "before" | "after" = "before") => {
         const terms = both[side]?.terms;
-        return terms == null ? null : (readRatio as (terms: CoreTerms) => bigint)(terms);
+        return terms == null ? null : readRatio(terms);
       },
     }));
   });

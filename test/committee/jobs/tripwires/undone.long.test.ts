@@ -52,11 +52,21 @@ async function aGuardedPool() {
     await raise({ marketId, nonce: (await guardian.emergencyStateOf(marketId)).nonce });
   }
 
+  /** It raises the guardian's nonce, as an order does. */
+  const voidOrders = () => guardian.voidOrders(markets[0]!.id);
+
   async function reopenBorrowing(): Promise<void> {
     for (const { address } of world.pool.markets) await world.govern("_setBorrowPaused", address, false);
   }
 
-  return { ...world, markets, guardian: lowerHex(await guardian.getAddress()), freeze, reopenBorrowing };
+  return {
+    ...world,
+    markets,
+    guardian: lowerHex(await guardian.getAddress()),
+    freeze,
+    voidOrders,
+    reopenBorrowing,
+  };
 }
 
 /** What a member's node does about freezes at each look. No rule of it acts. */
@@ -129,6 +139,7 @@ describe("A freeze whose shared switch reopens", function () {
     await node.look();
 
     await pool.govern("_setMintPaused", pool.wbtc.address, true);
+    await pool.voidOrders();
     await pool.freeze(pool.weth);
     node.restart();
     await node.look();
@@ -136,4 +147,18 @@ describe("A freeze whose shared switch reopens", function () {
 
     expect(await node.look()).to.deep.equal(["WETH"]);
   });
+
+  for (const isRestarted of [false, true])
+    it(`W6 is followed again after a new order, by a node that ${isRestarted ? "was down" : "runs"} meanwhile`, async () => {
+      const { pool, node } = await anUndoneFreeze();
+      await pool.govern("_setMintPaused", pool.wbtc.address, false);
+      expect(await node.look()).to.deep.equal([]);
+
+      await pool.freeze(pool.wbtc);
+      if (isRestarted) node.restart();
+      await node.look();
+      await pool.reopenBorrowing();
+
+      expect(await node.look()).to.deep.equal(["WBTC"]);
+    });
 });

@@ -3,7 +3,7 @@ import { describeUndone, readUndoneTime } from "../../../../committee/jobs/tripw
 import type { Undone } from "../../../../committee/jobs/tripwires/undone.ts";
 import type { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
 
-const watcher = { plan: { pool: `0x${"1".repeat(40)}` } } as Watcher;
+const watcher = { plan: { pool: `0x${"1".repeat(40)}` } } as unknown as Watcher;
 const UNDONE: Undone = { watcher, asset: `0x${"2".repeat(40)}`, name: "WBTC", rule: "undone", at: 1_000 };
 
 describe("The reason of an order that restores a freeze", () => {
