@@ -247,7 +247,7 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
     });
 
     it("restore one that was ordered 1,100 blocks before they started", async () => {
-      // A week renews the budget of orders.
+      // A week renews the budget of orders, and dates the last lifting.
       await committee.restartAfter(async () => {
         await networkHelpers.time.increase(8 * 24 * HOUR);
         await freezeByHand();

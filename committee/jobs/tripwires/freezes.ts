@@ -1,6 +1,6 @@
 import { id } from "ethers";
 import { settledBefore } from "../../chain/log-cursor.ts";
-import { readStretchesBack, topicOf } from "../../chain/logs.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
 import type { Market } from "../../chain/roster.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { guardianAbi } from "../../lib/abi.ts";
@@ -24,7 +24,7 @@ interface Note {
   /** By the last lifting. */
   readonly accepted: Accepted;
   /** The block at which this node saw the freeze end. Releases up to 0.7.0 stored none. */
-  readonly endBlock?: number;
+  readonly end?: Pick<Block, "number" | "timestamp">;
 }
 
 /** A freeze of this age is taken to be final. */
@@ -108,41 +108,61 @@ export class Freezes {
     const isDue = last === undefined || head.timestamp - last.timestamp >= SEARCH_SECONDS;
     if (survey.isOwnSwitchSet === undefined || own.length === 0 || !isDue) return;
 
-    const candidates = await (last === undefined
-      ? listStandingOrders(guardian, own, at)
-      : this.#listOrdered(guardian, own, [settledBefore(last.number), head.number], at));
-
-    for (const market of candidates) {
-      const { endBlock } = this.#notes.all.get(keyOf(watcher, market.subject)) ?? {};
-      const isNew =
-        endBlock === undefined ||
-        (await this.#listOrdered(guardian, [market], [BigInt(endBlock + 1), head.number], at)).length > 0;
-
-      if (isNew && (await survey.isOwnSwitchSet(market.subject, at)) !== false)
-        this.begin({ watcher, asset: market.subject }, { marketId: market.id, block: head });
-    }
+    const ordered = await (last === undefined
+      ? this.#listStanding(watcher, guardian, own, head, at)
+      : this.#listOrdered(watcher, guardian, own, [settledBefore(last.number), head.number], at));
+    for (const { id: marketId, subject: asset } of ordered)
+      if ((await survey.isOwnSwitchSet(asset, at)) !== false)
+        this.begin({ watcher, asset }, { marketId, block: head });
 
     this.#searched.set(plan.pool, head);
   }
 
-  /** Those of the markets that an order has frozen in these blocks. It reads the newest first, and stops once it has all. */
+  /**
+   * The markets that are frozen now, and have spent an order to freeze within their budget's period. That order is known to be
+   * newer than a lifting only if the lifting is older than the period. This needs no old logs, which endpoints may refuse.
+   */
+  async #listStanding(
+    watcher: Watcher,
+    guardian: Hex,
+    markets: readonly Market[],
+    head: Block,
+    at: PinnedReader,
+  ) {
+    const its = guardianAbi.at(guardian);
+    const found = markets.map(async (market) => {
+      const [[rung], { emergency, budgetPeriod }, left] = await Promise.all([
+        readView(its.preview(market.id), at),
+        readView(its.policyOf(market.id), at),
+        readOptionalView(its.ordersLeft(market.id, FREEZE), at),
+      ]);
+
+      const { end } = this.#notes.all.get(keyOf(watcher, market.subject)) ?? {};
+      const isNew = end === undefined || head.timestamp - end.timestamp > budgetPeriod;
+      return Number(rung) >= FREEZE && left !== emergency.budget && isNew ? [market] : [];
+    });
+
+    return (await Promise.all(found)).flat();
+  }
+
+  /** The markets that an order has frozen in these blocks, after their last lifting. */
   async #listOrdered(
+    watcher: Watcher,
     guardian: Hex,
     markets: readonly Market[],
     [from, to]: readonly [bigint, bigint],
     { signal }: PinnedReader,
   ): Promise<readonly Market[]> {
     const query = { address: guardian, topics: [topicOf(guardianAbi, "EmergencyRaised")] };
-    const found = new Set<Market>();
+    const logs = await readAllLogs(this.#rpc, query, from > 0n ? from : 0n, to, signal);
+    const freezes = logs.filter((log) => Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE);
 
-    for await (const { logs } of readStretchesBack(this.#rpc, query, from > 0n ? from : 0n, to, signal)) {
-      const freezes = logs.filter((log) => Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE);
-      for (const market of markets)
-        if (freezes.some(({ topics }) => topics[1] === market.id)) found.add(market);
-      if (found.size === markets.length) break;
-    }
-
-    return [...found];
+    return markets.filter(({ id: marketId, subject }) => {
+      const liftedIn = this.#notes.all.get(keyOf(watcher, subject))?.end?.number ?? -1n;
+      return freezes.some(
+        ({ topics, blockNumber }) => topics[1] === marketId && BigInt(blockNumber) > liftedIn,
+      );
+    });
   }
 
   begin(
@@ -206,7 +226,7 @@ export class Freezes {
       this.#put(watcher, asset, {
         frozen: null,
         accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
-        endBlock: Number(head.number),
+        end: { number: head.number, timestamp: head.timestamp },
       });
 
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
@@ -234,22 +254,6 @@ export class Freezes {
   #put(watcher: Watcher, asset: Hex, note: Note): void {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
-}
-
-/** The markets that are frozen now, and that have spent an order to freeze within their budget's period. */
-async function listStandingOrders(guardian: Hex, markets: readonly Market[], at: PinnedReader) {
-  const its = guardianAbi.at(guardian);
-  const found = markets.map(async (market) => {
-    const [[rung], { emergency }, left] = await Promise.all([
-      readView(its.preview(market.id), at),
-      readView(its.policyOf(market.id), at),
-      readOptionalView(its.ordersLeft(market.id, FREEZE), at),
-    ]);
-
-    return Number(rung) >= FREEZE && left !== emergency.budget ? [market] : [];
-  });
-
-  return (await Promise.all(found)).flat();
 }
 
 const standingIn = (watcher: Watcher, asset: Hex, before: Accepted): Accepted =>

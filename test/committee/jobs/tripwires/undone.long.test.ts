@@ -154,8 +154,14 @@ describe("A freeze whose shared switch reopens", function () {
       await pool.govern("_setMintPaused", pool.wbtc.address, false);
       expect(await node.look()).to.deep.equal([]);
 
+      // A starting node can tell the new order from the old one only once the old one has left the budget.
+      if (isRestarted) await networkHelpers.time.increase(8 * 86_400);
       await pool.freeze(pool.wbtc);
-      if (isRestarted) node.restart();
+      if (isRestarted) {
+        await networkHelpers.mine(100);
+        node.restart();
+      }
+
       await node.look();
       await pool.reopenBorrowing();
 
