@@ -1,6 +1,6 @@
 import { id } from "ethers";
 import { settledBefore } from "../../chain/log-cursor.ts";
-import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import { isRefused, readAllLogs, topicOf } from "../../chain/logs.ts";
 import type { Market } from "../../chain/roster.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { guardianAbi } from "../../lib/abi.ts";
@@ -108,9 +108,16 @@ export class Freezes {
     const isDue = last === undefined || head.timestamp - last.timestamp >= SEARCH_SECONDS;
     if (survey.isOwnSwitchSet === undefined || own.length === 0 || !isDue) return;
 
-    const ordered = await (last === undefined
-      ? this.#listStanding(watcher, guardian, own, head, at)
-      : this.#listOrdered(watcher, guardian, own, [settledBefore(last.number), head.number], at));
+    const search =
+      last === undefined
+        ? this.#listStanding(watcher, guardian, own, head, at)
+        : this.#listOrdered(watcher, guardian, own, [settledBefore(last.number), head.number], at);
+    const ordered = await search.catch((error: unknown) => {
+      // These logs may be gone for good, so the next look begins as after a start.
+      if (isRefused(error)) this.#searched.delete(plan.pool);
+      throw error;
+    });
+
     for (const { id: marketId, subject: asset } of ordered)
       if ((await survey.isOwnSwitchSet(asset, at)) !== false)
         this.begin({ watcher, asset }, { marketId, block: head });
@@ -131,12 +138,15 @@ export class Freezes {
   ) {
     const its = guardianAbi.at(guardian);
     const found = markets.map(async (market) => {
-      const [[rung], { emergency, budgetPeriod }, left] = await Promise.all([
+      const [[rung], { emergency, budgetPeriod }, ofFreeze, { raisesLeft }] = await Promise.all([
         readView(its.preview(market.id), at),
         readView(its.policyOf(market.id), at),
         readOptionalView(its.ordersLeft(market.id, FREEZE), at),
+        readView(its.emergencyStateOf(market.id), at),
       ]);
 
+      // A guardian of 0.3.0 has one budget for all rungs.
+      const left = ofFreeze ?? raisesLeft;
       const { end } = this.#notes.all.get(keyOf(watcher, market.subject)) ?? {};
       const isNew = end === undefined || head.timestamp - end.timestamp > budgetPeriod;
       return Number(rung) >= FREEZE && left !== emergency.budget && isNew ? [market] : [];
@@ -198,7 +208,7 @@ export class Freezes {
       ]);
       const stood: Stood = [frozen.standing, ...(frozen.later ?? [])];
       const isStanding = Number(rung) >= FREEZE;
-      const isSwitchSet = !isStanding && !isGone && (await watcher.survey.isOwnSwitchSet?.(asset, at));
+      const isSwitchSet = !isStanding && (await watcher.survey.isOwnSwitchSet?.(asset, at));
 
       // Only the asset's own switch shows a decision about it, so the note stays until that opens.
       if (isSwitchSet === true) {
@@ -226,7 +236,7 @@ export class Freezes {
       this.#put(watcher, asset, {
         frozen: null,
         accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
-        end: { number: head.number, timestamp: head.timestamp },
+        ...(!isGone && { end: { number: head.number, timestamp: head.timestamp } }),
       });
 
       const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;

@@ -133,6 +133,21 @@ describe("A freeze whose shared switch reopens", function () {
     expect(await node.look()).to.deep.equal(["WBTC"]);
   });
 
+  it("W6 stays undone when only the blocks of the node's looks are reorganised away", async () => {
+    const pool = await aGuardedPool();
+    const node = await aFollower(pool);
+    await node.look();
+    await pool.freeze(pool.wbtc);
+    await pool.reopenBorrowing();
+
+    const beforeLooks = await networkHelpers.takeSnapshot();
+    await node.look();
+    await beforeLooks.restore();
+    await networkHelpers.mine(3, { interval: 7 });
+
+    expect(await node.look()).to.deep.equal(["WBTC"]);
+  });
+
   it("W6 stays lifted, although its supply is paused again and the node restarts during another freeze", async () => {
     const { pool, node } = await anUndoneFreeze();
     await pool.govern("_setMintPaused", pool.wbtc.address, false);
