@@ -59,8 +59,12 @@ const FOLLOWS = setting(
   "such as xETH=ETH or xUSD=dollar",
   text("", "", /^[a-z\d]{1,12}$/i).parse,
 );
-const FEED = setting("SERIES=ADDRESS", "a series and its feed in USD, such as ETH=0x5f4e...", ADDRESS.parse);
-const SECOND = setting(
+export const FEED = setting(
+  "SERIES=ADDRESS",
+  "a series and its feed in USD, such as ETH=0x5f4e...",
+  ADDRESS.parse,
+);
+export const SECOND = setting(
   "ASSET=ADDRESS",
   "an asset and a feed or a DEX pool, such as WETH=0x88e6...",
   ADDRESS.parse,
@@ -102,7 +106,7 @@ export const assessCommand = defineCommand({
   call: "npx breakwater assess",
   about: `Says what a lending pool stands to lose within a day. It reads the loans from a chain or from a file, and runs all seven
 models on them. It needs no key and sends no transaction. docs/assess.md explains the report.
-With --parameters it drafts the file of npx breakwater deploy for an Aave v3 market instead. Each MEMBER is the member.json of a node.
+With --parameters it drafts the file of npx breakwater deploy for that pool instead. Each MEMBER is the member.json of a node.
 With --bands it drafts the steward's policy for one asset of any protocol, from --ltv, --threshold and hourly prices.`,
   options: {
     rpc: { value: URL_OF_ENDPOINT, about: "read the loans from this endpoint" },
@@ -146,7 +150,7 @@ With --bands it drafts the steward's policy for one asset of any protocol, from 
     multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
     cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps what was read from a chain" },
     parameters: { value: FILE, about: "draft the parameters of a deployment into this new file" },
-    dao: { value: ADDRESS, about: "in a draft, who decides afterwards (default Aave's admin)" },
+    dao: { value: ADDRESS, about: "in a draft, who decides afterwards (default the pool's admin)" },
     brake: { value: ADDRESS, about: "in a draft, who may suspend and disable at once" },
     bond: { value: text("ASSET", "a reserve"), about: "in a draft, the token of the bonds (default USDC)" },
     caps: { about: "in a draft, let the market's supply and borrow caps trail their usage" },

@@ -61,11 +61,14 @@ export function choose(
 
 function whyLeftOut(reserve: Reserve, price: Price): string | undefined {
   const { isActive, isFrozen, isLent, supplied, borrowed, decimals } = reserve;
+  if (reserve.whyLeftOut !== undefined) return reserve.whyLeftOut;
   if (!isActive) return "It is not active.";
   if (decimals < 1 || decimals > 18) return `It has ${decimals} decimals, and the parameters take 1 to 18.`;
   if (isFrozen && supplied === 0) return "It is frozen, and nothing is supplied.";
   if (!backsLoans(reserve) && borrowed === 0 && (isFrozen || !isLent))
     return "It is no collateral, and nothing of it is lent.";
+  if (price.kind === "none" && reserve.needsFeed === true)
+    return `No score would keep the guardian's authority alive, because ${price.why}.`;
   if (price.kind === "none" && supplied === 0)
     return `Nothing is supplied and ${price.why}, so no score would keep the guardian's authority alive.`;
   return undefined;
@@ -92,13 +95,16 @@ function chooseFor(
   const { ltvBps, thresholdBps: liquidationThresholdBps } = reserve;
   if (ltvBps === 0 && exposed.length === 0)
     return byOrders("no new loan can rest on it that a fall of this feed would liquidate");
-  const isSteered = ltvBps >= LEAST_LTV_BPS && hasBuffer({ ltvBps, liquidationThresholdBps });
+  const hasRoom = ltvBps >= LEAST_LTV_BPS && hasBuffer({ ltvBps, liquidationThresholdBps });
+  const isSteered = hasRoom && reserve.whyUnsteered === undefined;
   const fallBps = isSteered ? liquidationBufferBps({ ltvBps, liquidationThresholdBps }) : GUARDED_FALL_BPS;
   const scores = scoresOf(price.forecasts, models, fallBps);
   const levels = levelsOf(risksOf(scores), scores.days);
   const basis = `${basisOf(levels, fallBps)}${standIn(reserve, price)}`;
   if (!isSteered) {
-    const why = ltvBps === 0 ? "It is collateral only in eModes" : "Its LTV leaves the steward no room";
+    const why =
+      reserve.whyUnsteered ??
+      (ltvBps === 0 ? "It is collateral only in eModes" : "Its LTV leaves the steward no room");
     return { reserve, price, role: "guarded", levels, scores, why: `${why}, so it has no bands. ${basis}` };
   }
   const [followed, more] = [exposed.slice(0, MOST_FOLLOWED), exposed.slice(MOST_FOLLOWED).map(String)];

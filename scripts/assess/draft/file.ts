@@ -14,12 +14,13 @@ import type { Ratios, ScoreHistory } from "./bands.ts";
 import type { Choice } from "./choices.ts";
 import type { SecondPrices } from "./exchanges.ts";
 import { lendingOf } from "./lending.ts";
+import type { Market } from "./market.ts";
 import type { Reserve } from "./reserves.ts";
 
 /** What only people know, or what the options say. */
 export interface Decided {
   readonly chainId: number;
-  readonly provider: Hex;
+  readonly market: Market;
   readonly dao: Hex;
   readonly brake: Hex | undefined;
   readonly members: readonly { readonly signer: string; readonly model: string }[];
@@ -60,16 +61,19 @@ export const quorumOf = (members: number): number => 2 * faultsOf(members) + 1;
 /** The parameters of `npx breakwater deploy`, as JSON. */
 export async function fileOf(choices: readonly Choice[], decided: Decided): Promise<object> {
   const example = await readExample();
-  const { members, bond, brake } = decided;
+  const { market, members, bond, brake } = decided;
+  const isAave = market.protocol === "aave";
   const faults = faultsOf(members.length);
   const quorum = quorumOf(members.length);
   const section = <Entry>(entryOf: (choice: Choice) => Entry | false) => {
     const entries = choices.map((choice) => [choice.reserve.name, entryOf(choice)] as const);
     return Object.fromEntries(entries.filter(([, entry]) => entry !== false));
   };
-  const guardian = (levels?: RungLevels) => guardianOf(example.guardian.WETH, levels, quorum);
-  const { lent, main } = lendingOf(choices);
+  const guardian = (levels?: RungLevels) => guardianOf(example.guardian.WETH, levels, quorum, market);
+  const { lent, main } = lendingOf(choices, market);
   const isIn = ({ role }: Choice): boolean => role !== "left out";
+  const isListed = (one: Choice): boolean =>
+    isIn(one) || [bond.token, market.lent].includes(one.reserve.token);
   const [pegs, liquidity] = [
     section((one) => isIn(one) && one.price.kind === "peg" && { fallBps: PEG_FALL_BPS }),
     section((one) => isIn(one) && one.price.kind === "none" && { freeBps: DRY_BPS }),
@@ -78,7 +82,7 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
   return {
     notes: section(({ role, why }) => `${role}. ${why}`),
     chainId: decided.chainId,
-    addressesProvider: getAddress(decided.provider),
+    ...market.describe(choices.filter(isIn).map(({ reserve }) => reserve)),
     committee: {
       faults,
       minModels: Math.min(3, quorum),
@@ -92,15 +96,15 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     models: example.models,
     ledger: example.ledger,
     oracle: example.oracle,
-    reserves: section((one) => (isIn(one) || one.reserve === bond) && reserveOf(one, decided)),
+    reserves: section((one) => isListed(one) && reserveOf(one, decided)),
     steward: section((one) => stewardOf(example.steward.WETH, one, quorum)),
     guardian: section((one) => {
-      const market = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
+      const followed = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
       const levels = one === main && one.scores ? draftedRungLevelsOf(one.scores) : undefined;
-      return isIn(one) && { market, ...guardian(levels) };
+      return isIn(one) && { market: followed, ...guardian(levels) };
     }),
     ...(lent.length > 0 && { lent }),
-    deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)),
+    ...(isAave && { deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)) }),
     ...(decided.withCaps && { caps: section((one) => isIn(one) && capsOf(one)) }),
     ...(Object.keys(pegs).length > 0 && { pegs }),
     ...(Object.keys(liquidity).length > 0 && { liquidity }),
@@ -134,18 +138,37 @@ function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds, withPoo
   };
 }
 
-function stewardOf(example: StewardParameters, choice: Choice, quorum: number): StewardParameters | false {
+function stewardOf(example: StewardParameters, choice: Choice, quorum: number): object | false {
   const { reserve, role, scores, followed = [] } = choice;
   if (role !== "steered" || scores === undefined) return false;
   const { ltvBps, thresholdBps } = reserve;
   const left = reserve.eModes.map(({ id }) => id).filter((id) => !followed.includes(id));
   const eModes = reserve.eModes.length === 0 ? null : { fromBand: BANDS, followed: [...followed], left };
-  return draftSteward(
-    { ...example, eModes },
-    scores,
-    { ltvBps, liquidationThresholdBps: thresholdBps },
-    quorum,
-  );
+  const ratios = { ltvBps, liquidationThresholdBps: thresholdBps };
+  const policy = draftSteward({ ...example, eModes }, scores, ratios, quorum);
+
+  return reserve.vaultCap === undefined ? policy : toVaultPolicy(policy, reserve.vaultCap);
+}
+
+/** What the last four bands leave of a vault's cap. Only the vault raises a cap again, so calmer hours cut nothing. */
+const VAULT_CAP_SHARES = [0.83, 0.67, 0.5, 0.34];
+
+function toVaultPolicy({ bands, ltv, ...policy }: StewardParameters, anchorTokens: number): object {
+  const { maxSpreadToLoosenBps, minContributorsToLoosen, dwell, loosenExpiry } = policy;
+  const steps = { driftBps: 67_00, tightenStepBps: 17_00, tightenBudgetBps: 67_00, loosenStepBps: 8_50 };
+
+  return {
+    maxSpreadToLoosenBps,
+    minContributorsToLoosen,
+    dwell,
+    loosenExpiry,
+    supplyCap: { ...ltv, ...steps, anchorTokens },
+    bands: bands.slice(-VAULT_CAP_SHARES.length).map(({ enterBps, exitBps }, place) => ({
+      enterBps,
+      exitBps,
+      supplyCapTokens: Math.ceil(anchorTokens * (VAULT_CAP_SHARES[place] ?? 1)),
+    })),
+  };
 }
 
 /** The example's policy, fitted to an asset's scores and ratios, and to a committee's quorum. */
@@ -182,13 +205,16 @@ function guardianOf(
   example: GuardianParameters,
   levels: RungLevels | undefined,
   quorum: number,
+  { ceiling, canStopBorrowing }: Market,
 ): GuardianParameters {
   const { emergency } = example;
-  const borrowOff = levels === undefined ? null : { ...levels, dwell: DWELL, minContributors: quorum };
+  const borrowOff =
+    levels === undefined || !canStopBorrowing ? null : { ...levels, dwell: DWELL, minContributors: quorum };
   return {
     ...example,
     emergency: emergency && {
       ...emergency,
+      ceiling,
       signers: quorum,
       operators: Math.min(emergency.operators, quorum),
     },

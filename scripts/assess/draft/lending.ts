@@ -1,6 +1,7 @@
 import { DOLLAR } from "../../../committee/scoring/scores/pool/types.ts";
 import { linkOf } from "../symbols.ts";
 import type { Choice } from "./choices.ts";
+import type { Market } from "./market.ts";
 
 const lendsDollars = ({ role, reserve: { name, isLent, isFrozen, priceUsd } }: Choice): boolean =>
   role !== "left out" && isLent && !isFrozen && linkOf(name, priceUsd).follows === DOLLAR;
@@ -9,11 +10,18 @@ const suppliedUsdOf = ({ reserve }: Choice): number => reserve.supplied * reserv
 
 /**
  * The reserves whose borrowing the guardian stops in a fall, and the collateral on whose score it does so: the largest, since a
- * small asset must not stop a whole pool. There is none where no dollars are lent.
+ * small asset must not stop a whole pool. There is none where no dollars are lent. Only Aave chooses the reserves: elsewhere
+ * the guardian stops all borrowing, or has no such rung.
  */
-export function lendingOf(choices: readonly Choice[]): { lent: string[]; main: Choice | undefined } {
-  const lent = choices.filter(lendsDollars).map(({ reserve }) => reserve.name);
+export function lendingOf(
+  choices: readonly Choice[],
+  market?: Pick<Market, "protocol" | "canStopBorrowing">,
+): { lent: string[]; main: Choice | undefined } {
   const scored = choices.filter(({ scores }) => scores !== undefined);
   const [largest] = scored.sort((a, b) => suppliedUsdOf(b) - suppliedUsdOf(a));
+  if (market !== undefined && market.protocol !== "aave")
+    return { lent: [], main: market.canStopBorrowing ? largest : undefined };
+
+  const lent = choices.filter(lendsDollars).map(({ reserve }) => reserve.name);
   return { lent, main: lent.length === 0 ? undefined : largest };
 }

@@ -20,8 +20,8 @@ import { findSecondPrices } from "./exchanges.ts";
 import { fileOf } from "./file.ts";
 import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";
+import { readAnyMarket } from "./market.ts";
 import { readPrices } from "./prices.ts";
-import { readMarket } from "./reserves.ts";
 import type { Reserve } from "./reserves.ts";
 
 /** Bonds are held in the first of these that the market lists. */
@@ -66,7 +66,12 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
   const [address, { chainId }, { block, at }] = [lowerHex(options.pool ?? ""), chain, await chain.pin()];
   if (!(await hasCode(chain.rpc, address, "latest", chain.signal)))
     throw new AssessError(`There is no contract at ${address} on chain ${chainId}: check --pool and --rpc.`);
-  const { pool, provider, admin, reserves } = await readMarket(address, at);
+  const market = await readAnyMarket(address, at, chain);
+  const { pool, admin, reserves } = market;
+  if (options.caps && market.protocol !== "aave")
+    throw new AssessError(
+      "--caps drafts for Aave v3 only: leave it away, and see docs/hooks.md for other pools.",
+    );
   const depths = options.depth.map(({ asset, value }) => ({
     reserve: asset === undefined ? undefined : reserveCalled(reserves, "depth", asset),
     value,
@@ -75,7 +80,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     if (!MARKET_ASSETS.includes(asset)) reserveCalled(reserves, "feed", asset);
   const decided: Decided = {
     chainId,
-    provider,
+    market,
     members,
     dao: options.dao ?? admin,
     brake: options.brake,
@@ -96,10 +101,17 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
       throw new AssessError(
         `No reserve of ${address} can be guarded. ${choices[0]?.why ?? "It lists none."}`,
       );
+    requireLentFeed(choices, decided);
     return { choices, decided };
   } finally {
     await Promise.all(models.map((model) => model.close()));
   }
+}
+
+function requireLentFeed(choices: readonly Choice[], { market }: Decided): void {
+  const lent = choices.find(({ reserve }) => reserve.token === market.lent);
+  if (lent?.price.kind === "none")
+    throw new AssessError(`The pool lends ${lent.reserve.name}, which needs a feed: ${lent.price.why}.`);
 }
 
 function reserveCalled(reserves: readonly Reserve[], option: string, words: string): Reserve {
@@ -139,8 +151,12 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
   const [steered = [], guarded = [], leftOut = []] = roles.map((role) =>
     choices.filter((one) => one.role === role),
   );
-  const { members, dao, brake, bond, withPool } = decided;
-  const { lent, main } = lendingOf(choices);
+  const { market, members, dao, brake, bond, withPool } = decided;
+  const { lent, main } = lendingOf(choices, market);
+  const stopped = lent.length === 0 ? "all new loans" : `new loans of ${listed(lent, 70)}`;
+  const whyUnstopped = market.canStopBorrowing
+    ? "the market lends no dollars, or has no scored collateral"
+    : "the guardian could only freeze this pool";
   const lines = [
     ...[...steered, ...guarded, ...leftOut].map(
       ({ reserve, role, why }) => `${reserve.name.padEnd(width)}  ${role.padEnd(8)}  ${why}`,
@@ -148,14 +164,14 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
     "",
     `${file} guards ${steered.length + guarded.length} of ${several(choices.length, "reserve")}, and steers ${steered.length} of them.`,
     main === undefined
-      ? "No fall's score stops new loans: the market lends no dollars, or has no scored collateral."
-      : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops new loans of ${listed(lent, 70)}.`,
+      ? `No fall's score stops new loans: ${whyUnstopped}.`
+      : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops ${stopped}.`,
     ...secondsInWords([...steered, ...guarded], decided),
     ...trueOf([
       members.length === 0 &&
         "It has no members yet: list four to six in committee.members, or draft again with their member.json files.",
       options.dao === undefined &&
-        `The DAO is taken to be Aave's admin ${getAddress(dao)}; --dao names another.`,
+        `The DAO is taken to be ${market.protocol === "aave" ? "Aave" : "the pool"}'s admin ${getAddress(dao)}; --dao names another.`,
       brake === undefined &&
         "It has no brake, so stopping anything takes the timelock's delay; --brake names one.",
       options.bond === undefined && `Bonds are held in ${bond.name}; --bond names another reserve.`,

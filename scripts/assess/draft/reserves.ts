@@ -23,8 +23,17 @@ export interface EMode {
   readonly borrowable: bigint;
 }
 
-/** A reserve of Aave as it stands. Amounts are in whole tokens, and a cap of 0 is none. */
-export type Reserve = Awaited<ReturnType<typeof readReserve>>;
+/** A reserve as it stands. Amounts are in whole tokens, and a cap of 0 is none. Aave's have none of the optional fields. */
+export type Reserve = Awaited<ReturnType<typeof readReserve>> & {
+  /** Set where the protocol has no score of liquidity that could stand in for a price. */
+  readonly needsFeed?: boolean;
+  /** Why it takes no policy, in a sentence. */
+  readonly whyLeftOut?: string;
+  /** Why it takes no steward, in a clause. */
+  readonly whyUnsteered?: string;
+  /** Of a vault's collateral, in the tokens that the vault lends. The steward lowers this, and no LTV. */
+  readonly vaultCap?: number;
+};
 
 type Category = Readonly<Record<"collateral" | "borrowable" | "closed", bigint> & { id: number }>;
 
@@ -33,11 +42,6 @@ export async function readMarket(address: Hex, at: PinnedReader) {
   const ofProvider = await readOptionalView(providerAbi.at(address).getPool(), at);
   const pool = ofProvider ?? address;
   const found = await requirePool(pool, at);
-  if (found.protocol !== "aave") {
-    throw new AssessError(
-      `--parameters drafts for Aave v3 only, and ${pool} is a ${found.title}: write its file as deployments/README.md says.`,
-    );
-  }
   const provider = providerAbi.at(found.root);
   const [admin, oracle, known, categories] = await Promise.all([
     readView(provider.getACLAdmin(), at),
